@@ -5,7 +5,7 @@ import { loadLesson } from '../tests/lessons/load.ts'
 import { test } from './fixtures.ts'
 import { goToStep } from './lesson-page.ts'
 import { runUntil } from './lockstep.ts'
-import { collectErrors } from './page.ts'
+import { button, collectErrors } from './page.ts'
 
 const TASKS = { 'circuit-breaker': '1.1', 'rate-limiting': '2.2', 'distributed-lock': '3.2', backpressure: '4.1' }
 
@@ -47,7 +47,9 @@ test('the main button leads from the home page through the evening to a link tha
   const errors = collectErrors(page)
   await saveProgress(page)
   await page.goto('./')
-  await page.getByRole('link', { name: 'Start here' }).click()
+  const start = page.getByRole('link', { name: 'Start here' })
+  await expect(start).toHaveAccessibleDescription(/one evening.*two hours/)
+  await start.click()
   const main = page.locator('.task-check .primary')
   for (const [index, [lab, task]] of Object.entries(TASKS).entries()) {
     await expect(page).toHaveURL(new RegExp(`#/${lab}\\?lesson=1$`))
@@ -110,4 +112,70 @@ test('the lock’s lesson tells a rejection once, and offers its optional steps'
   await page.getByRole('button', { name: 'Take optional steps 8 to 9' }).waitFor()
   await page.locator('.step-action').click()
   await expect(page).toHaveURL(/lesson=10$/)
+})
+
+async function breakDesign(page: Page, lab: keyof typeof TASKS): Promise<void> {
+  await saveProgress(page)
+  await page.goto(`./#/${lab}?task=${TASKS[lab]}`)
+  await button(page, 'Check').click()
+  await button(page, 'Break it').click()
+  await page.locator('.overview .d-drawing').waitFor()
+}
+
+test('a correct breaker’s rules fit its states, and its story has no reference or unused setting', async ({ page }) => {
+  await breakDesign(page, 'circuit-breaker')
+  await expect(page.locator('.scenario-summary')).toContainText('Press Take backend down')
+  await button(page, 'Take backend down').click()
+  await runUntil(page, page.locator('.caption').getByText('Open', { exact: true }))
+  await expect(page.locator('.overview .d-note.d-badge')).toHaveCount(0)
+  await button(page, 'Why?').click()
+  await expect(page.locator('.moments')).toContainText('Open')
+  await expect(page.locator('.moments')).not.toContainText(/reference|built-in/)
+  await page.getByRole('switch', { name: 'Without the breaker' }).click()
+  await expect(page.locator('.scenario-summary')).toContainText('Both runs get the same faults')
+})
+
+test('Without draws the backend of a learner’s limiter like the one beside it', async ({ page }) => {
+  await breakDesign(page, 'rate-limiting')
+  await page.getByRole('switch', { name: 'Without the limiter' }).click()
+  await expect(page.locator('.limiter-backend')).toContainText([/Last 3.s/, /Last 3.s/])
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 } })
+
+  test('Break it shows every arrow, what to do, the fault, Without and Next', async ({ page }) => {
+    await breakDesign(page, 'distributed-lock')
+    const drawing = page.locator('.overview .d-drawing')
+    await expect(drawing).toContainText(/time\s*to\s*live/)
+    await expect(drawing).toContainText('release')
+    for (const shown of [
+      drawing,
+      page.locator('.course-bar').getByText('Your diagram is in control.'),
+      button(page, 'Pause the holder'),
+      page.getByRole('switch', { name: 'Without fencing' }),
+      page.getByRole('link', { name: 'Next' }),
+    ])
+      await expect(shown).toBeInViewport({ ratio: 0.99 })
+  })
+
+  test('a hint appears above the verdict', async ({ page }) => {
+    await page.goto('./#/distributed-lock?task=3.2')
+    await button(page, 'Check').click()
+    await page.locator('.task-verdict').waitFor()
+    await button(page, 'Show hint').click()
+    const hint = (await page.locator('.task-hints > p').boundingBox())!
+    expect(hint.y).toBeGreaterThan(0)
+    expect(hint.y + hint.height).toBeLessThan((await page.locator('.task-check').boundingBox())!.y)
+  })
+
+  test('a lesson announces its end before the optional steps, and leads home', async ({ page }) => {
+    await page.goto('./#/evening')
+    await position(page).waitFor()
+    await page.goto('./#/backpressure?lesson=7')
+    await button(page, 'Step 7 of 9 (2 optional)').waitFor()
+    await expect(page.getByText('The lesson ends here.')).toBeInViewport()
+    await page.getByRole('link', { name: 'Setpoint, home' }).click()
+    await page.getByRole('link', { name: 'Continue the evening, 7 of 8' }).waitFor()
+  })
 })

@@ -170,8 +170,9 @@ export const referenceComparison = defineMachine({
       to: 'different',
       label: 'first difference',
       description: 'Your design and the reference make different decisions for the first time.',
-      message: 'Your design diverges from the reference',
-      tone: 'suspect',
+      message: 'Your design and the built-in mechanism decide differently, which need not be a mistake',
+      // A correct design has its own thresholds, so this is no trouble to list under What happened.
+      tone: 'plain',
     },
   },
 })

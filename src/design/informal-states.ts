@@ -231,7 +231,7 @@ class StateInterpreter {
     const stated = interpret(text.split(unobservable.words).join(''))
     const supplied = rules.find((rule) => !stated.includes(rule))
     if (supplied === undefined) return
-    const message = `In “${text}”, ${unobservable.reason}. It runs as “${supplied}” instead, so draw that trigger.`
+    const message = `In “${text}”, ${unobservable.reason}. It runs as “${supplied}” instead.`
     this.#diagnostics.addIdle(line, message, text, { from, to })
   }
 }

@@ -78,12 +78,15 @@ export function wrapLabel(label: string, maxLength: number): string[] {
   })
 }
 
+/** The page keeps a note's line breaks at any width. */
+export const wrapNote = (note: string, maxLength: number): string[] =>
+  note.split('\n').flatMap((line) => wrapLabel(line, maxLength))
+
 /** A placeholder as long and as tall as the largest of several texts, after wrapping. */
-export function placeholderFor(texts: readonly string[], maxLength: number): string {
+export function placeholderFor(texts: readonly string[], maxLength: number, wrap = wrapLabel): string {
   const rows: string[] = []
   for (const text of new Set(texts)) {
-    for (const [i, line] of wrapLabel(text, maxLength).entries())
-      if (line.length >= (rows[i]?.length ?? 0)) rows[i] = line
+    for (const [i, line] of wrap(text, maxLength).entries()) if (line.length >= (rows[i]?.length ?? 0)) rows[i] = line
   }
   return rows.join('\n')
 }

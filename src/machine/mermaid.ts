@@ -1,6 +1,6 @@
 import type { Flow, NodeShape } from './flow.ts'
 import { type Edge, isNestedTransition, type Machine, topLevelState } from './machine.ts'
-import { createIdAllocator, escapeLabel, placeholderFor, wrapLabel } from './mermaid-text.ts'
+import { createIdAllocator, escapeLabel, placeholderFor, wrapLabel, wrapNote } from './mermaid-text.ts'
 import type { Tone } from './part.ts'
 import { messagesOf, type Sequence, type SequenceBranch, type SequenceStatement } from './sequence.ts'
 
@@ -143,6 +143,7 @@ function nodeLabel(
         placeholderFor(
           samples.flatMap((sample) => sample.notes?.[key] ?? []),
           wrap.node + noteExcess,
+          wrapNote,
         ),
       ]
     : [`${sign} ${label}`, notes?.[key]]

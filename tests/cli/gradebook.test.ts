@@ -227,6 +227,12 @@ describe('a diagram or class that is handed in as text', () => {
     ['task-1.1.mmd', 'stateDiagram-v2\n[*] --> A', '1.1,3.2', '1.1'],
     ['Lab 1.1_ann_attempt_2026-10-05-10-12-00_task 3_2.mmd', 'stateDiagram-v2\n[*] --> A', '1.1,3.2', '3.2'],
     ['lock-v1.1.mmd', designOf(lock.task.starter), '1.1,3.2', '3.2'],
+    [
+      'task-1.1.mmd',
+      'stateDiagram-v2\n[*] --> A\nA --> B : after 1 s\nB --> A : after 2 s\nA --> B : acquire',
+      '1.1,3.2',
+      '1.1',
+    ],
     ['answer1-1.mmd', designOf(lock.task.starter), '1.1,3.2', '3.2'],
     ['answer.mmd', 'stateDiagram-v2\n[*] --> A\nA --> B : failure\nB --> A : success', '1.1,3.2', '1.1'],
     ['answer.mmd', designOf(breaker.task.starter), '1.1,1.2', '1.1'],

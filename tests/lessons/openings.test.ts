@@ -42,3 +42,7 @@ test('the deployment lesson defines the limits that its project must keep', asyn
   const texts = (await loadLesson('deployment-controller')).steps.map(({ text }) => text.toLowerCase()).join()
   for (const term of ['max surge', 'minimum available', 'progress deadline']) expect(texts).toContain(`**${term}**`)
 })
+
+test('the step on deadline checks states the timeout and the work that differ from the step before', async () => {
+  expect((await loadStep('cascading-timeouts', 'check')).text).toMatch(/another system.*\{callTimeout}.*\{serviceTime}/)
+})

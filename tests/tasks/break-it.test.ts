@@ -3,6 +3,7 @@ import { loadCourse } from '../../src/api/answers/course.ts'
 import { labOf } from '../../src/contract/derive.ts'
 import { loadSandboxFor } from '../../src/contract/design/code-slot.ts'
 import { DESIGN, designOf } from '../../src/contract/design/design-slot.ts'
+import { listFirstCharts } from '../../src/contract/display/first-screen.ts'
 import { playSpeedOf } from '../../src/contract/play.ts'
 import { playScenario } from '../../src/course/model/task-run.ts'
 import { readProbe, startRun } from '../../src/experiment/condition.ts'
@@ -48,4 +49,20 @@ test.each(subjects.filter(({ task }) => /^\d/.test(task.key)))(
 test.each(['4.1', '4.2'])('the thresholds of task %s fit the queue in Play', async (key) => {
   const { lab, run } = await play(subjects.find(({ task }) => task.key === key)!, true)
   expect(readProbe(lab, run, 'lost')).toBe(0)
+})
+
+const subjectOf = (name: string) => subjects.find((subject) => subject.name === name)!
+
+test.each([
+  ['rate-limiting/2.2', 'Your tokens'],
+  ['rate-limiting/code', 'Calls'],
+])('the main chart of %s shows the learner’s limiter', async (name, title) => {
+  const { lab, scenario } = await play(subjectOf(name), false)
+  expect(listFirstCharts(lab, scenario.params)[0]?.title).toBe(title)
+})
+
+test('Without does not explain a learner’s breaker by the built-in threshold', async () => {
+  const { lab, run } = await play(subjectOf('circuit-breaker/1.1'), true)
+  const params = { ...(run.params as object), failuresToOpen: 100 }
+  expect(lab.play?.without.noGainReason?.(params as never, run.world)).toBe('')
 })

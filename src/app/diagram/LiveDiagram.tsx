@@ -1,6 +1,7 @@
 import { createContext, useContext, useEffect, useMemo } from 'react'
 import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import { isCode } from '../../contract/param.ts'
 import { type DiagramSelection, useDiagramSelection } from '../state/page/diagram-selection.ts'
 import { showResultsTab } from '../state/page/panels.ts'
 import { stateAt } from '../state/page/spans.ts'
@@ -73,10 +74,13 @@ function useStepping(key: string | undefined, compact: boolean): void {
 
 /** Connects one of a lab's diagrams to the displayed run. */
 export function LiveDiagram(props: LiveDiagramProps) {
-  const { lab, name: requested, compact = false, idle = false, dormant = false, ...sizing } = props
+  const { lab, name: requested, compact: prefersCompact = false, idle = false, dormant = false, ...sizing } = props
   // A user's design replaces a built-in state machine, so show whichever of the two is running.
   const installed = lab.main === DESIGN ? DESIGN : lab.designSlot?.replaces
   const name = requested === DESIGN || requested === lab.designSlot?.replaces ? installed : requested
+  const isClass = useSession(({ design }) => isCode(design))
+  // The compact form merges parallel arrows, and users look for each one that they drew.
+  const compact = prefersCompact && (name !== DESIGN || isClass)
   const diagram = lab.diagrams.find(({ key }) => key === name)
   useWatchedScope(diagram?.scope)
   const playing = useDisplayedRun((state) => state.playing)

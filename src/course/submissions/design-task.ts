@@ -33,6 +33,16 @@ const byEvents: Clue = {
   score: (about, design) => -review(about, design).diagnostics.filter(({ severity }) => severity !== 'note').length,
 }
 
+/** A number may be a version, as in `lock-v1.1.mmd`. It decides only if its task can read most of the arrows. */
+const byUsableNumber: Clue = {
+  reason: byTaskNumber.reason,
+  score(about, design, fileName) {
+    const arrows = review(about, design).parts?.arrows.length ?? 0
+    const unread = -byEvents.score(about, design, fileName)
+    return 2 * unread < arrows ? byTaskNumber.score(about, design, fileName) : 0
+  },
+}
+
 const byNodes: Clue = {
   reason: 'it has the states or steps that this task starts with',
   score(about, design) {
@@ -56,7 +66,7 @@ export function chooseTask(
   let remaining = tasks
   for (const { reason, score } of tasks[0]!.task.kind === 'code'
     ? [byClassName, byFileName]
-    : [byEvents, byTaskNumber, byNodes, byFileName]) {
+    : [byUsableNumber, byEvents, byTaskNumber, byNodes, byFileName]) {
     const scores = remaining.map((about) => score(about, design, fileName))
     remaining = remaining.filter((_, index) => scores[index] === Math.max(...scores))
     if (remaining.length === 1)

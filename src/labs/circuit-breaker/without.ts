@@ -12,8 +12,8 @@ const EXPECTED_REACTION = 10
 const hasFault = ({ backend, connectionErrors }: BreakerParams): boolean => backend !== 'up' || connectionErrors > 0
 
 /** During a fault, names a minimum that the calls are slow to reach, such as a library's default of 100. */
-function noGainReason(values: BreakerParams): string {
-  if (!hasFault(values)) return ''
+function noGainReason(values: BreakerParams, { designSlot }: BreakerWorld): string {
+  if (designSlot || !hasFault(values)) return ''
   const needed = minCallsToTrip(breakerConfigOf(values))
   const isSlow = needed > Math.max(1, values.arrivalRate * EXPECTED_REACTION)
   return isSlow ? `The breaker cannot open until it has counted ${formatCount(needed, 'calls')}.` : ''

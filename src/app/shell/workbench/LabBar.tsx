@@ -80,8 +80,8 @@ export function LabBar({
   return (
     <header className="top-bar lab-bar">
       <div className="lab-bar-start">
-        {!(inCourse && compact) && <Brand />}
-        {stop !== undefined && <EveningLink stop={stop} compact={compact} />}
+        <Brand />
+        {stop !== undefined && <EveningLink stop={stop} />}
         {inCourse && stop === undefined && (
           <a className={compact ? 'icon-button' : 'button plain'} href={course} aria-label="Course">
             {compact ? <ChevronLeft size={20} strokeWidth={1.75} aria-hidden /> : 'Course'}
@@ -135,13 +135,12 @@ const eveningTools: readonly MenuItem[] = [
 ]
 
 /** The learner's place on the evening's path. It leads to the whole path on the course page. */
-function EveningLink({ stop, compact }: { readonly stop: number; readonly compact: boolean }) {
+function EveningLink({ stop }: { readonly stop: number }) {
   useEffect(() => setPreferences({ eveningStop: stop }), [stop])
   const position = `${stop + 1} of ${EVENING_STOPS.length}`
   return (
-    <a className="button plain evening-link" href="#/course?item=evening" aria-label={`Evening, ${position}`}>
-      {!compact && 'Evening, '}
-      {position}
+    <a className="button plain evening-link" href="#/course?item=evening">
+      <span>Evening,</span> <span>{position}</span>
     </a>
   )
 }

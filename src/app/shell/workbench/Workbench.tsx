@@ -19,7 +19,7 @@ import { PlayColumns } from './PlayColumns.tsx'
 const StepColumns = lazyComponent('The lesson', () => import('./StepColumns.tsx'), {
   fallback: <p className="starting">Loading…</p>,
 })
-const CourseBar = lazyComponent('The course', () => import('../../features/course/outline/CourseBar.tsx'))
+const CourseBar = lazyComponent('The course', () => import('./CourseBar.tsx'))
 const Slide = lazyComponent('The presentation', () => import('../../features/sharing/present/Slide.tsx'))
 
 const stopPresenting = (): void => usePage.setState({ page: { kind: 'lab' } })

@@ -6,6 +6,7 @@ import { createDesignCounterProbe } from '../../../design/driver.ts'
 import { charts } from '../charts.ts'
 import type { LimiterWorld } from '../model/world.ts'
 import type { LimiterParams } from '../params/index.ts'
+import { play } from '../play.ts'
 import { probes } from '../probes.ts'
 import { designDriver } from './driver.ts'
 
@@ -208,6 +209,7 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
     },
   },
   changes: {
+    play: { ...play, charts: [tokensChart.key, 'outcomes', 'users'] },
     charts: [
       tokensChart,
       ...charts.filter(({ key }) => !hidden.includes(key) && !builtInCharts.includes(key)),

@@ -44,7 +44,7 @@ export default function Ending({ packed }: { readonly packed: string | null }) {
 
 function OwnEvening() {
   const progress = useProgress()
-  const open = listEvening(progress).filter(({ isPassed }) => !isPassed)
+  const open = listEvening(progress).filter(({ done }) => !done)
   const isFinished = open.length === 0
   useEffect(() => {
     if (isFinished) leaveEvening()

@@ -58,7 +58,8 @@ function getMainAction(
   if (next >= 0) return { label: 'Next', run: () => goToStep(props, next), primary }
   const { label, run } = getFollowUp(lab, stop)
   // On a phone, the next task's long title would cover the controls of an open goal.
-  return { label: primary || isSystem(lab) ? label : 'Next', run, primary }
+  const short = stop === undefined ? 'Next' : 'Finish lesson'
+  return { label: primary || isSystem(lab) ? label : short, run, primary }
 }
 
 /** Returns the step that Next opens, or -1. The evening passes over optional steps, unless the learner has entered them. */
@@ -72,9 +73,10 @@ function OptionalSteps({ stop, ...props }: StepProps & { readonly stop: number |
   const { index, lesson, reached } = props.active
   const next = findNextIndex(props.active, stop)
   const last = next < 0 ? lesson.steps.length : next
-  if (!reached || last === index + 1) return null
+  if ((!reached && next >= 0) || last === index + 1) return null
   return (
     <nav aria-label="Optional steps">
+      {next < 0 && <p>The lesson ends here.</p>}
       <button type="button" className="button plain" onClick={() => goToStep(props, index + 1)}>
         Take optional steps {index + 2} to {last}
       </button>

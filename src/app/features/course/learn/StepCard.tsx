@@ -25,11 +25,12 @@ export function StepCard({ tool, ...props }: StepProps & { readonly tool: ReactN
   const { step, index, lesson, reached, phase } = active
   const body = useRef<HTMLDivElement>(null)
   const fill = (text: string): string => fillTemplate(text, formatSettings(lab, active.initial))
-  const position = `Step ${index + 1} of ${lesson.steps.length}`
   const hasMoved = active.move !== NO_MOVE
   const hasPredicted = typeof active.answer === 'number'
   const goals = useGoals(props)
   const isEvening = useEveningStop(lab.id, LESSON.key) !== undefined
+  const optional = lesson.steps.filter(({ isOptional }) => isOptional && isEvening).length
+  const position = `Step ${index + 1} of ${lesson.steps.length}${optional > 0 ? ` (${optional} optional)` : ''}`
   const afterRelease = useAfterRelease()
   useEffect(() => {
     // A result that the learner asked for is brought into view. One that arrives by itself must not move the text.

@@ -1,5 +1,7 @@
 import { ChevronDown } from 'lucide-react'
 import { useEffect } from 'react'
+import { EVENING_LABS } from '../../../state/page/evening.ts'
+import { usePreferences } from '../../../state/storage/preferences.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
 import { Menu } from '../../../ui/Menu.tsx'
 import {
@@ -29,8 +31,12 @@ export default function PracticeTab({
   useEffect(() => {
     if (current) lastLinks.set(lab, current)
   }, [lab, current])
-  const label = `Practice ${describeOutline(items)}`
-  const text = (
+  // A second count would seem to contradict the evening's.
+  const isInEvening = usePreferences((state) => state.evening) && EVENING_LABS.some((each) => each.lab === lab)
+  const label = isInEvening ? 'Practice' : `Practice ${describeOutline(items)}`
+  const text = isInEvening ? (
+    label
+  ) : (
     <>
       Practice{' '}
       <small>

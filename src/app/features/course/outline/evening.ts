@@ -1,24 +1,18 @@
 import type { LabProgress, Progress } from '../../../../course/answers/progress.ts'
 import { ENDING_LINK, EVENING_LABS } from '../../../state/page/evening.ts'
-import { listOutline, type OutlineItem } from './outline.ts'
+import { describeOutline, listOutline, type OutlineItem } from './outline.ts'
 
 export interface EveningItem extends OutlineItem {
   readonly lab: string
   readonly labTitle: string
-  /** Whether the path has nothing more to show here. A lesson's unmet goal does not hold the learner back. */
-  readonly isPassed: boolean
 }
 
-/** A lesson counts without its optional steps. */
-function judgeItem(
-  { done, evening, kind, minutes }: OutlineItem,
-  { goalsMet, steps = [], tourDone = false, visited }: Partial<LabProgress>,
-): Pick<EveningItem, 'done' | 'isPassed' | 'minutes'> {
-  if (!evening) return { done, minutes, isPassed: done || (kind === 'lesson' && tourDone) }
-  const needed = evening.steps.split(' ')
-  const isPassed = tourDone || needed.every((key) => visited?.[key])
-  const hasOpenGoal = steps.some(({ key, hasGoal }) => hasGoal && needed.includes(key) && !goalsMet?.[key])
-  return { done: done || (isPassed && !hasOpenGoal), minutes: evening.minutes, isPassed }
+/** On the path, a lesson is done without its optional steps, and an unmet goal does not hold the learner back. */
+function judgeItem(item: OutlineItem, { tourDone = false, visited }: Partial<LabProgress>): OutlineItem {
+  if (item.kind !== 'lesson') return item
+  const { evening } = item
+  const done = item.done || tourDone || (evening?.steps.split(' ').every((key) => visited?.[key]) ?? false)
+  return { ...item, done, minutes: evening?.minutes ?? item.minutes }
 }
 
 /** Lists one evening's worth of the course: a lesson and a task from each of four labs. */
@@ -26,18 +20,26 @@ export const listEvening = (progress: Progress): readonly EveningItem[] =>
   EVENING_LABS.flatMap(({ lab, title, task }) =>
     listOutline(lab, progress)
       .filter(({ key, kind }) => kind === 'lesson' || (kind === 'task' && key === task))
-      .map((item) => ({ ...item, lab, labTitle: title, ...judgeItem(item, progress.labs[lab] ?? {}) })),
+      .map((item) => ({ lab, labTitle: title, ...judgeItem(item, progress.labs[lab] ?? {}) })),
   )
 
 /** Returns the index of the first open item from the one that the learner left, else of a skipped one, or else -1. */
 export function findResumeStop(progress: Progress, left = 0): number {
-  const open = listEvening(progress).flatMap(({ isPassed }, index) => (isPassed ? [] : index))
+  const open = listEvening(progress).flatMap(({ done }, index) => (done ? [] : index))
   return open.find((index) => index >= left) ?? open[0] ?? -1
+}
+
+/** Accounts for every item before the learner's place: "4 of 8 done, 2 skipped". */
+export function describeEvening(progress: Progress, left: number | undefined): string {
+  const items = listEvening(progress)
+  const stop = findResumeStop(progress, left)
+  const skipped = items.filter(({ done }, index) => !done && index < stop).length
+  return describeOutline(items) + (skipped > 0 ? `, ${skipped} skipped` : '')
 }
 
 /** Returns the first open item after the one at an index, or else the ending. The path never leads backward. */
 export function findEveningStep(progress: Progress, after: number): Pick<OutlineItem, 'label' | 'link'> {
-  const next = listEvening(progress).find(({ isPassed }, index) => index > after && !isPassed)
+  const next = listEvening(progress).find(({ done }, index) => index > after && !done)
   if (!next) return { label: 'Finish the evening', link: ENDING_LINK }
   const label = next.kind === 'lesson' ? `Next lesson: ${next.labTitle}` : `Next task: ${next.key} ${next.title}`
   return { label, link: next.link }

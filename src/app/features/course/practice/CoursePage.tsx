@@ -12,8 +12,8 @@ import { DrillCard } from '../../builder/drill/DrillCard.tsx'
 import { type ListedLab, labGroups, listLabs } from '../../site/catalog/lab-list.ts'
 import { PageBar } from '../../site/navigation/PageBar.tsx'
 import { useNotes } from '../notebook/store.ts'
-import { findResumeStop, listEvening } from '../outline/evening.ts'
-import { describeOutline, describeTime, isRequired } from '../outline/outline.ts'
+import { describeEvening, findResumeStop, listEvening } from '../outline/evening.ts'
+import { describeTime, isRequired } from '../outline/outline.ts'
 import { learningGoalOf } from './goals.ts'
 import { LabEntry, LabOutline, Status, Tile } from './LabEntry.tsx'
 import { elementIdOf, revealCourseItem } from './position.ts'
@@ -95,7 +95,7 @@ function Evening() {
       <header>
         <h2 tabIndex={-1}>One evening</h2>
         <p className="course-status">
-          {items.some(({ done }) => done) && `${describeOutline(items)} · `}
+          {items.some(({ done }) => done) && `${describeEvening(progress, left)} · `}
           {describeTime(items)}
         </p>
       </header>

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import {
+  describeEvening,
   findEveningStep,
   findResumeStop,
   listEvening,
@@ -146,7 +147,7 @@ test('the evening needs no optional step, but the course does', () => {
     const visited = Object.fromEntries(steps.slice(0, count).map(({ key }) => [key, true]))
     return { ...NO_PROGRESS, labs: { 'rate-limiting': { visited } } }
   }
-  expect([4, 5].map((count) => listEvening(afterVisiting(count))[2]?.isPassed)).toEqual([false, true])
+  expect([4, 5].map((count) => listEvening(afterVisiting(count))[2]?.done)).toEqual([false, true])
   expect(listOutline('rate-limiting', afterVisiting(5))[0]?.done).toBe(false)
 })
 
@@ -154,6 +155,17 @@ test('the evening continues where it was left, and returns to a skipped task onl
   const solved = { version: 1, answer: {}, solution: {} }
   const labs = { 'circuit-breaker': { tourDone: true }, backpressure: { tasks: { '4.1': solved } } }
   expect([undefined, 0, 2, 7].map((left) => findResumeStop({ ...NO_PROGRESS, labs }, left))).toEqual([1, 1, 2, 1])
+})
+
+test('the evening’s count accounts for every item before the learner’s place', () => {
+  const lesson = { tourDone: true, openGoal: 2 }
+  const solved = { version: 1, answer: {}, solution: {} }
+  const labs = {
+    'circuit-breaker': { ...lesson, tasks: { '1.1': solved } },
+    'rate-limiting': lesson,
+    'distributed-lock': { ...lesson, tasks: { '3.2': solved } },
+  }
+  expect(describeEvening({ ...NO_PROGRESS, labs }, 6)).toBe('5 of 8 done, 1 skipped')
 })
 
 test('the evening hands in its tasks and the designs with which earlier releases solved them, and nothing else', () => {

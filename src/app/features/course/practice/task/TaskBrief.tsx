@@ -74,7 +74,12 @@ function Requirements({ attempt: { task, verdict } }: AttemptProps) {
   )
 }
 
-const reveal = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' })
+/** On a phone, the verdict and playback cover the bottom of the page, by a height that depends on the verdict. */
+function reveal(element: HTMLElement | null): void {
+  const check = document.querySelector<HTMLElement>('.task-stack > .task-check')
+  if (check) element?.style.setProperty('--check-height', `${check.offsetHeight}px`)
+  element?.scrollIntoView({ block: 'nearest' })
+}
 
 /** The hints that the learner has asked for, and the explanation of the reference once it is shown or matched. */
 export function TaskHints({ attempt }: AttemptProps) {
