@@ -24,6 +24,7 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
   await runPast(page, 0)
   await expect(page.locator('.overview-diagram .d-current')).toContainText('Closed')
 
+  await expect(button(page, 'Take backend down')).toHaveAttribute('data-marked')
   await button(page, 'Take backend down').click()
   await runUntil(page, page.locator('.overview-diagram .d-value', { hasText: /[1-4]\sso\sfar/ }))
   await runUntil(page, () => page.locator('.overview-diagram .d-current[data-state="open"]').isVisible())
@@ -45,6 +46,7 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
   await expect(chart).toContainText('failed, without')
   await expect(chart).toBeInViewport({ ratio: 1 })
 
+  await expect(page.locator('.play-hint')).toContainText('2 of 2: Press Restore backend')
   await page.locator('.overview-diagram .d-label', { hasText: 'succeeded' }).click()
   await expect(page.getByTestId('recipe')).toContainText('Restore backend')
   await button(page, 'Make it happen').click()

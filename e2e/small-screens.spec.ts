@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { runUntil } from './lockstep.ts'
 import { button, collectErrors, openAt, openLab, showPhoneDiagram } from './page.ts'
 
 const SMALL_WINDOWS = [
@@ -74,6 +75,19 @@ test.describe('on a phone', () => {
     expect(y + height / 2).toBeLessThan((await page.locator('.playback').boundingBox())!.y)
     await page.getByRole('slider', { name: 'Probes to close' }).tap()
     for (const part of figures) await expect(part).toBeInViewport({ ratio: 0.99 })
+  })
+
+  test('the hint’s own button is in view, and leads the experiment to its conclusion', async ({ page }) => {
+    await openAt(page, '/rate-limiting/play', 3000)
+    await button(page, 'Play').tap()
+    const marked = page.locator('.play-hint [data-marked]')
+    for (const step of ['1 of 2', '2 of 2']) {
+      await runUntil(page, page.locator('.play-hint', { hasText: step }))
+      const { y, height } = (await marked.boundingBox())!
+      expect(y + height).toBeLessThan((await page.locator('.playback').boundingBox())!.y)
+      await marked.tap()
+    }
+    await runUntil(page, page.locator('.play-conclusion'))
   })
 
   test('a tall diagram shows that it scrolls, and leaves the fault slider in view', async ({ page }) => {

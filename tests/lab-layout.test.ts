@@ -12,6 +12,7 @@ const requiredModules = ['params', 'acts', 'model', 'probes', 'charts', 'diagram
 const modules = [
   ...requiredModules,
   'play',
+  'experiment',
   'without',
   'warnings',
   'overdue',

@@ -1,5 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import type { Tone } from '../machine/part.ts'
+import type { Experiment } from './experiment.ts'
 import type { Params, Values } from './param.ts'
 import type { Without } from './without.ts'
 
@@ -60,6 +61,8 @@ export interface Playground<P extends Params, World> {
   readonly sendOne?: SendOne<World>
   /** Returns undefined while the mechanism is on. `state` is the top-level state of the lab's main state machine. */
   readonly off?: (params: Values<P>, state?: string) => MechanismOff<P> | undefined
+  /** The steps through which the hint leads. Without them, it shows the preset's `watch`. */
+  readonly experiment?: Experiment<P>
   /** The main setting that the hint suggests changing. Defaults to the first one with a slider. */
   readonly firstToTune?: keyof P & string
   /** The same run without the mechanism. */

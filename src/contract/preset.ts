@@ -39,8 +39,8 @@ export interface Baseline<P extends Params> {
 export interface Preset<P extends Params> {
   readonly key: string
   readonly title: string
-  /** One sentence that tells the user what to watch. */
-  readonly watch: string
+  /** One sentence that tells the user what to watch. Only Play omits it, if the lab has an experiment. */
+  readonly watch?: string
   readonly description: string
   readonly params: Partial<Values<P>>
   readonly acts: readonly PlannedAct[]

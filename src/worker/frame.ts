@@ -74,6 +74,7 @@ export function buildFrame(
     ...(without
       ? { outcome: readOutcome(without, simulation as never, lab.interceptions?.(simulation.world), caption) }
       : {}),
+    ...(recorder.experiment && { experiment: recorder.experiment.progress }),
     behind: done.behind ?? false,
     ...(tracked.length > 0 ? { tracked: [...tracked] } : {}),
     ...(underway ? { underway } : {}),

@@ -1,6 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { Caption } from '../contract/caption.ts'
 import type { VisibleDiagram } from '../contract/display/visible-parts.ts'
+import type { ExperimentProgress } from '../contract/experiment.ts'
 import type { Highlight } from '../contract/lab.ts'
 import type { DemonstrationRun } from '../contract/lesson-step.ts'
 import type { ParamValues } from '../contract/param.ts'
@@ -260,6 +261,7 @@ export interface Frame {
   readonly readings: Readings
   /** The totals that compare this run with one without the mechanism. The system builder has none. */
   readonly outcome?: RunOutcome
+  readonly experiment?: ExperimentProgress
   /** The data of the requested view. */
   readonly view?: { readonly key: string; readonly data: unknown }
   /** Chart, log and invariant data. Present only if the request asked for it. */

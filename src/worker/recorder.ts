@@ -1,7 +1,9 @@
 import type { Millis } from '../base/units.ts'
+import { runsDesign } from '../contract/derive.ts'
 import { formatParams, markerLabel, partMessage, partTextFor } from '../contract/display/text.ts'
 import { describeInterception } from '../contract/interception.ts'
 import type { AnyLab, Invariant } from '../contract/lab.ts'
+import type { PlannedAct } from '../contract/preset.ts'
 import { isSystem } from '../contract/system/lab.ts'
 import { anyFails, type Check } from '../experiment/invariant-checks.ts'
 import { MomentLog } from '../explain/moment-log.ts'
@@ -13,6 +15,7 @@ import type { PartText } from '../machine/part.ts'
 import type { ModelNote, Observer, Position } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { type BreakpointHit, Breakpoints } from './breakpoints.ts'
+import { ExperimentLog } from './experiment-log.ts'
 import { FlowPaths } from './flow-paths.ts'
 import { SampleHistory } from './history.ts'
 import type { FlowPath, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
@@ -55,6 +58,8 @@ export class Recorder implements Observer<unknown> {
   #nodeSpans: StateSpan[][]
   /** A system has a diagnosis and a story instead. */
   readonly moments: MomentLog | undefined
+  /** Absent under a user's design, because an experiment's conditions read the built-in mechanism. */
+  readonly experiment: ExperimentLog | undefined
   readonly #paths = new FlowPaths()
   #broken = new Map<string, Position>()
   readonly #anyFails: Check
@@ -70,7 +75,11 @@ export class Recorder implements Observer<unknown> {
   /** The event of the last breakpoint hit, which must not trigger again on resume. */
   resumedEvent = -1
 
-  constructor(lab: AnyLab, simulation: Simulation<unknown, unknown, unknown>) {
+  constructor(
+    lab: AnyLab,
+    simulation: Simulation<unknown, unknown, unknown>,
+    getActs = (): readonly PlannedAct[] => [],
+  ) {
     this.#lab = lab
     this.#simulation = simulation
     this.#texts = lab.partRegistry.texts
@@ -89,6 +98,8 @@ export class Recorder implements Observer<unknown> {
     this.#anyFails = anyFails(lab.invariants.map(({ holds }) => holds))
     this.history = new SampleHistory(lab)
     this.moments = isSystem(lab) ? undefined : new MomentLog(lab, simulation)
+    const experiment = runsDesign(lab) ? undefined : lab.play?.experiment
+    this.experiment = experiment && new ExperimentLog(lab, experiment, simulation, getActs)
     this.breakpoints = new Breakpoints(lab, simulation, [])
     const main = lab.main === undefined ? undefined : (lab.partRegistry.diagrams[lab.main] as Machine | Flow)
     if (main?.kind !== 'machine') return
@@ -165,6 +176,7 @@ export class Recorder implements Observer<unknown> {
   sampled(time: Millis): void {
     this.history.record(time, this.#simulation.world, this.#simulation.params)
     this.moments?.sampled(time)
+    this.experiment?.sampled(time)
     if (this.armed) this.#pause(this.breakpoints.sampled(time))
   }
 
@@ -197,6 +209,7 @@ export class Recorder implements Observer<unknown> {
     while ((this.actEvents.at(-1) ?? 0) > position.event) this.actEvents.pop()
     this.history.truncate(position.time)
     this.moments?.truncate(position)
+    this.experiment?.truncate(position.time)
   }
 
   invariantStatuses(position: Position, params: unknown): InvariantStatus[] {

@@ -165,7 +165,7 @@ export class Session {
     if (!named) throw new Error(`Unknown lab ${scenario.lab}`)
     const lab = labOf(named, scenario.params)
     const run = new Timeline<unknown, unknown, unknown>(simulationSetup(lab, scenario), toInterventions(lab, scenario))
-    const recorder = new Recorder(lab, run.simulation)
+    const recorder = new Recorder(lab, run.simulation, () => this.#acts)
     run.simulation.observer = recorder
     this.#running = { lab, scenario, run, recorder }
     this.#acts = scenario.acts

@@ -42,7 +42,7 @@ describe('How do rate limiting algorithms differ?', () => {
 
 describe('What makes a distributed lock safe?', () => {
   concludes('distributed-lock', 'a holder can outlast its TTL, and only fencing stops its write', (open) => {
-    const run = open().followHint().wait(40)
+    const run = open().set({ pauseRate: 0.3 }).wait(40)
     expect(run.probe('conflictsSoFar')).toBe(0)
     expect(run.without().probe('conflictsSoFar')).toBeGreaterThan(0)
     expect(run.verdict.kind).toBe('helps')

@@ -28,7 +28,7 @@ describe('What happens when requests stack up in a call chain, and how do you se
   concludes('cascading-timeouts', 'timeouts must shrink along the chain, unless the deadline is propagated', (open) => {
     const served = (settings: object) =>
       open()
-        .followHint()
+        .followHint(2)
         .set({ ...settings })
         .wait(8)
         .growth('answered', 10)
@@ -44,7 +44,7 @@ describe('What happens when requests stack up in a call chain, and how do you se
     (open) => {
       const served = (settings: object) =>
         open()
-          .followHint()
+          .followHint(2)
           .wait(15)
           .set({ ...settings })
           .wait(8)
@@ -76,7 +76,7 @@ describe('What happens in a 3–2 partition, and how do you prevent conflicting 
 
 describe('How does an API gateway protect its users and backends?', () => {
   concludes('api-gateway', 'breakers route around a broken backend, and a user limit contains a noisy user', (open) => {
-    const run = open().followHint().wait(3)
+    const run = open().followHint(2).wait(3)
     expect([run.probe('hurt'), run.probe('usable')]).toEqual([0, 3])
     expect(run.probe('limited')).toBeGreaterThan(1000)
     expect(run.verdict.kind).toBe('helps')

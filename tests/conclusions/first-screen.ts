@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { test } from 'vitest'
 import { listMainSettings } from '../../src/contract/display/layout.ts'
 import { describeWithout } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
@@ -13,12 +13,11 @@ import { withoutMechanism } from '../../src/scenario/without.ts'
 import { changeOf, playPreset, playScenario, press, virtualTime } from '../contract/play-session.ts'
 import { type AnyRun, startRun } from '../contract/running.ts'
 
-import { hints } from './hints.ts'
-
 /** Offsets from the seed with which Play opens. */
-const SEEDS = [0, 1, 2, 3, 4]
+export const SEEDS = [0, 1, 2, 3, 4]
 /** How long a user looks at the healthy system, in seconds of playback. */
 const FIRST_LOOK = 3.1
+const STEP_GAP = 5
 
 /** A user of Play's first screen, who cannot touch a control that is not in view. Times are seconds of playback. */
 export class Visit {
@@ -72,10 +71,13 @@ export class Visit {
     return this.#act(pressed)
   }
 
-  followHint(): this {
-    const [wording, follow] = hints[this.lab.id]!
-    expect(playPreset(this.lab).watch, 'The hint has changed, so update hints.ts').toMatch(wording)
-    follow(this)
+  /** Makes the gestures of the experiment's first steps, whatever the run shows in between. */
+  followHint(steps = 1): this {
+    for (const [index, step] of this.lab.play!.experiment!.steps.slice(0, steps).entries()) {
+      if (index > 0) this.wait(STEP_GAP)
+      if ('press' in step) this.press(step.press)
+      else this.set({ [step.set]: step.to })
+    }
     return this
   }
 

@@ -76,7 +76,7 @@ describe('When is eventual consistency enough, and what are the limits of gossip
 
 describe('Which feedback stabilizes a system, and which is dangerous?', () => {
   concludes('feedback-loops', 'retries keep an overload going after its cause has ended', (open) => {
-    const run = open().followHint().wait(6).set({ arrivalRate: 200 }).wait(8)
+    const run = open().followHint(2).wait(14)
     expect(run.verdict.kind).toBe('worse')
     expect(run.without().growth('answered', 2)).toBeGreaterThan(300)
     expect(run.growth('answered', 2)).toBe(0)
@@ -95,14 +95,14 @@ describe('Which feedback stabilizes a system, and which is dangerous?', () => {
 
 describe('How does hysteresis prevent flapping?', () => {
   concludes('hysteresis', 'two thresholds ignore the noise that makes one flap', (open) => {
-    const run = open().followHint().wait(30)
+    const run = open().followHint(2).wait(30)
     expect(run.probe('changes')).toBeGreaterThan(0)
     expect(run.probe('changes')).toBeLessThan(run.probe('singleChanges') / 4)
     expect(run.verdict.kind).toBe('helps')
   })
 
   concludes('hysteresis', 'a cooldown dampens too, but holds the wrong state for longer', (open) => {
-    const run = open().set({ band: 0, hold: 20_000 }).followHint().wait(60)
+    const run = open().set({ band: 0, hold: 20_000 }).followHint(2).wait(60)
     expect(run.probe('changes')).toBeLessThan(run.probe('singleChanges') / 4)
     expect(run.probe('wrong')).toBeGreaterThan(run.without().probe('wrong'))
   })

@@ -2,6 +2,7 @@ import type { Millis } from '../../src/base/units.ts'
 import type { Metric } from '../../src/contract/chart.ts'
 import { fillTemplate, summaryValues } from '../../src/contract/display/text.ts'
 import type { Param, Params } from '../../src/contract/param.ts'
+import { PLAY } from '../../src/contract/play.ts'
 import type { Preset } from '../../src/contract/preset.ts'
 import { runPreset } from '../../src/course/check/preset-result.ts'
 import { runToCondition } from '../../src/experiment/condition.ts'
@@ -31,7 +32,8 @@ export const openingRules: readonly ContractRule[] = [
           if (!known.includes(name)) yield `the metric ${label} uses the unknown placeholder ${name}`
       }
       for (const { key, watch } of lab.presets as readonly Preset<Params>[]) {
-        if (watch.trim() === '') yield `${key} has no watch hint`
+        const hasExperiment = key === PLAY && lab.play?.experiment !== undefined
+        if (!hasExperiment && !watch?.trim()) yield `${key} has no watch hint`
         const params = presetScenario(lab, key).params as never
         const shown = metrics.filter(({ shownWhen }) => shownWhen?.(params) ?? true)
         if (shown.length < 2 || shown.length > 4) yield `${key} has ${shown.length} metrics, not 2 to 4`

@@ -1,6 +1,7 @@
 import { listFirstCharts, listFirstMetrics } from '../../src/contract/display/first-screen.ts'
 import { sliderStops } from '../../src/contract/display/slider-stops.ts'
 import { listVisibleParts } from '../../src/contract/display/visible-parts.ts'
+import type { ExperimentGesture } from '../../src/contract/experiment.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import {
   type ParamValue,
@@ -61,6 +62,12 @@ export function drag(lab: AnyLab, name: string, position: number, before: ParamV
 
 export function press(lab: AnyLab, act: string): Gesture {
   return { name: `the button ${act}`, with: {}, ...pressButton(lab, act, playParams(lab)) }
+}
+
+/** Does what a step of an experiment asks for. */
+export function toGesture(lab: AnyLab, asked: ExperimentGesture, before: ParamValues = playParams(lab)): Gesture {
+  if ('press' in asked) return press(lab, asked.press)
+  return { name: `${asked.set}=${asked.to}`, set: changeOf(lab, asked.set, asked.to, before) }
 }
 
 /** How often each arrow of the visible diagram fires between two seconds of playback, and which states light up. */

@@ -4,12 +4,12 @@ import { findTabOffer, isTabInactive, listActivatingSettings } from '../../src/c
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
+import { HintFollower } from '../conclusions/hint-follower.ts'
 import { drag, type Gesture, openPlay, playParams, playScenario, playUntil, press } from '../contract/play-session.ts'
 import { startRun } from '../contract/running.ts'
 
-/** Seconds of playback: when the user follows the hint, when they take an offer, and how long they watch each. */
+/** Seconds of playback: when the user first acts, and how long they watch after their last gesture. */
 const HINT_AT = 2
-const OFFER_AT = 20
 const WATCHED = 18
 
 /** An arrow of the tab's diagram, or what the data of its view contains. */
@@ -22,43 +22,42 @@ interface Expectation {
   readonly byOffer?: true
 }
 
-/** For each exercise, the slider that its hint names, how far it is dragged, and the three tabs. */
-const exercises: Record<string, { hint: readonly [string, number]; tabs: Record<string, Expectation> }> = {
+/** For each exercise, its three tabs. */
+const exercises: Record<string, Record<string, Expectation>> = {
   'circuit-breaker': {
-    hint: ['connectionErrors', 0.8],
-    tabs: { machine: { shows: 'opens' }, flow: { shows: 'limitReached' }, threads: { shows: 'stamps' } },
+    machine: { shows: 'opens' },
+    flow: { shows: 'limitReached' },
+    threads: { shows: 'stamps' },
   },
   'rate-limiting': {
-    hint: ['background', 0.6],
-    tabs: { side: { shows: /"refused":[1-9]/ }, bucket: { shows: 'refuses' }, gates: { shows: 'denies' } },
+    side: { shows: /"refused":[1-9]/ },
+    bucket: { shows: 'refuses' },
+    gates: { shows: 'denies' },
   },
   'distributed-lock': {
-    hint: ['pauseRate', 0.8],
-    tabs: { acquisition: { shows: 'retry' }, life: { shows: 'expires' }, fencing: { shows: /stale/ } },
+    acquisition: { shows: 'retry', byOffer: true },
+    life: { shows: 'expires' },
+    fencing: { shows: /stale/ },
   },
   backpressure: {
-    hint: ['slowdown', 0.6],
-    tabs: { machine: { shows: 'presses' }, flow: { shows: 'yellow' }, outbound: { shows: 'slowsDown', byOffer: true } },
+    machine: { shows: 'presses' },
+    flow: { shows: 'yellow' },
+    outbound: { shows: 'slowsDown', byOffer: true },
   },
   autoscaling: {
-    hint: ['rate', 0.6],
-    tabs: { decision: { shows: 'applies' }, machine: { shows: 'added' }, matrix: { shows: /"outcome":"applied"/ } },
+    decision: { shows: 'applies' },
+    machine: { shows: 'added' },
+    matrix: { shows: /"outcome":"applied"/ },
   },
   gossip: {
-    hint: ['loss', 0.8],
-    tabs: {
-      spread: { shows: /"lost":[1-9]/ },
-      merge: { shows: /"state":"dead"/, byOffer: true },
-      detection: { shows: /"as":"dead"/, byOffer: true },
-    },
+    spread: { shows: /"lost":[1-9]/ },
+    merge: { shows: /"state":"dead"/, byOffer: true },
+    detection: { shows: /"as":"dead"/, byOffer: true },
   },
   'health-checks': {
-    hint: ['hungShare', 0.5],
-    tabs: {
-      flow: { shows: 'silent' },
-      check: { shows: 'fails', byOffer: true },
-      dashboard: { shows: /"rotation":"out"/ },
-    },
+    flow: { shows: 'silent' },
+    check: { shows: 'timesOut' },
+    dashboard: { shows: /"rotation":"out"/ },
   },
 }
 
@@ -86,8 +85,8 @@ function watch(lab: AnyLab, key: string, sign: Sign, ...gestures: readonly (read
 }
 
 describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
-  const { hint, tabs } = exercises[id]!
-  const followHint = [HINT_AT, drag(lab, ...hint)] as const
+  const tabs = exercises[id]!
+  const followHint = new HintFollower(lab).followAll().gestures
 
   test('has the three tabs of its exercise', () => {
     expect(Object.keys(tabs)).toEqual(lab.layout.exercise)
@@ -107,13 +106,16 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
     '%s moves under the hint, or under the fault that it offers',
     (key, { shows, byOffer }) => {
       const calm = watch(lab, key, shows)
-      const hinted = watch(lab, key, shows, followHint)
+      const hinted = watch(lab, key, shows, ...followHint)
       expect(calm.isShown).toBe(false)
       expect(hinted.isShown).toBe(!byOffer)
       if (!byOffer) return
       const offer = hinted.offer!
       const accept = 'act' in offer ? press(lab, offer.act) : { name: offer.label, set: offer.set as ParamValues }
-      expect(watch(lab, key, shows, followHint, [OFFER_AT, accept])).toMatchObject({ isShown: true, offer: undefined })
+      expect(watch(lab, key, shows, ...followHint, [followHint.at(-1)![0] + WATCHED, accept])).toMatchObject({
+        isShown: true,
+        offer: undefined,
+      })
     },
   )
 })
@@ -125,7 +127,7 @@ test('health checks reports only the states from which an arrow was taken', () =
     lab.diagrams.find(({ key }) => key === name)!.highlight(world, params as never, now).sources
   // Readiness fails first, so no pod is killed while it is Ready.
   expect(sourcesOf('container')).toEqual({ livenessKills: ['unready'] })
-  expect(sourcesOf('check')?.['repeats']).toEqual(['success'])
+  expect(sourcesOf('check')?.['repeats']).toEqual(['timeout', 'success'])
   const lines = ['ready', 'unready'].map((from) => ({ from, keys: ['livenessKills'] }))
   expect(lines.map((line) => hasBeenTaken(line, sourcesOf('container')))).toEqual([false, true])
 })

@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { GatewayWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { listTrackedStops } from './view/tracked-request.ts'
@@ -24,6 +25,7 @@ export const play: Playground<typeof params, GatewayWorld> = {
       }
     return undefined
   },
+  experiment,
   without,
   firstToTune: 'userRate',
 }

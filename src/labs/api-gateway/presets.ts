@@ -178,7 +178,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Break a backend, add a noisy user, and check whether legitimate requests still succeed.',
     description:
       'Four healthy backends that can serve 40 requests per second, with breakers, one retry and a per-user limit.',
     params: {

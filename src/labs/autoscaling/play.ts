@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { ScalingWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { canScale } from './view/data/system.ts'
@@ -23,6 +24,7 @@ export const play: Playground<typeof params, ScalingWorld> = {
       set: { beneath: true },
     }
   },
+  experiment,
   without,
   firstToTune: 'upper',
 }

@@ -183,7 +183,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise the request rate and watch the instances follow.',
     description:
       'Three instances serve a steady load. The autoscaler adds or removes two at a time, and each takes 15 s to start.',
     params: {

@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { PressureWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { without } from './without.ts'
@@ -16,6 +17,7 @@ export const play: Playground<typeof params, PressureWorld> = {
         }
       : undefined,
   sendOne: { act: 'sendOne', noun: 'item', stops: ({ tracked }) => tracked.stops },
+  experiment,
   without,
   firstToTune: 'capacity',
 }

@@ -159,7 +159,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Playground',
-    watch: 'Raise the consumer slowdown until the queue pauses the producers.',
     description: 'Two producers use half of the consumer’s capacity. The queue pauses them above its high watermark.',
     params: {
       offered: 5,

@@ -1,5 +1,6 @@
 import type { Playground } from '../../contract/play.ts'
 import { resolveCallSettings } from '../../kits/requests/settings.ts'
+import { experiment } from './experiment.ts'
 import type { ChainWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { without } from './without.ts'
@@ -17,6 +18,7 @@ export const play: Playground<typeof params, ChainWorld> = {
       set: { begins: 'canFinish' },
     }
   },
+  experiment,
   without,
   firstToTune: 'timeouts',
 }

@@ -171,8 +171,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch:
-      'Switch Deadline propagation off, raise the arrival rate to 15, and switch it on again when every request fails.',
     description:
       'C can serve six calls per second and receives two. Deadlines are checked, and abandoned calls are cancelled.',
     params: {

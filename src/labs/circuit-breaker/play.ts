@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { BreakerWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { without } from './without.ts'
@@ -11,6 +12,7 @@ export const play: Playground<typeof params, BreakerWorld> = {
     state === 'disabled'
       ? { text: 'The breaker is disabled, so it never opens.', label: 'Enable breaker', set: {}, act: 'reset' }
       : undefined,
+  experiment,
   without,
   firstToTune: 'openWait',
 }

@@ -186,7 +186,6 @@ export const presets: readonly BreakerPreset[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Take the backend down, or raise Connection errors, until the breaker opens.',
     description: 'A healthy backend that can serve 25 calls per second, behind a breaker that opens at five failures.',
     params: {
       arrivalRate: 4,

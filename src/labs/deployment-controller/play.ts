@@ -1,5 +1,6 @@
 import type { Playground } from '../../contract/play.ts'
 import { isDeployment } from '../../engines/rollout/rollout.ts'
+import { experiment } from './experiment.ts'
 import type { ReleaseWorld } from './model/world.ts'
 import { hasCanaryAnalysis, type params } from './params/index.ts'
 import { without } from './without.ts'
@@ -16,6 +17,7 @@ export const play: Playground<typeof params, ReleaseWorld> = {
       set: isDeployment(values) ? { pipeline: true } : { analysis: true },
     }
   },
+  experiment,
   without,
   firstToTune: 'failureLimit',
 }

@@ -163,7 +163,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise the version 2 error rate and watch the rollback.',
     description:
       'A pipeline releases one healthy version after another as a canary. Each promoted version becomes version 1 ' +
       'for the next release.',

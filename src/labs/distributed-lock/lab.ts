@@ -47,6 +47,14 @@ const lab = defineLab({
     overviewDiagram: ({ service }) => (service === 'election' ? 'election' : 'life'),
     systemHeight: 216,
     isScene: true,
+    offers: {
+      acquisition: {
+        when: ({ pauseRate }, taken) => pauseRate === 0 && !taken('acquisition.retry'),
+        text: 'No client has had to retry yet.',
+        label: 'Add random pauses',
+        set: { pauseRate: 0.4 },
+      },
+    },
     inactive: {
       election: { when: ({ service }) => service !== 'election', set: { service: 'election' } },
       client: { when: ({ service }) => service === 'election', set: { service: params.service.default } },

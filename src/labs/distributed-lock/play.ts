@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import { hasTokens } from './model/config.ts'
 import type { LockWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
@@ -27,6 +28,7 @@ export const play: Playground<typeof params, LockWorld> = {
     }
   },
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracked }) => tracked.stops },
+  experiment,
   without,
   firstToTune: 'ttl',
 }

@@ -225,7 +225,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Playground',
-    watch: 'Raise the pause rate until a holder outlasts its TTL.',
     description: 'Three clients share one lock. Heartbeats renew it, and the storage checks fencing tokens.',
     params: {
       ...steady,

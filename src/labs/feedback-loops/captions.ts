@@ -189,7 +189,10 @@ export const explanations = [
   explainCaption(collapsed, (_, { present }) => explainOverload(present)),
   explainCaption(throttling, (_, { present }) => ({
     causes: listCauses(present),
-    rule: 'Clients drop some requests themselves once fewer than half of those in the last 10 s have succeeded.',
+    rule:
+      present.params.late === 'limit'
+        ? 'Clients drop the requests that exceed their concurrency limit, which falls when responses are slow.'
+        : 'Clients drop some requests themselves once fewer than half of those in the last 10 s have succeeded.',
   })),
   explainCaption(retrying, (_, { present }) => ({
     causes: listCauses(present),

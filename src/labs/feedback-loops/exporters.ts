@@ -5,7 +5,7 @@ import { apiServer, envoySchema, TESTED_NGINX, validated } from '../../formats/e
 import { envoyClusterFields } from '../../kits/exporters/cluster.ts'
 import { ANY_METHOD_WARNING } from '../../kits/exporters/retry/mesh.ts'
 import { NOMINAL_CAPACITY } from './model/index.ts'
-import { type FeedbackParams, params } from './params.ts'
+import { type FeedbackParams, isThrottled, params } from './params.ts'
 
 /** Queue length that can be served within the timeout, less a 20% safety margin, up to the configured capacity. */
 const maxUsefulQueue = ({ room, timeout }: FeedbackParams): number =>
@@ -101,7 +101,7 @@ const hpa = ({ strength }: FeedbackParams): string =>
 /** Lists the stabilising feedback loops of a run that a proxy or client configuration cannot provide. */
 const missingLoops = ({ late, waiting }: FeedbackParams): readonly string[] =>
   applicable(
-    late === 'less' && 'This file cannot express client-side throttling.',
+    isThrottled({ late }) && 'This file cannot express client-side throttling.',
     waiting === 'added' && 'This file does not add capacity. Use the Kubernetes HPA export for that.',
   )
 
@@ -131,7 +131,7 @@ const nginxLimitations = (values: FeedbackParams): readonly string[] =>
 const hpaLimitations = (values: FeedbackParams): readonly string[] =>
   applicable(
     values.waiting !== 'added' && 'This run does not add capacity, so an autoscaler does not reproduce it.',
-    (hasBudget(values) || hasQueueLimit(values) || values.late === 'less') &&
+    (hasBudget(values) || hasQueueLimit(values) || isThrottled(values)) &&
       'An HPA cannot express a retry budget, a queue limit or client-side throttling.',
   )
 

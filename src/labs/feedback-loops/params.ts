@@ -16,12 +16,19 @@ export const params = defineParams({
   ...group('mechanism', {
     late: choice(
       'again',
-      'Client response to failure',
+      'Client response',
       'How clients react when a request times out or fails.',
       {
         again: ['Retry', 'Reinforcing (positive) feedback: timeouts cause retries, which cause more timeouts.'],
         none: ['Give up', 'No feedback: failures do not affect the load.'],
-        less: ['Throttle', 'Balancing (negative) feedback: timeouts make clients send fewer requests.'],
+        less: [
+          'Throttle on failures',
+          'Balancing (negative) feedback that acts late: clients send less once most requests fail.',
+        ],
+        limit: [
+          'Throttle on latency',
+          'Balancing (negative) feedback that acts early: slow responses lower a concurrency limit (AIMD).',
+        ],
       },
       { as: 'menu' },
     ),
@@ -101,3 +108,5 @@ export const params = defineParams({
 })
 
 export type FeedbackParams = Values<typeof params>
+
+export const isThrottled = ({ late }: Pick<FeedbackParams, 'late'>): boolean => late === 'less' || late === 'limit'

@@ -1,6 +1,7 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { FeedbackWorld } from './model/index.ts'
-import type { params } from './params.ts'
+import { isThrottled, type params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, FeedbackWorld> = {
@@ -8,13 +9,14 @@ export const play: Playground<typeof params, FeedbackWorld> = {
   metrics: ['late', 'repeated'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off({ late, tries, waiting }) {
-    if (waiting !== 'fixed' || late === 'less' || (late === 'again' && tries > 0)) return undefined
+    if (waiting !== 'fixed' || isThrottled({ late }) || (late === 'again' && tries > 0)) return undefined
     return {
       text: 'There is no feedback loop: failures change neither the load nor the capacity.',
       label: 'Enable retries',
       set: { late: 'again', tries: Math.max(1, tries) },
     }
   },
+  experiment,
   without,
   firstToTune: 'tries',
 }

@@ -98,7 +98,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise the arrival rate until requests time out, then find how far it must fall.',
     description: 'The service runs at less than a third of its capacity, and clients retry a failed request twice.',
     params: { arrivalRate: 85, tries: 2, room: 500, actsAfter: 1000 },
     acts: [],

@@ -1,6 +1,6 @@
 import type { Probe } from '../../contract/chart.ts'
 import { counter, gauge, timeUntil } from '../../contract/declare.ts'
-import { backlogSeconds, counterIncrease, type FeedbackWorld } from './model/index.ts'
+import { backlogSeconds, counterIncrease, countPending, type FeedbackWorld } from './model/index.ts'
 import type { params } from './params.ts'
 
 /** Number of evaluations per second and per minute. */
@@ -20,7 +20,7 @@ export const probes = {
   most: gauge('Peak capacity', '/s', ({ peakCapacity }) => peakCapacity),
   work: gauge('Queued work', 'ms', (world) => backlogSeconds(world) * 1000),
   share: gauge('Success rate', 'share', ({ answered, lost }) => answered / (answered + lost || NaN)),
-  pending: gauge('Pending requests', '', ({ answered, lost, users }) => users - answered - lost),
+  pending: gauge('Pending requests', '', countPending),
   lately: gauge('Success rate, last minute', 'share', successRateOver(EVALUATIONS_PER_MINUTE)),
   recent: gauge('Success rate, last 5 s', 'share', successRateOver(5 * EVALUATIONS_PER_SECOND)),
   late: gauge('Total failed requests', '', ({ lost }) => lost),

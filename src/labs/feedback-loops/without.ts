@@ -1,14 +1,16 @@
 import { defineWithout, successFigures } from '../../contract/without.ts'
 import type { FeedbackWorld } from './model/index.ts'
-import type { params } from './params.ts'
+import { isThrottled, type params } from './params.ts'
 
 /** The same load when failures change neither the load nor the capacity. */
 export const without = defineWithout<typeof params, FeedbackWorld>({
   name({ late, waiting }) {
     if (waiting !== 'fixed') return late === 'none' ? 'capacity feedback' : 'feedback loops'
-    return late === 'less' ? 'throttling' : 'retries'
+    return isThrottled({ late }) ? 'throttling' : 'retries'
   },
   set: { late: 'none', waiting: 'fixed' },
+  // This throttle is offered as the cure for a retry storm, so it is compared with clients that go on retrying.
+  removeSafeguard: ({ late, waiting }) => (late === 'limit' && waiting === 'fixed' ? { late: 'again' } : undefined),
   isOff: ({ late, tries, waiting }) => waiting === 'fixed' && (late === 'none' || (late === 'again' && tries === 0)),
   hint: ({ errors }) => (errors === 0 ? 'Raise the error rate, or pause the service.' : ''),
   gains: {

@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { GossipWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { without } from './without.ts'
@@ -12,6 +13,7 @@ export const play: Playground<typeof params, GossipWorld> = {
       ? { text: 'Failure detection is off, so no node notices a crash.', label: 'Enable SWIM', set: { watch: 'swim' } }
       : undefined,
   sendOne: { act: 'sendOne', noun: 'rumor', stops: ({ tracked }) => tracked.stops },
+  experiment,
   without,
   firstToTune: 'k',
 }

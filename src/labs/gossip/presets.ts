@@ -154,7 +154,6 @@ export const presets: readonly GossipPreset[] = [
   {
     key: PLAY,
     title: 'Playground',
-    watch: 'Raise the message loss until a rumor misses a node.',
     description:
       'Twelve nodes spread a new rumor every 6 s. Each sends it ten times and then stops, while SWIM detects failures.',
     params: {

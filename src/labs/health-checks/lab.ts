@@ -26,7 +26,7 @@ const lab = defineLab({
   number: 7,
   title: 'Health checks',
   question: 'Is this service healthy, and what should happen when it is not?',
-  semantics: 7,
+  semantics: 8,
   corrections,
   digestKeys,
   params,
@@ -48,13 +48,6 @@ const lab = defineLab({
     overviewDiagram: () => 'container',
     systemHeight: 200,
     isScene: true,
-    offers: {
-      check: {
-        when: (_, taken) => !taken('check.fails') && !taken('check.timesOut'),
-        text: 'Every check has passed. A hung pod fails its probes, but not the checks behind them.',
-        act: 'dbDown',
-      },
-    },
   },
   play,
   dials: ['arrivalRate', 'hungShare'],

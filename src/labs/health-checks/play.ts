@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { HealthWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { without } from './without.ts'
@@ -29,6 +30,7 @@ export const play: Playground<typeof params, HealthWorld> = {
       set: { liveReads: 'own' },
     }
   },
+  experiment,
   without,
   firstToTune: 'readyFall',
 }

@@ -185,7 +185,6 @@ export const presets: readonly HealthPreset[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise the share of hung pods and watch the probes find them.',
     description:
       'Three services have two pods each. Readiness probes take a failing pod out of rotation, and liveness probes ' +
       'restart it. Probes share the request threads.',

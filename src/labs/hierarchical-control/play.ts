@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { BudgetWorld } from './model/index.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
@@ -15,6 +16,7 @@ export const play: Playground<typeof params, BudgetWorld> = {
           set: { way: 'handed' },
         }
       : undefined,
+  experiment,
   without,
   firstToTune: 'reportEvery',
 }

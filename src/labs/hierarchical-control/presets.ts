@@ -81,7 +81,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise the hotspot multiplier and watch the quota follow the load.',
     description:
       'Four lightly loaded cells each ask for twice their demand, which absorbs a small moving hotspot. A cell ' +
       'without a lease rejects its requests.',

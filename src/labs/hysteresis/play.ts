@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { SwitchingWorld } from './model/index.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
@@ -14,6 +15,7 @@ export const play: Playground<typeof params, SwitchingWorld> = {
       set: { band: 0.1 },
     }
   },
+  experiment,
   without,
   firstToTune: 'band',
 }

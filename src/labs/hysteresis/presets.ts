@@ -119,7 +119,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise the noise, then the utilization to 65%, and see which switch flaps.',
     description: 'The spare pool is needed above 60% utilization. Your switch turns it on above 72% and off below 48%.',
     params: { threshold: 0.6, band: 0.12, level: 0.54, noise: 0.03 },
     acts: [],

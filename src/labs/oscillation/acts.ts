@@ -10,13 +10,13 @@ const byHand = {
 
 /** Actions that the user can trigger during a run. */
 export const acts: Readonly<Record<string, Act<typeof params, LoopEvent>>> = {
-  more: act('load', 'Raise load 20%', 'Sets the load to 1,200 requests per second.', {
+  more: act('load', 'Set load to 1,200/s', 'Sets the load to 1,200 requests per second.', {
     icon: 'zap',
     key: '1',
     flag: 'more load',
     sets: { load: 1200 },
   }),
-  less: act('load', 'Lower load 20%', 'Sets the load to 800 requests per second.', {
+  less: act('load', 'Set load to 800/s', 'Sets the load to 800 requests per second.', {
     icon: 'minus',
     key: '2',
     flag: 'less load',

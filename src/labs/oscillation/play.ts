@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { LoopWorld } from './model/index.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
@@ -14,6 +15,7 @@ export const play: Playground<typeof params, LoopWorld> = {
           set: { rule: 'share' },
         }
       : undefined,
+  experiment,
   without,
   firstToTune: 'cure',
 }

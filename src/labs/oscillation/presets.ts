@@ -118,7 +118,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise the metric delay until the instance count swings, then choose a mitigation.',
     description:
       'The controller sees fresh metrics and follows the load. With a delay, a little noise is enough to start an oscillation.',
     params: { delay: 0, gain: 0.8, noise: 0.3, derivativeTime: 0.5 },

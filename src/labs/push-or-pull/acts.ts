@@ -23,7 +23,7 @@ export const acts: Readonly<Record<string, Act<typeof params, FleetEvent>>> = {
   }),
   kill: act(
     'faults',
-    'Kill workers',
+    'Kill workers, stop changes',
     'Each agent loses a worker about every 20 s. The random changes stop, because a new command would hide the drift.',
     { icon: 'zap', key: 'k', flag: 'workers die, changes stop', sets: { lifetime: 20_000, changes: 0 } },
   ),
@@ -32,6 +32,12 @@ export const acts: Readonly<Record<string, Act<typeof params, FleetEvent>>> = {
     key: 'h',
     flag: 'workers stop dying',
     sets: { lifetime: 0 },
+  }),
+  resume: act('faults', 'Stop killing, resume changes', 'Ends the worker failures, and sets 24 changes per minute.', {
+    icon: 'rotate-ccw',
+    key: 'u',
+    flag: 'deaths end, changes resume',
+    sets: { lifetime: 0, changes: 24 },
   }),
   away: act(
     'faults',

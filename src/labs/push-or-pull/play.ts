@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { FleetWorld } from './model/world.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
@@ -16,6 +17,7 @@ export const play: Playground<typeof params, FleetWorld> = {
         }
       : undefined,
   sendOne: { act: 'sendOne', noun: 'change', stops: ({ tracked }) => tracked.stops },
+  experiment,
   without,
   firstToTune: 'resyncEvery',
 }

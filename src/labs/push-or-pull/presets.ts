@@ -99,12 +99,11 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Playground',
-    watch: 'Press Kill workers and compare which strategies replace them.',
     description: 'The desired state of twenty agents changes every few seconds. No message is lost and no worker dies.',
     params: { ...noWorkerFailures, agents: 20, changes: 24, way: 'watch', loss: 0, latency: 300, pullEvery: 2000 },
     acts: [],
     seed: 9,
-    fault: ['kill', 'spare'],
+    fault: ['kill', 'resume'],
     shows: { by: 30_000, parts: { 'controller.changes': 4, 'watch.told': 80 } },
   },
 ]

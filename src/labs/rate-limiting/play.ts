@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { LimiterWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { playLimits } from './presets.ts'
@@ -19,6 +20,7 @@ export const play: Playground<typeof params, LimiterWorld> = {
       : isUnlimited(values)
         ? { text: 'The limit is too high to protect the backend.', label: 'Set a limit', set: playLimits }
         : undefined,
+  experiment,
   without,
   firstToTune: 'capacity',
 }

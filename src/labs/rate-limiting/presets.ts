@@ -246,7 +246,6 @@ export const presets: readonly LimiterPreset[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise Request rate until calls are rejected.',
     description:
       'Two calls per second meet a limit of four per second, with bursts of up to 12. Select another limiter to compare.',
     params: {

@@ -1,5 +1,6 @@
 import type { Playground } from '../../contract/play.ts'
 import { hasSafeQuorums } from '../../engines/raft/quorums.ts'
+import { experiment } from './experiment.ts'
 import type { ClusterWorld } from './model/world.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
@@ -18,6 +19,7 @@ export const play: Playground<typeof params, ClusterWorld> = {
     }
   },
   sendOne: { act: 'sendOne', noun: 'write', stops: ({ tracked }) => tracked.stops },
+  experiment,
   without,
   firstToTune: 'electionTimeout',
 }

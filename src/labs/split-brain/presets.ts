@@ -155,7 +155,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Playground',
-    watch: 'Partition the network to get two leaders, or raise the message loss.',
     description: 'Five nodes with majority quorums commit a few writes per second. The leader’s disk can sustain 15.',
     params: { writeRate: 3, readRate: 0, latency: 50, heartbeat: 200, diskRate: 15, checkQuorum: false },
     acts: [],

@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { HerdWorld } from './model/world.ts'
 import { type params, resolveCacheSettings } from './params.ts'
 import { without } from './without.ts'
@@ -15,6 +16,7 @@ export const play: Playground<typeof params, HerdWorld> = {
           set: { profile: 'own', scope: 'shared' },
         }
       : undefined,
+  experiment,
   without,
   firstToTune: 'ttl',
 }

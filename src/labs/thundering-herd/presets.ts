@@ -141,7 +141,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise Clients until refreshes overload the database, then try a shared lock.',
     description:
       'Twenty servers read one key and refresh it shortly before it expires. Each server runs at most one query for it.',
     params: {

@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { ShaperWorld } from './model/world.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
@@ -15,6 +16,7 @@ export const play: Playground<typeof params, ShaperWorld> = {
         }
       : undefined,
   sendOne: { act: 'sendOne', noun: 'packet', stops: ({ tracked }) => tracked.stops },
+  experiment,
   without,
   firstToTune: 'shapedTo',
 }

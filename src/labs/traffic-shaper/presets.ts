@@ -178,7 +178,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Playground',
-    watch: 'Raise the uploads, then switch the scheduler to FIFO.',
     description: 'Two calls and a video share a shaped 4 Mbit/s link. Strict priority sends voice packets first.',
     params: {
       lineRate: 4,

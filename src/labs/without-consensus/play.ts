@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { ShopWorld } from './model/world.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
@@ -7,6 +8,7 @@ export const play: Playground<typeof params, ShopWorld> = {
   charts: ['sold', 'counted', 'things', 'stale', 'beliefs'],
   metrics: ['bad', 'refused'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracked }) => tracked.stops },
+  experiment,
   without,
   firstToTune: 'gossipEvery',
 }

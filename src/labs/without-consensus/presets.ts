@@ -96,7 +96,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Playground',
-    watch: 'Raise the request rate until the tickets of each 15 s sale sell out.',
     description: 'Five shops start a new sale of 60 tickets every 15 s. Demand is too low to sell them all.',
     params: { rate: 2, saleEvery: 15_000, latency: 50 },
     acts: [],

@@ -1,12 +1,11 @@
 import '../../load-on-demand.ts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { type HintStage, nextHintStage } from '../../../src/app/features/play/summary/hint.ts'
+import { describeHint, type HintStage, nextHintStage } from '../../../src/app/features/play/summary/hint.ts'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
 import { useBaselineRun } from '../../../src/app/state/run/baseline-store.ts'
 import { resetExperiment, setWithout, stopComparing } from '../../../src/app/state/run/compare.ts'
 import { dragParam } from '../../../src/app/state/run/drag.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
-import { explainSentence } from '../../../src/app/state/run/inspection.ts'
 import { followSlowerRun } from '../../../src/app/state/run/pace.ts'
 import { pause, play, seek } from '../../../src/app/state/run/playback.ts'
 import {
@@ -183,16 +182,17 @@ test('a link opens the same comparison, and another scenario ends it', async () 
   expect(frame().params['high']).toBe(high)
 })
 
-test('the hint leads from the fault through Why, Without and the replay, and starts over with the run', async () => {
-  let stage: HintStage = 'break'
+test('the hint leads through the experiment, Without and the replay, and starts over with the run', async () => {
+  let stage: HintStage = 'experiment'
   const unsubscribe = useSession.subscribe((state) => {
     stage = nextHintStage(stage, state)
   })
-  const seen: HintStage[] = []
+  const seen: (string | undefined)[] = []
   for (const gesture of [
-    () => triggerAction('stop'),
-    () => seek(8000),
-    explainSentence,
+    () => setParam('slowdown', 6),
+    () => seek(15_000),
+    () => setParam('slowdown', 1),
+    () => seek(25_000),
     () => setWithout(true),
     () => setWithout(false),
     () => setParam('high', lowered),
@@ -201,10 +201,21 @@ test('the hint leads from the fault through Why, Without and the replay, and sta
     restartRun,
   ]) {
     await act(gesture)
-    seen.push(stage)
+    seen.push(describeHint(stage, lab, session())?.split('**')[1])
   }
   unsubscribe()
-  expect(seen).toEqual(['break', 'why', 'without', 'change', 'change', 'replay', 'tune', 'again', 'break'])
+  expect(seen).toEqual([
+    'Play',
+    'Consumer slowdown',
+    'Play',
+    'Without backpressure',
+    'Capacity',
+    'Capacity',
+    'Replay with these settings',
+    'Keep',
+    'Why?',
+    'Consumer slowdown',
+  ])
 })
 
 test('playback waits until the second run has opened, and never leaves it behind', async () => {

@@ -79,3 +79,9 @@ test('pending requests count as neither succeeded nor failed', () => {
   expect([share, late]).toEqual([1, 0])
   expect(pending).toBeGreaterThan(300)
 })
+
+test.each([330, 600])('a throttle on latency ends a collapse and settles near capacity at %i/s', (arrivalRate) => {
+  expect(answered({ arrivalRate, room: 500 }, [{ at: 15_000, set: { late: 'limit' } }], 20, 30, 1)).toBeGreaterThan(
+    2900,
+  )
+})

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
+import { partRegistry } from '../../../src/labs/health-checks/diagrams/parts.ts'
 import { healthChecks as lab } from '../../../src/labs/health-checks/lab.ts'
+import { openPlay, playUntil } from '../../contract/play-session.ts'
 import { watchPlay } from '../watch-play.ts'
 
 test('hung pods hang again after each restart, and a restart cures them once the share is lowered', () => {
@@ -18,4 +20,11 @@ test.each([
   [6000, 'refused'],
 ])('with every pod hung, a request at %d ms ends as %s', (at, outcome) => {
   expect(watchPlay(lab, { hungShare: 1 }, { at, do: 'sendOne' })(12).ending?.outcome).toBe(outcome)
+})
+
+test('no check of a hung pod passes', () => {
+  const { tally } = playUntil(lab, openPlay(lab, { hungShare: 1, liveReads: 'none' }), 10)
+  const { passes, timesOut } = partRegistry.parts.check
+  expect(tally.counts[passes]).toBe(0)
+  expect(tally.counts[timesOut]).toBeGreaterThan(0)
 })

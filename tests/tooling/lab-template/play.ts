@@ -1,4 +1,5 @@
 import type { Playground } from '../../../src/contract/play.ts'
+import { experiment } from './experiment.ts'
 import type { BulkheadWorld } from './model/world.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
@@ -7,5 +8,6 @@ import { without } from './without.ts'
 export const play: Playground<typeof params, BulkheadWorld> = {
   charts: ['concurrency', 'requests'],
   metrics: ['succeeded', 'rejected'],
+  experiment,
   without,
 }

@@ -44,7 +44,6 @@ export const presets: readonly Preset<typeof params>[] = [
   {
     key: PLAY,
     title: 'Play',
-    watch: 'Raise Service time until the bulkhead is full.',
     description: 'A fast service that stays well below its concurrency limit.',
     params: { serviceTime: 80, limit: 8 },
     seed: 1,

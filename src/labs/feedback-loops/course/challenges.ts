@@ -1,5 +1,5 @@
 import type { Challenge } from '../../../contract/challenge.ts'
-import type { params } from '../params.ts'
+import { isThrottled, type params } from '../params.ts'
 import { pauseAction } from '../presets.ts'
 
 const seeds = [1, 2, 3, 4, 5]
@@ -20,7 +20,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     controls: ['late', 'tries', 'tryAfter', 'budget'],
     screen: { chart: 'calls', diagram: 'condition' },
     explain(_missed, { late, tries, budget }, { work = 0, lately = 0 }) {
-      if (late === 'less')
+      if (isThrottled({ late }))
         return (
           'Clients respond to failures by sending less instead of retrying, ' +
           'so no failed attempt is ever made up for.'

@@ -2,7 +2,7 @@ import { formatDuration, formatQuantity, formatRoundedDuration } from '../../../
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { backlogSeconds, counterIncrease, type FeedbackWorld } from '../model/index.ts'
-import type { params } from '../params.ts'
+import { isThrottled, type params } from '../params.ts'
 import { EVALUATIONS_PER_SECOND } from '../probes.ts'
 
 function requestRates(world: FeedbackWorld): Highlight {
@@ -62,7 +62,7 @@ export const diagrams: readonly Diagram<typeof params, FeedbackWorld>[] = [
     tab: 'Request path',
     highlight: requestRates,
     describeMove: describeRequest,
-    omits: ({ late }) => [...(late === 'less' ? [] : ['holds']), ...(late === 'again' ? [] : ['again'])],
+    omits: ({ late }) => [...(isThrottled({ late }) ? [] : ['holds']), ...(late === 'again' ? [] : ['again'])],
   },
   {
     key: 'condition',

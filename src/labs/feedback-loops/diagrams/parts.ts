@@ -91,8 +91,8 @@ const call = defineFlow({
       from: 'user',
       to: 'lost',
       label: 'throttled',
-      description: 'The client drops the request locally because too few recent requests succeeded.',
-      reason: 'Too few recent attempts succeeded, so the client dropped it without sending it.',
+      description: 'The client drops the request locally because recent attempts failed or were slow.',
+      reason: 'Recent attempts failed or were slow, so the client dropped it without sending it.',
     },
     answers: {
       from: 'line',

@@ -6,6 +6,8 @@ import {
   type ThrottleConfig,
   tryAdmitRequest,
 } from '../../../engines/adaptive-throttle.ts'
+import { type LimitConfig, netflixDefaults } from '../../../engines/backpressure/limit/config.ts'
+import { createEstimate, updateLimit } from '../../../engines/backpressure/limit/estimate.ts'
 import {
   acquireRetry,
   createRetryBudget,
@@ -39,6 +41,9 @@ const MIN_REQUESTS = 10
 
 /** Adaptive throttling from Google's SRE book, chapter 21, with a shorter window. */
 const throttling: ThrottleConfig = { multiplier: 2, windowTime: 10_000, windowBuckets: 10 }
+const aimd = netflixDefaults('aimd')
+/** The limit can double before a slow response reports it, so it backs off well before requests time out. */
+const limitOf = ({ timeout }: FeedbackParams): LimitConfig => ({ ...aimd, timeout: timeout / 5 })
 /** Finagle's retry budget without the minimum retry allowance. */
 const budgetOf = ({ budget }: FeedbackParams): RetryBudgetPolicy => ({
   rule: 'requests',
@@ -60,6 +65,7 @@ const createWorld = (now: Millis) => ({
     timeouts: new Int32Array(),
   }),
   throttle: createThrottle(throttling, now),
+  concurrency: createEstimate(aimd, 0),
   budget: createRetryBudget({ rule: 'none' }),
   state: 'steady' as 'steady' | 'strained' | 'collapsed',
   capacity: NOMINAL_CAPACITY,
@@ -120,12 +126,20 @@ function reserveNumber({ requests }: FeedbackWorld): number {
   return requests.reservedNumber
 }
 
+export const countPending = ({ answered, lost, users }: FeedbackWorld): number => users - answered - lost
+
+/** Whether the clients send a new request, which already counts as pending. */
+function admit(world: FeedbackWorld, { now, params, random }: FeedbackContext): boolean {
+  if (params.late === 'limit') return countPending(world) <= world.concurrency.limit
+  return params.late !== 'less' || tryAdmitRequest(world.throttle, throttling, now, random.callers.uniform())
+}
+
 function sendAttempt(world: FeedbackWorld, attempt: number, ctx: FeedbackContext): void {
-  const { now, params, random } = ctx
+  const { now, params } = ctx
   if (attempt === 1) {
     world.users += 1
     recordRequest(world.budget, budgetOf(params), now)
-    if (params.late === 'less' && !tryAdmitRequest(world.throttle, throttling, now, random.callers.uniform())) {
+    if (!admit(world, ctx)) {
       world.held += 1
       world.lost += 1
       ctx.recordPart(call.holds, world.requests.reservedNumber)
@@ -144,9 +158,12 @@ function onAttemptEnd(world: FeedbackWorld, row: number, outcome: Outcome, ctx: 
   const { now, params, random } = ctx
   const attempt = calls.attempt[row]!
   const number = calls.number[row]!
+  const latency = now - calls.sentAt[row]!
+  if (params.late === 'limit')
+    updateLimit(world.concurrency, limitOf(params), latency, countPending(world), outcome === REFUSED, 0)
   if (outcome === OK) {
     world.answered += 1
-    ctx.recordPart(call.answers, number, now - calls.sentAt[row]!)
+    ctx.recordPart(call.answers, number, latency)
     trackEdge(world.tracking, number, 'answers', now)
     if (params.late === 'less') recordAccepted(world.throttle, throttling, now)
     return

@@ -4,7 +4,7 @@ import { Node } from '../../../view/scene/Node.tsx'
 import { Route } from '../../../view/scene/Route.tsx'
 import type { PlaceMarkers } from '../../../view/scene/traffic.ts'
 import type { Point } from '../../../view/system/LaneMarkers.tsx'
-import type { FeedbackParams } from '../params.ts'
+import { type FeedbackParams, isThrottled } from '../params.ts'
 import type { LoopViewData } from './data.ts'
 
 interface ClientLoopProps {
@@ -44,7 +44,7 @@ export function ClientLoop({ back, place, road, settings, system, x }: ClientLoo
     label: 'right',
     object: 'loop budget',
   } as const
-  if (settings.late === 'less') {
+  if (isThrottled(settings)) {
     const tone = held > 0 ? 'fine' : undefined
     return (
       <>

@@ -13,7 +13,15 @@ import type { CheckDue, CheckResponse, CheckTimeout } from './events.ts'
 import { FAILED, PASSED, recordResult, TIMED_OUT } from './results.ts'
 import { getStatusLevel, ROWS_PER_SERVICE, recordStatusLevel } from './strips.ts'
 import { API, CHECK_COUNT, checkNames, dependencies, getServiceIndex, SERVICE_COUNT } from './topology.ts'
-import { getCheckState, type HealthContext, type HealthWorld, LEAKING, type Replica, sourceIndex } from './world.ts'
+import {
+  getCheckState,
+  type HealthContext,
+  type HealthWorld,
+  HUNG,
+  LEAKING,
+  type Replica,
+  sourceIndex,
+} from './world.ts'
 
 const parts: Readonly<Record<CheckEdge, Part>> = partRegistry.parts.check
 
@@ -85,6 +93,11 @@ export function handleCheckDue(world: HealthWorld, event: CheckDue, ctx: HealthC
   world.totals.checkRuns += 1
   // If probes run the checks themselves, background runs only feed the dashboard and add no load.
   executeCheck(world, ctx, host, source, params.checkMode === 'background' ? params.checkCost : 0)
+  // A hung process finishes no check, whatever the dependency responds.
+  if (world.replicas[host]!.fault === HUNG) {
+    dependencyResponse.after = Infinity
+    dependencyResponse.failure = { reason: 'hung', host }
+  }
   const { after, good, failure } = dependencyResponse
   world.replicas[host]!.pendingFailures[source] = failure
   if (after <= config.timeout) {
@@ -169,7 +182,7 @@ function recordCause(world: HealthWorld, ctx: HealthContext, host: number, sourc
   const { causes, replicas } = world
   const dependency = source - 1
   const cause =
-    dependency < 0
+    dependency < 0 || replicas[host]!.fault === HUNG
       ? (replicas[host] as Replica).faultEvent
       : Math.max(
           causes.dependency[dependency] as number,

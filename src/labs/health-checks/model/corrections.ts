@@ -43,4 +43,9 @@ export const corrections: readonly Correction<typeof params>[] = [
   flowchartCorrection(5),
   codeCorrection(6, ['lbRise', 'lbFall']),
   readingCorrection(7),
+  {
+    semantics: 8,
+    description: 'The background checks of a hung process now time out instead of passing.',
+    affects: (run) => run.performs('hang') || run.ever(({ hungShare }) => hungShare > 0),
+  },
 ]

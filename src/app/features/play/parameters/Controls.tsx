@@ -5,6 +5,7 @@ import { STACKED_LAYOUT_QUERY } from '../../../state/page/panels.ts'
 import { setSecondRunParam, useEditedRun } from '../../../state/run/compare.ts'
 import { dragParam } from '../../../state/run/drag.ts'
 import { setParams } from '../../../state/run/run.ts'
+import { useMarkedControl } from '../../../state/session/experiment.ts'
 import { getTuning, useSession } from '../../../state/session/session.ts'
 import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { ImpliedParamsChoice } from '../../../ui/controls/ImpliedParamsChoice.tsx'
@@ -32,6 +33,7 @@ export function Controls({ lab, names, qualified = false }: ControlsProps) {
   // A wide screen has the trade-off in the right column.
   const isStacked = useMediaQuery(STACKED_LAYOUT_QUERY)
   const tuned = useAfterRelease(useSession((state) => (isStacked ? getTuning(state)?.setting : undefined)))
+  const marked = useMarkedControl('set')
   return names
     .filter((name) => isSettingVisible(lab, name, values))
     .map((name) => {
@@ -41,7 +43,7 @@ export function Controls({ lab, names, qualified = false }: ControlsProps) {
         : lab.params[name]
       const reason = values[name] === baseline[name] ? undefined : param.whyIneffective?.(values)
       return (
-        <div key={name} data-param={name}>
+        <div key={name} data-param={name} data-marked={name === marked || undefined}>
           <Control name={name} param={param} values={values} baseline={baseline} />
           {name === tuned && <TradeOff lab={lab} setting={name} />}
           {warning && <WarningNote lab={lab} warning={warning} values={values} />}

@@ -7,6 +7,7 @@ import type { Frame } from '../../../../worker/protocol.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { nextTransition } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
+import { useMarkedControl } from '../../../state/session/experiment.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { dismissNoticesByTitle, type Session, showTextNotice, useSession } from '../../../state/session/session.ts'
 import { getActionIcon } from '../../../ui/controls/icons.ts'
@@ -84,6 +85,7 @@ export function FaultButton({ lab, fault }: { readonly lab: AnyLab; readonly fau
   const name = useSession((state) =>
     fault ? currentFaultAction(lab, fault, state.frame, selection) : findMainAction(lab, state, selection),
   )
+  const marked = useMarkedControl('press')
   const declared = name === undefined ? undefined : (lab.acts[name] as Act<Params, unknown> | undefined)
   if (name === undefined || !declared) return null
   const { help, icon, key } = declared
@@ -92,6 +94,7 @@ export function FaultButton({ lab, fault }: { readonly lab: AnyLab; readonly fau
     <button
       type="button"
       className="button fault-button"
+      data-marked={name === marked || undefined}
       data-hint={key ? `${help} (${key.toUpperCase()})` : help}
       onClick={() => void triggerAction(name)}
       draggable

@@ -5,22 +5,22 @@ import { useSession } from '../../../state/session/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { useScenarioSummary } from './Headline.tsx'
 import { PausePointActions } from './PausePointActions.tsx'
-import { useNextHint } from './store.ts'
+import { PlayHint } from './PlayHint.tsx'
 
 /** The lab's question and what to try. Any other scenario says what to watch, and its result at the pause point. */
 export function ScenarioSummary({ lab }: { readonly lab: AnyLab }) {
   const preset = useSession((state) => (state.design ? undefined : findPreset(lab, state.preset)))
   const isGuided = preset !== undefined && preset.key !== PLAY
-  const hint = useNextHint(lab)
-  const [headline, text] =
-    useScenarioSummary() ?? (isGuided ? [preset.watch, preset.description] : [lab.question, hint ?? preset?.watch])
+  const [headline, text] = useScenarioSummary() ?? (isGuided ? [preset.watch, preset.description] : [lab.question])
   return (
     <div className="scenario-summary" data-guided={isGuided}>
       <h3 className="headline">{headline}</h3>
-      {text && (
-        <p aria-live={isGuided ? undefined : 'polite'}>
+      {text ? (
+        <p>
           <Emphasis text={text} />
         </p>
+      ) : (
+        <PlayHint lab={lab} fallback={preset?.watch} />
       )}
       <PausePointActions />
     </div>

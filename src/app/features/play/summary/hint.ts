@@ -1,50 +1,23 @@
-import type { Millis } from '../../../../base/units.ts'
 import { listMainSettings } from '../../../../contract/display/layout.ts'
+import { formatParamValue } from '../../../../contract/display/text.ts'
+import type { ExperimentGesture, ExperimentProgress } from '../../../../contract/experiment.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Param, ParamValues } from '../../../../contract/param.ts'
-import { playSpeedOf } from '../../../../contract/play.ts'
-import { findTrouble, isTunable } from '../../../../scenario/tuning.ts'
+import { isTunable } from '../../../../scenario/tuning.ts'
 import { canTune } from '../../../state/run/tuning.ts'
+import { selectExperiment } from '../../../state/session/experiment.ts'
 import type { Session } from '../../../state/session/session.ts'
 
-/** What the hint suggests, in the order of Play's loop. */
-const stages = ['break', 'why', 'without', 'change', 'replay', 'tune', 'again'] as const
+/** The experiment, and then what the hint suggests after it. */
+export type HintStage = 'experiment' | 'without' | 'tune' | 'done'
 
-export type HintStage = (typeof stages)[number]
-
-/** Returns the furthest stage that the screen shows the user to have reached. */
-function readStage(session: Session, troubleAt: Millis): HintStage {
-  const { comparison, why } = session
-  if (comparison.kind === 'tuning') return 'tune'
-  if (canTune(session)) return 'replay'
-  if (comparison.kind === 'without') return 'change'
-  if (why?.subject && why.subject.time >= troubleAt) return 'without'
-  return hasWorked(session, troubleAt) ? 'why' : 'break'
-}
-
-/** A fault that has done no harm in this much playback counts as absorbed by the mechanism. */
-const ABSORBED_AFTER: Millis = 12_000
-
-/** Whether the user's fault has done harm, or has been absorbed. */
-function hasWorked({ detail, frame, lab }: Session, troubleAt: Millis): boolean {
-  if (detail?.harms?.some(({ from, harm }) => harm !== undefined && from >= troubleAt)) return true
-  const latest = frame?.scenario.acts.at(-1)
-  // The outcome has no hint while the lab's own fault is present.
-  if (!lab || !frame || !latest || frame.outcome?.hint !== '') return false
-  return frame.position.time - latest.at >= ABSORBED_AFTER * playSpeedOf(lab)
-}
-
-/** Moves the hint on. It goes back only if the run has no fault any more, or if there is no change left to replay. */
-export function nextHintStage(stage: HintStage, session: Session): HintStage {
-  const { lab, frame } = session
-  if (!lab?.play || !frame || frame.underway) return stage
-  const trouble = frame.scenario.acts[findTrouble(lab, frame.scenario.acts)]
-  if (!trouble) return 'break'
-  const shown = readStage(session, trouble.at)
-  if (stages.indexOf(shown) >= stages.indexOf('replay')) return shown
-  if (stage === 'tune') return 'again'
-  if (stage === 'replay') return 'change'
-  return stages.indexOf(shown) > stages.indexOf(stage) ? shown : stage
+/** Moves the hint on. Tuning rewrites the run, so the last stage lasts until the run has no actions. */
+export function nextHintStage(stage: HintStage, { comparison, frame }: Session): HintStage {
+  if (!frame || frame.underway) return stage
+  if (frame.scenario.acts.length === 0) return 'experiment'
+  if (stage === 'done' || (stage !== 'experiment' && comparison.kind === 'tuning')) return 'done'
+  if (!frame.experiment?.conclusion) return 'experiment'
+  return stage === 'tune' || comparison.kind === 'without' ? 'tune' : 'without'
 }
 
 /** Returns the setting that the lab suggests, or else the first main setting with a slider. */
@@ -57,15 +30,36 @@ function settingToTune(lab: AnyLab, params: ParamValues): Param | undefined {
   return lab.params[name ?? main[0] ?? '']
 }
 
-/** Words a stage after the first, whose hint is the lab's own. */
-export function describeHint(stage: Exclude<HintStage, 'break'>, lab: AnyLab, params: ParamValues): string {
-  const label = settingToTune(lab, params)?.label
-  return {
-    why: 'Now press **Why?** to have the caption explained, or select an arrow and **Make it happen**.',
-    without: `Turn on **${lab.play?.without.label(params as never)}** to compare.`,
-    change: `Now try your own fix: change ${label ? `**${label}**` : 'a setting'}.`,
-    replay: 'Is that better? Turn on **Replay with these settings** to find out.',
-    tune: 'Try other values and watch the trade-off. **Keep** continues with the After run.',
-    again: 'Play on, try another fault, or **Share** this run.',
-  }[stage]
+function describeGesture(lab: AnyLab, gesture: ExperimentGesture): string {
+  if ('press' in gesture) return `Press **${lab.acts[gesture.press]!.label}**`
+  const param: Param = lab.params[gesture.set]
+  const value = formatParamValue(param, gesture.to)
+  if (param.kind === 'switch') return `Turn **${param.label}** ${value}`
+  return `Set **${param.label}** to ${param.kind === 'number' && gesture.to !== param.min ? 'about ' : ''}${value}`
+}
+
+function describeStep(lab: AnyLab, progress: ExperimentProgress, isPlaying: boolean): string {
+  const { done, gesture, isOverdue, isRepeat, isRestoring } = progress
+  const { steps } = lab.play!.experiment!
+  const { watch } = steps[done]!
+  const count = `${done + 1} of ${steps.length}:`
+  if (gesture && isRestoring) return `${count} ${describeGesture(lab, gesture)} to continue the experiment.`
+  if (gesture) return `${count} ${describeGesture(lab, gesture)}${isRepeat ? ' again' : ''}, and watch ${watch}.`
+  if (!isPlaying) return `${count} Press **Play**, and watch ${watch}.`
+  return `${count} Now watch ${watch}.${isOverdue ? ' If your other changes prevent it, **Start over**.' : ''}`
+}
+
+/** Says what to do next, or returns undefined if the page is not following an experiment. */
+export function describeHint(stage: HintStage, lab: AnyLab, session: Session): string | undefined {
+  if (session.comparison.kind === 'tuning')
+    return 'Try other values and watch the trade-off. **Keep** continues with the After run.'
+  const progress = selectExperiment(session)
+  if (!progress) return undefined
+  if (stage === 'done') return 'Try another fault and ask **Why?**, or **Share** this run.'
+  if (!progress.conclusion) return describeStep(lab, progress, session.playing)
+  const { params } = session.frame!
+  if (stage !== 'tune')
+    return `Turn on **${lab.play!.without.label(params as never)}** to compare, or select an arrow and **Make it happen**.`
+  if (canTune(session)) return 'Turn on **Replay with these settings** to see what your change gains and costs.'
+  return `Now tune it: change **${settingToTune(lab, params)?.label ?? 'a setting'}**.`
 }

@@ -75,8 +75,12 @@ export const findRecentAction = ({ decisionLog, marks }: ScalingWorld, now: Mill
     ? decisionAt(decisionLog, marks.decisionIndex)
     : undefined
 
-export const isFlapping = ({ decisionLog }: ScalingWorld, now: Millis): boolean =>
-  actionsSince(decisionLog, now - FLAPPING_WINDOW).reversals >= FLAPPING_REVERSALS
+/** Flapping has ended once the count has been steady for as long as its latest reversals took. */
+export function isFlapping({ decisionLog, marks }: ScalingWorld, now: Millis): boolean {
+  const hasFlappedSince = (time: Millis): boolean => actionsSince(decisionLog, time).reversals >= FLAPPING_REVERSALS
+  const steadyFor = now - marks.actionAt
+  return hasFlappedSince(now - FLAPPING_WINDOW) && !hasFlappedSince(marks.actionAt - steadyFor)
+}
 
 export function canScale(params: ScalingParams): boolean {
   const { min, max } = instanceLimits(params)

@@ -1,0 +1,25 @@
+import { formatCount, formatNumber } from '../../base/units.ts'
+import type { Experiment } from '../../contract/experiment.ts'
+import type { params } from './params/index.ts'
+
+export const experiment: Experiment<typeof params> = {
+  steps: [
+    {
+      set: 'slowdown',
+      to: 6,
+      within: [3, 10],
+      watch: 'the producers pause',
+      until: ({ growth, lasted }) => lasted >= 10_000 && growth('machine.presses') > 0,
+    },
+    {
+      set: 'slowdown',
+      to: 1,
+      within: [1, 1.5],
+      watch: 'the queue drain',
+      until: ({ growth, lasted, value }) => lasted >= 2000 && value('depth') <= 1 && growth('sent') > 0,
+    },
+  ],
+  conclude: (_, { value }) =>
+    `A queue should slow its producers: this one paused them ${formatCount(value('machine.presses'), 'times')}, ` +
+    `and lost ${formatNumber(value('lost'))} of ${formatCount(value('sent'), 'items')}.`,
+}

@@ -1,0 +1,32 @@
+import { formatRoundedDuration } from '../../base/units.ts'
+import type { Experiment } from '../../contract/experiment.ts'
+import type { params } from './params.ts'
+
+export const experiment: Experiment<typeof params> = {
+  steps: [
+    {
+      set: 'arrivalRate',
+      to: 200,
+      within: [170, 260],
+      watch: 'the service keep up',
+      until: ({ lasted }) => lasted >= 2000,
+    },
+    {
+      press: 'pause',
+      watch: 'a retry storm outlast the pause',
+      until: ({ growth, value }) => value('back') >= 5000 && value('recent') < 0.1 && growth('repeated') > 0,
+    },
+    { set: 'late', to: 'limit', watch: 'the storm end', until: ({ value }) => value('recent') > 0.9 },
+    {
+      set: 'arrivalRate',
+      to: 400,
+      within: [330, 550],
+      watch: 'the throttle shed the excess',
+      until: ({ lasted, rate, value }) => lasted >= 5000 && rate('answered') > 0.9 * value('capacity'),
+    },
+  ],
+  conclude: (_calm, storm, _cured, overload) =>
+    `Retries amplify: requests still failed ${formatRoundedDuration(storm.value('back'))} after the pause; ` +
+    `a throttle stabilizes: under overload, ${overload.rate('answered')} per second succeeded, ` +
+    `at a capacity of ${overload.value('capacity')}.`,
+}

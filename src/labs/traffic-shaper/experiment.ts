@@ -1,0 +1,24 @@
+import { formatDuration } from '../../base/units.ts'
+import type { Experiment } from '../../contract/experiment.ts'
+import type { params } from './params.ts'
+
+export const experiment: Experiment<typeof params> = {
+  steps: [
+    { set: 'uploads', to: 6, within: [3, 16], watch: 'voice packets go first', until: ({ lasted }) => lasted >= 2000 },
+    {
+      set: 'scheduler',
+      to: 'fifo',
+      watch: 'voice wait behind the uploads',
+      until: ({ lasted, value }) => lasted >= 2500 && value('callP99') > 150,
+    },
+    {
+      set: 'scheduler',
+      to: 'priority',
+      watch: 'the calls recover',
+      until: ({ lasted, value }) => lasted >= 1000 && value('callP99') < 20,
+    },
+  ],
+  conclude: (_, fifo, priority) =>
+    `Uploads should wait, because voice cannot: its p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
+    `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority.`,
+}

@@ -1,0 +1,25 @@
+import { formatCount } from '../../base/units.ts'
+import type { Experiment } from '../../contract/experiment.ts'
+import type { params } from './params.ts'
+
+export const experiment: Experiment<typeof params> = {
+  steps: [
+    {
+      set: 'rate',
+      to: 10,
+      within: [8, 50],
+      watch: 'the shops oversell',
+      until: ({ growth, value }) =>
+        growth('without.oversold') > 0 && value('bad') > 0 && value('least') === value('most'),
+    },
+    {
+      set: 'way',
+      to: 'rights',
+      watch: 'a sale stop at its limit',
+      until: ({ lasted, value }) => lasted >= 4000 && value('rights') >= 58,
+    },
+  ],
+  conclude: (merged, quotas) =>
+    'Replicas can agree on a count, but cannot keep a limit unless they divide it first: merging oversold ' +
+    `${formatCount(merged.value('without.oversold'), 'tickets')}, and quotas ${quotas.value('without.oversold')}.`,
+}

@@ -1,0 +1,65 @@
+import type { ExperimentGesture, SettingGesture } from '../../src/contract/experiment.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import type { ParamValue } from '../../src/contract/param.ts'
+import { playSpeedOf } from '../../src/contract/play.ts'
+import type { Command, Frame } from '../../src/worker/protocol.ts'
+import { Session } from '../../src/worker/session.ts'
+import { type Gesture, playScenario, toGesture, virtualTime } from '../contract/play-session.ts'
+
+/** How long a user usually takes to read a step and find its control, in seconds. */
+const REACTION_TIME = 3.1
+const MAX_REPEATS = 2
+
+/** A user who knows only what the worker's frames tell the page. Times are seconds of playback. */
+export class HintFollower {
+  readonly #lab: AnyLab
+  readonly #session: Session
+  frame!: Frame
+  /** What the user has done, and at which second. */
+  readonly gestures: (readonly [number, Gesture])[] = []
+
+  /** Opens Play with the seed that lies `offset` after its own. */
+  constructor(lab: AnyLab, offset = 0) {
+    this.#lab = lab
+    this.#session = new Session([lab], () => 0)
+    const scenario = playScenario(lab)
+    const position = { time: virtualTime(lab, 0), event: Infinity }
+    this.send({ kind: 'open', scenario: { ...scenario, seed: scenario.seed + offset }, position })
+  }
+
+  get progress() {
+    return this.frame.experiment!
+  }
+
+  get second(): number {
+    return (this.frame.position.time - virtualTime(this.#lab, 0)) / (1000 * playSpeedOf(this.#lab))
+  }
+
+  send(command: Command): this {
+    this.frame = this.#session.handle({ ...command, id: 1 })
+    return this
+  }
+
+  /** A negative time rewinds. */
+  wait(seconds: number): this {
+    const time = virtualTime(this.#lab, this.second + seconds)
+    return this.send({ kind: 'go', to: { time, event: Infinity }, budget: Infinity })
+  }
+
+  make(gesture: ExperimentGesture): this {
+    const { name, ...act } = toGesture(this.#lab, gesture, this.frame.params)
+    this.gestures.push([this.second, { name, ...act }])
+    return this.send({ kind: 'act', act })
+  }
+
+  /** Does what the hint asks for, and gives up at a step that is overdue. `aim` chooses where a slider ends up. */
+  followAll(pace = 1, aim = ({ to }: SettingGesture): ParamValue => to): this {
+    const { steps } = this.#lab.play!.experiment!
+    for (let made = 0; made < steps.length + MAX_REPEATS && this.progress.gesture; made += 1) {
+      const { done, gesture } = this.wait(REACTION_TIME / pace).progress
+      if (gesture) this.make('set' in gesture ? { ...gesture, to: aim({ ...steps[done], ...gesture }) } : gesture)
+      while (!this.progress.conclusion && !this.progress.gesture && !this.progress.isOverdue) this.wait(0.25)
+    }
+    return this
+  }
+}

@@ -1,0 +1,25 @@
+import { formatCount } from '../../../src/base/units.ts'
+import type { Experiment } from '../../../src/contract/experiment.ts'
+import type { params } from './params.ts'
+
+export const experiment: Experiment<typeof params> = {
+  steps: [
+    {
+      set: 'serviceTime',
+      to: 2000,
+      within: [1500, 5000],
+      watch: 'the bulkhead fill',
+      until: ({ growth }) => growth('rejected') >= 5,
+    },
+    {
+      set: 'serviceTime',
+      to: 80,
+      within: [0, 150],
+      watch: 'the rejections end',
+      steady: 'rejected',
+      until: ({ lasted }) => lasted >= 3000,
+    },
+  ],
+  conclude: (_, { value }) =>
+    `The bulkhead rejected ${formatCount(value('rejected'), 'requests')} instead of letting them pile up.`,
+}
