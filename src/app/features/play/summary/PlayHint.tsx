@@ -5,6 +5,7 @@ import { selectExperiment } from '../../../state/session/experiment.ts'
 import { subscribeToRun, useSession } from '../../../state/session/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { useAfterRelease } from '../../../ui/use-after-release.ts'
+import { describeDesignHint } from './design-hint.ts'
 import { describeHint, type HintStage, nextHintStage } from './hint.ts'
 
 /** The stage outlives the hint, which a tool's panel replaces while it is open. */
@@ -25,7 +26,9 @@ function makeGesture(): void {
 /** The experiment's present step, or its conclusion and what to try next. A lab without an experiment shows `fallback`. */
 export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fallback: string | undefined }) {
   const stage = useHintStage()
-  const text = useAfterRelease(useSession((session) => describeHint(stage, lab, session))) ?? fallback
+  const text =
+    useAfterRelease(useSession((session) => describeHint(stage, lab, session) ?? describeDesignHint(lab, session))) ??
+    fallback
   const conclusion = useAfterRelease(useSession((session) => selectExperiment(session)?.conclusion))
   const hasSteps = useSession((session) => stage === 'experiment' && selectExperiment(session) !== undefined)
   const isWaiting = useSession((session) => selectExperiment(session)?.gesture === undefined)
