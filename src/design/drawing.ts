@@ -61,7 +61,7 @@ function toEdge(design: Design, arrow: DesignRule, vocabulary: DesignVocabulary)
     message: oneLine(`${from.label} → ${to.label}${arrow.label && `: ${arrow.label}`}`),
     numbers: arrow.compared.map((named) => `${toPlaceholder(named)}:${named.unit ?? ''}`),
     reason:
-      oneLine([arrow.label, arrow.condition && `(${arrow.condition})`].filter(Boolean).join(' ')) ||
+      oneLine([arrow.label, /[<>=≤≥]/.test(arrow.condition) && `(${arrow.condition})`].filter(Boolean).join(' ')) ||
       'It has no condition',
     ...(arrow.condition !== '' && { rule: arrow.condition }),
     quiet: from.outer === to.outer,

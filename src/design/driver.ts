@@ -19,6 +19,13 @@ import { memoizeByText } from './memoize.ts'
 import type { ParsedDesign } from './parser.ts'
 import type { createScope } from './scope.ts'
 
+/** The last guard that was tested before a decision, with the values that it compared. */
+export interface TestedGuard {
+  readonly rule: number
+  readonly holds: boolean
+  readonly values: readonly number[]
+}
+
 /** Simulation state of a running design. */
 export interface DesignRunState {
   readonly text: string
@@ -32,6 +39,7 @@ export interface DesignRunState {
   /** For the displayed instance: the event that entered its current state, and its latest decision. */
   enteredBy: number
   answer: string
+  guard?: TestedGuard | undefined
   /** The first infinite loop. */
   loop?: DesignCause
   /** For any instance: the latest decision, its state and branch, and the transition that began the latest state change. */
@@ -87,6 +95,7 @@ export interface Dispatched {
   readonly amount: number
   readonly branch: number
   readonly decidedIn: number
+  readonly guard: TestedGuard | undefined
   /** True for the instance that the diagram shows. */
   readonly drawn: boolean
 }
@@ -164,12 +173,16 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
       branch,
       decidedIn,
       drawn,
+      guard,
     } = runner.value.dispatch(this, world, ctx, DECISION_EVENT, member, detail)
     world.designSlot!.latest.member = member
     world.designSlot!.latest.decision = answer
     world.designSlot!.latest.state = decidedIn
     world.designSlot!.latest.branch = branch
-    if (drawn) world.designSlot!.answer = answer
+    if (drawn) {
+      world.designSlot!.answer = answer
+      world.designSlot!.guard = guard
+    }
     return { answer, amount }
   }
 

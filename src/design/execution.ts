@@ -5,7 +5,15 @@ import { readCode } from './code/diagram.ts'
 import { createCodeRun } from './code/instance.ts'
 import { CodeDispatch } from './code/run.ts'
 import { DECISION_EVENT, DESIGN_LIMITS, type Design, type DesignInstance, type DesignRule } from './design.ts'
-import type { AnyContext, DesignAdapter, DesignDriver, DesignRunner, DesignTimer, HasDesignSlot } from './driver.ts'
+import type {
+  AnyContext,
+  DesignAdapter,
+  DesignDriver,
+  DesignRunner,
+  DesignTimer,
+  HasDesignSlot,
+  TestedGuard,
+} from './driver.ts'
 import {
   createInstance,
   dispatchDesignEvent,
@@ -33,6 +41,7 @@ class LabExecution<World extends HasDesignSlot, Values> implements Execution {
   steps = 0
   /** Index of the arrow out of a flowchart's last question before the decision, or -1. */
   branch = -1
+  guard: TestedGuard | undefined = undefined
   /** The transitions after the first, which is all that most events fire. */
   #chain: number[] | undefined
   readonly #adapter: DesignAdapter<World, Values>
@@ -64,6 +73,12 @@ class LabExecution<World extends HasDesignSlot, Values> implements Execution {
     }
     this.#ctx.recordPart(part, a?.read(this), b?.read(this), c?.read(this), d?.read(this))
     if (enteredBy > 0 && enteredBy < this.#ctx.number) this.#ctx.because(enteredBy)
+  }
+
+  onGuard({ compared, index, trigger }: DesignRule, holds: boolean): void {
+    const canDecide = trigger === DECISION_EVENT || this.design.flowchart !== undefined
+    if (this.drawn && canDecide && this.answer === undefined)
+      this.guard = { rule: index, holds, values: compared.map(({ read }) => read(this)) }
   }
 
   entered(): void {

@@ -12,6 +12,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import { isCode, type Params, type ParamValues } from '../contract/param.ts'
 import { createPartRegistry } from '../machine/part.ts'
 import type { SimContext } from '../sim/model.ts'
+import { explainDecision } from './account.ts'
 import { findMainCause } from './causes.ts'
 import { CODE_STREAM, restoreProgram, saveProgram } from './code/instance.ts'
 import type { ProgramImage } from './code/program.ts'
@@ -172,7 +173,7 @@ function labelReference(
   if (!keepsReference) return registry
   const texts = registry.texts.map((part, index) =>
     part.message && registry.names[index]!.startsWith(`${replaces}.`)
-      ? { ...part, message: `Reference: ${part.message}` }
+      ? { ...part, message: `Reference: ${part.message}`, tone: 'plain' as const }
       : part,
   )
   return { ...registry, texts }
@@ -224,7 +225,7 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
     charts: lab.charts.filter(shown),
     probes: { ...lab.probes, ...probes },
     caption: presenters.caption,
-    explanations: withoutAccounts(lab.explanations),
+    explanations: [explainDecision(design), ...withoutAccounts(lab.explanations)],
     invariants: invariantsOf(lab, declared),
     warnings: [],
     async loadTools() {

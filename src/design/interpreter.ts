@@ -30,6 +30,8 @@ export interface Execution extends EvalContext {
   steps: number
   /** Called before a transition fires. */
   onTransition(arrow: DesignRule): void
+  /** Called with the result of each guard. */
+  onGuard(rule: DesignRule, holds: boolean): void
   /** Called on entering a top-level state, before its entry actions run. */
   entered(): void
 }
@@ -50,8 +52,12 @@ export const createInstance = (design: Design, now: Millis): DesignInstance => (
 
 const stateOf = ({ design, instance }: Execution) => design.states[instance.state]!
 
-const isEnabled = ({ guard }: DesignRule, execution: Execution): boolean =>
-  guard === undefined || Boolean(guard.read(execution))
+function isEnabled(rule: DesignRule, execution: Execution): boolean {
+  if (rule.guard === undefined) return true
+  const holds = Boolean(rule.guard.read(execution))
+  execution.onGuard(rule, holds)
+  return holds
+}
 
 function perform(actions: readonly RuleAction[], execution: Execution): void {
   for (const action of actions) {

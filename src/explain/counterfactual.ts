@@ -1,36 +1,32 @@
 import type { Blame, Cause } from '../contract/account.ts'
 import { isCalm } from '../contract/caption.ts'
-import { type Difference, selectDifferences } from '../contract/display/differences.ts'
+import type { Difference } from '../contract/display/differences.ts'
 import type { ParamValues } from '../contract/param.ts'
-import { type ControlUses, countActs, groupByControl, listGestures } from './act-history.ts'
+import { listButtons } from '../scenario/play-faults.ts'
+import { type ControlUses, groupByControl, listGestures } from './act-history.ts'
 import {
   type Amounts,
   compare,
   type Effect,
   findRemovedShare,
-  hasShown,
   isHarm,
+  listFigures,
   listMeasures,
   type Measure,
   MOST,
+  type NamedFigure,
   OCCURRENCES,
 } from './effect.ts'
-import { type Inspected, type Removal, Replays } from './replays.ts'
+import { type Inspected, type Removal, type Replays, replayWithout } from './replays.ts'
 
 /** Only this many of the most recently used controls, and of an account's causes, are tested. */
 const MAX_CONTROLS = 5
 const MAX_CAUSES = 3
 /** Of the causes that weigh at least this part of the heaviest, the recorded order decides. */
 const COMPARABLE = 0.75
-/** A fix must save this share of the harm around the question. */
+/** A fix must save this share of the harm around the question, and this share of all harm so far. */
 const MIN_SAVED = 0.25
-
-/** The user's latest gesture, if the run does better for it. */
-export interface Fix {
-  readonly uses: ControlUses
-  /** What it has saved so far, and then its price, if any. Empty if it helps only after the question. */
-  readonly differences: readonly Difference[]
-}
+const MIN_SAVED_SO_FAR = 0.05
 
 /** What replays have confirmed about an effect. */
 export interface Causes {
@@ -41,25 +37,28 @@ export interface Causes {
   readonly figure?: string
   /** How much worse the run has done so far than without the controls. */
   readonly harm?: Difference | undefined
-  readonly fix?: Fix | undefined
-  /** True if nothing was found, but an act lies before the part of the run that could be replayed. */
-  readonly isTooFarBack?: boolean
+  /** The latest gesture, if it helped or took back a cause: what it has saved so far, and then its price, if any. */
+  readonly fix?: { readonly uses: ControlUses; readonly differences: readonly Difference[] } | undefined
+  /** Why no action is named, if that is known. */
+  readonly absence?: 'tooFarBack' | 'harmless'
 }
 
-/** The replays for one question, and what they are compared with. */
-interface Trial {
-  readonly inspected: Inspected
-  readonly replays: Replays
+/** The replays for one question, and what they test. */
+interface Trial extends Inspected, Replays {
   readonly actual: Amounts
+  /** Whether the caption is calm. */
+  readonly isOver: boolean
   readonly controls: readonly ControlUses[]
-  readonly suspects: readonly { readonly cause: Cause; readonly removal: Removal }[]
+  readonly suspects: readonly (Cause & Removal)[]
 }
 
-/** The share of an effect for which each accounts. */
-type Weights<Item> = Map<Item, number>
+/** Keeps the items that pass a test, unless none does. */
+const prefer = <Item>(items: readonly Item[], test: (item: Item) => boolean): readonly Item[] =>
+  items.some(test) ? items.filter(test) : items
 
-const rank = <Item>(weights: Weights<Item>): readonly Item[] =>
-  [...weights].sort(([, a], [, b]) => b - a).map(([item]) => item)
+const allBut = (controls: readonly ControlUses[], kept?: ControlUses): Removal => ({
+  acts: controls.filter((uses) => uses !== kept).flat(),
+})
 
 function isBlamed({ history, run }: Inspected, blame: Blame, act: number): boolean {
   if ('act' in blame) return blame.act === history.acts[act]?.do
@@ -70,96 +69,117 @@ function isBlamed({ history, run }: Inspected, blame: Blame, act: number): boole
 const blamesControl = (inspected: Inspected, cause: Cause, uses: ControlUses): boolean =>
   cause.blames.some((blame) => uses.some((act) => isBlamed(inspected, blame, act)))
 
-/** Returns what a replay must leave out to remove a cause, or undefined if the run has nothing that it blames. */
-function toRemoval(inspected: Inspected, { blames }: Cause, applied: readonly number[]): Removal | undefined {
+const preferRecorded = (trial: Trial, controls: readonly ControlUses[]): readonly ControlUses[] =>
+  prefer(controls, (uses) => trial.suspects.some((cause) => blamesControl(trial, cause, uses)))
+
+/** Adds what a replay must leave out to remove a cause. Returns undefined if the run has nothing that it blames. */
+function toSuspect(inspected: Inspected, cause: Cause, applied: readonly number[]): (Cause & Removal) | undefined {
   const acts: number[] = []
   let held: ParamValues | undefined
-  for (const blame of blames) {
+  for (const blame of cause.blames) {
     const blamed = applied.filter((act) => isBlamed(inspected, blame, act))
     if ('act' in blame) acts.push(...blamed)
     else if (blamed.length > 0 || inspected.history.params[blame.setting] !== blame.harmless)
       held = { ...held, [blame.setting]: blame.harmless }
   }
-  if (held) return { acts, held }
-  return acts.length > 0 ? { acts } : undefined
+  return held || acts.length > 0 ? { ...cause, acts, held } : undefined
 }
 
-/** Weighs the controls that are necessary for an effect or, if none is, those that each suffice. */
-function* weighControls(
-  { actual, controls, inspected, replays, suspects }: Trial,
-  measure: Measure,
-): Generator<number, Weights<ControlUses>> {
-  const weights: Weights<ControlUses> = new Map()
-  for (const acts of controls) {
-    const share = findRemovedShare(measure, actual, yield* replays.measure({ acts }))
-    if (share >= measure.needed) weights.set(acts, share)
-  }
-  if (weights.size > 0) return weights
-  const undisturbed = yield* replays.measure({ acts: controls.flat() })
-  if (findRemovedShare(measure, actual, undisturbed) < measure.needed) return weights
-  for (const uses of controls) {
-    const alone = yield* replays.measure({ acts: controls.filter((other) => other !== uses).flat() })
-    const isInTime = alone && (hasShown(measure, alone) || !hasShown(measure, actual))
-    const share = 1 - Math.max(0, findRemovedShare(measure, actual, alone))
-    if (isInTime && share >= MOST && findRemovedShare(measure, alone, undisturbed) >= MOST) weights.set(uses, share)
-  }
-  // If either would suffice, the recorded reasons say which one acted.
-  const acted = [...weights].filter(([uses]) => suspects.some(({ cause }) => blamesControl(inspected, cause, uses)))
-  return acted.length > 0 ? new Map(acted) : weights
+/** Ranks the controls that are necessary for an effect or, if none is, those that each suffice. */
+function weighControls(trial: Trial, measure: Measure): readonly ControlUses[] {
+  const { actual, controls, without } = trial
+  const undisturbed = without(allBut(controls))
+  const removedBy = (acts: ControlUses): number => findRemovedShare(measure, actual, without({ acts }))
+  const ranked = controls.toSorted((a, b) => removedBy(b) - removedBy(a))
+  const necessary = ranked.filter((uses) => removedBy(uses) >= measure.needed)
+  if (necessary.length > 0 || removedBy(controls.flat()) < measure.needed) return necessary
+  const sufficient = ranked.filter((uses) => {
+    const alone = without(allBut(controls, uses))
+    return findRemovedShare(measure, actual, alone) <= MOST && findRemovedShare(measure, alone, undisturbed) >= MOST
+  })
+  // If either would suffice, one that changed no figure has not acted, and the recorded reasons decide between the rest.
+  const active = prefer(sufficient, (acts) => JSON.stringify(without({ acts })?.total) !== JSON.stringify(actual.total))
+  return trial.isOver && trial.suspects.length === 0 ? active.slice(0, 1) : preferRecorded(trial, active)
+}
+
+/** Lists the controls that brought about an event which is no part of normal operation, whatever then multiplied its harm. */
+function findTriggers(trial: Trial): readonly ControlUses[] {
+  const { actual, controls, without } = trial
+  const lacksEvent = (removal: Removal, period: keyof Amounts): boolean => without(removal)?.[period][OCCURRENCES] === 0
+  const neverHasEvent = (removal: Removal): boolean => lacksEvent(removal, 'total') && lacksEvent(removal, 'around')
+  if (!actual.recent[OCCURRENCES] || !neverHasEvent(allBut(controls))) return []
+  const necessary = controls.filter((acts) => lacksEvent({ acts }, 'total'))
+  const sufficient = necessary.filter((uses) => !neverHasEvent(allBut(controls, uses)))
+  const joint = necessary.filter((acts) => neverHasEvent({ acts }))
+  return sufficient.length > 0 ? sufficient : preferRecorded(trial, joint)
 }
 
 /** Selects the first recorded cause that blames one of these controls, or else weighs about as much as any. */
-function* selectCause(
-  { actual, inspected, replays, suspects }: Trial,
-  measure: Measure,
-  controls: readonly ControlUses[],
-): Generator<number, Cause | undefined> {
-  const weights: Weights<Cause> = new Map()
-  for (const { cause, removal } of suspects)
-    weights.set(cause, findRemovedShare(measure, actual, yield* replays.measure(removal)))
-  const needed = Math.max(measure.needed, COMPARABLE * Math.max(...weights.values()))
-  return [...weights].find(
-    ([cause, weight]) => weight >= needed || blamesControl(inspected, cause, controls.flat()),
-  )?.[0]
+function selectCause(trial: Trial, measure: Measure, controls: readonly ControlUses[]): Cause | undefined {
+  const weigh = (removal: Removal): number => findRemovedShare(measure, trial.actual, trial.without(removal))
+  const needed = Math.max(measure.needed, COMPARABLE * Math.max(...trial.suspects.map(weigh)))
+  return trial.suspects.find((cause) => weigh(cause) >= needed || blamesControl(trial, cause, controls.flat()))
 }
 
-/** The first measure that has a cause decides. */
-function* findCauses(trial: Trial, measures: readonly Measure[]): Generator<number, Causes> {
+/** The first measure that has a cause decides. The event's triggers follow, unless the recorded reason is another. */
+function findCauses(trial: Trial, measures: readonly Measure[]): Causes {
+  const triggers = findTriggers(trial)
   for (const measure of measures) {
-    const controls = rank(yield* weighControls(trial, measure))
-    const cause = yield* selectCause(trial, measure, controls)
-    if (!cause && controls.length === 0) continue
+    const weighed = weighControls(trial, measure)
+    if (weighed.length === 0 && !selectCause(trial, measure, [])) continue
+    const isAboutEvent = triggers.length > 0 && (trial.isOver || measure.key === OCCURRENCES)
+    const main = isAboutEvent ? triggers : weighed
+    const cause = selectCause(trial, measure, [...main, ...triggers])
+    const controls = [...new Set([...main, ...triggers.filter((uses) => !cause || blamesControl(trial, cause, uses))])]
     const acts = controls.flat()
-    const needsAmount = !cause && measure.key !== OCCURRENCES && !trial.replays.isBeyondReach(acts)
-    const without = needsAmount ? yield* trial.replays.measure({ acts }) : undefined
-    const harm = without && compare(measure, trial.actual.total, without.total)
+    const hasAmount = measure.key !== OCCURRENCES && controls.every((uses) => weighed.includes(uses))
+    const other = hasAmount && Math.min(...acts) >= trial.firstAct && trial.without({ acts })
+    const [harm] = other ? compare([[measure.key, measure.figure]], trial.actual.total, other.total) : []
     return { controls, cause, figure: measure.key, harm }
   }
-  return { controls: [] }
+  const cause = trial.suspects.find((each) => blamesControl(trial, each, triggers.flat()))
+  return { controls: triggers, cause, figure: OCCURRENCES }
 }
 
-/** A gesture is a fix if the run does better for it in the first figure that it changes. */
-function* testFix(
-  { actual, inspected: { history, lab }, replays }: Trial,
-  measures: readonly Measure[],
-  uses: ControlUses,
-): Generator<number, Fix | undefined> {
-  // A fault can also save messages or instances, so internal figures judge only the mechanism's settings.
-  const isTuning = Object.keys(history.acts[Math.min(...uses)]?.set ?? {}).some((name) => !lab.dials.includes(name))
-  const figures = measures.filter(
-    ({ figure, key }) => key !== OCCURRENCES && (isTuning ? !figure.isBenefit : isHarm(figure)),
-  )
-  const unfixed = figures.length > 0 && !replays.isBeyondReach(uses) && (yield* replays.measure({ acts: uses }))
-  if (!unfixed) return undefined
-  const around = figures.flatMap((measure) => compare(measure, actual.around, unfixed.around) ?? [])
-  const [lead] = around
-  if (!lead?.isBetter || !around.some(({ gap, isBetter, other }) => isBetter && gap >= MIN_SAVED * other))
-    return undefined
-  const soFar = figures
-    .filter(({ figure }) => isHarm(figure) || !isHarm(lead.figure))
-    .flatMap((measure) => compare(measure, actual.total, unfixed.total) ?? [])
-  const { leading, opposite } = selectDifferences(soFar, true)
-  return { uses, differences: leading.length > 0 ? [...leading.slice(-1), ...opposite.slice(-1)] : [] }
+/** Returns what a gesture has saved so far and its price, if it clearly improves the first figure that it changes. */
+function measureGain(figures: readonly NamedFigure[], { around, total }: Amounts, unfixed: Amounts): Difference[] {
+  const saves = (share: number) => (each: Difference) => each.isBetter && each.gap >= share * each.other
+  const changes = compare(figures, around, unfixed.around)
+  // The longer period has ruled out chance, so a small start counts.
+  const improved = changes
+    .filter(saves(MIN_SAVED))
+    .map(({ key, figure: { isNoisy: _, ...exact } }) => [key, exact] as const)
+  const gains = compare(improved, total, unfixed.total).filter(saves(MIN_SAVED_SO_FAR))
+  const harms = prefer(gains, ({ figure }) => isHarm(figure))
+  const [gain] = prefer(harms, saves(MIN_SAVED))
+  const prices = compare(figures, total, unfixed.total).filter(({ figure, isBetter }) => !isBetter && !figure.isBenefit)
+  const [lead] = prefer(changes, ({ figure }) => isHarm(figure))
+  return gain && lead?.isBetter ? [gain, ...prices.slice(0, 1)] : []
+}
+
+/** Tells the latest gesture apart from the causes, if it helped or ended one. A new fault is never a fix. */
+function addFix(trial: Trial, found: Causes, uses: ControlUses): Causes {
+  const { actual, controls, firstAct, history, isOver, lab, without } = trial
+  const [first = -1] = uses
+  const { do: button = '', set = {} } = history.acts[first] ?? {}
+  const unfixed = without({ acts: uses })
+  const earlier = found.controls.map((each) => each.filter((act) => act < first)).filter((each) => each.length > 0)
+  const isCause = !isOver && earlier.length < found.controls.length
+  if (!unfixed || first < firstAct || isCause || listButtons(lab).some(([fault]) => fault === button)) return found
+  // A fault's slider can also save messages or instances, and that is no help while callers suffer.
+  const countsAll = isOver && (controls.at(-1)?.[0] !== first || !lab.dials.some((name) => name in set))
+  const figures = listFigures(lab).filter(([, figure]) => countsAll || isHarm(figure))
+  const fix = { uses, differences: measureGain(figures, actual, unfixed) }
+  const [gain] = fix.differences
+  // Once all is calm, a fix explains the present. Until then, it must lessen the harm or a more important one.
+  if (gain && isOver && !found.cause) return { controls: [], fix }
+  const [leading] = figures.find(([key]) => key === gain?.key || key === found.figure) ?? []
+  if (gain && (isOver || leading === gain.key)) return { ...found, controls: earlier, harm: undefined, fix }
+  const { cause, harm } = found
+  const addsNoHarm = harm && !cause && isHarm(harm.figure) && (unfixed.total[harm.key] ?? 0) >= harm.own
+  const isTakenBack = addsNoHarm && found.controls.some((each) => each.indexOf(first) > 0)
+  const endsFault = earlier.length > 0 && listButtons(lab).some(([, end]) => end === button)
+  return isTakenBack || endsFault ? { ...found, controls: earlier, fix: { uses, differences: [] } } : found
 }
 
 /** Tests the user's actions and an account's causes, by replaying the run without each. */
@@ -171,25 +191,25 @@ export function* testCauses(
   const { history, lab } = inspected
   const all = groupByControl(history, effect.position.event)
   const controls = all.slice(-MAX_CONTROLS)
-  const suspects = candidates
-    .flatMap((cause) => {
-      const removal = toRemoval(inspected, cause, all.flat())
-      return removal ? { cause, removal } : []
-    })
-    .slice(0, MAX_CAUSES)
+  const suspects = candidates.flatMap((cause) => toSuspect(inspected, cause, all.flat()) ?? []).slice(0, MAX_CAUSES)
   const untested = candidates.find(({ blames }) => blames.length === 0)
-  const replays = new Replays(inspected, effect, 1 + 2 * controls.length + suspects.length)
-  const actual = controls.length + suspects.length > 0 && (yield* replays.measureActual())
+  if (controls.length + suspects.length === 0) return { controls, cause: untested }
+  const latest = (effect.caption && listGestures(lab, history.acts.slice(0, all.flat().length)).at(-1)) ?? []
+  const removals = [[], ...controls].flatMap((acts) => [{ acts }, allBut(controls, acts)])
+  const replays = yield* replayWithout(inspected, effect, [...removals, { acts: latest }, ...suspects])
+  const actual = replays.without({ acts: [] })
   if (!actual) return { controls: [], cause: untested }
 
-  const trial = { inspected, replays, actual, controls, suspects }
+  const isOver = effect.caption !== undefined && isCalm(effect.caption)
+  const trial = { ...inspected, ...replays, actual, controls, suspects, isOver }
   const measures = listMeasures(lab, effect, actual)
-  const shown = measures.filter((measure) => hasShown(measure, actual))
-  // Trouble can be reported before its harm is counted, as when calls have yet to time out.
-  const found = yield* findCauses(trial, effect.caption && isCalm(effect.caption) ? shown : measures)
-  const latest = listGestures(lab, history.acts.slice(0, countActs(history, effect.position.event))).at(-1)
-  const fix = latest && (yield* testFix(trial, measures, latest))
-  const cause = found.cause ?? untested
-  const isIncomplete = all.length > controls.length || replays.isBeyondReach(controls.flat())
-  return { ...found, cause, fix, isTooFarBack: isIncomplete && !cause && found.controls.length === 0 }
+  const tested = findCauses(trial, measures)
+  const found = addFix(trial, { ...tested, cause: tested.cause ?? untested }, latest)
+  if (found.cause || found.fix || found.controls.length > 0) return found
+  if (all.length > controls.length || replays.firstAct > 0) return { ...found, absence: 'tooFarBack' }
+  const undisturbed = replays.without(allBut(controls))
+  const isHarmless = measures.every(
+    (each) => each.figure.isInternal || !(findRemovedShare(each, actual, undisturbed) > 0),
+  )
+  return isOver && lab.play && undisturbed && isHarmless && all.length > 0 ? { ...found, absence: 'harmless' } : found
 }

@@ -1,4 +1,4 @@
-import type { Caption } from '../contract/caption.ts'
+import { type Caption, isCalm } from '../contract/caption.ts'
 import { type Difference, listDifferences } from '../contract/display/differences.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Numbers } from '../contract/run-state.ts'
@@ -22,11 +22,12 @@ export interface Effect {
   readonly caption: Caption | undefined
 }
 
-/** A figure by which an effect is weighed, and the share of it that a cause must account for. */
+/** A figure by which an effect is weighed, and the share of it that a cause must account for in each of some periods. */
 export interface Measure {
   readonly key: string
   readonly figure: Figure
   readonly needed: number
+  readonly periods: readonly (keyof Amounts)[]
 }
 
 /** A run's figures around a question. */
@@ -39,44 +40,57 @@ export interface Amounts {
   readonly total: Numbers
 }
 
-/** A system has no figures. */
-export const listFigures = ({ play }: AnyLab): readonly (readonly [string, Figure])[] =>
-  play ? Object.entries(figuresOf(play.without)) : []
+export type NamedFigure = readonly [key: string, figure: Figure]
 
+/** Lists the figures that accumulate. A system has none. */
+export const listFigures = ({ play }: AnyLab): readonly NamedFigure[] =>
+  play ? Object.entries(figuresOf(play.without)).filter(([, { isMomentary }]) => !isMomentary) : []
+
+/** A duration has no value until its event occurs, and no time has been lost by then. */
 export const readFigures = (lab: AnyLab, world: unknown, params: unknown, now: number): Numbers =>
-  Object.fromEntries(listFigures(lab).map(([key, { read }]) => [key, read(world, params as never, now)]))
+  Object.fromEntries(
+    listFigures(lab).map(([key, { read, unit }]) => {
+      const value = read(world, params as never, now)
+      return [key, unit ? value || 0 : value]
+    }),
+  )
 
 /** Whether callers suffer what a figure counts. A count of successes also falls with the load, which harms nobody. */
 export const isHarm = ({ isBenefit, isInternal }: Figure): boolean => !isBenefit && !isInternal
 
-/** Lists what can weigh an effect, in order: harm so far, a harmful event, harm to come, any event, other figures. */
+/**
+ * Lists what can weigh an effect, in order: harm so far, a harmful event, harm to come, any event, other figures. Beside
+ * a calm caption any harm is over, so the whole run is weighed.
+ */
 export function listMeasures(lab: AnyLab, { caption, part = -1 }: Effect, actual: Amounts): readonly Measure[] {
-  const figures = caption ? listFigures(lab).map(([key, figure]) => ({ key, figure, needed: MOST })) : []
+  function toMeasure([key, figure]: NamedFigure): Measure {
+    // Trouble can be reported before its harm is counted, as when calls have yet to time out.
+    const hasShown = (actual.recent[key] ?? 0) >= (figure.margin ?? 1)
+    return { key, figure, needed: MOST, periods: hasShown ? ['recent', 'around'] : ['around'] }
+  }
+  const figures = caption ? listFigures(lab).map(toMeasure) : []
   const harms = figures.filter(({ figure }) => isHarm(figure))
-  const event = { key: OCCURRENCES, figure: occurrences, needed: NEARLY_ALL }
+  if (caption && isCalm(caption))
+    return [...new Set([...harms, ...figures])].map((measure) => ({ ...measure, periods: ['total'] }))
+  const event = { ...toMeasure([OCCURRENCES, occurrences]), needed: NEARLY_ALL }
   const { tone = 'plain' } = lab.partRegistry.texts[part] ?? {}
   const harmfulEvent = ['plain', 'fine', 'idle'].includes(tone) ? [] : [event, { ...event, needed: MOST }]
-  return [...new Set([...harms.filter((harm) => hasShown(harm, actual)), ...harmfulEvent, ...harms, event, ...figures])]
+  const shown = harms.filter(({ periods }) => periods.includes('recent'))
+  return [...new Set([...shown, ...harmfulEvent, ...harms, event, ...figures])]
 }
 
-/** Returns how two runs differ in a measure, if by more than chance. */
-export const compare = ({ figure, key }: Measure, own: Numbers, other: Numbers): Difference | undefined =>
-  listDifferences({ [key]: figure }, [{ figures: own }], [{ figures: other }])[0]
-
-export const hasShown = ({ figure: { margin = 1 }, key }: Measure, { recent }: Amounts): boolean =>
-  (recent[key] ?? 0) >= margin
-
-function computeShare({ figure, key }: Measure, { [key]: own = 0 }: Numbers, { [key]: other = 0 }: Numbers): number {
-  const [more, less] = figure.isBenefit ? [other, own] : [own, other]
-  return more > 0 ? Math.min(1, 1 - less / more) : 0
-}
+/** Lists the figures in which two runs differ by more than chance. */
+export const compare = (figures: readonly NamedFigure[], own: Numbers, other: Numbers): readonly Difference[] =>
+  listDifferences(Object.fromEntries(figures), [{ figures: own }], [{ figures: other }])
 
 /** Returns the share of a run's effect that another run lacks. An unfinished replay proves nothing. */
 export function findRemovedShare(measure: Measure, run: Amounts | undefined, other: Amounts | undefined): number {
-  if (!run || !other || !compare(measure, run.around, other.around)) return 0
-  const share = computeShare(measure, run.around, other.around)
-  if (!hasShown(measure, run)) return share
-  const hasOnlyMoved = computeShare(measure, run.total, other.total) <= 0
-  // What only prolongs the effect beyond the question has not caused it.
-  return hasOnlyMoved ? 0 : Math.min(share, computeShare(measure, run.recent, other.recent))
+  const { figure, key, periods } = measure
+  if (!run || !other || !periods.some((period) => compare([[key, figure]], run[period], other[period])[0])) return 0
+  const shareIn = (period: keyof Amounts): number => {
+    const [more = 0, less = 0] = (figure.isBenefit ? [other, run] : [run, other]).map((each) => each[period][key])
+    return more > 0 ? Math.min(1, 1 - less / more) : 0
+  }
+  const hasOnlyMoved = periods.includes('recent') && shareIn('total') <= 0
+  return hasOnlyMoved ? 0 : Math.min(...periods.map(shareIn))
 }

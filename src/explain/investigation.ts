@@ -76,7 +76,8 @@ export function* investigate(
   const ownEvent = effect.part === undefined ? undefined : event
   const reported = hasKind(caption, 'intercepted') ? lab.interceptions?.(run.simulation.world).at(-1)?.event : ownEvent
   const direct = history.events.flatMap((each, act) => (each === reported ? [[act]] : []))
-  const causes = tested.controls.length > 0 ? tested : { ...tested, controls: direct }
+  const causes =
+    tested.controls.length > 0 || tested.fix || direct.length === 0 ? tested : { cause: tested.cause, controls: direct }
   return { journal, replayed, taken, occurrence, explanations, account, causes }
 }
 

@@ -150,7 +150,7 @@ function describeHarm(lab: AnyLab, before: Reading, { figures, params, position 
   const risen = listFigures(lab).flatMap(([key, figure]) => {
     const [start, value] = [before.figures[key] || 0, figures[key] ?? 0]
     // An internal figure that was already counting, such as messages sent, belongs to normal operation.
-    const isNews = !figure.isBenefit && !figure.isMomentary && (isHarm(figure) || start === 0)
+    const isNews = !figure.isBenefit && (isHarm(figure) || start === 0)
     const rise = (value - start) / (figure.margin ?? 1)
     return isNews && rise >= 1 ? { figure, rise, value } : []
   })

@@ -8,7 +8,7 @@ import type { Intervention, Position } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { Timeline } from '../sim/timeline.ts'
 import { type ActHistory, countActs } from './act-history.ts'
-import { type Amounts, type Effect, listFigures, OCCURRENCES, readFigures } from './effect.ts'
+import { type Amounts, type Effect, OCCURRENCES, readFigures } from './effect.ts'
 import { copyAt } from './transition-search.ts'
 
 /** All replays for one question share about this many events, which keeps the answer within a second. */
@@ -32,91 +32,68 @@ export interface Inspected {
 /** What a replay leaves out: some acts, by index, and the changes of some settings, which keep these values. */
 export interface Removal {
   readonly acts: readonly number[]
-  readonly held?: ParamValues
+  readonly held?: ParamValues | undefined
 }
 
-/** Replays one run without some of its acts or settings. Acts after the effect are left out of every replay. */
-export class Replays {
-  readonly #inspected: Inspected
-  readonly #effect: Effect
-  /** How many events one replay may go back. */
-  readonly #reach: number
-  readonly #measured = new Map<string, Amounts | undefined>()
-  #from: Position = { time: 0, event: 0 }
-  #until: Millis = 0
+/** The amounts of a run as it was, and without each removal. A replay that needed too many events has none. */
+export interface Replays {
+  readonly without: (removal: Removal) => Amounts | undefined
+  /** The index of the first act that is recent enough to be replayed. */
+  readonly firstAct: number
+}
 
-  constructor(inspected: Inspected, effect: Effect, count: number) {
-    this.#inspected = inspected
-    this.#effect = effect
-    this.#reach = Math.max(Math.floor(MAX_EVENTS / count), effect.position.event < SHORT_RUN ? SHORT_RUN : 0)
+const keyOf = ({ acts, held }: Removal): string => JSON.stringify([acts.toSorted(), held])
+
+/** Replays a run once for each removal. Acts after the effect are left out of every replay. */
+export function* replayWithout(
+  inspected: Inspected,
+  { caption, part = -1, position }: Effect,
+  removals: readonly Removal[],
+): Generator<number, Replays> {
+  const { budget, history, lab, run } = inspected
+  const distinct = new Map(removals.map((removal) => [keyOf(removal), removal]))
+  const reach = Math.max(Math.floor(MAX_EVENTS / (distinct.size + 1)), position.event < SHORT_RUN ? SHORT_RUN : 0)
+  const earliest = Math.max(0, position.event - reach)
+  function* advance(copy: AnySimulation, time: Millis, eventsAhead = 2 * reach): Generator<number, Position> {
+    while (copy.advance({ time, event: position.event + eventsAhead }, budget) === 'behind') yield 0
+    return copy.position
   }
+  // The run as it was fits the period to the events that a replay may take.
+  const pilot = yield* copyAt(run, earliest, budget)
+  pilot.plan(planWithout(inspected, { acts: [] }, pilot, position))
+  const from = yield* advance(pilot, (caption?.event ?? position).time - PERIOD.before * playSpeedOf(lab))
+  const until = yield* advance(pilot, position.time + PERIOD.after * playSpeedOf(lab), Math.floor(reach / 2))
 
-  get #earliest(): number {
-    return Math.max(0, this.#effect.position.event - this.#reach)
-  }
-
-  /** Whether any of these acts is too early to be replayed. */
-  isBeyondReach(acts: readonly number[]): boolean {
-    return Math.min(...acts) < countActs(this.#inspected.history, this.#earliest)
-  }
-
-  /** Fits the period to the events that a replay may take, and measures the run as it was. Call it first. */
-  *measureActual(): Generator<number, Amounts | undefined> {
-    const { budget, lab, run } = this.#inspected
-    const { caption, position } = this.#effect
-    const copy = yield* copyAt(run, this.#earliest, budget)
-    copy.plan(this.#planWithout({ acts: [] }, copy))
-    yield* this.#advance(copy, (caption?.event ?? position).time - PERIOD.before * playSpeedOf(lab))
-    this.#from = copy.position
-    yield* this.#advance(copy, position.time + PERIOD.after * playSpeedOf(lab), Math.floor(this.#reach / 2))
-    this.#until = copy.now
-    return yield* this.measure({ acts: [] })
-  }
-
-  /** Returns undefined if the replay needs too many events. */
-  *measure(removal: Removal): Generator<number, Amounts | undefined> {
-    const key = JSON.stringify(removal)
-    if (!this.#measured.has(key)) this.#measured.set(key, yield* this.#replay(removal))
-    return this.#measured.get(key)
-  }
-
-  *#replay(removal: Removal): Generator<number, Amounts | undefined> {
-    const { budget, history, lab, run } = this.#inspected
-    const { part = -1, position } = this.#effect
+  const measured = new Map<string, Amounts>()
+  for (const [key, removal] of distinct) {
     const firstChange = removal.held ? 0 : (history.events[Math.min(...removal.acts)] ?? Infinity)
-    const copy = yield* copyAt(run, Math.max(this.#earliest, Math.min(firstChange - 1, this.#from.event)), budget)
-    const plan = this.#planWithout(removal, copy)
+    const copy = yield* copyAt(run, Math.max(earliest, Math.min(firstChange - 1, from.event)), budget)
+    const plan = planWithout(inspected, removal, copy, position)
     copy.plan(plan)
-    const strategy = findFinalStrategy(lab, plan)
     const read = (): Numbers => ({
-      ...readFigures(lab, copy.world, { ...(copy.params as ParamValues), ...strategy }, copy.now),
+      ...readFigures(lab, copy.world, { ...(copy.params as ParamValues), ...findFinalStrategy(lab, plan) }, copy.now),
       [OCCURRENCES]: copy.tally.counts[part] ?? 0,
     })
-    if (this.#from.event > 0) yield* this.#advance(copy, this.#from.time)
+    if (from.event > 0) yield* advance(copy, from.time)
     const start = read()
-    yield* this.#advance(copy, position.time)
+    yield* advance(copy, position.time)
     const total = read()
-    yield* this.#advance(copy, this.#until)
-    if (copy.now < this.#until) return undefined
-    return { recent: subtract(lab, total, start), around: subtract(lab, read(), start), total }
+    yield* advance(copy, until.time)
+    if (copy.now >= until.time)
+      measured.set(key, { recent: subtract(total, start), around: subtract(read(), start), total })
   }
+  return { without: (removal) => measured.get(keyOf(removal)), firstAct: countActs(history, earliest) }
+}
 
-  *#advance(copy: AnySimulation, time: Millis, eventsAhead = 2 * this.#reach): Generator<number, void> {
-    const event = this.#effect.position.event + eventsAhead
-    while (copy.advance({ time, event }, this.#inspected.budget) === 'behind') yield 0
-  }
-
-  /** A setting that was changed too early to be replayed returns to its first value where the replay begins. */
-  #planWithout({ acts: without, held }: Removal, { acted, now }: AnySimulation): Plan {
-    const { history, run } = this.#inspected
-    const changed = without.filter((index) => index < acted).flatMap((index) => Object.keys(run.acts[index]?.set ?? {}))
-    const set = { ...Object.fromEntries(changed.map((name) => [name, history.params[name]])), ...held }
-    const later = run.acts
-      .slice(acted, countActs(history, this.#effect.position.event))
-      .filter((_, index) => !without.includes(index + acted))
-      .map((act) => (act.set && held ? { ...act, set: { ...act.set, ...held } } : act))
-    return [...run.acts.slice(0, acted), ...(Object.keys(set).length > 0 ? [{ at: now, set }] : []), ...later]
-  }
+/** A setting that was changed too early to be replayed returns to its first value where the replay begins. */
+function planWithout({ history, run }: Inspected, { acts, held }: Removal, copy: AnySimulation, end: Position): Plan {
+  const changed = acts.filter((index) => index < copy.acted).flatMap((index) => Object.keys(run.acts[index]?.set ?? {}))
+  const set = { ...Object.fromEntries(changed.map((name) => [name, history.params[name]])), ...held }
+  const later = run.acts
+    .slice(copy.acted, countActs(history, end.event))
+    .filter((_, index) => !acts.includes(index + copy.acted))
+    .map((act) => (act.set && held ? { ...act, set: { ...act.set, ...held } } : act))
+  return [...run.acts.slice(0, copy.acted), ...(Object.keys(set).length > 0 ? [{ at: copy.now, set }] : []), ...later]
 }
 
 /** Strategies that run side by side have their own totals, so both ends of a period must read the same one. */
@@ -126,10 +103,5 @@ function findFinalStrategy({ probes }: AnyLab, plan: Plan): ParamValues {
   return Object.fromEntries(Object.entries(changes).filter(([name]) => selectors.includes(name)))
 }
 
-/** A momentary figure does not accumulate, so it keeps its value. */
-function subtract(lab: AnyLab, end: Numbers, start: Numbers): Numbers {
-  const momentary = listFigures(lab).flatMap(([key, { isMomentary }]) => (isMomentary ? key : []))
-  return Object.fromEntries(
-    Object.entries(end).map(([key, value]) => [key, momentary.includes(key) ? value : value - (start[key] || 0)]),
-  )
-}
+const subtract = (end: Numbers, start: Numbers): Numbers =>
+  Object.fromEntries(Object.entries(end).map(([key, value]) => [key, value - (start[key] || 0)]))

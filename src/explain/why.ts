@@ -1,3 +1,4 @@
+import { formatEventTime, type Millis } from '../base/units.ts'
 import { isCalm } from '../contract/caption.ts'
 import type { Difference } from '../contract/display/differences.ts'
 import { formatGuard } from '../contract/display/text.ts'
@@ -15,7 +16,10 @@ import { listRunMoments, type RecordedRun, toActionSource } from './moment-searc
 import { type ToldMove, tellMove } from './step.ts'
 import type { Moment, WhyExplanation } from './types.ts'
 
-const TOO_FAR_BACK = 'Earlier actions are too far back to test whether they caused this.'
+const ABSENCES = {
+  tooFarBack: 'Earlier actions are too far back to test whether they caused this.',
+  harmless: 'No action has done clear harm so far.',
+}
 const MAX_SENTENCES = 3
 
 /** What the user asks about: a selected part, or else the moment or step at which the run is paused, or else the caption. */
@@ -51,44 +55,43 @@ function toQuestion({ lab, run }: RecordedRun, { event, moment, part, step }: Wh
   ]
 }
 
-/** A gesture is told as a cause or as a fix. Once all is calm, a fix explains the present and the fault does not. */
-function separateFix(causes: Causes, isOver: boolean): Causes {
-  const { controls, fix } = causes
-  if (!fix) return causes
-  if (isOver) return fix.differences.length > 0 ? { controls: [], fix } : { ...causes, fix: undefined }
-  const earlier = controls.map((uses) => uses.filter((act) => !fix.uses.includes(act)))
-  const isCause = earlier.some((uses) => uses.length === 0)
-  return isCause ? { ...causes, fix: undefined } : { ...causes, controls: earlier, harm: undefined }
+/** Tells the actions that did harm and the one that helped, each with the difference that its replay measured. */
+function tellActions(source: ActionSource, { cause, controls, fix, harm }: Causes, params: ParamValues) {
+  function tell(named: Causes['controls'], differences: readonly Difference[]): string {
+    const sentence = describeActions(source, named)
+    const clauses = differences.map((each) => describeDifference(source.lab, each, params))
+    return clauses.length > 0 ? `${sentence.slice(0, -1)}, and as a result ${clauses.join(', but ')}.` : sentence
+  }
+  const harmful = controls.length > 0 ? tell(controls, harm && !harm.isBetter && !cause ? [harm] : []) : undefined
+  const helpful = fix && tell([fix.uses], fix.differences)
+  return { harmful, helpful: harmful ? helpful?.replace(/^./, (first) => `Later, ${first.toLowerCase()}`) : helpful }
 }
 
-/** Tells the actions that did harm and the one that helped, each with the difference that its replay measured. */
-function tellActions(source: ActionSource, { controls, fix, harm }: Causes, params: ParamValues) {
-  function addResult(sentence: string, differences: readonly Difference[]): string {
-    const clauses = differences.map((each) => describeDifference(source.lab, each, params))
-    const result = clauses.length > 0 ? `and as a result ${clauses.join(', but ')}` : 'which needs more time to help'
-    return `${sentence.slice(0, -1)}, ${result}.`
-  }
-  const harmful = controls.length > 0 ? describeActions(source, controls) : undefined
-  return {
-    harmful: harmful && harm && !harm.isBetter ? addResult(harmful, [harm]) : harmful,
-    helpful: fix && addResult(describeActions(source, [fix.uses]), fix.differences),
-  }
+/** Tells how the latest trouble ended, if it has. */
+function tellRecovery(moments: readonly Moment[], now: Millis): string | undefined {
+  const past = moments.filter(({ kind, position }) => kind !== 'action' && position.time <= now)
+  const trouble = past.findLastIndex(({ tone }) => tone !== 'fine')
+  const end = trouble < 0 ? undefined : past[trouble + 1]
+  return end && `${(end.firstText ?? end.text).slice(0, -1)}, at ${formatEventTime(end.position.time)}.`
 }
 
 /** Tells the way from the user's actions to the present. The cause gives way if there are too many sentences. */
 function tellAccount(
-  { account, causes: { cause, isTooFarBack } }: Finding,
+  { account, causes: { absence, cause, fix } }: Finding,
   { harmful, helpful }: ReturnType<typeof tellActions>,
   move: ToldMove | undefined,
   isStep: boolean,
+  recovery: string | undefined,
 ): readonly string[] {
   // A reason can call the actor “it”, so it needs its title, unless that is the line above.
-  const needsTitle = !account && (harmful !== undefined || !isStep)
+  const needsTitle = !account?.causes && (harmful !== undefined || !isStep)
   const rule = account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
-  const ending = harmful || cause ? [rule, helpful ?? account?.present] : [helpful, rule, account?.present]
-  const sentences = [...new Set([harmful, cause?.text, ...ending])].filter((text) => text !== undefined)
-  if (sentences.length > MAX_SENTENCES) return sentences.filter((text) => text !== cause?.text)
-  return isTooFarBack && sentences.length < MAX_SENTENCES ? [...sentences, TOO_FAR_BACK] : sentences
+  const link = cause?.text ?? recovery
+  const ending = fix?.differences.length === 0 ? (account?.present ?? helpful) : (helpful ?? account?.present)
+  const told = harmful || cause ? [harmful, link, rule, ending] : [helpful, link, rule, account?.present]
+  const sentences = [...new Set(told)].filter((text) => text !== undefined)
+  if (sentences.length > MAX_SENTENCES) return sentences.filter((text) => text !== link)
+  return absence && sentences.length < MAX_SENTENCES ? [...sentences, ABSENCES[absence]] : sentences
 }
 
 /** Returns the guard, evidence and recorded causes of the finding's event. */
@@ -130,12 +133,14 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const context = subject && { subject, moments: listRunMoments(recorded, query.scheduled) }
   const finding = yield* investigate(recorded, question)
   if (!finding) return { ...context, part }
-  const { occurrence, replayed, taken } = finding
-  const causes = separateFix(finding.causes, caption !== undefined && isCalm(caption))
+  const { causes, occurrence, replayed, taken } = finding
   const move = taken && (step ? { title: formatStepTitle(step), reason: step.reason } : tellMove(lab, taken, replayed))
   const params = recorded.run.simulation.params as ParamValues
   const actions = tellActions(toActionSource(recorded, query.scheduled), causes, params)
-  const sentences = tellAccount({ ...finding, causes }, actions, move, step !== undefined)
+  // A caption whose event is a moment reports the recovery itself.
+  const isRoutine = caption && isCalm(caption) && context?.moments.every((moment) => !part || moment.part !== part)
+  const recovery = context && isRoutine ? tellRecovery(context.moments, context.subject.time) : undefined
+  const sentences = tellAccount(finding, actions, move, step !== undefined, recovery)
   const answer = {
     ...context,
     account: sentences,

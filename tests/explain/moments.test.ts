@@ -74,7 +74,7 @@ test('a second fault that causes another kind of failure is a moment', () => {
     { at: 21_000, do: 'dbDown' },
   ]
   expect(textOf(openPlay(healthChecks, acts, 30_000))).toMatch(
-    /database down.*By 00:29\.\d, there were \d\d requests not served/s,
+    /database down.*By 00:29\.\d, the number of requests not served was \d\d/s,
   )
 })
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { cascadingTimeouts } from '../../src/labs/cascading-timeouts/lab.ts'
 import { gossip } from '../../src/labs/gossip/lab.ts'
 import { healthChecks } from '../../src/labs/health-checks/lab.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
@@ -25,4 +26,14 @@ test('the oracle rejects one hung pod as the cause of a database outage', () => 
     expect.stringMatching(/^hang is neither necessary nor sufficient/),
   ])
   expect([...testBlames(healthChecks, visit, caption, why)]).toEqual([])
+})
+
+test('the oracle requires the fault behind the caption’s event beside the load that multiplies its harm', () => {
+  const acts = [
+    { at: 7200, do: 'stop' },
+    { at: 10_400, set: { arrivalRate: 50 } },
+  ]
+  const visit = { name: '', scenario: { ...presetScenario(cascadingTimeouts, 'play'), acts }, time: 11_900 }
+  const { caption, why } = ask(cascadingTimeouts, visit)
+  expect([...testBlames(cascadingTimeouts, visit, caption, { ...why, causalActs: [1] })].join()).toMatch(/omits stop/)
 })

@@ -8,6 +8,8 @@ import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
 import { feedbackLoops } from '../../src/labs/feedback-loops/lab.ts'
 import { healthChecks } from '../../src/labs/health-checks/lab.ts'
 import { hysteresis } from '../../src/labs/hysteresis/lab.ts'
+import { designSlot } from '../../src/labs/rate-limiting/design/index.ts'
+import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
 import { askWhy, openPlay } from './play.ts'
 
@@ -105,6 +107,14 @@ describe('Why', () => {
     const session = openPlay(circuitBreaker, [{ at: 2000, do: 'kill' }], 7000)
     session.handle({ id: 0, kind: 'transition', budget: Infinity })
     expect(askWhy(session).account!.join(' ')).toContain('down”. Open → Half-open. The recovery timeout')
+  })
+
+  test.each(['exercise', 'reference'] as const)('explains both decisions of the limiter’s %s design', (key) => {
+    const acts = [{ at: 3000, set: { background: 50 } }]
+    const tell = (time: number) =>
+      askWhy(openPlay(rateLimiting, acts, time, { design: designSlot[key] })).account!.at(-1)
+    expect(tell(2000)).toMatch(/“allow” after “tokens.*” was true, with tokens = 12\.$/)
+    expect(tell(3300)).toMatch(/“reject” after .* with tokens = 0\.2\.$/)
   })
 
   test('does not ascribe a scheduled act to the user', () => {

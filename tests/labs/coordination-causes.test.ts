@@ -110,12 +110,12 @@ test('without consensus does not blame overselling on the healing of a partition
   const { text, causalActs } = await ask('without-consensus', 13_000, acts)
   expect(causalActs).toContain(0)
   expect(causalActs).not.toContain(2)
-  expect(text).toMatch(/“Heal the network”, and as a result \d+ fewer tickets were oversold\.$/)
+  expect(text).toMatch(/“Heal the network”, and as a result 57 tickets were oversold instead of 61\.$/)
 })
 
 test('hysteresis names the raised noise beside the changes of a single threshold', async () => {
   const { caption, text, causalActs } = await ask('hysteresis', 40_100, [{ at: 14_100, set: { noise: 0.07 } }])
   expect(caption.text).toContain('a single threshold would have made')
   expect(causalActs).toEqual([0])
-  expect(text).toContain('Noise turned a true utilization of 54% into')
+  expect(text).toContain('Noise scattered the readings around a true utilization of 54%')
 })

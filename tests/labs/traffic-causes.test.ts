@@ -45,7 +45,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?focus=distributed&acts=3000:cut;5000:mend&at=6000',
     {
       caption: /failed closed/,
-      why: /server was down.*“Restore server”, and as a result 2 fewer/,
+      why: /server was down.*“Restore server”, and as a result 4 calls were rejected instead of 6/,
       never: /reached the \*\*limit/,
     },
   ],
@@ -88,13 +88,66 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'circuit-breaker',
     'play?acts=3200:kill;12000:heal&at=25000',
-    { why: /^You pressed “Restore backend”, and as a result 29 fewer calls were rejected/ },
+    { why: /^You pressed “Restore backend”, and as a result 47 calls were rejected instead of 76/ },
   ],
   ['thundering-herd', 'play?acts=1400:recomputeTime=2000;3100:stampede&at=3310', { why: /read the key at once/ }],
   ['backpressure', 'play?acts=2700:offered=40;6200:high=0.95&at=12000', { why: /Offered load.*High watermark/ }],
   ['cascading-timeouts', 'play?acts=4300:arrivalRate=12&at=14130', { why: /could finish only 6/, never: /Retries/ }],
-  ['split-brain', 'play?acts=2700:part;10200:heal&at=12030', { why: /^You pressed “Partition the network”\./ }],
+  [
+    'split-brain',
+    'play?acts=2700:part;10200:heal&at=12030',
+    { why: /^You pressed “Partition the network”, and as.*Later, you pressed “Heal/ },
+  ],
   ['gossip', 'forgotten?at=70000', { why: /No node contacts a member that it has forgotten/ }],
+  // Lowering the load serves no more requests.
+  [
+    'cascading-timeouts',
+    'play?acts=7100:arrivalRate=100;9200:arrivalRate=2&at=17700',
+    { why: /^You lowered.*not served was \d+ instead of/, never: /more requests/ },
+  ],
+  // The load multiplies the harm, but the caption's event needs the stop.
+  ['cascading-timeouts', 'play?acts=7200:stop;10400:arrivalRate=224&at=11900', { why: /Arrival rate.*Stop C/ }],
+  [
+    'cascading-timeouts',
+    'play?acts=6800:slowShare=0.8;8200:callTimeout=150&at=16700',
+    { why: /Call timeout/, never: /Users sent/ },
+  ],
+  [
+    'circuit-breaker',
+    'play?acts=4700:arrivalRate=387;10000:openWait=312500&at=15500',
+    { why: /Arrival rate/, never: /Recovery timeout/ },
+  ],
+  // A second fault is no fix, although it spares some timeouts.
+  [
+    'circuit-breaker',
+    'play?acts=4800:arrivalRate=387;7300:kill&at=14800',
+    { why: /^You pressed “Take backend down”/, never: /instead of/ },
+  ],
+  [
+    'api-gateway',
+    'play?acts=5000:arrivalRate=387;6300:userRate=316&at=10800',
+    { why: /Arrival rate/, never: /User limit/ },
+  ],
+  ['backpressure', 'play?acts=2100:stop;7100:offered=230&at=15600', { why: /Stop consumers/, never: /Offered load/ }],
+  ['backpressure', 'play?acts=2000:stop;3800:heal&at=9300', { why: /^You pressed “Clear faults”, and as a result/ }],
+  // The hung pod changes only the event beside the condition.
+  ['health-checks', 'play?acts=4000:hang;7800:dbDown&at=22800', { why: /database down/, never: /Hang/ }],
+  [
+    'health-checks',
+    'play?acts=5400:dbDown;16400:heal&at=19030',
+    { why: /database down.*Later, you pressed “Restore all”/ },
+  ],
+  [
+    'health-checks',
+    'play?readyReads=none&acts=5800:hang&at=27800',
+    { why: /Hang a process”, and as a result.*became ready/ },
+  ],
+  ['hierarchical-control', 'play?way=own&acts=4700:loss=0.8&at=11300', { why: /No action has done clear harm/ }],
+  [
+    'thundering-herd',
+    'play?seed=2299&acts=2350:recomputeTime=1430;4550:recomputeTime=100&at=6000',
+    { why: /Recompute time/, never: /query of 100 ms/ },
+  ],
 ])('%s/%s names its true cause', async (id, path, expected) => {
   const { askWhy, caption } = await open(id, path)
   const why = askWhy()

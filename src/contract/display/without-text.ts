@@ -161,14 +161,16 @@ export function describeLoss(lab: AnyLab, loss: Difference, params: ParamValues)
   return fillTerms(clause, withoutOf(lab).terms?.(params as never))
 }
 
-/** Tells one difference as a clause, in the words of a comparison after a change. */
-export const describeDifference = (lab: AnyLab, difference: Difference, params: ParamValues): string =>
-  fillTerms(tellChange(difference), withoutOf(lab).terms?.(params as never))
+/** Tells one difference between runs whose loads can differ, so that a smaller shortfall need not mean more successes. */
+export function describeDifference(lab: AnyLab, { figure, other, own }: Difference, params: ParamValues): string {
+  const clause = describeAmount(lab, figure, own, params)
+  return other === 0 ? clause : `${clause} instead of ${formatFigure(figure, other)}`
+}
 
 /** Tells a figure's value as a clause. The text of a shortfall counts successes, so its label stands in. */
 export function describeAmount(lab: AnyLab, figure: Figure, value: number, params: ParamValues): string {
   const amount = formatFigure(figure, value)
-  if (figure.isShortfall) return `there were ${amount} ${figure.label.toLowerCase()}`
+  if (figure.isShortfall) return `the number of ${figure.label.toLowerCase()} was ${amount}`
   return fillTerms(fillClause({ figure }, Math.round(value), amount), withoutOf(lab).terms?.(params as never))
 }
 

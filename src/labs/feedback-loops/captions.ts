@@ -62,10 +62,10 @@ function describeLoad({ attempts, retries, capacity: exact }: Load): string {
   return attempts - retries <= capacity ? `${load} Only the retries keep it overloaded.` : load
 }
 
-const strained = defineCaption(
-  'strained',
-  'caution',
-  (load: Load) => `Requests wait in the queue. ${describeLoad(load)}`,
+const strained = defineCaption('strained', 'caution', (load: Load & { readonly hasBacklog: boolean }) =>
+  load.hasBacklog
+    ? `Requests wait in the queue. ${describeLoad(load)}`
+    : 'The queue is empty, and the service is **recovering**.',
 )
 /** A collapse counts successes, so the other requests may have failed or may still be waiting for a retry. */
 const collapsed = defineCaption(
@@ -103,7 +103,8 @@ export function caption(run: FeedbackRunState): Caption {
     return erring({ errors, isCollapsed: world.state === 'collapsed' }, latest(call.leaves))
   if (world.state === 'steady') return joinCaptions(steady({}, latest(call.answers)), findNotice(run))
   const load = measureLoad(world)
-  if (world.state === 'strained') return strained(load, latest(condition.strains, condition.recovers))
+  if (world.state === 'strained')
+    return strained({ ...load, hasBacklog: backlogSeconds(world) > 0 }, latest(condition.strains, condition.recovers))
   const retriesAll = isRecent(last(call.expires)) && !isRecent(last(call.leaves)) && !isRecent(last(call.holds))
   return collapsed({ ...load, retriesAll }, latest(call.leaves, call.holds, condition.collapses))
 }

@@ -82,10 +82,9 @@ export function caption(run: SwitchingRunState): Caption {
 const { defineEvent, explainCaption } = createExplainers<typeof params, SwitchingWorld, SwitchingEvent>()
 
 /** Offers what made the latest readings differ from the true utilization as causes. */
-function listErrors({ now, params: values, world: { lastOutlier, loop } }: SwitchingRunState): Cause<typeof params>[] {
-  const reading = percent(loop.history.reading[recentHistoryRows(loop, 1)[0]!]!)
+function listErrors({ now, params: values, world: { lastOutlier } }: SwitchingRunState): Cause<typeof params>[] {
   const outlier = { blames: [{ act: 'wild' }], text: `An outlier added ${percent(lastOutlier.points)} to one reading.` }
-  const text = `Noise turned a true utilization of ${percent(values.level)} into a reading of ${reading}.`
+  const text = `Noise scattered the readings around a true utilization of ${percent(values.level)}.`
   return [
     ...(now - lastOutlier.at < FLAPPING_READINGS * CONTROL_PERIOD ? [outlier] : []),
     ...(values.noise > 0 && lastOutlier.at !== now

@@ -194,12 +194,14 @@ export const explanations = [
       'In a merge, last-writer-wins keeps only one shop’s basket, and set union brings removed items back.',
     ),
   ),
-  explainCaption(price, (_, { present }) => {
-    const { readAnswers, writeAnswers } = present.params
-    const overlap = readAnswers + writeAnswers > PRIMARY_COUNT ? '' : ', so a read can miss the latest write'
+  explainCaption(price, ({ bad, refused }, { params: then, present }) => {
+    const { readAnswers, writeAnswers } = bad + refused > 0 ? then : present.params
+    if (bad === 0 && refused > 0)
+      return explain(present, 'A shop rejects a request if it cannot reach enough of the price’s three replicas.')
+    const overlap = readAnswers + writeAnswers > PRIMARY_COUNT ? '' : ', so a read could miss the latest write'
     return explain(
       present,
-      `A read needs ${readAnswers} of the price’s three replicas and a write needs ${writeAnswers}${overlap}.`,
+      `A read needed ${readAnswers} of the price’s three replicas and a write needed ${writeAnswers}${overlap}.`,
     )
   }),
   defineEvent([buyer.oversells, replica.oversells, buyer.answersNo], {

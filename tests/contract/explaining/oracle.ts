@@ -63,7 +63,6 @@ export function measure(lab: AnyLab, { scenario, time }: Visit, caption: Caption
   }
   const second = 1000 * playSpeedOf(lab)
   const start = readAt((caption.event?.time ?? time) - PERIOD.before * second)
-  for (const [key, { isMomentary }] of listFigures(lab)) if (isMomentary) start[key] = 0
   const since = (end: Record<string, number>) =>
     Object.fromEntries(Object.entries(end).map(([key, value]) => [key, value - (start[key] || 0)]))
   const total = readAt(time)
@@ -73,7 +72,8 @@ export function measure(lab: AnyLab, { scenario, time }: Visit, caption: Caption
 /** Lists what replays hold against the causes that an answer names. */
 export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, answer: Blamed) {
   const { blames = [], causalActs = [], figure: key = '' } = answer
-  const periods = ['recent', 'around'] as const
+  // Beside a calm caption, an answer is about harm that is over.
+  const periods = isCalm(caption) ? (['total'] as const) : (['recent', 'around'] as const)
   const { acts, seed } = visit.scenario
   const replays = new Map<string, ReturnType<typeof measure>[]>()
   function replay({ controls = [], blames: removed = [] }: Removal) {
@@ -103,13 +103,29 @@ export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, answer:
     periods.some((period) => replay(only(control))[0]![period][key]! >= SUFFICIENT * replay({})[0]![period][key]!)
   const isEventItself = (control: string): boolean =>
     acts.some((act) => controlOf(act) === control && act.at === caption.event?.time)
+  const hasEvent = ({ recent }: ReturnType<typeof measure>): boolean => recent[OCCURRENCES]! > 0
+  /** Whether the caption's event, which normal operation lacks, needs this. */
+  const isTrigger = (removal: Removal): boolean =>
+    hasEvent(replay({})[0]!) && !hasEvent(replay(removal)[0]!) && !replay({ controls: used }).some(hasEvent)
+  const isAboutEvent = blames.length === 0 || isTrigger({ blames })
   for (const control of named)
-    if (!isEventItself(control) && !isNecessary(control) && !isSufficient(control))
+    if (
+      !isEventItself(control) &&
+      !(isAboutEvent && isTrigger({ controls: [control] })) &&
+      !isNecessary(control) &&
+      !isSufficient(control)
+    )
       yield `${control} is neither necessary nor sufficient for ${key}`
-  if (blames.length > 0 && ![{}, ...named.map(only)].some((run) => lessens(run, { ...run, blames })))
+  if (!isAboutEvent && ![{}, ...named.map(only)].some((run) => lessens(run, { ...run, blames })))
     yield `most of ${key} remains without ${JSON.stringify(blames)}`
 
   if (isCalm(caption) || used.every((control) => named.includes(control))) return
+  const lacksEvent = ({ around, total }: ReturnType<typeof measure>) => around[OCCURRENCES]! + total[OCCURRENCES]! === 0
+  const bringsEvent = (control: string): boolean =>
+    [{}, only(control)].every((run) => replay(run).every(hasEvent)) &&
+    [[control], used].every((controls) => replay({ controls }).every(lacksEvent))
+  for (const control of caption.event?.isStandIn || blames.length > 0 ? [] : used)
+    if (!named.includes(control) && bringsEvent(control)) yield `it omits ${control}, without which the event goes`
   const [harm, { margin = 1 } = {}] =
     listFigures(lab).find(([name, figure]) => isHarm(figure) && replay({})[0]!.recent[name]! >= (figure.margin ?? 1)) ??
     []

@@ -119,7 +119,8 @@ export const explanations = [
       blameRetries(present)?.text ??
       'A call that fails on arrival takes no worker, so its caller gets the error at once.',
   })),
-  explainCaption(rejectsAll, (_, { present }) => explainRejection(present)),
+  // C is idle, so neither the load nor a fault keeps calls from it.
+  explainCaption(rejectsAll, (_, { present }) => ({ rule: explainRejection(present).rule })),
   explainCaption(rejectsLate, (_, { present }) => explainRejection(present)),
   explainCaption(work, ({ capacity, line }, { caption, occurrence, present }) => {
     const causes = isCalm(caption!) ? [] : listCauses(present)

@@ -174,7 +174,7 @@ export const callMachine = defineMachine({
       numbers: ['call', 'worked:ms'],
       message: '{watched} wasted {worked} on abandoned call {call}',
       tone: 'failed',
-      reason: '{watched} finished it after {worked} of work, but its caller had given up.',
+      reason: '{watched} finished the call after {worked} of work, but its caller had given up.',
     },
   },
 })

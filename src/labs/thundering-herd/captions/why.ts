@@ -28,10 +28,13 @@ const refreshFailures: Readonly<Record<HerdWorld['refreshFailure'], HerdReason>>
 }
 
 /** Blames a recently failed refresh, and what brought readers during the latest one. */
-function blame(effect: string, run: HerdRunState, { present }: HerdInquiry) {
+function blame(effect: string, run: HerdRunState, { findEarlier, paramsAt, present }: HerdInquiry) {
   const { crowdAt, refreshFailure, rules, trace } = run.world
+  // The herd's first query keeps the recompute time with which it began.
+  const first = findEarlier([read.queries], ({ time }) => time === trace.herd.from)
+  const duration = (first ? paramsAt(first) : rules).recomputeTime / coreSpeed(rules)
   // At this many clients, a read arrives during one query in ten.
-  const few = Math.max(1, Math.floor(rules.readEvery / queryTime(run.world) / 10))
+  const few = Math.max(1, Math.floor(rules.readEvery / duration / 10))
   const reasons: readonly (HerdReason | false | undefined)[] = [
     findRecent(run, rules.lockTtl + rules.patience, read.fails) && refreshFailures[refreshFailure],
     crowdAt >= trace.herd.from && {
@@ -41,7 +44,7 @@ function blame(effect: string, run: HerdRunState, { present }: HerdInquiry) {
     {
       clause:
         `reads arrived at ${formatQuantity(rules.arrivalRate, '/s')} ` +
-        `during a query of ${formatDuration(queryTime(run.world))}`,
+        `during a query of ${formatDuration(duration)}`,
       blames: [{ setting: 'clients', harmless: Math.min(rules.clients, few) }],
     },
   ]
@@ -128,9 +131,11 @@ export const explanations = [
           `had ${formatQueries(world.queries.used)} for ${formatCount(world.rules.cores, 'cores')}.`,
       },
   }),
-  explainCaption(hits, (_, { occurrence }) =>
-    occurrence ? undefined : { rule: 'The cache starts with a fresh value.' },
-  ),
+  explainCaption(hits, (_, { occurrence, present: { world } }) => {
+    if (!occurrence) return { rule: 'The cache starts with a fresh value.' }
+    const rule = 'Reads waited while the key had no value, and a query has since refilled it.'
+    return occurrence.part === read.queries && world.readers.used === 0 ? { rule } : undefined
+  }),
   explainCaption(manyEntries, (_, { occurrence }) =>
     occurrence ? undefined : { rule: 'The cache starts with fresh values.' },
   ),
