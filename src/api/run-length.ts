@@ -70,7 +70,11 @@ export function* extendUntilSettled(
 ): Iterable<Millis> {
   const limit = Math.min(MAX_RUN_DURATION, (acts.at(-1)?.at ?? 0) + MAX_SETTLING)
   while (run.number < MAX_EVENTS && run.now < limit && !monitor.staysSettled()) {
-    if (countUnfinished(lab, run) > MAX_UNFINISHED && monitor.findUnsettled()?.kind === 'growing') return
+    // A queue also holds the calls that nobody waits for any more, as in a retry storm.
+    const backlogs = requireSystem(lab).diagnostics.levels.map(({ read }) => read(run.world))
+    const isLarge =
+      Math.max(countUnfinished(lab, run), ...backlogs) > MAX_UNFINISHED || readProbe(lab, run, 'overLimit') > 0
+    if (isLarge && monitor.findUnsettled()?.kind === 'growing') return
     yield Math.min(limit, run.now + STEP)
   }
 }

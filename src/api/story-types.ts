@@ -51,13 +51,15 @@ export interface UnhealthyPeriod extends Losses {
   readonly to: number | null
   /** Its worst status. */
   readonly status: 'degraded' | 'failing'
+  /** When it was first failing, or null if it was only degraded. */
+  readonly failingFrom: number | null
   readonly lost: number
   readonly stuck: number
   /** The faults and changes since the previous period. */
   readonly actions: readonly { readonly at: number; readonly text: string }[]
   /** Null if no replay was made: there was nothing to leave out, too little harm, or the run was too long. */
   readonly confirmed: readonly ConfirmedCause[] | null
-  /** Up to three, the largest first. Only the four worst periods are tested for them. */
+  /** Up to three, the main one first. Only the four worst periods are tested for them. */
   readonly weaknesses: readonly ConfirmedWeakness[]
   /**
    * The diagnosed causes in time order, without those that a replay refuted. `part` is the key of a service, queue or

@@ -7,6 +7,7 @@ import { overlaps, type PeriodRecord, type RemedyRules, type SuspectedWeakness }
 import {
   MIN_HARM,
   MIN_REMOVED,
+  NEARLY_ALL,
   type Remove,
   type Replay,
   type Result,
@@ -61,20 +62,22 @@ async function confirmGroups(
   groups: readonly (readonly SuspectedWeakness[])[],
   remove: Remove<SuspectedWeakness>,
 ): Promise<readonly ConfirmedWeakness[]> {
-  const confirmed: ConfirmedWeakness[] = []
+  const confirmed: Result<SuspectedWeakness>[] = []
   for (const group of groups) {
     if (confirmed.length === MAX_WEAKNESSES) break
     const results = (await testTogether(group, remove)).filter(({ removed }) => removed >= MIN_REMOVED)
     const [best] = results.sort((a, b) => b.removed - a.removed)
-    if (!best) continue
-    confirmed.push({
-      text: best.suspects.map(({ text }) => text).join(', and '),
-      replay: formatList([...new Set(best.suspects.map(({ replay }) => replay))]),
-      settings: best.suspects.flatMap(({ set }) => Object.keys(set)),
-      removed: best.removed,
-    })
+    if (best) confirmed.push(best)
   }
-  return confirmed.sort((a, b) => b.removed - a.removed)
+  // Unlimited capacity cures any overload, so a mechanism that acted comes first if its removal suffices too.
+  const weigh = ({ removed, suspects }: Result<SuspectedWeakness>): number =>
+    suspects[0]!.hasActed && removed >= NEARLY_ALL ? 1 : removed
+  return confirmed.sort((a, b) => weigh(b) - weigh(a)).map(({ removed, suspects }) => ({
+      text: suspects.map(({ text }) => text).join(', and '),
+      replay: formatList([...new Set(suspects.map(({ replay }) => replay))]),
+      settings: suspects.flatMap(({ set }) => Object.keys(set)),
+      removed,
+  }))
 }
 
 async function testPeriod(

@@ -31,7 +31,7 @@ interface Period {
   readonly from: Millis
   /** Undefined while it lasts. */
   to: Millis | undefined
-  status: UnhealthyPeriod['status']
+  failingFrom: Millis | null
   readonly before: Totals
   after: Totals
   /** The harm that was still under way at its end. */
@@ -92,7 +92,7 @@ export class StoryRecorder {
       const period = last && this.#continues(last, second) ? last : this.#begin(second)
       period.to = undefined
       period.after = totals
-      if (key === 'failing') period.status = key
+      if (key === 'failing') period.failingFrom ??= second
       for (const [level, peak] of this.#backlogs)
         if (peak.count > (period.peaks.get(level)?.count ?? 0)) period.peaks.set(level, peak)
       this.#diagnose(period, run)
@@ -139,7 +139,7 @@ export class StoryRecorder {
     const told: Omit<UnhealthyPeriod, 'weaknesses'>[] = []
     for (const [
       index,
-      { after, before, from, peaks, pending, phases, restarts, status, to },
+      { after, before, failingFrom, from, peaks, pending, phases, restarts, to },
     ] of this.#periods.entries()) {
       const trouble = { lab, scenario, ...windows[index]!, harm: after.harm - before.harm + pending, restarts }
       const { confirmed = null, revise } = await testCauses(trouble, listQuoted(phases), replayOf(index))
@@ -148,7 +148,8 @@ export class StoryRecorder {
       told.push({
         from,
         to: to ?? null,
-        status,
+        status: failingFrom === null ? 'degraded' : 'failing',
+        failingFrom,
         lost: Math.max(0, after.lost - before.lost),
         stuck: own,
         ...losses,
@@ -230,7 +231,7 @@ export class StoryRecorder {
       restarts: [],
       record: { params: {}, counts: [] },
     }
-    this.#periods.push({ from, to: undefined, status: 'degraded', ...totals, phases: [], peaks: new Map() })
+    this.#periods.push({ from, to: undefined, failingFrom: null, ...totals, phases: [], peaks: new Map() })
     return this.#periods.at(-1)!
   }
 }

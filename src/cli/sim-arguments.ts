@@ -241,9 +241,13 @@ export function parseArguments(argv: readonly string[]): CliArguments {
   }
   const isBareImport = input.has('--import') && !input.has('--system') && parsed.tokens[0]?.kind === 'option'
   if (input.has('--review') && isBareImport) parsed.values['lab'] ??= 'system'
-  // A lab excludes a link or scenario file, so the other arguments of a system's import are further files.
-  const importsAll = parsed.values['lab'] === 'system' && input.has('--import')
+  // A lab excludes a link or scenario file, so the other arguments of an import are further files.
+  const importsAll = parsed.values['lab'] !== undefined && input.has('--import')
   const [source, extra] = importsAll || input.has('--check') ? [] : parsed.positionals
+  if (input.has('--import') && (extra !== undefined || /^[^#?]+\.(ya?ml|conf|properties|mmd)$/i.test(source ?? '')))
+    throw new UsageError(
+      'To import several files, name the lab: --lab system --import a b. With a link, a scenario file or --system, repeat --import.',
+    )
   if (extra !== undefined)
     throw new UsageError(`Expected one link or file, but got ${quoteUntrusted(source)} and ${quoteUntrusted(extra)}.`)
   const { until, within, jobs, 'fault-duration': faultDuration, ...values } = parsed.values as OptionValues

@@ -11,6 +11,7 @@ import {
   formatQuantity,
   formatRounded,
   formatTimestamp,
+  type Millis,
   pluralize,
 } from '../base/units.ts'
 import { formatList } from '../base/word-list.ts'
@@ -72,16 +73,24 @@ function listLosses({ deadLettered, destroyed, late, repeated, unsent, waiting }
   )
 }
 
+/** An outage takes a few seconds to develop, which is not worth telling. */
+const MIN_DEGRADED: Millis = 10_000
+
+function describeStatus({ failingFrom, from, status, to }: UnhealthyPeriod): string {
+  const time = `from ${formatTimestamp(from)} to ${to === null ? 'the end' : formatTimestamp(to)}`
+  if (failingFrom === null || failingFrom - from < MIN_DEGRADED) return `${capitalize(status)} ${time}`
+  return `Degraded ${time}, first failing at ${formatTimestamp(failingFrom)}`
+}
+
 function describePeriod(period: UnhealthyPeriod): readonly string[] {
-  const { actions, from, peaks, status, to } = period
+  const { actions, peaks } = period
   const triggers = actions.slice(0, MAX_SHOWN.triggers).map(({ at, text }) => `“${text}” at ${formatTimestamp(at)}`)
   const more = actions.length > triggers.length ? ` and ${actions.length - triggers.length} more` : ''
-  const time = `from ${formatTimestamp(from)} to ${to === null ? 'the end' : formatTimestamp(to)}`
   const highest = keepWorst(peaks, MAX_SHOWN.peaks, ({ count }) => count).map(
     ({ at, count, noun }) => `${formatRounded(count)} ${noun} at ${formatTimestamp(at)}`,
   )
   return [
-    `  ${capitalize(status)} ${time}, with ${listLosses(period) || 'no work lost'}.` +
+    `  ${describeStatus(period)}, with ${listLosses(period) || 'no work lost'}.` +
       (triggers[0] ? ` Actions: ${triggers.join(', ')}${more}.` : ''),
     ...explainPeriod(period).map((cause) => `    ${cause}`),
     ...(highest[0] ? [`    Peak: ${highest.join(', then ')}.`] : []),

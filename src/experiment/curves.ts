@@ -104,6 +104,9 @@ export function* recordCurves(lab: AnyLab, run: AnyRun, scenario: Scenario, swee
   }
   const monitor = sweep.sampled && asSystem(lab) && new SettlingMonitor(lab, scenario.acts, run)
   const isNormal = earlyEnd && watchNormal(earlyEnd, probes, scenario, drawn / points)
+  // The time before the sweep's first act may come from a checkpoint, which must not change the result.
+  const firstActs = monitor ? sweep.scenarios.flatMap(({ acts }) => acts[0]?.at ?? []) : []
+  const watchedFrom = firstActs.length > 0 ? Math.min(...firstActs) : 0
   function mayEnd(): boolean {
     if (!monitor || run.excess !== undefined) return false
     if (isNormal) return isNormal(samples) && !monitor.findUnsettled()
@@ -111,7 +114,7 @@ export function* recordCurves(lab: AnyLab, run: AnyRun, scenario: Scenario, swee
   }
   while (samples.length <= points && !mayEnd()) {
     yield* sample()
-    monitor?.sample(run.now)
+    if (run.now >= watchedFrom) monitor?.sample(run.now)
     const diagnosis = sweep.isDiagnosed && asSystem(lab)?.diagnostics.diagnose(createRunState(lab, run))
     if (diagnosis) addDiagnosis(phases, diagnosis, run.now, drawn / points)
   }

@@ -100,6 +100,14 @@ describe('NGINX files', () => {
     expectLike(lab, { 'nginx.conf': zone, 'site.conf': site }, `${zone} server { ${root} }`),
   )
 
+  test('one --import takes several files if the lab is named', async () => {
+    const repeated = toImports({ 'nginx.conf': zone, 'site.conf': site })
+    const listed = repeated.toSpliced(2, 1)
+    const lab = ['--lab', 'rate-limiting', '--save']
+    expect(await runSimCommand([...lab, ...listed])).toEqual(await runSimCommand([...lab, ...repeated]))
+    expect(await runSimCommand(listed)).toMatchObject({ status: 2, stderr: expect.stringContaining('name the lab') })
+  })
+
   test('an internal location is not the default', async () => {
     expect((await read('cascading-timeouts', { 'site.conf': site })).params.callTimeout).toBe(30_000)
   })

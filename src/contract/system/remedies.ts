@@ -136,6 +136,8 @@ export interface Inspection {
 
 /** A setting, or a missing mechanism, at a place where work was lost. Only a replay can tell whether it is the weakness. */
 export interface SuspectedWeakness {
+  /** Whether it is a mechanism that the run recorded in action, as opposed to capacity or a missing mechanism. */
+  readonly hasActed?: boolean
   /** What the run recorded: "the pool of 5 connections from api to db ran out". */
   readonly text: string
   /** Completes "a replay with …". */

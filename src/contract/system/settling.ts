@@ -3,12 +3,14 @@ import type { Millis } from '../../base/units.ts'
 /** Why the outcome of a run is still open. */
 export interface Unsettled {
   /**
-   * `early`: the faults have had too little time. `pending`: a process such as a rollout has yet to end. The others are
-   * trends of a backlog, of held workers or of a service's load.
+   * `early`: the faults have had too little time. `pending`: a process such as a rollout has yet to end. `saturated`: a service
+   * has not shown that it keeps up. The others are trends of a backlog, of held workers or of a service's load.
    */
-  readonly kind: 'early' | 'pending' | 'growing' | 'draining'
+  readonly kind: 'early' | 'pending' | 'saturated' | 'growing' | 'draining'
   /** A clause: "the rollout of api is under way". */
   readonly reason: string
+  /** Whether the system is steadily getting better. */
+  readonly isRecovering?: boolean
 }
 
 /** When a run's last act happens, or 0, and whether a fault or change stays in force after it. */

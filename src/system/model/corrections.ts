@@ -79,4 +79,14 @@ export const corrections: readonly Correction<Params>[] = [
       'timeout that a hang needs, and weak points include a stuck replica.',
     affects: () => false,
   },
+  {
+    semantics: 6,
+    description: 'Requests that closed-loop clients never sent no longer count as failed, late or waiting.',
+    affects: (run) => uses(run, /^traffic(\.\d+)?\.clients$/),
+  },
+  {
+    semantics: 6,
+    description: 'Searches now follow a run until it has settled, and offer no fix that loses more than it saves.',
+    affects: () => false,
+  },
 ]

@@ -10,20 +10,26 @@ import { derive, system } from '../shop.ts'
 export const runSweep = (sweep: Sweep): readonly SweepRunResult[] =>
   listRunIndexes(sweep).map((run) => measureRun(system, sweep, run))
 
+interface Options extends FixOptions {
+  /** Sees every report, and ends the search. */
+  readonly isFinal?: (report: FixReport) => boolean
+}
+
 /** Searches until the order of the fixes is final, which saves the runs under other faults. */
 export async function findFixes(
   spec: string,
-  options: FixOptions = {},
+  { isFinal = ({ stage }) => stage === 'checking', ...options }: Options = {},
   acts: readonly PlannedAct[] = [],
 ): Promise<FixReport> {
   const declared = specScenario(derive(spec))
   const scenario = { ...declared, acts: sortActs([...declared.acts, ...acts]) }
   const cancelled = new Error('The order is final.')
   let latest: FixReport | undefined
-  const run = (sweep: Sweep) =>
-    latest?.stage === 'checking' ? Promise.reject(cancelled) : Promise.resolve(runSweep(sweep))
+  let isOver = false
+  const run = (sweep: Sweep) => (isOver ? Promise.reject(cancelled) : Promise.resolve(runSweep(sweep)))
   function onUpdate(report: FixReport): void {
     latest = report
+    isOver = isFinal(report)
   }
   await searchFixes(system, scenario, run, { ...options, onUpdate }).catch((error: unknown) => {
     if (error !== cancelled) throw error

@@ -1,10 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { importSystem, reviewSystem, run, toLink } from '../../../src/api/index.ts'
+import { extendUntilSettled } from '../../../src/api/run-length.ts'
 import { runSimCommand } from '../../../src/cli/sim-command.ts'
 import { requireSystem } from '../../../src/contract/system/lab.ts'
+import { SettlingMonitor } from '../../../src/experiment/settling.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
 import { summarizeFixes } from '../../../src/system/analysis/fixes/text.ts'
 import { writeValues } from '../../../src/system/format/write.ts'
+import { scoreGain } from '../drills/story-scores.ts'
 import { start } from '../run.ts'
 import { derive, system as lab } from '../shop.ts'
 import { findFixes } from './first-fix.ts'
@@ -78,13 +81,78 @@ describe('a run until settled', () => {
     expect((await command(system, '--until=settled')).stdout).toMatch(/q is still growing. It may never settle.*20,000/)
   })
 
+  test('does not take the limit of the simulation for the end of a retry storm', () => {
+    const system = `traffic: { to: db, rate: 100, timeout: 10ms, retry: { attempts: 10, backoff: 0 } }
+services: { db: { workers: 1, serviceTime: 1s } }`
+    const { lab, simulation } = start(system)
+    const monitor = new SettlingMonitor(lab, [], simulation)
+    for (let time = 1000; time <= 200_000; time += 1000) {
+      simulation.advance({ time, event: Infinity })
+      monitor.sample(time)
+    }
+    expect(monitor.findUnsettled()).toMatchObject({ kind: 'growing', reason: expect.stringContaining('limit') })
+    const [next] = extendUntilSettled(lab, specScenario(lab), simulation, monitor)
+    expect(next).toBeUndefined()
+  })
+
   test('is rejected for a lab and for a series', async () => {
     await expect(run({ lab: 'circuit-breaker' }, { until: 'settled' })).rejects.toThrow('Only a system')
     expect(await command(incidents.burst, '--until=settled', '--series')).toMatchObject({ status: 2 })
   })
 })
 
+describe.each([
+  ['workers', 'api: { workers: 4, serviceTime: 400ms }'],
+  ['CPU', 'api: { cores: 1, serviceTime: 100ms }'],
+  ['pool', 'api: { pools: { db: { size: 4 } }, calls: [db] }, db: { serviceTime: 400ms }'],
+])('a service that its %s limits to 10 requests per second', (_, services) => {
+  function settlesAsHealthy(rate: number, seed: number): boolean {
+    const own = start(`traffic: { to: api, rate: ${rate}, timeout: 30s }\nservices: { ${services} }`, { seed })
+    const monitor = new SettlingMonitor(own.lab, [], own.simulation)
+    for (let time = 1000; time <= 240_000; time += 1000) {
+      own.until(time)
+      monitor.sample(time)
+      if (time >= 60_000 && time % 10_000 === 0 && monitor.staysSettled()) return own.read('lostWork') === 0
+    }
+    return false
+  }
+
+  test.each([11, 12, 13, 14])('settles without loss at 8 but not at 10.3, on seed %i', (seed) => {
+    expect([settlesAsHealthy(8, seed), settlesAsHealthy(10.3, seed)]).toEqual([true, false])
+  })
+})
+
 describe('a story', () => {
+  test('is not over while messages wait for a consumer that cannot start', async () => {
+    const system = `queues: { q: { consumer: job, rate: 20/min, visibilityTimeout: 5m } }
+services: { job: { serviceTime: 20s, startupTime: 20s, startupProbe: false, livenessProbe: { period: 2s } } }
+faults: [{ at: 60s, service: job, deploy: true }]`
+    const { story } = await run({ system }, { until: 100_000, jobs: 1 })
+    expect(story!.unsettled).toBe('the messages of q wait for a consumer')
+  })
+
+  test('says when a slowly growing queue began to fail', async () => {
+    const system = `traffic: { to: api, rate: 2.2, timeout: 30s, arrivals: constant }
+services: { api: { workers: 1, serviceTime: 500ms, distribution: constant } }`
+    // The wait grows by 0.1 s per second, so the request sent at 4:55 is the first to time out, 30 s later.
+    expect((await command(system, '--until=6m')).stdout).toMatch(/Degraded from .* first failing at 05:2\d/)
+  })
+
+  test('names the missing timeout before the workers that it exhausts', async () => {
+    const system = `traffic: { to: api, rate: 5, timeout: 2s }
+services: { api: { workers: 5, calls: { ads: { optional: true, probability: 10% } } }, ads: {} }
+faults: [{ at: 5s, service: api, cut: ads }]`
+    const { weaknesses } = (await run({ system }, { until: 90_000, jobs: 1 })).story!.periods.at(-1)!
+    expect(weaknesses.slice(0, 2).map(({ settings }) => settings[0])).toEqual(['api.calls.ads.timeout', 'api.workers'])
+  })
+
+  test('names too few replicas if a crash takes them all', async () => {
+    const system = `traffic: { to: api, rate: 5 }
+services: { api: { replicas: 2 } }
+faults: [{ at: 5s, for: 20s, service: api, crash: 2 }]`
+    expect((await settle(system)).periods[0]!.weaknesses).toMatchObject([{ settings: ['api.replicas'] }])
+  })
+
   test.each([
     ['smallPool', 881, 'api.pools.db.size', 'the pool of 5 connections from api to db ran out'],
     ['tightTimeout', 1822, 'api.calls.auth.timeout', 'timeout of 200 ms'],
@@ -129,6 +197,14 @@ describe('a search for fixes', () => {
     const { fixes } = await findFixes(incidents.pileUp, { seeds: 1, fixed })
     expect(fixes[0]!.set).toHaveProperty(cancellation, true)
     for (const { label, spec } of fixes) expect(start(spec).until(3_600_000).read('traffic.lostWork'), label).toBe(0)
+  })
+
+  test('is scored as wrong for workers that only fill up later', () => {
+    const score = (set: Parameters<typeof writeValues>[1]) =>
+      scoreGain(incidents.pileUp, writeValues(incidents.pileUp, set), 1, 720_000)
+    const call = 'web.operations.chart.calls.backend'
+    expect(score({ 'backend.workers': 24 }).isRight).toBe(false)
+    expect(score({ [`${call}.timeout`]: '10s', [`${call}.cancelOnTimeout`]: true }).isRight).toBe(true)
   })
 
   test('cancels calls that always take too long, and marks capacity that is still filling up', async () => {

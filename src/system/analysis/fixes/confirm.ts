@@ -100,7 +100,7 @@ export async function confirm(
   const isPilingUp = unsettled?.kind === 'growing'
   // Added capacity that is still filling up will be exhausted too.
   if (isPilingUp && proposed.growth.length > 0 && !incident.isLengthFixed) return undefined
-  const isOpen = isPilingUp || unsettled?.kind === 'pending'
+  const isOpen = isPilingUp || unsettled?.kind === 'pending' || unsettled?.kind === 'saturated'
   const normalDay = planNormalDay(incident)
   const normal = await judge.compare(spec, normalDay)
   const losesNormally = findRegression('normal', normal.run, normal.before, isNoticeablyWorse) !== undefined

@@ -12,7 +12,7 @@ import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
 /** The share of the harm that a replay must remove. */
 export const MIN_REMOVED = 0.5
 /** If no suspect removes this share on its own, several are removed together. */
-const NEARLY_ALL = 0.75
+export const NEARLY_ALL = 0.75
 /** A suspect is one of several causes, or restarts amplify one, from this share of the harm. */
 const MIN_PART = 0.25
 /** Less harm than one lost request cannot be compared. */

@@ -175,7 +175,7 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
   const harm = isStopped
     ? readHarm(workloads, (probe) => allLost.get(probe) ?? 0)
     : readHarmBetween(yardstick, run, 0, run('requests').length - 1)
-  const recovery = isStopped ? NaN : Number(measureRecovery(run, baseline, queues, yardstick))
+  const recovery = isStopped ? NaN : measureRecovery(run, baseline, yardstick)
   // A system that has recovered has no backlog, even if a lasting slowdown keeps more requests in progress.
   const backlog = Number.isNaN(recovery) ? excess(final('inFlight'), usual('inFlight')) : 0
   const stuck = Math.max(final('overdue'), backlog)

@@ -33,7 +33,7 @@ function readTail(incident: Incident, { run, until }: Outlook) {
 /** Whether a longer run could change the outcome. It cannot if all work already suffers and the backlog only grows. */
 function isOpen(incident: Incident, outlook: Outlook): boolean {
   const kind = outlook.run.unsettled?.kind
-  if (kind === 'growing') return readTail(incident, outlook).isHarmed.includes(false)
+  if (kind === 'growing' || kind === 'saturated') return readTail(incident, outlook).isHarmed.includes(false)
   return kind !== undefined
 }
 

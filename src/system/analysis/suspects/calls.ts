@@ -186,7 +186,8 @@ export const callRules = {
     uncoalescedMisses,
     shortTtl,
     shortTimeout,
+    longTimeout,
   ],
-  missing: [longTimeout, fewAttempts, missingBreaker],
+  missing: [fewAttempts, missingBreaker],
   lastResort: [missingEjection, requiredCall],
 }

@@ -47,16 +47,19 @@ export const listSuspects: RemedyRules['listSuspects'] = (text, { counts, diagno
   const atCalls = (rule: Rule<EdgePlan>) => apply(rule, calls)
   const atQueues = (rule: Rule<QueuePlan>) => apply(rule, queues)
   const atServices = (rules: readonly Rule<ServicePlan>[]) => rules.flatMap((rule) => apply(rule, services))
-  return {
-    likely: [
+  const acting = [
       ...callRules.pools.map((rule) => apply(rule, pools)),
       ...queueRules.map(atQueues),
       ...serviceRules.mechanisms.map(atServices),
       ...callRules.mechanisms.map(atCalls),
+]
+return {
+likely: [
+...acting.map((group) => group.map((suspect) => ({ ...suspect, hasActed: true }))),
       ...serviceRules.capacity.map(atServices),
       ...serviceRules.missing.map(atServices),
       ...callRules.missing.map(atCalls),
     ],
-    lastResort: callRules.lastResort.map(atCalls),
+    lastResort: [...callRules.lastResort.map(atCalls), atServices(serviceRules.lastResort)],
   }
 }

@@ -200,11 +200,10 @@ const fewCores: ServiceRule = (service, recorded) => {
   )
 }
 
-/** Further replicas would not escape a fault that crashes all of several. */
 const fewReplicas: ServiceRule = (service, recorded) => {
   const { autoscaler, replicas } = service.spec
   const crashes = recorded.count(service.parts.pods.crashes)
-  if (replicas === 0 || (replicas > 1 && crashes >= replicas)) return false
+  if (replicas === 0) return false
   const isShort =
     replicas === 1 && recorded.diagnosed.includes(service.name) && !inferStores(recorded.plan.spec)[service.index]
   const more = 3 * replicas
@@ -217,6 +216,12 @@ const fewReplicas: ServiceRule = (service, recorded) => {
       ...(autoscaler && { 'autoscaler.min': more, 'autoscaler.max': Math.max(more, autoscaler.max) }),
     },
   }
+}
+
+/** A fault that crashes all of several replicas may stand for an outage, which further replicas would not escape. */
+const fewSurvivors: ServiceRule = (service, recorded) => {
+  const { replicas } = service.spec
+  return (replicas === 1 || recorded.count(service.parts.pods.crashes) < replicas) && fewReplicas(service, recorded)
 }
 
 const missingShedding: ServiceRule = (service, recorded) =>
@@ -254,5 +259,6 @@ export const serviceRules = {
     autoscalerRules,
   ],
   capacity: [[fewWorkers, fewCores]],
-  missing: [[missingShedding], [missingRateLimit], [fewReplicas], [slowStart]],
+  missing: [[missingShedding], [missingRateLimit], [fewSurvivors], [slowStart]],
+  lastResort: [fewReplicas],
 }

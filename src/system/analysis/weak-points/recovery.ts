@@ -2,20 +2,17 @@ import type { Millis } from '../../../base/units.ts'
 import type { Curves, FaultResponse } from '../../../contract/system/fault-response.ts'
 import type { EarlyEnd, Sweep, SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 
-/** The probes that `measureRecovery` reads, apart from the queues. */
+/** The probes that `measureRecovery` reads. */
 export const recoveryProbes = ['requests', 'succeeded', 'inFlight']
 
 /** A system has not recovered if it serves less than this ratio of what it serves without the fault. */
 const RECOVERED_RATIO = 0.9
 /** Differences between request counts within this many Poisson standard deviations are noise. */
-const NOISE = 3
+export const NOISE = 3
 /** Serving no requests is significant if the baseline serves at least this many, even when within Poisson noise. */
 const MIN_MISSING = 5
 /** The time after the fault is divided into this many equal intervals, and recovery is assessed in the last one. */
 const PARTS = 4
-
-/** The time from the end of a fault to recovery, or whether a system that has not recovered is improving. */
-type Recovery = Millis | 'underway' | 'none'
 
 /** Returns a run's sampled probes. A run that failed has no values. */
 export const readCurves =
@@ -74,20 +71,18 @@ export const continueCurves =
 
 export const exceedsNoise = (more: number, fewer: number): boolean => more - fewer > NOISE * Math.sqrt(more + fewer)
 
-/** Compares a run with its baseline after the fault has ended. */
+/** Returns the time after the end of the fault from which a run matches its baseline, or NaN if it does not by its end. */
 export function measureRecovery(
   run: Curves,
   baseline: Curves,
-  queues: readonly string[],
   { faultEnd, until }: { readonly faultEnd: Millis; readonly until: Millis },
-): Recovery {
+): Millis {
   const end = run('succeeded').length - 1
   const interval = until / end
   const first = Math.min(end - 1, Math.ceil(faultEnd / interval))
   const part = Math.max(1, Math.floor((end - first) / PARTS))
   const secondOfTraffic = (baseline('requests')[end]! * 1000) / until
   const increase = (curve: Float64Array, from: number, to: number): number => curve[to]! - curve[Math.max(0, from)]!
-  const queued = (curves: Curves, at: number): number => queues.reduce((sum, probe) => sum + curves(probe)[at]!, 0)
 
   function servesLess(from: number, to: number): boolean {
     const [own, usual] = [run, baseline].map((curves) => increase(curves('succeeded'), from, to)) as [number, number]
@@ -100,15 +95,7 @@ export function measureRecovery(
     return own - usual > secondOfTraffic && exceedsNoise(own, usual)
   }
 
-  if (servesLess(end - part, end) || hasBacklog(end)) {
-    const backlog = (at: number): number => Math.max(run('inFlight')[at]!, queued(run, at))
-    const served = (to: number): number => increase(run('succeeded'), to - part, to)
-    // A steady trend is required, because a system in a crash loop also has better and worse moments.
-    const falls = (read: (at: number) => number, ...times: readonly number[]): boolean =>
-      times.slice(1).every((at, i) => read(at) < read(times[i]!)) && exceedsNoise(read(times[0]!), read(times.at(-1)!))
-    const times = [3, 2, 1, 0].map((parts) => end - parts * part).filter((at) => at >= first)
-    return falls(backlog, ...times) || falls(served, ...times.toReversed()) ? 'underway' : 'none'
-  }
+  if (servesLess(end - part, end) || hasBacklog(end)) return NaN
   for (let at = end - 1; at >= first; at -= 1)
     if (hasBacklog(at) || servesLess(at, at + 1)) return Math.round((at + 1) * interval - faultEnd)
   return 0

@@ -132,12 +132,13 @@ function compareRun(search: WeakPointSearch, scenario: Scenario, result: SweepRu
   const { curves } = run
   const times = { faultEnd: scenario.acts.at(-1)!.at, until: sweep.until }
   const hasEnded = stopped === undefined && run.harm.stalledReplicas === 0
-  const recovery = hasEnded ? measureRecovery(curves, baseline.curves, response.queues, times) : 'none'
+  const recovery = hasEnded ? measureRecovery(curves, baseline.curves, times) : NaN
   return {
     scenario,
     run,
     stopped,
     recovery,
+    isRecovering: hasEnded && Number.isNaN(recovery) && result.unsettled?.isRecovering,
     unsettled: result.unsettled,
     diagnosis: keepRecorded(findMainCause(result.phases, baseline.phases)),
     harm: addedHarm(search, run, baseline),
@@ -160,14 +161,17 @@ function summarizeRuns(
 ): WeakPoint {
   const worst = runs.toSorted(
     descending(
-      (run) => Number(typeof run.recovery !== 'number'),
+      (run) => Number(Number.isNaN(run.recovery)),
       (run) => run.harm.score,
       (run) => run.latency,
     ),
   )[0]!
   const stopped = runs.find((run) => run.stopped !== undefined)?.stopped
   const effects = worst.stopped === undefined ? worst.listEffects() : []
-  const isOpen = typeof worst.recovery === 'number' && worst.unsettled !== undefined && worst.unsettled.kind !== 'early'
+  const isOpen =
+    !Number.isNaN(worst.recovery) &&
+    worst.unsettled !== undefined &&
+    !['early', 'saturated'].includes(worst.unsettled.kind)
   const seedsOf = (some: typeof runs): readonly number[] => some.map(({ scenario }) => scenario.seed)
   return {
     ...fault,
@@ -178,9 +182,9 @@ function summarizeRuns(
     additionalFailed: mean(runs.map(({ failed }) => failed)),
     additionalHung: mean(runs.map(({ hung }) => hung)),
     additionalLatency: mean(runs.map(({ latency }) => latency)),
-    notRecovered: seedsOf(runs.filter(({ recovery }) => typeof recovery !== 'number')),
-    recovering: seedsOf(runs.filter(({ recovery }) => recovery === 'underway')),
-    recoveryTime: Math.max(...runs.map(({ recovery }) => Number(recovery))),
+    notRecovered: seedsOf(runs.filter(({ recovery }) => Number.isNaN(recovery))),
+    recovering: seedsOf(runs.filter(({ isRecovering }) => isRecovering)),
+    recoveryTime: Math.max(...runs.map(({ recovery }) => recovery)),
     effects: [
       ...effects.map(({ text }) => text),
       ...(isOpen ? [`When the run ends, ${worst.unsettled?.reason}.`] : []),
