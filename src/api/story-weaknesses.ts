@@ -64,7 +64,8 @@ async function confirmGroups(
 ): Promise<readonly ConfirmedWeakness[]> {
   const confirmed: Result<SuspectedWeakness>[] = []
   for (const group of groups) {
-    if (confirmed.length === MAX_WEAKNESSES) break
+    // Partial causes must not crowd out the main one.
+    if (confirmed.length >= MAX_WEAKNESSES && confirmed.some(({ removed }) => removed >= NEARLY_ALL)) break
     const results = (await testTogether(group, remove)).filter(({ removed }) => removed >= MIN_REMOVED)
     const [best] = results.sort((a, b) => b.removed - a.removed)
     if (best) confirmed.push(best)
@@ -72,12 +73,15 @@ async function confirmGroups(
   // Unlimited capacity cures any overload, so a mechanism that acted comes first if its removal suffices too.
   const weigh = ({ removed, suspects }: Result<SuspectedWeakness>): number =>
     suspects[0]!.hasActed && removed >= NEARLY_ALL ? 1 : removed
-  return confirmed.sort((a, b) => weigh(b) - weigh(a)).map(({ removed, suspects }) => ({
+  return confirmed
+    .sort((a, b) => weigh(b) - weigh(a))
+    .slice(0, MAX_WEAKNESSES)
+    .map(({ removed, suspects }) => ({
       text: suspects.map(({ text }) => text).join(', and '),
       replay: formatList([...new Set(suspects.map(({ replay }) => replay))]),
       settings: suspects.flatMap(({ set }) => Object.keys(set)),
       removed,
-  }))
+    }))
 }
 
 async function testPeriod(

@@ -125,9 +125,15 @@ describe.each([
 describe('a story', () => {
   test('is not over while messages wait for a consumer that cannot start', async () => {
     const system = `queues: { q: { consumer: job, rate: 20/min, visibilityTimeout: 5m } }
-services: { job: { serviceTime: 20s, startupTime: 20s, startupProbe: false, livenessProbe: { period: 2s } } }
+services:
+  job:
+    serviceTime: 10s
+    distribution: constant
+    startupTime: 20s
+    startupProbe: false
+    livenessProbe: { period: 2s }
 faults: [{ at: 60s, service: job, deploy: true }]`
-    const { story } = await run({ system }, { until: 100_000, jobs: 1 })
+    const { story } = await run({ system }, { until: 80_000, jobs: 1 })
     expect(story!.unsettled).toBe('the messages of q wait for a consumer')
   })
 

@@ -48,14 +48,14 @@ export const listSuspects: RemedyRules['listSuspects'] = (text, { counts, diagno
   const atQueues = (rule: Rule<QueuePlan>) => apply(rule, queues)
   const atServices = (rules: readonly Rule<ServicePlan>[]) => rules.flatMap((rule) => apply(rule, services))
   const acting = [
-      ...callRules.pools.map((rule) => apply(rule, pools)),
-      ...queueRules.map(atQueues),
-      ...serviceRules.mechanisms.map(atServices),
-      ...callRules.mechanisms.map(atCalls),
-]
-return {
-likely: [
-...acting.map((group) => group.map((suspect) => ({ ...suspect, hasActed: true }))),
+    ...callRules.pools.map((rule) => apply(rule, pools)),
+    ...queueRules.map(atQueues),
+    ...serviceRules.mechanisms.map(atServices),
+    ...callRules.mechanisms.map(atCalls),
+  ]
+  return {
+    likely: [
+      ...acting.map((group) => group.map((suspect) => ({ ...suspect, hasActed: true }))),
       ...serviceRules.capacity.map(atServices),
       ...serviceRules.missing.map(atServices),
       ...callRules.missing.map(atCalls),
