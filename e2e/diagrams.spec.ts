@@ -69,6 +69,21 @@ test('Make it happen plays to the selected state, and its link and Undo work as 
   await expect(button(page, 'Take backend down')).toBeVisible()
 })
 
+test('Open scenario plays to an arrow that the present run cannot reach', async ({ page }) => {
+  await openAt(page, '/backpressure/play?picture=outbound', 8000)
+  await page.locator('.diagram [role="button"][data-part="sends"]').press('Enter')
+  await button(page, 'Open scenario').click()
+  await runUntil(page, page.getByText(/Occurred once, at/))
+  await expect(page).toHaveURL(/backpressure\/cascade.*why=outbound.sends/)
+  await expect(page.locator('.d-edge[data-part="sends"]')).toHaveClass(/d-pinned/)
+})
+
+test('a guard shows its value in a lesson', async ({ page }) => {
+  await page.goto('./#/circuit-breaker?lesson=4')
+  await runUntil(page, page.locator('.step-stage .d-value', { hasText: /s left/ }))
+  await expect(page.locator('.step-stage .d-next.d-guarded')).toContainText('elapsed')
+})
+
 test('the accessible name of an arrow contains the current parameter value', async ({ page }) => {
   await openLab(page, '/oscillation/late?delay=3000&picture=loop')
   await expect(page.getByRole('button', { name: /: metrics, 3 s old$/ })).toBeVisible()

@@ -11,7 +11,9 @@ import {
   collectErrors,
   findViolations,
   openAllSettings,
+  openAt,
   openTool,
+  openView,
   release,
   runPast,
   showPhoneDiagram,
@@ -237,6 +239,17 @@ for (const lab of catalog) {
     await checkDiagrams(page, lab, DESKTOP)
     await checkAccessibility(page, lab, otherTheme)
     expect(errors).toEqual([])
+  })
+
+  test(`${lab.id}: Play’s diagrams are clear on a laptop and a phone`, release, async ({ page }) => {
+    await openAt(page, `/${lab.id}/play`, 8000)
+    const tabs = listViewTabs(lab).filter(
+      ({ key, kind }) => kind === 'overview' || (kind !== 'custom' && lab.layout.exercise?.includes(key)),
+    )
+    for (const { label } of tabs) {
+      await openView(page, label)
+      for (const size of [PHONE, LAPTOP]) await checkGeometry(page, label, size)
+    }
   })
 
   test(`${lab.id}: is legible on a projector and in an embed`, index === 0 ? {} : release, async ({ page }) => {

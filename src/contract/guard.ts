@@ -42,16 +42,18 @@ export const levelGuard = (
   blockedBy?: string,
 ): Guard => ({ progress: toProgress((value - empty) / (threshold - empty), isReached), text, blockedBy })
 
-/** Formats a countdown in one unit. It rounds up, so that it shows 0 only at the end. */
-export function formatCountdown(left: Millis): string {
+/** Formats a countdown in one unit. It rounds up, so that it shows 0 only at the end, but never above `length`. */
+export function formatCountdown(left: Millis, length: Millis = Infinity): string {
   const whole = Math.max(0, Math.round(left))
-  if (whole < 10_000) return `${(Math.ceil(whole / 100) / 10).toFixed(1)} s`
-  return whole < 120_000 ? `${Math.ceil(whole / 1000)} s` : `${Math.ceil(whole / 60_000)} min`
+  const count = (unit: Millis): number =>
+    Math.min(Math.ceil(whole / unit), Math.max(1, Math.floor(Math.round(length) / unit)))
+  if (whole < 10_000) return `${(count(100) / 10).toFixed(1)} s`
+  return whole < 120_000 ? `${count(1000)} s` : `${count(60_000)} min`
 }
 
 /** A timer that runs from `start` until `due`. All three times are on the same clock. */
 export const timerGuard = (start: Millis, due: Millis, now: Millis, blockedBy?: string): Guard => ({
-  ...levelGuard(`${formatCountdown(due - now)} left`, now, [start, due], now >= due, blockedBy),
+  ...levelGuard(`${formatCountdown(due - now, due - start)} left`, now, [start, due], now >= due, blockedBy),
   timeLeft: due - now,
 })
 

@@ -16,6 +16,8 @@ export interface MermaidOptions {
   readonly compact?: boolean
   /** Merges each state's self-transitions, because dagre draws only one. */
   readonly mergeSelfLoops?: boolean
+  /** Merges parallel transitions, except those inside a composite state. */
+  readonly mergeParallel?: boolean
   /** For export: merged edges list all their labels, and edges have no ids, which Mermaid 10 cannot parse. */
   readonly portable?: boolean
   /** An extra label line by node key. */
@@ -95,7 +97,7 @@ function isCutOff(machine: Machine, state: string, omit: readonly string[]): boo
 /** One line per transition and source state. A compact diagram merges lines between the same top-level states. */
 function listEdgeLines(
   machine: Machine,
-  { compact = false, mergeSelfLoops = false, omit = [] }: MermaidOptions,
+  { compact = false, mergeParallel = false, mergeSelfLoops = false, omit = [] }: MermaidOptions,
 ): Line[] {
   const definition = machine.partNames.filter((key) => !omit.includes(key))
   const lines = definition.flatMap((key) => {
@@ -106,17 +108,20 @@ function listEdgeLines(
   for (const { keys, from, to } of lines) {
     if (compact && isNestedTransition(machine, from, to)) continue
     if (isCutOff(machine, topLevelState(from), omit)) continue
-    const ends = compact
-      ? `${topLevelState(from)} ${topLevelState(to)}`
-      : `${from} ${to}${mergeSelfLoops && from === to ? '' : merged.size}`
-    const mergedKeys = [...new Set([...(merged.get(ends)?.keys ?? []), ...keys])]
-    merged.set(
-      ends,
-      compact ? { keys: mergedKeys, from: topLevelState(from), to: topLevelState(to) } : { keys: mergedKeys, from, to },
-    )
+    const line = compact ? { keys, from: topLevelState(from), to: topLevelState(to) } : { keys, from, to }
+    const isShared = compact || (mergeSelfLoops && from === to) || (mergeParallel && !enclosingComposite(line))
+    const id = isShared ? `${line.from} ${line.to}` : String(merged.size)
+    merged.set(id, { ...line, keys: [...new Set([...(merged.get(id)?.keys ?? []), ...keys])] })
   }
   return [...merged.values()]
 }
+
+/** More arrows than this do not fit on a phone with legible labels. */
+const MAX_SEPARATE_ARROWS = 18
+
+/** Whether a state machine has too many transitions for each to have its own arrow. */
+export const isCrowded = (definition: DiagramDefinition, omit: readonly string[]): boolean =>
+  definition.kind === 'machine' && listEdgeLines(definition, { omit }).length > MAX_SEPARATE_ARROWS
 
 /** The composite state that contains both ends of a line, if any. */
 const enclosingComposite = ({ from, to }: Line): string | undefined =>

@@ -56,7 +56,7 @@ export interface ValueNames<Own, Shared> {
  * The order of the nodes in each layout, as rows of keys between spaces. A dot is an empty cell. Without rows for all
  * of its nodes, a drawing is ordered automatically.
  */
-export type NodeRows = Readonly<Partial<Record<'wide' | 'tall' | 'folded', readonly string[]>>>
+export type NodeRows = Readonly<Partial<Record<'wide' | 'tall' | 'narrow' | 'folded', readonly string[]>>>
 
 /** The fields common to machines, flows and sequences. */
 export interface Drawable {

@@ -19,7 +19,7 @@ import { diagramSource, getDiagramDefinition, getDrawingName, variantKey } from 
 import type { AnyLab } from '../contract/lab.ts'
 import { isSystem } from '../contract/system/lab.ts'
 import { labIds as courseLabIds, loadLab } from '../labs/catalog.ts'
-import type { MermaidSource } from '../machine/mermaid.ts'
+import { isCrowded, type MermaidSource } from '../machine/mermaid.ts'
 import { type DiagramRenderer, startRenderer } from './diagram-renderer.ts'
 import { sampleTexts, type TextSample } from './diagram-samples.ts'
 
@@ -70,9 +70,10 @@ async function updateDiagram(lab: AnyLab, drawing: SharedDrawing, allSamples: re
   const variants: PrerenderedDrawing[][] = []
   for (const variant of drawing.variants) {
     const layouts: PrerenderedDrawing[] = []
+    const mergeParallel = isCrowded(definition, variant.omit)
     for (const layout of Object.keys(LAYOUTS) as LayoutName[]) {
       if (layout !== 'folded' && !isNeeded(layout, layouts, isSequence)) continue
-      const source = diagramSource(lab, diagram, { ...variant, ...LAYOUTS[layout], samples })
+      const source = diagramSource(lab, diagram, { ...variant, ...LAYOUTS[layout], mergeParallel, samples })
       const { text } = source
       const hints = getLayoutHints(definition, source, layout)
       if (layout === 'folded' && !canFold(source, hints)) continue

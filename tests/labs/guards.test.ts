@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { listMainSettings } from '../../src/contract/display/layout.ts'
 import { leavesState, listActiveStates } from '../../src/contract/display/next-transitions.ts'
-import { describeGuard, type Guard } from '../../src/contract/guard.ts'
+import { describeGuard, type Guard, timerGuard } from '../../src/contract/guard.ts'
 import type { AnyLab, Highlight } from '../../src/contract/lab.ts'
 import { type ParamValues, withImpliedChanges } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
@@ -187,4 +187,12 @@ test.each([
 test('an autoscaler that cannot grow names its maximum', () => {
   const settings = { rate: 2000, startInstances: 2, maxInstances: 2 }
   expect(listTexts('autoscaling', 'machine.exceeds', settings).at(-1)).toBe('at maximum')
+})
+
+test('a timer rounds up, but never shows more than its length', () => {
+  expect([0, 1000, 46_599].map((now) => timerGuard(0, 46_600, now).text)).toEqual([
+    '46 s left',
+    '46 s left',
+    '0.1 s left',
+  ])
 })

@@ -111,7 +111,13 @@ function Zoom({
       <button type="button" aria-label="Zoom diagram out" title="Zoom diagram out" onClick={() => view.zoom('out')}>
         <Minus size={16} strokeWidth={1.75} aria-hidden="true" />
       </button>
-      <button type="button" aria-label="Zoom diagram in" title="Zoom diagram in" onClick={() => view.zoom('in')}>
+      <button
+        type="button"
+        className="zoom-in"
+        aria-label="Zoom diagram in"
+        title="Zoom diagram in"
+        onClick={() => view.zoom('in')}
+      >
         <Plus size={16} strokeWidth={1.75} aria-hidden="true" />
       </button>
       <button type="button" aria-label="Fit diagram" title="Fit diagram" onClick={view.fit}>

@@ -5,7 +5,7 @@ import type { MermaidOptions } from '../../machine/mermaid.ts'
 export const MERMAID_VERSION = '12.3.0'
 
 /** Increase this after changing `minify-svg.ts` or the layout in `prerender/`, so that all drawings are rendered again. */
-export const RENDERER_REVISION = 9
+export const RENDERER_REVISION = 10
 
 /** Text size in drawing units. */
 export const FONT_SIZE = 16

@@ -13,4 +13,5 @@ export function moveToFreeCorner(toolbar: HTMLElement, diagram: HTMLElement): vo
     return boxes.reduce((sum, box) => sum + overlap(own, box), 0)
   })
   toolbar.dataset['corner'] = CORNERS[covered.indexOf(Math.min(...covered))]
+  toolbar.toggleAttribute('data-covers', !covered.includes(0))
 }

@@ -1,6 +1,6 @@
 import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { LineLengths, MermaidSource } from '../../machine/mermaid.ts'
+import { isCrowded, type LineLengths, type MermaidSource } from '../../machine/mermaid.ts'
 import { getFirstDrawingUrl } from '../ui/first-picture.ts'
 import { loadDiagramFont, type RenderedSvg, renderSvg } from './draw.ts'
 import { LAYOUTS, type LayoutName } from './drawing-options.ts'
@@ -70,8 +70,9 @@ export function selectPrerendered(
     .sort((a, b) => b.omit.length - a.omit.length)
     .find(({ key, omit }) => key === variantKey(lab, diagram, { ...variant, omit }))
   if (!match) return []
-  const drawing = diagramSource(lab, diagram, { ...variant, omit: match.omit })
-  const visible = diagramSource(lab, diagram, variant)
+  const options = { ...variant, mergeParallel: isCrowded(getDiagramDefinition(lab, diagram), match.omit) }
+  const drawing = diagramSource(lab, diagram, { ...options, omit: match.omit })
+  const visible = diagramSource(lab, diagram, options)
   return drawings.filter(({ key }) => key === match.key).map((entry) => ({ ...entry, drawing, visible }))
 }
 

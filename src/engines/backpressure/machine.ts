@@ -6,6 +6,7 @@ import { defineMachine } from '../../machine/machine.ts'
  */
 export const queueMachine = defineMachine({
   title: 'Backpressure',
+  rows: { folded: ['accepting', '.', 'pressuring . rejecting'] },
   initial: 'accepting',
   states: {
     accepting: {

@@ -4,6 +4,7 @@ import { ALIVE, SUSPECT, stateOf, UNKNOWN } from './member.ts'
 /** State machine for one member in one observer's membership list. */
 export const memberMachine = defineMachine({
   title: 'Member state at one observer',
+  rows: { narrow: ['. . alive', '.', '. . suspect', '.', 'dead . . . left', '. . unknown'] },
   initial: 'alive',
   states: {
     alive: {

@@ -3,7 +3,11 @@ import { defineMachine } from '../../machine/machine.ts'
 /** State machine for one health check. Between runs, the state shows the last outcome. */
 export const checkMachine = defineMachine({
   title: 'Health check',
-  rows: { tall: ['waiting . . . . . . . . success', '. . . . running', 'timeout . . . . . . . . failed'] },
+  rows: {
+    wide: ['. . success', 'waiting running', '. timeout . failed', 'running.execute running.measure running.validate'],
+    tall: ['waiting . . . success', '. . running', 'timeout . . . failed'],
+    narrow: ['waiting . . . . . timeout', '. . . running', 'failed . . . . . success'],
+  },
   initial: 'waiting',
   states: {
     waiting: {

@@ -3,6 +3,10 @@ import { defineMachine } from '../../machine/machine.ts'
 /** The states of a candidate in Kubernetes leader election (client-go), from process start to exit. */
 export const electionMachine = defineMachine({
   title: 'Leader election states',
+  rows: {
+    wide: ['candidate.reading', '.', '. candidate.claiming', '.', 'candidate.waiting'],
+    narrow: ['candidate.reading . candidate.waiting', '.', '. candidate.claiming'],
+  },
   initial: 'ended',
   states: {
     ended: {

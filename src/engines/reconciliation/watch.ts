@@ -13,7 +13,7 @@ export const watchMachine = defineMachine({
   title: 'Watch',
   rows: {
     wide: ['listing watching . behind', '. disconnected'],
-    folded: ['listing watching . behind', '. disconnected'],
+    folded: ['listing watching behind', '. disconnected'],
   },
   initial: 'listing',
   states: {

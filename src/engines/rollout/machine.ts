@@ -30,7 +30,9 @@ export const rolloutMachine = defineMachine({
   title: 'Release lifecycle',
   rows: {
     wide: ['. paused', 'stable progressing . promoting', '.', 'degraded rollingBack stuck'],
-    folded: ['stable . . . . . promoting', '. . . progressing', 'degraded . . . . . rollingBack'],
+    tall: ['. . stable', '. . progressing', '.', 'promoting . paused . stuck', '.', '. . rollingBack . degraded'],
+    narrow: ['. stable', '. progressing', '.', '. paused stuck', 'promoting', '.', '. rollingBack', '. degraded'],
+    folded: ['stable . . . . . . . promoting', '. . . . progressing', 'degraded . . . . . . . rollingBack'],
   },
   initial: 'stable',
   states: {

@@ -20,6 +20,7 @@ const SLACKS = { first: [12, 28], last: [16, 64] }
 /** An attempt at more arrows than this takes about a second. */
 const LARGE_GRAPH = 16
 const FEWER_SLACKS = { first: [16], last: [32] }
+const FRAMED_SLACKS = [0, 16]
 const SQUEEZED_SLACK = -4
 /** The share of a phone's width that the nodes get, and their vertical stretch, for each attempt to fit them into it. */
 const SQUEEZES = [
@@ -28,7 +29,11 @@ const SQUEEZES = [
   [0.6, 1.3],
 ] as const
 
-type Routing = Pick<Scene, 'overhangCost' | 'allowsHooks'>
+interface Routing extends Pick<Scene, 'overhangCost' | 'allowsHooks'> {
+  /** The space around the nodes' centre that arrows may use at no cost. By default, it is what the nodes take. */
+  readonly frame?: Size
+}
+const FRAMED: Routing = { overhangCost: 30, allowsHooks: true }
 const PLAIN: Routing = { overhangCost: 0.4, allowsHooks: false }
 const TIGHT: Routing = { overhangCost: 4, allowsHooks: false }
 const WINDING: Routing = { overhangCost: 2, allowsHooks: true }
@@ -40,6 +45,9 @@ const SMALL_GRAPH = 12
 const EXCESS_COST = 500
 /** A drawing for a phone's tab is the last resort, so its text is too small if it does not fit. */
 const ILLEGIBLE_FACTOR = 4
+/** The widths that fit a small phone and a common one with 11 px text, and a laptop with 16 px text. */
+const FREE_WIDTHS = [440, 547, 690]
+const MAX_SPREAD = 1.2
 
 /** Moves every point in a value. */
 function translate<T>(value: T, by: Point): T {
@@ -49,9 +57,9 @@ function translate<T>(value: T, by: Point): T {
 const figures = new Map<string, Figure>()
 
 /** Remembers its results, because the variants and layouts of a diagram often have the same graph or the same groups. */
-export function arrange(graph: Graph, rows: Rows, room: Size): Figure {
-  const key = JSON.stringify([graph, rows, room])
-  const figure = figures.get(key) ?? findFigure(graph, rows, room)
+export function arrange(graph: Graph, rows: Rows, room: Size, keepsRows = false): Figure {
+  const key = JSON.stringify([graph, rows, room, keepsRows])
+  const figure = figures.get(key) ?? findFigure(graph, rows, room, keepsRows)
   figures.set(key, figure)
   return figure
 }
@@ -79,8 +87,8 @@ function findEntry({ nodes, edges }: Graph): string {
   return edges.find(({ from }) => from === dot?.id)?.to ?? edges[0]?.from ?? ''
 }
 
-/** Puts the start dot to the left of the initial state, or above it if that side is taken. */
-function withStartDot(graph: Graph, nodes: readonly PlacedNode[]): readonly PlacedNode[] {
+/** Puts the start dot to the left of the initial state, or above it if that side is taken or would exceed `width`. */
+function withStartDot(graph: Graph, nodes: readonly PlacedNode[], width: number): readonly PlacedNode[] {
   const dot = graph.nodes.find(({ outline }) => outline === 'dot')
   const initial = nodes.find(({ id }) => id === findEntry(graph))
   if (!dot || !initial) return nodes
@@ -90,7 +98,7 @@ function withStartDot(graph: Graph, nodes: readonly PlacedNode[]): readonly Plac
   })
   const left = beside({ x: -1, y: 0 })
   const isFirstInRow = !nodes.some((node) => node.x < initial.x && overlaps(node, { ...left, width: Infinity }))
-  return [...nodes, isFirstInRow ? left : beside({ x: 0, y: -1 })]
+  return [...nodes, isFirstInRow && boundsOf([...nodes, left]).width <= width ? left : beside({ x: 0, y: -1 })]
 }
 
 /** Fills placed groups with their contents, and routes the remaining edges. */
@@ -114,9 +122,11 @@ function connect(
   const nodes = [...placed, ...inside.flatMap((figure) => figure.nodes)]
   const fixed = inside.flatMap((figure) => figure.routes)
   const edges = graph.edges.filter(({ id }) => !fixed.some(({ edge }) => edge.id === id))
+  const extent = boundsOf(nodes)
+  const bounds = boxAt(extent, routing.frame ?? extent)
   const routes = routeEdges(
     edges,
-    { nodes, boxes: nodes.map((node) => boxAt(node, node)), titles, bounds: boundsOf(nodes), ...routing },
+    { nodes, boxes: nodes.map((node) => boxAt(node, node)), titles, bounds, ...routing },
     fixed,
   )
   const drawn = routes.flatMap(({ line, labelling }) => [
@@ -172,13 +182,13 @@ function costOf(figure: Figure, room: Size): number {
  * Places the nodes, in `rows` if those contain them all and otherwise with Graphviz, and routes the edges. Other
  * placements are tried while the best one has a defect or slightly exceeds `room`.
  */
-function findFigure(graph: Graph, rows: Rows, room: Size): Figure {
+function findFigure(graph: Graph, rows: Rows, room: Size, keepsRows: boolean): Figure {
   const contents = new Map(
     graph.nodes.filter(({ group }) => group).map((node) => [node.id, arrangeGroup(graph, node, rows)]),
   )
   const outer = collapseGroups(graph, contents)
   const draw = (placed: readonly PlacedNode[], routing = PLAIN): Figure =>
-    connect(graph, withStartDot(graph, placed), contents, routing)
+    connect(graph, withStartDot(graph, placed, room.width), contents, routing)
   const hasRows = outer.nodes.every(({ id }) => rows.flat().includes(id))
   const place = (slack: number): PlacedNode[] =>
     hasRows ? placeInRows(outer, slack, rows) : placeInLayers(outer, slack, true)
@@ -193,6 +203,11 @@ function findFigure(graph: Graph, rows: Rows, room: Size): Figure {
   const nearlyFits = (): boolean => excessOf(best, room) > 0 && excessOf(best, room) < 0.2
   for (const slack of slacks.first) if (hasDefect() || isCramped()) consider(draw(place(slack)))
   if (nearlyFits() && best.routes.length <= SMALL_GRAPH) consider(draw(place(0), TIGHT))
+  const drawFramed = (placed: readonly PlacedNode[]): void => {
+    if (boundsOf(placed).width <= room.width) consider(draw(placed, { ...FRAMED, frame: room }))
+  }
+  for (const slack of FRAMED_SLACKS) if (hasRows && best.bounds.width > room.width) drawFramed(place(slack))
+  if (hasRows && keepsRows && !hasDefect()) return best
   if (nearlyFits() || (hasRows && graph.direction === 'TB' && excessOf(best, room) > 0))
     consider(draw(placeInLayers(outer, 0, false), TIGHT))
   const isTooWide = (): boolean =>
@@ -204,5 +219,20 @@ function findFigure(graph: Graph, rows: Rows, room: Size): Figure {
   for (const [share, stretch] of SQUEEZES)
     if (graph.direction === 'TB' && best.bounds.width > room.width && canScroll(room))
       consider(draw(squeeze(outer, placeInLayers(outer, 0, false), share * room.width, stretch), WINDING))
-  return best
+  for (const [share, stretch] of SQUEEZES)
+    if (canScroll(room) && (best.bounds.width > room.width || hasDefect()))
+      drawFramed(squeeze(outer, place(slacks.last[0]!), share * room.width, stretch))
+  return graph.direction === 'LR' && room.width < Infinity ? lengthenArrows(best, draw) : best
+}
+
+/** Spreads a horizontal figure over the width that it can have without smaller text, so that more of each arrow shows. */
+function lengthenArrows(figure: Figure, draw: (placed: readonly PlacedNode[]) => Figure): Figure {
+  const { bounds, nodes, routes } = figure
+  const width = FREE_WIDTHS.find((each) => each >= bounds.width)
+  if (!width) return figure
+  const factor = Math.min(MAX_SPREAD, width / bounds.width)
+  const outer = nodes.filter(({ parent, outline }) => !parent && outline !== 'dot')
+  const spread = draw(outer.map((node) => ({ ...node, x: node.x * factor })))
+  const fits = excessOf(spread, { width, height: bounds.height + 1 }) === 0
+  return fits && totalCost(spread.routes) < MAX_SPREAD ** 2 * totalCost(routes) ? spread : figure
 }

@@ -38,7 +38,7 @@ export const createLayoutPlugin = (hints: LayoutHints, onDefect: (arrow: string)
     const elements = new Map<string, Element | null | undefined>()
     for (const node of data.nodes) {
       if (node.isGroup) continue
-      const sized = { ...node, ...measureNode(node, data) }
+      const sized = { ...node, ...measureNode(node, data, hints) }
       await helpers.insertNode(shapes, sized, { config: data.config })
       Object.assign(node, { width: sized.width, height: sized.height })
       elements.set(node.id, shapes.node()?.lastElementChild)
@@ -49,6 +49,7 @@ export const createLayoutPlugin = (hints: LayoutHints, onDefect: (arrow: string)
       { direction: data['direction'] === 'LR' ? 'LR' : 'TB', nodes, edges },
       hints.rows,
       hints.room,
+      hints.keepsRows,
     )
     for (const { edge } of listDefective(figure.routes)) onDefect(`${edge.from} → ${edge.to}`)
     for (const { id, x, y, width, height } of figure.nodes) {
@@ -97,9 +98,12 @@ function measureLabel(label = ''): Size {
 }
 
 /** In a vertical layout, a state is wide enough for two opposite arrows with their labels side by side. */
-function minStateWidth({ id, parentId }: LayoutNode, data: LayoutData): number {
+function minStateWidth({ id, parentId }: LayoutNode, data: LayoutData, { rows }: LayoutHints): number {
+  const ownRow = rows.find((row) => row.includes(id)) ?? [id]
   const outgoing =
-    data['direction'] === 'LR' || parentId ? [] : data.edges.filter(({ start, end }) => start === id && end !== id)
+    data['direction'] === 'LR' || parentId
+      ? []
+      : data.edges.filter(({ start, end = '' }) => start === id && !ownRow.includes(end))
   const widths = outgoing.flatMap((out) =>
     data.edges
       .filter(({ start, end }) => start === out.end && end === id)
@@ -109,7 +113,11 @@ function minStateWidth({ id, parentId }: LayoutNode, data: LayoutData): number {
 }
 
 /** The states of one level have one height. Labels are left out, because the page draws them and Mermaid is slow at measuring. */
-function measureNode(node: LayoutNode, data: LayoutData): Pick<LayoutNode, 'width' | 'height' | 'padding' | 'label'> {
+function measureNode(
+  node: LayoutNode,
+  data: LayoutData,
+  hints: LayoutHints,
+): Pick<LayoutNode, 'width' | 'height' | 'padding' | 'label'> {
   if (node.shape === 'stateStart') return {}
   if (node.shape === 'cylinder') return { padding: 9 }
   const isState = !isFlowchart(data)
@@ -119,7 +127,7 @@ function measureNode(node: LayoutNode, data: LayoutData): Pick<LayoutNode, 'widt
   const height = Math.max(isLarge ? 44 : 30, ...peers.map(({ label }) => measureLabel(label).height + 9))
   const padding = node.shape === 'hexagon' ? 10 + height / 2 : 22
   return {
-    width: Math.max(measureLabel(node.label).width + padding, isState ? minStateWidth(node, data) : 0),
+    width: Math.max(measureLabel(node.label).width + padding, isState ? minStateWidth(node, data, hints) : 0),
     height,
     padding: 5,
     label: '',

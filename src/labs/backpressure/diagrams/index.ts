@@ -127,13 +127,15 @@ function machineLabels(params: PressureParams): Labels {
   // The sliders give the watermarks as shares of the capacity.
   const high =
     marks.rule === 'watermarks' && params.high < 1 ? `<br/>(over ${formatQuantity(params.high, 'share')})` : ''
+  const usesLow = marks.rule === 'watermarks' && marks.hysteresis && params.low <= params.high
+  const low = usesLow ? `<br/>(under ${formatQuantity(params.low, 'share')})` : ''
   return {
     fills: `depth ≥ ${formatNumber(fillingThreshold(marks))}`,
     empties: `depth < ${formatNumber(fillingThreshold(marks))}`,
     presses: `depth ≥ ${formatNumber(pressureThreshold(marks))}${high}`,
     fillsUp: `depth ≥ ${formatNumber(rejectThreshold(marks))}`,
     eases: `depth < ${formatNumber(rejectThreshold(marks))}`,
-    relaxes: relief === 0 ? 'queue<br/>empty' : `depth ≤ ${formatNumber(relief)}`,
+    relaxes: relief === 0 ? 'queue<br/>empty' : `depth ≤ ${formatNumber(relief)}${low}`,
   }
 }
 

@@ -9,10 +9,17 @@ import { itemEdges } from './item-edges.ts'
 import { pressureNodes } from './pressure-nodes.ts'
 import { signalEdges } from './signal-edges.ts'
 
+const producerColumn = ['first', 'second', 'third', 'others']
+/** Items and signals form one clockwise loop. */
+const loopRows = ['signal producers queue', '. green', '. yellow level']
+
 /** Items go from the producers through the queue to the consumers, signals the other way. */
 const pressureFlow = defineFlow({
   title: 'Item flow and backpressure signals',
-  rows: { tall: ['. producers', 'consumer queue', 'done level', 'green yellow red', '. signal lost'] },
+  rows: {
+    tall: ['unheard done consumer', ...loopRows, '. red', '. lost outside', ...producerColumn],
+    narrow: ['done consumer', 'unheard', ...loopRows, 'red . outside', '. lost', ...producerColumn],
+  },
   direction: 'LR',
   subject: 'Item',
   groups: { producers: { label: 'Producers' } },

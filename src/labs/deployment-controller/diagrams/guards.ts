@@ -18,9 +18,10 @@ const NEXT_PASS = 'on next pass'
 const podGuard = (available: number, needed: number, blockedBy: string): Guard =>
   levelGuard(`${available} of ${needed} pods`, available, [0, needed], available >= needed, blockedBy)
 
-const outOf = (count: number, needed: number, blockedBy?: string): Guard => ({
-  ...countGuard(count, needed, blockedBy),
-  text: `${count} of ${needed} checks`,
+/** Failed checks abort a release once they exceed their limit. */
+const limitGuard = (count: number, limit: number, blockedBy?: string): Guard => ({
+  ...countGuard(count, limit + 1, blockedBy),
+  text: `${count} (limit ${limit})`,
 })
 
 /** The pause of the current step. Undefined while its pods are starting. */
@@ -56,7 +57,7 @@ export function rolloutGuards(world: ReleaseWorld, now: Millis): Guards {
   const ready = podGuard(released.available, isDeployment(config) ? config.replicas : released.desired, podDelay)
   // Flagger's canary Deployment stays up beside the updated primary.
   const promoted = isFlagger ? Math.max(0, released.available - config.replicas) : released.available
-  const failed = outOf(analysis.failed, config.failureLimit + 1, nextTick ?? 'on next check')
+  const failed = limitGuard(analysis.failed, config.failureLimit, nextTick ?? 'on next check')
   const isUnready = [stable, canary].some(({ available, desired }) => available < desired)
   const deadline = timerGuard(progress.at, progress.at + config.deadline, now, nextTick ?? NEXT_PASS)
   return {
@@ -65,7 +66,7 @@ export function rolloutGuards(world: ReleaseWorld, now: Millis): Guards {
     completes: podGuard(promoted, config.replicas, podDelay),
     restores: podGuard(stable.available, config.replicas, 'scaling down'),
     ...(config.analysed && { fails: failed }),
-    ...(config.analysed && !isFlagger && { failsLate: failed, errs: outOf(analysis.errors, ERROR_LIMIT + 1) }),
+    ...(config.analysed && !isFlagger && { failsLate: failed, errs: limitGuard(analysis.errors, ERROR_LIMIT) }),
     ...(isFlagger && isUnready && { timesOut: deadline }),
     ...(!isFlagger && state === 'progressing.addingPods' && { stalls: deadline }),
   }

@@ -112,7 +112,11 @@ const newLimit = {
 /** Flowchart of how the parent handles a demand report. */
 const report = defineFlow({
   title: 'Lease renewal',
-  rows: { wide: ['. . all', 'lost cell free', '. . part'], folded: ['. cell lost', '. free', 'all . part'] },
+  rows: {
+    wide: ['. . all', 'lost cell free', '. . part'],
+    tall: ['. lost', '. cell', 'all free part'],
+    folded: ['. cell lost', '. free', 'all . part'],
+  },
   direction: 'LR',
   subject: 'Report',
   nodes: {

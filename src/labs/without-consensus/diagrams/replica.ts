@@ -5,7 +5,7 @@ export const replicationFlow = defineFlow({
   title: 'Local update and merge',
   rows: {
     wide: ['check local peer', 'soldOut oversold unheard'],
-    folded: ['soldOut check', 'peer local', 'unheard . oversold'],
+    folded: ['check . soldOut', 'local . peer', 'oversold . unheard'],
   },
   direction: 'LR',
   subject: 'Shop',
