@@ -246,7 +246,8 @@ export function parseArguments(argv: readonly string[]): CliArguments {
   const [source, extra] = importsAll || input.has('--check') ? [] : parsed.positionals
   if (input.has('--import') && (extra !== undefined || /^[^#?]+\.(ya?ml|conf|properties|mmd)$/i.test(source ?? '')))
     throw new UsageError(
-      'To import several files, name the lab: --lab system --import a b. With a link, a scenario file or --system, repeat --import.',
+      'To import several files, name the lab: --lab system --import a b. ' +
+        'With a link, a scenario file or --system, repeat --import.',
     )
   if (extra !== undefined)
     throw new UsageError(`Expected one link or file, but got ${quoteUntrusted(source)} and ${quoteUntrusted(extra)}.`)
