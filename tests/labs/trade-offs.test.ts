@@ -122,6 +122,11 @@ test.each([
   expect(points.at(-1)!.mean).toBeGreaterThan(points.at(-2)!.mean)
 })
 
+test('no mitigation does not win because the user tried a worse one', async () => {
+  const charts = await tuneAfterFault(labNamed('oscillation'), { cure: 'averages' }).drawCharts()
+  expect(charts.some(({ points, before }) => points.some(({ mean }) => mean < before / 2))).toBe(true)
+})
+
 test('a window is not judged by the calls per window', async () => {
   const { price } = await tune(labNamed('rate-limiting'), '3000:burst;8000:window=20000').findCatch()
   expect(price?.key).not.toBe('peak')

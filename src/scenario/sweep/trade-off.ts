@@ -33,6 +33,8 @@ export interface TradeOffChart extends Finding {
   /** The means of the two runs. Before is not one of the points if it differs in other settings too. */
   readonly before: number
   readonly after: number
+  /** Whether they differ by more than chance. */
+  readonly differs?: boolean
 }
 
 /** A slider's track is measured at the ends of this many equal parts. */
@@ -54,7 +56,7 @@ async function findFirstPrice(
   judge: Judge,
   params: ParamValues,
   references: readonly ParamValues[],
-  isWanted: (price: Price) => Promise<boolean>,
+  isWanted?: (price: Price) => Promise<boolean>,
 ): Promise<Finding> {
   let finding: Finding = { price: undefined, tried: [] }
   for (const reference of references) {
@@ -80,7 +82,10 @@ async function drawChart(
   const points: TradeOffPoint[] = []
   for (const value of values)
     points.push({ value, mean: await meanWith(value === after[setting] ? after : settingsAt(value)) })
-  const chart = { ...finding, points, before: await meanWith(before), after: await meanWith(after) }
+  const differs = Boolean(
+    (await findLoss(judge, price, after, before)) ?? (await findLoss(judge, price, before, after)),
+  )
+  const chart = { ...finding, points, differs, before: await meanWith(before), after: await meanWith(after) }
   return price.figure.isBenefit ? asShortfall(chart) : chart
 }
 
@@ -177,7 +182,9 @@ async function* chartChoice(
   for (const value of new Set([...chosen, ...values])) {
     const other = [...chosen.toReversed(), ...values].find((each) => each !== value)
     if (other === undefined || (await isShownWorse(settingsAt(value), settingsAt(other)))) continue
-    finding = await findPrice(judge, settingsAt(value), settingsAt(other))
+    // Before's option can beat After's, and still lose to a third.
+    const references = value === change.before[change.setting] ? [other, ...values] : [other]
+    finding = await findFirstPrice(judge, settingsAt(value), references.map(settingsAt))
     if (!finding.price) continue
     drawn.push(finding.price)
     yield await drawChart(judge, change, finding, values, settingsAt)

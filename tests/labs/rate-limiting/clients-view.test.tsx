@@ -41,5 +41,5 @@ test('two compared runs draw the backend against one limit, so a larger bucket d
       <Backend system={large!} allowed={0} other={small!.rows[0]} isShort={false} />
     </PictureControlsContext>,
   )
-  expect(markup).toContain(`stricter limit <span>${small!.rows[0]!.bound} in`)
+  expect(markup).toContain(`other run’s limit <span>${small!.rows[0]!.bound} in`)
 })

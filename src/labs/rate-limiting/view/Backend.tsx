@@ -36,7 +36,7 @@ export function Backend({ allowed, isShort, other, system }: BackendProps) {
   const excess = Math.max(0, count - most)
   // Without the limiter, its limit is only a mark to compare with.
   const hasLimit = isKnown || (isLimiting && most === bound)
-  const borrowed = bound === Infinity ? 'built-in limit' : 'stricter limit'
+  const borrowed = bound === Infinity ? 'built-in limit' : 'other run’s limit'
   const limit = most < bound ? borrowed : 'rate limit'
   const mark = isLimiting ? limit : 'limit (off)'
   const isOver = hasLimit && (received > most || (peak > most && now - peakAt < window))
@@ -70,7 +70,7 @@ export function Backend({ allowed, isShort, other, system }: BackendProps) {
           ['free', Math.max(0, most - count)],
           ['failed', excess],
         ]}
-        capacity={growCapacity(1.25 * most, count, other?.peak ?? 0)}
+        capacity={growCapacity(1.25 * most, count, other ? Math.max(peak, other.peak) : 0)}
         limit={most}
         object="load"
       />

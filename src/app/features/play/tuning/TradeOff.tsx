@@ -21,9 +21,7 @@ export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; reado
   const title = `Trade-off of ${lab.params[setting].label}`
   const isCurrent = change?.setting === setting
   const drop = charts.some(({ price }) => price?.figure.isBenefit) ? ' A drop counts from the best result.' : ''
-  const note = isDone
-    ? `Lower is better. Each value is the mean of three whole incidents.${drop}`
-    : 'Simulating whole incidents…'
+  const note = isDone ? `Lower is better. Means of three whole incidents.${drop}` : 'Simulating whole incidents…'
   return (
     <figure
       ref={isCurrent && charts.length > 0 ? reveal : null}
@@ -53,7 +51,7 @@ function Chart({ lab, change, chart, isFirst }: ChartProps) {
   const param: Param = lab.params[change.setting]
   const lead = side && <b>{SIDES[side]}: </b>
   if (!price) {
-    const verdict = side || isFirst ? 'No harm in the incidents tried' : 'No other harm in the incidents tried'
+    const verdict = side || isFirst ? 'No harm found' : 'No other harm found'
     return (
       <div className="trade-off-chart" data-side={side}>
         <p className="trade-off-title">
@@ -75,7 +73,10 @@ function Chart({ lab, change, chart, isFirst }: ChartProps) {
           {lead}
           {namePrice(price)}
         </span>
-        <b className="trade-off-change">{describeChange(figure, chart)}</b>
+        <b className="trade-off-change">
+          <span className="unseen">From Before to After: </span>
+          {describeChange(figure, chart)}
+        </b>
       </p>
       <p>
         With {nameIncident(lab, incident)}, in runs of {formatRoundedDuration(incident.until)}.

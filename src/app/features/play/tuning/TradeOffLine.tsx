@@ -1,3 +1,4 @@
+import { formatSetting } from '../../../../base/units.ts'
 import { formatMean } from '../../../../contract/display/differences.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { NumberParam, ParamValue } from '../../../../contract/param.ts'
@@ -15,6 +16,8 @@ export interface PlotProps<Setting> {
 const TOP = 20
 const HEIGHT = 56
 const BOTTOM = TOP + HEIGHT
+/** The room above a line that keeps rising. */
+const ARROW = 10
 
 /** Marks that are closer than this part of the width have their labels on either side. */
 const CLOSE = 0.3
@@ -54,19 +57,22 @@ export function TradeOffLine({ param, change, chart, figure }: PlotProps<NumberP
   const named = points.find(({ value }) => isNamed(value))
   const curve = points.filter((point) => point !== named)
   const last = chart.keepsRising ? curve.at(-1) : undefined
-  const yOf = (mean: number): number => BOTTOM - HEIGHT * (mean / highest || 0)
+  const yOf = (mean: number): number => BOTTOM - (chart.keepsRising ? HEIGHT - ARROW : HEIGHT) * (mean / highest || 0)
   const before = xOf(change.before[change.setting])
   const after = xOf(change.after[change.setting])
   const labelOf = (value: ParamValue): string => formatParamValue(param, value)
+  // One tick is enough for a noun such as "tokens".
+  const tickOf = (value: number): string =>
+    value === axis.valueAt(0) || ['ms', 'share', '/s'].includes(param.unit) ? labelOf(value) : formatSetting(value, '')
   const stops = [...TICKS.map((share) => Math.round(share * axis.last)), ...(gap > 0 ? [1] : [])]
-  const ticks = fitTicks(stops.map(axis.valueAt).map((value) => ({ x: xOf(value), label: labelOf(value) })))
+  const ticks = fitTicks(stops.map(axis.valueAt).map((value) => ({ x: xOf(value), label: tickOf(value) })))
   return (
     <>
       <svg className="trade-off-line" height={BOTTOM + 18} aria-hidden>
         <line x1={percent(gap)} x2="100%" y1={BOTTOM} y2={BOTTOM} />
         {[...new Set([0, highest])].map((mean) => (
           <text key={mean} x={-7} y={yOf(mean) + 1} textAnchor="end">
-            {formatMean(figure, mean)}
+            {figure.unit && mean > 60_000 ? `${formatMean({}, mean / 60_000)} min` : formatMean(figure, mean)}
           </text>
         ))}
         {ticks.map(({ x, label }) => (
@@ -87,7 +93,7 @@ export function TradeOffLine({ param, change, chart, figure }: PlotProps<NumberP
             <svg x={percent(xOf(last.value))} y={yOf(last.mean)} aria-hidden>
               <path d="M3 -3L13 -13M7 -13h6v6" />
             </svg>
-            <text x="100%" dx={8} y={TOP + HEIGHT / 2} textAnchor="end">
+            <text x="100%" dx={8} y={BOTTOM - 6} textAnchor="end">
               keeps rising
             </text>
           </g>

@@ -23,12 +23,11 @@ export const namePrice = ({ figure }: Price): string =>
   figure.isBenefit ? `Drop in ${inSentence(figure.label)}` : figure.label
 
 /** Gives a chart's figures for Before and After in the form that the catch uses. */
-export function describeChange(figure: Figure, { before, after }: TradeOffChart): string {
-  const [from, to] = [before, after].map((mean) => formatMean(figure, mean))
+export function describeChange(figure: Figure, { before, after, differs }: TradeOffChart): string {
   if (!Number.isFinite(after - before)) return ''
-  if (from === to) return 'No change'
-  if (!isToldAsGap(figure)) return `${from} → ${to}`
-  return `After: ${after > before ? '+' : '−'}${formatMean(figure, Math.abs(after - before))}`
+  if (!differs) return 'About equal'
+  if (!isToldAsGap(figure)) return `${formatMean(figure, before)} → ${formatMean(figure, after)}`
+  return `${after > before ? 'Worse' : 'Better'} by ${formatMean(figure, Math.abs(after - before))}`
 }
 
 /** Says which incidents showed no price. */
