@@ -39,7 +39,7 @@ export const without = defineWithout<typeof params, ClusterWorld>({
   },
   effects: {
     leaderless: {
-      label: 'Time without a leader',
+      label: 'Time with no leader on any side',
       text: 'the cluster had no leader for {n}',
       read: probes['leaderless']!.read,
       unit: 'ms',

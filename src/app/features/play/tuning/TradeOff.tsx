@@ -1,5 +1,6 @@
 import './trade-off.css'
 import { formatRoundedDuration } from '../../../../base/units.ts'
+import { formatMean } from '../../../../contract/display/differences.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Param } from '../../../../contract/param.ts'
 import type { SettingChange, TradeOffChart } from '../../../../scenario/sweep/trade-off.ts'
@@ -65,7 +66,7 @@ function Chart({ lab, change, chart, isFirst }: ChartProps) {
     )
   }
   const { figure, incident } = price
-  const isUnavoidable = figure.isViolation && chart.points.every(({ mean }) => mean > 0)
+  const lowest = Math.min(...chart.points.map(({ mean }) => mean))
   return (
     <div className="trade-off-chart" data-side={side}>
       <p className="trade-off-title">
@@ -80,7 +81,7 @@ function Chart({ lab, change, chart, isFirst }: ChartProps) {
       </p>
       <p>
         With {nameIncident(lab, incident)}, in runs of {formatRoundedDuration(incident.until)}.
-        {isUnavoidable && <b> No value tried prevents this.</b>}
+        {figure.isViolation && lowest > 0 && <b> No value tried gets below {formatMean(figure, lowest)}.</b>}
       </p>
       {param.kind === 'number' ? (
         <TradeOffLine param={param} change={change} chart={chart} figure={figure} />

@@ -33,7 +33,7 @@ export function describeChange(figure: Figure, { before, after, differs }: Trade
 /** Says which incidents showed no price. */
 export function describeTried(lab: AnyLab, tried: readonly Incident[]): string {
   if (tried.length === 0) return 'The incidents could not be simulated to their end. Try a lower load.'
-  return `Tried: ${formatList(tried.map((incident) => nameIncident(lab, incident)))}. Other faults may still do harm.`
+  return `Tried: ${formatList(tried.map((incident) => nameIncident(lab, incident)))}. Other faults or settings may show harm.`
 }
 
 /** Tells the price of After's settings as a heading and a sentence. It never recommends a value. */
