@@ -16,6 +16,10 @@ export const without = defineWithout<typeof params, ChainWorld>({
   hint: ({ service, slowShare }) =>
     service === 'running' && slowShare === 0 ? 'Stop C for a few seconds, and then start it.' : '',
   noGainReason: ({ service }) => (service === 'stopped' ? 'Start C again.' : ''),
+  hiddenHarm: (setting, { passesDeadline, rules }) =>
+    setting === 'timeouts' && rules === 'own' && passesDeadline
+      ? 'Deadline propagation caps every downstream timeout here. Without it, Longer lets a call outlast its caller.'
+      : '',
   gains: {
     ...successFigures<typeof params, ChainWorld>({
       noun: 'Requests',

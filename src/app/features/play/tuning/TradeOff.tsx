@@ -21,6 +21,7 @@ export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; reado
   const { change, charts, failure, isDone } = useTradeOff()
   const title = `Trade-off of ${lab.params[setting].label}`
   const isCurrent = change?.setting === setting
+  const hidden = isCurrent && lab.play?.without.hiddenHarm?.(setting, change.after as never)
   const drop = charts.some(({ price }) => price?.figure.isBenefit) ? ' A drop counts from the best result.' : ''
   const note = isDone ? `Lower is better. Means of three whole incidents.${drop}` : 'Simulating whole incidents…'
   return (
@@ -31,6 +32,7 @@ export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; reado
       aria-busy={!isDone || !isCurrent}
     >
       <figcaption>{title}</figcaption>
+      {hidden && <p className="trade-off-chart trade-off-title">{hidden}</p>}
       {isCurrent &&
         charts.map((chart, index) => (
           <Chart key={chart.side ?? String(index)} lab={lab} change={change} chart={chart} isFirst={index === 0} />
