@@ -13,7 +13,7 @@ import {
   listFigures,
   listMeasures,
   type Measure,
-  MOST,
+  MAJORITY,
   type NamedFigure,
   OCCURRENCES,
 } from './effect.ts'
@@ -95,7 +95,7 @@ function weighControls(trial: Trial, measure: Measure): readonly ControlUses[] {
   if (necessary.length > 0 || removedBy(controls.flat()) < measure.needed) return necessary
   const sufficient = ranked.filter((uses) => {
     const alone = without(allBut(controls, uses))
-    return findRemovedShare(measure, actual, alone) <= MOST && findRemovedShare(measure, alone, undisturbed) >= MOST
+    return findRemovedShare(measure, actual, alone) <= MAJORITY && findRemovedShare(measure, alone, undisturbed) >= MAJORITY
   })
   // If either would suffice, one that changed no figure has not acted, and the recorded reasons decide between the rest.
   const active = prefer(sufficient, (acts) => JSON.stringify(without({ acts })?.total) !== JSON.stringify(actual.total))
@@ -152,7 +152,7 @@ function measureGain(figures: readonly NamedFigure[], { around, total }: Amounts
   const gains = compare(improved, total, unfixed.total).filter(saves(MIN_SAVED_SO_FAR))
   const harms = prefer(gains, ({ figure }) => isHarm(figure))
   const [gain] = prefer(harms, saves(MIN_SAVED))
-  const prices = compare(figures, total, unfixed.total).filter(({ figure, isBetter }) => !isBetter && !figure.isBenefit)
+  const prices = compare(figures, total, unfixed.total).filter(({ figure, isBetter }) => !isBetter && isHarm(figure))
   const [lead] = prefer(changes, ({ figure }) => isHarm(figure))
   return gain && lead?.isBetter ? [gain, ...prices.slice(0, 1)] : []
 }

@@ -6,7 +6,7 @@ import { type Figure, figuresOf } from '../contract/without.ts'
 import type { Position } from '../sim/model.ts'
 
 /** A cause must account for this share of an effect. */
-export const MOST = 0.5
+export const MAJORITY = 0.5
 /** More load makes any event more frequent, so the cause of an event must account for nearly all occurrences. */
 const NEARLY_ALL = 0.85
 
@@ -66,7 +66,7 @@ export function listMeasures(lab: AnyLab, { caption, part = -1 }: Effect, actual
   function toMeasure([key, figure]: NamedFigure): Measure {
     // Trouble can be reported before its harm is counted, as when calls have yet to time out.
     const hasShown = (actual.recent[key] ?? 0) >= (figure.margin ?? 1)
-    return { key, figure, needed: MOST, periods: hasShown ? ['recent', 'around'] : ['around'] }
+    return { key, figure, needed: MAJORITY, periods: hasShown ? ['recent', 'around'] : ['around'] }
   }
   const figures = caption ? listFigures(lab).map(toMeasure) : []
   const harms = figures.filter(({ figure }) => isHarm(figure))
@@ -74,7 +74,7 @@ export function listMeasures(lab: AnyLab, { caption, part = -1 }: Effect, actual
     return [...new Set([...harms, ...figures])].map((measure) => ({ ...measure, periods: ['total'] }))
   const event = { ...toMeasure([OCCURRENCES, occurrences]), needed: NEARLY_ALL }
   const { tone = 'plain' } = lab.partRegistry.texts[part] ?? {}
-  const harmfulEvent = ['plain', 'fine', 'idle'].includes(tone) ? [] : [event, { ...event, needed: MOST }]
+  const harmfulEvent = ['plain', 'fine', 'idle'].includes(tone) ? [] : [event, { ...event, needed: MAJORITY }]
   const shown = harms.filter(({ periods }) => periods.includes('recent'))
   return [...new Set([...shown, ...harmfulEvent, ...harms, event, ...figures])]
 }

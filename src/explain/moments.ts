@@ -148,7 +148,8 @@ function listEvents(
 /** Tells the totals of the first figure that rose between two readings, and of the other that rose most. */
 function describeHarm(lab: AnyLab, before: Reading, { figures, params, position }: Reading): string | undefined {
   const risen = listFigures(lab).flatMap(([key, figure]) => {
-    const [start, value] = [before.figures[key] || 0, figures[key] ?? 0]
+    const start = before.figures[key] || 0
+    const value = figures[key] ?? 0
     // An internal figure that was already counting, such as messages sent, belongs to normal operation.
     const isNews = !figure.isBenefit && (isHarm(figure) || start === 0)
     const rise = (value - start) / (figure.margin ?? 1)

@@ -86,7 +86,7 @@ function tellAccount(
   // A reason can call the actor “it”, so it needs its title, unless that is the line above.
   const needsTitle = !account?.causes && (harmful !== undefined || !isStep)
   const rule = account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
-  const link = cause?.text ?? recovery
+  const link = cause?.text ?? (account?.present ? undefined : recovery)
   const ending = fix?.differences.length === 0 ? (account?.present ?? helpful) : (helpful ?? account?.present)
   const told = harmful || cause ? [harmful, link, rule, ending] : [helpful, link, rule, account?.present]
   const sentences = [...new Set(told)].filter((text) => text !== undefined)

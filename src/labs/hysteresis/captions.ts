@@ -109,11 +109,13 @@ export const explanations = [
     const wait = isOn
       ? `on until readings fall below ${percent(low)}`
       : `off until readings rise above ${percent(high)}`
-    const isChange = [...changes, ...comparisonChanges].some((part) => part === inquiry.occurrence?.part)
+    // A switch that changed rightly was not misled.
+    const wrongChanges = isOn === isNeeded ? comparisonChanges : [...changes, ...comparisonChanges]
+    const isWrongChange = wrongChanges.some((part) => part === inquiry.occurrence?.part)
     const hasChanged = inquiry.world.own.switch.on !== isOn
     const since = hasChanged ? `The pool has since turned ${isOn ? 'on' : 'off'}.` : undefined
     return {
-      causes: isChange ? listErrors(inquiry) : [],
+      causes: isWrongChange ? listErrors(inquiry) : [],
       rule: describeReading(inquiry.world, inquiry.params),
       present: isOn === isNeeded ? since : `The pool stays ${wait}.`,
     }

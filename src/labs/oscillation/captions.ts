@@ -125,7 +125,7 @@ function listCauses(run: LoopRunState): readonly (Cause<typeof params> | undefin
           blames: [{ setting: 'delay', harmless: 0 }],
           text:
             `Metrics were ${formatDuration(repeat.age)} old, ` +
-            'so the controller corrected the same error again before it saw the result.',
+            'so the controller reacted late, and corrected again before it saw the last result.',
         }
       : undefined,
     blameController(run),

@@ -1,4 +1,4 @@
-import { formatNumber } from '../../../base/units.ts'
+import { formatApart, formatNumber } from '../../../base/units.ts'
 import type { Numbers } from '../../../contract/run-state.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { queueConfigOf } from '../model/config.ts'
@@ -10,7 +10,7 @@ export function compareWithWatermark({ depth, mark }: Numbers<'depth' | 'mark'>,
   const { high, rule } = queueConfigOf(values)
   const name = rule !== 'bands' && mark === high ? 'high' : 'low'
   const side = depth === mark ? 'which is' : depth > mark ? 'above' : 'below'
-  return `${side} the ${name} watermark of ${formatNumber(mark)}`
+  return `${side} the ${name} watermark of ${formatApart(mark, depth, '')}`
 }
 
 /** Tells the start and the end of backpressure by the watermarks that the user sets. */

@@ -58,7 +58,7 @@ export const explanations = [
     ),
   ),
   explainCaption(stalled, (_, inquiry) => ({ causes: listStalls(inquiry.present), rule: describeSilence(inquiry) })),
-  explainCaption(saturated, (_, inquiry) => explainCondition(inquiry, describeSilence(inquiry))),
+  explainCaption(saturated, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
   explainCaption(lossy, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
   explainCaption(partitioned, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
   explainCaption(unsafe, (quorums) => ({ rule: describeQuorums(quorums) })),
