@@ -40,7 +40,7 @@ export interface Causes {
   /** The latest gesture, if it helped or took back a cause: what it has saved so far, and then its price, if any. */
   readonly fix?: { readonly uses: ControlUses; readonly differences: readonly Difference[] } | undefined
   /** Why no action is named, if that is known. */
-  readonly absence?: 'tooFarBack' | 'harmless'
+  readonly absence?: 'tooFarBack' | 'harmless' | undefined
 }
 
 /** The replays for one question, and what they test. */
@@ -95,7 +95,9 @@ function weighControls(trial: Trial, measure: Measure): readonly ControlUses[] {
   if (necessary.length > 0 || removedBy(controls.flat()) < measure.needed) return necessary
   const sufficient = ranked.filter((uses) => {
     const alone = without(allBut(controls, uses))
-    return findRemovedShare(measure, actual, alone) <= MAJORITY && findRemovedShare(measure, alone, undisturbed) >= MAJORITY
+    return (
+      findRemovedShare(measure, actual, alone) <= MAJORITY && findRemovedShare(measure, alone, undisturbed) >= MAJORITY
+    )
   })
   // If either would suffice, one that changed no figure has not acted, and the recorded reasons decide between the rest.
   const active = prefer(sufficient, (acts) => JSON.stringify(without({ acts })?.total) !== JSON.stringify(actual.total))

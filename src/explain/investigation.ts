@@ -77,7 +77,9 @@ export function* investigate(
   const reported = hasKind(caption, 'intercepted') ? lab.interceptions?.(run.simulation.world).at(-1)?.event : ownEvent
   const direct = history.events.flatMap((each, act) => (each === reported ? [[act]] : []))
   const causes =
-    tested.controls.length > 0 || tested.fix || direct.length === 0 ? tested : { cause: tested.cause, controls: direct }
+    tested.controls.length > 0 || tested.fix || direct.length === 0
+      ? tested
+      : { ...tested, controls: direct, absence: undefined }
   return { journal, replayed, taken, occurrence, explanations, account, causes }
 }
 

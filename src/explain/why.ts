@@ -21,6 +21,7 @@ const ABSENCES = {
   harmless: 'No action has done clear harm so far.',
 }
 const MAX_SENTENCES = 3
+const MAX_WORDS = 65
 
 /** What the user asks about: a selected part, or else the moment or step at which the run is paused, or else the caption. */
 export interface WhyQuery {
@@ -69,13 +70,16 @@ function tellActions(source: ActionSource, { cause, controls, fix, harm }: Cause
 
 /** Tells how the latest trouble ended, if it has. */
 function tellRecovery(moments: readonly Moment[], now: Millis): string | undefined {
-  const past = moments.filter(({ kind, position }) => kind !== 'action' && position.time <= now)
-  const trouble = past.findLastIndex(({ tone }) => tone !== 'fine')
-  const end = trouble < 0 ? undefined : past[trouble + 1]
+  const past = moments.filter(({ position }) => position.time <= now)
+  const findEndAfter = (index: number) => past.slice(index).find(({ tone }) => tone === 'fine')
+  const trouble = past.findLastIndex(({ kind, tone }) => kind !== 'action' && tone !== 'fine')
+  if (trouble < 0) return undefined
+  // Harm can be counted after the event that ended it, as when calls time out.
+  const end = findEndAfter(trouble) ?? findEndAfter(past.findLastIndex(({ kind }) => kind === 'action'))
   return end && `${(end.firstText ?? end.text).slice(0, -1)}, at ${formatEventTime(end.position.time)}.`
 }
 
-/** Tells the way from the user's actions to the present. The cause gives way if there are too many sentences. */
+/** Tells the way from the user's actions to the present. The cause gives way if it is too long, and then the rule. */
 function tellAccount(
   { account, causes: { absence, cause, fix } }: Finding,
   { harmful, helpful }: ReturnType<typeof tellActions>,
@@ -89,9 +93,10 @@ function tellAccount(
   const link = cause?.text ?? (account?.present ? undefined : recovery)
   const ending = fix?.differences.length === 0 ? (account?.present ?? helpful) : (helpful ?? account?.present)
   const told = harmful || cause ? [harmful, link, rule, ending] : [helpful, link, rule, account?.present]
-  const sentences = [...new Set(told)].filter((text) => text !== undefined)
-  if (sentences.length > MAX_SENTENCES) return sentences.filter((text) => text !== link)
-  return absence && sentences.length < MAX_SENTENCES ? [...sentences, ABSENCES[absence]] : sentences
+  const all = [...new Set(told)].filter((text) => text !== undefined)
+  if (all.length < MAX_SENTENCES) return absence ? [...all, ABSENCES[absence]] : all
+  const sentences = all.length > MAX_SENTENCES ? all.filter((text) => text !== link) : all
+  return sentences.join(' ').split(' ').length > MAX_WORDS ? sentences.filter((text) => text !== rule) : sentences
 }
 
 /** Returns the guard, evidence and recorded causes of the finding's event. */

@@ -65,7 +65,7 @@ test('the caption of a retry storm and its Why count the same attempts', async (
   const session = await open('feedback-loops', 'play?acts=4100:arrivalRate=400&at=10000')
   const { caption, why } = session.handle({ id: 0, kind: 'why' })
   const { attempts, retries } = caption.figures as Record<string, number>
-  expect(why!.account!.join(' ')).toContain(`New requests alone came at ${attempts! - retries!}/s`)
+  expect(why!.account!.join(' ')).toContain(`New requests alone reached the service at ${attempts! - retries!}/s`)
 })
 
 test.each([

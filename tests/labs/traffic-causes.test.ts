@@ -149,8 +149,16 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     { why: /Recompute time/, never: /query of 100 ms/ },
   ],
   ['backpressure', 'play?acts=3200:offered=230;5000:capacity=1131&at=12500', { why: /566, above .* of 565\.5/ }],
-  ['hysteresis', 'play?seed=2065&acts=14800:noise=0.16;17200:level=0.8&at=20200', { why: /turned on/, never: /scattered/ }],
-  ['deployment-controller', 'play?seed=1407&strategy=blueGreen&acts=44000:newErrors=0.387;104000:newErrors=0&at=119000', { why: /users were affected instead of/, never: /healthy release/ }],
+  [
+    'hysteresis',
+    'play?seed=2065&acts=14800:noise=0.16;17200:level=0.8&at=20200',
+    { why: /turned on/, never: /scattered/ },
+  ],
+  [
+    'deployment-controller',
+    'play?seed=1407&strategy=blueGreen&acts=44000:newErrors=0.387;104000:newErrors=0&at=119000',
+    { why: /users were affected instead of/, never: /healthy release/ },
+  ],
 ])('%s/%s names its true cause', async (id, path, expected) => {
   const { askWhy, caption } = await open(id, path)
   const why = askWhy()

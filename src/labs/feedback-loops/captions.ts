@@ -133,7 +133,7 @@ function listCauses({ now, world }: FeedbackRunState): Account<typeof params>['c
       ? {
           blames: [{ setting: 'arrivalRate', harmless: NOMINAL_CAPACITY / 5 }, { act: 'surge' }],
           text:
-            `New requests alone came at ${formatQuantity(attempts - retries, '/s')}, ` +
+            `New requests alone reached the service at ${formatQuantity(attempts - retries, '/s')}, ` +
             `above the normal capacity of ${formatQuantity(NOMINAL_CAPACITY, '/s')}.`,
         }
       : undefined,

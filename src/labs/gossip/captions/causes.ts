@@ -34,7 +34,9 @@ export function explainSilence({ stats }: GossipWorld, member: number, recorded:
   const receiver = stats.slowReceivers[member]
   const texts: Partial<Record<DeliveryFault, string>> = {
     down: `Node n${member} had gone down.`,
-    slow: `Node n${receiver} or its link was slow, ` + `so it read ${receiver === member ? 'its messages' : `the messages of n${member}`} late.`,
+    slow:
+      `Node n${receiver} or its link was slow, ` +
+      `so it read ${receiver === member ? 'its messages' : `the messages of n${member}`} late.`,
   }
   return listFaults(recorded).map((fault) => ({
     blames: faults[fault][0],

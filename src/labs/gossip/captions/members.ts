@@ -47,7 +47,8 @@ const memberChange = defineCaption(
   'memberChange',
   ({ tone }) => tone,
   ({ downFor, member, reason }: Change) =>
-    `${reason} In fact **n${member} ` + `${downFor === undefined ? 'is up' : `has been down for ${formatRoundedDuration(downFor)}`}**.`,
+    `${reason} In fact **n${member} ` +
+    `${downFor === undefined ? 'is up' : `has been down for ${formatRoundedDuration(downFor)}`}**.`,
 )
 
 const unwatched = defineCaption(
@@ -118,7 +119,9 @@ export const memberExplanations = [
     const hasHealed = world.replicas.partitioned && !present.world.replicas.partitioned
     if (!hasHealed || !world.swim || seenAlive + seenSuspect >= up) return undefined
     if (seenDead === 0) return { rule: 'No node contacts a member that it has forgotten.', present: HEALED }
-    const rule = 'Without reconnects, no node contacts a member ' + `that has been dead for over ${formatRoundedDuration(present.params.gossipToDead)}.`
+    const rule =
+      'Without reconnects, no node contacts a member ' +
+      `that has been dead for over ${formatRoundedDuration(present.params.gossipToDead)}.`
     return present.params.reconnects ? undefined : { rule, present: HEALED }
   }),
   explainCaption(membership, ({ watcher }, { occurrence }) =>
