@@ -12,8 +12,8 @@ import {
   isHarm,
   listFigures,
   listMeasures,
-  type Measure,
   MAJORITY,
+  type Measure,
   type NamedFigure,
   OCCURRENCES,
 } from './effect.ts'

@@ -109,8 +109,9 @@ function describeRepeats(lab: AnyLab, repeats: Group<LoggedEvent>): Pick<Moment,
   const count = `${isCapped ? 'at least ' : ''}${formatNumber(repeats.length)}`
   const extreme = selectExtreme(lab, repeats)
   const text = describeEvent(lab, extreme)
-  const time = text === firstText ? '' : `, at ${formatEventTime(extreme.position.time)}`
-  return { text: withNote(text, `one of ${count}${time}`), firstText }
+  if (text === firstText) return { text: withNote(text, `one of ${count}`), firstText }
+  // The line has the first repeat's time, so the time of these values comes before them.
+  return { text: `The first of ${count} such events. At ${formatEventTime(extreme.position.time)}: ${text}`, firstText }
 }
 
 /** Lists each notable part where it first occurred between two actions. Those that a caption reported come first. */

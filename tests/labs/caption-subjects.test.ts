@@ -23,7 +23,15 @@ test.each(['push', 'ack', 'watch'])('%s reports the death of its own worker', (w
 })
 
 test('an accepting queue does not give its capacity as that of the stage that lost an item', () => {
-  const set = { system: 'outbound', answers: true, ownLimit: 200, offered: 8, networkRate: 5, bufferSize: 4 }
+  const set = {
+    system: 'outbound',
+    answers: true,
+    ownLimit: 200,
+    offered: 8,
+    obeys: false,
+    networkRate: 5,
+    bufferSize: 2,
+  }
   const losses = listCaptions(backpressure, set, 30).filter(
     ({ event, kind }) => kind!.startsWith('accepting+') && 'capacity' in event!.values,
   )

@@ -72,7 +72,7 @@ test.each([
   ['without-consensus', 'acts=3100:rate=10&at=13000', /8 tickets were oversold/, /quota/],
   ['hierarchical-control', 'acts=2700:way=own;4200:cutAll&at=10130', /Stop the parent/, /lease/],
   ['push-or-pull', 'acts=3100:kill&at=20000', /out of sync for/, /never replaced/],
-  ['oscillation', 'acts=15500:delay=2000&at=60000', /undershot demand by 67.4 instances \(one of 5/, /5\.06/],
+  ['oscillation', 'acts=15500:delay=2000&at=60000', /first of 5 .* undershot demand by 67.4 instances/, /5\.06/],
 ])('%s tells the harm and the extremes of the selected strategy only', async (id, query, told, never) => {
   const { moments, taken } = (await open(id, `play?${query}`)).handle({ id: 0, kind: 'why' }).why!
   const text = [...moments!, ...(taken?.chain ?? [])].map((line) => line.text).join(' ')
