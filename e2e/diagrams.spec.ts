@@ -70,12 +70,12 @@ test('Make it happen plays to the selected state, and its link and Undo work as 
 })
 
 test('Open scenario plays to an arrow that the present run cannot reach', async ({ page }) => {
-  await openAt(page, '/backpressure/play?picture=outbound', 8000)
-  await page.locator('.diagram [role="button"][data-part="sends"]').press('Enter')
+  await openAt(page, '/circuit-breaker/play?arrivalRate=0&openWait=600000&acts=1000:disable', 3000)
+  await page.locator('.diagram [role="button"][data-part="halfOpens"]').press('Enter')
   await button(page, 'Open scenario').click()
   await runUntil(page, page.getByText(/Occurred once, at/))
-  await expect(page).toHaveURL(/backpressure\/cascade.*why=outbound.sends/)
-  await expect(page.locator('.d-edge[data-part="sends"]')).toHaveClass(/d-pinned/)
+  await expect(page).toHaveURL(/circuit-breaker\/reference.*why=machine.halfOpens/)
+  await expect(page.locator('.d-edge[data-part="halfOpens"]')).toHaveClass(/d-pinned/)
 })
 
 test('a guard shows its value in a lesson', async ({ page }) => {

@@ -1,6 +1,7 @@
 import { LocateFixed, Maximize, Minus, Plus } from 'lucide-react'
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
 import type { ParamValues } from '../../contract/param.ts'
+import { topLevelState } from '../../machine/machine.ts'
 import { DiagramTooltip } from './DiagramTooltip.tsx'
 import type { LiveDiagramSettings } from './diagram-frame.ts'
 import type { DiagramProps } from './diagram-props.ts'
@@ -195,7 +196,7 @@ function settingsOf(props: DiagramProps): LiveDiagramSettings {
 }
 
 function interactionOf(
-  { lab, diagram }: LoadedLayout,
+  { lab, diagram, visible: { nodes } }: LoadedLayout,
   latest: Ref<DiagramProps>,
   mountedRef: { readonly current: MountedDiagram | undefined },
   inspect: (target: DiagramTarget | undefined) => void,
@@ -224,7 +225,7 @@ function interactionOf(
       if (kind === 'state') return label(key)
       const { to } = getEdgeEndpoints(definition, key)
       const edgeLabel = labelOf(key, from).replace(/<br\s*\/?>/g, ' ')
-      return `${label(from)} to ${label(to)}${edgeLabel && `: ${edgeLabel}`}`
+      return `${label(from)} to ${label(to in nodes ? to : topLevelState(to))}${edgeLabel && `: ${edgeLabel}`}`
     },
   }
 }

@@ -59,7 +59,7 @@ export function createLiveDrawing(
     if (!settings.playing || now - summarizedAt > 1000) {
       summarizedAt = now
       if (highlight.guards) onLabelsChange(labelWithValue)
-      const text = describeState(definition, highlight, next.position.time, edges.latest())
+      const text = describeState(graphics, definition, highlight, next.position.time, edges.latest())
       if (options.summary.textContent !== text) options.summary.textContent = text
     }
   }
@@ -116,8 +116,7 @@ function markTrackedPath(
   const { tracked: parts, trackedStates = [] } = settings
   const reached = parts.map((part) => topLevelState(getEdgeEndpoints(definition, part).to))
   const taken = graphics.lines.filter(({ keys }) => keys.some((key) => parts.includes(key)))
-  const toDrawn = (state: string): string => (graphics.nodes.has(state) ? state : topLevelState(state))
-  const kept = taken.length > 0 ? [] : trackedStates.map(toDrawn)
+  const kept = taken.length > 0 ? [] : trackedStates.map((state) => toDrawn(graphics, state))
   for (const line of graphics.lines) line.group.classList.toggle('d-tracked', taken.includes(line))
   for (const [key, { group }] of graphics.nodes) {
     group.classList.toggle('d-tracked', reached.includes(key) || kept.includes(key))
@@ -161,20 +160,25 @@ function createLiveLabels(graphics: DiagramGraphics, { labels, definition }: Liv
   }
 }
 
+/** The state itself, or its parent in a drawing without nested states. */
+const toDrawn = ({ nodes }: DiagramGraphics, state: string): string => (nodes.has(state) ? state : topLevelState(state))
+
 function describeState(
+  graphics: DiagramGraphics,
   definition: DiagramDefinition,
   { current, since, population }: Highlight,
   time: number,
   latest?: string,
 ) {
+  const nameOf = (state: string): string => nodeInfo(definition, toDrawn(graphics, state)).label
   const counts =
     population &&
     Object.entries(population).map(([key, count]) => `${count} in state ${nodeInfo(definition, key).label}`)
-  const names = (counts ?? current.map((key) => nodeInfo(definition, key).label)).join(', ')
+  const names = (counts ?? [...new Set(current.map(nameOf))]).join(', ')
   const duration = since === undefined ? '' : ` for ${formatTimeInState(Math.max(0, time - since))}`
   const route = latest === undefined ? undefined : getEdgeEndpoints(definition, latest)
-  const from = route?.from.map((key) => nodeInfo(definition, key).label).join(' or ')
-  const last = route ? ` Last taken: ${from} to ${nodeInfo(definition, route.to).label}.` : ''
+  const from = route?.from.map(nameOf).join(' or ')
+  const last = route ? ` Last taken: ${from} to ${nameOf(route.to)}.` : ''
   const now = `${counts ? 'Currently' : 'Current state:'} ${names}${duration}.`
   return (names === '' ? last.trim() : now + last).replaceAll('<br/>', ' ')
 }

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { MERMAID_VERSION } from '../../../src/app/diagram/drawing-options.ts'
+import { fitScale, MIN_SCALE, requiredHeights, VIEWPORT_MARGIN } from '../../../src/app/diagram/fit.ts'
 import { listHiddenEdges } from '../../../src/app/diagram/hidden-edges.ts'
 import { type PrerenderedDrawing, selectPrerendered } from '../../../src/app/diagram/layouts.ts'
 import { findSvgParts, removeHiddenParts } from '../../../src/app/diagram/parts.ts'
@@ -12,9 +13,12 @@ import type { Lesson } from '../../../src/contract/lesson-step.ts'
 import { buildScenario } from '../../../src/course/model/recipe.ts'
 import { findStepDiagram } from '../../../src/course/model/step-screen.ts'
 import { loadLab, loadLabs } from '../../../src/labs/catalog.ts'
+import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { describeStale } from '../../derived-files.ts'
 
 const FOLDER = 'public/drawings'
+/** The largest area that the Overview gives its diagram in a window of 390 x 844. */
+const PHONE = { width: 390, height: 208 }
 const diagrams = (await loadLabs()).flatMap((lab) =>
   lab.diagrams.map((diagram) => ({ file: `${lab.id}.${diagram.key}.json`, lab, diagram })),
 )
@@ -72,6 +76,20 @@ describe.each(diagrams)('$file', { timeout: 300_000 }, ({ file, lab, diagram }) 
     for (const { svg } of read())
       expect(svg).not.toMatch(/<(style|script|foreignObject|defs)|\s(style|id|fill|stroke)=/)
   })
+
+  test('has 11 px text on a phone in every variant', () => {
+    const drawings = read()
+    const legible = drawings.filter((drawing) => fitScale(drawing, { ...PHONE, height: Infinity }) >= MIN_SCALE)
+    expect(new Set(legible.map(({ key }) => key))).toEqual(new Set(drawings.map(({ key }) => key)))
+  })
+
+  const { params } = presetScenario(lab, 'play')
+  if (lab.layout.overviewDiagram(params as never) === diagram.key)
+    test('opens Play no taller than a phone’s Overview', () => {
+      const omit = listHiddenEdges(diagram, params, () => false)
+      const layouts = selectPrerendered(read(), lab, diagram, { compact: true, omit })
+      expect(requiredHeights(layouts, PHONE.width).min - VIEWPORT_MARGIN).toBeLessThanOrEqual(PHONE.height)
+    })
 
   test('shows exactly the parts of each variant and preset', () => {
     const drawings = read()

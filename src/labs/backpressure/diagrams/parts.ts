@@ -17,7 +17,7 @@ const loopRows = ['signal producers queue', '. green', '. yellow level']
 const pressureFlow = defineFlow({
   title: 'Item flow and backpressure signals',
   rows: {
-    tall: ['unheard done consumer', ...loopRows, '. red', '. lost outside', ...producerColumn],
+    tall: ['unheard done consumer', ...loopRows, '. red . outside', '. lost', ...producerColumn],
     narrow: ['done consumer', 'unheard', ...loopRows, 'red . outside', '. lost', ...producerColumn],
   },
   direction: 'LR',

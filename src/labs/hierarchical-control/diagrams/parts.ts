@@ -115,6 +115,7 @@ const report = defineFlow({
   rows: {
     wide: ['. . all', 'lost cell free', '. . part'],
     tall: ['. lost', '. cell', 'all free part'],
+    narrow: ['. cell lost', 'all free part'],
     folded: ['. cell lost', '. free', 'all . part'],
   },
   direction: 'LR',

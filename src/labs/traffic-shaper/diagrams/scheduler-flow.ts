@@ -79,7 +79,7 @@ for (const [key, { check, queue, wait }] of Object.entries(branches)) {
 /** One branch per scheduler. Only the selected one is drawn and recorded. */
 export const schedulerFlow = defineFlow({
   title: 'Scheduler',
-  rows: { folded: ['arrival drop', 'priority priorityCheck line', '. priorityWait'] },
+  rows: { folded: ['arrival drop', 'priority priorityCheck', 'line priorityWait'] },
   direction: 'LR',
   wideWrap: 18,
   subject: 'Packet',

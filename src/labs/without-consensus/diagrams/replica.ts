@@ -5,6 +5,7 @@ export const replicationFlow = defineFlow({
   title: 'Local update and merge',
   rows: {
     wide: ['check local peer', 'soldOut oversold unheard'],
+    narrow: ['check local peer', 'soldOut oversold unheard'],
     folded: ['check . soldOut', 'local . peer', 'oversold . unheard'],
   },
   direction: 'LR',
