@@ -54,5 +54,7 @@ export interface ExperimentProgress {
   readonly isRepeat?: boolean
   /** Set if the step has waited much longer than it does with the opening settings. */
   readonly isOverdue?: boolean
+  /** Set if the step's condition has come true since the last sample, which a pause on a transition can show. */
+  readonly isEnding?: true
   readonly conclusion?: string
 }

@@ -105,6 +105,7 @@ export class ExperimentLog {
     const step = this.#experiment.steps[done]
     if (!step) return { done, conclusion: this.#experiment.conclude(...entry.finished) }
     const missing = this.#findMissingGesture(entry, now)
+    if (!missing && this.#advance(entry, now)?.finished[done]) return { done, isEnding: true }
     if (!missing) return { done, isOverdue: now - (entry.made?.at ?? now) > STEP_TIMEOUT * playSpeedOf(this.#lab) }
     // A step has functions, which cannot be sent to the page.
     const gesture = 'set' in missing ? { set: missing.set, to: missing.to } : { press: missing.press }

@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { isCalm } from '../../src/contract/caption.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { sampleOf } from '../sample.ts'
+import { templateLab } from '../tooling/lab-template/lab.ts'
 import { SEEDS, Visit } from './first-screen.ts'
 import { HintFollower } from './hint-follower.ts'
 
-const labs = await loadLabs()
+const labs: readonly AnyLab[] = [...(await loadLabs()), templateLab]
 const open = (id: string) => new HintFollower(labs.find((lab) => lab.id === id)!)
 
 const visits = SEEDS.flatMap((offset) => [0.5, 1, 2].map((pace) => ({ offset, pace })))
@@ -42,6 +44,11 @@ describe('a step', () => {
     expect(isCalm(user.wait(2).frame.caption)).toBe(false)
     expect(user.progress.done).toBe(0)
     expect(user.wait(5).progress).toMatchObject({ done: 1, gesture: { press: 'heal' } })
+  })
+
+  test('is ending while the run is paused on the transition that it waits for', () => {
+    const user = open('circuit-breaker').make({ press: 'kill' }).wait(6).make({ press: 'heal' })
+    expect(user.send({ kind: 'breakpoints', names: ['machine.closes'] }).wait(20).progress.isEnding).toBe(true)
   })
 
   test('is asked for again if its fault ends too soon', () => {

@@ -49,10 +49,10 @@ const lab = defineLab({
     isScene: true,
     offers: {
       acquisition: {
-        when: ({ pauseRate }, taken) => pauseRate === 0 && !taken('acquisition.retry'),
-        text: 'No client has had to retry yet.',
-        label: 'Add random pauses',
-        set: { pauseRate: 0.4 },
+        when: ({ waiting }, taken) => waiting === 'line' && !taken('acquisition.retry'),
+        text: 'Clients wait in a queue, so none has had to retry.',
+        label: 'Use polling',
+        set: { waiting: 'none' },
       },
     },
     inactive: {

@@ -1,4 +1,4 @@
-import { formatRoundedDuration } from '../../base/units.ts'
+import { formatNumber } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
@@ -25,8 +25,8 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, rate, value }) => lasted >= 5000 && rate('answered') > 0.9 * value('capacity'),
     },
   ],
-  conclude: (_calm, storm, _cured, overload) =>
-    `Retries amplify: requests still failed ${formatRoundedDuration(storm.value('back'))} after the pause; ` +
+  conclude: (_calm, _storm, cured, overload) =>
+    `Retries amplify: after one pause, ${formatNumber(cured.value('repeated'))} of them kept the service overloaded; ` +
     `a throttle stabilizes: under overload, ${overload.rate('answered')} per second succeeded, ` +
     `at a capacity of ${overload.value('capacity')}.`,
 }

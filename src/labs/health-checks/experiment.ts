@@ -1,4 +1,4 @@
-import { formatCount, formatRoundedDuration } from '../../base/units.ts'
+import { formatRoundedDuration } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
@@ -18,8 +18,8 @@ export const experiment: Experiment<typeof params> = {
     },
     { set: 'hungShare', to: 0, watch: 'the pods return', until: ({ value }) => value('available') >= 6 },
   ],
-  conclude: (once, recurring) =>
+  conclude: (once) =>
     'Readiness takes a hung pod out of rotation, and liveness restarts it: ' +
     `that cured one hang in ${formatRoundedDuration(once.lasted)}, ` +
-    `but ${formatCount(recurring.growth('restarts'), 'restarts')} could not cure a recurring one.`,
+    'but no restart could cure a recurring one.',
 }

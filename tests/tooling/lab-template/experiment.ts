@@ -14,7 +14,7 @@ export const experiment: Experiment<typeof params> = {
     {
       set: 'serviceTime',
       to: 80,
-      within: [0, 150],
+      within: [10, 150],
       watch: 'the rejections end',
       steady: 'rejected',
       until: ({ lasted }) => lasted >= 3000,

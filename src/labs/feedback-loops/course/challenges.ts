@@ -10,7 +10,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
     key: 'second-try',
     title: 'Retry without a storm',
     text:
-      '5% of attempts fail at random, so set “Client response to failure” to retry. The service pauses for 10 s. ' +
+      '5% of attempts fail at random, so set “Client response” to retry. The service pauses for 10 s. ' +
       'Achieve a success rate of at least 98% between 60 s and 120 s.',
     fixed: { errors: 0.05, arrivalRate: 200, timeout: 1000, waiting: 'fixed' },
     acts: [pauseAction(3000, 10_000)],

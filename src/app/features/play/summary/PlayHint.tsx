@@ -1,20 +1,12 @@
-import { create } from 'zustand'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { setParam, triggerAction } from '../../../state/run/run.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
-import { subscribeToRun, useSession } from '../../../state/session/session.ts'
+import { useSession } from '../../../state/session/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { useAfterRelease } from '../../../ui/use-after-release.ts'
 import { describeDesignHint } from './design-hint.ts'
-import { describeHint, type HintStage, nextHintStage } from './hint.ts'
-
-/** The stage outlives the hint, which a tool's panel replaces while it is open. */
-const useHintStage = create<HintStage>()(() => nextHintStage('experiment', useSession.getState()))
-
-subscribeToRun((session, before) => {
-  const isAnotherRun = session.lab?.id !== before.lab?.id || session.preset !== before.preset
-  useHintStage.setState((stage) => (isAnotherRun ? 'experiment' : nextHintStage(stage, session)), true)
-})
+import { describeHint } from './hint.ts'
+import { useHintStage } from './store.ts'
 
 function makeGesture(): void {
   const gesture = selectExperiment(useSession.getState())?.gesture

@@ -39,12 +39,13 @@ function describeGesture(lab: AnyLab, gesture: ExperimentGesture): string {
 }
 
 function describeStep(lab: AnyLab, progress: ExperimentProgress, isPlaying: boolean): string {
-  const { done, gesture, isOverdue, isRepeat, isRestoring } = progress
+  const { done, gesture, isEnding, isOverdue, isRepeat, isRestoring } = progress
   const { steps } = lab.play!.experiment!
   const { watch } = steps[done]!
   const count = `${done + 1} of ${steps.length}:`
   if (gesture && isRestoring) return `${count} ${describeGesture(lab, gesture)} to continue the experiment.`
   if (gesture) return `${count} ${describeGesture(lab, gesture)}${isRepeat ? ' again' : ''}, and watch ${watch}.`
+  if (!isPlaying && isEnding) return `${count} Done. Press **Play** to continue.`
   if (!isPlaying) return `${count} Press **Play**, and watch ${watch}.`
   return `${count} Now watch ${watch}.${isOverdue ? ' If your other changes prevent it, **Start over**.' : ''}`
 }

@@ -1,0 +1,11 @@
+import { create } from 'zustand'
+import { subscribeToRun, useSession } from '../../../state/session/session.ts'
+import { type HintStage, nextHintStage } from './hint.ts'
+
+/** The stage outlives the hint, which a tool's panel replaces while it is open. */
+export const useHintStage = create<HintStage>()(() => nextHintStage('experiment', useSession.getState()))
+
+subscribeToRun((session, before) => {
+  const isAnotherRun = session.lab?.id !== before.lab?.id || session.preset !== before.preset
+  useHintStage.setState((stage) => (isAnotherRun ? 'experiment' : nextHintStage(stage, session)), true)
+})
