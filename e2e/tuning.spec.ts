@@ -14,7 +14,7 @@ test('on a phone, the trade-off is under the slider, follows the keyboard, and r
   await expect(curve).toHaveAttribute('aria-busy', 'false')
   await expect(curve).toBeInViewport()
   await expect(curve).toContainText(/at 100\sms, .* at 10\smin/)
-  await expect(curve).toContainText(/Too low: Failures at the backend.*Too high: Drop in successful calls/)
+  await expect(curve).toContainText(/Too low: Timed-out calls.*Too high: Drop in successful calls/)
   await expectAccessible(page)
 
   await setting.getByRole('slider').press('Home')

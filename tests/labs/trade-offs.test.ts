@@ -127,6 +127,17 @@ test('no mitigation does not win because the user tried a worse one', async () =
   expect(charts.some(({ points, before }) => points.some(({ mean }) => mean < before / 2))).toBe(true)
 })
 
+test('a choice leads with the user’s incident, and a catch at another load states that load', async () => {
+  const { findCatch, drawCharts } = tune(
+    labNamed('feedback-loops'),
+    '5000:arrivalRate=200;10000:pause;20000:late=limit',
+  )
+  expect((await findCatch()).price!.incident.load).toEqual(['arrivalRate', 85])
+  const [first] = await drawCharts()
+  expect(first!.price!.incident.fault).toBeUndefined()
+  expect(first!.after).toBeLessThan(first!.before)
+})
+
 test('a window is not judged by the calls per window', async () => {
   const { price } = await tune(labNamed('rate-limiting'), '3000:burst;8000:window=20000').findCatch()
   expect(price?.key).not.toBe('peak')

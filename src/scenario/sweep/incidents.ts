@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { ParamValues } from '../../contract/param.ts'
+import type { ParamValue, ParamValues } from '../../contract/param.ts'
 import { PLAY, playSpeedOf } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 import { endOf, type Gesture, listPlayFaults } from '../play-faults.ts'
@@ -14,6 +14,8 @@ export interface Incident {
   readonly fault: Gesture | undefined
   /** Present if no single control names the fault. */
   readonly name?: string
+  /** The load dial and its value in these runs, if the user's run has moved it. */
+  readonly load?: readonly [name: string, value: ParamValue]
   /** The same incident with different seeds and lengths. */
   readonly runs: readonly Scenario[]
   readonly until: Millis
@@ -88,7 +90,10 @@ export function listIncidents(lab: AnyLab, before: Scenario): readonly Incident[
   function inject(fault: Gesture, end?: Gesture): Incident {
     const length = FAULT_TIME * scale
     const acts = [{ ...fault, at: 0 }, ...(end ? [{ ...end, at: length }] : [])]
-    return { fault, ...vary(opensAt + HEALTHY_TIME * scale, acts, length) }
+    const [dial = ''] = lab.dials
+    const isOtherLoad = fault.set?.[dial] === undefined && before.acts.some(({ set }) => set?.[dial] !== undefined)
+    const load = [dial, before.params[dial]!] as const
+    return { fault, ...(isOtherLoad && { load }), ...vary(opensAt + HEALTHY_TIME * scale, acts, length) }
   }
 
   const others = listPlayFaults(lab, before.params).map(({ start, end }) => inject(start, end))

@@ -165,14 +165,14 @@ async function* chartSlider(
   yield { ...(await drawChart(judge, change, tooHigh, drawn, settingsAt)), side: 'high', keepsRising }
 }
 
-/** Draws the price of After's option, that of Before's, and that of any other which those charts do not show as worse. */
+/** Draws the price of Before's option, that of After's, and that of any other which those charts do not show as worse. */
 async function* chartChoice(
   judge: Judge,
   change: SettingChange,
   values: readonly ParamValue[],
   settingsAt: SettingsAt,
 ) {
-  const chosen = [change.after, change.before].flatMap((params) => params[change.setting] ?? [])
+  const chosen = [change.before, change.after].flatMap((params) => params[change.setting] ?? [])
   const drawn: Price[] = []
   let finding: Finding = { price: undefined, tried: [] }
   async function isShownWorse(params: ParamValues, reference: ParamValues): Promise<boolean> {
@@ -180,7 +180,7 @@ async function* chartChoice(
     return false
   }
   for (const value of new Set([...chosen, ...values])) {
-    const other = [...chosen.toReversed(), ...values].find((each) => each !== value)
+    const other = [...chosen, ...values].find((each) => each !== value)
     if (other === undefined || (await isShownWorse(settingsAt(value), settingsAt(other)))) continue
     // Before's option can beat After's, and still lose to a third.
     const references = value === change.before[change.setting] ? [other, ...values] : [other]

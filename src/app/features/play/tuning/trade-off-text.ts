@@ -11,12 +11,16 @@ import type { Catch, Price } from '../../../../scenario/sweep/prices.ts'
 import type { TradeOffChart } from '../../../../scenario/sweep/trade-off.ts'
 
 /** Names an incident by its control, as it reads after "with". */
-export function nameIncident(lab: AnyLab, { fault, name }: Incident): string {
+function nameFault(lab: AnyLab, { fault, name }: Incident): string {
   if (name) return name
   if (!fault) return 'your load and faults'
   const [dial] = Object.entries(fault.set ?? {})
   return dial ? describeSetting(lab, ...dial) : `“${lab.acts[fault.do ?? '']?.label}”`
 }
+
+/** Also states the load where it is not the user's, because the same button can then have the opposite result. */
+export const nameIncident = (lab: AnyLab, incident: Incident): string =>
+  nameFault(lab, incident) + (incident.load ? ` and ${describeSetting(lab, ...incident.load)}` : '')
 
 /** Names a chart's figure so that less is better. */
 export const namePrice = ({ figure }: Price): string =>
@@ -33,7 +37,7 @@ export function describeChange(figure: Figure, { before, after, differs }: Trade
 /** Says which incidents showed no price. */
 export function describeTried(lab: AnyLab, tried: readonly Incident[]): string {
   if (tried.length === 0) return 'The incidents could not be simulated to their end. Try a lower load.'
-  return `Tried: ${formatList(tried.map((incident) => nameIncident(lab, incident)))}. Other faults or settings may show harm.`
+  return `Tried: ${formatList(tried.map((incident) => nameFault(lab, incident)))}. Other faults or settings may show harm.`
 }
 
 /** Tells the price of After's settings as a heading and a sentence. It never recommends a value. */
