@@ -48,7 +48,8 @@ describe('a step', () => {
 
   test('is ending while the run is paused on the transition that it waits for', () => {
     const user = open('circuit-breaker').make({ press: 'kill' }).wait(6).make({ press: 'heal' })
-    expect(user.send({ kind: 'breakpoints', names: ['machine.closes'] }).wait(20).progress.isEnding).toBe(true)
+    expect(user.send({ kind: 'breakpoints', names: ['machine.closes'] }).wait(20).progress.isEnding).toBeUndefined()
+    expect(user.send({ kind: 'transition', budget: Infinity }).progress.isEnding).toBe(true)
   })
 
   test('is asked for again if its fault ends too soon', () => {
