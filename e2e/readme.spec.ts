@@ -68,7 +68,7 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
   await expect(comparison).toContainText(/fewer\scalls were rejected/)
   const [failed, failedBefore] = await readCounts(
     page.locator('.tuning-catch'),
-    /The catch:.* ([\d.]+)\scalls failed at the backend instead of ([\d.]+)/,
+    /The catch:.* ([\d.]+)\scalls failed at the backend instead of (\d+(?:\.\d+)?)/,
   )
   expect(failed).toBeGreaterThan(failedBefore)
   await expect(page.locator('.trade-off')).toContainText(/Too low: Failures.*Too high: Drop in successful calls/)
