@@ -42,7 +42,7 @@ export const callQualityMachine = defineMachine({
       label: 'late or lost',
       description: 'Voice packet delay or loss was too high in the last second.',
       rule: `p99 delay is {wait}, with a limit of ${DEGRADED_DELAY} ms; quality is {quality}, with a minimum of ${GOOD_MOS}`,
-      message: 'Voice calls degraded: p99 delay {wait}, quality {quality}',
+      message: 'Voice calls degraded because packets were late or lost',
       tone: 'failed',
     },
     recovers: {

@@ -39,6 +39,8 @@ export interface Causes {
   readonly harm?: Difference | undefined
   /** The latest gesture, if it helped or took back a cause: what it has saved so far, and then its price, if any. */
   readonly fix?: { readonly uses: ControlUses; readonly differences: readonly Difference[] } | undefined
+  /** A fault whose harm the load outweighs, and the harm that it does alone. */
+  readonly masked?: { readonly uses: ControlUses; readonly harm: Difference } | undefined
   /** Why no action is named, if that is known. */
   readonly absence?: 'tooFarBack' | 'harmless' | undefined
 }
@@ -184,6 +186,26 @@ function addFix(trial: Trial, found: Causes, uses: ControlUses): Causes {
   return isTakenBack || endsFault ? { ...found, controls: earlier, fix: { uses, differences: [] } } : found
 }
 
+/** If only the load is blamed, finds the latest fault that would be doing clear harm without any other action. */
+function findMaskedFault(trial: Trial, found: Causes, measures: readonly Measure[]): Causes['masked'] {
+  const { controls, history, isOver, lab, without } = trial
+  const [load, faultDial] = lab.dials
+  const moves = (dial: string, [act = -1]: ControlUses): boolean => dial in (history.acts[act]?.set ?? {})
+  const isFault = (uses: ControlUses): boolean =>
+    moves(faultDial, uses) || listButtons(lab).some(([button]) => button === history.acts[uses[0]!]?.do)
+  const measure = measures.find(({ figure, key }) => key === found.figure && key !== OCCURRENCES && isHarm(figure))
+  const undisturbed = without(allBut(controls))
+  const blamesOnlyLoad = found.controls.length === 1 && moves(load, found.controls[0]!)
+  if (isOver || found.fix || !blamesOnlyLoad || !measure || !undisturbed) return undefined
+  for (const uses of controls.filter((each) => isFault(each) && !moves(load, each)).reverse()) {
+    const alone = without(allBut(controls, uses))
+    if (!alone || findRemovedShare(measure, alone, undisturbed) < MAJORITY) continue
+    const [harm] = compare([[measure.key, measure.figure]], alone.total, undisturbed.total)
+    if (harm && !harm.isBetter) return { uses, harm }
+  }
+  return undefined
+}
+
 /** Tests the user's actions and an account's causes, by replaying the run without each. */
 export function* testCauses(
   inspected: Inspected,
@@ -207,8 +229,10 @@ export function* testCauses(
   const measures = listMeasures(lab, effect, actual)
   const tested = findCauses(trial, measures)
   const found = addFix(trial, { ...tested, cause: tested.cause ?? untested }, latest)
-  if (found.cause || found.fix || found.controls.length > 0) return found
-  if (all.length > controls.length || replays.firstAct > 0) return { ...found, absence: 'tooFarBack' }
+  const testsAll = all.length === controls.length && replays.firstAct === 0
+  if (found.cause || found.fix || found.controls.length > 0)
+    return testsAll ? { ...found, masked: findMaskedFault(trial, found, measures) } : found
+  if (!testsAll) return { ...found, absence: 'tooFarBack' }
   const undisturbed = replays.without(allBut(controls))
   const isHarmless = measures.every(
     (each) => each.figure.isInternal || !(findRemovedShare(each, actual, undisturbed) > 0),

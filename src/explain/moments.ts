@@ -159,7 +159,11 @@ function describeHarm(lab: AnyLab, before: Reading, { figures, params, position 
   const [first, ...others] = risen
   if (!first || !isHarm(first.figure)) return undefined
   const told = [first, ...others.sort((a, b) => b.rise - a.rise).slice(0, 1)]
-  const clauses = told.map(({ figure, value }) => describeAmount(lab, figure, value, params as ParamValues))
+  const clauses = told.map(({ figure, value }) => {
+    const amount = describeAmount(lab, figure, value, params as ParamValues)
+    // A shortfall exceeds the count of failures, and falls again when pending work succeeds.
+    return figure.isShortfall ? `${amount} (including any still pending)` : amount
+  })
   return `By ${formatEventTime(position.time)}, ${clauses.join(', and ')}.`
 }
 

@@ -57,15 +57,19 @@ function toQuestion({ lab, run }: RecordedRun, { event, moment, part, step }: Wh
 }
 
 /** Tells the actions that did harm and the one that helped, each with the difference that its replay measured. */
-function tellActions(source: ActionSource, { cause, controls, fix, harm }: Causes, params: ParamValues) {
-  function tell(named: Causes['controls'], differences: readonly Difference[]): string {
+function tellActions(source: ActionSource, { cause, controls, fix, harm, masked }: Causes, params: ParamValues) {
+  function tell(named: Causes['controls'], differences: readonly Difference[], link = 'as a result'): string {
     const sentence = describeActions(source, named)
     const clauses = differences.map((each) => describeDifference(source.lab, each, params))
-    return clauses.length > 0 ? `${sentence.slice(0, -1)}, and as a result ${clauses.join(', but ')}.` : sentence
+    return clauses.length > 0 ? `${sentence.slice(0, -1)}, and ${link} ${clauses.join(', but ')}.` : sentence
   }
   const harmful = controls.length > 0 ? tell(controls, harm && !harm.isBetter && !cause ? [harm] : []) : undefined
   const helpful = fix && tell([fix.uses], fix.differences)
-  return { harmful, helpful: harmful ? helpful?.replace(/^./, (first) => `Later, ${first.toLowerCase()}`) : helpful }
+  return {
+    harmful,
+    masked: masked && tell([masked.uses], [masked.harm], 'in a replay with only that fault'),
+    helpful: harmful ? helpful?.replace(/^./, (first) => `Later, ${first.toLowerCase()}`) : helpful,
+  }
 }
 
 /** Tells how the latest trouble ended, if it has. */
@@ -79,10 +83,12 @@ function tellRecovery(moments: readonly Moment[], now: Millis): string | undefin
   return end && `${(end.firstText ?? end.text).slice(0, -1)}, at ${formatEventTime(end.position.time)}.`
 }
 
+const isTooLong = (sentences: readonly string[]): boolean => sentences.join(' ').split(' ').length > MAX_WORDS
+
 /** Tells the way from the user's actions to the present. The cause gives way if it is too long, and then the rule. */
 function tellAccount(
   { account, causes: { absence, cause, fix } }: Finding,
-  { harmful, helpful }: ReturnType<typeof tellActions>,
+  { harmful, helpful, masked }: ReturnType<typeof tellActions>,
   move: ToldMove | undefined,
   isStep: boolean,
   recovery: string | undefined,
@@ -91,12 +97,17 @@ function tellAccount(
   const needsTitle = !account?.causes && (harmful !== undefined || !isStep)
   const rule = account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
   const link = cause?.text ?? (account?.present ? undefined : recovery)
+  if (masked && !account?.present) {
+    const both = (link ? [harmful, link, masked] : [harmful, masked, rule]).filter((text) => text !== undefined)
+    const fitting = isTooLong(both) ? both.filter((text) => text !== rule) : both
+    if (!isTooLong(fitting)) return fitting
+  }
   const ending = fix?.differences.length === 0 ? (account?.present ?? helpful) : (helpful ?? account?.present)
   const told = harmful || cause ? [harmful, link, rule, ending] : [helpful, link, rule, account?.present]
   const all = [...new Set(told)].filter((text) => text !== undefined)
   if (all.length < MAX_SENTENCES) return absence ? [...all, ABSENCES[absence]] : all
   const sentences = all.length > MAX_SENTENCES ? all.filter((text) => text !== link) : all
-  return sentences.join(' ').split(' ').length > MAX_WORDS ? sentences.filter((text) => text !== rule) : sentences
+  return isTooLong(sentences) ? sentences.filter((text) => text !== rule) : sentences
 }
 
 /** Returns the guard, evidence and recorded causes of the finding's event. */

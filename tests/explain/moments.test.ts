@@ -3,6 +3,7 @@ import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
 import { healthChecks } from '../../src/labs/health-checks/lab.ts'
+import { trafficShaper } from '../../src/labs/traffic-shaper/lab.ts'
 import type { Session } from '../../src/worker/session.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
 import { askWhy, openPlay } from './play.ts'
@@ -74,7 +75,7 @@ test('a second fault that causes another kind of failure is a moment', () => {
     { at: 21_000, do: 'dbDown' },
   ]
   expect(textOf(openPlay(healthChecks, acts, 30_000))).toMatch(
-    /database down.*By 00:29\.\d, the number of requests not served was \d\d/s,
+    /database down.*By 00:29\.\d, the number of requests not served was \d\d \(including any still pending\)/s,
   )
 })
 
@@ -90,6 +91,25 @@ test('calm must last three seconds of playback, at the lab’s speed, to count a
   const tell = (time: number) => textOf(openPlay({ ...templateLab, presets, caption }, [], time))
   expect(tell(30_000)).not.toContain('returned to normal')
   expect(tell(45_000)).toContain('returned to normal')
+})
+
+test('operation returns to normal only when the last pod is back', () => {
+  const acts = [
+    { at: 14_470, do: 'hang' },
+    { at: 35_169, set: { hungShare: 0.5 } },
+    { at: 62_751, set: { hungShare: 0 } },
+  ]
+  const moments = momentsOf(openPlay(healthChecks, acts, 90_000))
+  // The three pods return between 75.1 s and 80.1 s.
+  expect(moments.at(-1)).toMatchObject({ kind: 'recovery', position: { time: 80_400 } })
+})
+
+test('calls that degrade through loss are not explained by a harmless delay', () => {
+  const acts = [
+    { at: 1550, set: { uploads: 6 } },
+    { at: 5000, set: { scheduler: 'fifo' } },
+  ]
+  expect(textOf(openPlay(trafficShaper, acts, 6000))).toContain('degraded because packets were late or lost.')
 })
 
 test('a broken invariant always counts', () => {

@@ -117,6 +117,17 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?acts=4700:arrivalRate=387;10000:openWait=312500&at=15500',
     { why: /Arrival rate/, never: /Recovery timeout/ },
   ],
+  // The load does nearly all of the harm, but lowering it would not end the trouble.
+  [
+    'cascading-timeouts',
+    'play?seed=3494&acts=7300:stop;11100:arrivalRate=223.9&at=19600',
+    { why: /Arrival rate.*Stop C.*only that fault.* 25 instead of 1\./ },
+  ],
+  [
+    'health-checks',
+    'play?seed=5709&liveReads=critical&acts=5200:arrivalRate=230;11400:hungShare=0.8&at=14400',
+    { why: /Request rate.*Hung pods.*only that fault.* was 13\./ },
+  ],
   // A second fault is no fix, although it spares some timeouts.
   [
     'circuit-breaker',

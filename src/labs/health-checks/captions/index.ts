@@ -85,6 +85,8 @@ export const restartStorm = defineCaption(
 /** A replica, and how many of its service's replicas are available now. */
 type Change<Name extends string = never> = Numbers<'replica' | 'left' | 'replicas' | Name> & {
   readonly isInPanic: boolean
+  /** Whether every pod of every service is available. */
+  readonly isComplete: boolean
 }
 
 function describeRemaining({ isInPanic, left, replica, replicas: all }: Change): string {
@@ -126,7 +128,7 @@ const ejected = defineCaption(
 
 const letIn = defineCaption(
   'letIn',
-  'fine',
+  ({ isComplete }) => (isComplete ? 'fine' : 'caution'),
   (change: Change<'inRow'>) =>
     `Pod ${hostName(change.replica)} came **into rotation** because ${describeStreak(change.inRow)} passed. ` +
     `${describeRemaining(change)}`,
@@ -134,7 +136,7 @@ const letIn = defineCaption(
 
 const returned = defineCaption(
   'returned',
-  'fine',
+  ({ isComplete }) => (isComplete ? 'fine' : 'caution'),
   (change: Change) => `The **ejection of ${hostName(change.replica)}** ended. ${describeRemaining(change)}`,
 )
 
@@ -250,7 +252,8 @@ function describeRecentChange(run: HealthRunState): Caption | undefined {
   if (!event || run.last(flow.panics) >= event.time) return undefined
   const replica = world.replicas[event.values.replica]!
   const { available: left, hosts, panic: isInPanic } = world.rotations[getServiceIndex(replica.host)]!
-  const remaining = { replica: replica.host, left, replicas: hosts, isInPanic }
+  const { available, pods } = countAvailable(world)
+  const remaining = { replica: replica.host, left, replicas: hosts, isInPanic, isComplete: available === pods }
   if (event.part === flow.returns) return returned(remaining, event)
   if (event.part === flow.ejects) return ejected({ ...remaining, errors: run.numbers(flow.ejects).errors }, event)
   const change = { ...remaining, inRow: run.latest(flow.takesOut, flow.kills, flow.letsIn)!.values.inRow }
