@@ -234,8 +234,13 @@ export function* testCauses(
     return testsAll ? { ...found, masked: findMaskedFault(trial, found, measures) } : found
   if (!testsAll) return { ...found, absence: 'tooFarBack' }
   const undisturbed = replays.without(allBut(controls))
+  if (!isOver || !lab.play || !undisturbed || all.length === 0) return found
+  // Harm within a figure's margin names no cause, but if most of it came with the actions, it does not clear them either.
+  const isInDoubt = ([key, figure]: NamedFigure): boolean =>
+    isHarm(figure) && (undisturbed.total[key] ?? 0) < (1 - MAJORITY) * (actual.total[key] ?? 0)
+  if (listFigures(lab).some(isInDoubt)) return found
   const isHarmless = measures.every(
     (each) => each.figure.isInternal || !(findRemovedShare(each, actual, undisturbed) > 0),
   )
-  return isOver && lab.play && undisturbed && isHarmless && all.length > 0 ? { ...found, absence: 'harmless' } : found
+  return isHarmless ? { ...found, absence: 'harmless' } : found
 }

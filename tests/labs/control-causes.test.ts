@@ -15,6 +15,12 @@ async function open(id: string, path: string) {
 test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: RegExp }]>([
   ['health-checks', 'play?acts=5000:hang;6100:dbDown&at=16000', { why: /database was down/, never: /hung/ }],
   ['health-checks', 'play?acts=1000:probeLoss=0.01;3000:hang&at=9000', { why: /hung/, never: /dropped/ }],
+  [
+    'health-checks',
+    'play?seed=2526&liveReads=none&acts=7000:hungShare=0.8;11800:readyFall=3&at=16800',
+    { why: /hung/, never: /liveness/ },
+  ],
+  ['oscillation', 'play?seed=6578&acts=33000:more();62000:usual&at=84500', { why: /settled/, never: /No action/ }],
   ['autoscaling', 'play?acts=50000:rate=1500;62000:cooldownUp=120000&at=150000', { why: /cooldown of 2 min/ }],
   ['autoscaling', 'play?acts=50000:heavier=3&at=54000', { why: /480\/s against a capacity of 250\/s/ }],
   [

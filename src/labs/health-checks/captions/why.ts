@@ -139,7 +139,9 @@ export const explanations = [
   explainCaption(churn, (_, { present }) =>
     explainShortage(
       present,
-      'Failed readiness probes take a pod out of rotation, and failed liveness probes restart it.',
+      [present.params.liveReads, present.params.readyReads].includes('none')
+        ? ROTATION_RULE
+        : 'Failed readiness probes take a pod out of rotation, and failed liveness probes restart it.',
     ),
   ),
   explainCaption(ejectionLimit, ({ outlierShare }, { present }) => ({
