@@ -57,6 +57,13 @@ export const MAX_RETRY_SUSPECTS = 3
 const overlap = (a: Removal, b: Removal): boolean => Object.keys(a.set).some((key) => key in b.set)
 const isSameCause = (a: Diagnosis, b: Diagnosis): boolean => a.kind === b.kind && a.part === b.part
 
+/** Adds the retry suspects that only another diagnosis of the same cause has. */
+export function addRetries(own: Diagnosis, other: Diagnosis | undefined): Diagnosis {
+  if (!other || !isSameCause(own, other)) return own
+  const missed = other.retries.filter((removal) => !own.retries.some((listed) => overlap(listed, removal)))
+  return { ...own, retries: [...own.retries, ...missed].slice(0, MAX_RETRY_SUSPECTS) }
+}
+
 /** Adds a diagnosis that has held for `duration` until `now` to phases, which are in the order of their start. */
 export function addDiagnosis(phases: Phase[], diagnosis: Diagnosis, now: Millis, duration: Millis): void {
   const index = phases.findIndex((phase) => isSameCause(phase, diagnosis))
@@ -65,9 +72,7 @@ export function addDiagnosis(phases: Phase[], diagnosis: Diagnosis, now: Millis,
   else {
     const [worst, other] = diagnosis.severity >= known.severity ? [diagnosis, known] : [known, diagnosis]
     // A rare but heavy call may not be retrying at the worst moment.
-    const missed = other.retries.filter((removal) => !worst.retries.some((listed) => overlap(listed, removal)))
-    const retries = [...worst.retries, ...missed].slice(0, MAX_RETRY_SUSPECTS)
-    phases[index] = { ...worst, retries, from: known.from, duration: known.duration + duration }
+    phases[index] = { ...addRetries(worst, other), from: known.from, duration: known.duration + duration }
   }
 }
 

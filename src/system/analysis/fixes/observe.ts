@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { type Diagnosis, findMainCause } from '../../../contract/system/diagnosis.ts'
+import { addRetries, type Diagnosis, findMainCause } from '../../../contract/system/diagnosis.ts'
 import type { Curves } from '../../../contract/system/fault-response.ts'
 import type { Observations } from '../../../contract/system/remedies.ts'
 import type { Incident } from '../judge/incident.ts'
@@ -76,7 +76,11 @@ export async function observe(
     return observe({ ...incident, until: longerUntil, longerUntil: undefined }, seed, simulateFor)
   const outlook = mayExtend && (await followRun(incident, { spec, seed }, observed, simulateFor(incident)))
   const until = outlook ? chooseLength(incident, outlook) : incident.until
-  if (until > incident.until) return observe({ ...incident, until, longerUntil: undefined }, seed, simulateFor, false)
+  if (until > incident.until) {
+    const longer = await observe({ ...incident, until, longerUntil: undefined }, seed, simulateFor, false)
+    // A longer run is sampled less often, so it can miss the retries of a rare call.
+    return { ...longer, diagnosis: longer.diagnosis && addRetries(longer.diagnosis, diagnosis) }
+  }
   const { unsettled } = outlook ? outlook.run : observed
   const stuckReplicas = countStuck(incident, observed)
   return {
