@@ -246,6 +246,9 @@ test.describe('on a phone', () => {
   test('a state that the text names, and the result of a prediction, come into view', async ({ page }) => {
     const { steps: gossip } = await loadLesson('gossip')
     await page.goto('./#/gossip?lesson=2')
+    // The text can move while the picture and fonts load.
+    await page.locator('#view .scene').first().waitFor()
+    await page.evaluate(() => document.fonts.ready)
     await page.locator('.step-term[data-target^="rumor."]').first().tap()
     await expect(page.locator('#view .step-diagram')).toBeInViewport({ ratio: 0.99 })
     await page.goto(`./#/gossip?lesson=${gossip.findIndex(({ prediction }) => prediction) + 1}`)
