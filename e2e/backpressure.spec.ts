@@ -14,9 +14,10 @@ test('backpressure from a slow network propagates through the buffers', async ({
   expect(errors).toEqual([])
 })
 
-test('the tab of the buffers keeps the time, and offers the fault that fills them', async ({ page }) => {
+test('the tab of the buffers keeps the run, and offers the setting and the fault that fills them', async ({ page }) => {
   await openAt(page, '/backpressure/play?acts=3000:slowdown=4', 9000)
   await openView(page, 'Multi-level backpressure')
+  await page.getByRole('button', { name: /^Set Network buffers/ }).click()
   const offer = button(page, 'Slow only the network')
   await expect(offer).toBeVisible()
   await expect.poll(() => clockOf(page)).toBe(9000)

@@ -248,6 +248,8 @@ for (const lab of catalog) {
     )
     for (const { label } of tabs) {
       await openView(page, label)
+      for (const offer of await page.locator('.inactive-notice').getByRole('button', { name: /^Set / }).all())
+        await offer.click()
       for (const size of [PHONE, LAPTOP]) await checkGeometry(page, label, size)
     }
   })

@@ -28,7 +28,7 @@ export function openTab(page: Page, name: string): Promise<void> {
   return page.locator('.column').getByRole('tab', { name }).click()
 }
 
-/** Opens a view of the centre column by its tab or its menu entry. An inactive one changes the settings that it needs. */
+/** Opens a view of the centre column by its tab or its menu entry. The entry of an inactive one changes settings. */
 export async function openView(page: Page, name: string): Promise<void> {
   const menu = page.getByRole('button', { name: 'More views' })
   const tab = page.getByRole('tablist', { name: 'Views' }).getByRole('tab', { name, exact: true })

@@ -7,7 +7,7 @@ import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
-import { usePreferences } from '../../../state/storage/preferences.ts'
+import { selectView, usePreferences } from '../../../state/storage/preferences.ts'
 import { Tabs } from '../../../ui/Tabs.tsx'
 import { useMediaQuery } from '../../../ui/use-media.ts'
 import { usePinned } from '../../../ui/use-pinned.ts'
@@ -16,7 +16,6 @@ import { SharedCaption } from '../summary/Headline.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FittedCharts } from './ChartArea.tsx'
 import { ComparedViews, PairedViews } from './lazy-views.tsx'
-import { openView } from './open-view.ts'
 import { FIGURE_TABS, usePhoneFigure } from './use-phone-figure.ts'
 import { MoreViewsMenu, ViewOptionsMenu } from './ViewMenus.tsx'
 import { PHONE_WIDTH, TabView } from './Views.tsx'
@@ -77,7 +76,13 @@ export function Stage({ lab, stacked, children }: StageProps) {
           <Tabs label="Views" panel="view" tabs={FIGURE_TABS} selected={figure} onSelect={select} />
         )}
         {!figure && (
-          <Tabs label="Views" panel="view" tabs={shown} selected={tab.key} onSelect={(key) => openView(lab, key)} />
+          <Tabs
+            label="Views"
+            panel="view"
+            tabs={shown}
+            selected={tab.key}
+            onSelect={(key) => selectView(lab.id, key)}
+          />
         )}
         {!listsAllViews && <MoreViewsMenu lab={lab} tabs={figure ? [tab] : ownTabs} />}
         <ViewOptionsMenu figures={items} />

@@ -46,7 +46,7 @@ export function acceptOffer(offer: NonNullable<AnyLab['layout']['offers']>[strin
   void setParams(Object.fromEntries(changes)).then(play)
 }
 
-/** Shows the view that the user chose, and says so if that changed a setting. */
+/** Shows a view, with the settings that its menu entry announced. A tab announces none, and so changes none. */
 export function openView(lab: AnyLab, key: string): void {
   const change = describeActivation(lab, key, useSession.getState().frame?.params)
   // The undo step is taken first, so that it has the previous view.
