@@ -1,6 +1,8 @@
+export type Group<Item> = [Item, ...Item[]]
+
 /** `Map.groupBy`, which Node.js 20 lacks. */
-export function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Item[]> {
-  const groups = new Map<Key, Item[]>()
+export function groupBy<Item, Key>(items: readonly Item[], keyOf: (item: Item) => Key): Map<Key, Group<Item>> {
+  const groups = new Map<Key, Group<Item>>()
   for (const item of items) {
     const key = keyOf(item)
     const group = groups.get(key)

@@ -20,6 +20,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
    * things: "5 more requests were served". Unlike a count of successes, a long healthy period does not widen its margin.
    */
   readonly isShortfall?: true
+  /** A shortfall includes pending work, and falls when that succeeds. What happened tells this count instead. */
+  readonly failures?: Figure<P, World>
   /** The smallest difference that matters. Defaults to 1. */
   readonly margin?: number
   /** Set if the runs can differ by chance. The margin then grows with the square root of the value, as chance does. */
@@ -34,6 +36,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly isPeak?: true
   /** Set if callers do not experience it, such as messages sent or wasted work. It is told after what they do. */
   readonly isInternal?: true
+  /** Set if an internal figure rises only in trouble, as retries do, so that What happened tells it. */
+  readonly isSymptom?: true
   /** Figures of one topic measure the same thing in different ways. Only the one that differs most is told. */
   readonly topic?: string
   /** For a price: the keys of gains in the same unit, which it outweighs if it is the larger. */
@@ -141,6 +145,7 @@ interface Successes<P extends Params, World> extends Pick<Figure<P, World>, 'tex
   readonly noun: string
   readonly offered: (world: World) => number
   readonly served: (world: World) => number
+  readonly failures: Pick<Figure<P, World>, 'text' | 'read'>
 }
 
 /**
@@ -151,6 +156,7 @@ export function successFigures<P extends Params, World>({
   noun,
   offered,
   served,
+  failures,
   ...rest
 }: Successes<P, World>): Readonly<Record<'succeeded' | 'served', Figure<P, World>>> {
   const shared = { ...rest, isNoisy: true, topic: 'successes' } as const
@@ -160,6 +166,7 @@ export function successFigures<P extends Params, World>({
       label: `${noun} not served`,
       read: (world) => offered(world) - served(world),
       isShortfall: true,
+      failures: { ...failures, label: `${noun} failed` },
     },
     served: { ...shared, label: `${noun} served`, read: served, isBenefit: true },
   }

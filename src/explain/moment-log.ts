@@ -2,11 +2,11 @@ import type { Millis } from '../base/units.ts'
 import { type Caption, severityOf } from '../contract/caption.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { playSpeedOf } from '../contract/play.ts'
-import type { Numbers } from '../contract/run-state.ts'
+import type { Figure } from '../contract/without.ts'
 import type { Position } from '../sim/model.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { readCaption } from './caption.ts'
-import { readFigures } from './effect.ts'
+import { isHarm, listFigures } from './effect.ts'
 import { outerTargets } from './outer-targets.ts'
 import type { HarmSpan } from './types.ts'
 import { isUnlogged } from './unlogged.ts'
@@ -28,10 +28,10 @@ export interface Condition {
   readonly caption: Caption
 }
 
-/** The lab's figures at one position. */
+/** The values of the log's figures at one position. */
 export interface Reading {
   readonly position: Position
-  readonly figures: Numbers
+  readonly values: readonly number[]
   readonly params: unknown
 }
 
@@ -53,6 +53,7 @@ export class MomentLog {
   readonly #period: Millis
   /** By part: whether it is logged, and reports trouble or changes the state of the main machine. */
   readonly #isNotable: readonly boolean[]
+  readonly figures: readonly Figure[]
   #latest = new Map<number, LoggedEvent>()
   conditions: Condition[] = []
   readings: Reading[] = []
@@ -64,6 +65,9 @@ export class MomentLog {
     this.#lab = lab
     this.#simulation = simulation
     this.#period = READING_PERIOD * playSpeedOf(lab)
+    this.figures = listFigures(lab).flatMap(([, figure]) =>
+      isHarm(figure) || figure.isSymptom ? (figure.failures ?? figure) : [],
+    )
     const targets = outerTargets(lab, lab.main)
     this.#isNotable = lab.partRegistry.texts.map(
       ({ quiet, tone }, part) => !quiet && (targets[part] !== undefined || (tone !== undefined && tone !== 'plain')),
@@ -92,8 +96,8 @@ export class MomentLog {
     const severity = severityOf(caption)
     const { number: event, params, world } = this.#simulation
     const position = { time, event }
-    const figures = readFigures(this.#lab, world, params, time)
-    this.readings.push({ position, figures, params })
+    const values = this.figures.map(({ read }) => read(world, params as never, time) || 0)
+    this.readings.push({ position, values, params })
     const previous = this.conditions.at(-1)?.caption
     if (previous && severityOf(previous) === severity && (severity === 0 || previous.kind === caption.kind)) return
     this.conditions.push({ position, caption })

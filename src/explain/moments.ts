@@ -1,6 +1,7 @@
-import { groupBy } from '../base/group-by.ts'
+import { type Group, groupBy } from '../base/group-by.ts'
 import { capitalize, formatEventTime, formatNumber, type Millis } from '../base/units.ts'
 import { isCalm } from '../contract/caption.ts'
+import { DESIGN } from '../contract/design/design-slot.ts'
 import { fillComparison, parseValueDeclaration, partTextFor } from '../contract/display/text.ts'
 import { describeAmount } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
@@ -9,7 +10,6 @@ import { playSpeedOf } from '../contract/play.ts'
 import type { Position } from '../sim/model.ts'
 import { type ControlUses, listGestures } from './act-history.ts'
 import { type ActionSource, describeActions } from './action-text.ts'
-import { isHarm, listFigures } from './effect.ts'
 import { type Condition, type LoggedEvent, MAX_REPEATS, type MomentLog, type Reading } from './moment-log.ts'
 import type { Moment } from './types.ts'
 
@@ -21,6 +21,8 @@ export const MIN_CALM: Millis = 3000
 const FOLDED_ACTIONS = 3
 /** The list has at most this many events after each action, and before the first. */
 const MAX_EVENTS_PER_ACTION = 4
+/** Failures, and then outcomes, are told before the steps between them. */
+const RANKS: Partial<Record<Moment['tone'], number>> = { failed: 1, fine: 2, idle: 4 }
 
 /** A recorded run, up to `end`. */
 export interface MomentSource extends ActionSource {
@@ -34,16 +36,13 @@ export interface MomentSource extends ActionSource {
 
 /** A stretch of harm, with the calm periods in it that are too short to count as a recovery. */
 interface Incident {
-  readonly start: Position
+  readonly start: Millis
   readonly conditions: Condition[]
   length: Millis
   recovery?: Position
 }
 
 export const comparePositions = (a: Position, b: Position): number => a.time - b.time || a.event - b.event
-
-const includes = ({ start, recovery }: Incident, { position: { time } }: Reading): boolean =>
-  start.time <= time && time <= (recovery?.time ?? Infinity)
 
 /** Lists the actions, with each drag as one. Frequent repeats of an action are folded into its first. */
 function listActions(source: MomentSource): readonly Moment[] {
@@ -65,13 +64,15 @@ function listActions(source: MomentSource): readonly Moment[] {
   })
 }
 
-function listIncidents({ end, lab, log: { conditions } }: MomentSource): readonly Incident[] {
+function listIncidents({ end, history, lab, log: { conditions } }: MomentSource): readonly Incident[] {
+  // A design's caption gives its state, which shows neither harm nor a recovery.
+  if (lab.main === DESIGN) return [{ start: history.acts[0]?.at ?? 0, conditions: [], length: end.time }]
   const incidents: Incident[] = []
   let open: Incident | undefined
   for (const [index, condition] of conditions.entries()) {
     const length = (conditions[index + 1]?.position ?? end).time - condition.position.time
     if (!isCalm(condition.caption)) {
-      if (!open) incidents.push({ start: condition.position, conditions: [], length: 0 })
+      if (!open) incidents.push({ start: condition.position.time, conditions: [], length: 0 })
       open = incidents.at(-1)!
       open.conditions.push(condition)
       open.length += length
@@ -111,7 +112,11 @@ function describeRepeats(lab: AnyLab, repeats: Group<LoggedEvent>): Pick<Moment,
   const text = describeEvent(lab, extreme)
   if (text === firstText) return { text: withNote(text, `one of ${count}`), firstText }
   // The line has the first repeat's time, so the time of these values comes before them.
-  return { text: `The first of ${count} such events. At ${formatEventTime(extreme.position.time)}: ${text}`, firstText }
+  const which = extreme === repeats.at(-1) ? 'last' : 'largest'
+  return {
+    text: `${capitalize(count)} events, the ${which} at ${formatEventTime(extreme.position.time)}: ${text}`,
+    firstText,
+  }
 }
 
 /** Lists each notable part where it first occurred between two actions. Those that a caption reported come first. */
@@ -123,10 +128,7 @@ function listEvents(
   const { main, partRegistry } = source.lab
   const toneOf = (part: number) => partRegistry.texts[part]?.tone ?? 'plain'
   const nameOf = (part: number): string => partRegistry.names[part] ?? ''
-  function rank([{ part }]: Group<LoggedEvent>): number {
-    if (reported.has(part)) return 0
-    return toneOf(part) === 'failed' ? 1 : 2
-  }
+  const rank = ([{ part }]: Group<LoggedEvent>): number => (reported.has(part) ? 0 : (RANKS[toneOf(part)] ?? 3))
   const isMain = ([{ part }]: Group<LoggedEvent>): boolean => nameOf(part).startsWith(`${main}.`)
   const parts = listGroups(events, ({ part }) => part)
     .filter(([{ part }]) => reported.has(part) || !source.findRoutine().has(part))
@@ -147,36 +149,26 @@ function listEvents(
 }
 
 /** Tells the totals of the first figure that rose between two readings, and of the other that rose most. */
-function describeHarm(lab: AnyLab, before: Reading, { figures, params, position }: Reading): string | undefined {
-  const risen = listFigures(lab).flatMap(([key, figure]) => {
-    const start = before.figures[key] || 0
-    const value = figures[key] ?? 0
-    // An internal figure that was already counting, such as messages sent, belongs to normal operation.
-    const isNews = !figure.isBenefit && (isHarm(figure) || start === 0)
-    const rise = (value - start) / (figure.margin ?? 1)
-    return isNews && rise >= 1 ? { figure, rise, value } : []
+function describeHarm({ lab, log }: MomentSource, before: Reading, reading: Reading): string | undefined {
+  const [first, ...others] = log.figures.flatMap((figure, index) => {
+    const value = reading.values[index]!
+    const rise = (value - before.values[index]!) / (figure.margin ?? 1)
+    return rise >= 1 ? { figure, rise, value } : []
   })
-  const [first, ...others] = risen
-  if (!first || !isHarm(first.figure)) return undefined
+  if (!first) return undefined
   const told = [first, ...others.sort((a, b) => b.rise - a.rise).slice(0, 1)]
-  const clauses = told.map(({ figure, value }) => {
-    const amount = describeAmount(lab, figure, value, params as ParamValues)
-    // A shortfall exceeds the count of failures, and falls again when pending work succeeds.
-    return figure.isShortfall ? `${amount} (including any still pending)` : amount
-  })
-  return `By ${formatEventTime(position.time)}, ${clauses.join(', and ')}.`
+  const clauses = told.map(({ figure, value }) => describeAmount(lab, figure, value, reading.params as ParamValues))
+  return `By ${formatEventTime(reading.position.time)}, ${clauses.join(', and ')}.`
 }
 
 /** Tells the harm of a period where it first showed, with the amount at the last of its `troubled` readings. */
-function listHarm(lab: AnyLab, before: Reading | undefined, troubled: readonly Reading[]): readonly Moment[] {
-  const last = troubled.at(-1)
-  const text = before && last && describeHarm(lab, before, last)
+function listHarm(source: MomentSource, before: Reading, troubled: readonly Reading[]): readonly Moment[] {
+  const text = describeHarm(source, before, troubled.at(-1) ?? before)
   if (!text) return []
-  for (const reading of troubled) {
-    const firstText = describeHarm(lab, before, reading)
-    if (firstText) return [{ kind: 'harm', position: reading.position, tone: 'caution', text, firstText }]
-  }
-  return []
+  const onset = troubled.find((reading) => describeHarm(source, before, reading))!
+  return [
+    { kind: 'harm', position: onset.position, tone: 'caution', text, firstText: describeHarm(source, before, onset)! },
+  ]
 }
 
 /** Lists what happened from one action to the next. */
@@ -196,18 +188,20 @@ function listPeriod(
   )
   const { events, readings } = source.log
   const before = readings.findLast(({ position }) => comparePositions(position, from) < 0) ?? readings[0]
-  const troubled = readings.filter((reading) => isWithin(reading) && incidents.some((each) => includes(each, reading)))
-  // Harm that comes and goes has ended only after its last return.
-  const last = incidents.findLast(({ start }) => comparePositions(start, to) < 0)?.recovery
-  const recovery: Moment[] =
-    last && isWithin({ position: last })
-      ? [{ kind: 'recovery', position: last, tone: 'fine', text: 'Operation returned to normal.' }]
-      : []
-  return [
+  const troubled = readings
+    .filter(isWithin)
+    .filter(({ position: { time } }) =>
+      incidents.some(({ start, recovery = to }) => start <= time && time <= recovery.time),
+    )
+  const told = [
     ...listEvents(source, events.filter(isWithin), reported),
-    ...listHarm(source.lab, before, troubled),
-    ...recovery,
+    ...(before ? listHarm(source, before, troubled) : []),
   ]
+  // Harm that comes and goes has ended only after its last return.
+  const position = incidents.findLast(({ start }) => start < to.time)?.recovery
+  if (!position || !isWithin({ position })) return told
+  if (told.some((moment) => moment.tone === 'failed' && moment.position.time > position.time)) return told
+  return [...told, { kind: 'recovery', position, tone: 'fine', text: 'Operation returned to normal.' }]
 }
 
 /** Lists a run's actions, the harm, the mechanism's responses, broken invariants and the recovery, in order. */
@@ -228,7 +222,6 @@ export function listMoments(source: MomentSource): readonly Moment[] {
 
 const withNote = (sentence: string, note: string): string => `${sentence.slice(0, -1)} (${note}).`
 
-type Group<Item> = readonly [Item, ...Item[]]
-
-const listGroups = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown): Group<Item>[] =>
-  [...groupBy(items, keyOf).values()] as unknown as Group<Item>[]
+const listGroups = <Item>(items: readonly Item[], keyOf: (item: Item) => unknown): Group<Item>[] => [
+  ...groupBy(items, keyOf).values(),
+]

@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
 import { healthChecks } from '../../src/labs/health-checks/lab.ts'
+import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import { trafficShaper } from '../../src/labs/traffic-shaper/lab.ts'
 import type { Session } from '../../src/worker/session.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
@@ -74,9 +76,7 @@ test('a second fault that causes another kind of failure is a moment', () => {
     { at: 3000, do: 'hang' },
     { at: 21_000, do: 'dbDown' },
   ]
-  expect(textOf(openPlay(healthChecks, acts, 30_000))).toMatch(
-    /database down.*By 00:29\.\d, the number of requests not served was \d\d \(including any still pending\)/s,
-  )
+  expect(textOf(openPlay(healthChecks, acts, 30_000))).toMatch(/database down.*By 00:29\.\d, \d\d requests failed/s)
 })
 
 test('harm is told by its amount, and stepping to it gives only what is known by then', () => {
@@ -110,6 +110,15 @@ test('calls that degrade through loss are not explained by a harmless delay', ()
     { at: 5000, set: { scheduler: 'fifo' } },
   ]
   expect(textOf(openPlay(trafficShaper, acts, 6000))).toContain('degraded because packets were late or lost.')
+})
+
+test('a design’s harm is told, without the reference’s events or a recovery that its states cannot show', () => {
+  const tell = (lab: AnyLab, act: string) =>
+    textOf(openPlay(lab, [{ at: 3000, do: act }], 20_000, { design: lab.designSlot!.reference }))
+  for (const text of [tell(rateLimiting, 'burst'), tell(circuitBreaker, 'kill')]) {
+    expect(text).toMatch(/^By .* calls were rejected/m)
+    expect(text).not.toMatch(/Reference|returned to normal/)
+  }
 })
 
 test('a broken invariant always counts', () => {

@@ -16,6 +16,7 @@ export const without = defineWithout<typeof params, GatewayWorld>({
       margin: 2,
       offered: ({ counts }) => counts.legitimateArrivals,
       served: ({ counts }) => counts.legitimate - counts.failed,
+      failures: { text: '{n} legitimate {request|requests} failed', read: ({ counts }) => counts.failed },
     }),
   },
   prices: {
@@ -26,6 +27,7 @@ export const without = defineWithout<typeof params, GatewayWorld>({
     },
     retries: {
       label: 'Retries',
+      isSymptom: true,
       isInternal: true,
       text: 'the backends received {n} {retry|retries}',
       read: ({ counts }) => counts.attempts - counts.firstAttempts,
@@ -41,6 +43,7 @@ export const without = defineWithout<typeof params, GatewayWorld>({
     },
     abusive: {
       label: 'Abusive requests forwarded',
+      isSymptom: true,
       text: 'the backends received {n} abusive {request|requests}',
       read: ({ counts }) => counts.abusiveForwarded,
       isNoisy: true,

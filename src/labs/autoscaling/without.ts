@@ -41,7 +41,8 @@ export const without = defineWithout<typeof params, ScalingWorld>({
   effects: {
     flaps: {
       label: 'Flaps',
-      text: 'scaling reversed direction {n} {time|times}',
+      isSymptom: true,
+      text: 'the autoscaler flapped {n} {time|times}',
       read: probes.flaps.read,
       margin: 2,
       isInternal: true,

@@ -28,9 +28,14 @@ export const without = defineWithout<typeof params, ChainWorld>({
       margin: 4,
       offered: ({ arrivals }) => arrivals.total,
       served: ({ requests }) => requests.served.succeeded,
+      failures: {
+        text: '{n} {request|requests} failed or {was|were} rejected',
+        read: ({ requests: { served } }) => served.failed + served.rejected,
+      },
     }),
     wasted: {
       label: 'Wasted work',
+      isSymptom: true,
       isInternal: true,
       text: 'C spent {n} on abandoned calls',
       read: (world, _, now) => measureWastedWork(world, now),

@@ -28,6 +28,7 @@ export const without = defineWithout<typeof params, ReleaseWorld>({
   prices: {
     rolledBack: {
       label: 'Needless rollbacks',
+      isSymptom: true,
       isInternal: true,
       text: '{n} healthy {release was|releases were} rolled back',
       read: ({ totals }) => totals.needlessRollbacks,

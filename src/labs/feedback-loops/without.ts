@@ -21,11 +21,13 @@ export const without = defineWithout<typeof params, FeedbackWorld>({
       margin: 5,
       offered: ({ users }) => users,
       served: ({ answered }) => answered,
+      failures: { text: '{n} {request|requests} failed', read: ({ lost }) => lost },
     }),
   },
   prices: {
     retries: {
       label: 'Retries',
+      isSymptom: true,
       isInternal: true,
       text: 'the service received {n} {retry|retries}',
       read: ({ repeated }) => repeated,

@@ -17,17 +17,23 @@ export const without = defineWithout<typeof params, HealthWorld>({
       margin: 2,
       offered: ({ totals }) => totals.requests,
       served: ({ totals }) => totals.served,
+      failures: {
+        text: '{n} {request|requests} failed',
+        read: ({ totals }) => totals.dependency + totals.refused + totals.replica,
+      },
     }),
   },
   prices: {
     falseRestarts: {
       label: 'Needless restarts',
+      isSymptom: true,
       isInternal: true,
       text: '{n} healthy {process was|processes were} restarted',
       read: ({ totals }) => totals.falseRestarts,
     },
     falseRemovals: {
       label: 'Needless removals',
+      isSymptom: true,
       isInternal: true,
       text: 'a healthy pod left the rotation {n} {time|times}',
       read: ({ totals }) => totals.falseRemovals,
@@ -44,6 +50,7 @@ export const without = defineWithout<typeof params, HealthWorld>({
     },
     hung: {
       label: 'Time that pods stayed hung',
+      isSymptom: true,
       text: 'pods stayed hung for a total of {n}',
       read: (world, _, now) => measureHungTime(world, now),
       unit: 'ms',

@@ -24,6 +24,7 @@ export const without = defineWithout<typeof params, BudgetWorld>({
   prices: {
     over: {
       label: 'Requests over budget',
+      isSymptom: true,
       isInternal: true,
       text: '{n} {request|requests} exceeded the budget',
       read: ({ over }, { way }) => (way === 'handed' ? over : 0),

@@ -33,6 +33,11 @@ export const without = defineWithout<typeof params, ClusterWorld>({
       read: ({ ledger, writes }) =>
         writes.asked - writes.decided + Math.max(ledger.population.lost, ledger.contradicted),
       isShortfall: true,
+      failures: {
+        label: 'Rejected writes',
+        text: '{n} {write was|writes were} rejected',
+        read: ({ writes }) => writes.refused,
+      },
       margin: 4,
       isNoisy: true,
     },
@@ -55,6 +60,7 @@ export const without = defineWithout<typeof params, ClusterWorld>({
     },
     elections: {
       label: 'Unnecessary elections',
+      isSymptom: true,
       text: 'the nodes held {n} unnecessary {election|elections}',
       read: ({ counts }) => counts.needless,
       isNoisy: true,

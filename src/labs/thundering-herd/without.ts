@@ -31,6 +31,7 @@ export const without = defineWithout<typeof params, HerdWorld>({
     },
     peak: {
       label: 'Peak concurrent queries',
+      isSymptom: true,
       isPeak: true,
       isInternal: true,
       text: 'the database ran at most {n} {query|queries} at once',
