@@ -155,7 +155,7 @@ test('Next transition passes over repeats of a path, and counts them', () => {
   expect(second.skipped!.of).toBe(formatStepResult(first))
 })
 
-test('the state strip is not green while the caption reports failures', () => {
+test('the state strip marks a green state while the caption reports failures', () => {
   const session = openPlay(circuitBreaker, [{ at: 5000, set: { connectionErrors: 0.2 } }], 20_000, { tripRate: 1 })
   const { detail } = session.handle({ id: 0, kind: 'inspect', detail: { from: 0, to: 20_000, points: 100 } })
   const shown = markHarm({ machine: getMainStateMachine(circuitBreaker), spans: detail!.spans }, detail!.harms)

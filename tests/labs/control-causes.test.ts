@@ -13,6 +13,11 @@ async function open(id: string, path: string) {
 }
 
 test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: RegExp }]>([
+  [
+    'feedback-loops',
+    'play?acts=2700:arrivalRate=400;8200:late=less&at=30130',
+    { caption: /queue is empty.*throttle/, why: /throttle/ },
+  ],
   ['health-checks', 'play?acts=5000:hang;6100:dbDown&at=16000', { why: /database was down/, never: /hung/ }],
   ['health-checks', 'play?acts=1000:probeLoss=0.01;3000:hang&at=9000', { why: /hung/, never: /dropped/ }],
   [
@@ -77,8 +82,16 @@ test('the caption of a retry storm and its Why count the same attempts', async (
 test.each([
   ['without-consensus', 'acts=3100:rate=10&at=13000', /8 tickets were oversold/, /quota/],
   ['hierarchical-control', 'acts=2700:way=own;4200:cutAll&at=10130', /Stop the parent/, /lease/],
+  ['autoscaling', 'acts=61000:rate=1500;197000:lower=0.75&at=313000', /flapped 5 times/, /billed/],
+  ['health-checks', 'acts=6200:hang&at=30000', /2 requests failed.*became ready/, /not served/],
+  [
+    'deployment-controller',
+    'acts=51000:breakVersion;92000:fixVersion&at=130000',
+    /Fix.*rolled back/,
+    /normal.*rolled back/,
+  ],
   ['push-or-pull', 'acts=3100:kill&at=20000', /out of sync for/, /never replaced/],
-  ['oscillation', 'acts=15500:delay=2000&at=60000', /first of 5 .* undershot demand by 67.4 instances/, /5\.06/],
+  ['oscillation', 'acts=15500:delay=2000&at=60000', /5 events, .* undershot demand by 67.4 instances/, /5\.06/],
 ])('%s tells the harm and the extremes of the selected strategy only', async (id, query, told, never) => {
   const { moments, taken } = (await open(id, `play?${query}`)).handle({ id: 0, kind: 'why' }).why!
   const text = [...moments!, ...(taken?.chain ?? [])].map((line) => line.text).join(' ')

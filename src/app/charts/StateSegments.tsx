@@ -6,7 +6,7 @@ import { stateLabel, stateTone } from './tones.ts'
 
 interface StateSegmentsProps {
   readonly machine: Machine | undefined
-  /** A state that has the colour of a harm keeps a band of its own, because another state may have that colour. */
+  /** A harmed state keeps its own colour above a band of the harm's, which another state may have. */
   readonly ownTones?: ShownStates['ownTones']
   readonly segments: readonly StateSegment[]
   readonly y: number
@@ -18,21 +18,21 @@ interface StateSegmentsProps {
 /** Average character width of bold 11 px text. */
 const CHAR_WIDTH = 6.4
 const INSET = 10
-const BAND_HEIGHT = 4
+const BAND_HEIGHT = 5
 
 /** A machine's states over time, as coloured and hatched segments. */
 export function StateSegments({ machine, ownTones, segments, y, height, named = false }: StateSegmentsProps) {
   return segments.map(({ x, width, state }) => {
-    const tone = stateTone(machine, state)
-    const ownTone = ownTones?.[state]
+    const bandTone = stateTone(machine, state)
+    const tone = ownTones?.[state] ?? bandTone
     const label = stateLabel(machine, state)
     const labelWidth = label.length * CHAR_WIDTH
     const ink = `var(--${tone === 'refused' ? 'failed' : tone}-ink)`
     return (
       <g key={x}>
         <rect x={x} y={y} width={width} height={height} fill={toneFill(tone)} />
-        {ownTone && (
-          <rect x={x} y={y + height - BAND_HEIGHT} width={width} height={BAND_HEIGHT} fill={toneColour(ownTone)} />
+        {bandTone !== tone && (
+          <rect x={x} y={y + height - BAND_HEIGHT} width={width} height={BAND_HEIGHT} fill={toneFill(bandTone)} />
         )}
         {named && width >= labelWidth + 2 * INSET && (
           <>

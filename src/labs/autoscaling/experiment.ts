@@ -29,7 +29,7 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_, close, apart) =>
-    'With close thresholds, each step crossed the other one, and scaling reversed ' +
-    `${formatCount(close.growth('flaps'), 'times')}; with a gap, it settled at ` +
+    'Each scaling action pushed the CPU past the opposite threshold, so the count flapped ' +
+    `${formatCount(close.growth('flaps'), 'times')}; with a wider gap, it settled at ` +
     `${formatCount(apart.value('ready'), 'instances')}.`,
 }

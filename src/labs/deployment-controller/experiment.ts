@@ -9,7 +9,11 @@ export const experiment: Experiment<typeof params> = {
       watch: 'the canary roll back',
       until: ({ growth, value }) => growth('hurt') > 0 && value('rolledBack') === 1,
     },
-    { press: 'fixVersion', watch: 'the next release complete', until: ({ growth }) => growth('machine.completes') > 0 },
+    {
+      press: 'fixVersion',
+      watch: 'for a release that completes',
+      until: ({ growth }) => growth('machine.completes') > 0,
+    },
   ],
   conclude: (broken) =>
     'Test a release on a share of the traffic: the canary was rolled back after it affected ' +

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber, formatRoundedDuration } from '../../base/units.ts'
+import { formatCount, formatNumber } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { Clients } from '../../view/scene/Clients.tsx'
 import { across, Route } from '../../view/scene/Route.tsx'
@@ -10,6 +10,7 @@ import { Gauge } from '../../view/touch/Gauge.tsx'
 import type { FeedbackParams } from './params.ts'
 import { ClientLoop } from './view/ClientLoop.tsx'
 import type { LoopViewData } from './view/data.ts'
+import { formatWork } from './view/format.ts'
 import { Service } from './view/Service.tsx'
 import './view/view.css'
 
@@ -85,8 +86,7 @@ export default function View({ compact, data, params, speed }: LabViewProps) {
               <Queue
                 label={
                   <>
-                    <span className="scene-name">Queue</span>:{' '}
-                    {work < 1000 ? formatDuration(Math.round(work)) : formatRoundedDuration(work)}
+                    <span className="scene-name">Queue</span>: {formatWork(work)}
                   </>
                 }
                 groups={[

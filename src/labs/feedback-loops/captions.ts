@@ -1,11 +1,4 @@
-import {
-  formatCount,
-  formatDuration,
-  formatNumber,
-  formatQuantity,
-  formatRoundedDuration,
-  formatTimestamp,
-} from '../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../base/units.ts'
 import { type Account, createExplainers } from '../../contract/account.ts'
 import { type Caption, defineCaption, joinCaptions } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
@@ -20,7 +13,8 @@ import {
   NOMINAL_CAPACITY,
 } from './model/index.ts'
 import type { params } from './params.ts'
-import { EVALUATIONS_PER_SECOND } from './probes.ts'
+import { EVALUATIONS_PER_SECOND, isStarved } from './probes.ts'
+import { formatWork } from './view/format.ts'
 
 type FeedbackRunState = RunState<typeof params, FeedbackWorld>
 
@@ -71,9 +65,9 @@ const strained = defineCaption('strained', 'caution', (load: Load & { readonly h
 const collapsed = defineCaption(
   'collapsed',
   'failed',
-  (load: Load & { readonly retriesAll: boolean }) =>
+  (load: Load & { readonly retriesAll: boolean; readonly isStarved: boolean }) =>
     `${load.retriesAll ? 'Attempts timed out, and clients retry them' : 'Most recent requests have not succeeded'}. ` +
-    describeLoad(load),
+    (load.isStarved ? 'The queue is empty, but clients still **throttle** most requests.' : describeLoad(load)),
 )
 
 function measureLoad(world: FeedbackWorld): Load {
@@ -106,7 +100,10 @@ export function caption(run: FeedbackRunState): Caption {
   if (world.state === 'strained')
     return strained({ ...load, hasBacklog: backlogSeconds(world) > 0 }, latest(condition.strains, condition.recovers))
   const retriesAll = isRecent(last(call.expires)) && !isRecent(last(call.leaves)) && !isRecent(last(call.holds))
-  return collapsed({ ...load, retriesAll }, latest(call.leaves, call.holds, condition.collapses))
+  return collapsed(
+    { ...load, retriesAll, isStarved: isStarved(world) },
+    latest(call.leaves, call.holds, condition.collapses),
+  )
 }
 
 /** A short queue does not mean that every request succeeds. */
@@ -157,8 +154,7 @@ function listCauses({ now, world }: FeedbackRunState): Account<typeof params>['c
   ]
 }
 
-const formatBacklog = ({ world }: FeedbackRunState): string =>
-  `${formatRoundedDuration(backlogSeconds(world) * 1000)} of work`
+const formatBacklog = ({ world }: FeedbackRunState): string => `${formatWork(backlogSeconds(world) * 1000)} of work`
 
 /** Compares the queue with the limits that fail an attempt. */
 function describeQueue(run: FeedbackRunState): string {

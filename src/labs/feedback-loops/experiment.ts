@@ -26,7 +26,6 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_calm, _storm, cured, overload) =>
-    `Retries amplify: after one pause, ${formatNumber(cured.value('repeated'))} of them kept the service overloaded; ` +
-    `a throttle stabilizes: under overload, ${overload.rate('answered')} per second succeeded, ` +
-    `at a capacity of ${overload.value('capacity')}.`,
+    `After one pause, ${formatNumber(cured.value('repeated'))} retries amplified the failure, but a throttle stabilized ` +
+    `the service at ${overload.rate('answered')} successes per second, of a possible ${overload.value('capacity')}.`,
 }

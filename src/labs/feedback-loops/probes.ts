@@ -34,3 +34,9 @@ export const probes = {
     resumeAt >= 0 && now >= resumeAt ? now - resumeAt : NaN,
   ),
 } as const satisfies Readonly<Record<string, Probe<typeof params, FeedbackWorld>>>
+
+/** Whether most requests fail while the queue is empty, because the clients throttle them. */
+export const isStarved = (world: FeedbackWorld): boolean =>
+  world.state === 'collapsed' &&
+  backlogSeconds(world) === 0 &&
+  counterIncrease(world, 'held', EVALUATIONS_PER_SECOND) > counterIncrease(world, 'users', EVALUATIONS_PER_SECOND) / 2

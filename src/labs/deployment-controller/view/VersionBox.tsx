@@ -1,5 +1,6 @@
 import { Bug, Minus, Plus } from 'lucide-react'
 import { formatCount, formatQuantity } from '../../../base/units.ts'
+import type { Tone } from '../../../machine/part.ts'
 import { arrangeGrid } from '../../../view/scene/geometry.ts'
 import { Node } from '../../../view/scene/Node.tsx'
 import { type Box, Place } from '../../../view/scene/Scene.tsx'
@@ -16,21 +17,22 @@ interface VersionBoxProps {
 /** In a larger service, each drawn pod stands for several. */
 const MAX_PODS = 20
 
+function toneOf({ badGateway, isFaulty, overload, share }: VersionBoxProps['pods'], isUnused: boolean): Tone {
+  if (share === 0) return isUnused ? 'caution' : 'idle'
+  return badGateway > 0 || overload > 0 || isFaulty ? 'failed' : 'fine'
+}
+
+function describeStatus({ badGateway, errors, overload, share, version }: VersionBoxProps['pods']): string {
+  if (badGateway > 0) return `502: ${formatQuantity(badGateway, 'share')}`
+  if (overload > 0) return 'overloaded'
+  return share === 0 && version === 1 ? 'no traffic' : `${formatQuantity(errors, 'share')} fail`
+}
+
 /** Draws a version's pods and its true error rate. Ready pods of a faulty version carry a bug. */
 export function VersionBox({ system, pods, box }: VersionBoxProps) {
   const { isRolledBack, replicas } = system
-  const { available, badGateway, desired, errors, isFaulty, overload, present, share, version } = pods
+  const { available, desired, isFaulty, name, overload, present, share, version } = pods
   const isUnused = available > 0 || (version === 2 && isRolledBack)
-  const tone =
-    share === 0 ? (isUnused ? 'caution' : 'idle') : badGateway > 0 || overload > 0 || isFaulty ? 'failed' : 'fine'
-  const status =
-    badGateway > 0
-      ? `502: ${formatQuantity(badGateway, 'share')}`
-      : overload > 0
-        ? 'overloaded'
-        : share === 0 && version === 1
-          ? 'no traffic'
-          : `${formatQuantity(errors, 'share')} fail`
   const ready = formatCount(available, share === 0 && available > 0 ? 'idle pods' : 'ready pods')
   const verdict = isFaulty ? 'faulty, rolled back' : 'healthy, rolled back'
   const [left, top, width, height] = box
@@ -59,8 +61,8 @@ export function VersionBox({ system, pods, box }: VersionBoxProps) {
     <>
       <Place box={box} className="release-version">
         <ServiceBox
-          title={`Version ${version}`}
-          state={[tone, status]}
+          title={name}
+          state={[toneOf(pods, isUnused), describeStatus(pods)]}
           note={version === 2 && isRolledBack ? verdict : ready}
           object={`version${version}`}
         />
@@ -71,7 +73,7 @@ export function VersionBox({ system, pods, box }: VersionBoxProps) {
         </Node>
       ))}
       <Place box={box}>
-        <Press name={`Version ${version}`} act="kill" args={{ pods: 1, version }} label="Kill a pod" quiet />
+        <Press name={name} act="kill" args={{ pods: 1, version }} label="Kill a pod" quiet />
       </Place>
     </>
   )

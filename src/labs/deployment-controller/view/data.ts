@@ -85,6 +85,8 @@ function describeDuration({ release: { at, promoted, undone } }: ReleaseWorld, n
 
 const readVersion = (world: ReleaseWorld, set: ReleaseParams, version: Version, now: Millis) => ({
   ...getReplicaSet(world, version),
+  /** A faulty release takes version 1's place when it is promoted, but its errors are not version 1's. */
+  name: version === 1 && world.inheritedErrors !== undefined ? 'Promoted v2' : `Version ${version}`,
   share: getTrafficShare(world, version),
   errors: trueErrorRate(world, set, version, now),
   isFaulty: trueErrorRate(world, set, version, now) > set.oldErrors,

@@ -1,9 +1,10 @@
-import { formatDuration, formatQuantity, formatRoundedDuration } from '../../../base/units.ts'
+import { formatDuration, formatQuantity } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { backlogSeconds, counterIncrease, type FeedbackWorld } from '../model/index.ts'
 import { isThrottled, type params } from '../params.ts'
 import { EVALUATIONS_PER_SECOND } from '../probes.ts'
+import { formatWork } from '../view/format.ts'
 
 function requestRates(world: FeedbackWorld): Highlight {
   const rate = (counter: 'users' | 'answered' | 'repeated'): string =>
@@ -12,7 +13,7 @@ function requestRates(world: FeedbackWorld): Highlight {
     current: [],
     notes: {
       user: rate('users'),
-      line: `${formatRoundedDuration(backlogSeconds(world) * 1000)} of work`,
+      line: `${formatWork(backlogSeconds(world) * 1000)} of work`,
       answered: rate('answered'),
       late: `${rate('repeated')} retried`,
     },

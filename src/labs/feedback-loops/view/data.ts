@@ -7,7 +7,7 @@ import type { Tone } from '../../../machine/part.ts'
 import { condition } from '../diagrams/parts.ts'
 import { backlogSeconds, counterIncrease, type FeedbackWorld, NOMINAL_CAPACITY } from '../model/index.ts'
 import type { params } from '../params.ts'
-import { EVALUATIONS_PER_MINUTE, EVALUATIONS_PER_SECOND } from '../probes.ts'
+import { EVALUATIONS_PER_MINUTE, EVALUATIONS_PER_SECOND, isStarved } from '../probes.ts'
 
 /** What the system view draws. */
 export interface LoopViewData {
@@ -37,10 +37,12 @@ export interface LoopViewData {
 /** The retry budget's window, in evaluations. */
 const BUDGET_WINDOW = 10 * EVALUATIONS_PER_SECOND
 
-/** Returns the service's state as the diagram and the timeline name it, unless the service is paused. */
-function readStatus({ resumeAt, state }: FeedbackWorld, now: Millis): LoopViewData['status'] {
+/** Returns the service's state as the diagram and the timeline name it, unless the service is paused or starved. */
+function readStatus(world: FeedbackWorld, now: Millis): LoopViewData['status'] {
+  const { resumeAt, state } = world
   const { label, tone } = condition.states[state]!
-  return now < resumeAt ? [state === 'collapsed' ? tone : 'caution', 'paused'] : [tone, label.toLowerCase()]
+  if (now < resumeAt) return [state === 'collapsed' ? tone : 'caution', 'paused']
+  return isStarved(world) ? ['idle', 'underused'] : [tone, label.toLowerCase()]
 }
 
 function countExpired({ requests: { calls, services } }: FeedbackWorld, now: Millis): number {
