@@ -109,10 +109,13 @@ test('stepping highlights the transition that was just taken', async ({ page }) 
   await openAt(page, '/circuit-breaker', 9000)
   const highlighted = page.locator('#view .d-label.d-last')
   await expect(highlighted).toContainText('5 of last 10')
+  const line = page.locator('#view .d-last > .d-line')
+  await expect(line).toHaveCSS('stroke-width', '1.25px')
   await expect(page.getByRole('slider', { name: 'Chart cursor' })).toHaveAttribute('aria-valuetext', /Open$/)
   await page.getByRole('button', { name: 'Next transition' }).click()
   await expect(page.locator('#view .d-current')).toContainText('Half-open')
   await expect(highlighted).toContainText('5 s')
+  await expect(line).toHaveCSS('stroke-width', '3px')
 })
 
 test('following is off until chosen, and Fit restores the whole diagram', async ({ page }) => {
@@ -126,4 +129,17 @@ test('following is off until chosen, and Fit restores the whole diagram', async 
   await expect(page.locator('#view .d-current')).toBeInViewport({ ratio: 0.99 })
   await page.getByRole('button', { name: 'Fit diagram' }).click()
   await expect(drawing).toBeInViewport({ ratio: 0.99 })
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+
+  test('a tap on the background reveals the zoom button, even if no corner is free', async ({ page }) => {
+    await openAt(page, '/distributed-lock/play', 1000)
+    const zoom = button(page, 'Zoom diagram in')
+    await zoom.waitFor()
+    await page.locator('.diagram-window').tap({ position: { x: 2, y: 2 } })
+    await zoom.tap()
+    await expect(page.locator('.diagram-window')).toHaveAttribute('data-zoomed')
+  })
 })

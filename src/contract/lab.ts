@@ -59,6 +59,8 @@ export interface Highlight {
   readonly unreachable?: readonly string[]
   /** Live annotations by node key. */
   readonly notes?: Readonly<Record<string, string>>
+  /** Flowcharts only: how full each `cell` node is, from 0 to 1. */
+  readonly levels?: Readonly<Record<string, number>>
   /** State machines only: the counts, levels and timers of the transitions that declare `hasProgress`. */
   readonly guards?: Guards
   /** Designs only: the variables and the values that conditions compare, as text by name. */

@@ -125,6 +125,14 @@ describe('a recipe', () => {
     expect(inspect(session).digest).toBe(inspect(open(scenario, 9000)).digest)
   })
 
+  test('says when a slow machine cut its search short, and is found with more effort', () => {
+    let now = 0
+    const session = open(presetScenario(labNamed('split-brain'), 'play'), 2000, () => (now += 20))
+    const target = arrow('splits', 'roles')
+    expect(askRecipe(session, { target })).toMatchObject({ kind: 'none', isCutShort: true })
+    expectToFire(inspect(session), target, askRecipe(session, { target, effort: 20 }))
+  })
+
   test('is not found for a state that nothing enters, and the search ends within 3 s on a slow machine', () => {
     let now = 0
     const session = open(presetScenario(breaker, 'play'), 2000, () => (now += 5))

@@ -178,8 +178,8 @@ test.each([
     ['0 so far', '1 so far', '2 so far'],
   ],
   ['api-gateway', 'breaker.barred', { flaky: 1, errorsInRow: 3 }, ['0 so far', '1 so far', '2 so far']],
-  ['health-checks', 'container.unreadies', { hungShare: 1, readyFall: 2 }, ['0 of 2 failed', '1 of 2 failed']],
-  ['gossip', 'rumor.tires', { k: 6 }, ['0 of 6 sent', '2 of 6 sent', '4 of 6 sent']],
+  ['health-checks', 'container.unreadies', { hungShare: 1, readyFall: 2 }, ['0 so far', '1 so far']],
+  ['gossip', 'rumor.tires', { k: 6 }, ['0 so far', '2 so far', '4 so far']],
 ])('%s counts up to %s with %j', (id, name, settings, texts) => {
   expect(listTexts(id, name, settings)).toEqual(texts)
 })

@@ -91,12 +91,18 @@ function Zoom({
     const place = (): void => {
       if (getComputedStyle(element).opacity === '0') moveToFreeCorner(element, diagram)
     }
-    diagram.addEventListener('pointerenter', place)
-    diagram.addEventListener('focusin', place)
-    return () => {
-      diagram.removeEventListener('pointerenter', place)
-      diagram.removeEventListener('focusin', place)
+    // A tap on the background shows them even where they cover something, so the next tap hides them.
+    const toggle = ({ target }: Event): void => {
+      if (!(target instanceof Element) || element.contains(target) || matchMedia('(hover: hover)').matches) return
+      if (target.closest('[data-part], [data-state]')) diagram.removeAttribute('data-tapped')
+      else diagram.toggleAttribute('data-tapped')
     }
+    const control = new AbortController()
+    const { signal } = control
+    diagram.addEventListener('pointerenter', place, { signal })
+    diagram.addEventListener('focusin', place, { signal })
+    diagram.addEventListener('click', toggle, { signal })
+    return () => control.abort()
   }, [])
   return (
     <div ref={toolbar} className="diagram-zoom" data-picture="out">
@@ -221,11 +227,12 @@ function interactionOf(
     },
     nameOf({ kind, key, from = '' }: DiagramTarget, labelOf: (part: string, from: string) => string) {
       const definition = getDiagramDefinition(lab, diagram)
-      const label = (node: string) => nodeInfo(definition, node).label.replace(/<br\s*\/?>/g, ' ')
+      const label = (node: string) =>
+        nodeInfo(definition, node in nodes ? node : topLevelState(node)).label.replace(/<br\s*\/?>/g, ' ')
       if (kind === 'state') return label(key)
       const { to } = getEdgeEndpoints(definition, key)
       const edgeLabel = labelOf(key, from).replace(/<br\s*\/?>/g, ' ')
-      return `${label(from)} to ${label(to in nodes ? to : topLevelState(to))}${edgeLabel && `: ${edgeLabel}`}`
+      return `${label(from)} to ${label(to)}${edgeLabel && `: ${edgeLabel}`}`
     },
   }
 }

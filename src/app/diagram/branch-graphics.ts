@@ -20,8 +20,8 @@ export function addBranchBackgrounds({ element, branches }: SvgSequenceBlock): r
     const box = { x, y: from, width: size(right, 'x1') - x, height: Math.max(0, to - from) }
     return { keys, background: svgElement('rect', { class: 'd-branch', ...box }) }
   })
-  // Inserted first, so that lifelines are painted over it.
-  element.parentElement?.prepend(...edgeGraphics.map(({ background }) => background))
+  // Inserted last, so that it also tints the branch's header and labels.
+  element.parentElement?.append(...edgeGraphics.map(({ background }) => background))
   return edgeGraphics
 }
 

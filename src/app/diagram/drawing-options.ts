@@ -38,6 +38,8 @@ export function mermaidConfig(source: string, engine: LayoutEngine, layout: Layo
   const spacing = { wrappingWidth: 600, minNodeWidth: 40, nodeSpacing: 32, rankSpacing: 60 }
   const participants = source.match(/^ {2}participant .*/gm) ?? []
   const participantLines = Math.max(1, ...participants.map((line) => line.split('<br/>').length))
+  // Three participants leave width to spare on a phone.
+  const phoneMargin = participants.length === 3 ? 80 : 12
   return {
     startOnLoad: false,
     layout: engine,
@@ -63,7 +65,9 @@ export function mermaidConfig(source: string, engine: LayoutEngine, layout: Layo
       height: 18 * (participantLines + 1),
       // Space the participants across about 720 px, so that the titles of alt and loop blocks fit on one line.
       actorMargin:
-        layout === 'medium' || layout === 'narrow' ? 12 : Math.max(12, 720 / Math.max(3, participants.length) - 100),
+        layout === 'medium' || layout === 'narrow'
+          ? phoneMargin
+          : Math.max(12, 720 / Math.max(3, participants.length) - 100),
       messageMargin: 27,
       boxMargin: 8,
       boxTextMargin: 5,

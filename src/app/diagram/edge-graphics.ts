@@ -81,6 +81,12 @@ function setLabelLines(words: EdgeLabel, lines: readonly string[]): void {
   }
 }
 
+/** Toggles a class on an arrow and its label. */
+export function markEdge({ group, label }: EdgeGraphics, name: string, isOn: boolean): void {
+  group.classList.toggle(name, isOn)
+  label?.group.classList.toggle(name, isOn)
+}
+
 /** Updates the count badge. An empty string hides it. */
 export function setEdgeCount({ pill, count }: EdgeGraphics, text: string): void {
   if (count.textContent === text) return

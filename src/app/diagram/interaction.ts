@@ -55,7 +55,8 @@ export function attachInteraction(
     const target = targetOf(event)
     if (target && !frame?.hasAttribute('data-dragging')) pick(target)
   })
-  listen('pointerover', (event) => {
+  // A diagram that scrolls under a resting pointer gets `pointerover`, although the user points at nothing.
+  listen('pointermove', (event) => {
     const target = event.pointerType === 'touch' ? undefined : targetOf(event)
     hover(graphics, target)
     inspect(target, 'pointer')

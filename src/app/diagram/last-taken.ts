@@ -3,7 +3,7 @@ import type { Highlight } from '../../contract/lab.ts'
 import type { DiagramDefinition } from '../../machine/mermaid.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame } from './diagram-frame.ts'
-import { type EdgeGraphics, setEdgeLabel } from './edge-graphics.ts'
+import { type EdgeGraphics, markEdge, setEdgeLabel } from './edge-graphics.ts'
 import { sortByPath } from './topology.ts'
 
 /** Returns the keys of the transitions that fired most recently, among those that the `among` filter accepts. */
@@ -71,10 +71,7 @@ export function createTransitionHighlight(
   let keys: readonly string[] = []
   let lines: readonly EdgeGraphics[] = []
   const toggle = (on: boolean) => {
-    for (const { group, label } of lines) {
-      group.classList.toggle('d-last', on)
-      label?.group.classList.toggle('d-last', on)
-    }
+    for (const line of lines) markEdge(line, 'd-last', on)
   }
   const lineOf = (key: string, before: string): readonly EdgeGraphics[] => {
     const edgeGraphics = graphics.edges.get(key) ?? []

@@ -5,7 +5,7 @@ import { createRateTracker, edgeWidthForRate } from './activity.ts'
 import { placeCountBadges } from './count-badges.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './diagram-frame.ts'
-import { type EdgeGraphics, setEdgeCount, setEdgeLabel } from './edge-graphics.ts'
+import { type EdgeGraphics, markEdge, setEdgeCount, setEdgeLabel } from './edge-graphics.ts'
 import { createFlashLimiter } from './flash-limiter.ts'
 import {
   chooseArrowLabel,
@@ -117,6 +117,8 @@ export function createLiveEdges(
       before = frame.highlight[settings.diagram]?.current[0] ?? ''
       const isAnimated = playing && travels && !prefersReducedMotion() && !isHot(last.keys[0])
       const elapsed = frame.position.time - (frame.lastTime[offset + keys.indexOf(last.keys[0] ?? '')] ?? 0)
+      const isOnStep = isStepping || (!playing && elapsed === 0)
+      graphics.svg.classList.toggle('d-ahead', definition.kind === 'machine' && !isOnStep)
       moveDot(isAnimated ? last.lines.map(({ line }) => line) : [], elapsed / settings.speed)
       return wait
     },
@@ -171,10 +173,8 @@ function showHeat(edge: LiveEdge, rate: number, justTaken: boolean): void {
   const glows = edge.hot || (edge.inner && (justTaken || rate >= warm))
   const width = justTaken && rate < warm ? 2.5 : edgeWidthForRate(rate)
   for (const line of edge.lines) {
-    const { group, label } = line
-    group.classList.toggle('d-heat', glows && edge.taken.includes(line))
-    label?.group.classList.toggle('d-heat', glows && edge.taken.includes(line))
-    if (glows) group.style.setProperty('--heat', `${Math.round(width * 4) / 4}px`)
+    markEdge(line, 'd-heat', glows && edge.taken.includes(line))
+    if (glows) line.group.style.setProperty('--heat', `${Math.round(width * 4) / 4}px`)
   }
 }
 
@@ -190,8 +190,7 @@ function count(edge: LiveEdge, times: number, sources: Highlight['sources']): vo
   if (times === edge.count) return
   edge.count = times
   edge.taken = times > 0 ? edge.lines.filter((line) => hasBeenTaken(line, sources)) : []
-  for (const line of edge.lines)
-    for (const group of [line.group, line.label?.group]) group?.classList.toggle('d-taken', edge.taken.includes(line))
+  for (const line of edge.lines) markEdge(line, 'd-taken', edge.taken.includes(line))
 }
 
 function writeCounts({ lines, count: times, taken }: LiveEdge): void {

@@ -3,12 +3,14 @@ import { leavesState, listActiveStates } from '../../contract/display/next-trans
 import type { Guard } from '../../contract/guard.ts'
 import type { Highlight } from '../../contract/lab.ts'
 import type { DiagramGraphics } from './decorate.ts'
-import { type EdgeGraphics, setEdgeLabel } from './edge-graphics.ts'
+import { type EdgeGraphics, markEdge, setEdgeLabel } from './edge-graphics.ts'
 import { createFlashLimiter } from './flash-limiter.ts'
 import { GuardMeter } from './guard-meter.ts'
 
 /** Wall-clock time between updates during playback. Each repaints the drawing, and a faster value cannot be read. */
 const UPDATE_INTERVAL: Millis = 100
+/** The progress from which the fullest guard is emphasized. A level halfway between two thresholds is near neither. */
+const NEAR = 2 / 3
 
 /** Marks the arrows of a state machine that can fire next, and fills their guards. */
 export interface LiveGuards {
@@ -23,11 +25,12 @@ export function createLiveGuards({ lines }: DiagramGraphics, labelOf: (key: stri
   const meters = new Map<EdgeGraphics, GuardMeter>()
   let shownAt = Number.NEGATIVE_INFINITY
   let shownStates = ''
-  const showGuard = (line: EdgeGraphics, highlight: Highlight | undefined): void => {
+  const showGuard = (line: EdgeGraphics, highlight: Highlight | undefined): number => {
     const { key, guard } = chooseGuard(line, highlight)
     if (key !== line.labelKey) setEdgeLabel(line, key, labelOf(key))
     if (guard && line.label && !meters.has(line)) meters.set(line, new GuardMeter(line.label.group))
     meters.get(line)?.show(guard)
+    return guard?.progress ?? 0
   }
   return {
     textOf: (key, from) => [...meters].find(([line]) => line.labelKey === key && line.from === from)?.[1].text ?? '',
@@ -38,11 +41,13 @@ export function createLiveGuards({ lines }: DiagramGraphics, labelOf: (key: stri
       if (!limiter.tryShow(states.join(), now)) return limiter.wait(now)
       shownAt = now
       shownStates = current
-      for (const line of lines) {
+      const progress = lines.map((line) => {
         const isNext = states.some((state) => leavesState(line.from, state))
-        for (const group of [line.group, line.label?.group]) group?.classList.toggle('d-next', isNext)
-        showGuard(line, isNext ? highlight : undefined)
-      }
+        markEdge(line, 'd-next', isNext)
+        return showGuard(line, isNext ? highlight : undefined)
+      })
+      const fullest = Math.max(NEAR, ...progress)
+      for (const [index, line] of lines.entries()) markEdge(line, 'd-nearest', progress[index] === fullest)
       return 0
     },
   }

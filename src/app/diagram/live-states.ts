@@ -40,7 +40,10 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
     graphics.svg.classList.toggle('d-population', population !== undefined)
     const counted = Object.keys(population ?? {}).filter((key) => population?.[key])
     occupied.set(withOuter(population ? [...counted, ...highlight.current] : []))
-    for (const node of graphics.nodes.values()) node.setNote(notes[node.key] ?? '')
+    for (const node of graphics.nodes.values()) {
+      node.setNote(notes[node.key] ?? '')
+      node.setLevel?.(highlight.levels?.[node.key] ?? 0)
+    }
     const text = since === undefined ? '' : formatTimeInState(Math.max(0, time - since))
     for (const key of current.keys) {
       const head = graphics.nodes.get(key)?.time

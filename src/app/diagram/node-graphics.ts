@@ -1,5 +1,6 @@
 import { labelLines } from '../../machine/mermaid-text.ts'
 import { lineHeight, roundToTenth, setTextLines, svgElement, translateElement } from '../ui/svg-element.ts'
+import { addLevelFill } from './level-fill.ts'
 import type { SvgNode } from './parts.ts'
 import { measureText, wrapToWidth } from './text-metrics.ts'
 import { createStatusIcon } from './tone-mark.ts'
@@ -13,6 +14,8 @@ export interface NodeGraphics {
   readonly time?: SVGTextElement
   /** Shows live text under the name. An empty string removes it. */
   setNote(text: string): void
+  /** Cylinders only. */
+  readonly setLevel?: (level: number) => void
 }
 
 interface Box {
@@ -72,7 +75,8 @@ export function decorateNode({ key, element }: SvgNode, { tone }: NodeInfo, box:
     return y + (lines.length * lineHeight) / 2
   }
   reserve(0)
-  return withNote(element, key, box, { lines: Math.floor((box.height - lid - 4) / lineHeight) - lines.length, reserve })
+  const space = { lines: Math.floor((box.height - lid - 4) / lineHeight) - lines.length, reserve }
+  return { ...withNote(element, key, box, space), ...(shape && lid > 0 && { setLevel: addLevelFill(shape, box) }) }
 }
 
 /** Gives a composite state a header with its status icon, its name, and its note or the time in state. */

@@ -98,7 +98,7 @@ function numbered(svg: SVGElement, kind: MermaidNode['kind'], id: string): SVGGE
 }
 
 /** A message's label precedes its line in the document, as one `<text>` per row. */
-function messageTexts(line: SVGElement): SVGTextElement[] {
+export function messageTexts(line: SVGElement): SVGTextElement[] {
   const texts: SVGTextElement[] = []
   let before = line.previousElementSibling
   while (before?.classList.contains('messageText')) {

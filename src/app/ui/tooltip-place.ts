@@ -5,6 +5,8 @@ type Box = Pick<DOMRect, 'left' | 'top' | 'width' | 'height'>
 const MARGIN = 8
 const GAP = 6
 const CONTROLS = '.control, button, a[href], input, select, textarea, summary, [role="button"], [role="slider"]'
+/** The sentences that tell the story. They are kept clear like controls. */
+const SENTENCES = '.caption-text, .play-hint'
 
 /** The length that two boxes share along each axis. It is negative if they lie apart. */
 const sharedLengths = (a: Box, b: Box): readonly [across: number, down: number] => [
@@ -60,7 +62,7 @@ const measureOthers = (selector: string, target: Element): readonly DOMRect[] =>
 export function placeTooltip(tooltip: HTMLElement, target: Element, figures?: string): void {
   Object.assign(tooltip.style, { left: 0, top: 0 })
   const { left, top } = findPlace(tooltip.getBoundingClientRect(), target.getBoundingClientRect(), {
-    controls: measureOthers(CONTROLS, target),
+    controls: measureOthers(`${CONTROLS}, ${SENTENCES}`, target),
     figures: figures ? measureOthers(figures, target) : [],
     viewport: new DOMRect(0, 0, innerWidth, innerHeight),
   })

@@ -118,7 +118,7 @@ export const queueMachine = defineMachine({
     dropsMore: {
       from: 'rejecting.dropping',
       to: 'rejecting.dropping',
-      label: 'more lost',
+      label: 'item lost',
       description: 'Another item is lost because the queue is still full.',
       reason: 'The queue is still full at {depth}, and has lost {lost} items so far',
       numbers: ['depth', 'item', 'lost'],

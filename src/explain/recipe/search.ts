@@ -71,10 +71,15 @@ class PlanTrials {
     this.present = { lab, params: simulation.params as ParamValues, past: history.acts.slice(0, simulation.acted) }
     this.#question = question
     this.#budget = budget
+    this.#allowance.slices *= question.effort ?? 1
     this.#start = simulation.snapshot()
     this.#copy = run.replay(0)
     this.#done = run.acts.slice(0, simulation.acted)
     this.#scheduled = history.acts.slice(simulation.acted)
+  }
+
+  get isOutOfTime(): boolean {
+    return this.#allowance.slices <= 0
   }
 
   /** Returns the recipe of the first plan that reaches the target. */
@@ -140,27 +145,27 @@ function* findScenario({ lab, params }: Present, target: RecipeTarget, budget: B
     const arrivals = watchTarget(lab, target, simulation)
     yield* runTrial(simulation, preset.shows.by + HORIZON * (preset.speed ?? 1), budget, allowance)
     const arrival = arrivals.exact ?? arrivals.shared
-    const text = `No way was found from here. It happens in the scenario **${preset.title}**.`
+    const text = `It happens in the scenario **${preset.title}**.`
     if (arrival && !simulation.excess) return { kind: 'scenario', preset: preset.key, scenario, arrival, text }
   }
   return undefined
 }
 
-const NO_WAY: Recipe = {
-  kind: 'none',
-  text: 'No way to make this happen was found among the faults, settings and scenarios that were tried.',
-}
+const NO_WAY = 'None of the faults and settings that were tried makes this happen from here.'
+const OUT_OF_TIME = 'The search reached its time limit before it found a way from here.'
 
 /** Finds the simplest way to reach an arrow or a state from the run's position. It never moves the run. */
 export function* findRecipe(recorded: RecordedRun, question: RecipeQuestion): Search<Recipe> {
   const trials = new PlanTrials(recorded, question)
   const { present } = trials
-  return (
+  const recipe =
     (yield* trials.findFirst(listFaultPlans(present), HORIZON)) ??
     (yield* trials.findFirst(listSlowPlans(present), LONG_HORIZON)) ??
     (yield* trials.findFirst(listFurtherPlans(present), HORIZON)) ??
-    trials.shared ??
-    (yield* findScenario(present, question.target, recorded.budget)) ??
-    NO_WAY
-  )
+    trials.shared
+  if (recipe) return recipe
+  const isCutShort = trials.isOutOfTime
+  const text = isCutShort ? OUT_OF_TIME : NO_WAY
+  const scenario = yield* findScenario(present, question.target, recorded.budget)
+  return scenario ? { ...scenario, text: `${text} ${scenario.text}`, isCutShort } : { kind: 'none', text, isCutShort }
 }

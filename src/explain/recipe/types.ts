@@ -17,6 +17,8 @@ export interface RecipeQuestion {
   readonly target: RecipeTarget
   /** Set while the mechanism's settings are being compared, so that a recipe must not change them. */
   readonly keepsSettings?: boolean
+  /** Multiplies the search's time limit. */
+  readonly effort?: number
 }
 
 /** The event that reaches a target. */
@@ -27,7 +29,11 @@ export interface Arrival {
 }
 
 /** A simulated way to reach a target. `text` is the instruction for the user. */
-export type Recipe = { readonly text: string } & (
+export type Recipe = {
+  readonly text: string
+  /** The time limit ended the search, so more `effort` may find a way from here. */
+  readonly isCutShort?: boolean
+} & (
   | /** Acts to add to the run. There are none if waiting suffices. */
   { readonly kind: 'acts'; readonly acts: readonly PlannedAct[]; readonly arrival: Arrival }
   | { readonly kind: 'scenario'; readonly preset: string; readonly scenario: Scenario; readonly arrival: Arrival }

@@ -3,6 +3,7 @@ import { type RenderedSvg, renderSvg } from '../draw.ts'
 import type { LayoutName } from '../drawing-options.ts'
 import type { LayoutHints } from './hints.ts'
 import { createLayoutPlugin } from './layout-plugin.ts'
+import { stackSequence } from './sequence.ts'
 
 export interface CheckedSvg extends RenderedSvg {
   /** The arrows that cover or touch something. */
@@ -14,6 +15,7 @@ export async function prerender(source: string, layout: LayoutName, hints: Layou
   const defects: string[] = []
   const plugin = createLayoutPlugin(hints, (arrow) => defects.push(arrow))
   const drawing = await renderSvg(source, plugin, layout)
+  if (source.startsWith('sequenceDiagram')) return { ...stackSequence(drawing), defects }
   return { ...(source.startsWith('stateDiagram') ? trimMargin(drawing) : drawing), defects }
 }
 

@@ -105,6 +105,10 @@ const edges = {
 /** Sending side: a slow network fills the OS buffer first, and backpressure propagates to the clients. */
 export const outboundFlow = defineFlow({
   title: 'Sending side: backpressure from the OS to the clients',
+  rows: {
+    tall: ['application . . tcp . . os', '.', '.', 'client . . . . . network'],
+    folded: ['application tcp os', 'client . network'],
+  },
   direction: 'LR',
   subject: 'Item',
   groups: { answers: { label: 'Responses' } },

@@ -1,7 +1,7 @@
 import { formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { type BufferChain, bufferedCount } from '../../../engines/backpressure/chain/chain.ts'
-import type { BufferLayer } from '../../../engines/backpressure/chain/config.ts'
+import type { BufferConfig, BufferLayer } from '../../../engines/backpressure/chain/config.ts'
 import { currentLimit } from '../../../engines/backpressure/limit/limiter.ts'
 import {
   fillingThreshold,
@@ -11,7 +11,7 @@ import {
 } from '../../../engines/backpressure/watermarks.ts'
 import { total } from '../../../kits/flows/counter.ts'
 import { currentSignal } from '../design/driver.ts'
-import { effectiveCapacity, isCompliant, queueConfigOf } from '../model/config.ts'
+import { chainConfigOf, effectiveCapacity, isCompliant, queueConfigOf } from '../model/config.ts'
 import { rateAt } from '../model/producers.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
 import type { PressureParams, params } from '../params/index.ts'
@@ -74,23 +74,27 @@ function flowHighlight(world: PressureWorld, params: PressureParams): Highlight 
   }
 }
 
+const formatFill = (share: number): string => formatQuantity(Math.round(share * 100) / 100, 'share')
+
 const layers: readonly BufferLayer[] = ['application', 'tcp', 'os']
 
 /** Labels each buffer with its occupancy and highlights those applying backpressure. */
 function fills(chain: BufferChain, { bufferSize }: PressureParams): Highlight {
-  const notes = layers.map((layer) => {
-    const size = bufferedCount(chain, layer)
-    return [layer, `${formatQuantity(Math.round((size / bufferSize) * 100) / 100, 'share')} full`]
-  })
-  return { current: layers.filter((layer) => chain.buffers[layer].backpressured), notes: Object.fromEntries(notes) }
+  const levels = layers.map((layer) => [layer, bufferedCount(chain, layer) / bufferSize] as const)
+  const notes = levels.map(([layer, level]) => [layer, `${formatFill(level)} full`])
+  return {
+    current: layers.filter((layer) => chain.buffers[layer].backpressured),
+    levels: Object.fromEntries(levels),
+    notes: Object.fromEntries(notes),
+  }
 }
 
 function outboundHighlight(world: PressureWorld, params: PressureParams): Highlight {
   if (params.system !== 'outbound') return { current: [], notes: { client: 'not in use' } }
   const { chain, queue } = world
-  const { current, notes } = fills(chain, params)
+  const { notes, ...buffers } = fills(chain, params)
   return {
-    current,
+    ...buffers,
     notes: {
       ...notes,
       client: `${formatNumber(queue.fifo.size)} queued`,
@@ -103,9 +107,9 @@ function outboundHighlight(world: PressureWorld, params: PressureParams): Highli
 function inboundHighlight(world: PressureWorld, params: PressureParams): Highlight {
   if (params.system !== 'inbound') return { current: [], notes: { client: 'not in use' } }
   const { chain, queue, totals } = world
-  const { current, notes } = fills(chain, params)
+  const { notes, ...buffers } = fills(chain, params)
   return {
-    current,
+    ...buffers,
     notes: {
       ...notes,
       workers: `${formatNumber(queue.fifo.size)} queued`,
@@ -171,6 +175,21 @@ const codelLabels = ({ interval, target }: PressureParams): Labels => ({
   ends: `wait < ${formatDuration(target)}`,
 })
 
+/** Labels each signal with its buffer's watermark. */
+function outboundLabels(params: PressureParams): Labels {
+  const { application, os, tcp } = chainConfigOf(params).layers
+  const wait = ({ capacity, high }: BufferConfig): string => `wait<br/>if > ${formatFill(high / capacity)}`
+  const resume = ({ capacity, low }: BufferConfig): string => `resume<br/>if < ${formatFill(low / capacity)}`
+  return {
+    slowsDown: wait(application),
+    speedsUp: resume(application),
+    tcpSignals: wait(tcp),
+    tcpEases: resume(tcp),
+    osSignals: wait(os),
+    osEases: resume(os),
+  }
+}
+
 /** Hides the 429 and 503 edges when those responses are disabled. */
 const rejectionOmits = ({ answers }: PressureParams): readonly string[] => (answers ? [] : ['tooMany', 'overloaded'])
 
@@ -185,7 +204,13 @@ export const diagrams: readonly Diagram<typeof params, PressureWorld>[] = [
   },
   { key: 'flow', tab: 'Backpressure flow', highlight: flowHighlight, labels: flowLabels, omits: flowOmits },
   { key: 'codel', tab: 'CoDel states', highlight: codelHighlight, labels: codelLabels },
-  { key: 'outbound', tab: 'Multi-level backpressure', highlight: outboundHighlight, omits: rejectionOmits },
+  {
+    key: 'outbound',
+    tab: 'Multi-level backpressure',
+    highlight: outboundHighlight,
+    labels: outboundLabels,
+    omits: rejectionOmits,
+  },
   { key: 'inbound', tab: 'Receiving-side buffers', highlight: inboundHighlight, omits: rejectionOmits },
   {
     key: 'credit',

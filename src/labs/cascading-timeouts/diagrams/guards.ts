@@ -30,7 +30,7 @@ export function callGuards({ requests: { calls, services } }: ChainWorld, params
     ...(capacity < Infinity && {
       refuses: {
         ...countGuard(queued, capacity, 'on next call'),
-        text: `${formatNumber(queued)} of ${formatNumber(capacity)}`,
+        text: `room for ${formatNumber(Math.max(0, capacity - queued))}`,
       },
     }),
   }

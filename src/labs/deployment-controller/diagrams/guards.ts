@@ -21,7 +21,7 @@ const podGuard = (available: number, needed: number, blockedBy: string): Guard =
 /** Failed checks abort a release once they exceed their limit. */
 const limitGuard = (count: number, limit: number, blockedBy?: string): Guard => ({
   ...countGuard(count, limit + 1, blockedBy),
-  text: `${count} (limit ${limit})`,
+  text: `${count} failed, max ${limit}`,
 })
 
 /** The pause of the current step. Undefined while its pods are starting. */

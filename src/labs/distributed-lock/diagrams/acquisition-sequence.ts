@@ -14,7 +14,7 @@ export const acquisitionSequence = defineSequence({
     acquire: {
       from: 'client',
       to: 'service',
-      label: 'acquire(lock, TTL)',
+      label: 'acquire(TTL)',
       description:
         'The client requests the lock with a unique owner ID. With Redlock it sends the request to every node.',
       numbers: ['client', 'lock', 'ttl:ms'],
@@ -44,7 +44,7 @@ export const acquisitionSequence = defineSequence({
       from: 'service',
       to: 'client',
       reply: true,
-      label: 'granted: token, TTL',
+      label: 'granted: token',
       description: 'The lock was free. The client now holds it until the TTL expires.',
       numbers: messageValues,
       rule: 'lock {lock} was free: token {token}',
@@ -109,20 +109,20 @@ export const acquisitionSequence = defineSequence({
       frame: 'alt',
       branches: [
         {
-          label: 'available',
+          label: 'lock is available',
           pieces: [
-            { frame: 'opt', branches: [{ label: 'service registers token', pieces: ['publish', 'published'] }] },
+            { frame: 'opt', branches: [{ label: 'token published', pieces: ['publish', 'published'] }] },
             'grant',
           ],
         },
         {
-          label: 'held',
+          label: 'lock is held',
           pieces: [
             'held',
             { frame: 'loop', branches: [{ label: 'retry with backoff, until timeout', pieces: ['retry'] }] },
           ],
         },
-        { label: 'held, with wait queue', pieces: ['queued', 'called'] },
+        { label: 'lock is held, with wait queue', pieces: ['queued', 'called'] },
       ],
     },
     { frame: 'opt', branches: [{ label: 'timeout', pieces: ['leave'] }] },

@@ -17,8 +17,7 @@ export function rumorGuards({ config, rumor }: GossipWorld): Guards {
   const isBlind = config.response === 'blind'
   // Without feedback, a round counts all of a node's sends at once.
   const missing = Math.ceil((config.k - count) / (isBlind ? config.fanout : 1))
-  const text = `${count} of ${config.k} ${isBlind ? 'sent' : 'knew'}`
-  return { tires: { ...countGuard(count, config.k, 'on next send'), missing, text } }
+  return { tires: { ...countGuard(count, config.k, 'on next send'), missing } }
 }
 
 function listSuspicions(swim: Swim, observer: number, now: Millis): Guards[] {

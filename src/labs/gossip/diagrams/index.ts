@@ -1,3 +1,4 @@
+import { formatCount } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { GossipWorld } from '../model/world.ts'
 import type { GossipParams, params } from '../params/index.ts'
@@ -32,6 +33,11 @@ const rumorOmits = ({ forwards, interest }: GossipParams): readonly string[] => 
   'returns',
   ...(forwards && interest === 'kept' ? ['tires'] : []),
 ]
+
+function rumorLabels({ forwards, interest, k, response }: GossipParams): Readonly<Record<string, string>> {
+  const limit = formatCount(k, response === 'blind' ? 'sends' : 'duplicates')
+  return { tires: forwards && interest === 'counter' ? `stops after<br/>${limit}` : 'stops<br/>spreading' }
+}
 
 const bySwim = ['suspects', 'refutes', 'accuses', 'confirms', 'condemns', 'drops'] as const
 const byHeartbeats = ['quiets', 'expires', 'convicts', 'beats'] as const
@@ -82,6 +88,7 @@ export const diagrams: readonly Diagram<typeof params, GossipWorld>[] = [
     governs: { way: ['hears'], fanout: ['hears', 'knew'], roundPeriod: ['hears'], loss: ['lost'] },
     tab: 'Rumor states',
     highlight: (world, values) => ({ ...rumorHighlight(world, values), guards: rumorGuards(world) }),
+    labels: rumorLabels,
     omits: rumorOmits,
     reserves: ['tires'],
     describeMove: describeRumorMove,

@@ -21,11 +21,7 @@ export function containerGuards({ container, grace }: Replica, config: Container
     const { consecutive, last } = container.workers[kind].check
     const count = (last === 'pass') === (result === 'passed') ? consecutive : 0
     const needed = result === 'passed' ? rule.rise : rule.fall
-    return {
-      ...countGuard(count, needed, 'on next probe'),
-      text: `${count} of ${needed} ${result}`,
-      from: container.state,
-    }
+    return { ...countGuard(count, needed, 'on next probe'), from: container.state }
   }
   switch (container.state) {
     case 'waiting':

@@ -6,6 +6,7 @@ import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { type Check, isStale } from '../../../engines/health/check.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { selectedReplica } from '../model/checks.ts'
+import { getEnabledProbes } from '../model/config.ts'
 import { CHECK_COUNT, checkNames, checkLabels as checkTitles, hostName } from '../model/topology.ts'
 import type { HealthWorld, Replica } from '../model/world.ts'
 import type { HealthParams, params } from '../params/index.ts'
@@ -114,12 +115,13 @@ function checkLabels(params: HealthParams): Readonly<Record<string, string>> {
 const checkOmits = (): readonly string[] => ['exceeds', 'ignores', 'breaksOff', 'forgets']
 
 /** Narrow labels, with which the diagram fits below the picture in a lesson. */
-const containerLabels = (): Readonly<Record<string, string>> => ({
+const containerLabels = (values: HealthParams): Readonly<Record<string, string>> => ({
   starts: 'start',
-  startsUp: 'startup<br/>passed',
-  unreadies: 'not<br/>ready',
-  startupKills: 'startup<br/>failed',
-  livenessKills: 'liveness<br/>failed',
+  startsUp: 'startup<br/>passes',
+  readies: getEnabledProbes(values).readiness ? `readiness<br/>passes ${values.readyRise}×` : 'ready',
+  unreadies: `readiness<br/>fails ${values.readyFall}×`,
+  startupKills: `startup<br/>fails ${values.startupFall}×`,
+  livenessKills: `liveness<br/>fails ${values.liveFall}×`,
 })
 
 /** Hides the edges of disabled probes, and the crash edge until a crash occurs. */
@@ -193,10 +195,6 @@ export const diagrams: readonly Diagram<typeof params, HealthWorld>[] = [
     key: 'container',
     governs: {
       readyReads: ['readies', 'unreadies'],
-      readyFall: ['unreadies'],
-      readyRise: ['readies'],
-      liveFall: ['livenessKills'],
-      startupFall: ['startupKills'],
       grace: ['stops'],
       backOffFirst: ['starts'],
     },

@@ -29,8 +29,9 @@ function bucketHighlight(world: LimiterWorld, settings: LimiterParams, now: Mill
     current: [],
     notes: {
       bucket: `${balance} at ${formatEventTime(stored.last)}${keysText(world, settings, lane)}`,
-      refill: `${formatLevel(present)} now`,
+      refill: `balance ${formatLevel(present)}`,
     },
+    levels: { bucket: stored.tokens / settings.capacity },
   }
 }
 

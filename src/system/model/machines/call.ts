@@ -6,6 +6,9 @@ const result = [...attempt, 'took:ms'] as const
 /** The life of a call on the caller's side, through all of its attempts. */
 export const callMachine = defineMachine({
   title: 'Call',
+  rows: {
+    narrow: ['. following', 'succeeded started failed', '. sending', 'inFlight waiting backoff', '. attemptFailed'],
+  },
   initial: 'started',
   states: {
     started: { label: 'Started', description: 'A request needs a response from the called service.', tone: 'idle' },

@@ -12,6 +12,9 @@ import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { getPartLabels, listSources, plain } from './part-labels.ts'
 import { followRecipe, requestRecipe } from './recipe.ts'
 
+/** How many times longer a search may take on request. */
+const LONG_EFFORT = 20
+
 interface OfferProps {
   readonly lab: AnyLab
   /** The pinned transition, as `diagram.key`. */
@@ -41,7 +44,9 @@ function Offer(
 ) {
   const { target, selection } = props
   const playing = useSession((state) => state.playing)
-  const recipe = useRecipe(target)
+  const [prolonged, prolong] = useState<RecipeTarget>()
+  const recipe = useRecipe(target, prolonged === target ? LONG_EFFORT : 1)
+  const canProlong = recipe?.isCutShort && prolonged !== target
   // A recipe holds for one instant, so a selection pauses the run.
   useEffect(() => {
     if (selection && useSession.getState().playing) pause()
@@ -53,6 +58,11 @@ function Offer(
         {recipe?.kind === 'acts' && describeTarget(props, target)}
         <Emphasis text={recipe?.text ?? status} />
       </p>
+      {canProlong && (
+        <button type="button" className="button" onClick={() => prolong(target)}>
+          Search longer
+        </button>
+      )}
       {!playing && recipe?.kind !== 'none' && (
         <button
           type="button"
@@ -81,13 +91,13 @@ function selectInstant({ frame, playing }: Session): string | undefined {
 }
 
 /** Returns the recipe for the paused instant once it has been found, and never one for another instant or run. */
-function useRecipe(target: RecipeTarget): Recipe | undefined {
+function useRecipe(target: RecipeTarget, effort: number): Recipe | undefined {
   const instant = useSession(selectInstant)
   const scenario = useSession(({ frame }) => frame?.scenario)
-  const question = useMemo(() => instant && scenario && { target }, [target, instant, scenario])
+  const question = useMemo(() => instant && scenario && { target, effort }, [target, effort, instant, scenario])
   const [answer, setAnswer] = useState<{ readonly question: unknown; readonly recipe: Recipe }>()
   useEffect(
-    () => (question ? requestRecipe(question.target, (recipe) => setAnswer({ question, recipe })) : undefined),
+    () => (question ? requestRecipe(question, (recipe) => setAnswer({ question, recipe })) : undefined),
     [question],
   )
   return answer?.question === question ? answer?.recipe : undefined

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../../base/units.ts'
-import type { Position, Recipe, RecipeTarget } from '../../../../worker/protocol.ts'
+import type { Position, Recipe, RecipeQuestion } from '../../../../worker/protocol.ts'
 import { PLAYBACK_SPEEDS, pause, play, setSpeed } from '../../../state/run/playback.ts'
 import { addActs, openScenario, pushUndoStep } from '../../../state/run/run.ts'
 import { sendCommand, steerPlayback } from '../../../state/run/simulation-connection.ts'
@@ -16,11 +16,11 @@ type FoundRecipe = Exclude<Recipe, { kind: 'none' }>
 let searches = 0
 
 /** Searches from the paused run's position. Returns the function that cancels the search. */
-export function requestRecipe(target: RecipeTarget, onFound: (recipe: Recipe) => void): () => void {
+export function requestRecipe(question: RecipeQuestion, onFound: (recipe: Recipe) => void): () => void {
   searches += 1
   const search = searches
   const keepsSettings = getTuning(useSession.getState()) !== undefined
-  const searchOn = (): void => void sendCommand({ kind: 'recipe', search, target, keepsSettings, budget: SLICE })
+  const searchOn = (): void => void sendCommand({ kind: 'recipe', search, ...question, keepsSettings, budget: SLICE })
   searchOn()
   // The command's promise would also wait for an unfinished Why, and then have that one's frame.
   return subscribeToRun(({ frame }, before) => {
