@@ -16,6 +16,7 @@ export function watchPlay(lab: AnyLab, set: ParamValues, ...acts: readonly Plann
     return {
       caption: readCaption(lab, run),
       probe: (name: string) => lab.probes[name]!.read(run.world, run.params as never, run.now),
+      view: (key: string) => lab.views!.find((view) => view.key === key)!.read(run.world, run.params as never, run.now),
       count: (part: string) => run.tally.counts[lab.partRegistry.names.indexOf(part)],
       ending: stops.at(-1),
       parts: stops.flatMap(({ parts }) => parts.map((part) => lab.partRegistry.names[part])),

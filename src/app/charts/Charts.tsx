@@ -157,23 +157,18 @@ function useMarks(
 
 /** The series that each chart draws. They keep their identity until another series appears. */
 function useShownSeries(
-  { detail, beside, keepsZeros, params }: ChartsProps,
+  { detail, beside, keepsZeros, params, selectedBy }: ChartsProps,
   charts: readonly Chart[],
 ): readonly ShownSeries[] {
+  const [own = detail?.samples, other = beside?.samples] = selectedBy ?? []
   const shown = useMemo(
     () =>
       charts.map((chart) =>
         keepsZeros
           ? { own: chart.series }
-          : selectSeries(
-              chart,
-              detail?.samples,
-              beside?.samples,
-              beside?.name,
-              beside?.params && [params, beside.params],
-            ),
+          : selectSeries(chart, own, other, beside?.name, beside?.params && [params, beside.params]),
       ),
-    [charts, detail?.samples, beside?.samples, beside?.name, beside?.params, keepsZeros, params],
+    [charts, own, other, beside?.name, beside?.params, keepsZeros, params],
   )
   return useSameValue(shown)
 }

@@ -62,6 +62,8 @@ export interface ChartsProps {
   readonly only?: readonly string[] | undefined
   /** Also draws the series that have been zero throughout, because a text may point at them. */
   readonly keepsZeros?: boolean | undefined
+  /** The samples of both runs that select the series, so that a replay draws the same ones throughout. */
+  readonly selectedBy?: readonly [own: Samples | undefined, other: Samples | undefined] | undefined
   readonly onCursor: (time: Millis | undefined) => void
   readonly onSeek: (time: Millis) => void
   /** Reports a selected time range, or undefined to follow playback again. */

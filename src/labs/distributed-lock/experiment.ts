@@ -21,5 +21,5 @@ export const experiment: Experiment<typeof params> = {
   conclude: (_, crash) =>
     'A lock lasts only for its TTL, and only the newest token may write: ' +
     `fencing rejected ${formatCount(crash.value('rejected'), 'writes')}, ` +
-    `and a crashed holder’s lock expired after ${formatRoundedDuration(crash.value('orphanTime'))}.`,
+    `and the lock expired ${formatRoundedDuration(crash.value('orphanTime'))} after its holder crashed.`,
 }

@@ -13,6 +13,7 @@ function describeCause(system: LoopViewData, spare: number): string {
   const { capacity, failedAttempts, now, resumeAt, status, timeouts } = system
   if (capacity < 0.95 * NOMINAL_CAPACITY) return 'the queue cuts capacity'
   if (capacity > 1.05 * NOMINAL_CAPACITY) return 'the queue adds capacity'
+  if (status[0] === 'idle') return 'clients throttle'
   // A service that is not steady despite spare capacity needs a reason.
   if (spare > 0 && status[0] !== 'fine')
     return failedAttempts - timeouts > system.answered ? 'returns errors' : 'is recovering'

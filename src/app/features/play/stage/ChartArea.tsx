@@ -67,7 +67,7 @@ export function FittedCharts({ charts, ...rest }: FittedChartsProps) {
 
 interface LiveChartsProps
   extends ChartAreaProps,
-    Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'gauges' | 'keepsZeros' | 'playing'>> {
+    Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'gauges' | 'keepsZeros' | 'playing' | 'selectedBy'>> {
   readonly width: number
   readonly height?: number
 }

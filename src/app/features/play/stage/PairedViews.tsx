@@ -38,6 +38,7 @@ export interface PairedViewsProps {
 /** The pictures of the user's run and the one beside it, what they show, and the mechanism's diagram. */
 export default function PairedViews({ pairing, lab, tab, natural, compact }: PairedViewsProps) {
   const name = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never))
+  const isOff = useSession(({ frame }) => frame?.outcome?.isOff)
   const diagram = useSession(({ frame }) =>
     tab.kind === 'overview' ? findTabDiagram(lab, tab, frame?.params) : undefined,
   )
@@ -48,13 +49,9 @@ export default function PairedViews({ pairing, lab, tab, natural, compact }: Pai
   const style = { '--picture-height': `${height}px` } as React.CSSProperties
   if (name === undefined) return null
   const isTuning = pairing === 'before'
+  const ownTitle = isOff ? 'Your run' : `With ${name}`
   const own = (
-    <Picture
-      lab={lab}
-      tab={tab}
-      compact={compact}
-      title={isTuning ? <RunTitle lab={lab} run="After" /> : `With ${name}`}
-    />
+    <Picture lab={lab} tab={tab} compact={compact} title={isTuning ? <RunTitle lab={lab} run="After" /> : ownTitle} />
   )
   const other = (
     <DisplayedRunContext value={useBaselineRun}>

@@ -1,4 +1,5 @@
 import { EXCERPT_LENGTH } from '../../../state/page/excerpt.ts'
+import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { replayRun } from '../../../state/run/replay.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { type ClipCaption, type ClipPlan, listDelays } from './clip-plan.ts'
@@ -27,6 +28,7 @@ async function film(plan: ClipPlan, onProgress: (share: number) => void, signal:
   const frames: ImageData[] = []
   // Until the last frame, the present closing sentence keeps the room for the one that the clip will have.
   let captions = listCaptions(plan, view)
+  const samples = [useSession.getState().detail?.samples, useBaselineRun.getState().detail?.samples] as const
   let sheet: Sheet | undefined
   view.toggleAttribute('data-recording', true)
   try {
@@ -35,7 +37,7 @@ async function film(plan: ClipPlan, onProgress: (share: number) => void, signal:
       const from = Math.max(0, to - CHART_SPAN * speed)
       useSession.setState({ view: { from, to }, zoomed: true })
       await showAt(times[0]!)
-      sheet = createSheet(view)
+      sheet = createSheet(view, samples)
       sheet.show(captions, 0)
       await waitForLayout([view, sheet.element], signal)
       const camera = await createViewCamera(sheet)

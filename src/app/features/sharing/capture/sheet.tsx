@@ -4,6 +4,7 @@ import { createRoot } from 'react-dom/client'
 import { formatEventTime } from '../../../../base/units.ts'
 import { listFirstCharts } from '../../../../contract/display/first-screen.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
+import type { ChartsProps } from '../../../charts/chart-props.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { LiveCharts } from '../../play/stage/ChartArea.tsx'
@@ -39,7 +40,7 @@ function Captions({ captions, frame }: { readonly captions: readonly ClipCaption
 }
 
 /** Lays out the title and the lab's main chart for a view, unless that already shows a chart. */
-export function createSheet(view: HTMLElement): Sheet {
+export function createSheet(view: HTMLElement, selectedBy?: ChartsProps['selectedBy']): Sheet {
   const { frame: start, lab, sentence } = useSession.getState()
   if (!lab || !start) throw new Error('the run has not started')
   const only = view.querySelector('.charts')
@@ -62,7 +63,14 @@ export function createSheet(view: HTMLElement): Sheet {
             {only.length > 0 && (
               <div style={{ width: chartWidth, minHeight: CHART_HEIGHT }}>
                 {/* A paused chart is redrawn for every frame, however fast the frames follow each other. */}
-                <LiveCharts lab={lab} only={only} width={chartWidth} height={CHART_HEIGHT} playing={false} />
+                <LiveCharts
+                  lab={lab}
+                  only={only}
+                  width={chartWidth}
+                  height={CHART_HEIGHT}
+                  playing={false}
+                  selectedBy={selectedBy}
+                />
               </div>
             )}
             {captions.length > 0 && <Captions captions={captions} frame={frame} />}
