@@ -11,8 +11,8 @@ export const play: Playground<typeof params, ShaperWorld> = {
     values.scheduler === 'fifo' && values.calls > 0
       ? {
           text: 'All traffic shares one queue, so nothing protects the calls.',
-          label: 'Use fair queueing',
-          set: { scheduler: 'fqCodel' },
+          label: 'Use strict priority',
+          set: { scheduler: 'priority' },
         }
       : undefined,
   sendOne: { act: 'sendOne', noun: 'packet', stops: ({ tracked }) => tracked.stops },
