@@ -1,5 +1,5 @@
 import { capitalize } from '../base/units.ts'
-import { describeAct, formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
+import { describeAct, findButtonLabel, formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
 import { describeHit, describeInterception, type Interception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param, ParamValue } from '../contract/param.ts'
@@ -48,12 +48,8 @@ function describeUses(source: ActionSource, uses: ControlUses, isOwn: boolean): 
   const last = history.acts[uses.at(-1)!]!
   const act = lab.acts[last.do ?? '']
   if (!act) return describeSettings(source, uses)
-  const hasDefaults = Object.entries(last.with ?? {}).every(([name, value]) => value === act.args?.[name]?.default)
-  // A label describes the default arguments. Those of a picture's act are codes.
-  const name =
-    (hasDefaults && !last.set) || act.isPictureOnly
-      ? qualifiedLabel(act)
-      : describeAct(lab, last, paramsAfter(lab, history, uses.at(-1)!))
+  const params = paramsAfter(lab, history, uses.at(-1)!)
+  const name = findButtonLabel(lab, last, act.targetArgs?.(params as never)) ?? describeAct(lab, last, params)
   return `${isOwn ? 'pressed' : 'triggered'} “${name}”${uses.length > 1 ? ` ${uses.length} times` : ''}`
 }
 

@@ -27,6 +27,8 @@ const COMPARABLE = 0.75
 /** A fix must save this share of the harm around the question, and this share of all harm so far. */
 const MIN_SAVED = 0.25
 const MIN_SAVED_SO_FAR = 0.05
+/** A second cause must have added this share of the amount that is told. */
+const MIN_ADDED = 0.25
 
 /** What replays have confirmed about an effect. */
 export interface Causes {
@@ -34,15 +36,19 @@ export interface Causes {
   readonly controls: readonly ControlUses[]
   readonly cause?: Cause | undefined
   /** The key of the measure by which these were weighed. */
-  readonly figure?: string
+  readonly figure?: string | undefined
   /** How much worse the run has done so far than without the controls. */
   readonly harm?: Difference | undefined
   /** The latest gesture, if it helped or took back a cause: what it has saved so far, and then its price, if any. */
   readonly fix?: { readonly uses: ControlUses; readonly differences: readonly Difference[] } | undefined
-  /** A fault whose harm the load outweighs, and the harm that it does alone. */
-  readonly masked?: { readonly uses: ControlUses; readonly harm: Difference } | undefined
-  /** Why no action is named, if that is known. */
-  readonly absence?: 'tooFarBack' | 'harmless' | undefined
+  /** A further control with harm of its own, in this run or in a replay that has it alone. */
+  readonly second?: { readonly uses: ControlUses; readonly harm: Difference; readonly isAlone: boolean } | undefined
+  /** Set if the load is the only one of the controls. */
+  readonly blamesLoad?: boolean
+  /** All controls, if together they have done no clear harm. */
+  readonly harmless?: readonly ControlUses[] | undefined
+  /** Set if nothing is named, and some actions could not be tested. */
+  readonly isTooFarBack?: boolean
 }
 
 /** The replays for one question, and what they test. */
@@ -62,6 +68,18 @@ const allBut = (controls: readonly ControlUses[], kept?: ControlUses): Removal =
   acts: controls.filter((uses) => uses !== kept).flat(),
 })
 
+/** Says which of Play's controls an act used. Any other setting or button is `other`. */
+function roleOf({ history, lab }: Inspected, [act = -1]: ControlUses): 'load' | 'dial' | 'fault' | 'end' | 'other' {
+  const { do: button = '', set = {} } = history.acts[act] ?? {}
+  if (lab.dials[0] in set) return 'load'
+  if (lab.dials[1] in set) return 'dial'
+  if (listButtons(lab).some(([fault]) => fault === button)) return 'fault'
+  return listButtons(lab).some(([, end]) => end === button) ? 'end' : 'other'
+}
+
+const hasActed = ({ actual, without }: Trial, acts: ControlUses): boolean =>
+  JSON.stringify(without({ acts })?.total) !== JSON.stringify(actual.total)
+
 function isBlamed({ history, run }: Inspected, blame: Blame, act: number): boolean {
   if ('act' in blame) return blame.act === history.acts[act]?.do
   const set = run.acts[act]?.set as ParamValues | undefined
@@ -71,8 +89,8 @@ function isBlamed({ history, run }: Inspected, blame: Blame, act: number): boole
 const blamesControl = (inspected: Inspected, cause: Cause, uses: ControlUses): boolean =>
   cause.blames.some((blame) => uses.some((act) => isBlamed(inspected, blame, act)))
 
-const preferRecorded = (trial: Trial, controls: readonly ControlUses[]): readonly ControlUses[] =>
-  prefer(controls, (uses) => trial.suspects.some((cause) => blamesControl(trial, cause, uses)))
+const isRecorded = (trial: Trial) => (uses: ControlUses) =>
+  trial.suspects.some((cause) => blamesControl(trial, cause, uses))
 
 /** Adds what a replay must leave out to remove a cause. Returns undefined if the run has nothing that it blames. */
 function toSuspect(inspected: Inspected, cause: Cause, applied: readonly number[]): (Cause & Removal) | undefined {
@@ -92,6 +110,7 @@ function weighControls(trial: Trial, measure: Measure): readonly ControlUses[] {
   const { actual, controls, without } = trial
   const undisturbed = without(allBut(controls))
   const removedBy = (acts: ControlUses): number => findRemovedShare(measure, actual, without({ acts }))
+  if (trial.isOver && removedBy(controls.flat()) <= 0) return []
   const ranked = controls.toSorted((a, b) => removedBy(b) - removedBy(a))
   const necessary = ranked.filter((uses) => removedBy(uses) >= measure.needed)
   if (necessary.length > 0 || removedBy(controls.flat()) < measure.needed) return necessary
@@ -102,8 +121,8 @@ function weighControls(trial: Trial, measure: Measure): readonly ControlUses[] {
     )
   })
   // If either would suffice, one that changed no figure has not acted, and the recorded reasons decide between the rest.
-  const active = prefer(sufficient, (acts) => JSON.stringify(without({ acts })?.total) !== JSON.stringify(actual.total))
-  return trial.isOver && trial.suspects.length === 0 ? active.slice(0, 1) : preferRecorded(trial, active)
+  const active = prefer(sufficient, (uses) => hasActed(trial, uses))
+  return trial.isOver && trial.suspects.length === 0 ? active.slice(0, 1) : prefer(active, isRecorded(trial))
 }
 
 /** Lists the controls that brought about an event which is no part of normal operation, whatever then multiplied its harm. */
@@ -113,9 +132,10 @@ function findTriggers(trial: Trial): readonly ControlUses[] {
   const neverHasEvent = (removal: Removal): boolean => lacksEvent(removal, 'total') && lacksEvent(removal, 'around')
   if (!actual.recent[OCCURRENCES] || !neverHasEvent(allBut(controls))) return []
   const necessary = controls.filter((acts) => lacksEvent({ acts }, 'total'))
-  const sufficient = necessary.filter((uses) => !neverHasEvent(allBut(controls, uses)))
+  const candidates = necessary.length === 0 && trial.isOver ? controls.filter(isRecorded(trial)) : necessary
+  const sufficient = candidates.filter((uses) => !neverHasEvent(allBut(controls, uses)))
   const joint = necessary.filter((acts) => neverHasEvent({ acts }))
-  return sufficient.length > 0 ? sufficient : preferRecorded(trial, joint)
+  return sufficient.length > 0 ? sufficient : prefer(joint, isRecorded(trial))
 }
 
 /** Selects the first recorded cause that blames one of these controls, or else weighs about as much as any. */
@@ -138,8 +158,13 @@ function findCauses(trial: Trial, measures: readonly Measure[]): Causes {
     const acts = controls.flat()
     const hasAmount = measure.key !== OCCURRENCES && controls.every((uses) => weighed.includes(uses))
     const other = hasAmount && Math.min(...acts) >= trial.firstAct && trial.without({ acts })
-    const [harm] = other ? compare([[measure.key, measure.figure]], trial.actual.total, other.total) : []
-    return { controls, cause, figure: measure.key, harm }
+    const differences = other ? compare(listFigures(trial.lab), trial.actual.total, other.total) : []
+    // What callers suffered says more than the internal figure that decided.
+    const suffered = differences.find((each) => isHarm(each.figure) && !each.isBetter && !isHarm(measure.figure))
+    const harm = suffered ?? differences.find(({ key }) => key === measure.key)
+    const figure = isAboutEvent && !hasAmount ? OCCURRENCES : measure.key
+    // A caption of trouble gives its own amount.
+    return { controls, cause, figure, harm: cause && !trial.isOver ? undefined : harm }
   }
   const cause = trial.suspects.find((each) => blamesControl(trial, each, triggers.flat()))
   return { controls: triggers, cause, figure: OCCURRENCES }
@@ -163,15 +188,15 @@ function measureGain(figures: readonly NamedFigure[], { around, total }: Amounts
 
 /** Tells the latest gesture apart from the causes, if it helped or ended one. A new fault is never a fix. */
 function addFix(trial: Trial, found: Causes, uses: ControlUses): Causes {
-  const { actual, controls, firstAct, history, isOver, lab, without } = trial
+  const { actual, controls, firstAct, isOver, lab, without } = trial
   const [first = -1] = uses
-  const { do: button = '', set = {} } = history.acts[first] ?? {}
+  const role = roleOf(trial, uses)
   const unfixed = without({ acts: uses })
   const earlier = found.controls.map((each) => each.filter((act) => act < first)).filter((each) => each.length > 0)
   const isCause = !isOver && earlier.length < found.controls.length
-  if (!unfixed || first < firstAct || isCause || listButtons(lab).some(([fault]) => fault === button)) return found
-  // A fault's slider can also save messages or instances, and that is no help while callers suffer.
-  const countsAll = isOver && (controls.at(-1)?.[0] !== first || !lab.dials.some((name) => name in set))
+  if (!unfixed || first < firstAct || isCause || role === 'fault') return found
+  // Saved messages or instances explain the present only if all is calm, and the gesture took back an earlier one.
+  const countsAll = isOver && (controls.at(-1)?.[0] !== first || role === 'end')
   const figures = listFigures(lab).filter(([, figure]) => countsAll || isHarm(figure))
   const fix = { uses, differences: measureGain(figures, actual, unfixed) }
   const [gain] = fix.differences
@@ -182,28 +207,54 @@ function addFix(trial: Trial, found: Causes, uses: ControlUses): Causes {
   const { cause, harm } = found
   const addsNoHarm = harm && !cause && isHarm(harm.figure) && (unfixed.total[harm.key] ?? 0) >= harm.own
   const isTakenBack = addsNoHarm && found.controls.some((each) => each.indexOf(first) > 0)
-  const endsFault = earlier.length > 0 && listButtons(lab).some(([, end]) => end === button)
-  return isTakenBack || endsFault ? { ...found, controls: earlier, fix: { uses, differences: [] } } : found
+  const hasEnded = isTakenBack || (earlier.length > 0 && role === 'end')
+  return hasEnded ? { ...found, controls: earlier, fix: { uses, differences: [] } } : found
 }
 
-/** If only the load is blamed, finds the latest fault that would be doing clear harm without any other action. */
-function findMaskedFault(trial: Trial, found: Causes, measures: readonly Measure[]): Causes['masked'] {
-  const { controls, history, isOver, lab, without } = trial
-  const [load, faultDial] = lab.dials
-  const moves = (dial: string, [act = -1]: ControlUses): boolean => dial in (history.acts[act]?.set ?? {})
-  const isFault = (uses: ControlUses): boolean =>
-    moves(faultDial, uses) || listButtons(lab).some(([button]) => button === history.acts[uses[0]!]?.do)
-  const measure = measures.find(({ figure, key }) => key === found.figure && key !== OCCURRENCES && isHarm(figure))
+/**
+ * Tests whether a control is necessary or sufficient for most of what the actions added to a harm. Load multiplies any
+ * harm, so it must suffice, and a fault beside it counts however small its share.
+ */
+function weighSecondCause(trial: Trial, found: Causes, figure: NamedFigure, uses: ControlUses): Causes['second'] {
+  const { actual, controls, isOver, without } = trial
+  const role = roleOf(trial, uses)
+  const isMasked = found.blamesLoad && figure[0] === found.figure && role !== 'other'
+  if (role === 'end' || !(isMasked || hasActed(trial, uses))) return undefined
+  const findHarm = (period: keyof Amounts, run?: Amounts, other?: Amounts): Difference | undefined =>
+    run && other && compare([figure], run[period], other[period]).find(({ isBetter }) => !isBetter)
+  const findAdded = (run?: Amounts, other?: Amounts) => findHarm(isOver ? 'total' : 'around', run, other)?.gap ?? NaN
   const undisturbed = without(allBut(controls))
-  const blamesOnlyLoad = found.controls.length === 1 && moves(load, found.controls[0]!)
-  if (isOver || found.fix || !blamesOnlyLoad || !measure || !undisturbed) return undefined
-  for (const uses of controls.filter((each) => isFault(each) && !moves(load, each)).reverse()) {
-    const alone = without(allBut(controls, uses))
-    if (!alone || findRemovedShare(measure, alone, undisturbed) < MAJORITY) continue
-    const [harm] = compare([[measure.key, measure.figure]], alone.total, undisturbed.total)
-    if (harm && !harm.isBetter) return { uses, harm }
+  for (const isAlone of role === 'load' ? [true] : [false, true]) {
+    const runs = isAlone ? [without(allBut(controls, uses)), undisturbed] : [actual, without({ acts: uses })]
+    const harm = findHarm('total', ...runs)
+    const share = findAdded(...runs) / findAdded(actual, undisturbed)
+    // A replay with far more harm than this run does not explain it.
+    const explainsRun = (share > MAJORITY || (isAlone && isMasked)) && share <= 1 / MAJORITY
+    if (harm && explainsRun && harm.gap >= MIN_ADDED * harm.own) return { uses, harm, isAlone }
   }
   return undefined
+}
+
+/** Finds the unnamed control with the most important harm. If a calm caption has no other cause, a small harm counts. */
+function findSecondCause(trial: Trial, found: Causes, measures: readonly Measure[]): Causes['second'] {
+  const unnamed = trial.controls.filter((uses) => !found.controls.includes(uses)).reverse()
+  const leniency = trial.isOver && found.controls.length === 0 ? { margin: 1 } : {}
+  return measures
+    .filter(({ figure, key }) => key !== OCCURRENCES && isHarm(figure))
+    .flatMap(({ figure, key }) =>
+      unnamed.map((uses) => weighSecondCause(trial, found, [key, { ...figure, ...leniency }], uses)),
+    )
+    .find((second) => second !== undefined)
+}
+
+/** Harm within a figure's margin names no cause, but if most of it came with the actions, it does not clear them either. */
+function isHarmless({ actual, controls, isOver, lab, without }: Trial, measures: readonly Measure[]): boolean {
+  const undisturbed = without(allBut(controls))
+  if (!isOver || !lab.play || !undisturbed || controls.length === 0) return false
+  const isInDoubt = ({ figure, key }: Measure): boolean =>
+    isHarm(figure) && (undisturbed.total[key] ?? 0) < (1 - MAJORITY) * (actual.total[key] ?? 0)
+  const isWorse = (each: Measure): boolean => !each.figure.isInternal && findRemovedShare(each, actual, undisturbed) > 0
+  return !measures.some(isInDoubt) && !measures.some(isWorse)
 }
 
 /** Tests the user's actions and an account's causes, by replaying the run without each. */
@@ -228,19 +279,10 @@ export function* testCauses(
   const trial = { ...inspected, ...replays, actual, controls, suspects, isOver }
   const measures = listMeasures(lab, effect, actual)
   const tested = findCauses(trial, measures)
-  const found = addFix(trial, { ...tested, cause: tested.cause ?? untested }, latest)
-  const testsAll = all.length === controls.length && replays.firstAct === 0
-  if (found.cause || found.fix || found.controls.length > 0)
-    return testsAll ? { ...found, masked: findMaskedFault(trial, found, measures) } : found
-  if (!testsAll) return { ...found, absence: 'tooFarBack' }
-  const undisturbed = replays.without(allBut(controls))
-  if (!isOver || !lab.play || !undisturbed || all.length === 0) return found
-  // Harm within a figure's margin names no cause, but if most of it came with the actions, it does not clear them either.
-  const isInDoubt = ([key, figure]: NamedFigure): boolean =>
-    isHarm(figure) && (undisturbed.total[key] ?? 0) < (1 - MAJORITY) * (actual.total[key] ?? 0)
-  if (listFigures(lab).some(isInDoubt)) return found
-  const isHarmless = measures.every(
-    (each) => each.figure.isInternal || !(findRemovedShare(each, actual, undisturbed) > 0),
-  )
-  return isHarmless ? { ...found, absence: 'harmless' } : found
+  const blamesLoad = tested.controls.length === 1 && roleOf(trial, tested.controls.flat()) === 'load'
+  const found = addFix(trial, { ...tested, blamesLoad, cause: tested.cause ?? untested }, latest)
+  const namesNothing = !found.cause && !found.fix && found.controls.length === 0
+  if (all.length > controls.length || replays.firstAct > 0) return { ...found, isTooFarBack: namesNothing }
+  if (namesNothing && isHarmless(trial, measures)) return { ...found, harmless: controls }
+  return found.fix ? found : { ...found, second: findSecondCause(trial, found, measures) }
 }

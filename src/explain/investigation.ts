@@ -79,7 +79,7 @@ export function* investigate(
   const causes =
     tested.controls.length > 0 || tested.fix || direct.length === 0
       ? tested
-      : { ...tested, controls: direct, absence: undefined }
+      : { controls: direct, cause: tested.cause, figure: tested.figure }
   return { journal, replayed, taken, occurrence, explanations, account, causes }
 }
 

@@ -5,8 +5,8 @@ import { playSpeedOf } from '../contract/play.ts'
 import type { Numbers } from '../contract/run-state.ts'
 import type { Budget } from '../sim/budget.ts'
 import type { Intervention, Position } from '../sim/model.ts'
-import type { Simulation } from '../sim/simulation.ts'
-import type { Timeline } from '../sim/timeline.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
+import type { AnyTimeline } from '../sim/timeline.ts'
 import { type ActHistory, countActs } from './act-history.ts'
 import { type Amounts, type Effect, OCCURRENCES, readFigures } from './effect.ts'
 import { copyAt } from './transition-search.ts'
@@ -18,13 +18,12 @@ const SHORT_RUN = 20_000
 /** Any change reshuffles chance events, so an effect is measured from this much playback before it to this much after. */
 const PERIOD = { before: 3000, after: 6000 }
 
-type AnySimulation = Simulation<unknown, unknown, unknown>
 type Plan = readonly Intervention<unknown, unknown>[]
 
 /** The run that a question is about. */
 export interface Inspected {
   readonly lab: AnyLab
-  readonly run: Timeline<unknown, unknown, unknown>
+  readonly run: AnyTimeline
   readonly history: ActHistory
   readonly budget: Budget
 }

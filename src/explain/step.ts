@@ -2,7 +2,7 @@ import { formatNumber } from '../base/units.ts'
 import { formatReason, valuesByName } from '../contract/display/text.ts'
 import type { AnyLab, Diagram } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
-import { formatStepTitle, type MoveDetails, type Step } from '../contract/step.ts'
+import { formatStepResult, formatStepTitle, type MoveDetails, type Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { Flow } from '../machine/flow.ts'
 import { isNestedTransition, type Machine, topLevelState } from '../machine/machine.ts'
@@ -10,16 +10,13 @@ import type { Drawable } from '../machine/part.ts'
 import type { Sequence } from '../machine/sequence.ts'
 import type { Budget } from '../sim/budget.ts'
 import { deepCopy } from '../sim/copy.ts'
-import type { Simulation } from '../sim/simulation.ts'
-import type { Timeline } from '../sim/timeline.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
+import type { AnyTimeline } from '../sim/timeline.ts'
 import type { StepParts } from './step-parts.ts'
 import { locate } from './unlogged.ts'
 
 /** How many events before its end a flowchart's path may begin. */
 const PATH_LOOKBACK_EVENTS = 5000
-
-type AnySimulation = Simulation<unknown, unknown, unknown>
-type AnyTimeline = Timeline<unknown, unknown, unknown>
 
 /** One occurrence of a part. */
 export interface Taken {
@@ -95,11 +92,7 @@ export function* describeStep(
     (move) => move === main || !lab.partRegistry.texts[move.part]!.quiet || leavesState(drawable, move.key),
   )!
   const reason = [...new Set([main.reason, last.reason])].join(' ')
-  const route =
-    drawable.kind === 'machine'
-      ? traceStates(lab, drawable as Machine, own, replayed, parts.diagram?.compact ?? false)
-      : traceArrow(drawable as Flow | Sequence, main.key)
-  return { ...toStep(lab, main, replayed), ...route, reason }
+  return { ...toStep(lab, main, replayed), ...trace(lab, own, main, replayed, parts.diagram?.compact), reason }
 }
 
 function leavesState(drawable: Drawable, key: string): boolean {
@@ -118,13 +111,11 @@ export function tellMove(lab: AnyLab, taken: Taken, replayed: Replayed): ToldMov
   const move = describeMove(lab, taken, replayed)
   const drawable: Drawable = lab.partRegistry.diagrams[move.diagram]
   const step = toStep(lab, move, replayed)
-  const tell = (route: Pick<Step, 'states'>): ToldMove => ({
-    title: formatStepTitle({ ...step, ...route }),
-    reason: move.reason,
-  })
-  if (drawable.kind === 'machine') return tell(traceStates(lab, drawable as Machine, [move], replayed, false))
-  if (drawable.kind === 'flow') return tell(titlePath(drawable as Flow, move.key, step.actor, taken.numbers[0]!))
-  return tell(traceArrow(drawable as Sequence, move.key))
+  if (drawable.kind === 'flow') {
+    const path = titlePath(drawable as Flow, move.key, step.actor, taken.numbers[0]!)
+    return { title: `${path.actor} reached “${formatStepResult(path)}”`, reason: move.reason }
+  }
+  return { title: formatStepTitle({ ...step, ...trace(lab, [move], move, replayed) }), reason: move.reason }
 }
 
 /** Names a flowchart's subject, and the node that its last edge leads to. */
@@ -197,8 +188,17 @@ function traceStates(
   return { arrows, states: states.filter((label, index) => label !== states[index - 1]) }
 }
 
-/** Names the two ends of a message or a single edge. */
-function traceArrow(drawable: Flow | Sequence, key: string): Route {
+/** Follows an actor's moves through a state machine, or else names the two ends of its main message or edge. */
+function trace(
+  lab: AnyLab,
+  moves: readonly DescribedMove[],
+  main: DescribedMove,
+  run: Replayed,
+  compact = false,
+): Route {
+  const { diagram, key } = main
+  const drawable: Machine | Flow | Sequence = lab.partRegistry.diagrams[diagram]
+  if (drawable.kind === 'machine') return traceStates(lab, drawable, moves, run, compact)
   const [{ from, to }, ends] =
     drawable.kind === 'flow' ? [drawable.edges[key]!, drawable.nodes] : [drawable.messages[key]!, drawable.participants]
   return { arrows: [{ key }], states: [...new Set([from, to])].map((end) => plain(ends[end]!.label)) }

@@ -1,8 +1,8 @@
 import type { Millis } from '../base/units.ts'
 import type { Budget } from '../sim/budget.ts'
 import type { Observer, Position } from '../sim/model.ts'
-import type { Simulation } from '../sim/simulation.ts'
-import type { Timeline } from '../sim/timeline.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
+import type { AnyTimeline } from '../sim/timeline.ts'
 import type { StepParts } from './step-parts.ts'
 
 /** The search for the next step ends after this much virtual time. */
@@ -14,9 +14,6 @@ const STEADY_EVENTS = 40_000
 const STEADY_TIME: Millis = 300_000
 /** Going back, repeats are passed over for at most this many events. */
 const MAX_LOOKBACK_EVENTS = 30_000
-
-type AnyTimeline = Timeline<unknown, unknown, unknown>
-type AnySimulation = Simulation<unknown, unknown, unknown>
 
 /** Searches run on a copy of the simulation, so they never move the run. They yield their progress from 0 to 1. */
 type Search<Result> = Generator<number, Result>

@@ -16,10 +16,7 @@ import { listRunMoments, type RecordedRun, toActionSource } from './moment-searc
 import { type ToldMove, tellMove } from './step.ts'
 import type { Moment, WhyExplanation } from './types.ts'
 
-const ABSENCES = {
-  tooFarBack: 'Earlier actions are too far back to test whether they caused this.',
-  harmless: 'No action has done clear harm so far.',
-}
+const TOO_FAR_BACK = 'Earlier actions are too far back to test whether they caused this.'
 const MAX_SENTENCES = 3
 const MAX_WORDS = 65
 
@@ -57,25 +54,29 @@ function toQuestion({ lab, run }: RecordedRun, { event, moment, part, step }: Wh
 }
 
 /** Tells the actions that did harm and the one that helped, each with the difference that its replay measured. */
-function tellActions(source: ActionSource, { cause, controls, fix, harm, masked }: Causes, params: ParamValues) {
+function tellActions(source: ActionSource, { controls, fix, harm, harmless, second }: Causes, params: ParamValues) {
   function tell(named: Causes['controls'], differences: readonly Difference[], link = 'as a result'): string {
     const sentence = describeActions(source, named)
     const clauses = differences.map((each) => describeDifference(source.lab, each, params))
     return clauses.length > 0 ? `${sentence.slice(0, -1)}, and ${link} ${clauses.join(', but ')}.` : sentence
   }
-  const harmful = controls.length > 0 ? tell(controls, harm && !harm.isBetter && !cause ? [harm] : []) : undefined
-  const helpful = fix && tell([fix.uses], fix.differences)
+  const harmful = controls.length > 0 ? tell(controls, harm && !harm.isBetter ? [harm] : []) : undefined
+  const follow = (link: string, sentence: string): string =>
+    harmful ? sentence.replace(/^./, (first) => `${link}, ${first.toLowerCase()}`) : sentence
+  const alone = second?.isAlone ? 'in a replay of that alone' : undefined
   return {
     harmful,
-    masked: masked && tell([masked.uses], [masked.harm], 'in a replay with only that fault'),
-    helpful: harmful ? helpful?.replace(/^./, (first) => `Later, ${first.toLowerCase()}`) : helpful,
+    second: second && follow('Also', tell([second.uses], [second.harm], alone)),
+    helpful: fix && follow('Later', tell([fix.uses], fix.differences)),
+    harmless: harmless && `${tell(harmless, []).slice(0, -1)}, which has done no clear harm so far.`,
   }
 }
 
-/** Tells how the latest trouble ended, if it has. */
-function tellRecovery(moments: readonly Moment[], now: Millis): string | undefined {
+/** Tells how the latest trouble ended, if it has. An end before the fix would read as its result. */
+function tellRecovery(moments: readonly Moment[], fixedAt: Millis, now: Millis): string | undefined {
   const past = moments.filter(({ position }) => position.time <= now)
-  const findEndAfter = (index: number) => past.slice(index).find(({ tone }) => tone === 'fine')
+  const findEndAfter = (index: number) =>
+    past.slice(index).find(({ position, tone }) => tone === 'fine' && position.time >= fixedAt)
   const trouble = past.findLastIndex(({ kind, tone }) => kind !== 'action' && tone !== 'fine')
   if (trouble < 0) return undefined
   // Harm can be counted after the event that ended it, as when calls time out.
@@ -83,12 +84,20 @@ function tellRecovery(moments: readonly Moment[], now: Millis): string | undefin
   return end && `${(end.firstText ?? end.text).slice(0, -1)}, at ${formatEventTime(end.position.time)}.`
 }
 
-const isTooLong = (sentences: readonly string[]): boolean => sentences.join(' ').split(' ').length > MAX_WORDS
+type Sentences = readonly (string | undefined)[]
 
-/** Tells the way from the user's actions to the present. The cause gives way if it is too long, and then the rule. */
+/** Leaves out the optional sentences, in their order, until the rest is short enough. */
+function shorten(sentences: Sentences, optional: Sentences): readonly string[] {
+  const kept = new Set(sentences.filter((text) => text !== undefined))
+  for (const text of optional)
+    if (text && (kept.size > MAX_SENTENCES || [...kept].join(' ').split(' ').length > MAX_WORDS)) kept.delete(text)
+  return [...kept]
+}
+
+/** Tells the way from the user's actions to the present. */
 function tellAccount(
-  { account, causes: { absence, cause, fix } }: Finding,
-  { harmful, helpful, masked }: ReturnType<typeof tellActions>,
+  { account, causes: { blamesLoad, cause, fix, isTooFarBack } }: Finding,
+  { harmful, harmless, helpful, second }: ReturnType<typeof tellActions>,
   move: ToldMove | undefined,
   isStep: boolean,
   recovery: string | undefined,
@@ -97,17 +106,17 @@ function tellAccount(
   const needsTitle = !account?.causes && (harmful !== undefined || !isStep)
   const rule = account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
   const link = cause?.text ?? (account?.present ? undefined : recovery)
-  if (masked && !account?.present) {
-    const both = (link ? [harmful, link, masked] : [harmful, masked, rule]).filter((text) => text !== undefined)
-    const fitting = isTooLong(both) ? both.filter((text) => text !== rule) : both
-    if (!isTooLong(fitting)) return fitting
-  }
   const ending = fix?.differences.length === 0 ? (account?.present ?? helpful) : (helpful ?? account?.present)
-  const told = harmful || cause ? [harmful, link, rule, ending] : [helpful, link, rule, account?.present]
-  const all = [...new Set(told)].filter((text) => text !== undefined)
-  if (all.length < MAX_SENTENCES) return absence ? [...all, ABSENCES[absence]] : all
-  const sentences = all.length > MAX_SENTENCES ? all.filter((text) => text !== link) : all
-  return isTooLong(sentences) ? sentences.filter((text) => text !== rule) : sentences
+  const notice = isTooFarBack ? TOO_FAR_BACK : undefined
+  if (!harmful && !cause)
+    return shorten([helpful ?? second ?? harmless, link, rule, account?.present, notice], [notice, link, harmless])
+  // A fault's name and the lab's rule imply the cause. A rise in load does not say which limit it exceeded.
+  const needsCause = cause && (blamesLoad || !account?.rule) && (second || (helpful && ending === helpful))
+  const [lesser, greater] = needsCause ? [rule, link] : [link, rule]
+  return shorten(
+    [harmful, link, rule, second, ending],
+    [lesser, ending && second, (ending ?? second) && greater, second],
+  )
 }
 
 /** Returns the guard, evidence and recorded causes of the finding's event. */
@@ -155,7 +164,8 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const actions = tellActions(toActionSource(recorded, query.scheduled), causes, params)
   // A caption whose event is a moment reports the recovery itself.
   const isRoutine = caption && isCalm(caption) && context?.moments.every((moment) => !part || moment.part !== part)
-  const recovery = context && isRoutine ? tellRecovery(context.moments, context.subject.time) : undefined
+  const fixedAt = recorded.history.acts[causes.fix?.uses[0] ?? -1]?.at ?? 0
+  const recovery = context && isRoutine ? tellRecovery(context.moments, fixedAt, context.subject.time) : undefined
   const sentences = tellAccount(finding, actions, move, step !== undefined, recovery)
   const answer = {
     ...context,

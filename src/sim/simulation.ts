@@ -334,3 +334,6 @@ export class Simulation<Params, World, Event, Stream extends string = string>
     this.#samples.rewind(this.now)
   }
 }
+
+/** A run of any model. */
+export type AnySimulation = Simulation<unknown, unknown, unknown>

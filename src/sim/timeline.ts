@@ -232,3 +232,6 @@ function ownBytes(
     (waiting === 0 ? 0 : (estimateBytes(queue.events) * newEvents) / waiting)
   )
 }
+
+/** A seekable run of any model. */
+export type AnyTimeline = Timeline<unknown, unknown, unknown>

@@ -15,6 +15,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --playback checkout [route…]
        npm run bench -- --tuning [lab…]
        npm run bench -- --recipes [lab…]
+       npm run bench -- --why seed
        npm run bench -- --soak [minutes]
        npm run bench -- --symptoms [symptom…]
        npm run bench -- --loading [route…]
@@ -45,6 +46,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
   --tuning  the time to a trade-off curve and to a slider's replay, and the frame rate with both runs
   --recipes the time from selecting each Overview arrow to its recipe
+  --why     Why's answers after 100 drawn pairs of actions, each beside its replays, for a reader to label
   --soak    the heaps of the page and its workers after a collection, over ten minutes at top speed with both runs and Why
   --symptoms the time to a verdict on the page of each symptom, or of those named
   --answers the time to check 30 complete backups, with one job and one per core, or with these numbers of jobs
@@ -107,6 +109,7 @@ const { values, positionals } = parseArgs({
     loading: { type: 'boolean', default: false },
     tuning: { type: 'boolean', default: false },
     recipes: { type: 'boolean', default: false },
+    why: { type: 'string' },
     soak: { type: 'boolean', default: false },
     graph: { type: 'boolean', default: false },
     sweep: { type: 'boolean', default: false },
@@ -152,6 +155,7 @@ if (values.measure !== undefined) {
   await (await import('./playback.ts')).reportPlayback(values.playback, Number(values.rounds ?? 3), positionals)
 } else if (values.tuning) await (await import('./tuning.ts')).reportTuning(positionals)
 else if (values.recipes) await (await import('./recipes.ts')).reportRecipes(positionals)
+else if (values.why) await (await import('./why.ts')).reportWhy(Number(values.why))
 else if (values.soak) await (await import('./soak.ts')).reportSoak(positionals)
 else if (values.symptoms) {
   await (await import('./symptoms.ts')).reportSymptoms(Number(values.rounds ?? (values.quick ? 3 : 5)), positionals)

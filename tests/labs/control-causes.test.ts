@@ -25,7 +25,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?seed=2526&liveReads=none&acts=7000:hungShare=0.8;11800:readyFall=3&at=16800',
     { why: /hung/, never: /liveness/ },
   ],
-  ['oscillation', 'play?seed=6578&acts=33000:more();62000:usual&at=84500', { why: /settled/, never: /No action/ }],
+  ['oscillation', 'play?seed=6578&acts=33000:more();62000:usual&at=84500', { why: /settled/, never: /no clear harm/ }],
   ['autoscaling', 'play?acts=50000:rate=1500;62000:cooldownUp=120000&at=150000', { why: /cooldown of 2 min/ }],
   ['autoscaling', 'play?acts=50000:heavier=3&at=54000', { why: /480\/s against a capacity of 250\/s/ }],
   [

@@ -121,12 +121,12 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'cascading-timeouts',
     'play?seed=3494&acts=7300:stop;11100:arrivalRate=223.9&at=19600',
-    { why: /Arrival rate.*Stop C.*only that fault.* 25 instead of 1\./ },
+    { why: /Arrival rate.*Stop C.*that alone.* 25 instead of 1\./ },
   ],
   [
     'health-checks',
     'play?seed=5709&liveReads=critical&acts=5200:arrivalRate=230;11400:hungShare=0.8&at=14400',
-    { why: /Request rate.*Hung pods.*only that fault.* was 13\./ },
+    { why: /Request rate.*Hung pods.*that alone.* was 13\./ },
   ],
   // A second fault is no fix, although it spares some timeouts.
   [
@@ -153,7 +153,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?readyReads=none&acts=5800:hang&at=27800',
     { why: /Hang a process”, and as a result.*became ready/ },
   ],
-  ['hierarchical-control', 'play?way=own&acts=4700:loss=0.8&at=11300', { why: /No action has done clear harm/ }],
+  ['hierarchical-control', 'play?way=own&acts=4700:loss=0.8&at=11300', { why: /Message loss.*has done no clear harm/ }],
   [
     'thundering-herd',
     'play?seed=2299&acts=2350:recomputeTime=1430;4550:recomputeTime=100&at=6000',
@@ -169,6 +169,72 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'deployment-controller',
     'play?seed=1407&strategy=blueGreen&acts=44000:newErrors=0.387;104000:newErrors=0&at=119000',
     { why: /users were affected instead of/, never: /healthy release/ },
+  ],
+  // Fewer heartbeats are no fix for a crash.
+  [
+    'distributed-lock',
+    'play?seed=8933&acts=3700:crash;5200:heartbeat=14520&at=13700',
+    { why: /Crash/, never: /Heartbeat/ },
+  ],
+  [
+    'distributed-lock',
+    'play?seed=7281&acts=9400:ttl=280&at=13900',
+    { why: /TTL.*heartbeat every 500 ms comes too late/ },
+  ],
+  // A second cause is sufficient or necessary for a harm, and has acted.
+  [
+    'circuit-breaker',
+    'play?seed=5236&acts=5000:arrivalRate=387;8600:kill&at=14100',
+    { why: /down.*Also.*Arrival rate.*that alone/ },
+  ],
+  [
+    'hysteresis',
+    'play?seed=9427&acts=17600:noise=0.16;19800:inARow=4&at=36800',
+    { why: /Noise.*Also.*Consecutive.*16 s instead of 1\.5 s/ },
+  ],
+  [
+    'cascading-timeouts',
+    'play?seed=2340&acts=6600:stop;8700:slowShare=0.8&at=15200',
+    { why: /Stop C/, never: /Slow calls/ },
+  ],
+  [
+    'cascading-timeouts',
+    'play?seed=2209&begins=notOver&acts=6200:stop;10800:start&at=11300',
+    { why: /while C was stopped\. Later/ },
+  ],
+  ['push-or-pull', 'play?seed=7302&acts=3200:kill;8300:resume&at=10800', { why: /Kill workers/, never: /messages/ }],
+  ['push-or-pull', 'play?seed=975&acts=3500:away&at=14000', { why: /Stop the controller.*out of sync/ }],
+  [
+    'oscillation',
+    'play?seed=2611&acts=37500:more;60500:usual&at=98000',
+    { why: /1,200.*196 requests were rejected instead of 74/ },
+  ],
+  [
+    'hysteresis',
+    'play?seed=6729&acts=14600:level=0.8;26400:wild&at=37400',
+    { why: /Pool utilization.*80% is above 60%/, never: /outlier/ },
+  ],
+  [
+    'hierarchical-control',
+    'play?seed=7489&alone=goOn&acts=4500:crowd=6.5;7400:crowd=1.5&at=15900',
+    { why: /divide its budget/, never: /00:06/ },
+  ],
+  ['split-brain', 'play?seed=9452&acts=2400:part;6500:heal&at=12000', { why: /A had to step down.*higher term 2/ }],
+  [
+    'split-brain',
+    'play?seed=8716&acts=3300:crash;7900:writeRate=114&at=13400',
+    { caption: /^C’s/, why: /which stalled [^.]*C/ },
+  ],
+  ['backpressure', 'play?seed=3501&acts=2200:burst(items=20)&at=6600', { why: /^You pressed “Send a burst”/ }],
+  [
+    'thundering-herd',
+    'play?seed=9604&scope=none&acts=2250:clients=14330;3650:clients=40&at=4400',
+    { why: /arrived at 2,866\/s/ },
+  ],
+  [
+    'traffic-shaper',
+    'play?seed=1674&scheduler=fifo&acts=1550:lostOnWay=0.16;3600:shapedTo=0.1&at=5850',
+    { why: /Shaper rate/, never: /because the network lost/ },
   ],
 ])('%s/%s names its true cause', async (id, path, expected) => {
   const { askWhy, caption } = await open(id, path)

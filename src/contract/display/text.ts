@@ -184,14 +184,21 @@ export function describeAct(lab: AnyLab, act: PlannedAct, values: ParamValues): 
 }
 
 /**
- * Names an act and its time for a reader who has not seen the controls: “Crash leader” at 00:20.0. A button's label says
- * more than its marker, but holds only for the default arguments. Those of a picture's act are codes, so they are left out.
+ * Returns the label of an act's button, which says more than its marker, if the act has that button's arguments. Those of
+ * a picture's act are codes, so they are left out.
  */
-export function describeChange(lab: AnyLab, act: PlannedAct, values: ParamValues): string {
+export function findButtonLabel(lab: AnyLab, act: PlannedAct, pressed: PlannedAct['with'] = {}): string | undefined {
   const declared = lab.acts[act.do ?? '']
-  const hasDefaults = Object.entries(act.with ?? {}).every(([name, value]) => value === declared?.args?.[name]?.default)
-  const isAsLabelled = declared && !act.set && (hasDefaults || declared.isPictureOnly)
-  const action = isAsLabelled ? `“${qualifiedLabel(declared)}”` : describeAct(lab, act, values)
+  const isAsPressed = Object.entries(act.with ?? {}).every(([name, value]) =>
+    [pressed[name], declared?.args?.[name]?.default].includes(value),
+  )
+  return declared && !act.set && (isAsPressed || declared.isPictureOnly) ? qualifiedLabel(declared) : undefined
+}
+
+/** Names an act and its time for a reader who has not seen the controls: “Crash leader” at 00:20.0. */
+export function describeChange(lab: AnyLab, act: PlannedAct, values: ParamValues): string {
+  const label = findButtonLabel(lab, act)
+  const action = label ? `“${label}”` : describeAct(lab, act, values)
   return `${action} at ${formatEventTime(act.at)}`
 }
 

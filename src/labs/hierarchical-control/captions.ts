@@ -239,7 +239,16 @@ export const explanations = [
     causes: [blameLoss(present.world.checkLoss)],
     rule: 'A centralized limit admits a request only with the parent’s approval.',
   })),
-  explainCaption(leased, explainStart),
+  explainCaption(leased, (figures, inquiry) => {
+    if (![report.yes, report.no].some((part) => part === inquiry.occurrence?.part))
+      return explainStart(figures, inquiry)
+    const { budget: all, reportEvery } = inquiry.present.params
+    return {
+      rule:
+        `Each cell reports every ${formatDuration(reportEvery)}, and the parent uses the reports ` +
+        `to divide its budget of ${perSecond(all)} requests per second into quotas.`,
+    }
+  }),
   explainCaption(staticQuota, explainStart),
   explainCaption(central, explainStart),
   defineEvent([lease.expires], {

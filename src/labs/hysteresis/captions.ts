@@ -93,6 +93,14 @@ function listErrors({ now, params: values, world: { lastOutlier } }: SwitchingRu
   ]
 }
 
+function blameNeed({ params: values, world }: SwitchingRunState): Cause<typeof params> | undefined {
+  if (!world.own.switch.on || !isSparePoolNeeded(values)) return undefined
+  return {
+    blames: [{ setting: 'level', harmless: 0 }],
+    text: `The pool has turned on, and is needed: the true utilization of ${percent(values.level)} is above ${percent(values.threshold)}.`,
+  }
+}
+
 const evidence = (_: unknown, { world: { loop } }: SwitchingRunState): DecisionEvidence => ({
   title: 'Recent readings. Green means that the spare pool was actually needed.',
   items: recentHistoryRows(loop, 10).map((at) => ({
@@ -113,9 +121,10 @@ export const explanations = [
     const wrongChanges = isOn === isNeeded ? comparisonChanges : [...changes, ...comparisonChanges]
     const isWrongChange = wrongChanges.some((part) => part === inquiry.occurrence?.part)
     const hasChanged = inquiry.world.own.switch.on !== isOn
-    const since = hasChanged ? `The pool has since turned ${isOn ? 'on' : 'off'}.` : undefined
+    const need = isWrongChange ? blameNeed(inquiry.present)?.text : undefined
+    const since = hasChanged ? `The pool has since turned ${isOn ? 'on' : 'off'}.` : need
     return {
-      causes: isWrongChange ? listErrors(inquiry) : [],
+      causes: isWrongChange ? listErrors(inquiry) : [blameNeed(inquiry)],
       rule: describeReading(inquiry.world, inquiry.params),
       present: isOn === isNeeded ? since : `The pool stays ${wait}.`,
     }

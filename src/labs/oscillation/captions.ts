@@ -168,7 +168,7 @@ export const explanations = [
   explainCaption(swinging, (_, { present }) => ({ causes: listCauses(present), rule: describeCount(present) })),
   explainCaption(jittering, (_, { present }) => ({
     causes: [...listCauses(present), NOISE],
-    rule: describeCount(present),
+    rule: describeEvaluation(present),
   })),
   explainCaption(adjusting, (_, { present }) => ({ causes: listCauses(present), rule: describeEvaluation(present) })),
   defineEvent(

@@ -179,7 +179,10 @@ export const explanations = [
   explainCaption(sale, ({ bad, way }, { present }) => {
     if (way === 'majority') return explain(present, MAJORITY_RULE)
     if (way === 'rights')
-      return explain(present, 'A shop sells only its own quota, and rejects buyers until a peer hands over more.')
+      return explain(
+        present,
+        'A shop sells only its own quota, so it needs the network only to ask a peer for more, and rejects buyers until it gets some.',
+      )
     const stale = 'Each shop decides from its own replica, and some sold tickets before they had heard of all sales.'
     return explain(present, bad > 0 ? stale : describeGossip(present))
   }),

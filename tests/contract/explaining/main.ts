@@ -1,15 +1,14 @@
-import { formatEventTime } from '../../../src/base/units.ts'
 import { formatStepTitle } from '../../../src/contract/step.ts'
-import { controlOf } from '../../../src/explain/act-history.ts'
 import { loadExplainer } from '../../../src/explain/why-loader.ts'
 import { loadLab } from '../../../src/labs/catalog.ts'
 import type { CaptionFacts } from '../captions/figures.ts'
 import { findViolations } from '../rule.ts'
 import { captionRules } from './captions.ts'
-import { ask, measure, oracleRule } from './oracle.ts'
+import { oracleRule } from './oracle.ts'
 import { drawPairs } from './pairs.ts'
 import { listSteppedRuns, listSteps, stepRules } from './steps.ts'
 import { listGestureStories, listOptionStories } from './stories.ts'
+import { describeVisit } from './visit-text.ts'
 import { listAnswers, whyRules } from './why.ts'
 
 // Prints what a lab says, for its author to read, and then the contract's objections. `WHOLE_FAMILIES=1` prints all stories.
@@ -42,19 +41,7 @@ if (only === undefined || only === 'steps') {
       printOnce(`${step.part} ${step.states}`, `${step.part}: ${formatStepTitle(step)}. ${step.reason}`)
 }
 if (only === 'pairs')
-  for (const visit of drawPairs(lab, Number(count), Number(seed))) {
-    const { caption, link, why } = ask(lab, visit)
-    console.log(
-      `[${visit.name}] at ${formatEventTime(visit.time)}, ${link}\n  ${caption.text}\n  Why: ${why.account?.join(' ')}`,
-    )
-    const used = [...new Set(visit.scenario.acts.map(controlOf))]
-    for (const controls of [[], ...used.map((control) => [control]), ...(used.length > 1 ? [used] : [])]) {
-      const totals = Object.entries(measure(lab, visit, caption, visit.scenario.seed, { controls }).total)
-      const amounts = totals.flatMap(([key, value]) => (value ? `${key} ${Math.round(value)}` : []))
-      console.log(`  Without ${controls.join(' and ') || 'nothing'}: ${amounts.join(', ')}`)
-    }
-    for (const { position, text } of why.moments ?? []) console.log(`    ${formatEventTime(position.time)} ${text}`)
-  }
+  for (const visit of drawPairs(lab, Number(count), Number(seed))) console.log(describeVisit(lab, visit))
 if (only === undefined || only === 'check' || only === 'oracle')
   for (const rule of only === 'oracle' ? [oracleRule] : [...captionRules, ...stepRules, ...whyRules]) {
     const violations = await findViolations(rule, { lab, lesson: '', facts })

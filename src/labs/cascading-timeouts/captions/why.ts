@@ -1,11 +1,10 @@
 import { entryRow } from '../../../base/circular-log.ts'
-import { formatCount, formatNumber } from '../../../base/units.ts'
+import { formatApart, formatCount, formatNumber } from '../../../base/units.ts'
 import { type Account, type Cause, createExplainers, type DecisionEvidence } from '../../../contract/account.ts'
 import { isCalm } from '../../../contract/caption.ts'
 import type { RunState } from '../../../contract/run-state.ts'
 import { serviceName } from '../../../kits/requests/worst-case.ts'
 import { serviceCapacity } from '../charts.ts'
-import { formatRounded } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ChainEvent, ChainWorld, Fault } from '../model/world.ts'
 import type { params } from '../params/index.ts'
@@ -81,7 +80,7 @@ function explainRejection(run: ChainRunState): Account<typeof params> {
   const reason =
     left <= 0
       ? 'whose deadline had passed'
-      : `that had ${formatRounded(left)} left and was expected to need ${formatRounded(estimate)}`
+      : `that had ${formatApart(left, estimate, 'ms')} left and was expected to need ${formatApart(estimate, left, 'ms')}`
   return { causes: listCauses(run), rule: `${name} last rejected a call ${reason}.` }
 }
 

@@ -8,7 +8,7 @@ import { type params, selectedServiceIndex } from '../params/index.ts'
 
 type ChainMove = Move<typeof params, ChainWorld>
 
-export const formatRounded = (time: Millis): string => formatDuration(Math.round(time))
+const formatRounded = (time: Millis): string => formatDuration(Math.round(time))
 
 /** Says why the service that the diagram shows has just rejected a call. */
 export function describeRejection(

@@ -61,12 +61,17 @@ const lateRelease = defineEvent([life.snatches], {
 })
 
 const expiry = defineEvent([life.expires, life.invalid], {
-  account({ values: { client } }, { present, world }) {
+  account({ values: { client } }, { params: { heartbeat }, present, world }) {
     const loss = actorOf(world, client).obstacles.lockLoss!
     // A queued etcd client gets the rest of its lease, which differs from the setting anyway.
     const hasOtherTtl = world.nodes.length > 0 && present.params.ttl !== loss.ttl
+    const rareHeartbeats: Cause<typeof params> = {
+      blames: [{ setting: 'heartbeat', harmless: Math.ceil(loss.ttl / 3) }],
+      text: `A heartbeat every ${formatDuration(heartbeat)} comes too late to renew the lock while its holder works.`,
+    }
+    const recorded = listCauses(`Client ${client} did not renew or release in time`, loss)
     return {
-      causes: listCauses(`Client ${client} did not renew or release in time`, loss),
+      causes: recorded.length === 0 && heartbeat >= loss.ttl ? [rareHeartbeats] : recorded,
       rule: `The lock of client ${client} expired at the end of its ${formatDuration(loss.ttl)} TTL.`,
       present: hasOtherTtl ? `New requests now ask for a TTL of ${formatDuration(present.params.ttl)}.` : undefined,
     }

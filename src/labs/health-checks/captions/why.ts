@@ -1,5 +1,6 @@
 import { formatCount, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
 import { type Account, createExplainers, type DecisionEvidence, type FollowUpStats } from '../../../contract/account.ts'
+import { hasKind } from '../../../contract/caption.ts'
 import type { RunState } from '../../../contract/run-state.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { HealthEvent } from '../model/events.ts'
@@ -100,6 +101,9 @@ function explainShortage(run: HealthRunState, rule: string, service?: number): H
 
 const ROTATION_RULE = 'A pod gets traffic only once it has started and passes its probes.'
 
+const describeThreads = (run: HealthRunState): string =>
+  `A pod has ${formatCount(run.params.capacity, 'threads')}, and fails the requests and probes that find none free.`
+
 export const explanations = [
   explainCaption(faulty, ({ fault, faultyPod: host, isProbed, isServing }, { present }) => {
     const causes = listCauses([{ reason: fault, host }], 'it could not serve requests')
@@ -136,14 +140,12 @@ export const explanations = [
         'the load balancer ignores health and uses every pod.',
     ),
   ),
-  explainCaption(churn, (_, { present }) =>
-    explainShortage(
-      present,
-      [present.params.liveReads, present.params.readyReads].includes('none')
-        ? ROTATION_RULE
-        : 'Failed readiness probes take a pod out of rotation, and failed liveness probes restart it.',
-    ),
-  ),
+  explainCaption(churn, (_, { caption, present }) => {
+    const rule = [present.params.liveReads, present.params.readyReads].includes('none')
+      ? ROTATION_RULE
+      : 'Failed readiness probes take a pod out of rotation, and failed liveness probes restart it.'
+    return explainShortage(present, hasKind(caption, overloaded.kind) ? describeThreads(present) : rule)
+  }),
   explainCaption(ejectionLimit, ({ outlierShare }, { present }) => ({
     causes: listCauses(
       present.world.replicas.map(({ requestFailure }) => requestFailure),
@@ -177,13 +179,7 @@ export const explanations = [
   })),
   // These three can introduce a caption about an event, which then explains itself.
   explainCaption(overloaded, (_, { caption, present }) =>
-    caption?.event?.isStandIn
-      ? {
-          rule:
-            `A pod has ${formatCount(present.params.capacity, 'threads')}, ` +
-            'and fails the requests and probes that find none free.',
-        }
-      : undefined,
+    caption?.event?.isStandIn ? { rule: describeThreads(present) } : undefined,
   ),
   explainCaption(slowProbes, (_, { caption }) =>
     caption?.event?.isStandIn

@@ -55,7 +55,10 @@ function blameLoad(run: LimiterRunState, limiter = run.params.focus): Account<ty
   const { background, users, window } = run.params
   const { isComplete, slots } = listCalls(run, window)
   const calls = `${isComplete ? '' : 'At least '}${formatCount(slots.length, 'calls')}`
-  const harmless = Math.min(background, sustainedRate({ ...run.params, focus: limiter }) / 2 || 0)
+  const sustained = sustainedRate({ ...run.params, focus: limiter })
+  const harmless = Math.min(background, sustained / 2 || 0)
+  const limit =
+    users === 1 && Number.isFinite(sustained) ? `, and the limiter sustains ${formatQuantity(sustained, '/s')}` : ''
   return [
     {
       blames: [
@@ -64,7 +67,7 @@ function blameLoad(run: LimiterRunState, limiter = run.params.focus): Account<ty
         { act: 'burst' },
         { act: 'call' },
       ],
-      text: `${calls} arrived${users > 1 ? ' for this key' : ''} within ${formatDuration(window)}.`,
+      text: `${calls} arrived${users > 1 ? ' for this key' : ''} within ${formatDuration(window)}${limit}.`,
     },
   ]
 }

@@ -1,5 +1,6 @@
 import { formatCount, formatDuration, formatNumber, nodeLetter } from '../../../base/units.ts'
 import { type Account, createExplainers, type Inquiry } from '../../../contract/account.ts'
+import type { Numbers } from '../../../contract/run-state.ts'
 import { hasSafeQuorums, hasWriteOverlap, type Quorums } from '../../../engines/raft/quorums.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type ClusterEvent, type ClusterWorld, findLeaders } from '../model/world.ts'
@@ -39,6 +40,10 @@ const describeCommit = ({ present }: ClusterInquiry): string =>
 const describeSilence = ({ present }: ClusterInquiry): string =>
   `A follower that gets no heartbeat for at least ${formatDuration(present.params.electionTimeout)} starts an election.`
 
+const describeDeposal = ({ node, sender, term }: Numbers<'node' | 'sender' | 'term'>): string =>
+  `${nodeLetter(node)} had to step down when a message from ${nodeLetter(sender)} ` +
+  `carried the higher term ${formatNumber(term)}.`
+
 export const explanations = [
   explainCaption(rivals, ({ copiesNeeded, rival }, inquiry) => {
     const { world } = inquiry.present
@@ -62,7 +67,13 @@ export const explanations = [
   explainCaption(lossy, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
   explainCaption(partitioned, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
   explainCaption(unsafe, (quorums) => ({ rule: describeQuorums(quorums) })),
-  explainCaption(healthy, (_, inquiry) => ({ rule: describeCommit(inquiry) })),
+  explainCaption(healthy, (_, inquiry) => {
+    const change = inquiry.present.latest(roles.outdated, roles.wins)
+    const deposed = inquiry.present.latest(roles.outdated)
+    return deposed && deposed.event === change?.event
+      ? { rule: describeDeposal(deposed.values), present: describeCommit(inquiry) }
+      : { rule: describeCommit(inquiry) }
+  }),
   defineEvent([roles.wins], {
     account: ({ values: { node, term, votes } }, inquiry) =>
       explainEvent(
@@ -88,9 +99,7 @@ export const explanations = [
       const text = `Without pre-vote, ${nodeLetter(sender)} raised its term at each election timeout.`
       return {
         causes: [unchecked && { blames: [{ setting: 'preVote', harmless: true }], text }],
-        rule:
-          `${nodeLetter(node)} had to step down when a message from ${nodeLetter(sender)} ` +
-          `carried the higher term ${formatNumber(term)}.`,
+        rule: describeDeposal({ node, sender, term }),
       }
     },
   }),

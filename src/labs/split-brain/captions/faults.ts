@@ -24,15 +24,19 @@ const nameNodes = ({ nodes }: ClusterWorld, accepts: (node: RaftNode) => boolean
     .replace(/, (?=.$)/, ' and ')
 
 /** Offers the disk stalls that last, or ended less than `within` ago, as causes. */
-export const listStalls = ({ now, world }: ClusterRunState, within: Millis = 0): Causes =>
-  world.stalls.flatMap(({ isSaturated, until }, node): Causes => {
-    if (until <= Math.max(0, now - within)) return []
-    const name = nodeLetter(node)
-    const text = `Writes arrived faster than the disk of ${name} could store them, so it stalled.`
+export function listStalls({ now, world }: ClusterRunState, within: Millis = 0): Causes {
+  return [true, false].flatMap((isSaturated): Causes => {
+    const names = nameNodes(world, ({ id }) => {
+      const stall = world.stalls[id]
+      return stall?.isSaturated === isSaturated && stall.until > Math.max(0, now - within)
+    })
+    if (!names) return []
+    const text = `Writes arrived faster than a disk could store them, which stalled ${names}.`
     return isSaturated
       ? [{ blames: [{ setting: 'diskRate', harmless: 0 }], text }]
-      : [{ blames: [{ act: 'stall' }], text: `A disk stall kept ${name} from handling messages.` }]
+      : [{ blames: [{ act: 'stall' }], text: `A disk stall kept ${names} from handling messages.` }]
   })
+}
 
 /** Offers each recorded fault as a cause. A stall counts until the requests that it held up have timed out. */
 export function listFaults(run: ClusterRunState): Causes {
@@ -46,7 +50,7 @@ export function listFaults(run: ClusterRunState): Causes {
       blames: [{ act: 'part' }, { act: 'move' }],
       text: `A partition separated ${nameNodes(world, ({ id }) => side[id] === side[0])} from ${apart}.`,
     },
-    down && { blames: [{ act: 'crash' }], text: `${down} crashed.` },
+    down && { blames: [{ act: 'crash' }], text: `The cluster lost ${down} to a crash.` },
     ...listStalls(run, run.params.patience),
     links.length > 0 && { blames: [{ act: 'link' }], text: 'A cut link blocked messages between nodes.' },
     slow && { blames: [{ act: 'slow' }], text: `${slow} handled messages late.` },

@@ -30,9 +30,10 @@ const refreshFailures: Readonly<Record<HerdWorld['refreshFailure'], HerdReason>>
 /** Blames a recently failed refresh, and what brought readers during the latest one. */
 function blame(effect: string, run: HerdRunState, { findEarlier, paramsAt, present }: HerdInquiry) {
   const { crowdAt, refreshFailure, rules, trace } = run.world
-  // The herd's first query keeps the recompute time with which it began.
+  // The herd's first query keeps the recompute time with which it began, and the readers may since have left.
   const first = findEarlier([read.queries], ({ time }) => time === trace.herd.from)
   const duration = (first ? paramsAt(first) : rules).recomputeTime / coreSpeed(rules)
+  const rate = rules.arrivalRate * Math.max(1, (first ? paramsAt(first) : rules).clients / rules.clients)
   // At this many clients, a read arrives during one query in ten.
   const few = Math.max(1, Math.floor(rules.readEvery / duration / 10))
   const reasons: readonly (HerdReason | false | undefined)[] = [
@@ -42,9 +43,7 @@ function blame(effect: string, run: HerdRunState, { findEarlier, paramsAt, prese
       blames: [{ act: 'stampede' }, { act: 'crowd' }],
     },
     {
-      clause:
-        `reads arrived at ${formatQuantity(rules.arrivalRate, '/s')} ` +
-        `during a query of ${formatDuration(duration)}`,
+      clause: `reads arrived at ${formatQuantity(rate, '/s')} ` + `during a query of ${formatDuration(duration)}`,
       blames: [{ setting: 'clients', harmless: Math.min(rules.clients, few) }],
     },
   ]

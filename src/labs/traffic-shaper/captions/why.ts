@@ -48,7 +48,9 @@ const lossy: Reason<typeof params> = {
 }
 
 /** Blames the losses and the competing senders of the last seconds. A type of traffic is not blamed for its own harm. */
-function blame(effect: string, run: ShaperRunState, present: ShaperParams, victim?: number) {
+function blame(effect: string, run: ShaperRunState, present: ShaperParams, victim?: number | 'queue') {
+  // A packet that is lost after the router fills no queue.
+  const isHarmedByLoss = victim !== 'queue'
   const competes = (type: number): boolean =>
     type !== victim && rateOf(run.world.flows.offered, type, BACKLOG_SPAN, run.now) > 0
   const reasons: readonly (Reason<typeof params> | false | undefined)[] = [
@@ -69,7 +71,7 @@ function blame(effect: string, run: ShaperRunState, present: ShaperParams, victi
       clause: 'the link ran at half speed',
       blames: [{ setting: 'halfSpeed', harmless: false }],
     },
-    findRecent(run, 1000, packet.lost) && lossy,
+    isHarmedByLoss && findRecent(run, 1000, packet.lost) && lossy,
     competes(VIDEO) && { clause: 'video took its share of the link', blames: [{ setting: 'films', harmless: 0 }] },
   ]
   return blameReasons(effect, reasons, present)
@@ -88,7 +90,7 @@ function describeScheduler(values: ShaperParams): string {
   return `${scheduler} keeps a queue for each ${queues}, and shares ${formatSpeed(drainSpeed(values))} ${sharing}.`
 }
 
-const explainSharing = (effect: string, present: ShaperRunState, victim?: number) => ({
+const explainSharing = (effect: string, present: ShaperRunState, victim?: number | 'queue') => ({
   ...blame(effect, present, present.params, victim),
   rule: describeScheduler(present.params),
 })
@@ -108,10 +110,10 @@ export const explanations = [
     rule: 'A policer drops a packet that finds no tokens in its type’s bucket, and a shaper queues it.',
   })),
   explainCaption(modemBacklog, (_, { present }) => ({
-    ...blame('Packets piled up', present, present.params),
+    ...blame('Packets piled up', present, present.params, 'queue'),
     rule: `The modem queues, in order of arrival, whatever exceeds the link’s ${formatSpeed(linkSpeed(present.params))}.`,
   })),
-  explainCaption(sharedQueue, (_, { present }) => explainSharing('Packets piled up', present)),
+  explainCaption(sharedQueue, (_, { present }) => explainSharing('Packets piled up', present, 'queue')),
   explainCaption(starved, ({ starvedClass }, { present }) =>
     explainSharing('The class fell behind', present, trafficNames.indexOf(starvedClass)),
   ),
