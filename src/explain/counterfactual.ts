@@ -218,7 +218,7 @@ function addFix(trial: Trial, found: Causes, uses: ControlUses): Causes {
 function weighSecondCause(trial: Trial, found: Causes, figure: NamedFigure, uses: ControlUses): Causes['second'] {
   const { actual, controls, isOver, without } = trial
   const role = roleOf(trial, uses)
-  const isMasked = found.blamesLoad && figure[0] === found.figure && role !== 'other'
+  const isMasked = found.blamesLoad && role !== 'other'
   if (role === 'end' || !(isMasked || hasActed(trial, uses))) return undefined
   const findHarm = (period: keyof Amounts, run?: Amounts, other?: Amounts): Difference | undefined =>
     run && other && compare([figure], run[period], other[period]).find(({ isBetter }) => !isBetter)

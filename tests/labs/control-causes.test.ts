@@ -64,6 +64,16 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     { why: /cells together wanted/, never: /lost/ },
   ],
   ['deployment-controller', 'play?acts=40100:newErrors=0.2&at=60100', { why: /rolled back after 2 failed checks/ }],
+  [
+    'health-checks',
+    'play?seed=7151&readyReads=none&acts=4800:hungShare=0.8&at=14000',
+    { why: /Without a readiness probe/, never: /passes its probes/ },
+  ],
+  [
+    'hierarchical-control',
+    'play?seed=8373&acts=4000:loss=0.8;5500:loss=0&at=8000',
+    { why: /yet to refill/, never: /burst/ },
+  ],
 ])('%s/%s names only what was recorded', async (id, path, expected) => {
   const { caption, why } = (await open(id, path)).handle({ id: 0, kind: 'why' })
   const answer = why!.account!.join(' ')

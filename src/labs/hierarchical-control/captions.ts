@@ -275,7 +275,7 @@ export const explanations = [
       const change = quota === perSecond(limit) ? undefined : `Its quota is now ${quota}.`
       if (cellArrivalRate(cell - 1, world.hotspotCell, values) <= limit)
         return {
-          rule: `${describeDemand(inquiry, cell)} on average, but a burst used up its quota of ${perSecond(limit)}.`,
+          rule: `${describeDemand(inquiry, cell)}, within its quota of ${perSecond(limit)}, but its token bucket had yet to refill.`,
           present: change,
         }
       return {

@@ -96,10 +96,18 @@ function explainShortage(run: HealthRunState, rule: string, service?: number): H
       if (verdict === 'fail' || last !== 'pass') return [replica.failures[source] ?? replica.restartCause]
       return isAvailable(run.world, replica.host) ? [] : [replica.requestFailure]
     })
-  return { causes: listCauses(recorded, 'fewer pods could take traffic'), rule }
+  return { causes: listCauses(recorded, 'fewer pods could serve requests'), rule }
 }
 
 const ROTATION_RULE = 'A pod gets traffic only once it has started and passes its probes.'
+const UNPROBED_RULE = 'Without a readiness probe, a pod stays in rotation for as long as its process runs.'
+
+function describeProbes({ params: { liveReads, readyReads, rotationBy } }: HealthRunState): string {
+  if (readyReads === 'none' && rotationBy === 'readiness') return UNPROBED_RULE
+  return [liveReads, readyReads].includes('none')
+    ? ROTATION_RULE
+    : 'Failed readiness probes take a pod out of rotation, and failed liveness probes restart it.'
+}
 
 const describeThreads = (run: HealthRunState): string =>
   `A pod has ${formatCount(run.params.capacity, 'threads')}, and fails the requests and probes that find none free.`
@@ -114,7 +122,7 @@ export const explanations = [
     const threshold = present.params.rotationBy === 'active' ? present.params.lbFall : present.params.readyFall
     const rule = isProbed
       ? `A pod stays in rotation until it has failed ${formatCount(threshold, 'probes')} in a row.`
-      : 'Without a readiness probe, a pod stays in rotation for as long as its process runs.'
+      : UNPROBED_RULE
     return { causes, rule }
   }),
   explainCaption(empty, (_, { present }) => {
@@ -140,12 +148,9 @@ export const explanations = [
         'the load balancer ignores health and uses every pod.',
     ),
   ),
-  explainCaption(churn, (_, { caption, present }) => {
-    const rule = [present.params.liveReads, present.params.readyReads].includes('none')
-      ? ROTATION_RULE
-      : 'Failed readiness probes take a pod out of rotation, and failed liveness probes restart it.'
-    return explainShortage(present, hasKind(caption, overloaded.kind) ? describeThreads(present) : rule)
-  }),
+  explainCaption(churn, (_, { caption, present }) =>
+    explainShortage(present, hasKind(caption, overloaded.kind) ? describeThreads(present) : describeProbes(present)),
+  ),
   explainCaption(ejectionLimit, ({ outlierShare }, { present }) => ({
     causes: listCauses(
       present.world.replicas.map(({ requestFailure }) => requestFailure),
