@@ -132,8 +132,10 @@ function findTriggers(trial: Trial): readonly ControlUses[] {
   const neverHasEvent = (removal: Removal): boolean => lacksEvent(removal, 'total') && lacksEvent(removal, 'around')
   if (!actual.recent[OCCURRENCES] || !neverHasEvent(allBut(controls))) return []
   const necessary = controls.filter((acts) => lacksEvent({ acts }, 'total'))
-  const candidates = necessary.length === 0 && trial.isOver ? controls.filter(isRecorded(trial)) : necessary
-  const sufficient = candidates.filter((uses) => !neverHasEvent(allBut(controls, uses)))
+  const causesMost = (uses: ControlUses): boolean =>
+    (without(allBut(controls, uses))?.total[OCCURRENCES] ?? 0) >= MAJORITY * actual.total[OCCURRENCES]!
+  if (necessary.length === 0 && trial.isOver) return controls.filter(isRecorded(trial)).filter(causesMost)
+  const sufficient = necessary.filter((uses) => !neverHasEvent(allBut(controls, uses)))
   const joint = necessary.filter((acts) => neverHasEvent({ acts }))
   return sufficient.length > 0 ? sufficient : prefer(joint, isRecorded(trial))
 }

@@ -99,7 +99,7 @@ function tellAccount(
   { account, causes: { blamesLoad, cause, fix, isTooFarBack } }: Finding,
   { harmful, harmless, helpful, second }: ReturnType<typeof tellActions>,
   move: ToldMove | undefined,
-  isStep: boolean,
+  { followsFix, isStep }: Readonly<Record<'followsFix' | 'isStep', boolean>>,
   recovery: string | undefined,
 ): readonly string[] {
   // A reason can call the actor “it”, so it needs its title, unless that is the line above.
@@ -114,7 +114,7 @@ function tellAccount(
   const needsCause = cause && (blamesLoad || !account?.rule) && (second || (helpful && ending === helpful))
   const [lesser, greater] = needsCause ? [rule, link] : [link, rule]
   return shorten(
-    [harmful, link, rule, second, ending],
+    followsFix && ending === helpful ? [harmful, link, ending, rule] : [harmful, link, rule, second, ending],
     [lesser, ending && second, (ending ?? second) && greater, second],
   )
 }
@@ -166,7 +166,8 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const isRoutine = caption && isCalm(caption) && context?.moments.every((moment) => !part || moment.part !== part)
   const fixedAt = recorded.history.acts[causes.fix?.uses[0] ?? -1]?.at ?? 0
   const recovery = context && isRoutine ? tellRecovery(context.moments, fixedAt, context.subject.time) : undefined
-  const sentences = tellAccount(finding, actions, move, step !== undefined, recovery)
+  const followsFix = Boolean(causes.fix && caption && isCalm(caption) && replayed.simulation.now >= fixedAt)
+  const sentences = tellAccount(finding, actions, move, { followsFix, isStep: step !== undefined }, recovery)
   const answer = {
     ...context,
     account: sentences,

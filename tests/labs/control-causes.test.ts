@@ -74,6 +74,9 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?seed=8373&acts=4000:loss=0.8;5500:loss=0&at=8000',
     { why: /yet to refill/, never: /burst/ },
   ],
+  ['gossip', 'play?acts=2700:crash;11200:restart&at=14030', { why: /Restart.*Alive/ }],
+  ['thundering-herd', 'play?at=500', { why: /^The cached value is fresh.*need not wait/ }],
+  ['hysteresis', 'play?seed=65&acts=15200:level=0.8;17400:noise=0.16&at=32400', { why: /^You raised “Noise”/ }],
 ])('%s/%s names only what was recorded', async (id, path, expected) => {
   const { caption, why } = (await open(id, path)).handle({ id: 0, kind: 'why' })
   const answer = why!.account!.join(' ')

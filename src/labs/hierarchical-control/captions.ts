@@ -275,7 +275,9 @@ export const explanations = [
       const change = quota === perSecond(limit) ? undefined : `Its quota is now ${quota}.`
       if (cellArrivalRate(cell - 1, world.hotspotCell, values) <= limit)
         return {
-          rule: `${describeDemand(inquiry, cell)}, within its quota of ${perSecond(limit)}, but its token bucket had yet to refill.`,
+          rule:
+            `${describeDemand(inquiry, cell)}, within its quota of ${perSecond(limit)}, ` +
+            'but its token bucket had yet to refill.',
           present: change,
         }
       return {

@@ -97,7 +97,9 @@ function blameNeed({ params: values, world }: SwitchingRunState): Cause<typeof p
   if (!world.own.switch.on || !isSparePoolNeeded(values)) return undefined
   return {
     blames: [{ setting: 'level', harmless: 0 }],
-    text: `The pool has turned on, and is needed: the true utilization of ${percent(values.level)} is above ${percent(values.threshold)}.`,
+    text:
+      'The pool has turned on, and is needed: ' +
+      `the true utilization of ${percent(values.level)} is above ${percent(values.threshold)}.`,
   }
 }
 

@@ -181,7 +181,8 @@ export const explanations = [
     if (way === 'rights')
       return explain(
         present,
-        'A shop sells only its own quota, so it needs the network only to ask a peer for more, and rejects buyers until it gets some.',
+        'A shop sells only its own quota, so it needs the network only to ask a peer for more, ' +
+          'and rejects buyers until it gets some.',
       )
     const stale = 'Each shop decides from its own replica, and some sold tickets before they had heard of all sales.'
     return explain(present, bad > 0 ? stale : describeGossip(present))

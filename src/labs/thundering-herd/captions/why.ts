@@ -130,8 +130,10 @@ export const explanations = [
           `had ${formatQueries(world.queries.used)} for ${formatCount(world.rules.cores, 'cores')}.`,
       },
   }),
-  explainCaption(hits, (_, { occurrence, present: { world } }) => {
+  explainCaption(hits, (_, { occurrence, present: { world }, tell }) => {
     if (!occurrence) return { rule: 'The cache starts with a fresh value.' }
+    if (occurrence.part === read.hits)
+      return { rule: `${tell(occurrence).slice(0, -1)}, so reads need not wait for the database.` }
     const rule = 'Reads waited while the key had no value, and a query has since refilled it.'
     return occurrence.part === read.queries && world.readers.used === 0 ? { rule } : undefined
   }),
