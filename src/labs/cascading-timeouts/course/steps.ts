@@ -14,7 +14,7 @@ const wasted = { label: 'Wasted work at C', probe: 'forNobody', note: 'in the la
 
 const compare = (heading: string, screen: LessonScreen<P>): LessonScreen<P> => ({
   compare: heading,
-  pictureHeight: 175,
+  pictureHeight: 167,
   diagram: 'call',
   ...screen,
 })
@@ -349,7 +349,6 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 90_000 },
       baseline: { ...unboundedQueue, title: 'without load shedding' },
       screen: compare('With load shedding', {
-        pictureHeight: 170,
         metrics: [succeeded, rejected, wasted],
         chart: 'work',
       }),
