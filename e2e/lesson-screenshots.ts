@@ -7,6 +7,7 @@ import { ensureBrowser } from '../src/tooling/browser.mjs'
 import { build, isBuilt } from '../src/tooling/build.mjs'
 import { loadLesson } from '../tests/lessons/load.ts'
 import { findLayoutFaults, goToStep, skipToResult } from './lesson-page.ts'
+import { installClock } from './lockstep.ts'
 import { solveGoal } from './picture-moves.ts'
 import { startPrivateServer } from './site.ts'
 
@@ -72,6 +73,7 @@ try {
       reducedMotion: 'reduce',
       serviceWorkers: 'block',
     })
+    await installClock(page.context())
     page.setDefaultTimeout(120_000)
     page.on('pageerror', ({ message }) => console.log(`${screen}: ${message}`))
     for (const selection of selections) await captureLesson(page, selection, screen)
