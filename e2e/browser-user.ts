@@ -58,7 +58,7 @@ export async function createUser({ send }: WebDriverSession): Promise<BrowserUse
 /** Returns the centre of the named control once it is visible, enabled and uncovered. */
 async function centreOf(name: string): Promise<readonly [number, number]> {
   for (let attempt = 0; attempt < 300; attempt += 1) {
-    for (const element of document.querySelectorAll<HTMLElement>('button, a, [role="tab"], [role="switch"]')) {
+    for (const element of document.querySelectorAll<HTMLElement>('button, a, [role="tab"], .switch-row label')) {
       if (
         element.matches(':disabled, a[aria-current]') ||
         !(element.ariaLabel ?? element.textContent).trim().startsWith(name)

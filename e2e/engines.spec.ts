@@ -274,6 +274,19 @@ function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSes
     },
   )
 
+  test(`in ${name} a user makes an arrow happen, and finds a setting’s catch`, release, async ({ baseURL }) => {
+    const patiently = { timeout: 60_000 }
+    await user.open(`${baseURL}#/circuit-breaker/play?acts=3000:kill&at=8000`)
+    await expect.poll(() => textOf('#view .d-current')).toContain('Open')
+    await user.drag('#view .d-label[data-part$="closes"]', 0.1)
+    await user.press('Make it happen')
+    await expect.poll(() => textOf('#view .d-current'), patiently).toContain('Closed')
+    await user.drag('[data-param="openWait"] input[type="range"]', 0)
+    await user.press('Replay with these settings')
+    await expect.poll(() => textOf('.trade-off[aria-busy="false"]'), patiently).toMatch(/Too low.*Too high/)
+    await expect.poll(() => textOf('.tuning-catch')).toContain('failed at the backend')
+  })
+
   test(`in ${name} a user imports probes and opens a run from files`, suiteFor(name, 'WebKit'), async ({ baseURL }) => {
     const period = (): Promise<string | undefined> =>
       user.evaluate(() => document.querySelector<HTMLInputElement>('input[aria-label="Liveness period in s"]')?.value)
