@@ -60,7 +60,8 @@ function tellActions(source: ActionSource, { controls, fix, harm, harmless, seco
     const clauses = differences.map((each) => describeDifference(source.lab, each, params))
     return clauses.length > 0 ? `${sentence.slice(0, -1)}, and ${link} ${clauses.join(', but ')}.` : sentence
   }
-  const harmful = controls.length > 0 ? tell(controls, harm && !harm.isBetter ? [harm] : []) : undefined
+  const amounts = harm && !harm.isBetter ? [harm] : []
+  const harmful = controls.length > 0 ? tell(controls, amounts) : undefined
   const follow = (link: string, sentence: string): string =>
     harmful ? sentence.replace(/^./, (first) => `${link}, ${first.toLowerCase()}`) : sentence
   const alone = second?.isAlone ? 'in a replay of that alone' : undefined
