@@ -57,6 +57,7 @@ export function buildFrame(
   const caption = readCaption(lab, simulation)
   const without = lab.play?.without
   const tracked = lab.play?.sendOne?.stops(simulation.world) ?? []
+  const latestPart = latest(running)
   return {
     id: request.id,
     scenario: { ...scenario, acts },
@@ -68,7 +69,8 @@ export function buildFrame(
     lastEvent: tally.lastEvent.slice(),
     numbers: tally.numbers.slice(),
     highlight: highlightOf(running, isShown),
-    latest: latest(running),
+    latest: latestPart,
+    latestSource: recorder.stateBefore(tally.lastEvent[latestPart] ?? 0),
     caption,
     readings: recorder.history.read(simulation.now, simulation.world, simulation.params, probes),
     ...(without

@@ -248,6 +248,8 @@ export interface Frame {
   readonly highlight: Readonly<Record<string, Highlight>>
   /** The part index of the main diagram's latest top-level transition, or −1 if there has been none. */
   readonly latest: number
+  /** The main state machine's top-level state before the event of that transition. */
+  readonly latestSource?: string | undefined
   readonly caption: Caption
   /** The step at which the run is paused, after a `transition` or `step` command. */
   readonly step?: Step

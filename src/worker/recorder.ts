@@ -262,6 +262,11 @@ export class Recorder implements Observer<unknown> {
     return { spans: visible(this.#spans), nodeSpans: this.#nodeSpans.map(visible), harms: this.moments?.harms ?? [] }
   }
 
+  /** Returns the main machine's top-level state before an event, if the history reaches back that far. */
+  stateBefore(event: number): string | undefined {
+    return this.#spans.findLast((span) => span.event < event)?.state
+  }
+
   /** Returns the recent flow paths as of `position`, oldest first. */
   paths(position: Position): FlowPath[] {
     return this.#paths.at(position)

@@ -5,7 +5,7 @@ import type { Frame } from '../../worker/protocol.ts'
 /** The fields of a worker frame that a diagram reads. */
 export type DiagramFrame = Pick<
   Frame,
-  'position' | 'params' | 'counts' | 'lastTime' | 'lastEvent' | 'highlight' | 'latest' | 'step'
+  'position' | 'params' | 'counts' | 'lastTime' | 'lastEvent' | 'highlight' | 'latest' | 'latestSource' | 'step'
 >
 
 /** UI state that affects a diagram. Transition keys omit the `diagram.` prefix. */

@@ -103,7 +103,7 @@ export function createLiveEdges(
             ? !edge.inner && !edge.hot && !isStale(edge, frame, settings.speed)
             : !edge.inner || isCurrentEvent(edge, frame, offset),
         )
-      const sources = wanted.flatMap((key) => frame.highlight[settings.diagram]?.sources?.[key]?.at(-1) ?? [])
+      const sources = wanted.flatMap((key) => sourceOf(key, frame, settings, options) ?? [])
       const signature = [...wanted, ...sources, ...(arrows?.flatMap(({ from }) => from ?? []) ?? [])].join(' ')
       let wait = 0
       if (signature !== shownSignature) {

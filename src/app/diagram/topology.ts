@@ -95,15 +95,22 @@ export function findAdjacentTransition(
   return (entry ?? drawn.find(({ from }) => from.some(within)))?.key
 }
 
-/** The state that a single machine last left by a transition with several sources: the source that was entered last. */
+/**
+ * The state that a single machine last left by a transition with several sources. Unless the frame records it, this is
+ * the source that was entered last.
+ */
 export function findLastSource(
   definition: DiagramDefinition,
   key: string,
-  { counts, lastEvent }: Pick<DiagramFrame, 'counts' | 'lastEvent'>,
+  { counts, lastEvent, latest, latestSource }: Pick<DiagramFrame, 'counts' | 'lastEvent' | 'latest' | 'latestSource'>,
   offset: number,
 ): string | undefined {
   if (definition.kind !== 'machine') return undefined
   const { from } = getEdgeEndpoints(definition, key)
+  if (from.length === 1) return from[0]
+  const isMain = definition.partKeys[latest - offset] !== undefined
+  const isLatest = isMain && lastEvent[offset + definition.partKeys.indexOf(key)] === lastEvent[latest]
+  if (isLatest && latestSource !== undefined && from.includes(latestSource)) return latestSource
   const entries = definition.partKeys.flatMap((other, part) => {
     const { to } = getEdgeEndpoints(definition, other)
     const entersSource = from.some((source) => to === source || to.startsWith(`${source}.`))

@@ -12,6 +12,9 @@ import {
   nodeInfo,
   sortByPath,
 } from '../../../src/app/diagram/topology.ts'
+import { distributedLock } from '../../../src/labs/distributed-lock/lab.ts'
+import { presetScenario } from '../../../src/scenario/scenario.ts'
+import { Session } from '../../../src/worker/session.ts'
 import { breaker, lock, request } from '../../machine/samples.ts'
 
 test('the rate converges under steady traffic for any update interval', () => {
@@ -152,10 +155,26 @@ test('after a seek, a transition with several sources starts in the one that was
   const key = breaker.partKeys.find((part) => getEdgeEndpoints(breaker, part).from.length > 1)!
   const sourceAfter = (events: Readonly<Record<string, number>>) => {
     const lastEvent = Float64Array.from(breaker.partKeys, (part) => events[part] ?? 0)
-    return findLastSource(breaker, key, { counts: lastEvent, lastEvent }, 0)
+    return findLastSource(breaker, key, { counts: lastEvent, lastEvent, latest: -1 }, 0)
   }
   expect(sourceAfter({ [key]: 30 })).toBe('closed.monitoring')
   expect(sourceAfter({ ends: 5, opens: 10, [key]: 30 })).toBe('open')
+})
+
+test('an extended lock expires from Extended, although the same event grants it again', () => {
+  const lab = distributedLock
+  const scenario = { ...presetScenario(lab, 'play'), acts: [{ at: 2000, do: 'pause' }] }
+  const session = new Session([lab], () => 0)
+  const machine = lab.partRegistry.diagrams[lab.main]
+  const offset = lab.partRegistry.names.indexOf(`${lab.main}.${machine.partKeys[0]}`)
+  session.handle({ id: 0, kind: 'open', scenario, breakpoints: [`${lab.main}.expires`] })
+  const before = session.handle({ id: 1, kind: 'go', to: { time: 10_000, event: Infinity } })
+  const after = session.handle({ id: 2, kind: 'go', to: { time: Infinity, event: before.position.event + 1 } })
+  expect([before, after].map(({ highlight }) => highlight[lab.main].current)).toEqual([
+    ['extended.active'],
+    ['acquired.active'],
+  ])
+  expect(findLastSource(machine, 'expires', after, offset)).toBe('extended')
 })
 
 test('a shared arrow names a transition that has fired, if there is one', () => {
