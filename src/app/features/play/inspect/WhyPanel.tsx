@@ -50,6 +50,11 @@ export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
           <>
             <Sentence subject={why.subject} part={why.part} />
             <Account why={why} />
+            {!why.account?.length && !why.taken && (
+              <p className="panel-section note">
+                This caption is not about a single event. Select a transition under Details to trace its causes.
+              </p>
+            )}
           </>
         )}
         <Moments moments={why?.moments ?? []} />
@@ -61,7 +66,7 @@ export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
     )
   return (
     <>
-      <Subject name={pinned} labels={labels}>
+      <Subject name={pinned} labels={labels} namesOneSource={source !== undefined}>
         {offersRecipe && <RecipeOffer lab={lab} part={pinned} />}
       </Subject>
       {why?.part === pinned && (
@@ -144,20 +149,22 @@ function Account({ why: { account = [] } }: { readonly why: Answer }) {
 interface SubjectProps {
   readonly name: string
   readonly labels: PartLabels
+  /** The heading names one of several source states, while the count covers all of them. */
+  readonly namesOneSource: boolean
   readonly children: React.ReactNode
 }
 
-function Subject({ name, labels, children }: SubjectProps) {
+function describeCount(count: number, namesOneSource: boolean): string {
+  if (count === 0) return 'Has not occurred yet. When it does:'
+  if (count === 1) return 'Occurred once, at '
+  return `Occurred ${count} times${namesOneSource ? ' from any state' : ''}, most recently at `
+}
+
+function Subject({ name, labels, namesOneSource, children }: SubjectProps) {
   const count = useSession((state) => state.frame?.counts[labels.number] ?? 0)
   const last = useSession((state) => state.frame?.lastTime[labels.number] ?? Number.NaN)
   const event = useSession((state) => state.frame?.lastEvent[labels.number] ?? 0)
   const chosen = useSession((state) => (state.pinnedEvent === undefined ? undefined : state.why?.taken?.position))
-  const times =
-    count === 0
-      ? 'Has not occurred yet.'
-      : count === 1
-        ? 'Occurred once, at '
-        : `Occurred ${count} times, most recently at `
   return (
     <section className="panel-section" data-part={name}>
       <h3 className="why-subject">
@@ -176,7 +183,7 @@ function Subject({ name, labels, children }: SubjectProps) {
       </h3>
       {children}
       <p className="why-description">
-        {times}
+        {describeCount(count, namesOneSource)}
         {count > 0 && <TimeLink time={last} event={event} />}
         {count > 0 && '. '} {labels.text.description}
       </p>
