@@ -73,7 +73,7 @@ function serviceActs(node: OperationNode, replicaActs: Acts): Acts {
     recover: act('faults', 'Recover', `Ends the faults of this ${noun}. Queued requests and retries remain.`, {
       icon: 'wrench',
       key: '',
-      flag: `${title} recovers`,
+      flag: `${title} fault ends`,
       args: { fault: oneOf(0, 'Fault', 'The fault to end.', isNamed ? faultNames.slice(0, 3) : faultNames) },
       event: ({ fault }) => ({ type: 'recover', ...target, fault: recoverable[fault!]! }),
     }),

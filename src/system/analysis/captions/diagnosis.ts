@@ -80,7 +80,7 @@ function describeOverload(run: Observed, service: number): string {
   if (crowding) return `${subject}${crowding}.`
   const call = findBlockingCall(world, plan, service)
   if (call) return `Service ${name} has too few workers, and most of them wait for ${serviceName(plan, call.to)}.`
-  const served = `serves ${formatNumber(recent.succeeded)}`
+  const served = `processes ${formatNumber(recent.succeeded)}`
   if (recent.requests > 1.1 * recent.succeeded)
     return `${subject}: it receives ${formatCount(recent.requests, 'requests')} per second and ${served}.`
   return queued > 0 ? `${subject}, with ${formatCount(queued, 'requests')} queued.` : `${subject}.`

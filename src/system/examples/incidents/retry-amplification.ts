@@ -43,7 +43,7 @@ export const retryAmplification: Incident = {
     fault: ['database.errors', 'database.recover'],
     pauseAt: { at: 35_000 },
     summary: [
-      'The errors ended at 15 s, but the retries keep the database overloaded.',
+      'The fault ended at 15 s, but the retries keep the database overloaded.',
       '{requests} requests caused **{database.requests} queries**, and {failed} failed. With retries in one layer, ' +
         'there are {against.database.requests} queries and {against.failed} requests fail.',
     ],
