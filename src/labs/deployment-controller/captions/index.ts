@@ -40,7 +40,7 @@ const describeReleaseImpact = ({ hurt, isPipeline }: Affected): string =>
   isPipeline
     ? 'Another release will follow.'
     : hurt > 0
-      ? `It affected ${formatCount(hurt, 'users')}.`
+      ? `The release affected ${formatCount(hurt, 'users')}.`
       : 'No user was affected.'
 const describeShare = ({ canaryShare }: Canary): string => `${formatQuantity(canaryShare, 'share')} of the traffic`
 const describeRounding = ({ plannedWeight }: Rounding): string =>

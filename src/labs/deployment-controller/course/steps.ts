@@ -189,7 +189,13 @@ export const lesson: Lesson<P> = {
       speed: 10,
       pauseAt: { part: 'machine.restores' },
       baseline: rollingUpdate,
-      screen: { ...beside('With a canary'), metrics: ['hurt', 'untilBack'], chart: 'hurt', series: ['hurt'] },
+      screen: {
+        compare: 'With a canary',
+        pictureHeight: 174,
+        metrics: ['hurt', 'untilBack'],
+        chart: 'hurt',
+        series: ['hurt'],
+      },
       stepThrough: 'The same bug is released at 10 s. Step through the transitions until it is rolled back.',
       captionExplains: true,
       result:
