@@ -280,7 +280,7 @@ function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSes
     await expect.poll(() => textOf('#view .d-current')).toContain('Open')
     await user.drag('#view .d-label[data-part$="closes"]', 0.1)
     await user.press('Make it happen')
-    await expect.poll(() => textOf('#view .d-current'), patiently).toContain('Closed')
+    await expect.poll(() => textOf('[data-testid="guard"]'), patiently).toContain('Half-open → Closed')
     await user.drag('[data-param="openWait"] input[type="range"]', 0)
     await user.press('Replay with these settings')
     await expect.poll(() => textOf('.trade-off[aria-busy="false"]'), patiently).toMatch(/Too low.*Too high/)
