@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest'
 import { formatMetrics } from '../../src/contract/display/text.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import { formatStepTitle } from '../../src/contract/step.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { listSteps } from '../contract/explaining/steps.ts'
 import { listAnswers } from '../contract/explaining/why.ts'
 import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
+import { askWhy, openPlay } from '../explain/play.ts'
 
 async function changePlay(id: string, set: ParamValues) {
   const lab = (await loadLab(id))!
@@ -44,6 +46,47 @@ test('Why is about the rumor that the caption says has missed nodes', async () =
   const { missedNodes, phase, rumorNumber } = caption.figures!
   const rumor = Number(rumorNumber) - (phase === 'spreading' ? 1 : 0)
   expect(why.account!.join(' ')).toMatch(new RegExp(`Message loss.*[Rr]umor ${rumor}\\b.* reached ${missedNodes} node`))
+})
+
+test.each<readonly [string, string, ParamValues, readonly PlannedAct[], number, number]>([
+  [
+    'oscillation',
+    'Delay compensation counts',
+    { cure: 'remembers' },
+    [{ at: 35_000, set: { delay: 5000 } }],
+    72_500,
+    1985,
+  ],
+  ['oscillation', 'mean of 5 errors', { cure: 'averages' }, [{ at: 30_500, set: { load: 1600 } }], 44_000, 7857],
+  ['oscillation', 'The cooldown gives', { cure: 'waits' }, [], 500, 1],
+  [
+    'split-brain',
+    'D stalled when writes filled',
+    {},
+    [
+      { at: 2800, do: 'crash' },
+      { at: 7400, set: { writeRate: 114 } },
+    ],
+    7900,
+    2040,
+  ],
+  ['without-consensus', '27 tickets before the current sale', {}, [{ at: 2800, set: { rate: 40 } }], 15_900, 6300],
+  [
+    'gossip',
+    'no other has started since',
+    {},
+    [
+      { at: 2600, set: { loss: 0.72 } },
+      { at: 5400, set: { rumorRate: 48 } },
+    ],
+    5900,
+    9747,
+  ],
+  ['autoscaling', 'schedule does not react', { policy: 'scheduled' }, [{ at: 59_000, do: 'surge' }], 96_000, 5486],
+  ['traffic-shaper', 'voice first', {}, [], 500, 5238],
+])('in %s, Why says “%s”', async (id, words, set, acts, time, seed) => {
+  const session = openPlay((await loadLab(id))!, acts, time, set, seed)
+  expect(askWhy(session).account!.join(' ')).toContain(words)
 })
 
 test('the limiter’s headline counts say that they restart with its limits', async () => {

@@ -157,6 +157,16 @@ function describeEvaluation({ world: { acted } }: LoopRunState): string {
 const describeCount = ({ now, params: values, world }: LoopRunState): string =>
   `The service now has ${instances(world.ready)}, and the load needs ${Math.round(requiredInstances(values, now))}.`
 
+/** Says what the selected mitigation does, if one applies. */
+function describeCure({ params: { averaged, cure, rule, wait } }: LoopRunState): string | undefined {
+  if (rule === 'hand') return undefined
+  if (cure === 'waits') return `The cooldown gives each adjustment ${formatDuration(wait)} to show in the metrics.`
+  if (cure === 'remembers')
+    return 'Delay compensation counts the adjustments that the metrics do not show yet, so none is repeated.'
+  if (cure === 'none' || averaged === 1) return undefined
+  return `The controller acts on the mean of ${averaged} errors, which smooths noise but adds delay.`
+}
+
 const NOISE: Cause<typeof params> = {
   blames: [{ setting: 'noise', harmless: 0 }],
   text: 'The controller corrects for the noise in its measurement of the demand.',
@@ -164,11 +174,14 @@ const NOISE: Cause<typeof params> = {
 
 export const explanations = [
   explainCaption(observed, (_, { present }) => ({ rule: describeEvaluation(present) })),
-  explainCaption(settled, (_, { present }) => ({ rule: describeEvaluation(present) })),
-  explainCaption(swinging, (_, { present }) => ({ causes: listCauses(present), rule: describeCount(present) })),
+  explainCaption(settled, (_, { present }) => ({ rule: describeCure(present) ?? describeEvaluation(present) })),
+  explainCaption(swinging, (_, { present }) => ({
+    causes: listCauses(present),
+    rule: describeCure(present) ?? describeCount(present),
+  })),
   explainCaption(jittering, (_, { present }) => ({
     causes: [...listCauses(present), NOISE],
-    rule: describeEvaluation(present),
+    rule: describeCure(present) ?? describeEvaluation(present),
   })),
   explainCaption(adjusting, (_, { present }) => ({ causes: listCauses(present), rule: describeEvaluation(present) })),
   defineEvent(

@@ -184,6 +184,10 @@ export const explanations = [
         'A shop sells only its own quota, so it needs the network only to ask a peer for more, ' +
           'and rejects buyers until it gets some.',
       )
+    const earlier = present.world.earlierSales[selectedStrategy(present.params)]?.incorrect ?? 0
+    const oversold = `they oversold ${formatCount(earlier, 'tickets')} before the current sale began`
+    if (earlier > 0)
+      return explain(present, `Shops decide from their own replicas, which can be stale, and ${oversold}.`)
     const stale = 'Each shop decides from its own replica, and some sold tickets before they had heard of all sales.'
     return explain(present, bad > 0 ? stale : describeGossip(present))
   }),

@@ -58,16 +58,15 @@ function describeLoad(run: ScalingRunState): string {
 }
 
 /** Says what keeps capacity from rising, as a clause. */
-function describeObstacle({ world }: ScalingRunState): string | undefined {
+function describeObstacle({ params: settings, world }: ScalingRunState): string | undefined {
   const { pending, starting } = countByPhase(world.fleet)
   const { cooldown, state } = world.autoscaler.scaler
   const { desired = 0, outcome, wanted = 0 } = lastDecision(world.decisionLog) ?? {}
   if (pending > 0) return 'the cluster has no room for more instances'
   if (starting > 0) return `${formatCount(starting, 'instances')} ${pluralize(starting, 'is', 'are')} still starting`
   if (state === 'cooldown.waiting') return `the cooldown of ${formatDuration(cooldown)} blocks scaling`
-  return outcome === 'bounded' && wanted > desired
-    ? `the last evaluation stopped at the maximum of ${desired}`
-    : undefined
+  if (outcome === 'bounded' && wanted > desired) return `the last evaluation stopped at the maximum of ${desired}`
+  return settings.policy === 'scheduled' && !settings.beneath ? 'the schedule does not react to load' : undefined
 }
 
 const CRASH: ScalingCause = {

@@ -157,13 +157,21 @@ export const explanations = [
       present: hasHealed ? HEALED : undefined,
     }
   }),
-  explainCaption(spreading, ({ fanout, isPush, phase, source }, { present: { params: values, world } }) => ({
-    causes: phase === 'complete' ? [] : explainLostMessages(world.number, world.lostBy),
-    rule: values.forwards
-      ? `Each ${isPush ? 'infective ' : ''}node contacts ${formatCount(fanout, 'peers')} ` +
-        `at random every ${formatDuration(values.roundPeriod)}.`
-      : `Node n${source} sends the rumor to every other node once, and no node forwards it.`,
-  })),
+  explainCaption(spreading, ({ fanout, isPush, phase, source }, { present, world: then }) => {
+    const { params: values, world } = present
+    const isIdle = phase === 'complete' && world.concurrentBegun === then.concurrentBegun
+    const isLossUntried = isIdle && values.loss > 0 && !then.lostBy.loss
+    return {
+      causes: phase === 'complete' ? [] : explainLostMessages(world.number, world.lostBy),
+      rule: values.forwards
+        ? `Each ${isPush ? 'infective ' : ''}node contacts ${formatCount(fanout, 'peers')} ` +
+          `at random every ${formatDuration(values.roundPeriod)}.`
+        : `Node n${source} sends the rumor to every other node once, and no node forwards it.`,
+      present: isLossUntried
+        ? 'This rumor reached every node without losing a message, and no other has started since.'
+        : undefined,
+    }
+  }),
   defineEvent([parts.begins], {
     followUpStats: (_, { world: { complete, messages, replicas, rumor } }) => [
       ['Informed nodes', `${formatNumber(rumor.informed)} of ${formatNumber(replicas.up)}`],

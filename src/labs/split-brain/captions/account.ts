@@ -37,9 +37,6 @@ function describeQuorums(quorums: Quorums): string {
 const describeCommit = ({ present }: ClusterInquiry): string =>
   `A write commits only if it reaches a leader that can store it on ${formatCount(present.params.copiesNeeded, 'nodes')}.`
 
-const describeSilence = ({ present }: ClusterInquiry): string =>
-  `A follower that gets no heartbeat for at least ${formatDuration(present.params.electionTimeout)} starts an election.`
-
 const describeDeposal = ({ node, sender, term }: Numbers<'node' | 'sender' | 'term'>): string =>
   `${nodeLetter(node)} had to step down when a message from ${nodeLetter(sender)} ` +
   `carried the higher term ${formatNumber(term)}.`
@@ -62,7 +59,12 @@ export const explanations = [
         : 'No majority has responded to the leader’s last three heartbeats.',
     ),
   ),
-  explainCaption(stalled, (_, inquiry) => ({ causes: listStalls(inquiry.present), rule: describeSilence(inquiry) })),
+  explainCaption(stalled, ({ electionTimeout, stalled: name }, { present }) => {
+    const isFull = present.world.stalls.some(({ isSaturated }, id) => isSaturated && nodeLetter(id) === name)
+    const silence = `follower that gets no heartbeat for at least ${formatDuration(electionTimeout)} starts an election.`
+    const rule = isFull ? `${name} stalled when writes filled its disk’s buffer, and a ${silence}` : `A ${silence}`
+    return { causes: listStalls(present), rule }
+  }),
   explainCaption(saturated, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
   explainCaption(lossy, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
   explainCaption(partitioned, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),

@@ -17,7 +17,7 @@ import {
   UPLOADS,
   VIDEO,
 } from '../model/world.ts'
-import { params, type ShaperParams } from '../params.ts'
+import { params, type ShaperParams, trafficTypes } from '../params.ts'
 import {
   bursting,
   degraded,
@@ -84,6 +84,11 @@ function describeScheduler(values: ShaperParams): string {
     return `FIFO keeps all traffic in one queue, which drains at ${formatSpeed(drainSpeed(values))}.`
   const scheduler = `“${params.scheduler.options[values.scheduler].label}”`
   const queues = { mark: 'marked traffic type', household: 'household', connection: 'connection' }[field]
+  const isVoiceFirst = trafficTypes.every(
+    (type) => type === 'calls' || values[`${type}Priority`] > values.callsPriority,
+  )
+  if (values.scheduler === 'priority' && field === 'mark' && isVoiceFirst)
+    return `${scheduler} sends packets marked as voice first, and others only while all higher queues are empty.`
   if (values.scheduler === 'priority')
     return `${scheduler} sends from the queue of a ${queues} only while all higher ones are empty.`
   const sharing = values.scheduler === 'htb' ? 'by guarantees and ceilings' : 'by turns'
