@@ -57,8 +57,14 @@ export function defineCaption<Given extends Figures>(
 export const isCalm = ({ tone }: Pick<Caption, 'tone'>): boolean => tone === 'fine' || tone === 'idle'
 
 /** 0 for a calm caption, 1 for a warning and 2 for a failure. */
-export const severityOf = (caption: Pick<Caption, 'tone'>): number =>
-  isCalm(caption) ? 0 : caption.tone === 'failed' ? 2 : 1
+export function severityOf(caption: Pick<Caption, 'tone'>): number {
+  if (isCalm(caption)) return 0
+  return caption.tone === 'failed' ? 2 : 1
+}
+
+/** Returns the most severe tone whose condition holds. */
+export const selectTone = <Tone extends CaptionTone>(conditions: Readonly<Record<Tone, boolean>>): Tone | 'fine' =>
+  TONES.findLast((tone): tone is Tone => conditions[tone as Tone]) ?? 'fine'
 
 /** Returns both sentences as one caption of the kind `first+second`. The more severe one gives the tone and the event. */
 export function joinCaptions(first: Caption, second: Caption | undefined): Caption {

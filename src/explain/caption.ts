@@ -6,7 +6,7 @@ import { playSpeedOf } from '../contract/play.ts'
 import type { Numbers } from '../contract/run-state.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { createRunState } from '../experiment/run-state.ts'
-import type { Simulation } from '../sim/simulation.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 
 const hanging = defineCaption(
   'overdue',
@@ -41,11 +41,7 @@ function withInterception(lab: AnyLab, caption: Caption, world: unknown, now: Mi
  * Returns the lab's caption. One that reports no trouble while requests are overdue is followed by their number.
  * A sample between two events passes its own time.
  */
-export function readCaption(
-  lab: AnyLab,
-  simulation: Simulation<unknown, unknown, unknown>,
-  now: Millis = simulation.now,
-): Caption {
+export function readCaption(lab: AnyLab, simulation: AnySimulation, now: Millis = simulation.now): Caption {
   const caption = lab.caption({ ...createRunState(lab, simulation), now } as never)
   const overdueRequests = isCalm(caption) ? countOverdue(lab, simulation) : 0
   return overdueRequests === 0

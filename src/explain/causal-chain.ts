@@ -4,7 +4,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { CausalChainEntry } from '../contract/system/tracing.ts'
 import { formatCall, formatCodeValue } from '../course/check/call-text.ts'
-import type { PartText, Tone } from '../machine/part.ts'
+import type { Tone } from '../machine/part.ts'
 import type { ActHistory } from './act-history.ts'
 import type { Journal, JournalEntry } from './journal.ts'
 import { isUnlogged } from './unlogged.ts'
@@ -138,13 +138,11 @@ function describeWithDecisions(lab: AnyLab, entry: JournalEntry, params: ParamVa
 /** Describes an event in a causal chain, with the log message of the part that it triggered as a note. */
 function describeCause(lab: AnyLab, entry: JournalEntry, params: ParamValues): CausalChainEntry[] {
   const parts = entry.parts.filter(({ part }) => !isUnlogged(lab, part, params))
-  const logged = parts.findLast(
-    ({ part }) => !(lab.partRegistry.texts[part] as PartText).quiet && lab.partRegistry.texts[part]?.message,
-  )
+  const { texts } = lab.partRegistry
+  const logged = parts.findLast(({ part }) => !texts[part]!.quiet && texts[part]!.message)
   const note =
     logged && partMessage(partTextFor(lab, logged.part, params), logged.numbers, formatParams(lab.params, params))
-  const toned = parts.findLast(({ part }) => lab.partRegistry.texts[part]?.tone)
-  const tone: Tone = (toned && lab.partRegistry.texts[toned.part]?.tone) ?? 'plain'
+  const tone: Tone = parts.map(({ part }) => texts[part]!.tone).findLast(Boolean) ?? 'plain'
   const text = lab.describeEvent(entry.event as never) ?? note
   if (text === undefined) return []
   const link = { time: entry.time, event: entry.number, act: false, tone, text }

@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { CodeCall } from '../contract/check.ts'
 import type { ModelNote, Observer } from '../sim/model.ts'
-import type { Simulation } from '../sim/simulation.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 
 export interface JournalEntry {
   readonly number: number
@@ -21,30 +21,20 @@ export interface JournalEntry {
 /** Records every replayed event and its causes. */
 export class Journal implements Observer<unknown> {
   readonly events = new Map<number, JournalEntry>()
-  readonly #simulation: Simulation<unknown, unknown, unknown>
+  readonly #simulation: AnySimulation
   #now: JournalEntry | undefined
   #acted: number
 
-  constructor(simulation: Simulation<unknown, unknown, unknown>) {
+  constructor(simulation: AnySimulation) {
     this.#simulation = simulation
     this.#acted = simulation.acted
   }
 
   handling(number: number, time: Millis, cause: number, event: unknown): void {
-    const acting = this.#simulation.acted > this.#acted
-    this.#acted = this.#simulation.acted
-    const act = acting ? this.#acted - 1 : -1
-    this.#now = {
-      number,
-      time,
-      cause,
-      event,
-      params: this.#simulation.params,
-      act,
-      because: [],
-      decisions: [],
-      parts: [],
-    }
+    const { acted, params } = this.#simulation
+    const act = acted > this.#acted ? acted - 1 : -1
+    this.#acted = acted
+    this.#now = { number, time, cause, event, params, act, because: [], decisions: [], parts: [] }
     this.events.set(number, this.#now)
   }
 

@@ -4,7 +4,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { Figure } from '../contract/without.ts'
 import type { Position } from '../sim/model.ts'
-import type { Simulation } from '../sim/simulation.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import { readCaption } from './caption.ts'
 import { isHarm, listFigures } from './effect.ts'
 import { outerTargets } from './outer-targets.ts'
@@ -19,8 +19,6 @@ const MAX_READINGS = 2000
 export const MAX_REPEATS = 1000
 
 const HARMS = [undefined, 'caution', 'failed'] as const
-
-type AnySimulation = Simulation<unknown, unknown, unknown>
 
 /** A period, starting at `position`, in which the caption kept its kind and severity. All calm captions are alike. */
 export interface Condition {

@@ -47,10 +47,6 @@ function toMomentSource(recorded: RecordedRun, log: MomentLog, scheduled?: reado
 export const listRunMoments = (recorded: RecordedRun, scheduled?: readonly PlannedAct[]): readonly Moment[] =>
   recorded.log ? listMoments(toMomentSource(recorded, recorded.log, scheduled)) : []
 
-/** Of the moments at one position, the last says the most: an action precedes its own event. */
-const pickAt = (moments: readonly Moment[], found: Moment | undefined): Moment | undefined =>
-  found && moments.findLast(({ position }) => comparePositions(position, found.position) === 0)
-
 /** Returns the latest moment before the current position, unless it precedes `limit`. */
 export function findPreviousMoment(recorded: RecordedRun, limit: Position): Moment | undefined {
   const here = recorded.run.simulation.position
@@ -86,5 +82,7 @@ export function* findNextMoment(recorded: RecordedRun, limit: Position): Generat
   const moments = listMoments(source)
   const isNext = ({ position }: Moment): boolean =>
     comparePositions(position, here) > 0 && comparePositions(position, limit) <= 0
-  return pickAt(moments, moments.find(isNext))
+  const next = moments.find(isNext)
+  // Of the moments at one position, the last says the most: an action precedes its own event.
+  return next && moments.findLast(({ position }) => comparePositions(position, next.position) === 0)
 }

@@ -1,16 +1,18 @@
 import type { AnyLab } from '../contract/lab.ts'
-import type { Flow } from '../machine/flow.ts'
 import { type Machine, topLevelState } from '../machine/machine.ts'
+import type { Drawable } from '../machine/part.ts'
+
+/** Whether a part is a transition between two top-level states. */
+export function leavesState(drawable: Drawable, key: string): boolean {
+  const edge = drawable.kind === 'machine' ? (drawable as Machine).edges[key] : undefined
+  return edge !== undefined && [edge.from].flat().some((from) => topLevelState(from) !== topLevelState(edge.to))
+}
 
 /** Maps each part index to its target state if it is a top-level transition of the given machine. */
 export function outerTargets(lab: AnyLab, wanted: string | undefined): readonly (string | undefined)[] {
-  const machine = wanted === undefined ? undefined : (lab.partRegistry.diagrams[wanted] as Machine | Flow)
   return lab.partRegistry.names.map((name: string) => {
-    const [diagram, key = ''] = name.split('.')
-    if (machine?.kind !== 'machine' || diagram !== wanted) return undefined
-    const edge = machine.edges[key]
-    if (!edge) return undefined
-    const sources = typeof edge.from === 'string' ? [edge.from] : edge.from
-    return sources.some((from) => topLevelState(from) !== topLevelState(edge.to)) ? topLevelState(edge.to) : undefined
+    const [diagram = '', key = ''] = name.split('.')
+    const machine: Machine = lab.partRegistry.diagrams[diagram]
+    return diagram === wanted && leavesState(machine, key) ? topLevelState(machine.edges[key]!.to) : undefined
   })
 }

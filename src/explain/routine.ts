@@ -1,7 +1,7 @@
 import { isCalm } from '../contract/caption.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { playSpeedOf } from '../contract/play.ts'
-import type { Simulation } from '../sim/simulation.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import { readCaption } from './caption.ts'
 
 /** The undisturbed run lasts this many seconds of playback, or this many events. */
@@ -12,7 +12,7 @@ const MAX_EVENTS = 5000
  * Returns the parts that belong to normal operation, such as a lock being granted. `run` is at its start and has no
  * acts. A part is routine if it occurs in two different seconds of playback that are calm at both ends.
  */
-export function findRoutineParts(lab: AnyLab, run: Simulation<unknown, unknown, unknown>): ReadonlySet<number> {
+export function findRoutineParts(lab: AnyLab, run: AnySimulation): ReadonlySet<number> {
   const seen = new Set<number>()
   const routine = new Set<number>()
   let before = run.tally.counts.slice()

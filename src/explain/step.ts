@@ -12,6 +12,7 @@ import type { Budget } from '../sim/budget.ts'
 import { deepCopy } from '../sim/copy.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
 import type { AnyTimeline } from '../sim/timeline.ts'
+import { leavesState } from './outer-targets.ts'
 import type { StepParts } from './step-parts.ts'
 import { locate } from './unlogged.ts'
 
@@ -95,12 +96,6 @@ export function* describeStep(
   return { ...toStep(lab, main, replayed), ...trace(lab, own, main, replayed, parts.diagram?.compact), reason }
 }
 
-function leavesState(drawable: Drawable, key: string): boolean {
-  if (drawable.kind !== 'machine') return false
-  const { from, to } = (drawable as Machine).edges[key]!
-  return [from].flat().some((source) => topLevelState(source) !== topLevelState(to))
-}
-
 /** One arrow in the words of a step's line. The title names the actor that the reason refers to. */
 export interface ToldMove {
   readonly title: string
@@ -124,22 +119,10 @@ function titlePath(flow: Flow, key: string, actor: string | undefined, subject: 
   return { actor: actor ?? `${flow.subject} ${formatNumber(subject)}`, states: [plain(label)], outcome }
 }
 
-function toStep(
-  lab: AnyLab,
-  { actor, diagram, event, numbers, object, part, reason }: DescribedMove,
-  { simulation }: Replayed,
-) {
-  const named = actor ?? findDiagram(lab, diagram)?.scopeTitle
-  return {
-    position: simulation.position,
-    diagram,
-    part: lab.partRegistry.names[part]!,
-    event,
-    numbers,
-    actor: named,
-    object,
-    reason,
-  }
+function toStep(lab: AnyLab, move: DescribedMove, { simulation: { position } }: Replayed) {
+  const { diagram, event, numbers, object, reason } = move
+  const actor = move.actor ?? findDiagram(lab, diagram)?.scopeTitle
+  return { position, diagram, part: lab.partRegistry.names[move.part]!, event, numbers, actor, object, reason }
 }
 
 /** Of several arrows in one event, picks the first that is logged, or else the first that states a condition. */

@@ -1,3 +1,4 @@
+import { formatList } from '../base/word-list.ts'
 import type { Account, Blame, Cause } from '../contract/account.ts'
 import type { Params, Values } from '../contract/param.ts'
 
@@ -13,9 +14,6 @@ export interface Reason<P extends Params> {
 /** Why tests no more causes than this. */
 const MAX_REASONS = 3
 
-const joinClauses = (clauses: readonly string[]): string =>
-  clauses.length > 1 ? `${clauses.slice(0, -1).join(', ')} and ${clauses.at(-1)}` : clauses[0]!
-
 /**
  * Offers recorded reasons as the causes of an effect, the likeliest first: two of them alone, and then together, in case
  * each suffices. `present` holds the settings when the user asks.
@@ -28,7 +26,7 @@ export function blameReasons<P extends Params>(
   const reasons = recorded.filter((reason) => !!reason).slice(0, MAX_REASONS)
   const toCause = (some: readonly Reason<P>[]): Cause<P> => ({
     blames: some.flatMap(({ blames }) => blames),
-    text: `${effect} because ${joinClauses(some.map(({ clause }) => clause))}.`,
+    text: `${effect} because ${formatList(some.map(({ clause }) => clause))}.`,
   })
   const alone = reasons.slice(0, MAX_REASONS - 1).map((reason) => toCause([reason]))
   const [first] = reasons

@@ -82,13 +82,8 @@ function measureLoad(world: FeedbackWorld): Load {
 
 /** Says whether the service keeps up with the attempts of the last second. */
 export function caption(run: FeedbackRunState): Caption {
-  const {
-    last,
-    latest,
-    now,
-    params: { errors, timeout },
-    world,
-  } = run
+  const { last, latest, now, world } = run
+  const { errors, timeout } = run.params
   if (now < world.resumeAt) return paused({ isCollapsed: world.state === 'collapsed' }, latest(call.sends, call.again))
   const isRecent = (time: number): boolean => isRecentFailure(now - time)
   const isOverloaded =
@@ -158,11 +153,8 @@ const formatBacklog = ({ world }: FeedbackRunState): string => `${formatWork(bac
 
 /** Compares the queue with the limits that fail an attempt. */
 function describeQueue(run: FeedbackRunState): string {
-  const {
-    now,
-    params: { room, timeout },
-    world,
-  } = run
+  const { now, world } = run
+  const { room, timeout } = run.params
   const queue = `The queue holds ${formatBacklog(run)}`
   if (backlogSeconds(world) * 1000 > timeout)
     return `${queue}, but clients wait only ${formatDuration(timeout)}, so the service works on requests that have timed out.`

@@ -9,6 +9,7 @@ import { type BudgetEvent, type BudgetWorld, CELL_COUNT, cellArrivalRate, type L
 import type { params } from './params.ts'
 
 type BudgetRunState = RunState<typeof params, BudgetWorld>
+type BudgetAccount = Account<typeof params>
 
 const { budget, call, lease, report } = partRegistry.parts
 const { defineEvent, explainCaption } = createExplainers<typeof params, BudgetWorld, BudgetEvent>()
@@ -161,7 +162,7 @@ const blameLoss = (reason: LossReason | undefined): Cause<typeof params> | undef
 const describeDemand = ({ params: values, world }: BudgetRunState, cell: number): string =>
   `Cell ${cell} received ${perSecond(cellArrivalRate(cell - 1, world.hotspotCell, values))} requests per second`
 
-function explainExpiry({ world }: BudgetRunState, cell: number, present: BudgetRunState): Account<typeof params> {
+function explainExpiry({ world }: BudgetRunState, cell: number, present: BudgetRunState): BudgetAccount {
   const { fallback, reportLoss, term } = world.latest[cell - 1]!
   return {
     causes: [blameLoss(reportLoss)],
@@ -171,7 +172,7 @@ function explainExpiry({ world }: BudgetRunState, cell: number, present: BudgetR
 }
 
 /** Explains a cell that has no lease now or, if there is none, a lost report. */
-function explainLostReports(run: BudgetRunState): Account<typeof params> {
+function explainLostReports(run: BudgetRunState): BudgetAccount {
   const { latest, states } = run.world
   if (states.includes('alone')) return explainExpiry(run, states.indexOf('alone') + 1, run)
   return {
@@ -193,7 +194,7 @@ function blameDemand({ params: { budget: all, crowd, rate } }: BudgetRunState): 
 }
 
 /** Lists what kept a cell's leased quota below its demand. */
-function listShortfallCauses(run: BudgetRunState, cell: number): Account<typeof params>['causes'] {
+function listShortfallCauses(run: BudgetRunState, cell: number): BudgetAccount['causes'] {
   const { params: values, world } = run
   return [
     blameDemand(run),
@@ -213,10 +214,7 @@ function listShortfallCauses(run: BudgetRunState, cell: number): Account<typeof 
   ]
 }
 
-const explainStart = (
-  _: unknown,
-  { occurrence }: { readonly occurrence: unknown },
-): Account<typeof params> | undefined =>
+const explainStart = (_: unknown, { occurrence }: { readonly occurrence: unknown }): BudgetAccount | undefined =>
   occurrence ? undefined : { rule: 'Nothing has been rejected or reported yet.' }
 
 export const explanations = [
@@ -273,18 +271,12 @@ export const explanations = [
       if (world.states[cell - 1] === 'alone') return explainExpiry(inquiry, cell, present)
       const quota = perSecond(present.world.leases[cell - 1]!.limit)
       const change = quota === perSecond(limit) ? undefined : `Its quota is now ${quota}.`
-      if (cellArrivalRate(cell - 1, world.hotspotCell, values) <= limit)
-        return {
-          rule:
-            `${describeDemand(inquiry, cell)}, within its quota of ${perSecond(limit)}, ` +
-            'but its token bucket had yet to refill.',
-          present: change,
-        }
-      return {
-        causes: listShortfallCauses(inquiry, cell),
-        rule: `${describeDemand(inquiry, cell)}, but its leased quota was ${perSecond(limit)}.`,
-        present: change,
-      }
+      const fits = cellArrivalRate(cell - 1, world.hotspotCell, values) <= limit
+      const reason = fits
+        ? `within its quota of ${perSecond(limit)}, but its token bucket had yet to refill`
+        : `but its leased quota was ${perSecond(limit)}`
+      const causes = fits ? undefined : listShortfallCauses(inquiry, cell)
+      return { causes, rule: `${describeDemand(inquiry, cell)}, ${reason}.`, present: change }
     },
   }),
   defineEvent([budget.moves, budget.again], {

@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatPercent, formatQuantity } from '../../base/units.ts'
 import { type Cause, createExplainers, type DecisionEvidence } from '../../contract/account.ts'
-import { type Caption, defineCaption } from '../../contract/caption.ts'
+import { type Caption, defineCaption, selectTone } from '../../contract/caption.ts'
 import { findRecent, type Numbers, type RunState } from '../../contract/run-state.ts'
 import { CONTROL_PERIOD, recentHistoryRows } from '../../kits/control/loop.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -38,17 +38,14 @@ type PoolFigures = Numbers<'changes' | 'singleChanges'> &
 
 const pool = defineCaption(
   'pool',
-  ({ isOn, isNeeded }) => (isOn === isNeeded ? 'fine' : isOn ? 'caution' : 'failed'),
+  ({ isOn, isNeeded }) => selectTone({ failed: isNeeded && !isOn, caution: isOn && !isNeeded }),
   (figures: PoolFigures) => {
     const { changes: count, isOn, isNeeded, isPending, wasMisled } = figures
-    const why = isPending
-      ? 'the change is still pending'
-      : wasMisled
-        ? 'a misleading reading crossed its threshold'
-        : 'its threshold has not been crossed yet'
+    const crossing = wasMisled ? 'a misleading reading crossed its threshold' : 'its threshold has not been crossed yet'
+    const why = isPending ? 'the change is still pending' : crossing
     const state = `${isOn ? 'on' : 'off'} ${isOn === isNeeded ? 'and' : 'but'} ${isNeeded ? 'needed' : 'not needed'}`
-    const history =
-      count === 0 ? 'not changed state' : `changed state ${count === 1 ? 'once' : formatCount(count, 'times')}`
+    const times = count === 1 ? 'once' : formatCount(count, 'times')
+    const history = count === 0 ? 'not changed state' : `changed state ${times}`
     return (
       `The spare pool is **${state}**${isOn === isNeeded ? '' : `, because ${why}`}. ` +
       `The switch has ${history}${describeComparison(figures)}.`
@@ -75,7 +72,8 @@ export function caption(run: SwitchingRunState): Caption {
   const wrong = findRecent(run, FLAPPING_READINGS * CONTROL_PERIOD, on ? singleEdges.falls : singleEdges.rises)
   const isRight = on === isNeeded && rows.every((at) => loop.history.needed[at] === Number(isNeeded))
   const isAvoided = isRight && totals.singleChanges > changeCount && (wrong?.event ?? 0) > (change?.event ?? 0)
-  const event = isAvoided ? wrong : hasSwitched ? change : reading
+  const ownEvent = hasSwitched ? change : reading
+  const event = isAvoided ? wrong : ownEvent
   return pool({ ...totals, isOn: on, isNeeded, isPending: consecutiveBreaches > 0, wasMisled }, event)
 }
 
@@ -124,7 +122,8 @@ export const explanations = [
     const isWrongChange = wrongChanges.some((part) => part === inquiry.occurrence?.part)
     const hasChanged = inquiry.world.own.switch.on !== isOn
     const need = isWrongChange ? blameNeed(inquiry.present)?.text : undefined
-    const since = hasChanged ? `The pool has since turned ${isOn ? 'on' : 'off'}.` : need
+    const state = isOn ? 'on' : 'off'
+    const since = hasChanged ? `The pool has since turned ${state}.` : need
     return {
       causes: isWrongChange ? listErrors(inquiry) : [blameNeed(inquiry)],
       rule: describeReading(inquiry.world, inquiry.params),
@@ -136,5 +135,7 @@ export const explanations = [
 ]
 
 /** Describes an event for the log. */
-export const describeEvent = (event: SwitchingEvent): string | undefined =>
-  event.type === 'wild' ? `The next reading is ${event.points > 0 ? 'far too high' : 'far too low'}` : undefined
+export function describeEvent(event: SwitchingEvent): string | undefined {
+  if (event.type !== 'wild') return undefined
+  return `The next reading is ${event.points > 0 ? 'far too high' : 'far too low'}`
+}

@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatNumber, formatPercent, formatTimestamp } from '../../base/units.ts'
 import { type Cause, createExplainers } from '../../contract/account.ts'
-import { type Caption, defineCaption } from '../../contract/caption.ts'
+import { type Caption, defineCaption, selectTone } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { CONTROL_PERIOD, recentHistoryRows } from '../../kits/control/loop.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -26,25 +26,19 @@ const observed = defineCaption(
     `as of ${formatDuration(delay)} ago. Newer data is hidden.`,
 )
 
+type Range = Numbers<'needed' | 'lowest' | 'highest'>
+
+const describeRange = ({ needed, lowest, highest }: Range, verb: string): string =>
+  `The load needs ${instances(needed)}. The count has **${verb} between ${Math.round(lowest)} and ${Math.round(highest)}**.`
+
 const swinging = defineCaption(
   'swinging',
   'failed',
-  ({
-    needed,
-    lowest,
-    highest,
-    isDelayed,
-  }: Numbers<'needed' | 'lowest' | 'highest'> & { readonly isDelayed: boolean }) =>
-    `The load needs ${instances(needed)}. The count has **swung between ${Math.round(lowest)} and ${Math.round(highest)}**.` +
-    (isDelayed ? ' Old metrics made the controller repeat its corrections.' : ''),
+  (range: Range & { readonly isDelayed: boolean }) =>
+    describeRange(range, 'swung') + (range.isDelayed ? ' Old metrics made the controller repeat its corrections.' : ''),
 )
 
-const jittering = defineCaption(
-  'jittering',
-  'caution',
-  ({ needed, lowest, highest }: Numbers<'needed' | 'lowest' | 'highest'>) =>
-    `The load needs ${instances(needed)}. The count has **varied between ${Math.round(lowest)} and ${Math.round(highest)}**.`,
-)
+const jittering = defineCaption('jittering', 'caution', (range: Range) => describeRange(range, 'varied'))
 
 const adjusting = defineCaption(
   'adjusting',
@@ -196,7 +190,7 @@ export const explanations = [
         const { event, needed, ordered, ready } = loop.history
         const items = recentHistoryRows(loop, 10).map((at) => {
           const order = Math.round(ordered[at]! * 10) / 10
-          const tone = needed[at]! - ready[at]! > 1 ? 'failed' : ready[at]! - needed[at]! > 1 ? 'caution' : 'fine'
+          const tone = selectTone({ failed: needed[at]! - ready[at]! > 1, caution: ready[at]! - needed[at]! > 1 })
           return { label: `${order > 0 ? '+' : ''}${formatNumber(order)}`, tone, event: event[at]! } as const
         })
         return blind

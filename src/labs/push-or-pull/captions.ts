@@ -37,15 +37,10 @@ const describeFleet = ({ right, agents, desired, way }: Fleet): string =>
   `${formatCount(desired, 'workers')}.`
 
 /** Declares the caption of a lasting condition. `behind` is its tone while any agent is out of sync. */
-const defineCondition = (
-  kind: string,
-  inSync: CaptionTone,
-  behind: CaptionTone,
-  explain: (way: Fleet['way']) => string,
-) =>
+const defineCondition = (kind: string, behind: CaptionTone, explain: (way: Fleet['way']) => string) =>
   defineCaption(
     kind,
-    ({ right, agents }) => (right === agents ? inSync : behind),
+    ({ right, agents }) => (right === agents ? 'caution' : behind),
     (fleet: Fleet) => `${describeFleet(fleet)} ${explain(fleet.way)}`,
   )
 
@@ -65,7 +60,6 @@ const delivering = defineCaption(
 
 const controllerDown = defineCondition(
   'controllerDown',
-  'caution',
   'failed',
   () => 'The controller is down, so no change reaches them.',
 )
@@ -86,7 +80,6 @@ const losing = defineCaption(
 const reconnecting = defineCondition(
   'reconnecting',
   'caution',
-  'caution',
   () => 'Some streams are broken, so those agents must reconnect.',
 )
 
@@ -103,13 +96,13 @@ const dying = defineCaption(
   (fleet: Fleet) => `${describeFleet(fleet)} Workers keep dying, ${REPAIRS[fleet.way]}.`,
 )
 
-const drifting = defineCondition('drifting', 'caution', 'failed', (way) =>
+const drifting = defineCondition('drifting', 'failed', (way) =>
   way === 'watch'
     ? 'Without a resync, an agent reconciles only when the stream delivers an event.'
     : 'Nothing detects the drift of the others.',
 )
 
-const repairing = defineCondition('repairing', 'caution', 'caution', (way) =>
+const repairing = defineCondition('repairing', 'caution', (way) =>
   way === 'ack'
     ? 'The controller retries its unacknowledged commands.'
     : 'The next reconciliation will correct the others.',
@@ -178,12 +171,10 @@ const describeStrategy = ({ params: { pullEvery, resyncEvery, retryEvery, way } 
       (resyncEvery > 0 ? ` and every ${formatDuration(resyncEvery)}.` : '.'),
   })[way]
 
-const describeRecovery = (recorded: readonly Setback[], { world }: FleetRunState): string | undefined =>
-  recorded.includes('down') && !world.controllerDown
-    ? 'The controller was down, but has since restarted.'
-    : recorded.includes('partition') && !world.partitioned
-      ? 'The partition has since healed.'
-      : undefined
+function describeRecovery(recorded: readonly Setback[], { world }: FleetRunState): string | undefined {
+  if (recorded.includes('down') && !world.controllerDown) return 'The controller was down, but has since restarted.'
+  return recorded.includes('partition') && !world.partitioned ? 'The partition has since healed.' : undefined
+}
 
 /** Names what set back the agents that are behind now, the most common first. */
 function explainFleet(_: Fleet, { present }: Inquiry<typeof params, FleetWorld, FleetEvent>): Account<typeof params> {

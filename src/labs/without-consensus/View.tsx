@@ -1,5 +1,5 @@
 import { sum } from '../../base/math.ts'
-import { formatNumber } from '../../base/units.ts'
+import { formatNumber, nodeLetter } from '../../base/units.ts'
 import { Legend } from '../../view/Legend.tsx'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { StatusGrid } from '../../view/StatusGrid.tsx'
@@ -7,7 +7,6 @@ import { StrategyCard, StrategyGroup } from '../../view/Strategies.tsx'
 import { findPace } from '../../view/scene/Messages.tsx'
 import { ToneShape } from '../../view/ToneShape.tsx'
 import { ViewFrame } from '../../view/ViewFrame.tsx'
-import { shopName } from './captions.ts'
 import type { ShopParams } from './params.ts'
 import type { ShopsViewData, StrategyColumn } from './view/data.ts'
 import { encodeResults, MAX_CELLS } from './view/result-grid.ts'
@@ -101,12 +100,12 @@ function LocalValues({ column, isLag, shops }: LocalValuesProps) {
     <ol className="shops-row" aria-label="Local value at each shop">
       {column.localValues.map((value, shop) => (
         <li
-          key={shopName(shop)}
+          key={nodeLetter(shop)}
           data-open={shops.open[shop] === true && !Number.isNaN(value)}
           data-cut={shop === shops.together}
-          data-object={`${column.way}-${shopName(shop)}`}
+          data-object={`${column.way}-${nodeLetter(shop)}`}
         >
-          {shopName(shop)}
+          {nodeLetter(shop)}
           <b>{formatNumber(isLag ? highest - value : value)}</b>
         </li>
       ))}
@@ -119,7 +118,7 @@ function MergeTable({ shops: { counters, together } }: { readonly shops: ShopsVi
   const [first = []] = counters
   const isPartitioned = together < first.length
   const largest = Math.max(1, ...counters.flat())
-  const names = [...first.map((_, shop) => `Replica ${shopName(shop)}`), 'Merged']
+  const names = [...first.map((_, shop) => `Replica ${nodeLetter(shop)}`), 'Merged']
   return (
     <ViewFrame className="shops-counters">
       <table>
@@ -132,8 +131,8 @@ function MergeTable({ shops: { counters, together } }: { readonly shops: ShopsVi
           <tr>
             <th scope="col">Counted at</th>
             {first.map((_, shop) => (
-              <th key={shopName(shop)} scope="col">
-                {shopName(shop)}
+              <th key={nodeLetter(shop)} scope="col">
+                {nodeLetter(shop)}
               </th>
             ))}
             <th scope="col">Sum</th>
@@ -149,7 +148,7 @@ function MergeTable({ shops: { counters, together } }: { readonly shops: ShopsVi
               <th scope="row">{names[row]}</th>
               {counter.map((count, shop) => (
                 <td
-                  key={shopName(shop)}
+                  key={nodeLetter(shop)}
                   data-behind={count < (counters.at(-1)?.[shop] ?? 0)}
                   style={{ backgroundSize: `90% ${(90 * count) / largest}%` }}
                 >

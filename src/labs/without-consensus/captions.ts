@@ -1,6 +1,6 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, pluralize } from '../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, nodeLetter, pluralize } from '../../base/units.ts'
 import { type Account, createExplainers } from '../../contract/account.ts'
-import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../contract/caption.ts'
+import { type Caption, type CaptionTone, defineCaption, joinCaptions, selectTone } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { describeReplicaEvent } from '../../kits/replicas/observability.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -27,9 +27,6 @@ const soldBy: Readonly<Record<string, string>> = {
   majority: 'with majority approval',
 }
 
-/** The name of a shop: A, B, C … */
-export const shopName = (shop: number): string => String.fromCharCode(65 + shop)
-
 type ShopRunState = RunState<typeof params, ShopWorld>
 
 /** From this rate on, message loss delays gossip noticeably. */
@@ -38,7 +35,7 @@ const HEAVY_LOSS = 0.25
 /** The incorrect results and avoidable rejections of the selected strategy. */
 type Harm = Numbers<'bad' | 'refused'>
 
-const toneOf = ({ bad, refused }: Harm): CaptionTone => (bad > 0 ? 'failed' : refused > 0 ? 'caution' : 'fine')
+const toneOf = ({ bad, refused }: Harm): CaptionTone => selectTone({ failed: bad > 0, caution: refused > 0 })
 
 const price = defineCaption('price', toneOf, ({ good, bad, refused }: Harm & Numbers<'good'>) => {
   const share = formatQuantity(bad > 0 ? bad / (good + bad) : 0, 'share')
@@ -122,26 +119,23 @@ function describeResults({ latest, params, world }: ShopRunState): Caption {
   const way = selectedStrategy(params)
   const { correct: good, incorrect: bad, rejected: refused } = selectedResult(world, params)
   const results = { good, bad, refused }
-  if (shared === 'price')
-    return price(results, latest(bad > 0 ? buyer.answersOld : refused > 0 ? buyer.answersNo : buyer.answersYes))
+  const response = refused > 0 ? buyer.answersNo : buyer.answersYes
+  if (shared === 'price') return price(results, latest(bad > 0 ? buyer.answersOld : response))
   const incorrectWith = (strategy: ReplicationStrategy): number => evaluateStrategy(world, strategy, params).incorrect
   if (shared === 'basket')
     return basket(
       { overwritten: incorrectWith('overwrite'), resurrected: incorrectWith('union') },
       latest(replica.accepts),
     )
-  const [accepted, rejected] =
-    way === 'rights'
-      ? [buyer.rightYes, buyer.rightNo]
-      : way === 'majority'
-        ? [buyer.majorityYes, buyer.majorityNo]
-        : [replica.accepts, replica.rejects]
+  const coordinated =
+    way === 'rights' ? ([buyer.rightYes, buyer.rightNo] as const) : ([buyer.majorityYes, buyer.majorityNo] as const)
+  const [accepted, rejected] = way === 'rights' || way === 'majority' ? coordinated : [replica.accepts, replica.rejects]
   const decision = latest(refused > 0 ? rejected : accepted)
   const localValues = world.states.map((_, shop) => localValue(world, way, shop, params))
   if (shared === 'likes')
     return likes({ ...results, isEverywhere: localValues.every((value) => value === good) }, decision)
   const most = Math.max(...localValues.filter((value) => !Number.isNaN(value)))
-  const shop = shopName(Math.max(0, localValues.indexOf(most)))
+  const shop = nodeLetter(Math.max(0, localValues.indexOf(most)))
   return sale(
     { ...results, stock, most: Math.max(0, most), way, shop },
     (bad > 0 && latest(buyer.oversells, replica.oversells)) || decision,
@@ -194,7 +188,8 @@ export const explanations = [
   explainCaption(likes, (_, { present }) => {
     const way = selectedStrategy(present.params)
     const lww = 'Two shops can raise the same old count, and last-writer-wins keeps only one of the results.'
-    return explain(present, way === 'majority' ? MAJORITY_RULE : way === 'overwrite' ? lww : describeGossip(present))
+    if (way === 'majority') return explain(present, MAJORITY_RULE)
+    return explain(present, way === 'overwrite' ? lww : describeGossip(present))
   }),
   explainCaption(basket, (_, { present }) =>
     explain(
@@ -226,17 +221,17 @@ export function describeEvent(event: ShopEvent): string | undefined {
     case 'arrival':
       return 'A request arrived at a shop'
     case 'gossipTimer':
-      return `The gossip timer of shop ${shopName(event.shop)} fired`
+      return `The gossip timer of shop ${nodeLetter(event.shop)} fired`
     case 'gossip':
-      return `Shop ${shopName(event.to)} received the state of shop ${shopName(event.from)}`
+      return `Shop ${nodeLetter(event.to)} received the state of shop ${nodeLetter(event.from)}`
     case 'quotaRequest':
-      return `Shop ${shopName(event.from)} requested quota from shop ${shopName(event.to)}`
+      return `Shop ${nodeLetter(event.from)} requested quota from shop ${nodeLetter(event.to)}`
     case 'quotaResponse':
-      return `Shop ${shopName(event.to)} received a response to its quota request`
+      return `Shop ${nodeLetter(event.to)} received a response to its quota request`
     case 'quotaTimeout':
-      return `The quota request timer of shop ${shopName(event.shop)} fired`
+      return `The quota request timer of shop ${nodeLetter(event.shop)} fired`
     case 'replicaWrite':
-      return `Shop ${shopName(event.node)} received version ${event.version} of the price`
+      return `Shop ${nodeLetter(event.node)} received version ${event.version} of the price`
     case 'written':
       return `Version ${event.version} of the price reached its write quorum`
     case 'replicaRead':
@@ -245,6 +240,6 @@ export function describeEvent(event: ShopEvent): string | undefined {
     case 'hintedHandoff':
       return 'Fallback replicas attempted hinted handoff'
     default:
-      return describeReplicaEvent(event, (shop) => `shop ${shopName(shop)}`)
+      return describeReplicaEvent(event, (shop) => `shop ${nodeLetter(shop)}`)
   }
 }

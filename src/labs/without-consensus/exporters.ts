@@ -1,8 +1,8 @@
+import { nodeLetter } from '../../base/units.ts'
 import type { Exporter } from '../../contract/tools.ts'
 import { remainingQuota } from '../../engines/crdt/bounded-counter.ts'
 import { applicable, fileText, formatComments } from '../../formats/export.ts'
 import { validated } from '../../formats/export-evidence.ts'
-import { shopName } from './captions.ts'
 import { PRIMARY_COUNT } from './model/quorum.ts'
 import { initialQuotas } from './model/world.ts'
 import type { params, ShopParams } from './params.ts'
@@ -10,7 +10,7 @@ import type { params, ShopParams } from './params.ts'
 /** Returns each shop's name and initial ticket quota. */
 function shares(values: ShopParams): readonly (readonly [shop: string, tickets: number])[] {
   const rights = initialQuotas(values)
-  return rights.used.map((_, shop) => [shopName(shop), remainingQuota(rights, shop)])
+  return rights.used.map((_, shop) => [nodeLetter(shop), remainingQuota(rights, shop)])
 }
 
 const postgres = (values: ShopParams): string =>

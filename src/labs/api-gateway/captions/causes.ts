@@ -1,3 +1,4 @@
+import { sum } from '../../../base/math.ts'
 import {
   formatCount,
   formatDuration,
@@ -80,29 +81,19 @@ const refusals = defineCaption(
   'fine',
   ({ backends, checks, ejected, flaky, isRetrying }: Ejections & Numbers<'flaky'> & { readonly isRetrying: boolean }) =>
     `Backends refuse ${formatQuantity(flaky, 'share')} of connections` +
-    (ejected > 0
-      ? `, and ${checks.toLowerCase()} have ejected ${ejected} of ${backends}.`
-      : `${isRetrying ? ', which are retried on another backend' : ''}.`),
+    (ejected > 0 ? `, and ${checks.toLowerCase()} have ejected ${ejected} of ${backends}` : '') +
+    (ejected === 0 && isRetrying ? ', which are retried on another backend.' : '.'),
 )
 
-const unconnected = defineCaption(
-  'unconnected',
-  'fine',
-  ({
-    backends,
-    idleBackends,
-    maxConnectionAge,
-    users,
-  }: Numbers<'backends' | 'idleBackends' | 'maxConnectionAge' | 'users'>) => {
-    const reason =
-      users < backends
-        ? 'there are fewer connections than backends'
-        : maxConnectionAge > 0
-          ? `users reconnect only after about ${formatDuration(maxConnectionAge)}`
-          : 'users keep their connections to the others'
-    return `No traffic reaches ${formatNumber(idleBackends)} of ${formatNumber(backends)} backends: ${reason}.`
-  },
-)
+type Connections = Numbers<'backends' | 'idleBackends' | 'maxConnectionAge' | 'users'>
+
+const unconnected = defineCaption('unconnected', 'fine', (figures: Connections) => {
+  const idle = `No traffic reaches ${formatNumber(figures.idleBackends)} of ${formatNumber(figures.backends)} backends`
+  if (figures.users < figures.backends) return `${idle}: there are fewer connections than backends.`
+  return figures.maxConnectionAge > 0
+    ? `${idle}: users reconnect only after about ${formatDuration(figures.maxConnectionAge)}.`
+    : `${idle}: users keep their connections to the others.`
+})
 
 const backlog = defineCaption(
   'backlog',
@@ -125,10 +116,11 @@ const failedAttempts = defineCaption('failedAttempts', 'fine', ({ stage }: { rea
 export const limit = defineCaption(
   'limit',
   'fine',
-  ({ isCode, stage }: { readonly stage: GatewayStage; readonly isCode: boolean }) =>
-    isCode
-      ? `Your code rejected legitimate users at the ${stage} ${stage === 'token' || stage === 'scope' ? 'check' : 'limit'}.`
-      : `The ${stage} limit rejected legitimate users.`,
+  ({ isCode, stage }: { readonly stage: GatewayStage; readonly isCode: boolean }) => {
+    const filter = stage === 'token' || stage === 'scope' ? 'check' : 'limit'
+    if (isCode) return `Your code rejected legitimate users at the ${stage} ${filter}.`
+    return `The ${stage} limit rejected legitimate users.`
+  },
 )
 
 const gatewayOverload = defineCaption(
@@ -144,8 +136,7 @@ export const newTokens = defineCaption('newTokens', 'fine', ({ isEarly }: { read
   isEarly ? 'New tokens were not valid yet.' : 'New tokens were signed with an unknown key.',
 )
 
-export const countQueuedAttempts = ({ requests }: GatewayWorld): number =>
-  requests.services.waiting.reduce((sum, waiting) => sum + waiting)
+export const countQueuedAttempts = ({ requests }: GatewayWorld): number => sum(requests.services.waiting)
 
 /** An attempt that failed longer ago does not show a present fault. */
 const FAILURE_NOTICE: Millis = 3000
@@ -207,18 +198,13 @@ export function describeStage(run: GatewayRunState, stage: GatewayStage): Captio
     const event = stage === 'balancer' ? latest(tries.nobody) : latest(tries.givesUp, tries.noBudget, tries.nobody)
     return { ...(describeBackends(run, stage) ?? failedAttempts({ stage })), event }
   }
-  const isCode = world.code !== undefined
-  if (stage !== 'token')
-    return limit(
-      { stage, isCode },
-      stage === 'scope' ? latest(gates.noScope) : latest(gates.beforeRefused, gates.afterRefused),
-    )
+  const limited = { stage, isCode: world.code !== undefined }
+  if (stage === 'scope') return limit(limited, latest(gates.noScope))
+  if (stage !== 'token') return limit(limited, latest(gates.beforeRefused, gates.afterRefused))
   const { tokenFailure } = world.incident
-  if (tokenFailure === 'codeRejected') return limit({ stage, isCode }, latest(gates.invalid))
-  return tokenFailure === 'crowded' || tokenFailure === 'busy'
-    ? gatewayOverload(
-        { isCrowded: tokenFailure === 'crowded', maxRequests: values.maxRequests },
-        latest(gates.overloaded),
-      )
+  if (tokenFailure === 'codeRejected') return limit(limited, latest(gates.invalid))
+  const isCrowded = tokenFailure === 'crowded'
+  return isCrowded || tokenFailure === 'busy'
+    ? gatewayOverload({ isCrowded, maxRequests: values.maxRequests }, latest(gates.overloaded))
     : newTokens({ isEarly: tokenFailure === 'early' }, latest(gates.invalid))
 }

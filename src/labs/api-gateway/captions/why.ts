@@ -20,14 +20,15 @@ const blame = (effect: string, reasons: readonly Reason<typeof params>[], { pres
 
 const sharing = { address: 'for each address', user: 'for each user', global: 'for all clients together' }
 
-/** States the limit that applied at a stage. A learner's class has none. */
-function describeLimit({ limitChains: { after, before } }: GatewayWorld, stage: string | undefined) {
+/** Blames the senders that drained a stage's bucket, and states its limit. A learner's class has none. */
+function explainLimit(inquiry: GatewayInquiry, stage: string | undefined, isShared: boolean) {
+  const { after, before } = inquiry.world.limitChains
   const found = [...before.limits, ...after.limits].find(({ name }) => name === stage)
-  return (
+  const rule =
     found &&
     `The ${found.name} limit allowed ${formatNumber(found.rate)} per second ${sharing[found.name]}, ` +
       `with a burst of ${formatNumber(found.burst)}.`
-  )
+  return { ...blame('The bucket ran empty', listFloods(inquiry, isShared), inquiry), rule }
 }
 
 function toEvidence(title: string, requests: readonly GatewayRequest[]): DecisionEvidence {
@@ -45,10 +46,7 @@ export const explanations = [
     ...blame('Requests were slow', listPoolReasons(inquiry.present), inquiry),
     rule: `A request counts as slow above ${formatDuration(SLOW_THRESHOLD)}, including its queueing and retries.`,
   })),
-  explainCaption(limit, ({ stage }, inquiry) => ({
-    ...blame('The bucket ran empty', listFloods(inquiry, stage !== 'user'), inquiry),
-    rule: describeLimit(inquiry.world, stage),
-  })),
+  explainCaption(limit, ({ stage }, inquiry) => explainLimit(inquiry, stage, stage !== 'user')),
   explainCaption(newTokens, ({ isEarly }, inquiry) => {
     const { issuerAhead, keysEvery, skew } = inquiry.params
     const reason: Reason<typeof params> = isEarly
@@ -68,11 +66,7 @@ export const explanations = [
     account({ values }, inquiry) {
       const request = findRequest(inquiry.world, values.request)
       const stage = request?.steps.find(({ result }) => result === 'over')?.gate
-      const isShared = stage !== 'user' || request?.sender !== 'user'
-      return {
-        ...blame('The bucket ran empty', listFloods(inquiry, isShared), inquiry),
-        rule: describeLimit(inquiry.world, stage),
-      }
+      return explainLimit(inquiry, stage, stage !== 'user' || request?.sender !== 'user')
     },
   }),
   defineEvent([gates.overloaded], {

@@ -36,7 +36,8 @@ function describeDecisionInput({ bound, cpu, measure, measured, memory, why }: D
 function compare({ bound, measure, measured }: Pick<DecisionRecord, 'bound' | 'measure' | 'measured'>) {
   const value = formatMetricValue(measure, measured)
   const limit = formatMetricValue(measure, bound)
-  const side = Math.abs(measured - bound) < 1e-8 ? 'at' : measured > bound ? 'above' : 'below'
+  const direction = measured > bound ? 'above' : 'below'
+  const side = Math.abs(measured - bound) < 1e-8 ? 'at' : direction
   return value === limit && measure === 'cpu'
     ? { value: formatApart(measured, bound, 'share'), side: `${side} ${formatApart(bound, measured, 'share')}` }
     : { value, side: `${side} ${limit}` }
@@ -56,21 +57,19 @@ export const describeIdleMemory = ({ bound, idleMemory = NaN, measure }: Evaluat
 
 /** Explanation for each HPA condition reason that limits a change. */
 const limitExplanations: Readonly<Partial<Record<DecisionReason, string>>> = {
-  ScaleUpStabilized: 'limited by the stabilization window (ScaleUpStabilized)',
-  ScaleDownStabilized: 'limited by the stabilization window (ScaleDownStabilized)',
-  ScaleUpLimit: 'limited by the scale-up policies (ScaleUpLimit)',
-  ScaleDownLimit: 'limited by the scale-down policies (ScaleDownLimit)',
-  TooManyReplicas: 'limited by the maximum (TooManyReplicas)',
-  TooFewReplicas: 'limited by the minimum (TooFewReplicas)',
+  ScaleUpStabilized: 'the stabilization window (ScaleUpStabilized)',
+  ScaleDownStabilized: 'the stabilization window (ScaleDownStabilized)',
+  ScaleUpLimit: 'the scale-up policies (ScaleUpLimit)',
+  ScaleDownLimit: 'the scale-down policies (ScaleDownLimit)',
+  TooManyReplicas: 'the maximum (TooManyReplicas)',
+  TooFewReplicas: 'the minimum (TooFewReplicas)',
 }
 
 /** Explains why an action fell short of the recommendation. Empty if it did not. */
 export function describeLimit({ current, desired, wanted, why }: DecisionRecord): string {
   if (wanted === desired) return ''
-  return (
-    `, with ${formatNumber(wanted)} recommended but ` +
-    `${limitExplanations[why] ?? `limited by the ${desired > current ? 'maximum' : 'minimum'}`}`
-  )
+  const limit = limitExplanations[why] ?? `the ${desired > current ? 'maximum' : 'minimum'}`
+  return `, with ${formatNumber(wanted)} recommended but limited by ${limit}`
 }
 
 /** Explains what is blocking a recommended change, or returns undefined if nothing is. */
@@ -121,10 +120,11 @@ function hpaGuard(last: Evaluation, recommendation: string): string | undefined 
   const { desired, failedMetrics, why } = last
   switch (why) {
     case 'MetricsFailed':
-      return failedMetrics === ''
-        ? 'The HPA has **no metric** and cannot scale'
-        : `${capitalize(failedMetrics)} **cannot be read** from any ready pod: ` +
-            `${last.hasOtherMetrics ? 'scale-down is blocked' : 'the HPA cannot scale'}`
+      if (failedMetrics === '') return 'The HPA has **no metric** and cannot scale'
+      return (
+        `${capitalize(failedMetrics)} **cannot be read** from any ready pod: ` +
+        `${last.hasOtherMetrics ? 'scale-down is blocked' : 'the HPA cannot scale'}`
+      )
     case 'ScaleUpStabilized':
     case 'ScaleDownStabilized': {
       const [extreme, window] =
@@ -172,10 +172,8 @@ export function explainEvaluation(last: Evaluation): string {
     `${formatCount(Math.abs(desired - current), 'instances')}`
   const isThreshold = measure === 'cpu' && !isHpa(why) && why !== 'overloaded' && why !== 'quiet'
   const { value, side } = compare(last)
-  return (
-    `${isThreshold ? `CPU is ${value}, ${side}, so ${action}` : `${capitalize(action)} ${describeCause(last)}`}` +
-    `${describeLimit(last)}.`
-  )
+  if (isThreshold) return `CPU is ${value}, ${side}, so ${action}${describeLimit(last)}.`
+  return `${capitalize(action)} ${describeCause(last)}${describeLimit(last)}.`
 }
 
 /** Says, as a clause, what an evaluation that recommended no change had read. */
@@ -186,7 +184,7 @@ export function describeSteadyState(last: Evaluation): string {
   const text = `its last reading was ${describeMetric(last.measure, last.measured)}`
   if (last.why === 'between' && last.measure === 'cpu' && last.policy === 'thresholds')
     return `it last measured ${formatMetricValue('cpu', last.measured)} CPU utilization, which crosses neither threshold`
-  if (last.why === 'WithinTolerance')
-    return `${text} (target ${formatMetricValue(last.measure, last.bound)}), within the tolerance`
-  return isHpa(last.why) ? `${text} (target ${formatMetricValue(last.measure, last.bound)})` : text
+  if (!isHpa(last.why)) return text
+  const tolerance = last.why === 'WithinTolerance' ? ', within the tolerance' : ''
+  return `${text} (target ${formatMetricValue(last.measure, last.bound)})${tolerance}`
 }

@@ -15,8 +15,10 @@ export function readEvaluation(world: ScalingWorld, params: ScalingParams, recor
   const failed = specs.filter((_, index) => metrics[index]?.reason === 'failed')
   const { missing = 0, ratio = 1, reason, unready = 0 } = metrics[chosen] ?? {}
   const isAdjusted = reason === 'filledWithinTolerance' || reason === 'filledTurns' || reason === 'countTurns'
-  const idleUsage =
-    record.measure === 'memory' ? memoryAtRest : record.measure === 'podMemory' ? memoryAtRest * podMemory : 0
+  const idleUsages: Readonly<Record<string, number>> = { memory: memoryAtRest, podMemory: memoryAtRest * podMemory }
+  const idleUsage = idleUsages[record.measure] ?? 0
+  const trackingPeriods = high > 0 ? params.periodsHigh : params.periodsLow
+  const assumption: 'idle' | 'fully used' = ratio > 1 ? 'idle' : 'fully used'
   return {
     ...record,
     ...applied,
@@ -29,14 +31,14 @@ export function readEvaluation(world: ScalingWorld, params: ScalingParams, recor
     actedFrom: marks.from,
     actedTo: marks.to,
     breaches: Math.max(high, low),
-    breachesNeeded: policy === 'steps' ? params.alarmPeriods : high > 0 ? params.periodsHigh : params.periodsLow,
+    breachesNeeded: policy === 'steps' ? params.alarmPeriods : trackingPeriods,
     failedMetrics: failed
-      .map((spec) => (spec.kind !== 'resource' ? 'requests' : spec.name === 'cpu' ? 'CPU' : spec.name))
+      .map((spec) => (spec.kind !== 'resource' ? 'requests' : spec.name.replace('cpu', 'CPU')))
       .join(' and '),
     hasOtherMetrics: failed.length < specs.length,
     unmeasured: missing,
     /** What the HPA assumed of unready and unmeasured pods, if that cancelled a change. */
-    assumed: isAdjusted ? (ratio > 1 ? ('idle' as const) : ('fully used' as const)) : undefined,
+    assumed: isAdjusted ? assumption : undefined,
   }
 }
 

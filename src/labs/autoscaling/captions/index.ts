@@ -27,7 +27,7 @@ import {
 } from './decisions.ts'
 import { type Evaluation, readEvaluation } from './evaluation.ts'
 
-type ScalingRunState = RunState<typeof params, ScalingWorld>
+export type ScalingRunState = RunState<typeof params, ScalingWorld>
 
 const { decision, hpa, machine } = partRegistry.parts
 
@@ -158,18 +158,8 @@ export const idleMemory = defineCaption('idleMemory', 'caution', (figures: Evalu
 
 function readService({ now, params: settings, world }: ScalingRunState): Service {
   const { pending, starting, warming, ready, terminating } = countByPhase(world.fleet)
-  const { queue } = world.traffic
-  const isLate = isBacklogged(world)
-  return {
-    pending,
-    starting,
-    warming,
-    ready,
-    terminating,
-    waiting: queue.waiting,
-    offered: offeredLoad(world, settings, now),
-    isLate,
-  }
+  const load = { waiting: world.traffic.queue.waiting, offered: offeredLoad(world, settings, now) }
+  return { pending, starting, warming, ready, terminating, ...load, isLate: isBacklogged(world) }
 }
 
 const findEvaluation = ({ latest }: ScalingRunState): Occurrence<never> | undefined =>

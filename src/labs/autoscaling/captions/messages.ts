@@ -15,8 +15,8 @@ const describeHpaLimit =
       ({ period, type, value }) =>
         `${type === 'Pods' ? formatCount(value, 'pods') : `${value}%`} per ${formatDuration(period)}`,
     )
-    const choice =
-      limits.length > 1 ? `, whichever is ${params[`hpa${direction}Select`] === 'min' ? 'less' : 'more'}` : ''
+    const selected = params[`hpa${direction}Select`] === 'min' ? 'less' : 'more'
+    const choice = limits.length > 1 ? `, whichever is ${selected}` : ''
     return `The HPA’s scale${direction} policy limits its next step: it allows ${limits.join(' or ') || 'no change'}${choice}`
   }
 

@@ -14,7 +14,7 @@ import {
   type DecisionEvidence,
   type FollowUpStats,
 } from '../../../contract/account.ts'
-import type { RunState } from '../../../contract/run-state.ts'
+import { selectTone } from '../../../contract/caption.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { DECISION_LOG_CAPACITY, type DecisionRecord, decisionAt, lastDecision } from '../model/decision-log.ts'
@@ -25,9 +25,9 @@ import type { ScalingWorld } from '../model/world.ts'
 import type { params, ScalingParams } from '../params/index.ts'
 import { describeCause, describeIdleMemory } from './decisions.ts'
 import type { Evaluation } from './evaluation.ts'
+import type { ScalingRunState } from './index.ts'
 import * as captions from './index.ts'
 
-type ScalingRunState = RunState<typeof params, ScalingWorld>
 type ScalingCause = Cause<typeof params>
 
 const { decision, hpa, machine, policy } = partRegistry.parts
@@ -136,11 +136,8 @@ function describeRule(
 function listEvaluations(_: unknown, { world }: ScalingRunState): DecisionEvidence | undefined {
   const items = listDecisions(world, MAX_BADGES).map(({ current, desired, event, measure, measured, outcome }) => {
     const isBlocked = outcome === 'skipped' || outcome === 'ignored'
-    return {
-      label: describeMetric(measure, measured),
-      tone: isBlocked ? 'idle' : desired === current ? 'fine' : 'caution',
-      event,
-    } as const
+    const tone = isBlocked ? 'idle' : selectTone({ caution: desired !== current })
+    return { label: describeMetric(measure, measured), tone, event } as const
   })
   return items.length > 0 ? { title: 'Metrics used by recent evaluations.', items } : undefined
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../../base/math.ts'
 import {
   capitalize,
   formatCount,
@@ -22,7 +23,7 @@ import { rateAt } from '../model/producers.ts'
 import { type FullReason, type PressureWorld, totalLost } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
-type PressureRunState = RunState<typeof params, PressureWorld>
+export type PressureRunState = RunState<typeof params, PressureWorld>
 
 const { codel, flow, inbound, machine, outbound } = partRegistry.parts
 
@@ -50,8 +51,6 @@ type Queue = Numbers<'depth' | 'oldestWait' | 'lost'>
 const queued = (depth: number): string => `${formatCount(depth, 'items')} ${pluralize(depth, 'is', 'are')} queued`
 const describeWait = ({ depth, oldestWait }: Queue): string =>
   depth === 0 ? 'nothing is waiting' : `${queued(depth)}, the oldest for ${formatDuration(Math.round(oldestWait))}`
-const describeRate = (sendRate: number): string =>
-  `now send ${formatCount(Math.round(sendRate * 10) / 10, 'items')} per second`
 
 const stopped = defineCaption(
   'stopped',
@@ -59,19 +58,13 @@ const stopped = defineCaption(
   ({ consumers }: Numbers<'consumers'>) => `The ${pluralize(consumers, 'consumer', 'consumers')} stopped.`,
 )
 
-const overload = defineCaption(
-  'overload',
-  'caution',
-  ({
-    consumers,
-    depth,
-    isSlow,
-  }: Numbers<'consumers' | 'depth' | 'fullRate' | 'serviceRate'> & { readonly isSlow: boolean }) => {
-    const who = `${isSlow ? 'slow ' : ''}${pluralize(consumers, 'consumer', 'consumers')}`
-    if (depth === 0) return `The full load is more than the ${who} can sustain.`
-    return isSlow ? `The ${who} cannot keep up.` : `The load is too high for the ${who}.`
-  },
-)
+type Overload = Numbers<'consumers' | 'depth' | 'fullRate' | 'serviceRate'> & { readonly isSlow: boolean }
+
+const overload = defineCaption('overload', 'caution', ({ consumers, depth, isSlow }: Overload) => {
+  const who = `${isSlow ? 'slow ' : ''}${pluralize(consumers, 'consumer', 'consumers')}`
+  if (depth === 0) return `The full load is more than the ${who} can sustain.`
+  return isSlow ? `The ${who} cannot keep up.` : `The load is too high for the ${who}.`
+})
 
 export const unbounded = defineCaption(
   'unbounded',
@@ -99,17 +92,13 @@ const bottlenecks = {
   none: '',
 } as const
 
+type Accepting = Queue & Numbers<'heldBack'> & Readonly<{ bottleneck: keyof typeof bottlenecks; isHalfFull: boolean }>
+
 export const accepting = defineCaption(
   'accepting',
   ({ isHalfFull, oldestWait }) => (isHalfFull || oldestWait >= NOTABLE_WAIT ? 'caution' : 'fine'),
-  ({
-    bottleneck,
-    depth,
-    heldBack,
-    oldestWait,
-  }: Queue & Numbers<'heldBack'> & Readonly<{ bottleneck: keyof typeof bottlenecks; isHalfFull: boolean }>) =>
-    'The queue is **accepting** new items, ' +
-    'and ' +
+  ({ bottleneck, depth, heldBack, oldestWait }: Accepting) =>
+    'The queue is **accepting** new items, and ' +
     `${oldestWait >= NOTABLE_WAIT ? `the oldest has waited ${formatDuration(Math.round(oldestWait))}` : queued(depth)}.` +
     (heldBack > 0 ? ` Producers are holding back ${formatNumber(heldBack)}.` : bottlenecks[bottleneck]),
 )
@@ -141,13 +130,14 @@ export const onCredit = defineCaption(
 const pressuring = defineCaption(
   'pressuring',
   'caution',
-  ({ feedbackDelay, isCycling, sendRate }: Numbers<'feedbackDelay' | 'sendRate'> & { readonly isCycling: boolean }) =>
-    isCycling
-      ? '**Backpressure** switches on and off as the queue fills and drains. ' +
-        `The producers ${feedbackDelay > 0 ? `react ${formatDuration(feedbackDelay)} later, and ` : ''}` +
-        `${describeRate(sendRate)}.`
-      : '**Backpressure** started, and its signal slows the producers once it reaches them. ' +
-        `The producers ${describeRate(sendRate)}.`,
+  ({ feedbackDelay, isCycling, sendRate }: Numbers<'feedbackDelay' | 'sendRate'> & { readonly isCycling: boolean }) => {
+    const signal = isCycling
+      ? 'switches on and off as the queue fills and drains'
+      : 'started, and its signal slows the producers once it reaches them'
+    const reaction = isCycling && feedbackDelay > 0 ? `react ${formatDuration(feedbackDelay)} later, and ` : ''
+    const rate = formatCount(Math.round(sendRate * 10) / 10, 'items')
+    return `**Backpressure** ${signal}. The producers ${reaction}now send ${rate} per second.`
+  },
 )
 
 const blocking = defineCaption(
@@ -209,13 +199,8 @@ export function caption(run: PressureRunState): Caption {
   const isOverloaded = consumerState === 'stopped' || fullRate > serviceRate
   const queue = describeQueue(run, isOverloaded)
   if (!isOverloaded) return queue
-  const figures = {
-    consumers,
-    depth: run.world.queue.fifo.size,
-    fullRate,
-    serviceRate,
-    isSlow: totalSlowdown(run.params) > 1,
-  }
+  const isSlow = totalSlowdown(run.params) > 1
+  const figures = { consumers, depth: run.world.queue.fifo.size, fullRate, serviceRate, isSlow }
   return joinCaptions(queue, (consumerState === 'stopped' ? stopped : overload)(figures, queue.event))
 }
 
@@ -244,7 +229,7 @@ function describeQueue(run: PressureRunState, isOverloaded: boolean): Caption {
   const isCycling = canCycle && now - last(machine.relaxes) < CYCLE_DURATION
   if (state === 'pressuring' || isCycling) return describePressure(run, queue, isCycling)
   const notice = () => justLost({}, latest(...losses))
-  const heldBack = world.senders.pending.reduce((sum, pending) => sum + pending, 0)
+  const heldBack = sum(world.senders.pending)
   const figures = { ...queue, isHalfFull: fifo.size * 2 > values.capacity, heldBack, bottleneck: findBottleneck(run) }
   return describeBuffers(run) ?? withFailureNotice(accepting(figures, arrival), now - world.lostAt, notice)
 }
@@ -259,14 +244,8 @@ function describePressure(
     return notReading({ mark: event?.values.mark ?? 0, startedAt: world.episode.startedAt }, event)
   if (values.reaction === 'ignore') return ignored(queue, event)
   if (values.reaction === 'credit') return onCredit(queue, event)
-  return pressuring(
-    {
-      isCycling,
-      feedbackDelay: values.feedbackDelay,
-      sendRate: world.producers.reduce((sum, _, index) => sum + rateAt(world, values, index), 0),
-    },
-    event,
-  )
+  const sendRate = sum(world.producers.map((_, index) => rateAt(world, values, index)))
+  return pressuring({ isCycling, feedbackDelay: values.feedbackDelay, sendRate }, event)
 }
 
 /** Names what limits throughput while the queue is still accepting. */

@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, pluralize } from '../../../base/units.ts'
 import { createExplainers, type FollowUpStats, type Inquiry } from '../../../contract/account.ts'
-import type { RunState } from '../../../contract/run-state.ts'
+import { selectTone } from '../../../contract/caption.ts'
 import { currentLimit } from '../../../engines/backpressure/limit/limiter.ts'
 import { pressureThreshold, rejectThreshold } from '../../../engines/backpressure/watermarks.ts'
 import { total } from '../../../kits/flows/counter.ts'
@@ -13,9 +13,8 @@ import { ACCEPTED, BLOCKED, recentIndices } from '../model/history.ts'
 import { keepsConsumersIdle } from '../model/limit.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
 import type { params } from '../params/index.ts'
-import { accepting, buffer, justLost, onCredit, outOfMemory, unbounded } from './index.ts'
+import { accepting, buffer, justLost, onCredit, outOfMemory, type PressureRunState, unbounded } from './index.ts'
 
-type PressureRunState = RunState<typeof params, PressureWorld>
 type PressureInquiry = Inquiry<typeof params, PressureWorld, PressureEvent>
 
 const { codel, flow, machine } = partRegistry.parts
@@ -60,34 +59,31 @@ function listBottlenecks({ params: values, world }: PressureRunState): readonly 
 }
 
 /** Blames the bottlenecks behind a caption or, if they have gone, those of its event. */
-function blameBacklog(inquiry: PressureInquiry) {
+function explainBacklog(inquiry: PressureInquiry, rule: string) {
   const { caption, findEvent, present } = inquiry
   const lasting = caption ? listBottlenecks(present) : []
   const burst = findEvent(({ type }) => type === 'burst') && {
     clause: 'a burst arrived at once',
     blames: [{ act: 'burst' }],
   }
-  return blameReasons(
-    'Items piled up',
-    [...(lasting.length > 0 ? lasting : listBottlenecks(inquiry)), burst],
-    present.params,
-  )
+  const bottlenecks = lasting.length > 0 ? lasting : listBottlenecks(inquiry)
+  return { ...blameReasons('Items piled up', [...bottlenecks, burst], present.params), rule }
 }
 
-const explainCredit = (inquiry: PressureInquiry) => ({
-  ...blameBacklog(inquiry),
-  rule: `Each producer may have ${formatCount(inquiry.present.params.prefetch, 'items')} outstanding, and then waits for credit.`,
-})
+const explainCredit = (inquiry: PressureInquiry) =>
+  explainBacklog(
+    inquiry,
+    `Each producer may have ${formatCount(inquiry.present.params.prefetch, 'items')} outstanding, and then waits for credit.`,
+  )
 
-const explainLoss = (inquiry: PressureInquiry) => ({
-  ...blameBacklog(inquiry),
-  rule: `An item was lost: ${inquiry.tell(inquiry.occurrence!).replace(/^./, (first) => first.toLowerCase())}`,
-})
+const explainLoss = (inquiry: PressureInquiry) =>
+  explainBacklog(
+    inquiry,
+    `An item was lost: ${inquiry.tell(inquiry.occurrence!).replace(/^./, (first) => first.toLowerCase())}`,
+  )
 
-const explainUnbounded = (_: unknown, inquiry: PressureInquiry) => ({
-  ...blameBacklog(inquiry),
-  rule: 'The queue has no limit, so it keeps every item that has not been served.',
-})
+const explainUnbounded = (_: unknown, inquiry: PressureInquiry) =>
+  explainBacklog(inquiry, 'The queue has no limit, so it keeps every item that has not been served.')
 
 const overflowEffects = {
   block: 'block their producers',
@@ -111,10 +107,9 @@ export const explanations = [
   explainCaption(unbounded, explainUnbounded),
   explainCaption(outOfMemory, explainUnbounded),
   explainCaption(onCredit, (_, inquiry) => explainCredit(inquiry)),
-  explainCaption(buffer, (_, inquiry) => ({
-    ...blameBacklog(inquiry),
-    rule: 'Each buffer that passes its high watermark signals the stage before it.',
-  })),
+  explainCaption(buffer, (_, inquiry) =>
+    explainBacklog(inquiry, 'Each buffer that passes its high watermark signals the stage before it.'),
+  ),
   explainCaption(accepting, ({ depth }, inquiry) => {
     if (inquiry.present.params.reaction === 'credit') return explainCredit(inquiry)
     const threshold = formatNumber(pressureThreshold(inquiry.present.world.config))
@@ -124,38 +119,35 @@ export const explanations = [
     }
   }),
   defineEvent([machine.presses], {
-    account: ({ values }, inquiry) => ({
-      ...blameBacklog(inquiry),
-      rule: `Backpressure started at a depth of ${formatNumber(values.depth)}, ${compareWithWatermark(values, inquiry.params)}.`,
-    }),
+    account: ({ values }, inquiry) =>
+      explainBacklog(
+        inquiry,
+        `Backpressure started at a depth of ${formatNumber(values.depth)}, ${compareWithWatermark(values, inquiry.params)}.`,
+      ),
   }),
   defineEvent([machine.fillsUp, machine.drops, machine.dropsMore, flow.loses, flow.waitsOutside], {
     account(_, inquiry) {
       const { config, episode } = inquiry.world
       const limit = formatNumber(rejectThreshold(config))
-      return {
-        ...blameBacklog(inquiry),
-        rule:
-          episode.fullBecause === 'shrunk'
-            ? `The limit was lowered to ${limit}, and the queue already held at least that many items.`
-            : `The queue reached its limit of ${limit}, at which new items ${overflowEffects[config.overflow]}.`,
-      }
+      const shrunk = `The limit was lowered to ${limit}, and the queue already held at least that many items.`
+      const reached = `The queue reached its limit of ${limit}, at which new items ${overflowEffects[config.overflow]}.`
+      return explainBacklog(inquiry, episode.fullBecause === 'shrunk' ? shrunk : reached)
     },
   }),
   defineEvent([codel.begins, codel.drops], {
-    account: (_, inquiry) => ({
-      ...blameBacklog(inquiry),
-      rule:
+    account: (_, inquiry) =>
+      explainBacklog(
+        inquiry,
         `Items waited at least ${formatDuration(inquiry.params.target)} for a whole interval ` +
-        `of ${formatDuration(inquiry.params.interval)}, so CoDel dropped the oldest.`,
-    }),
+          `of ${formatDuration(inquiry.params.interval)}, so CoDel dropped the oldest.`,
+      ),
   }),
   defineEvent([flow.tooLate, flow.givesUp], { account: (_, inquiry) => explainLoss(inquiry) }),
   defineEvent([machine.presses, machine.fillsUp], { followUpStats: summarizeEpisode }),
   defineEvent([machine.presses, machine.fillsUp, machine.drops, machine.blocks, flow.loses], {
     evidence(_, { world: { recent } }) {
       const items = recentIndices(recent, MAX).map((at) => {
-        const tone = recent.result[at] === ACCEPTED ? 'fine' : recent.result[at] === BLOCKED ? 'caution' : 'failed'
+        const tone = recent.result[at] === BLOCKED ? 'caution' : selectTone({ failed: recent.result[at] !== ACCEPTED })
         return { label: `P${recent.producer[at]! + 1}`, tone, event: recent.event[at]! } as const
       })
       const title =

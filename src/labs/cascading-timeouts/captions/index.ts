@@ -7,7 +7,7 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, joinCaptions, selectTone } from '../../../contract/caption.ts'
 import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../../kits/requests/probes.ts'
@@ -20,7 +20,7 @@ import { probes } from '../probes.ts'
 import { readChain } from '../view/chain.ts'
 import { findRecentlyFinishedCalls } from '../view/data.ts'
 
-type ChainRunState = RunState<typeof params, ChainWorld>
+export type ChainRunState = RunState<typeof params, ChainWorld>
 
 const { call, request, retry, use } = partRegistry.parts
 
@@ -70,7 +70,7 @@ export const work = defineCaption(
   'work',
   (figures) => {
     if (figures.isFailing || figures.areWorkersWasted || isMostlyWasted(figures)) return 'failed'
-    return figures.finished === 0 ? 'idle' : figures.line > 0 ? 'caution' : 'fine'
+    return figures.finished === 0 ? 'idle' : selectTone({ caution: figures.line > 0 })
   },
   (figures: Work) => {
     const { abandoned, areWorkersWasted, busy, cancels, capacity, finished, slowCalls } = figures
@@ -205,10 +205,8 @@ function describeService(run: ChainRunState): { readonly service: Caption; reado
     return { service: work(figures, latest(call.forNobody, call.forsakenAtWork) ?? findHarm(run)) }
   if (!isRecentFailure(now - world.stats.deadlineRejectedAt)) {
     const showsHarm = figures.areWorkersWasted
-    return {
-      service: work(figures, hasFailures || showsHarm ? findHarm(run) : latest(call.begins, call.answers)),
-      showsHarm,
-    }
+    const event = hasFailures || showsHarm ? findHarm(run) : latest(call.begins, call.answers)
+    return { service: work(figures, event), showsHarm }
   }
   const isWatched = world.stats.rejection.service === selectedServiceIndex(params)
   const rejection = (isWatched ? latest(call.refuses) : undefined) ?? findHarm(run)

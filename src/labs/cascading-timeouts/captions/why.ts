@@ -2,16 +2,14 @@ import { entryRow } from '../../../base/circular-log.ts'
 import { formatApart, formatCount, formatNumber } from '../../../base/units.ts'
 import { type Account, type Cause, createExplainers, type DecisionEvidence } from '../../../contract/account.ts'
 import { isCalm } from '../../../contract/caption.ts'
-import type { RunState } from '../../../contract/run-state.ts'
 import { serviceName } from '../../../kits/requests/worst-case.ts'
 import { serviceCapacity } from '../charts.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ChainEvent, ChainWorld, Fault } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { probes } from '../probes.ts'
-import { erring, rejectsAll, rejectsLate, stopped, work } from './index.ts'
+import { type ChainRunState, erring, rejectsAll, rejectsLate, stopped, work } from './index.ts'
 
-type ChainRunState = RunState<typeof params, ChainWorld>
 type ChainCause = Cause<typeof params>
 
 const { call, request, retry, use } = partRegistry.parts
@@ -39,8 +37,6 @@ const FAULTS: Readonly<Record<Fault, ChainCause>> = {
     text: 'The network lost calls, so their callers waited until they timed out.',
   },
 }
-
-const countQueued = ({ world }: ChainRunState): number => world.requests.services.waiting.at(-1)!
 
 function blameRetries({ now, params: values, world }: ChainRunState): ChainCause | undefined {
   const perUser = probes.perUser.read(world, values, now)
@@ -70,7 +66,7 @@ function listCauses(run: ChainRunState): readonly (ChainCause | undefined)[] {
     .filter((fault) => struckAt[fault] >= 0)
     .sort((a, b) => struckAt[b] - struckAt[a])
     .map((fault) => FAULTS[fault])
-  return [countQueued(run) > 0 ? blameRetries(run) : undefined, ...faults, blameLoad(run)]
+  return [run.world.requests.services.waiting.at(-1)! > 0 ? blameRetries(run) : undefined, ...faults, blameLoad(run)]
 }
 
 /** Tells the latest deadline check that rejected a call, at whichever service that was. */
@@ -124,12 +120,8 @@ export const explanations = [
   explainCaption(work, ({ capacity, line }, { caption, occurrence, present }) => {
     const causes = isCalm(caption!) ? [] : listCauses(present)
     if (harms.some((part) => part === occurrence?.part)) return { causes }
-    return {
-      causes,
-      rule:
-        `C can finish ${formatCount(capacity, 'calls')} per second, ` +
-        `and its queue ${line > 0 ? `holds ${formatNumber(line)}` : 'is empty'}.`,
-    }
+    const queue = line > 0 ? `holds ${formatNumber(line)}` : 'is empty'
+    return { causes, rule: `C can finish ${formatCount(capacity, 'calls')} per second, and its queue ${queue}.` }
   }),
   defineEvent(harms, { account: (_, inquiry) => ({ causes: listCauses(inquiry) }) }),
   defineEvent([use.tips, use.recovers, call.forNobody], { evidence: listFinishedCalls }),

@@ -16,7 +16,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { type BreakerWorld, NEVER } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
-type BreakerRunState = RunState<typeof params, BreakerWorld>
+export type BreakerRunState = RunState<typeof params, BreakerWorld>
 
 const { flow, machine, threads } = partRegistry.parts
 
@@ -30,10 +30,10 @@ const ALLOWS = 'The breaker is **closed** and allows every call'
 export const closed = defineCaption(
   'closed',
   'fine',
-  ({ counts }: { readonly counts: 'failures' | 'successes' | 'nothing' }) =>
-    counts === 'nothing'
-      ? `${ALLOWS}. No result currently counts toward the threshold.`
-      : `${ALLOWS}${counts === 'failures' ? ', since failures are below its threshold' : ''}.`,
+  ({ counts }: { readonly counts: 'failures' | 'successes' | 'nothing' }) => {
+    if (counts === 'nothing') return `${ALLOWS}. No result currently counts toward the threshold.`
+    return counts === 'failures' ? `${ALLOWS}, since failures are below its threshold.` : `${ALLOWS}.`
+  },
 )
 
 /** `bad` of the `among` results that the breaker evaluates have failed or, if `isSlow`, were slow. */
@@ -41,17 +41,8 @@ type Progress = Numbers<'bad' | 'among' | 'lacking'> &
   Pick<BreakerConfig, 'trip' | 'operator' | 'evaluatedOn'> &
   Readonly<{ isSlow: boolean; isNear: boolean; tripCount: number; tripRate: number }>
 
-function describeProgress({
-  among,
-  bad,
-  evaluatedOn,
-  isSlow,
-  lacking,
-  operator,
-  trip,
-  tripCount,
-  tripRate,
-}: Progress): string {
+function describeProgress(progress: Progress): string {
+  const { among, bad, evaluatedOn, isSlow, lacking, operator, trip, tripCount, tripRate } = progress
   const isRate = isSlow || trip === 'rate'
   const opens =
     `the breaker opens ${isRate && operator === 'above' ? 'above' : 'at'} ` +
@@ -116,35 +107,14 @@ const recovered = defineCaption(
 
 /** Measures how near the breaker is to tripping, by slow calls if they are closer to their threshold than failures. */
 function measureProgress({ now, world: { breaker, config, history } }: BreakerRunState): Progress {
-  const { calls, failures, limit, missing, slow, slowCalls, slowLimit, slowMissing } = measureTripProgress(
-    breaker,
-    config,
-    now,
-  )
-  const rules = { trip: config.trip, operator: config.operator, evaluatedOn: config.evaluatedOn }
+  const measured = measureTripProgress(breaker, config, now)
+  const { calls, failures, limit, missing, slow, slowCalls, slowLimit, slowMissing } = measured
   const isSlow = slow > 0 && slow * 3 >= slowLimit && slow / slowLimit > failures / limit
-  if (isSlow)
-    return {
-      ...rules,
-      isSlow,
-      isNear: true,
-      bad: slow,
-      among: slowCalls,
-      lacking: slowMissing,
-      tripCount: slowLimit,
-      tripRate: config.slowRateToOpen,
-    }
-  const isNear = failures > 0 && (failures * 3 >= limit || history.consecutiveFailures >= 2)
-  return {
-    ...rules,
-    isSlow,
-    isNear,
-    bad: failures,
-    among: calls,
-    lacking: missing,
-    tripCount: limit,
-    tripRate: config.failureRateToOpen,
-  }
+  const isNear = isSlow || (failures > 0 && (failures * 3 >= limit || history.consecutiveFailures >= 2))
+  const counts = isSlow
+    ? { bad: slow, among: slowCalls, lacking: slowMissing, tripCount: slowLimit, tripRate: config.slowRateToOpen }
+    : { bad: failures, among: calls, lacking: missing, tripCount: limit, tripRate: config.failureRateToOpen }
+  return { trip: config.trip, operator: config.operator, evaluatedOn: config.evaluatedOn, isSlow, isNear, ...counts }
 }
 
 function describeClosing(run: BreakerRunState): Caption | undefined {
@@ -172,8 +142,8 @@ export function closedCaption(run: BreakerRunState): Caption {
   const isSilent = run.params.backend === 'down' && run.params.downKind === 'silent'
   if (isSilent && world.audit.inFlight > 0) return unanswered({}, latest(flow.whenClosed))
   const hasResults = world.requests.served.succeeded + world.totals.failed > 0
-  const counts = progress.bad > 0 ? 'failures' : progress.among === 0 && hasResults ? 'nothing' : 'successes'
-  const calm = closed({ counts }, latest(machine.succeeds))
+  const withoutFailures = progress.among === 0 && hasResults ? 'nothing' : 'successes'
+  const calm = closed({ counts: progress.bad > 0 ? 'failures' : withoutFailures }, latest(machine.succeeds))
   const loss = findRecent(run, LOSS_DURATION, threads.loses)
   return loss ? joinCaptions(calm, lostUpdate({}, loss)) : (describeClosing(run) ?? calm)
 }

@@ -1,16 +1,13 @@
 import { formatCount, formatEventTime, formatNumber } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
-import type { Numbers, RunState } from '../../../contract/run-state.ts'
+import type { Numbers } from '../../../contract/run-state.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { QUEUED, rankObstacles } from '../model/obstacles.ts'
-import { type BreakerWorld, RECENT_CALLS } from '../model/world.ts'
-import type { params } from '../params/index.ts'
+import { RECENT_CALLS } from '../model/world.ts'
 import { countWastedWork, measureTraffic } from '../view/traffic.ts'
-import { closedCaption } from './closed.ts'
+import { type BreakerRunState, closedCaption } from './closed.ts'
 import { trippedCaption } from './tripped.ts'
-
-type BreakerRunState = RunState<typeof params, BreakerWorld>
 
 const { flow, machine } = partRegistry.parts
 
@@ -38,9 +35,11 @@ const backendTexts = {
   up: ', so every call goes straight to the backend.',
 } as const
 
+const backendTones = { down: 'failed', overloaded: 'failed', slow: 'caution', failing: 'caution', up: 'idle' } as const
+
 export const unprotected = defineCaption(
   'unprotected',
-  ({ backend }) => (backend === 'up' ? 'idle' : backend === 'down' || backend === 'overloaded' ? 'failed' : 'caution'),
+  ({ backend }) => backendTones[backend],
   ({ backend, retries }: Readonly<{ backend: keyof typeof backendTexts; retries: boolean }>) =>
     `There is **no breaker**${backendTexts[backend]}` +
     `${backend === 'overloaded' && retries ? ' Their retries refill the queue.' : ''}`,
@@ -57,17 +56,13 @@ export function caption(run: BreakerRunState): Caption {
       return describeOverload(run) ?? trippedCaption(run)
     case 'forcedOpen': {
       const rejectedSince = audit.rejected - milestones.rejectedBefore
-      return forced(
-        { forcedAt: run.last(machine.forces), rejectedSince, fallback: run.params.fallback },
-        run.latest(machine.forces),
-      )
+      const figures = { forcedAt: run.last(machine.forces), rejectedSince, fallback: run.params.fallback }
+      return forced(figures, run.latest(machine.forces))
     }
     case 'disabled': {
       const retries = measureTraffic(run.world, run.now).retried > 0
-      return unprotected(
-        { backend: classifyBackend(run), retries },
-        run.latest(flow.uncounted, flow.whenClosed, machine.disables),
-      )
+      const event = run.latest(flow.uncounted, flow.whenClosed, machine.disables)
+      return unprotected({ backend: classifyBackend(run), retries }, event)
     }
   }
 }

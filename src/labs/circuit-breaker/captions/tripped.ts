@@ -7,7 +7,7 @@ import {
   pluralize,
 } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
-import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
+import type { Numbers, Occurrence } from '../../../contract/run-state.ts'
 import { type BreakerConfig, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { hasFreePermit } from '../../../engines/circuit-breaker/probing.ts'
 import { openUntil } from '../../../engines/circuit-breaker/statistics.ts'
@@ -17,10 +17,8 @@ import { HELD_BY_CALLER } from '../../../kits/requests/calls.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { FAILED, recentResultSlots, SLOW } from '../model/history.ts'
 import type { BreakerWorld } from '../model/world.ts'
-import type { params } from '../params/index.ts'
+import type { BreakerRunState } from './closed.ts'
 import { explainEarlyDecision } from './messages.ts'
-
-type BreakerRunState = RunState<typeof params, BreakerWorld>
 
 const { flow, machine } = partRegistry.parts
 
@@ -53,7 +51,8 @@ function describeCause({ badResults, limit = 0, rule, seen = 0, stayed = 0 }: Op
       return 'A probe ended with an ignored error'
     case 'failedProbes':
     case 'slowProbes': {
-      const result = rule === 'failedProbes' ? 'failed' : `${limit > 1 && badResults > 1 ? 'were' : 'was'} slow`
+      const verb = limit > 1 && badResults > 1 ? 'were' : 'was'
+      const result = rule === 'failedProbes' ? 'failed' : `${verb} slow`
       return limit > 1
         ? `${bad} of ${formatCount(seen, 'probes')} ${result}, reaching the threshold of ${formatNumber(limit)}`
         : `A probe ${result}`
@@ -71,25 +70,16 @@ function describeWait({ earlyDecision, fallback, isTimed, waitLeft }: Open): str
   return `${fallback ? 'Calls get the fallback at once' : 'Calls fail fast'}, and a probe is allowed within ${left}.`
 }
 
-function describeProbing({
-  decidesAt,
-  hasPermit,
-  isByRate,
-  probesDone,
-  probesNeeded,
-  probesOut,
-  thenOpens,
-}: Probing): string {
+function describeProbing(probing: Probing): string {
+  const { decidesAt, hasPermit, isByRate, probesDone, probesNeeded, probesOut, thenOpens } = probing
   const progress = isByRate
     ? `${formatCount(probesNeeded, 'results')} ${pluralize(probesDone, 'is', 'are')} in`
     : `${formatCount(probesNeeded, 'probes')} ${pluralize(probesDone, 'has', 'have')} succeeded`
   const idle = hasPermit ? 'waiting for the next call' : 'no permit is left'
-  const waits =
-    probesOut > 0 ? `${formatNumber(probesOut)} in flight${hasPermit ? '' : ', all other calls are rejected'}` : idle
-  const limit =
-    decidesAt === undefined
-      ? ''
-      : ` If still undecided, it ${thenOpens ? 'reopens' : 'closes'} at ${formatEventTime(decidesAt)}.`
+  const busy = `${formatNumber(probesOut)} in flight${hasPermit ? '' : ', all other calls are rejected'}`
+  const waits = probesOut > 0 ? busy : idle
+  const fallback = thenOpens ? 'reopens' : 'closes'
+  const limit = decidesAt === undefined ? '' : ` If still undecided, it ${fallback} at ${formatEventTime(decidesAt)}.`
   return `The half-open breaker is **probing**: ${formatNumber(probesDone)} of ${progress}, ${waits}.${limit}`
 }
 
@@ -167,15 +157,11 @@ export function trippedCaption(run: BreakerRunState): Caption {
   const hasPermit = hasFreePermit(breaker, config)
   const probe = hasPermit ? undefined : findOldestProbe(world)
   const { deadline, sentAt } = world.requests.calls
-  if (probe !== undefined && now - sentAt[probe]! > overdueAge(values.serviceTime))
-    return probeHangs(
-      {
-        probeAge: now - sentAt[probe]!,
-        probeTimeout: deadline[probe]! - sentAt[probe]!,
-        isUp: values.backend === 'up',
-      },
-      latest(machine.probe, flow.firstProbe, flow.permitted),
-    )
+  if (probe !== undefined && now - sentAt[probe]! > overdueAge(values.serviceTime)) {
+    const times = { probeAge: now - sentAt[probe]!, probeTimeout: deadline[probe]! - sentAt[probe]! }
+    const sent = latest(machine.probe, flow.firstProbe, flow.permitted)
+    return probeHangs({ ...times, isUp: values.backend === 'up' }, sent)
+  }
   const isByRate = config.halfOpenPolicy === 'rate'
   const probing = {
     isByRate,
@@ -184,9 +170,7 @@ export function trippedCaption(run: BreakerRunState): Caption {
     // Without a lock, racing threads send more probes than the breaker has counted.
     probesOut: audit.probesInFlight,
     decidesAt: config.halfOpenLongest > 0 ? nextTimerAt(breaker, config) : undefined,
+    thenOpens: config.halfOpenThen === 'open',
   }
-  return tripped(
-    { ...opening, ...probing, hasPermit, thenOpens: config.halfOpenThen === 'open', isProbing: true },
-    event,
-  )
+  return tripped({ ...opening, ...probing, hasPermit, isProbing: true }, event)
 }

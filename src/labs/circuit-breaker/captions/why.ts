@@ -1,6 +1,7 @@
 import { formatCount, formatDuration, formatNumber, formatTimestamp } from '../../../base/units.ts'
 import { createExplainers, type DecisionEvidence, type FollowUpStats, type Inquiry } from '../../../contract/account.ts'
-import type { Occurrence, RunState } from '../../../contract/run-state.ts'
+import { selectTone } from '../../../contract/caption.ts'
+import type { Occurrence } from '../../../contract/run-state.ts'
 import { breakerMachine } from '../../../engines/circuit-breaker/machine.ts'
 import { openUntil } from '../../../engines/circuit-breaker/statistics.ts'
 import { CLIENT_ERROR, CONNECTION_ERROR, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
@@ -11,11 +12,10 @@ import { FAILED, recentResultSlots, SLOW } from '../model/history.ts'
 import { DOWN, findObstacle, LATE, QUEUED, rankObstacles, SLOWED } from '../model/obstacles.ts'
 import { type BreakerWorld, RECENT_CALLS } from '../model/world.ts'
 import { type BreakerParams, params } from '../params/index.ts'
-import { closed, tolerating, unanswered } from './closed.ts'
+import { type BreakerRunState, closed, tolerating, unanswered } from './closed.ts'
 import { overloadCycle, unprotected } from './index.ts'
 import { findOldestProbe, probeHangs, tripped } from './tripped.ts'
 
-type BreakerRunState = RunState<typeof params, BreakerWorld>
 type BreakerInquiry = Inquiry<typeof params, BreakerWorld, BreakerEvent>
 
 const { flow, machine, threads } = partRegistry.parts
@@ -53,12 +53,8 @@ const listReasons = (values: BreakerParams): Readonly<Record<number, Reason<type
 })
 
 function blame(effect: string, obstacles: readonly number[], { params: values, present }: BreakerInquiry) {
-  const reasons = listReasons(values)
-  return blameReasons(
-    effect,
-    obstacles.map((obstacle) => reasons[obstacle]),
-    present.params,
-  )
+  const reasons = obstacles.map((obstacle) => listReasons(values)[obstacle])
+  return blameReasons(effect, reasons, present.params)
 }
 
 /** A caption already gives the present state. */
@@ -90,7 +86,7 @@ const listResults = (
     .map((slot) => {
       const isSlow = (history.flags[slot]! & SLOW) !== 0
       const hasFailed = (history.flags[slot]! & FAILED) !== 0 && !(bySlow && isSlow)
-      const tone = hasFailed ? 'failed' : isSlow ? 'caution' : 'fine'
+      const tone = selectTone({ failed: hasFailed, caution: isSlow })
       return { label: String(history.call[slot]), tone, event: history.event[slot]! }
     })
 
@@ -163,12 +159,8 @@ export const explanations = [
       explainTransition(part === machine.opens ? 'Calls failed' : 'Calls were slow', values.seen, inquiry),
     evidence({ part }, { world }) {
       const { usesWindow, window, windowCalls } = world.config
-      const items = listResults(
-        world,
-        usesWindow && window === 'calls' ? windowCalls : MAX,
-        false,
-        part !== machine.opens,
-      )
+      const count = usesWindow && window === 'calls' ? windowCalls : MAX
+      const items = listResults(world, count, false, part !== machine.opens)
       return { title: `The last ${items.length} completed calls when the threshold was checked.`, items }
     },
     followUpStats: summarizeOpen,

@@ -136,11 +136,8 @@ export const explanations = [
   })),
   explainCaption(captions.failedRequests, (_, inquiry) => {
     const { params: set, world } = inquiry.present
-    const wasRecreated =
-      set.strategy === 'recreate' &&
-      ([1, 2] as const).some(
-        (version) => world.failures[version].rejectedAt >= 0 && world.failures[version].capacity === 0,
-      )
+    const hadNoPods = [world.failures[1], world.failures[2]].some((each) => each.rejectedAt >= 0 && each.capacity === 0)
+    const wasRecreated = set.strategy === 'recreate' && hadNoPods
     return {
       causes: blameRequestFailures(inquiry.present, 1, 2),
       rule: wasRecreated ? RECREATE_RULE : describeAnalysis(inquiry),
@@ -149,7 +146,8 @@ export const explanations = [
   explainCaption(captions.releasing, ({ isHealthy }, inquiry) => {
     const { present } = inquiry
     const check = present.world.checks.at(-1)
-    const causes = check?.isFailure ? blameCheck(present, check) : isHealthy ? [] : blamePods(present)
+    const podFaults = isHealthy ? [] : blamePods(present)
+    const causes = check?.isFailure ? blameCheck(present, check) : podFaults
     return { causes, rule: describeAnalysis(inquiry) }
   }),
   explainCaption(captions.stable, ({ hurt }, { present }) =>

@@ -10,7 +10,7 @@ export type ReleaseState = RunState<typeof params, ReleaseWorld>
 const { machine } = partRegistry.parts
 const rollbacks = ['fails', 'failsLate', 'errs', 'timesOut', 'aborts', 'abortsLate', 'undoes'] as const
 
-const checkFailures: Readonly<Partial<Record<CheckOutcome, string>>> = {
+const failureLabels: Readonly<Partial<Record<CheckOutcome, string>>> = {
   error: 'failed queries',
   few: 'too few requests',
   empty: 'no data',
@@ -29,32 +29,27 @@ export const findRollback = ({ latest }: ReleaseState): Occurrence<never> | unde
 export function readRollbackCause(run: ReleaseState): RollbackCause {
   const { code, designSlot, failedChecks } = run.world
   const part = findRollback(run)?.part
-  const failed = code ? 'code' : designSlot ? 'design' : 'checks'
+  const analysis = designSlot ? 'design' : 'checks'
+  const failed = code ? 'code' : analysis
   const causes: Readonly<Record<number, RollbackCause['cause']>> = {
     [machine.fails]: failed,
     [machine.failsLate]: failed,
     [machine.errs]: 'metrics',
     [machine.timesOut]: 'deadline',
   }
+  const reasons = new Set(failedChecks.map((outcome) => failureLabels[outcome] ?? 'too many errors'))
   return {
     cause: part === undefined ? failed : (causes[part] ?? 'operator'),
     failedChecks: failedChecks.length,
-    checkFailures: [...new Set(failedChecks.map((outcome) => checkFailures[outcome] ?? 'too many errors'))].join(
-      ' or ',
-    ),
+    checkFailures: [...reasons].join(' or '),
     deadline: run.world.missedDeadline,
   }
 }
 
 /** Returns the clause that says why a release was rolled back. */
-export const describeRollbackCause = ({
-  cause,
-  checkFailures: reasons,
-  deadline,
-  failedChecks,
-}: RollbackCause): string =>
+export const describeRollbackCause = ({ cause, checkFailures, deadline, failedChecks }: RollbackCause): string =>
   ({
-    checks: `${formatCount(failedChecks, 'checks')} failed with ${reasons}`,
+    checks: `${formatCount(failedChecks, 'checks')} failed with ${checkFailures}`,
     code: 'your code aborted it',
     design: 'your design rejected it',
     metrics: 'its metrics queries kept failing or returning no data',

@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
-import { type Caption, defineCaption, isCalm, joinCaptions } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, isCalm, joinCaptions, selectTone } from '../../../contract/caption.ts'
 import { asStandIn, type Numbers, type Occurrence } from '../../../contract/run-state.ts'
 import { meanTime } from '../../../engines/canary-analysis/judge.ts'
 import { getRolloutSteps, isReleasing } from '../../../engines/rollout/rollout.ts'
@@ -32,16 +32,15 @@ const RETRY_NOTICE: Millis = 20_000
 
 /** The count covers all releases so far, so a pipeline does not show it. */
 type Affected = Numbers<'hurt'> & { readonly isPipeline: boolean }
-type Canary = Numbers<'canaryVersion' | 'canaryShare'>
+type Canary = Numbers<'canaryVersion' | 'canaryShare'> & Affected & { readonly isHealthy: boolean }
 /** Set where a canary without a router gets a share of the traffic that differs from its weight. */
 type Rounding = { readonly plannedWeight: number | undefined }
 
-const describeReleaseImpact = ({ hurt, isPipeline }: Affected): string =>
-  isPipeline
-    ? 'Another release will follow.'
-    : hurt > 0
-      ? `The release affected ${formatCount(hurt, 'users')}.`
-      : 'No user was affected.'
+function describeReleaseImpact({ hurt, isPipeline }: Affected): string {
+  if (isPipeline) return 'Another release will follow.'
+  return hurt > 0 ? `The release affected ${formatCount(hurt, 'users')}.` : 'No user was affected.'
+}
+
 const describeShare = ({ canaryShare }: Canary): string => `${formatQuantity(canaryShare, 'share')} of the traffic`
 const describeRounding = ({ plannedWeight }: Rounding): string =>
   plannedWeight === undefined
@@ -69,12 +68,9 @@ export const stable = defineCaption(
 
 const rolledBack = defineCaption(
   'rolledBack',
-  ({ isHealthy, phase }) => (phase === 'aborting' ? 'failed' : phase === 'retrying' && !isHealthy ? 'caution' : 'idle'),
-  (
-    figures: Affected &
-      Canary &
-      RollbackCause & { readonly phase: 'aborting' | 'done' | 'retrying'; readonly isHealthy: boolean },
-  ) => {
+  ({ isHealthy, phase }) =>
+    selectTone({ failed: phase === 'aborting', caution: phase === 'retrying' && !isHealthy, idle: true }),
+  (figures: Canary & RollbackCause & { readonly phase: 'aborting' | 'done' | 'retrying' }) => {
     const version = `Version ${figures.canaryVersion}`
     const cause = describeRollbackCause(figures)
     if (figures.phase === 'aborting')
@@ -88,7 +84,7 @@ const rolledBack = defineCaption(
 const stalled = defineCaption(
   'stalled',
   'suspect',
-  (figures: Affected & Canary & Numbers<'deadline'>) =>
+  (figures: Canary & Numbers<'deadline'>) =>
     `Version ${figures.canaryVersion} is **stalled**, because no new pod became available for ` +
     `${formatDuration(figures.deadline)}. ` +
     `It will not be rolled back automatically. ${describeReleaseImpact(figures)}`,
@@ -97,7 +93,7 @@ const stalled = defineCaption(
 const paused = defineCaption(
   'paused',
   ({ isHealthy }) => (isHealthy ? 'idle' : 'caution'),
-  (figures: Canary & Rounding & { readonly isInconclusive: boolean; readonly isHealthy: boolean }) =>
+  (figures: Canary & Rounding & { readonly isInconclusive: boolean }) =>
     `Version ${figures.canaryVersion} is **paused** with ${describeShare(figures)}` +
     `${figures.isInconclusive ? ', because its analysis is inconclusive' : ''}.${describeRounding(figures)} Resume ` +
     'or abort the release.',
@@ -106,7 +102,6 @@ const paused = defineCaption(
 type Releasing = Canary &
   Rounding &
   Numbers<'canaryPods' | 'failuresLeft'> & {
-    readonly isHealthy: boolean
     /** The outcome of the latest check, if it failed. */
     readonly failedCheck: string | undefined
   } & Partial<Numbers<'checkErrors' | 'checkRequests' | 'checkTime'>>
@@ -118,7 +113,7 @@ function describeFailedCheck({ checkErrors = 0, checkRequests = 0, checkTime = 0
 
 export const releasing = defineCaption(
   'releasing',
-  ({ failedCheck, isHealthy }) => (failedCheck ? 'failed' : isHealthy ? 'fine' : 'caution'),
+  ({ failedCheck, isHealthy }) => selectTone({ failed: !!failedCheck, caution: !isHealthy }),
   (figures: Releasing) => {
     const { canaryPods, canaryVersion, failedCheck, failuresLeft } = figures
     if (!failedCheck)
@@ -137,12 +132,7 @@ export const releasing = defineCaption(
 export const staleEndpoints = defineCaption(
   'staleEndpoints',
   'failed',
-  (
-    figures: Numbers<'badGateway' | 'endpointLag' | 'grace'> & {
-      readonly isOnePod: boolean
-      readonly isHookCut: boolean
-    },
-  ) =>
+  (figures: Numbers<'badGateway' | 'endpointLag' | 'grace'> & Readonly<Record<'isOnePod' | 'isHookCut', boolean>>) =>
     `The load balancer still routes to **${figures.isOnePod ? 'a stopped pod' : 'stopped pods'}**. ` +
     (figures.isHookCut
       ? `The grace period ends the preStop hook after ${formatDuration(figures.grace)}.`
@@ -247,11 +237,9 @@ function describeRelease(run: ReleaseState): Caption {
   const affected = { hurt: calls.hurt, isPipeline: set.releaseGap > 0 }
   if (state === 'stable') {
     if (Number.isNaN(release.at)) return unreleased({})
-    if (affected.isPipeline) return promoted({}, latest(machine.completes))
-    return stable(
-      { ...affected, stableVersion: rollout.stable.version, badGateway: calls.badGateway },
-      latest(machine.completes),
-    )
+    const event = latest(machine.completes)
+    if (affected.isPipeline) return promoted({}, event)
+    return stable({ ...affected, stableVersion: rollout.stable.version, badGateway: calls.badGateway }, event)
   }
   const isHealthy =
     trueErrorRate(world, set, 2, run.now) <= set.oldErrors &&
@@ -265,7 +253,8 @@ function describeRelease(run: ReleaseState): Caption {
     canaryShare: getTrafficShare(world, canary.version),
   }
   if (!isReleasing(rollout) || isRetrying(run)) {
-    const phase = state === 'rollingBack' ? 'aborting' : state === 'degraded' ? 'done' : 'retrying'
+    const afterAbort = state === 'degraded' ? 'done' : 'retrying'
+    const phase = state === 'rollingBack' ? 'aborting' : afterAbort
     return rolledBack(
       { ...figures, ...readRollbackCause(run), phase },
       findRollback(run) ?? asStandIn(findLatestDecision(run)),

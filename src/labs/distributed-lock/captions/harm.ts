@@ -1,5 +1,6 @@
 import { formatDuration, formatNumber, formatRoundedDuration } from '../../../base/units.ts'
 import type { Cause, DecisionEvidence } from '../../../contract/account.ts'
+import { selectTone } from '../../../contract/caption.ts'
 import type { RunState } from '../../../contract/run-state.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { findSetback } from '../model/obstacles.ts'
@@ -18,7 +19,7 @@ function listWrites(_: unknown, { world: { writes } }: RunState<typeof params, L
     .slice(-MAX_EVIDENCE)
     .map((at): DecisionEvidence['items'][number] => ({
       label: writes.token[at]! > 0 ? formatNumber(writes.token[at]!) : `client ${writes.client[at]}`,
-      tone: (writes.flags[at]! & STORED) === 0 ? 'caution' : (writes.flags[at]! & STALE) === 0 ? 'fine' : 'failed',
+      tone: (writes.flags[at]! & STORED) === 0 ? 'caution' : selectTone({ failed: (writes.flags[at]! & STALE) !== 0 }),
       event: writes.event[at]!,
     }))
   return { title: 'Tokens of the most recent writes, in arrival order.', items }

@@ -1,5 +1,5 @@
-import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
-import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import { formatCount, formatDuration, formatNumber, type Millis, pluralize } from '../../../base/units.ts'
+import { type Caption, defineCaption, selectTone } from '../../../contract/caption.ts'
 import { asStandIn, findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -54,7 +54,7 @@ type Holding = Numbers<'owner' | 'user' | 'userToken' | 'pauseLeft' | 'waiting'>
 /** The lock changes hands faster than a sentence can be read, so one kind covers every ordinary moment. */
 const holding = defineCaption(
   'holding',
-  ({ owner, user, pauseLeft }) => (user === 0 ? 'idle' : user !== owner || pauseLeft > 0 ? 'suspect' : 'fine'),
+  ({ owner, user, pauseLeft }) => (user === 0 ? 'idle' : selectTone({ suspect: user !== owner || pauseLeft > 0 })),
   ({ owner, user, userToken, pauseLeft, waiting, hasSeveralLocks }: Holding) => {
     const lock = hasSeveralLocks ? 'the first lock' : 'the lock'
     const queue = describeWaiting(waiting)
@@ -76,7 +76,7 @@ const holding = defineCaption(
 )
 
 const describeWaiting = (waiting: number): string =>
-  waiting === 0 ? 'nobody is waiting' : waiting === 1 ? '1 client is waiting' : `${waiting} clients are waiting`
+  waiting === 0 ? 'nobody is waiting' : `${waiting} ${pluralize(waiting, 'client is', 'clients are')} waiting`
 
 /** Reports the most harmful recent event, or else who holds the first lock. */
 export function caption(run: LockRunState): Caption {

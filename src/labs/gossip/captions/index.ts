@@ -1,15 +1,18 @@
 import { formatCount, formatDuration, formatNumber, formatTimestamp, pluralize } from '../../../base/units.ts'
-import { type Caption, defineCaption } from '../../../contract/caption.ts'
-import { asStandIn, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import { type Caption, defineCaption, selectTone } from '../../../contract/caption.ts'
+import { asStandIn, type Numbers } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { describeStopRule } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { type GossipWorld, NEVER } from '../model/world.ts'
-import type { params } from '../params/index.ts'
+import { NEVER } from '../model/world.ts'
 import { defineEvent, explainCaption, explainLostMessages, explainSilence, HEALED } from './causes.ts'
-import { describeChange, findLatestChange, memberExplanations, summarizeMembers } from './members.ts'
-
-type GossipRunState = RunState<typeof params, GossipWorld>
+import {
+  describeChange,
+  findLatestChange,
+  type GossipRunState,
+  memberExplanations,
+  summarizeMembers,
+} from './members.ts'
 
 const { rumor: parts } = partRegistry.parts
 
@@ -41,7 +44,7 @@ const describeSpread = (progress: Progress): string =>
 const spreading = defineCaption(
   'rumor',
   ({ obstacle, phase, roundNumber }) =>
-    phase === 'complete' ? 'fine' : obstacle !== 'none' ? 'caution' : roundNumber === 0 ? 'idle' : 'fine',
+    phase === 'complete' ? 'fine' : selectTone({ caution: obstacle !== 'none', idle: roundNumber === 0 }),
   (figures: Progress & Round) => {
     const { callers, fanout, isPush, isWasteful, obstacle, phase, roundNumber, rounds, source, up } = figures
     if (phase === 'complete' && figures.informedNodes < up)
@@ -94,7 +97,8 @@ function findObstacle({ params: values, world }: GossipRunState, phase: Progress
 function describeCluster(run: GossipRunState): Caption {
   const { latest, params: values, world } = run
   const { complete, replicas, round, rumor } = world
-  const phase = complete !== NEVER ? 'complete' : rumor.infective > 0 || world.inFlight > 0 ? 'spreading' : 'stopped'
+  const activity = rumor.infective > 0 || world.inFlight > 0 ? 'spreading' : 'stopped'
+  const phase = complete === NEVER ? activity : 'complete'
   const progress = {
     rumorNumber: world.number,
     informedNodes: rumor.informed,
@@ -144,12 +148,9 @@ export const explanations = [
     const isPrevious = phase === 'spreading'
     const number = isPrevious ? rumorNumber - 1 : rumorNumber
     const lostBy = isPrevious ? present.world.previousLostBy : present.world.lostBy
-    const end =
-      occurrence?.part === parts.tires
-        ? `its last sender stopped, as a node does ${describeStopRule(values)}`
-        : isPrevious
-          ? 'the next rumor replaced it'
-          : 'its last sender went down'
+    const stop = `its last sender stopped, as a node does ${describeStopRule(values)}`
+    const interruption = isPrevious ? 'the next rumor replaced it' : 'its last sender went down'
+    const end = occurrence?.part === parts.tires ? stop : interruption
     const hasHealed = (lostBy.partition || world.replicas.partitioned) && !present.world.replicas.partitioned
     return {
       causes: explainLostMessages(number, lostBy),
@@ -159,12 +160,13 @@ export const explanations = [
   }),
   explainCaption(spreading, ({ fanout, isPush, phase, source }, { present, world: then }) => {
     const { params: values, world } = present
+    const sender = isPush ? 'infective node' : 'node'
     const isIdle = phase === 'complete' && world.concurrentBegun === then.concurrentBegun
     const isLossUntried = isIdle && values.loss > 0 && !then.lostBy.loss
     return {
       causes: phase === 'complete' ? [] : explainLostMessages(world.number, world.lostBy),
       rule: values.forwards
-        ? `Each ${isPush ? 'infective ' : ''}node contacts ${formatCount(fanout, 'peers')} ` +
+        ? `Each ${sender} contacts ${formatCount(fanout, 'peers')} ` +
           `at random every ${formatDuration(values.roundPeriod)}.`
         : `Node n${source} sends the rumor to every other node once, and no node forwards it.`,
       present: isLossUntried

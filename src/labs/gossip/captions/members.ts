@@ -16,7 +16,7 @@ import { type GossipWorld, MAX_HEARTBEAT_NODES, NEVER } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { defineEvent, explainCaption, explainSilence, HEALED } from './causes.ts'
 
-type GossipRunState = RunState<typeof params, GossipWorld>
+export type GossipRunState = RunState<typeof params, GossipWorld>
 
 const { members, rumor } = partRegistry.parts
 
@@ -59,18 +59,13 @@ const unwatched = defineCaption(
     `${isTooLarge ? `: all-to-all heartbeats support at most ${MAX_HEARTBEAT_NODES} nodes` : ''}.`,
 )
 
+type Membership = Numbers<'watcher' | 'seenAlive' | 'seenSuspect' | 'seenDead' | 'up' | 'clusterSize'>
+
 const membership = defineCaption(
   'membership',
   ({ clusterSize, seenAlive, seenDead, seenSuspect, up }) =>
     seenSuspect > 0 || seenDead > 0 || up < clusterSize || seenAlive < up ? 'caution' : 'fine',
-  ({
-    clusterSize,
-    seenAlive,
-    seenDead,
-    seenSuspect,
-    up,
-    watcher,
-  }: Numbers<'watcher' | 'seenAlive' | 'seenSuspect' | 'seenDead' | 'up' | 'clusterSize'>) =>
+  ({ clusterSize, seenAlive, seenDead, seenSuspect, up, watcher }: Membership) =>
     `n${watcher} sees **${formatNumber(seenAlive)} alive, ` +
     `${formatNumber(seenSuspect)} suspect, ${formatNumber(seenDead)} dead**. ` +
     `Actually, ${formatNumber(up)} of ${formatCount(clusterSize, 'nodes')} ${pluralize(up, 'is', 'are')} up.`,
@@ -132,10 +127,10 @@ export const memberExplanations = [
   defineEvent(accusations, {
     account({ values: { member } }, { present, world }) {
       const hasRestarted = !isRunning(world.replicas, member) && isRunning(present.world.replicas, member)
-      const hasHealed = world.replicas.partitioned && !present.world.replicas.partitioned
+      const healing = world.replicas.partitioned && !present.world.replicas.partitioned ? HEALED : undefined
       return {
         causes: explainSilence(world, member, world.stats.faults[member]!),
-        present: hasRestarted ? `Node n${member} has since restarted.` : hasHealed ? HEALED : undefined,
+        present: hasRestarted ? `Node n${member} has since restarted.` : healing,
       }
     },
     evidence: listStates,

@@ -1,3 +1,4 @@
+import { groupBy } from '../../../base/group-by.ts'
 import { capitalize, formatCount } from '../../../base/units.ts'
 import type { Blame, Cause } from '../../../contract/account.ts'
 import type { Failure } from '../model/failure.ts'
@@ -42,15 +43,12 @@ export function listCauses(
 ): readonly Cause<typeof params>[] {
   const failures = recorded.filter((failure) => failure !== undefined)
   const keyOf = (failure: Failure): string => `${failure.reason} ${'dependency' in failure && failure.dependency}`
-  return [...new Set(failures.map(keyOf))]
-    .map((key) => failures.filter((failure) => keyOf(failure) === key))
-    .map((same) => ({ failure: same[0]!, count: new Set(same.map(({ host }) => host)).size }))
+  return [...groupBy(failures, keyOf).values()]
+    .map((same) => ({ failure: same[0], count: new Set(same.map(({ host }) => host)).size }))
     .sort((a, b) => b.count - a.count)
     .map(({ failure, count }) => {
-      const [clause, ...blames] = describeFailure(
-        failure,
-        count > 1 ? formatCount(count, 'pods') : `pod ${hostName(failure.host)}`,
-      )
+      const pods = count > 1 ? formatCount(count, 'pods') : `pod ${hostName(failure.host)}`
+      const [clause, ...blames] = describeFailure(failure, pods)
       return { blames, text: `${capitalize(clause)}, so ${effect}.` }
     })
 }

@@ -7,13 +7,12 @@ import {
   pluralize,
 } from '../../../base/units.ts'
 import { type Caption, defineCaption, isCalm, joinCaptions } from '../../../contract/caption.ts'
-import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import { findRecent, type Numbers } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { isAvailable } from '../model/rotation.ts'
 import { dependencies, getServiceIndex, hostName, serviceNames } from '../model/topology.ts'
-import { getCheckConfig, type HealthWorld, hasBooted } from '../model/world.ts'
-import type { params } from '../params/index.ts'
+import { getCheckConfig, hasBooted } from '../model/world.ts'
 import {
   countAvailable,
   describeRotation,
@@ -21,10 +20,9 @@ import {
   faultCaption,
   findLatestProbe,
   findSlowProbe,
+  type HealthRunState,
   statusCaption,
 } from './status.ts'
-
-type HealthRunState = RunState<typeof params, HealthWorld>
 
 const { container, flow } = partRegistry.parts
 
@@ -179,9 +177,8 @@ export function caption(run: HealthRunState): Caption {
     faultCaption(run) ??
     statusCaption(run)
   const explained = joinCaptions(main, describeSlowProbes(run))
-  const summary = cause
-    ? joinCaptions({ ...cause, event: isCalm(explained) ? cause.event : explained.event }, explained)
-    : explained
+  const event = isCalm(explained) ? cause?.event : explained.event
+  const summary = cause ? joinCaptions({ ...cause, event }, explained) : explained
   const { dependency, refused, replica } = run.world.totals
   const notice = () => failures({ failed: dependency + refused + replica }, findLatestProbe(run))
   return withFailureNotice(summary, run.now - run.world.failedAt, notice)
@@ -230,19 +227,9 @@ function describeRestartStorm(run: HealthRunState): Caption | undefined {
   const down = all.filter(({ container: { state } }) => state === 'waiting' || state === 'stopping').length
   if (down * 2 < all.length || down < 2) return undefined
   const { falseRestarts, kills, killsDuringStartup, restarts } = totals
-  const figures = {
-    down,
-    pods: all.length,
-    falseRestarts,
-    kills,
-    killsDuringStartup,
-    restarts,
-    startTime: run.params.startTime,
-  }
-  return restartStorm(
-    figures,
-    run.latest(container.livenessKills, container.startupKills, flow.kills, container.crashes),
-  )
+  const { startTime } = run.params
+  const event = run.latest(container.livenessKills, container.startupKills, flow.kills, container.crashes)
+  return restartStorm({ down, pods: all.length, falseRestarts, kills, killsDuringStartup, restarts, startTime }, event)
 }
 
 /** Describes the latest routing change or restart, if it is recent. */
@@ -258,7 +245,8 @@ function describeRecentChange(run: HealthRunState): Caption | undefined {
   if (event.part === flow.ejects) return ejected({ ...remaining, errors: run.numbers(flow.ejects).errors }, event)
   const change = { ...remaining, inRow: run.latest(flow.takesOut, flow.kills, flow.letsIn)!.values.inRow }
   if (event.part !== flow.kills) return (event.part === flow.takesOut ? takenOut : letIn)(change, event)
-  const phase = replica.container.state === 'stopping' ? 'stopping' : hasBooted(replica, now) ? 'serving' : 'starting'
+  const boot = hasBooted(replica, now) ? 'serving' : 'starting'
+  const phase = replica.container.state === 'stopping' ? 'stopping' : boot
   return killed({ ...change, phase: isAvailable(world, replica.host) ? phase : undefined }, event)
 }
 

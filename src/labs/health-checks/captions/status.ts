@@ -6,7 +6,6 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { isAvailable } from '../model/rotation.ts'
 import {
   BALANCER_CHECK,
-  CHECK_COUNT,
   checkLabels,
   dependencies,
   getServiceIndex,
@@ -18,22 +17,15 @@ import {
 import { GRAY_FAILURE, getCheckConfig, type HealthWorld, HUNG, LEAKING } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 
-type HealthRunState = RunState<typeof params, HealthWorld>
+export type HealthRunState = RunState<typeof params, HealthWorld>
 type CheckLabel = (typeof checkLabels)[number]
 
 const { check, flow } = partRegistry.parts
 
 /** Returns the checks that are failing on at least one replica of a service. */
 export function failingChecks(world: HealthWorld, service: number): readonly CheckLabel[] {
-  const names: CheckLabel[] = []
-  for (let source = 0; source < CHECK_COUNT; source += 1) {
-    const fails = world.replicas.some(
-      ({ checks, host }) => getServiceIndex(host) === service && checks[source]?.verdict === 'fail',
-    )
-    const label = checkLabels[source]
-    if (fails && label !== undefined) names.push(label)
-  }
-  return names
+  const own = world.replicas.filter(({ host }) => getServiceIndex(host) === service)
+  return checkLabels.filter((_, source) => own.some(({ checks }) => checks[source]?.verdict === 'fail'))
 }
 
 /** Requests and injected faults record no part, so the latest result of a probe or check stands in for them. */
@@ -98,15 +90,12 @@ const checkEffects = {
   ignored: ', but readiness does not check dependencies, so pods stay in rotation.',
 } as const
 
+type FailingChecks = Readonly<{ checks: string; isOne: boolean; service: string; effect: keyof typeof checkEffects }>
+
 export const checksFail = defineCaption(
   'checksFail',
   ({ effect }) => (effect === 'unready' ? 'failed' : 'caution'),
-  ({
-    checks,
-    isOne,
-    service,
-    effect,
-  }: Readonly<{ checks: string; isOne: boolean; service: string; effect: keyof typeof checkEffects }>) =>
+  ({ checks, isOne, service, effect }: FailingChecks) =>
     `The **${checks} ${isOne ? 'check' : 'checks'}** of ${service} ${isOne ? 'fails' : 'fail'}${checkEffects[effect]}`,
 )
 
@@ -134,7 +123,8 @@ export function statusCaption(run: HealthRunState): Caption {
     if (failing.length === 0) continue
     const isCritical = failing.some((name) => rules.critical[checkLabels.indexOf(name)])
     const isProbed = rules.endpoints.ready === 'critical' || rules.endpoints.ready === 'all'
-    const effect = !isCritical ? 'degraded' : isProbed ? 'unready' : 'ignored'
+    const criticalEffect = isProbed ? 'unready' : 'ignored'
+    const effect = isCritical ? criticalEffect : 'degraded'
     const event = run.latest(check.fails, check.timesOut, check.exceeds) ?? findLatestProbe(run)
     return checksFail({ checks: failing.join(', '), isOne: failing.length === 1, service, effect }, event)
   }

@@ -1,7 +1,6 @@
 import { formatCount, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
 import { type Account, createExplainers, type DecisionEvidence, type FollowUpStats } from '../../../contract/account.ts'
-import { hasKind } from '../../../contract/caption.ts'
-import type { RunState } from '../../../contract/run-state.ts'
+import { hasKind, selectTone } from '../../../contract/caption.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { HealthEvent } from '../model/events.ts'
 import { findRecentResults, PASSED, TIMED_OUT } from '../model/results.ts'
@@ -21,9 +20,8 @@ import { getCheckState, type HealthWorld, hasBooted, type Replica, sourceIndex }
 import type { params } from '../params/index.ts'
 import { listCauses } from './causes.ts'
 import { churn, ejectionLimit, empty, failures, hanging, overloaded, panic, restartStorm, slowProbes } from './index.ts'
-import { checksFail, countAvailable, faulty, status } from './status.ts'
+import { checksFail, countAvailable, faulty, type HealthRunState, status } from './status.ts'
 
-type HealthRunState = RunState<typeof params, HealthWorld>
 type HealthAccount = Account<typeof params>
 type PodValues = { readonly replica: number } | { readonly container: number }
 
@@ -32,6 +30,7 @@ const { defineEvent, explainCaption } = createExplainers<typeof params, HealthWo
 
 /** Maximum number of history badges in the Why panel. */
 const MAX_BADGES = 8
+const badgeWords = { fine: 'ok', caution: 'timeout', failed: 'failed' }
 
 const probeNames: Readonly<Record<number, string>> = {
   [STARTUP_PROBE]: 'startup probe',
@@ -57,13 +56,8 @@ function listBadges(
 ): DecisionEvidence | undefined {
   const items = findRecentResults(results, sourceIndex(host, source), MAX_BADGES).map((at) => {
     const outcome = results.outcome[at]
-    const [word, tone] =
-      outcome === PASSED
-        ? (['ok', 'fine'] as const)
-        : outcome === TIMED_OUT
-          ? (['timeout', 'caution'] as const)
-          : (['failed', 'failed'] as const)
-    return { label: `${word} ${formatTimestamp(results.at[at]!)}`, tone, event: results.event[at]! }
+    const tone: keyof typeof badgeWords = outcome === TIMED_OUT ? 'caution' : selectTone({ failed: outcome !== PASSED })
+    return { label: `${badgeWords[tone]} ${formatTimestamp(results.at[at]!)}`, tone, event: results.event[at]! }
   })
   const title = `The latest ${probeNames[source] ?? `${checkLabels[source]} check`}s of ${hostName(host)}.`
   return items.length > 0 ? { title, items: items.reverse() } : undefined
@@ -213,8 +207,6 @@ export const explanations = [
         present: isAvailable(inquiry.world, host) ? undefined : noteReturn(inquiry.present, host),
       }
     },
-    evidence: ({ values }, run) => listBadges(run, hostOf(values), routingProbe(run)),
-    followUpStats: listRotationStats,
   }),
   defineEvent([flow.kills, container.livenessKills, container.startupKills], {
     account({ values }, inquiry) {
@@ -247,15 +239,14 @@ export const explanations = [
       rule: `${describeStreak(routingProbe(inquiry), replica, 'passed', inRow, needed)}, so the pod came into rotation.`,
       present: isAvailable(inquiry.present.world, replica) ? undefined : 'It is now out of rotation.',
     }),
-    evidence: ({ values }, run) => listBadges(run, values.replica, routingProbe(run)),
   }),
-  defineEvent([container.readies], {
-    evidence: ({ values }, run) => listBadges(run, values.container, routingProbe(run)),
+  defineEvent([flow.takesOut, flow.letsIn, container.unreadies, container.readies], {
+    evidence: ({ values }, run) => listBadges(run, hostOf(values), routingProbe(run)),
   }),
   defineEvent([container.startsUp], {
     evidence: ({ values }, run) => listBadges(run, values.container, STARTUP_PROBE),
   }),
-  defineEvent([flow.panics], { followUpStats: listRotationStats }),
+  defineEvent([flow.takesOut, container.unreadies, flow.panics], { followUpStats: listRotationStats }),
   defineEvent([check.fails, check.timesOut, check.exceeds, check.passes], {
     account({ part, values }, { world }) {
       const { failures: recorded } = world.replicas[Math.floor(values.check / CHECK_COUNT)]!

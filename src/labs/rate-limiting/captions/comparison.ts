@@ -6,7 +6,8 @@ import {
   formatQuantity,
   type Millis,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, type Figures } from '../../../contract/caption.ts'
+import { formatList } from '../../../base/word-list.ts'
+import { type Caption, defineCaption, type Figures, selectTone } from '../../../contract/caption.ts'
 import type { Numbers } from '../../../contract/run-state.ts'
 import { type LaneKey, lanes, limiterIndex } from '../model/lanes.ts'
 import { expectedRejectionRate } from '../theory/expected.ts'
@@ -23,7 +24,7 @@ function listAllowed(figures: Allowed & Figures): string {
   const parts = Object.keys(figures)
     .filter((key): key is LaneKey => key in limiterIndex)
     .map((key) => `${nameInSentence(key)} allowed ${formatNumber(figures[key]!)}`)
-  return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`
+  return formatList(parts)
 }
 
 const countAllowed = ({ params: settings }: LimiterRunState, count: (lane: number) => number): Allowed =>
@@ -48,8 +49,7 @@ type Fairness = Numbers<'othersLost'> & Readonly<{ limiter: LaneKey; rejectsFirs
 
 const fairness = defineCaption(
   'fairness',
-  ({ othersLost, rejectsFirst }) =>
-    othersLost > 0.001 ? 'failed' : othersLost > 0 || rejectsFirst ? 'caution' : 'fine',
+  ({ othersLost, rejectsFirst }) => selectTone({ failed: othersLost > 0.001, caution: othersLost > 0 || rejectsFirst }),
   ({ hasEarlierLoss, limiter, othersLost, rejectsFirst }: Fairness) => {
     const name = capitalize(nameInSentence(limiter))
     if (othersLost > 0)
@@ -75,16 +75,13 @@ export function describeFairness(run: LimiterRunState): Caption | undefined {
   return fairness(figures, findDecision(run, refused[lane]! > 0 ? 'rejects' : 'allows'))
 }
 
+type Arrivals = Numbers<'arrived' | 'since'>
+type RandomLoss = Arrivals & Numbers<'lostShare' | 'expectedRefused'> & { readonly limiter: LaneKey }
+
 const randomLoss = defineCaption(
   'randomLoss',
   ({ lostShare }) => (lostShare > 0 ? 'caution' : 'fine'),
-  ({
-    arrived,
-    expectedRefused,
-    limiter,
-    lostShare,
-    since,
-  }: Numbers<'arrived' | 'since' | 'lostShare' | 'expectedRefused'> & { readonly limiter: LaneKey }) =>
+  ({ arrived, expectedRefused, limiter, lostShare, since }: RandomLoss) =>
     `Of ${formatCount(arrived, 'calls')} arriving at random${since > 0 ? ` since ${formatEventTime(since)}` : ''}, ` +
     `${nameInSentence(limiter)} ` +
     (`rejected **${formatQuantity(lostShare, 'share')}**. ` +
@@ -115,11 +112,10 @@ export const noCalls = defineCaption('noCalls', 'idle', ({ since }: Numbers<'sin
 const summary = defineCaption(
   'summary',
   ({ isRejecting }) => (isRejecting ? 'caution' : 'fine'),
-  (
-    figures: Allowed & Numbers<'arrived' | 'since'> & Readonly<{ source: string | undefined; isRejecting: boolean }>,
-  ) => {
+  (figures: Allowed & Arrivals & Readonly<{ source: string | undefined; isRejecting: boolean }>) => {
     const { arrived, since, source } = figures
-    const period = since > 0 ? `since ${formatEventTime(since)}` : source ? `${source} so far` : 'so far'
+    const wholeRun = source ? `${source} so far` : 'so far'
+    const period = since > 0 ? `since ${formatEventTime(since)}` : wholeRun
     return `Of **${formatCount(arrived, 'calls')}** ${period}, ${listAllowed(figures)}.`
   },
 )

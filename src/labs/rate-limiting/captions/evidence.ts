@@ -43,13 +43,10 @@ export function tierEvidence(run: LimiterRunState): DecisionEvidence | undefined
   return listDecided(run, limiterIndex.gates, Math.max(...spans), 'the slowest limit')
 }
 
-const countDecisions = ({ world: { totals } }: LimiterRunState, lane: number): FollowUpStats => [
+export const countDecisions = ({ world: { totals } }: LimiterRunState, lane: number): FollowUpStats => [
   ['Total rejected', formatNumber(totals.refused[lane]!)],
   ['Total allowed', formatNumber(totals.admitted[lane]!)],
 ]
-
-export const countBucketDecisions = (run: LimiterRunState): FollowUpStats =>
-  countDecisions(run, flowchartLimiter(run.params.code))
 
 export function countTierDecisions(run: LimiterRunState): FollowUpStats {
   const { gateAddress, gateGlobal, gateUser } = run.world.totals.reasons

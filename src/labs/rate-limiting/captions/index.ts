@@ -11,7 +11,7 @@ import { type Caption, defineCaption } from '../../../contract/caption.ts'
 import { asStandIn, type Numbers } from '../../../contract/run-state.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { gaugeMax, nominalLimit } from '../model/bounds.ts'
-import { isWholeSeconds, type LimiterConfigs } from '../model/config.ts'
+import { isWholeSeconds } from '../model/config.ts'
 import { FIRST_NAIVE_LIMITER, type LaneKey, lanes, limiterIndex } from '../model/lanes.ts'
 import { limiterLevel } from '../model/levels.ts'
 import { isLocalCounting } from '../params/distributed.ts'
@@ -155,13 +155,8 @@ export function caption(run: LimiterRunState): Caption {
 
 function describeOutage(run: LimiterRunState): Caption | undefined {
   const { focus, order, server, showDistributed, unreachable } = run.params
-  if (
-    !run.params.limiting ||
-    server === 'up' ||
-    isLocalCounting(order) ||
-    !(showDistributed || focus === 'distributed')
-  )
-    return undefined
+  const isShown = showDistributed || focus === 'distributed'
+  if (!run.params.limiting || server === 'up' || isLocalCounting(order) || !isShown) return undefined
   const failsOpen = unreachable === 'open'
   return outage({ failsOpen }, findDecision(run, failsOpen ? 'allows' : 'rejects'))
 }
@@ -171,12 +166,10 @@ function describeBackendLoad(run: LimiterRunState): Caption | undefined {
   const { now, params: settings, world } = run
   const lane = limiterIndex[settings.focus]
   const peak = world.stats.peak[lane]!
+  const limiter = isUnlimited(settings) ? undefined : settings.focus
   if (peak > backendCapacity(settings) && now - world.stats.peakAt[lane]! < settings.window)
-    return overloaded(
-      { limiter: isUnlimited(settings) ? undefined : settings.focus, peak },
-      findDecision(run, 'allows'),
-    )
-  return isUnlimited(settings) ? unlimited({}, findDecision(run, 'allows')) : undefined
+    return overloaded({ limiter, peak }, findDecision(run, 'allows'))
+  return limiter ? undefined : unlimited({}, findDecision(run, 'allows'))
 }
 
 /** Reports the limiter that recently exceeded its limit by the largest factor. */
@@ -184,15 +177,11 @@ function describeViolation(run: LimiterRunState): Caption | undefined {
   const { now, params: settings, world } = run
   const { peak, peakAt } = world.stats
   const displayTime = showsOnlySelected(settings) ? BRIEF_DURATION : Math.max(CAPTION_DURATION, 2 * settings.window)
-  let worst = -1
-  let factor = 1
-  for (const lane of listComparedLimiters(settings)) {
-    const times = peak[lane]! / nominalLimit(settings, lane)
-    if (times <= factor || now - peakAt[lane]! > displayTime) continue
-    worst = lane
-    factor = times
-  }
-  if (worst < 0) return undefined
+  const excessOf = (lane: number): number => peak[lane]! / nominalLimit(settings, lane)
+  const [worst] = listComparedLimiters(settings)
+    .filter((lane) => excessOf(lane) > 1 && now - peakAt[lane]! <= displayTime)
+    .sort((a, b) => excessOf(b) - excessOf(a))
+  if (worst === undefined) return undefined
   const { cost, gateways, window } = settings
   const limiter = lanes[worst]!.key
   const resetAt = limiter === 'fixedWindow' ? nextWindowBoundary(peakAt[worst]! - window, world.rules.at(-1)!) : 0
@@ -235,9 +224,7 @@ function describeBadTtl(run: LimiterRunState): Caption | undefined {
 function describeGcraBacklog(run: LimiterRunState): Caption | undefined {
   const { now, params: settings, world } = run
   if (!(settings.showGcra || settings.focus === 'gcra')) return undefined
-  const { config } = world.configs.single.find(
-    ({ lane }) => lane === limiterIndex.gcra,
-  ) as LimiterConfigs['single'][number]
+  const { config } = world.configs.single.find(({ lane }) => lane === limiterIndex.gcra)!
   if (limiterLevel(world, config, limiterIndex.gcra, world.key, now) <= settings.capacity + 0.001) return undefined
   return gcraBacklog(
     { until: now + getQuotaStatus(world, settings, limiterIndex.gcra, now).wait },

@@ -12,13 +12,14 @@ import { blameReasons } from '../../../kits/reasons.ts'
 import { branchKeys } from '../diagrams/algorithm-flow.ts'
 import { explainDecision } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import { flowchartLimiter } from '../model/buckets.ts'
 import type { LimiterEvent } from '../model/events.ts'
 import { limiterIndex } from '../model/lanes.ts'
 import type { LimiterWorld } from '../model/world.ts'
 import type { LimiterParams, params } from '../params/index.ts'
 import { sustainedRate } from '../view/traffic.ts'
 import { noCalls } from './comparison.ts'
-import { bucketEvidence, countBucketDecisions, countTierDecisions, listCalls, tierEvidence } from './evidence.ts'
+import { bucketEvidence, countDecisions, countTierDecisions, listCalls, tierEvidence } from './evidence.ts'
 import {
   badTtl,
   balanceSet,
@@ -194,7 +195,7 @@ export const explanations = [
       },
   }),
   defineEvent([bucket.lacks, bucket.refuses, bucket.refusesAfter], {
-    followUpStats: (_, run) => countBucketDecisions(run),
+    followUpStats: (_, run) => countDecisions(run, flowchartLimiter(run.params.code)),
   }),
   defineEvent(Object.values(bucket), { evidence: (_, run) => bucketEvidence(run) }),
   defineEvent(Object.values(gates), { evidence: (_, run) => tierEvidence(run) }),

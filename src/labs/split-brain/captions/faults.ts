@@ -1,4 +1,5 @@
 import { formatCount, type Millis, nodeLetter } from '../../../base/units.ts'
+import { formatList } from '../../../base/word-list.ts'
 import type { Cause } from '../../../contract/account.ts'
 import type { RunState } from '../../../contract/run-state.ts'
 import type { RaftNode } from '../../../engines/raft/node.ts'
@@ -6,7 +7,7 @@ import { canConnect } from '../../../kits/network.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { params } from '../params.ts'
 
-type ClusterRunState = RunState<typeof params, ClusterWorld>
+export type ClusterRunState = RunState<typeof params, ClusterWorld>
 
 /** Counts the live nodes that a node can connect to, including itself. */
 export const countReachable = ({ nodes, replicas }: ClusterWorld, from: RaftNode): number =>
@@ -17,11 +18,7 @@ export const countReachable = ({ nodes, replicas }: ClusterWorld, from: RaftNode
 type Causes = readonly Cause<typeof params>[]
 
 const nameNodes = ({ nodes }: ClusterWorld, accepts: (node: RaftNode) => boolean): string =>
-  nodes
-    .filter(accepts)
-    .map(({ id }) => nodeLetter(id))
-    .join(', ')
-    .replace(/, (?=.$)/, ' and ')
+  formatList(nodes.filter(accepts).map(({ id }) => nodeLetter(id)))
 
 /** Offers the disk stalls that last, or ended less than `within` ago, as causes. */
 export function listStalls({ now, world }: ClusterRunState, within: Millis = 0): Causes {

@@ -8,18 +8,15 @@ import {
   pluralize,
 } from '../../../base/units.ts'
 import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
-import { asStandIn, findRecent, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
+import { asStandIn, findRecent, type Numbers, type Occurrence } from '../../../contract/run-state.ts'
 import { pendingReplicaCount, type RaftNode } from '../../../engines/raft/node.ts'
 import { hasSafeQuorums } from '../../../engines/raft/quorums.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { describeReplicaEvent } from '../../../kits/replicas/observability.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { remainingStall } from '../model/stalls.ts'
-import { type ClusterEvent, type ClusterWorld, findLeaders } from '../model/world.ts'
-import type { params } from '../params.ts'
-import { countReachable } from './faults.ts'
-
-type ClusterRunState = RunState<typeof params, ClusterWorld>
+import { type ClusterEvent, findLeaders } from '../model/world.ts'
+import { type ClusterRunState, countReachable } from './faults.ts'
 
 const { decision, leaders, request, roles } = partRegistry.parts
 

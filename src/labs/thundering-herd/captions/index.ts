@@ -7,14 +7,14 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import { type Caption, type CaptionTone, defineCaption, joinCaptions, selectTone } from '../../../contract/caption.ts'
 import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type HerdEvent, type HerdWorld, SLOW_THRESHOLD } from '../model/world.ts'
 import { params } from '../params.ts'
 
-type HerdRunState = RunState<typeof params, HerdWorld>
+export type HerdRunState = RunState<typeof params, HerdWorld>
 
 const { entry, read, refresh } = partRegistry.parts
 
@@ -33,7 +33,7 @@ const describeLoad = ({ running, waiting }: Load): string =>
 const describeSlowReads = ({ wasSlow }: Load): string =>
   wasSlow ? ` Some reads took over ${formatDuration(SLOW_THRESHOLD)}.` : ''
 const judgeLoad = ({ cores, running, waiting, wasSlow }: Load): CaptionTone =>
-  running > cores ? 'failed' : waiting > 0 || wasSlow ? 'caution' : 'fine'
+  selectTone({ failed: running > cores, caution: waiting > 0 || wasSlow })
 
 const outdated = defineCaption(
   'outdated',
@@ -176,12 +176,11 @@ function describeCache(run: HerdRunState): Caption {
   const wasJustRefilled = now - from < REFILL_NOTICE && trace.herd.from <= from
   if (lost && (state !== 'fresh' || wasJustRefilled)) {
     const isDeleted = lost.part === entry.drops || lost.part === entry.dropsStale
-    const loss = isDeleted ? 'was deleted' : lost.part === entry.ages ? 'went stale' : 'expired'
+    const expiry = lost.part === entry.ages ? 'went stale' : 'expired'
+    const loss = isDeleted ? 'was deleted' : expiry
     const pending = cache.running[0]! > 0 ? 'a query is refilling' : 'no query is refilling'
-    return refill(
-      { ...load, lostAt: lost.time, loss, progress: state === 'fresh' ? 'one query refilled' : pending },
-      lost,
-    )
+    const progress = state === 'fresh' ? 'one query refilled' : pending
+    return refill({ ...load, lostAt: lost.time, loss, progress }, lost)
   }
   const policy = { refreshesEarly: rules.early !== 'never', isTtlLong: rules.ttl > params.ttl.max }
   return hits({ ...load, ...policy }, readers.used > 0 || wasSlow ? latest(read.queries) : latest(read.hits))

@@ -1,14 +1,13 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
 import { createExplainers, type Inquiry } from '../../../contract/account.ts'
-import { findRecent, type RunState } from '../../../contract/run-state.ts'
+import { findRecent } from '../../../contract/run-state.ts'
 import { blameReasons, type Reason } from '../../../kits/reasons.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { coreSpeed } from '../model/reads.ts'
 import type { HerdEvent, HerdWorld } from '../model/world.ts'
 import { params } from '../params.ts'
-import { crashed, down, failedReads, formatQueries, hits, manyEntries, stampede } from './index.ts'
+import { crashed, down, failedReads, formatQueries, type HerdRunState, hits, manyEntries, stampede } from './index.ts'
 
-type HerdRunState = RunState<typeof params, HerdWorld>
 type HerdInquiry = Inquiry<typeof params, HerdWorld, HerdEvent>
 type HerdReason = Reason<typeof params>
 

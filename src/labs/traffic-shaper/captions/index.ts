@@ -34,7 +34,7 @@ import {
   totalThroughput,
 } from '../probes.ts'
 
-type ShaperRunState = RunState<typeof params, ShaperWorld>
+export type ShaperRunState = RunState<typeof params, ShaperWorld>
 
 const { calls: quality, packet } = partRegistry.parts
 
@@ -154,7 +154,8 @@ const separated = defineCaption('separated', 'idle', () => 'The uploads queue se
 /** The token buckets of the HTB root or the shaper. */
 function listRootBuckets({ router }: ShaperWorld): readonly Bucket[] {
   const root = router.queue.htb?.classes.at(-1)
-  return root ? [root.rate, root.ceil] : router.shaper ? [router.shaper] : []
+  if (root) return [root.rate, root.ceil]
+  return router.shaper ? [router.shaper] : []
 }
 
 /** Finds why packets wait in the modem instead of the router. */

@@ -1,6 +1,6 @@
 import { formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
 import { createExplainers } from '../../../contract/account.ts'
-import { findRecent, type RunState } from '../../../contract/run-state.ts'
+import { findRecent } from '../../../contract/run-state.ts'
 import { GOOD_MOS, RECOVERED_DELAY } from '../../../engines/call-quality.ts'
 import { rateOf } from '../../../kits/flows/counter.ts'
 import { blameReasons, type Reason } from '../../../kits/reasons.ts'
@@ -25,13 +25,12 @@ import {
   modemBacklog,
   pageLoaded,
   rateLimited,
+  type ShaperRunState,
   sharedQueue,
   starved,
   video,
   windowLimited,
 } from './index.ts'
-
-type ShaperRunState = RunState<typeof params, ShaperWorld>
 
 const { calls: quality, packet } = partRegistry.parts
 const { defineEvent, explainCaption } = createExplainers<typeof params, ShaperWorld, ShaperEvent>()

@@ -1,6 +1,6 @@
 import { RefreshCw, ThumbsUp, Ticket } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { formatCount, formatNumber } from '../../../base/units.ts'
+import { formatCount, formatNumber, nodeLetter } from '../../../base/units.ts'
 import { LOST } from '../../../kits/tracing.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { Link } from '../../../view/scene/Link.tsx'
@@ -12,7 +12,6 @@ import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Pile } from '../../../view/system/Pile.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
-import { shopName } from '../captions.ts'
 import { demandWeights, selectedStrategy, traced } from '../model/world.ts'
 import type { ShopParams } from '../params.ts'
 import type { ShopsViewData, StrategyColumn } from './data.ts'
@@ -132,7 +131,7 @@ function Replicas({ column, layout, settings, shops: { open } }: PartProps) {
   return column.localValues.map((value, shop) => {
     const [tone, note] = open[shop] ? describeShop(column, value, isSale) : (['failed', 'closed'] as const)
     const { at, buyers } = layout.shops[shop]!
-    const letter = shopName(shop)
+    const letter = nodeLetter(shop)
     const demand = settings.busier > 1 ? `${formatNumber(demands[shop]!)}×` : ''
     const name = demand && !layout.hasBuyers ? `${letter}: ${demand}` : `Shop ${letter}`
     return (
