@@ -10,14 +10,18 @@ interface Search {
 }
 
 /** Selects an arrow, and measures the time until the frame that shows the search's result. */
-const timeSearch = (arrow: Locator): Promise<Search> =>
-  arrow.evaluate(async (element) => {
+async function timeSearch(arrow: Locator): Promise<Search> {
+  const search = await arrow.evaluate(async (element) => {
+    // The first drawing is replaced once the font has arrived.
+    if (!element.isConnected) return undefined
     const start = performance.now()
     element.dispatchEvent(new MouseEvent('click', { bubbles: true }))
     do await new Promise(requestAnimationFrame)
     while (!document.querySelector('.recipe:not(:has(:disabled))'))
     return { time: performance.now() - start, isFound: document.querySelector('.recipe button') !== null }
   })
+  return search ?? timeSearch(arrow)
+}
 
 function summarize(name: string, searches: readonly Search[]): string[] {
   const times = searches.map(({ time }) => time).sort((a, b) => a - b)
