@@ -42,6 +42,8 @@ export interface WhyExplanation {
   readonly blames?: readonly Blame[]
   /** The key of the figure by which those acts and blames were weighed. */
   readonly figure?: string | undefined
+  /** A further act that it names, with the figure that this act made worse. */
+  readonly second?: { readonly act: number; readonly figure: string } | undefined
   /** What happened in the run, up to the furthest position played. A selected part and a system have none. */
   readonly moments?: readonly Moment[]
   /** Details of the occurrence. Absent if the transition has not fired yet. */

@@ -175,6 +175,7 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
     causalActs: causes.controls.map((uses) => uses.at(-1)!),
     blames: causes.cause && sentences.includes(causes.cause.text) ? causes.cause.blames : [],
     figure: causes.figure,
+    second: causes.second && { act: causes.second.uses.at(-1)!, figure: causes.second.harm.key },
   }
   if (!occurrence || !move) return { ...answer, part: undefined }
   const isStandIn = caption?.event?.isStandIn === true

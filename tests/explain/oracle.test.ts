@@ -37,3 +37,15 @@ test('the oracle requires the fault behind the caption’s event beside the load
   const { caption, why } = ask(cascadingTimeouts, visit)
   expect([...testBlames(cascadingTimeouts, visit, caption, { ...why, causalActs: [1] })].join()).toMatch(/omits stop/)
 })
+
+test('the oracle rejects an innocent action as a second cause', () => {
+  const acts = [
+    { at: 5000, set: { liveFall: 13 } },
+    { at: 6100, do: 'dbDown' },
+  ]
+  const visit = { name: '', scenario: { ...presetScenario(healthChecks, 'play'), acts }, time: 16_000 }
+  const { caption, why } = ask(healthChecks, visit)
+  expect([...testBlames(healthChecks, visit, caption, { ...why, second: { act: 0, figure: why.figure! } })]).toEqual([
+    expect.stringMatching(/^liveFall, the second cause/),
+  ])
+})

@@ -18,7 +18,7 @@ import { linkTo } from './stories.ts'
 
 // Why replays from a checkpoint, on the run's seed. The oracle replays from the start, and on further seeds.
 
-const SEEDS = 3
+const SEEDS = [0, 1, 2]
 const PAIRS = thorough ? 60 : sampleSize(3, 6)
 const MAX_EVENTS = 60_000
 /** The effect is measured from this many seconds of playback before its event, to this many after the question. */
@@ -33,7 +33,7 @@ const SUFFICIENT = 0.5
 const MIN_MARGINS = 3
 const MAX_WORDS = 65
 
-type Blamed = Pick<WhyExplanation, 'blames' | 'causalActs' | 'figure'>
+type Blamed = Pick<WhyExplanation, 'blames' | 'causalActs' | 'figure' | 'second'>
 
 interface Removal {
   readonly controls?: readonly string[]
@@ -75,21 +75,18 @@ export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, answer:
   // Beside a calm caption, an answer is about harm that is over.
   const periods = isCalm(caption) ? (['total'] as const) : (['recent', 'around'] as const)
   const { acts, seed } = visit.scenario
-  const replays = new Map<string, ReturnType<typeof measure>[]>()
-  function replay({ controls = [], blames: removed = [] }: Removal) {
+  const replays = new Map<string, ReturnType<typeof measure>>()
+  /** Replays once, on the run's own seed or on the nth after it. */
+  function replay({ controls = [], blames: removed = [] }: Removal, nth = 0) {
     const removal = { controls, blames: removed }
-    const name = JSON.stringify(removal)
-    if (!replays.has(name))
-      replays.set(
-        name,
-        Array.from({ length: SEEDS }, (_, n) => measure(lab, visit, caption, seed + n, removal)),
-      )
+    const name = JSON.stringify([removal, nth])
+    if (!replays.has(name)) replays.set(name, measure(lab, visit, caption, seed + nth, removal))
     return replays.get(name)!
   }
   /** Whether the second replay has clearly less of the answer's effect than the first, over all seeds. */
   const lessens = (first: Removal, second: Removal): boolean =>
     periods.some((period) => {
-      const [a = 0, b = 0] = [first, second].map((each) => sum(replay(each).map((run) => run[period][key] || 0)))
+      const [a = 0, b = 0] = [first, second].map((each) => sum(SEEDS.map((nth) => replay(each, nth)[period][key] || 0)))
       const [more, less] = new Map(listFigures(lab)).get(key)?.isBenefit ? [b, a] : [a, b]
       return more > 0 && less <= MAX_REMAINING * more
     })
@@ -100,13 +97,15 @@ export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, answer:
   // An action that does a little harm of its own is no cause beside one that does nearly all of it.
   const isSufficient = (control: string): boolean =>
     lessens(only(control), { controls: used }) &&
-    periods.some((period) => replay(only(control))[0]![period][key]! >= SUFFICIENT * replay({})[0]![period][key]!)
+    periods.some((period) => replay(only(control))[period][key]! >= SUFFICIENT * replay({})[period][key]!)
   const isEventItself = (control: string): boolean =>
     acts.some((act) => controlOf(act) === control && act.at === caption.event?.time)
   const hasEvent = ({ recent }: ReturnType<typeof measure>): boolean => recent[OCCURRENCES]! > 0
   /** Whether the caption's event, which normal operation lacks, needs this. */
   const isTrigger = (removal: Removal): boolean =>
-    hasEvent(replay({})[0]!) && !hasEvent(replay(removal)[0]!) && !replay({ controls: used }).some(hasEvent)
+    hasEvent(replay({})) &&
+    !hasEvent(replay(removal)) &&
+    !SEEDS.some((nth) => hasEvent(replay({ controls: used }, nth)))
   const isAboutEvent = blames.length === 0 || isTrigger({ blames })
   for (const control of named)
     if (
@@ -118,23 +117,37 @@ export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, answer:
       yield `${control} is neither necessary nor sufficient for ${key}`
   if (!isAboutEvent && ![{}, ...named.map(only)].some((run) => lessens(run, { ...run, blames })))
     yield `most of ${key} remains without ${JSON.stringify(blames)}`
+  if (answer.second) {
+    // Its sentence gives the amounts of this run, so other seeds cannot contradict it.
+    const { act, figure } = answer.second
+    const control = controlOf(acts[act]!)
+    const totalOf = (removal: Removal): number => replay(removal).total[figure]!
+    const adds = (run: Removal, other: Removal): boolean =>
+      totalOf(run) > 0 && totalOf(other) <= MAX_REMAINING * totalOf(run)
+    if (!adds({}, { controls: [control] }) && !adds(only(control), { controls: used }))
+      yield `${control}, the second cause, adds too little to ${figure}`
+  }
 
   if (isCalm(caption) || used.every((control) => named.includes(control))) return
   const lacksEvent = ({ around, total }: ReturnType<typeof measure>) => around[OCCURRENCES]! + total[OCCURRENCES]! === 0
   const bringsEvent = (control: string): boolean =>
-    [{}, only(control)].every((run) => replay(run).every(hasEvent)) &&
-    [[control], used].every((controls) => replay({ controls }).every(lacksEvent))
+    SEEDS.every(
+      (nth) =>
+        [[control], used].every((controls) => lacksEvent(replay({ controls }, nth))) &&
+        [{}, only(control)].every((run) => hasEvent(replay(run, nth))),
+    )
   for (const control of caption.event?.isStandIn || blames.length > 0 ? [] : used)
     if (!named.includes(control) && bringsEvent(control)) yield `it omits ${control}, without which the event goes`
   const [harm, { margin = 1 } = {}] =
-    listFigures(lab).find(([name, figure]) => isHarm(figure) && replay({})[0]!.recent[name]! >= (figure.margin ?? 1)) ??
-    []
-  if (!harm || replay({}).some(({ recent }) => recent[harm]! < MIN_MARGINS * margin)) return
+    listFigures(lab).find(([name, figure]) => isHarm(figure) && replay({}).recent[name]! >= (figure.margin ?? 1)) ?? []
+  if (!harm) return
   const goesWithout = (control: string): boolean =>
-    replay({ controls: [control] }).every(
-      ({ around, total }, n) =>
-        total[harm]! < replay({})[n]!.total[harm]! && around[harm]! < NECESSARY * replay({})[n]!.recent[harm]!,
-    )
+    SEEDS.every((nth) => {
+      const { recent, total } = replay({}, nth)
+      if (recent[harm]! < MIN_MARGINS * margin) return false
+      const other = replay({ controls: [control] }, nth)
+      return other.total[harm]! < total[harm]! && other.around[harm]! < NECESSARY * recent[harm]!
+    })
   for (const control of used)
     if (!named.includes(control) && goesWithout(control)) yield `it omits ${control}, without which ${harm} goes`
 }
