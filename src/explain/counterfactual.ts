@@ -27,7 +27,7 @@ const COMPARABLE = 0.75
 /** A fix must save this share of the harm around the question, and this share of all harm so far. */
 const MIN_SAVED = 0.25
 const MIN_SAVED_SO_FAR = 0.05
-/** A second cause must have added this share of the amount that is told. */
+/** A second cause must have added this share of the amount that is told, and harmless actions less. */
 const MIN_ADDED = 0.25
 
 /** What replays have confirmed about an effect. */
@@ -158,7 +158,7 @@ function findCauses(trial: Trial, measures: readonly Measure[]): Causes {
     const cause = selectCause(trial, measure, [...main, ...triggers])
     const controls = [...new Set([...main, ...triggers.filter((uses) => !cause || blamesControl(trial, cause, uses))])]
     const acts = controls.flat()
-    const hasAmount = measure.key !== OCCURRENCES && controls.every((uses) => weighed.includes(uses))
+    const hasAmount = measure.key !== OCCURRENCES && main.every((uses) => weighed.includes(uses))
     const other = hasAmount && Math.min(...acts) >= trial.firstAct && trial.without({ acts })
     const differences = other ? compare(listFigures(trial.lab), trial.actual.total, other.total) : []
     // What callers suffered says more than the internal figure that decided.
@@ -249,12 +249,12 @@ function findSecondCause(trial: Trial, found: Causes, measures: readonly Measure
     .find((second) => second !== undefined)
 }
 
-/** Harm within a figure's margin names no cause, but if most of it came with the actions, it does not clear them either. */
+/** Harm within a figure's margin names no cause, but if much of it came with the actions, it does not clear them either. */
 function isHarmless({ actual, controls, isOver, lab, without }: Trial, measures: readonly Measure[]): boolean {
   const undisturbed = without(allBut(controls))
   if (!isOver || !lab.play || !undisturbed || controls.length === 0) return false
   const isInDoubt = ({ figure, key }: Measure): boolean =>
-    isHarm(figure) && (undisturbed.total[key] ?? 0) < (1 - MAJORITY) * (actual.total[key] ?? 0)
+    isHarm(figure) && (undisturbed.total[key] ?? 0) < (1 - MIN_ADDED) * (actual.total[key] ?? 0)
   const isWorse = (each: Measure): boolean => !each.figure.isInternal && findRemovedShare(each, actual, undisturbed) > 0
   return !measures.some(isInDoubt) && !measures.some(isWorse)
 }

@@ -8,6 +8,7 @@ import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
 import { feedbackLoops } from '../../src/labs/feedback-loops/lab.ts'
 import { healthChecks } from '../../src/labs/health-checks/lab.ts'
 import { hysteresis } from '../../src/labs/hysteresis/lab.ts'
+import { pushOrPull } from '../../src/labs/push-or-pull/lab.ts'
 import { designSlot } from '../../src/labs/rate-limiting/design/index.ts'
 import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
@@ -22,6 +23,22 @@ describe('Why', () => {
       { at: 2000, set: { connectionErrors: 1 } },
     ]
     expect(askWhy(openPlay(circuitBreaker, acts, 8000)).causalActs).toEqual([1])
+  })
+
+  test('does not call a fault harmless that added a third of the harm', () => {
+    const acts = [
+      { at: 3300, do: 'kill' },
+      { at: 5600, do: 'resume' },
+    ]
+    expect(askWhy(openPlay(pushOrPull, acts, 12_100, {}, 5285)).account![0]).toMatch(/2\.3 s instead of 1\.6 s/)
+  })
+
+  test('gives the amount of harm also if a second action brought about the caption’s event', () => {
+    const acts = [
+      { at: 2600, do: 'away' },
+      { at: 6500, set: { loss: 0.4 } },
+    ]
+    expect(askWhy(openPlay(pushOrPull, acts, 14_000, {}, 4578)).account![0]).toMatch(/6\.9 s instead of 600 ms/)
   })
 
   // This is the example in docs/contributing/adding-a-lab.md.
