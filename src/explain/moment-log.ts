@@ -49,7 +49,7 @@ export class MomentLog {
   readonly #lab: AnyLab
   readonly #simulation: AnySimulation
   readonly #period: Millis
-  /** By part: whether it is logged, and reports trouble or changes the state of the main machine. */
+  /** By part: whether it is a response, or is logged and reports trouble or changes the state of the main machine. */
   readonly #isNotable: readonly boolean[]
   readonly figures: readonly Figure[]
   #latest = new Map<number, LoggedEvent>()
@@ -68,7 +68,8 @@ export class MomentLog {
     )
     const targets = outerTargets(lab, lab.main)
     this.#isNotable = lab.partRegistry.texts.map(
-      ({ quiet, tone }, part) => !quiet && (targets[part] !== undefined || (tone !== undefined && tone !== 'plain')),
+      ({ isResponse, quiet, tone = 'plain' }, part) =>
+        isResponse ?? (!quiet && (targets[part] !== undefined || tone !== 'plain')),
     )
   }
 

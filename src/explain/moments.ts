@@ -124,14 +124,17 @@ function listEvents(
   source: MomentSource,
   events: readonly LoggedEvent[],
   reported: ReadonlySet<number>,
+  followsHarm: boolean,
 ): readonly Moment[] {
   const { main, partRegistry } = source.lab
   const toneOf = (part: number) => partRegistry.texts[part]?.tone ?? 'plain'
   const nameOf = (part: number): string => partRegistry.names[part] ?? ''
   const rank = ([{ part }]: Group<LoggedEvent>): number => (reported.has(part) ? 0 : (RANKS[toneOf(part)] ?? 3))
   const isMain = ([{ part }]: Group<LoggedEvent>): boolean => nameOf(part).startsWith(`${main}.`)
+  const isNews = (part: number): boolean =>
+    partRegistry.texts[part]?.isResponse ? followsHarm : !source.findRoutine().has(part)
   const parts = listGroups(events, ({ part }) => part)
-    .filter(([{ part }]) => reported.has(part) || !source.findRoutine().has(part))
+    .filter(([{ part }]) => reported.has(part) || isNews(part))
     .sort((a, b) => rank(a) - rank(b) || Number(isMain(b)) - Number(isMain(a)))
   // One event can record a part in each of several diagrams.
   return listGroups(parts, ([{ position }]) => position.event)
@@ -193,12 +196,13 @@ function listPeriod(
     .filter(({ position: { time } }) =>
       incidents.some(({ start, recovery = to }) => start <= time && time <= recovery.time),
     )
+  const latest = incidents.findLast(({ start }) => start < to.time)
   const told = [
-    ...listEvents(source, events.filter(isWithin), reported),
+    ...listEvents(source, events.filter(isWithin), reported, latest !== undefined),
     ...(before ? listHarm(source, before, troubled) : []),
   ]
   // Harm that comes and goes has ended only after its last return.
-  const position = incidents.findLast(({ start }) => start < to.time)?.recovery
+  const position = latest?.recovery
   if (!position || !isWithin({ position })) return told
   if (told.some((moment) => moment.tone === 'failed' && moment.position.time > position.time)) return told
   return [...told, { kind: 'recovery', position, tone: 'fine', text: 'Operation returned to normal.' }]

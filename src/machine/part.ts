@@ -21,6 +21,8 @@ export interface PartText {
   readonly flaggedMessage?: string
   /** Keeps a frequent, routine part out of the log. It is still counted and highlighted. */
   readonly quiet?: boolean
+  /** Set if a quiet or routine part is how the mechanism ends harm. What happened tells it once there has been any. */
+  readonly isResponse?: true
   readonly tone?: Tone
 }
 

@@ -92,8 +92,8 @@ export class Recorder implements Observer<unknown> {
       (key) => lab.partRegistry.diagrams[key]?.kind === 'flow',
     )
     this.#flows = lab.partRegistry.names.map((name: string) => flows.find((key) => name.startsWith(`${key}.`)))
-    this.#unrecorded = Uint8Array.from(this.#texts, ({ quiet }, part) =>
-      Number(quiet === true && this.#flows[part] === undefined && this.#nodeTargets[part] === undefined),
+    this.#unrecorded = Uint8Array.from(this.#texts, ({ isResponse, quiet }, part) =>
+      Number(quiet === true && !isResponse && this.#flows[part] === undefined && this.#nodeTargets[part] === undefined),
     )
     this.#anyFails = anyFails(lab.invariants.map(({ holds }) => holds))
     this.history = new SampleHistory(lab)
@@ -123,12 +123,12 @@ export class Recorder implements Observer<unknown> {
     if (flow !== undefined) this.#paths.add(flow, a, this.#lab.partRegistry.names[part]!, this.#simulation.now, event)
     const role = this.#nodeTargets[part]
     if (role !== undefined && event > this.#known) this.#enter(this.#nodeSpans[a]!, role)
-    if (this.#texts[part]?.quiet) return
     if (event <= this.#known) return
+    this.moments?.onPart(part, a, b, c, d)
+    if (this.#texts[part]?.quiet) return
     const { now: time, params } = this.#simulation
     if (!isUnlogged(this.#lab, part, params))
       this.#addLine({ time, event, part, numbers: [a, b, c, d], params: params as object })
-    this.moments?.onPart(part, a, b, c, d)
     const state = this.outer[part]
     if (state !== undefined) this.#enter(this.#spans, state)
   }

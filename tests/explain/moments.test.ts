@@ -2,8 +2,10 @@ import { expect, test } from 'vitest'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
+import { deploymentController } from '../../src/labs/deployment-controller/lab.ts'
 import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
 import { healthChecks } from '../../src/labs/health-checks/lab.ts'
+import { pushOrPull } from '../../src/labs/push-or-pull/lab.ts'
 import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import { trafficShaper } from '../../src/labs/traffic-shaper/lab.ts'
 import type { Session } from '../../src/worker/session.ts'
@@ -39,6 +41,29 @@ test('an outage is told from the action to the recovery, with its repeats folded
 
 test('a healthy run has no moments, although its lock changes hands', () => {
   expect(momentsOf(openPlay(distributedLock, [], 30_000))).toEqual([])
+})
+
+test.each([
+  ['ack', 'ack.retries'],
+  ['pull', 'reconcile.pollDiffers'],
+  ['watch', 'watch.repairs'],
+])('the response of %s is told after harm, although the log omits it', (way, response) => {
+  const moments = momentsOf(openPlay(pushOrPull, [{ at: 9000, set: { loss: 0.4 } }], 25_000, { way }))
+  expect(moments[0]!.kind).toBe('action')
+  expect(moments.flatMap(({ part }) => part ?? [])).toEqual([response])
+})
+
+test('a crash is not told by the lost retries of another strategy', () => {
+  expect(textOf(openPlay(pushOrPull, [{ at: 2000, do: 'away' }], 3000))).toContain('The controller crashed.')
+})
+
+test('a promotion is routine, unless it is the outcome of a failed release', () => {
+  const acts = [
+    { at: 44_000, do: 'breakVersion' },
+    { at: 78_000, do: 'fixVersion' },
+  ]
+  expect(textOf(openPlay(deploymentController, acts, 250_000))).toMatch(/rolled back.*became the stable version/s)
+  expect(textOf(openPlay(deploymentController, [], 250_000))).not.toContain('became the stable version')
 })
 
 test('a drag is one action, and a later change starts from its end', () => {

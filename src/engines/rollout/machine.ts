@@ -6,7 +6,7 @@ const analysisFailed = {
   description: 'More checks failed than the failure limit allows. They need not be consecutive.',
   numbers: ['version', 'bad'],
   rule: 'failed checks {bad} > failure limit {failureLimit}',
-  message: 'Version {version} was rolled back: failed check {bad} exceeded the failure limit',
+  message: 'Version {version} was rolled back: its count of failed checks reached {bad}, above the failure limit',
   tone: 'failed',
 } as const
 
@@ -130,6 +130,7 @@ export const rolloutMachine = defineMachine({
       label: 'all available',
       description: 'The new version becomes the stable version, and the release ends.',
       message: 'Version {version} became the stable version',
+      isResponse: true,
       tone: 'fine',
     },
     fails: {

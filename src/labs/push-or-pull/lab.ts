@@ -28,6 +28,7 @@ export const pushOrPull = defineLab({
   acts,
   model,
   partRegistry,
+  partMessages: { 'controller.crashes': ({ way }) => (way === 'ack' ? undefined : 'The controller crashed') },
   diagrams,
   views,
   main: 'controller',

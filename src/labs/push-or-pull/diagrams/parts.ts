@@ -94,6 +94,8 @@ const reconcile = defineFlow({
       to: 'repair',
       label: 'no',
       description: 'The agent adjusts its workers to match the response.',
+      message: 'An agent polled, and corrected its workers',
+      isResponse: true,
       numbers: ['agent', 'running', 'desired'],
       reason: 'It runs {running} workers, but the desired count is {desired}.',
     },

@@ -89,6 +89,8 @@ export const acknowledgedPushFlow = defineFlow({
       to: 'send',
       label: 'retry after {retryEvery}',
       description: 'The retry interval elapses without an acknowledgement.',
+      message: 'The controller resent a command that had not been acknowledged',
+      isResponse: true,
     },
   },
 })
