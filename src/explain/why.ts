@@ -168,7 +168,14 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const fixedAt = recorded.history.acts[causes.fix?.uses[0] ?? -1]?.at ?? 0
   const recovery = context && isRoutine ? tellRecovery(context.moments, fixedAt, context.subject.time) : undefined
   const followsFix = Boolean(causes.fix && caption && isCalm(caption) && replayed.simulation.now >= fixedAt)
-  const sentences = tellAccount(finding, actions, move, { followsFix, isStep: step !== undefined }, recovery)
+  // After a recovery, the latest routine step adds nothing.
+  const sentences = tellAccount(
+    finding,
+    actions,
+    recovery ? undefined : move,
+    { followsFix, isStep: step !== undefined },
+    recovery,
+  )
   const answer = {
     ...context,
     account: sentences,

@@ -83,6 +83,18 @@ test.each<readonly [string, string, ParamValues, readonly PlannedAct[], number, 
     9747,
   ],
   ['autoscaling', 'schedule does not react', { policy: 'scheduled' }, [{ at: 59_000, do: 'surge' }], 96_000, 5486],
+  ['hierarchical-control', 'no messages and no parent', { way: 'own' }, [{ at: 5000, set: { loss: 0.8 } }], 9000, 1],
+  [
+    'thundering-herd',
+    '43 reads waited',
+    {},
+    [
+      { at: 1500, do: 'stampede' },
+      { at: 4200, set: { clients: 14_330 } },
+    ],
+    4450,
+    8986,
+  ],
   ['traffic-shaper', 'voice first', {}, [], 500, 5238],
 ])('in %s, Why says “%s”', async (id, words, set, acts, time, seed) => {
   const session = openPlay((await loadLab(id))!, acts, time, set, seed)
@@ -95,4 +107,20 @@ test('the limiter’s headline counts say that they restart with its limits', as
     ({ probe }) => probe === 'admitted' || probe === 'refused',
   )
   expect(counts.map(({ note }) => note)).toEqual(Array(2).fill('calls with these limits'))
+})
+
+test('after a recovery, Why does not go on to the latest routine request', async () => {
+  const acts = [
+    { at: 4100, set: { flaky: 0.8 } },
+    { at: 7600, set: { flaky: 0 } },
+  ]
+  const { account } = askWhy(openPlay((await loadLab('api-gateway'))!, acts, 16_000))
+  expect(account!.at(-1)).toMatch(/, at 00:\d\d\.\d\.$/)
+})
+
+test('a client whose grant is on its way is not said to wait for its own lock', async () => {
+  const session = openPlay((await loadLab('distributed-lock'))!, [], 0)
+  const diagram = { key: 'life', compact: true }
+  const { caption } = session.handle({ id: 0, kind: 'transition', diagram, budget: Infinity })
+  expect(caption.text).toMatch(/has been granted\*\* the lock, but does not know it yet\.$/)
 })

@@ -247,7 +247,11 @@ export const explanations = [
         `to divide its budget of ${perSecond(all)} requests per second into quotas.`,
     }
   }),
-  explainCaption(staticQuota, explainStart),
+  explainCaption(staticQuota, (_, { occurrence }) =>
+    occurrence?.part === call.quarterNo
+      ? undefined
+      : { rule: 'Each cell enforces a fixed share of the budget, so it needs no messages and no parent.' },
+  ),
   explainCaption(central, explainStart),
   defineEvent([lease.expires], {
     account: ({ values: { cell } }, inquiry) => explainExpiry(inquiry, cell, inquiry.present),

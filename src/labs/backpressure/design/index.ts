@@ -131,7 +131,7 @@ export const designSlot: DesignSlotDeclaration<PressureWorld, PressureParams> = 
   probes: {
     signals: createDesignCounterProbe('signals', 'Signal changes'),
     heldBack: {
-      label: 'The signal is not green',
+      label: 'Backpressure signal on',
       unit: '',
       kind: 'level',
       read: (world) => Number(currentSignal(world) !== 'green'),

@@ -49,15 +49,17 @@ const gaveUp = defineCaption(
 )
 
 /** `owner` is the client that the service lists, and `user` the one that thinks it holds the lock. 0 is nobody. */
-type Holding = Numbers<'owner' | 'user' | 'userToken' | 'pauseLeft' | 'waiting'> & { readonly hasSeveralLocks: boolean }
+type Holding = Numbers<'owner' | 'user' | 'userToken' | 'pauseLeft' | 'waiting'> &
+  Readonly<Record<'hasSeveralLocks' | 'isOwnerWaiting', boolean>>
 
 /** The lock changes hands faster than a sentence can be read, so one kind covers every ordinary moment. */
 const holding = defineCaption(
   'holding',
   ({ owner, user, pauseLeft }) => (user === 0 ? 'idle' : selectTone({ suspect: user !== owner || pauseLeft > 0 })),
-  ({ owner, user, userToken, pauseLeft, waiting, hasSeveralLocks }: Holding) => {
+  ({ owner, user, userToken, pauseLeft, waiting, hasSeveralLocks, isOwnerWaiting }: Holding) => {
     const lock = hasSeveralLocks ? 'the first lock' : 'the lock'
     const queue = describeWaiting(waiting)
+    if (user === 0 && isOwnerWaiting) return `Client ${owner} **has been granted** ${lock}, but does not know it yet.`
     if (user === 0)
       return owner === 0
         ? `No client holds ${lock}, so it is **available**, and ${queue}.`
@@ -102,7 +104,8 @@ function describeExpiry(run: LockRunState): Caption | undefined {
 }
 
 function describeHolder({ latest, now, params: values, world }: LockRunState): Caption {
-  const waiting = world.actors.filter(({ lock }) => lock.state === 'asking' || lock.state.startsWith('waiting')).length
+  const waiters = world.actors.filter(({ lock }) => lock.state === 'asking' || lock.state.startsWith('waiting'))
+  const waiting = waiters.length
   const assumed = findAssumedHolder(world)
   const owner = world.groundTruth.holder[0] as number
   if (!assumed && (world.groundTruth.orphanedAt[0] as number) >= 0) {
@@ -117,6 +120,7 @@ function describeHolder({ latest, now, params: values, world }: LockRunState): C
     pauseLeft: Math.max(0, (assumed?.pausedUntil ?? 0) - now),
     waiting,
     hasSeveralLocks: world.unfenced.length > 1,
+    isOwnerWaiting: waiters.some(({ lock }) => lock.number === owner && lock.owner === world.groundTruth.owner[0]),
   }
   return holding(figures, assumed ? latest(clientParts.obtains) : latest(life.acquires, life.releases, life.expires))
 }

@@ -27,7 +27,7 @@ export const invariants: readonly Invariant<typeof params, LimiterWorld>[] = [
   },
   {
     key: 'tokensInRange',
-    label: 'Tokens stay between 0 (minus reservations) and the capacity',
+    label: 'Tokens never exceed the capacity, and only reservations take them below 0',
     holds: ({ audit, designSlot }) => (designSlot?.code ? undefined : audit.rangeViolations === 0),
     unchecked: KEPT_BY_CODE,
   },
