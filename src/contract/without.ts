@@ -32,7 +32,7 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly isMomentary?: true
   /** The setting that defines it, which is also one of the `terms`. It cannot compare runs that differ in that setting. */
   readonly definedBy?: string
-  /** Set for a maximum, of which both values are told instead of their difference. */
+  /** Set for a maximum or high percentile, of which both values are told and weighed instead of their difference. */
   readonly isPeak?: true
   /** Set if callers do not experience it, such as messages sent or wasted work. It is told after what they do. */
   readonly isInternal?: true

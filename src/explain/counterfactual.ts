@@ -122,7 +122,12 @@ function weighControls(trial: Trial, measure: Measure): readonly ControlUses[] {
   })
   // If either would suffice, one that changed no figure has not acted, and the recorded reasons decide between the rest.
   const active = prefer(sufficient, (uses) => hasActed(trial, uses))
-  return trial.isOver && trial.suspects.length === 0 ? active.slice(0, 1) : prefer(active, isRecorded(trial))
+  if (trial.isOver && trial.suspects.length === 0) return active.slice(0, 1)
+  // Whichever acted last, a fault that has done most of the harm so far comes first. Load multiplies any harm.
+  const soFar = { ...measure, periods: ['total'] } as const
+  const faults = active.filter((uses) => roleOf(trial, uses) !== 'load')
+  const larger = faults.filter((acts) => findRemovedShare(soFar, actual, without({ acts })) >= MAJORITY)
+  return [...new Set([...larger, ...prefer(active, isRecorded(trial))])]
 }
 
 /** Lists the controls that brought about an event which is no part of normal operation, whatever then multiplied its harm. */

@@ -76,6 +76,7 @@ export function listMeasures(lab: AnyLab, { caption, part = -1 }: Effect, actual
   const { tone = 'plain' } = lab.partRegistry.texts[part] ?? {}
   const harmfulEvent = ['plain', 'fine', 'idle'].includes(tone) ? [] : [event, { ...event, needed: MAJORITY }]
   const shown = harms.filter(({ periods }) => periods.includes('recent'))
+  if (caption?.event?.isStandIn) return [...new Set([...shown, ...harms, ...figures])]
   return [...new Set([...shown, ...harmfulEvent, ...harms, event, ...figures])]
 }
 
@@ -91,6 +92,7 @@ export function findRemovedShare(measure: Measure, run: Amounts | undefined, oth
     const [more = 0, less = 0] = (figure.isBenefit ? [other, run] : [run, other]).map((each) => each[period][key])
     return more > 0 ? Math.min(1, 1 - less / more) : 0
   }
+  if (figure.isPeak) return shareIn('total')
   const hasOnlyMoved = periods.includes('recent') && shareIn('total') <= 0
   return hasOnlyMoved ? 0 : Math.min(...periods.map(shareIn))
 }

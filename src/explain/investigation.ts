@@ -66,14 +66,10 @@ export function* investigate(
   let account: Account | undefined
   for (const explanation of explanations) account ??= explanation.account?.(inquiry)
 
-  const effect = {
-    position: caption ? asked : copy.position,
-    part: caption?.event?.isStandIn ? undefined : taken?.part,
-    caption,
-  }
+  const effect = { position: caption ? asked : copy.position, part: taken?.part, caption }
   const tested = yield* testCauses(inspected, effect, account?.causes?.flatMap((cause) => cause ?? []) ?? [])
   // An act that is the event itself is a recorded cause, even if the same would soon have happened without it.
-  const ownEvent = effect.part === undefined ? undefined : event
+  const ownEvent = taken && !caption?.event?.isStandIn ? event : undefined
   const reported = hasKind(caption, 'intercepted') ? lab.interceptions?.(run.simulation.world).at(-1)?.event : ownEvent
   const direct = history.events.flatMap((each, act) => (each === reported ? [[act]] : []))
   const causes =

@@ -110,11 +110,12 @@ function describeRepeats(lab: AnyLab, repeats: Group<LoggedEvent>): Pick<Moment,
   const count = `${isCapped ? 'at least ' : ''}${formatNumber(repeats.length)}`
   const extreme = selectExtreme(lab, repeats)
   const text = describeEvent(lab, extreme)
-  if (text === firstText) return { text: withNote(text, `one of ${count}`), firstText }
+  // The last or largest repeat may be among those that were not logged.
+  if (text === firstText || isCapped) return { text: withNote(firstText, `one of ${count}`), firstText }
   // The line has the first repeat's time, so the time of these values comes before them.
   const which = extreme === repeats.at(-1) ? 'last' : 'largest'
   return {
-    text: `${capitalize(count)} events, the ${which} at ${formatEventTime(extreme.position.time)}: ${text}`,
+    text: `${count} events, the ${which} at ${formatEventTime(extreme.position.time)}: ${text}`,
     firstText,
   }
 }

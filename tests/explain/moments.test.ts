@@ -66,6 +66,12 @@ test('a promotion is routine, unless it is the outcome of a failed release', () 
   expect(textOf(openPlay(deploymentController, [], 250_000))).not.toContain('became the stable version')
 })
 
+test('of more repeats than are logged, none is called the last', () => {
+  const text = textOf(openPlay(rateLimiting, [{ at: 2000, set: { background: 200 } }], 12_000))
+  expect(text).toContain('(one of at least 1,000)')
+  expect(text).not.toContain('the last at')
+})
+
 test('a drag is one action, and a later change starts from its end', () => {
   const acts = [0.2, 0.5, 0.9].map((connectionErrors, index) => ({ at: 2000 + 300 * index, set: { connectionErrors } }))
   const moments = momentsOf(openPlay(circuitBreaker, [...acts, { at: 9000, set: { connectionErrors: 0.1 } }], 10_000))

@@ -11,6 +11,7 @@ import { hysteresis } from '../../src/labs/hysteresis/lab.ts'
 import { pushOrPull } from '../../src/labs/push-or-pull/lab.ts'
 import { designSlot } from '../../src/labs/rate-limiting/design/index.ts'
 import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
+import { thunderingHerd } from '../../src/labs/thundering-herd/lab.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
 import { askWhy, openPlay } from './play.ts'
 
@@ -39,6 +40,30 @@ describe('Why', () => {
       { at: 6500, set: { loss: 0.4 } },
     ]
     expect(askWhy(openPlay(pushOrPull, acts, 14_000, {}, 4578)).account![0]).toMatch(/6\.9 s instead of 600 ms/)
+  })
+
+  test('names first the fault that did most of the harm, although another made the last probe fail', () => {
+    const acts = [
+      { at: 4100, do: 'kill' },
+      { at: 10_000, set: { connectionErrors: 0.8 } },
+    ]
+    expect(askWhy(openPlay(circuitBreaker, acts, 13_500, {}, 1164)).causalActs).toEqual([0, 1])
+  })
+
+  test('weighs a maximum by its value, and not by its latest rise', () => {
+    const acts = [
+      { at: 1600, set: { clients: 14_330 } },
+      { at: 2550, set: { ttl: 7300 } },
+    ]
+    expect(askWhy(openPlay(thunderingHerd, acts, 6300, {}, 206)).causalActs).toEqual([0])
+  })
+
+  test('names the trigger of an event that stands in for the caption’s', () => {
+    const acts = [
+      { at: 2000, do: 'kill' },
+      { at: 7400, set: { pullEvery: 27_500 } },
+    ]
+    expect(askWhy(openPlay(pushOrPull, acts, 10_900, { way: 'pull' }, 424)).causalActs).toEqual([0])
   })
 
   // This is the example in docs/contributing/adding-a-lab.md.

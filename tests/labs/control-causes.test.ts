@@ -104,7 +104,12 @@ test.each([
     /normal.*rolled back/,
   ],
   ['push-or-pull', 'acts=3100:kill&at=20000', /out of sync for/, /never replaced/],
-  ['oscillation', 'acts=15500:delay=2000&at=60000', /5 events, .* undershot demand by 67.4 instances/, /5\.06/],
+  [
+    'oscillation',
+    'acts=15500:delay=2000&at=60000',
+    /5 events, .* undershot demand, at first by 67.4 instances/,
+    /5\.06/,
+  ],
 ])('%s tells the harm and the extremes of the selected strategy only', async (id, query, told, never) => {
   const { moments, taken } = (await open(id, `play?${query}`)).handle({ id: 0, kind: 'why' }).why!
   const text = [...moments!, ...(taken?.chain ?? [])].map((line) => line.text).join(' ')

@@ -112,7 +112,7 @@ export const queueMachine = defineMachine({
       reason: 'An item arrived at the limit of {depth}, so one is lost',
       numbers: ['depth', 'item', 'lost'],
       rule: 'depth {depth}: {lost} lost so far',
-      message: 'The queue was full at depth {depth}, so an item was lost',
+      message: 'The queue was full at depth {depth}, so it began to lose items',
       tone: 'failed',
     },
     dropsMore: {

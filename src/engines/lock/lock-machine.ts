@@ -199,7 +199,7 @@ export const lockMachine = defineMachine({
       numbers: ['client', 'lock', 'token', 'held:ms'],
       rule: 'deadline reached: held for {held}',
       reason: 'Client {client} held it for {held}, and did not renew it before the deadline.',
-      message: 'Lock {lock} of client {client} expired after {held}',
+      message: 'Lock {lock} of client {client} expired after being held for {held}',
       tone: 'failed',
     },
     revives: {

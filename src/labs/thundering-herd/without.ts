@@ -72,6 +72,7 @@ export const without = defineWithout<typeof params, HerdWorld>({
       label: 'Oldest value served',
       text: 'the oldest value served was {n} old',
       read: ({ stats }) => stats.oldest,
+      isPeak: true,
       unit: 'ms',
       margin: 200,
     },

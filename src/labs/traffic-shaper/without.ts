@@ -48,6 +48,7 @@ export const without = defineWithout<typeof params, ShaperWorld>({
       label: 'Video delay, p99',
       text: 'the video’s p99 delay was {n}',
       read: ({ waits }, _, now) => percentile(waits[VIDEO]!, 0.99, now, Infinity),
+      isPeak: true,
       unit: 'ms',
       margin: 50,
       isNoisy: true,

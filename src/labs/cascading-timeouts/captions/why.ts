@@ -44,7 +44,7 @@ function blameRetries({ now, params: values, world }: ChainRunState): ChainCause
   const attempts = world.rules.hedgeAfter > 0 ? 'Repeated attempts' : 'Retries'
   return {
     blames: (['retryAttempts', 'userRetries', 'hedgeAfter'] as const).map((setting) => ({ setting, harmless: 0 })),
-    text: `${attempts} turned each request into ${formatNumber(Math.round(perUser * 10) / 10)} calls at C.`,
+    text: `${attempts} added to the load, and C lately got ${formatNumber(Math.round(perUser * 10) / 10)} calls for each new request.`,
   }
 }
 

@@ -183,6 +183,8 @@ function describeCache(run: HerdRunState): Caption {
     return refill({ ...load, lostAt: lost.time, loss, progress }, lost)
   }
   const policy = { refreshesEarly: rules.early !== 'never', isTtlLong: rules.ttl > params.ttl.max }
+  // The latest query can be a routine refresh that began after the slow reads.
+  if (lost && wasSlow && readers.used === 0) return hits({ ...load, ...policy }, lost)
   return hits({ ...load, ...policy }, readers.used > 0 || wasSlow ? latest(read.queries) : latest(read.hits))
 }
 

@@ -134,7 +134,7 @@ export const explanations = [
     if (occurrence.part === read.hits)
       return { rule: `${tell(occurrence).slice(0, -1)}, so reads need not wait for the database.` }
     const rule = 'Reads waited while the key had no value, and a query has since refilled it.'
-    return occurrence.part === read.queries && world.readers.used === 0 ? { rule } : undefined
+    return world.readers.used === 0 ? { rule } : undefined
   }),
   explainCaption(manyEntries, (_, { occurrence }) =>
     occurrence ? undefined : { rule: 'The cache starts with fresh values.' },
