@@ -166,9 +166,8 @@ function findCauses(trial: Trial, measures: readonly Measure[]): Causes {
     const hasAmount = measure.key !== OCCURRENCES && main.every((uses) => weighed.includes(uses))
     const other = hasAmount && Math.min(...acts) >= trial.firstAct && trial.without({ acts })
     const differences = other ? compare(listFigures(trial.lab), trial.actual.total, other.total) : []
-    // What callers suffered says more than the internal or lesser figure that decided.
-    const outranks = ({ gap, own }: Difference): boolean => !isHarm(measure.figure) || gap >= MAJORITY * own
-    const suffered = differences.find((each) => isHarm(each.figure) && !each.isBetter && outranks(each))
+    // What callers suffered says more than the internal figure that decided.
+    const suffered = differences.find((each) => isHarm(each.figure) && !each.isBetter && !isHarm(measure.figure))
     const harm = suffered ?? differences.find(({ key }) => key === measure.key)
     const figure = isAboutEvent && !hasAmount ? OCCURRENCES : measure.key
     // A caption of trouble gives its own amount.
