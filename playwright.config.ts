@@ -10,6 +10,9 @@ const baseURL = `http://127.0.0.1:${port}/`
 const preview = 'node node_modules/vite/bin/vite.js preview --mode e2e'
 const executablePath = installedBrowser()
 
+/** A test's page lives for seconds, so optimizing any but its hottest functions costs more CPU time than it saves. */
+const jsFlags = '--invocation-count-for-maglev=3000 --invocation-count-for-turbofan=50000'
+
 /** `npm test` runs this file. The others belong to `npm run test:extended`, except the tests that are tagged `@release`. */
 const core = 'readme.spec.ts'
 const release = /@release/
@@ -49,7 +52,7 @@ export default defineConfig({
     baseURL,
     viewport: { width: 1440, height: 900 },
     actionTimeout: 30_000,
-    launchOptions: executablePath ? { executablePath } : {},
+    launchOptions: { args: ['--disable-gpu', `--js-flags=${jsFlags}`], ...(executablePath && { executablePath }) },
     // Tracing slows every test, and so does `screenshot: 'only-on-failure'`, which captures each page as it closes.
     // A failure leaves the page's accessibility tree. Record more with `npx playwright test <file> --trace on`.
     // Otherwise every browser context would precache the whole site. Tests that need the service worker opt in.

@@ -1,11 +1,9 @@
-import { type BrowserContext, test as base, type Page } from '@playwright/test'
+import { type BrowserContext, type BrowserContextOptions, test as base, type Page } from '@playwright/test'
 import { installClock } from './lockstep.ts'
 
 /** A page that consecutive tests share. */
 interface SharedPage {
   readonly page: Page
-  /** The options of its context, as JSON. */
-  readonly options: string
   /** The init scripts of the current test. */
   readonly scripts: { dispose(): Promise<void> }[]
   /** Set once a test has done something that `reset` does not undo. */
@@ -22,28 +20,32 @@ function afterEachCall(target: object, method: string, listener: (result: never)
   })
 }
 
-async function openSharedPage(context: BrowserContext, options: string): Promise<SharedPage> {
+async function openSharedPage(context: BrowserContext): Promise<SharedPage> {
   await installClock(context)
   const page = await context.newPage()
-  const shared: SharedPage = { page, options, scripts: [], isSpent: false }
+  const shared: SharedPage = { page, scripts: [], isSpent: false }
   const spend = (): void => {
     shared.isSpent = true
   }
   afterEachCall(page, 'addInitScript', (script) => shared.scripts.push(script))
   for (const method of ['route', 'exposeFunction']) afterEachCall(page, method, spend)
-  for (const method of ['route', 'addInitScript', 'grantPermissions', 'newCDPSession', 'setOffline'])
-    afterEachCall(context, method, spend)
-  context.on('page', spend)
+  for (const method of ['route', 'addInitScript', 'newCDPSession', 'setOffline']) afterEachCall(context, method, spend)
   return shared
 }
 
-/** Leaves the site, and deletes what it has stored. */
+/** Closes other tabs, leaves the site, and deletes what it has stored. */
 async function reset({ page, scripts }: SharedPage): Promise<void> {
   await Promise.all(scripts.splice(0).map((script) => script.dispose()))
   for (const event of ['console', 'pageerror', 'request', 'dialog']) page.removeAllListeners(event)
+  for (const tab of page.context().pages()) {
+    await tab.evaluate(() => {
+      // The page saves its run as it is left.
+      Storage.prototype.setItem = () => undefined
+    })
+    if (tab !== page) await tab.close()
+  }
+  await page.context().clearPermissions()
   await page.evaluate(() => {
-    // The page saves its run as it is left.
-    Storage.prototype.setItem = () => undefined
     localStorage.clear()
     sessionStorage.clear()
   })
@@ -52,8 +54,16 @@ async function reset({ page, scripts }: SharedPage): Promise<void> {
   await page.mouse.move(-1, -1)
 }
 
+/**
+ * Playwright's `test`, with playback in real time. All tests derive from it, because Playwright starts a new process,
+ * which loads every lab again, for each set of worker fixtures.
+ */
+export const testInRealTime = base.extend<object, { pool: Map<string, SharedPage> }>({
+  pool: [({ browser: _ }, use) => use(new Map()), { scope: 'worker' }],
+})
+
 /** Playwright's `test`, with playback in lockstep. It is for tests of loading, which need an empty cache. */
-export const testUncached = base.extend({
+export const testUncached = testInRealTime.extend({
   async context({ context }, use) {
     await installClock(context)
     await use(context)
@@ -64,16 +74,19 @@ export const testUncached = base.extend({
  * Like `testUncached`, except that consecutive tests share a page, so that the site's scripts are already downloaded and
  * compiled. Each test still starts on a blank page with empty storage.
  */
-export const test = base.extend<object, { slot: { shared?: SharedPage | undefined } }>({
-  slot: [({ browser: _ }, use) => use({}), { scope: 'worker' }],
-  async context({ browser, slot, viewport, colorScheme, reducedMotion, hasTouch, isMobile, permissions }, use, info) {
-    const options = JSON.stringify([viewport, colorScheme, reducedMotion, hasTouch, isMobile, permissions])
-    if (slot.shared?.options !== options) {
-      await slot.shared?.page.context().close()
-      // A new context takes the options of the current test.
-      slot.shared = await openSharedPage(await browser.newContext(), options)
+export const test = testInRealTime.extend({
+  async context({ browser, pool, viewport, colorScheme, reducedMotion, hasTouch, isMobile, permissions }, use, info) {
+    // A new context takes these two options from the current test, and they cannot be changed later.
+    const device = JSON.stringify({ hasTouch, isMobile })
+    // Further tabs have the default options, whichever test came first.
+    const defaults: BrowserContextOptions = {
+      viewport: info.project.use.viewport ?? null,
+      colorScheme: 'light',
+      reducedMotion: 'no-preference',
     }
-    const { shared } = slot
+    const shared = pool.get(device) ?? (await openSharedPage(await browser.newContext(defaults)))
+    pool.set(device, shared)
+    if (permissions) await shared.page.context().grantPermissions(permissions)
     if (viewport) await shared.page.setViewportSize(viewport)
     await shared.page.emulateMedia({ colorScheme, reducedMotion, forcedColors: 'none' })
     await use(shared.page.context())
@@ -84,7 +97,7 @@ export const test = base.extend<object, { slot: { shared?: SharedPage | undefine
         shared.isSpent = true
       })
     if (!shared.isSpent) return
-    slot.shared = undefined
+    pool.delete(device)
     await shared.page.context().close()
   },
   page: ({ context }, use) => use(context.pages()[0]!),

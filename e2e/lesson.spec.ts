@@ -62,6 +62,10 @@ async function expectResult(page: Page, lab: AnyLab, step: LessonStep, move?: Le
   await expect(announced).toContainText(findCorrectOptions(step.prediction, result)[0] === 0 ? 'Correct' : 'Not quite')
 }
 
+async function speedUp(page: Page): Promise<void> {
+  for (const key of ']]]]') await page.keyboard.press(key)
+}
+
 async function pressWithKeyboard(page: Page, target: Locator): Promise<void> {
   await tabTo(page, target)
   await page.keyboard.press('Enter')
@@ -77,6 +81,7 @@ test('a learner causes a failure and fixes it with the mouse, and the link keeps
   const storm = stepOf('tipping-point')
   await goToStep(page, storm)
   await button(page, 'Slow the backend from 5 s to 10 s').click()
+  await speedUp(page)
   await expectResult(page, circuitBreaker, storm, { faults: ['slowdown'] })
   await expect(verdict(page)).toContainText('Not yet')
   const slider = page.getByRole('slider', { name: 'Arrival rate' })
@@ -214,7 +219,7 @@ test('a new user follows a whole lesson by keyboard and opens the first task', a
       await tabTo(page, next(page, step), 'Shift+Tab')
     }
     // Unlike "Skip to result", faster playback exercises the automatic pause.
-    else for (const key of ']]]') await page.keyboard.press(key)
+    else await speedUp(page)
     await expectResult(page, circuitBreaker, step, step.turn?.solution)
     if (step.key === 'no-breaker' || step.key === 'threshold') await expectAccessible(page)
     await pressWithKeyboard(page, next(page, step))
@@ -253,6 +258,7 @@ test.describe('on a phone', () => {
     await expect(page.locator('#view .step-diagram')).toBeInViewport({ ratio: 0.99 })
     await page.goto(`./#/gossip?lesson=${gossip.findIndex(({ prediction }) => prediction) + 1}`)
     await options(page).first().tap()
+    await speedUp(page)
     const result = page.locator('.step-result')
     await runUntil(page, result)
     await expect(result).toBeInViewport({ ratio: 1 })

@@ -2,7 +2,9 @@ import type { BrowserContext, Frame, Locator, Page } from '@playwright/test'
 
 /** The page's time per tick, in milliseconds: the longest gap between two frames that playback counts in full. */
 const TICK = 100
-/** A wait fails after this much of the page's time. */
+/** A wait that has lasted this long continues with double ticks, which most views play in one step, as on a slow device. */
+const LONG_WAIT = 500
+/** A wait fails after at least this much playback. */
 const MAX_WAIT = 60_000
 
 /** Runs in the page. Stops its clock while a run plays, and offers `moveClock`, which also fires the timers that it passes. */
@@ -43,6 +45,31 @@ function holdClock(): void {
   })
 }
 
+/**
+ * Runs in the page. While the clock is stopped, each animation stays where the latest step has placed it. Without a GPU,
+ * drawing 60 frames a second in between would cost more than the steps.
+ */
+function holdAnimations(): void {
+  const isPlaying = (): boolean => document.documentElement.hasAttribute('data-plays')
+  const startTime = Object.getOwnPropertyDescriptor(Animation.prototype, 'startTime')!
+  Object.defineProperty(Animation.prototype, 'startTime', {
+    set(this: Animation, start: number) {
+      startTime.set!.call(this, start)
+      if (!isPlaying() || this.playState !== 'running') return
+      this.pause()
+      this.currentTime = Number(document.timeline.currentTime) - start
+    },
+  })
+  addEventListener('animationstart', ({ target }) => {
+    for (const animation of (target as Element).getAnimations())
+      if (animation.effect?.getTiming().iterations === Infinity) animation.pause()
+  })
+  // The dot on a diagram's arrow also arrives while the run is paused.
+  new MutationObserver(() => {
+    if (!isPlaying()) for (const animation of document.getAnimations()) if (animation.onfinish) animation.finish()
+  }).observe(document, { subtree: true, attributeFilter: ['data-plays'] })
+}
+
 /** Runs in the page. Offers `settle`, which waits until the workers have responded and the page has asked for no more. */
 function watchWorkers(): void {
   const { postMessage, terminate } = Worker.prototype
@@ -79,6 +106,8 @@ function watchWorkers(): void {
     // A view that is redrawn in every animation frame repeats its step while the clock stands still.
     if (!isPlayback || request.to.time !== playedTo) sent += 1
     if (isPlayback) playedTo = request.to.time
+    // A long seek still reports its progress, but the page draws it twice a second instead of 20 times.
+    if (request?.kind === 'resume') return postMessage.call(this, { request: { ...request, budget: 500 } })
     // The worker measures its budget in real time, and would cut a step short on a busy machine.
     postMessage.call(this, isPlayback ? { request: { ...request, budget: Infinity } } : message)
   }
@@ -102,11 +131,11 @@ function watchWorkers(): void {
 
 /** From now on, a playing run advances only by `runFor` and `runUntil`, so the same gestures always give the same run. */
 export async function installClock(context: BrowserContext): Promise<void> {
-  await context.addInitScript(holdClock)
-  await context.addInitScript(watchWorkers)
+  for (const script of [holdClock, holdAnimations, watchWorkers]) await context.addInitScript(script)
 }
 
-const tick = (page: Page | Frame): Promise<unknown> => page.evaluate(`moveClock(${TICK}), settle()`)
+const tick = (page: Page | Frame, duration = TICK): Promise<unknown> =>
+  page.evaluate(`moveClock(${duration}), settle()`)
 
 /** Lets at least this many milliseconds pass. */
 export async function runFor(page: Page | Frame, duration: number): Promise<void> {
@@ -120,6 +149,6 @@ export async function runUntil(page: Page | Frame, goal: Locator | (() => Promis
   await page.evaluate('settle()')
   for (let time = 0; !(await isReached()); time += TICK) {
     if (time > MAX_WAIT) throw new Error(`After ${MAX_WAIT} ms of playback, this is still missing: ${goal}`)
-    await tick(page)
+    await tick(page, time < LONG_WAIT ? TICK : 2 * TICK)
   }
 }

@@ -148,7 +148,7 @@ export async function eventOf(page: Page): Promise<number> {
 }
 
 /** Plays a paused run up to the breakpoint that its link sets with `stop=at:<time>`, so that it cannot overshoot. */
-export async function playUntil(page: Page, time: number, speed = '10'): Promise<void> {
+export async function playUntil(page: Page, time: number, speed = '50'): Promise<void> {
   await selectSpeed(page, speed)
   await button(page, 'Play').click()
   await runUntil(page, async () => (await clockOf(page)) === time)
@@ -204,7 +204,7 @@ export async function findViolations(page: Page, within?: string): Promise<reado
   for (const frame of page.frames()) {
     if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(`${AXE_SOURCE};undefined`)
   }
-  const axe = new AxeBuilder({ page, axeSource: ';' }).options({ resultTypes: ['violations'] }).setLegacyMode()
+  const axe = new AxeBuilder({ page, axeSource: ';' }).options({ reporter: 'no-passes' }).setLegacyMode()
   const { violations } = await (within === undefined ? axe : axe.include(within)).analyze()
   return violations.flatMap(({ id, nodes }) =>
     nodes.map(({ target, failureSummary }) => `${id} at ${target}: ${failureSummary}`),

@@ -42,7 +42,7 @@ for (const [screen, size] of screens) {
         await find(page, 'Slow consumer')
         await expect(page).toHaveTitle(/Backpressure/)
         await expect(page.getByRole('region', { name: 'Settings', exact: true })).toBeVisible()
-        await selectSpeed(page, '10')
+        await selectSpeed(page, '50')
         await runPast(page, 25_000)
       })
 
