@@ -28,7 +28,7 @@ export const without = defineWithout<typeof params, HealthWorld>({
       label: 'Needless restarts',
       isSymptom: true,
       isInternal: true,
-      text: '{n} healthy {process was|processes were} restarted',
+      text: '{n} healthy {process was|processes were} told to restart',
       read: ({ totals }) => totals.falseRestarts,
     },
     falseRemovals: {
