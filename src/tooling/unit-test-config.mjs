@@ -13,6 +13,9 @@ const WITH_GLOBALS = [
 /** These run three to four times slower after other tests have made the engines' call sites megamorphic. */
 const NEEDS_FRESH_PROCESS = ['tests/theory/rows.test.ts', 'tests/labs/api-gateway/contract.test.ts']
 
+/** The builder's long searches share processes in which no lab has run, for the same reason. */
+const OF_BUILDER = /^tests\/(system\/|api\/(fixes|review)|compatibility\/drills)/
+
 /** Loading these takes a second, which a test with its own process pays only if it imports them. */
 const setupFiles = ['tests/load-on-demand.ts']
 
@@ -36,6 +39,7 @@ const nativeShared = {
 /** Projects start in alphabetical order. */
 const projects = {
   alone: native,
+  builder: nativeShared,
   // Components that are only rendered to text need Vite, but can share a process.
   markup: { setupFiles, isolate: false },
   page: {},
@@ -52,7 +56,7 @@ function chooseProject(file, tier) {
   if (tier !== 'quick' && NEEDS_FRESH_PROCESS.includes(file)) return 'alone'
   const source = readFileSync(file, 'utf8')
   if (source.includes('@vitest-environment') || WITH_GLOBALS.some((pattern) => pattern.test(file))) return 'page'
-  if (!file.endsWith('.tsx')) return 'pure'
+  if (!file.endsWith('.tsx')) return tier === 'slow' && OF_BUILDER.test(file) ? 'builder' : 'pure'
   return /\bvi\.|app\/state\/|store\.ts|setState/.test(source) ? 'page' : 'markup'
 }
 
