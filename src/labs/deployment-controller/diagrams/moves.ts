@@ -64,7 +64,7 @@ function explainRelease({ before, key, params: set, world }: ReleaseMove): strin
         'that this step needs.'
       )
     case 'completes':
-      return `It runs on ${formatCount(world.rollout.stable.available, 'ready pods')}, and takes all the traffic.`
+      return `It ran on ${formatCount(world.rollout.stable.available, 'ready pods')}, and took all the traffic.`
     case 'pauses':
       return world.rollout.analysis.phase === 'inconclusive'
         ? 'Too many of its checks were inconclusive.'
