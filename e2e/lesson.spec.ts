@@ -321,7 +321,8 @@ test.describe('on a phone', () => {
 
 test('a step’s own control never suspends the lesson, and its last step does not finish it', async ({ page }) => {
   await page.goto(addressOf('parts'))
-  await page.getByRole('slider', { name: 'Arrival rate' }).press('End')
+  // The text has its own slider only until the picture has loaded.
+  await page.locator('#view').getByRole('slider', { name: 'Arrival rate' }).press('End')
   await waitForResult(page)
   await expect(card(page)).toContainText('the run with your settings')
   await button(page, 'Restore the step’s settings').click()
