@@ -4,9 +4,12 @@ import type { ParamValues } from '../../src/contract/param.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
 import { formatStepTitle } from '../../src/contract/step.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
+import { readLockSystem } from '../../src/labs/distributed-lock/view/data/system.ts'
+import { presetScenario } from '../../src/scenario/scenario.ts'
 import { listSteps } from '../contract/explaining/steps.ts'
 import { listAnswers } from '../contract/explaining/why.ts'
 import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
+import { startRun } from '../contract/running.ts'
 import { askWhy, openPlay } from '../explain/play.ts'
 
 async function changePlay(id: string, set: ParamValues) {
@@ -123,4 +126,14 @@ test('a client whose grant is on its way is not said to wait for its own lock', 
   const diagram = { key: 'life', compact: true }
   const { caption } = session.handle({ id: 0, kind: 'transition', diagram, budget: Infinity })
   expect(caption.text).toMatch(/has been granted\*\* the lock, but does not know it yet\.$/)
+})
+
+test('the lock’s picture does not count its holder as waiting', async () => {
+  const lab = (await loadLab('distributed-lock'))!
+  const run = startRun(lab, presetScenario(lab, 'play'))
+  const read = () => readLockSystem(run.world, run.params, run.now)
+  while (read().waiting === 0) run.advance({ time: Infinity, event: run.number + 1 })
+  while (read().holder === 0) run.advance({ time: Infinity, event: run.number + 1 })
+  expect(read().clients.find(({ number }) => number === read().holder)!.status).toBe('asking')
+  expect(read().waiting).toBe(0)
 })

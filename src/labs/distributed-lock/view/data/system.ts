@@ -82,7 +82,8 @@ export function readLockSystem(world: LockWorld, params: LockParams, now: Millis
             isCut: tracking.partitionedClient === actor.lock.number,
           }) as const,
       ),
-    waiting: actors.filter(({ lock }) => isAcquiring(lock)).length,
+    /** A client whose grant is on its way is shown as the holder instead. */
+    waiting: actors.filter(({ lock }) => isAcquiring(lock) && lock.number !== holder).length,
     highestToken: world.fenced[0]!.highest,
     /** The latest accepted writes, oldest first. */
     values: writes.filter(({ flags }) => (flags & STORED) !== 0).slice(-MAX_VALUES),
