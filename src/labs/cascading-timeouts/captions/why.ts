@@ -42,9 +42,10 @@ function blameRetries({ now, params: values, world }: ChainRunState): ChainCause
   const perUser = probes.perUser.read(world, values, now)
   if (!(perUser >= AMPLIFIED)) return undefined
   const attempts = world.rules.hedgeAfter > 0 ? 'Repeated attempts' : 'Retries'
+  const calls = formatNumber(Math.round(perUser * 10) / 10)
   return {
     blames: (['retryAttempts', 'userRetries', 'hedgeAfter'] as const).map((setting) => ({ setting, harmless: 0 })),
-    text: `${attempts} added to the load, and C lately got ${formatNumber(Math.round(perUser * 10) / 10)} calls for each new request.`,
+    text: `${attempts} added to the load, and C lately got ${calls} calls for each new request.`,
   }
 }
 
