@@ -170,8 +170,8 @@ function findCauses(trial: Trial, measures: readonly Measure[]): Causes {
     const suffered = differences.find((each) => isHarm(each.figure) && !each.isBetter && !isHarm(measure.figure))
     const harm = suffered ?? differences.find(({ key }) => key === measure.key)
     const figure = isAboutEvent && !hasAmount ? OCCURRENCES : measure.key
-    // A caption of trouble gives its own amount.
-    return { controls, cause, figure, harm: cause && !trial.isOver ? undefined : harm }
+    // A caption of trouble gives its own amount. Two controls need theirs, or both would seem to cause its event.
+    return { controls, cause, figure, harm: cause && !trial.isOver && controls.length < 2 ? undefined : harm }
   }
   const cause = trial.suspects.find((each) => blamesControl(trial, each, triggers.flat()))
   return { controls: triggers, cause, figure: OCCURRENCES }

@@ -155,14 +155,16 @@ function listEvents(
 /** Tells the totals of the first figure that rose between two readings, and of the other that rose most. */
 function describeHarm({ lab, log }: MomentSource, before: Reading, reading: Reading): string | undefined {
   const [first, ...others] = log.figures.flatMap((figure, index) => {
-    const value = reading.values[index]!
-    const rise = (value - before.values[index]!) / (figure.margin ?? 1)
-    return rise >= 1 ? { figure, rise, value } : []
+    const [earlier, value, margin] = [before.values[index]!, reading.values[index]!, figure.margin ?? 1]
+    const rise = (value - earlier) / margin
+    return rise >= 1 ? { figure, rise, value, hasEarlierHarm: earlier >= margin } : []
   })
   if (!first) return undefined
   const told = [first, ...others.sort((a, b) => b.rise - a.rise).slice(0, 1)]
   const clauses = told.map(({ figure, value }) => describeAmount(lab, figure, value, reading.params as ParamValues))
-  return `By ${formatEventTime(reading.position.time)}, ${clauses.join(', and ')}.`
+  // After an action, a total with earlier harm in it would otherwise read as that action's result.
+  const span = told.some(({ hasEarlierHarm }) => hasEarlierHarm) ? 'From the start to' : 'By'
+  return `${span} ${formatEventTime(reading.position.time)}, ${clauses.join(', and ')}.`
 }
 
 /** Tells the harm of a period where it first showed, with the amount at the last of its `troubled` readings. */

@@ -107,13 +107,19 @@ test('a second fault that causes another kind of failure is a moment', () => {
     { at: 3000, do: 'hang' },
     { at: 21_000, do: 'dbDown' },
   ]
-  expect(textOf(openPlay(healthChecks, acts, 30_000))).toMatch(/database down.*By 00:29\.\d, \d\d requests failed/s)
+  expect(textOf(openPlay(healthChecks, acts, 30_000))).toMatch(/database down.* 00:29\.\d, \d\d requests failed/s)
 })
 
 test('harm is told by its amount, and stepping to it gives only what is known by then', () => {
   const harm = momentsOf(openPlay(circuitBreaker, outage, 9000)).find(({ kind }) => kind === 'harm')!
   expect(harm.text).toMatch(/^By 00:08\.8, 10 callers waited for a timeout, and \d\d calls were rejected\.$/)
   expect(harm.firstText).toContain('1 caller waited')
+})
+
+test('a total that includes earlier harm says so, and does not read as the result of the action before it', () => {
+  const acts = [outage[0], { at: 9000, set: { probesToClose: 5 } }]
+  const harms = momentsOf(openPlay(circuitBreaker, acts, 11_000)).filter(({ kind }) => kind === 'harm')
+  expect(harms.map(({ text }) => text.split(' 00:')[0])).toEqual(['By', 'From the start to'])
 })
 
 test('calm must last three seconds of playback, at the lab’s speed, to count as a recovery', () => {

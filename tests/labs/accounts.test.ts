@@ -137,3 +137,20 @@ test('the lock’s picture does not count its holder as waiting', async () => {
   expect(read().clients.find(({ number }) => number === read().holder)!.status).toBe('asking')
   expect(read().waiting).toBe(0)
 })
+
+test('the shaper blames a wrong mark only if its scheduler reads marks', async () => {
+  const lab = (await loadLab('traffic-shaper'))!
+  const tell = (scheduler: string) =>
+    askWhy(openPlay(lab, [{ at: 1200, do: 'mislabel' }], 5400, { scheduler })).account!.join(' ')
+  expect(tell('priority')).toContain('marked its bulk traffic as voice')
+  expect(tell('fqCodel')).toContain('the mislabelled sender took its share of the link')
+})
+
+test('two actions are named with the harm that they share, since only one may have caused the event', async () => {
+  const acts = [
+    { at: 4900, set: { crowd: 6.5 } },
+    { at: 8700, do: 'cutAll' },
+  ]
+  const { account } = askWhy(openPlay((await loadLab('hierarchical-control'))!, acts, 12_200, {}, 6333))
+  expect(account![0]).toMatch(/Stop the parent.*Hotspot multiplier.*as a result \d+ requests were rejected needlessly/)
+})

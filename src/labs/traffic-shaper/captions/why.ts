@@ -54,7 +54,10 @@ function blame(effect: string, run: ShaperRunState, present: ShaperParams, victi
     type !== victim && rateOf(run.world.flows.offered, type, BACKLOG_SPAN, run.now) > 0
   const reasons: readonly (Reason<typeof params> | false | undefined)[] = [
     competes(MISLABELLED) && {
-      clause: 'a sender marked its bulk traffic as voice',
+      clause:
+        getClassifierField(run.params) === 'mark'
+          ? 'a sender marked its bulk traffic as voice'
+          : 'the mislabelled sender took its share of the link',
       blames: [{ setting: 'mislabelled', harmless: 'none' }],
       ended: 'The mislabelled sender has since stopped.',
     },
