@@ -46,9 +46,9 @@ interface Target {
 }
 
 /** Whether an event is a tick of a periodic timer or an arrival, which happens whatever the state of the run. */
-function isRecurring({ cause, event }: JournalEntry, journal: Journal): boolean {
+function isRecurring({ cause, event }: JournalEntry, journal: Journal, actEvents: readonly number[]): boolean {
   const scheduler = journal.events.get(cause)
-  return scheduler !== undefined && scheduler.act < 0 && kindOf(scheduler.event) === kindOf(event)
+  return scheduler !== undefined && !actEvents.includes(cause) && kindOf(scheduler.event) === kindOf(event)
 }
 
 /** Returns the last failure in an event that has a sentence of its own. */
@@ -76,7 +76,10 @@ function collectCauses(lab: AnyLab, journal: Journal, { entry, evidence }: Targe
     ...numbers.flatMap((each) => journal.events.get(each)?.because ?? []),
   ])
   const isRoutine = (each: JournalEntry): boolean =>
-    !named.has(each.number) && each.decisions.length === 0 && isRecurring(each, journal) && !findFailure(lab, each)
+    !named.has(each.number) &&
+    each.decisions.length === 0 &&
+    isRecurring(each, journal, acts) &&
+    !findFailure(lab, each)
   return numbers.filter((number) => !journal.events.has(number) || !isRoutine(journal.events.get(number)!))
 }
 
@@ -97,7 +100,7 @@ export function chainOf(
     .sort((a, b) => a - b)
     .flatMap((number): Link[] => {
       const entry = journal.events.get(number)
-      const act = entry ? entry.act : actEvents.indexOf(number)
+      const act = actEvents.indexOf(number)
       const planned = acts[act]
       if (planned) {
         const text = markerLabel(lab, planned, params)
@@ -107,7 +110,8 @@ export function chainOf(
       const kind = `${kindOf(entry.event)} ${entry.parts.map(({ part }) => part)}`
       const causes = describeWithDecisions(lab, entry, params)
       const move = entry === target?.entry ? target.move : explainFailure(lab, entry, params)
-      const told = isRecurring(entry, journal) && !lab.project ? causes.map((each) => tellEffect(each, move)) : causes
+      const told =
+        isRecurring(entry, journal, actEvents) && !lab.project ? causes.map((each) => tellEffect(each, move)) : causes
       return told.map((cause, index) => ({ kind: `${kind} ${index}`, cause }))
     })
   return collapseRepeats(links)

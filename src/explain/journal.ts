@@ -10,8 +10,6 @@ export interface JournalEntry {
   readonly event: unknown
   /** The settings when the event began. */
   readonly params: unknown
-  /** The index of the act, or −1 for an ordinary event. */
-  readonly act: number
   readonly because: number[]
   /** The calls in which a user's class decided something. */
   readonly decisions: CodeCall[]
@@ -23,18 +21,14 @@ export class Journal implements Observer<unknown> {
   readonly events = new Map<number, JournalEntry>()
   readonly #simulation: AnySimulation
   #now: JournalEntry | undefined
-  #acted: number
 
   constructor(simulation: AnySimulation) {
     this.#simulation = simulation
-    this.#acted = simulation.acted
   }
 
   handling(number: number, time: Millis, cause: number, event: unknown): void {
-    const { acted, params } = this.#simulation
-    const act = acted > this.#acted ? acted - 1 : -1
-    this.#acted = acted
-    this.#now = { number, time, cause, event, params, act, because: [], decisions: [], parts: [] }
+    const { params } = this.#simulation
+    this.#now = { number, time, cause, event, params, because: [], decisions: [], parts: [] }
     this.events.set(number, this.#now)
   }
 
