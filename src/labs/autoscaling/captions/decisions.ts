@@ -28,17 +28,17 @@ function describeDecisionInput({ bound, cpu, measure, measured, memory, why }: D
   if (why === 'quiet') return 'CPU, memory and requests are all low'
   if (measure === 'nothing') return 'No metric is available'
   if (isHpa(why)) return `${capitalize(text)} (target ${formatMetricValue(measure, bound)})`
-  const { value, side } = compare({ bound, measure, measured })
-  return `${capitalize(measure === 'cpu' ? `CPU ${value}` : text)}, ${side}`
+  const { value, side } = compareCpu(measured, bound)
+  return `CPU ${value}, ${side}`
 }
 
-/** Formats a reading against its threshold, with decimals if both would be rounded to the same percentage. */
-function compare({ bound, measure, measured }: Pick<DecisionRecord, 'bound' | 'measure' | 'measured'>) {
-  const value = formatMetricValue(measure, measured)
-  const limit = formatMetricValue(measure, bound)
+/** Formats a CPU reading against its threshold, with decimals if both would be rounded to the same percentage. */
+function compareCpu(measured: number, bound: number) {
+  const value = formatMetricValue('cpu', measured)
+  const limit = formatMetricValue('cpu', bound)
   const direction = measured > bound ? 'above' : 'below'
   const side = Math.abs(measured - bound) < 1e-8 ? 'at' : direction
-  return value === limit && measure === 'cpu'
+  return value === limit
     ? { value: formatApart(measured, bound, 'share'), side: `${side} ${formatApart(bound, measured, 'share')}` }
     : { value, side: `${side} ${limit}` }
 }
@@ -171,7 +171,7 @@ export function explainEvaluation(last: Evaluation): string {
     `the autoscaler ${desired > current ? 'adds' : 'removes'} ` +
     `${formatCount(Math.abs(desired - current), 'instances')}`
   const isThreshold = measure === 'cpu' && !isHpa(why) && why !== 'overloaded' && why !== 'quiet'
-  const { value, side } = compare(last)
+  const { value, side } = compareCpu(last.measured, last.bound)
   if (isThreshold) return `CPU is ${value}, ${side}, so ${action}${describeLimit(last)}.`
   return `${capitalize(action)} ${describeCause(last)}${describeLimit(last)}.`
 }
@@ -182,7 +182,7 @@ export function describeSteadyState(last: Evaluation): string {
   if (last.measure === 'plan') return `the schedule asks for ${formatMetricValue('plan', last.measured)}`
   if (last.measure === 'load') return `the load at its last evaluation was ${formatMetricValue('load', last.measured)}`
   const text = `its last reading was ${describeMetric(last.measure, last.measured)}`
-  if (last.why === 'between' && last.measure === 'cpu' && last.policy === 'thresholds')
+  if (last.why === 'between' && last.policy === 'thresholds')
     return `it last measured ${formatMetricValue('cpu', last.measured)} CPU utilization, which crosses neither threshold`
   if (!isHpa(last.why)) return text
   const tolerance = last.why === 'WithinTolerance' ? ', within the tolerance' : ''

@@ -1,6 +1,6 @@
-import { createBreakerConfig } from '../../../engines/circuit-breaker/configuration.ts'
 import { breakerMachine } from '../../../engines/circuit-breaker/machine.ts'
 import { type BreakerConfig, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
+import { breakerConfigOf } from '../model/config.ts'
 import type { BreakerParams } from '../params/index.ts'
 
 /** Explains a half-open decision that does not wait for every permitted probe. */
@@ -12,7 +12,7 @@ export const explainEarlyDecision = (config: BreakerConfig): string | undefined 
 const withReason =
   (edge: 'reopens' | 'closes') =>
   (params: BreakerParams): string | undefined => {
-    const reason = explainEarlyDecision(createBreakerConfig(params.profile, params, params))
+    const reason = explainEarlyDecision(breakerConfigOf(params))
     return reason && `${breakerMachine.partText(edge).message}. ${reason}`
   }
 

@@ -163,7 +163,6 @@ export const explanations = [
       const items = listResults(world, count, false, part !== machine.opens)
       return { title: `The last ${items.length} completed calls when the threshold was checked.`, items }
     },
-    followUpStats: summarizeOpen,
   }),
   defineEvent([machine.reopens], {
     account: ({ values: { failures, seen, wait } }, inquiry) => ({
@@ -171,9 +170,8 @@ export const explanations = [
       rule: `After ${formatCount(failures, 'failed or slow probes')}, the breaker reopened for ${formatDuration(wait)}.`,
     }),
     evidence: listProbes,
-    followUpStats: summarizeOpen,
   }),
-  defineEvent([machine.givesUp], { followUpStats: summarizeOpen }),
+  defineEvent([machine.opens, machine.opensSlow, machine.reopens, machine.givesUp], { followUpStats: summarizeOpen }),
   defineEvent([machine.closes], {
     account: (_, inquiry) => ({ present: describeChange(inquiry) }),
     evidence: listProbes,

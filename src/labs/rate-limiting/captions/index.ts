@@ -13,7 +13,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { gaugeMax, nominalLimit } from '../model/bounds.ts'
 import { isWholeSeconds } from '../model/config.ts'
 import { FIRST_NAIVE_LIMITER, type LaneKey, lanes, limiterIndex } from '../model/lanes.ts'
-import { limiterLevel } from '../model/levels.ts'
+import { levelNow } from '../model/levels.ts'
 import { isLocalCounting } from '../params/distributed.ts'
 import { showsOnlySelected } from '../params/limits.ts'
 import { nextWindowBoundary } from '../view/curve.ts'
@@ -224,8 +224,7 @@ function describeBadTtl(run: LimiterRunState): Caption | undefined {
 function describeGcraBacklog(run: LimiterRunState): Caption | undefined {
   const { now, params: settings, world } = run
   if (!(settings.showGcra || settings.focus === 'gcra')) return undefined
-  const { config } = world.configs.single.find(({ lane }) => lane === limiterIndex.gcra)!
-  if (limiterLevel(world, config, limiterIndex.gcra, world.key, now) <= settings.capacity + 0.001) return undefined
+  if (levelNow(world, limiterIndex.gcra, now) <= settings.capacity + 0.001) return undefined
   return gcraBacklog(
     { until: now + getQuotaStatus(world, settings, limiterIndex.gcra, now).wait },
     findDecision(run, 'rejects'),

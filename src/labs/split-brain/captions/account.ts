@@ -1,6 +1,7 @@
 import { formatCount, formatDuration, formatNumber, nodeLetter } from '../../../base/units.ts'
 import { type Account, createExplainers, type Inquiry } from '../../../contract/account.ts'
 import type { Numbers } from '../../../contract/run-state.ts'
+import { majority } from '../../../engines/raft/node.ts'
 import { hasSafeQuorums, hasWriteOverlap, type Quorums } from '../../../engines/raft/quorums.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type ClusterEvent, type ClusterWorld, findLeaders } from '../model/world.ts'
@@ -107,7 +108,7 @@ export const explanations = [
   }),
   defineEvent([decision.loses], {
     account(_, { world: { minQuorums } }) {
-      const harmless = Math.floor(minQuorums.nodes / 2) + 1
+      const harmless = majority(minQuorums.nodes)
       const blames = [
         { setting: 'votesNeeded', harmless },
         { setting: 'copiesNeeded', harmless },
