@@ -69,6 +69,15 @@ test('Make it happen plays to the selected state, and its link and Undo work as 
   await expect(button(page, 'Take backend down')).toBeVisible()
 })
 
+test('on a phone, the step that Make it happen reaches leaves the diagram whole', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await openAt(page, '/split-brain/play', 1500)
+  await page.locator('.diagram [role="button"][data-part="wins"]').click()
+  await button(page, 'Make it happen').click()
+  await runUntil(page, page.getByTestId('guard').getByText('Candidate → Leader'))
+  await expect(page.locator('.overview-diagram .d-drawing')).toBeInViewport({ ratio: 0.99 })
+})
+
 test('Open scenario plays to an arrow that the present run cannot reach', async ({ page }) => {
   await openAt(page, '/circuit-breaker/play?arrivalRate=0&openWait=600000&acts=1000:disable', 3000)
   await page.locator('.diagram [role="button"][data-part="halfOpens"]').press('Enter')

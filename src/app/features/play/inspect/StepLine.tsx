@@ -60,9 +60,11 @@ export function StepLine({ diagram }: { readonly diagram: string | undefined }) 
     <p className="transition-guard" data-testid="guard">
       <button type="button" disabled={readOnly} onClick={openWhy}>
         {formatStepTitle(step)}
+        {/* A button that wraps takes whole lines, so a full stop after it would start the next one. */}
+        {tab === undefined && <span aria-hidden>.</span>}
       </button>
-      {tab !== undefined && ` (${tab} tab)`}
-      <Quantities text={`. ${lessonStep?.captionExplains ? '' : step.reason}`} />
+      {tab !== undefined && ` (${tab} tab).`}
+      <Quantities text={` ${lessonStep?.captionExplains ? '' : step.reason}`} />
       {step.skipped && (
         <small>
           {` Passed over ${formatCount(step.skipped.count, 'repeats')}`}
