@@ -7,6 +7,7 @@ import type { LiveDiagramSettings } from './diagram-frame.ts'
 import type { DiagramProps } from './diagram-props.ts'
 import { moveToFreeCorner } from './free-corner.ts'
 import type { DiagramTarget } from './interaction.ts'
+import { toDrawn } from './live.ts'
 import { type MountedDiagram, mountDiagram } from './mount.ts'
 import { formatEdgeLabels, getDiagramDefinition } from './source.ts'
 import { findAdjacentTransition, findLastEntryTransition, getEdgeEndpoints, nodeInfo } from './topology.ts'
@@ -63,6 +64,7 @@ function DiagramOfLab(props: DiagramProps) {
           id={tip}
           target={target}
           definition={definition}
+          toDrawn={(state) => toDrawn(mounted.graphics, state)}
           offset={offsetOf(props)}
           frame={mounted.live.frame}
         />

@@ -10,6 +10,8 @@ export interface DiagramTooltipProps {
   readonly id: string
   readonly target: DiagramTarget
   readonly definition: DiagramDefinition
+  /** Returns the state itself, or its parent in a drawing without nested states. */
+  readonly toDrawn: (state: string) => string
   readonly offset: number
   readonly frame: () => DiagramFrame | undefined
 }
@@ -18,7 +20,7 @@ export interface DiagramTooltipProps {
 const refresh = 250
 
 /** Describes the hovered or focused element, with how often and when a transition was last taken. */
-export function DiagramTooltip({ id, target, definition, offset, frame }: DiagramTooltipProps) {
+export function DiagramTooltip({ id, target, definition, toDrawn, offset, frame }: DiagramTooltipProps) {
   const tip = useRef<HTMLDivElement>(null)
   const [, setTick] = useState(0)
   useEffect(() => {
@@ -35,12 +37,12 @@ export function DiagramTooltip({ id, target, definition, offset, frame }: Diagra
     <div className="diagram-tip" role="tooltip" id={id} ref={tip}>
       <div className="diagram-tip-way">
         {route ? (
-          route.from.map((key) => <Badge key={key} node={nodeInfo(definition, key)} />)
+          [...new Set(route.from.map(toDrawn))].map((key) => <Badge key={key} node={nodeInfo(definition, key)} />)
         ) : (
           <Badge node={nodeInfo(definition, target.key)} />
         )}
         {route && <span aria-hidden="true">→</span>}
-        {route && <Badge node={nodeInfo(definition, route.to)} />}
+        {route && <Badge node={nodeInfo(definition, toDrawn(route.to))} />}
       </div>
       {description !== '' && <p>{description}</p>}
       {part && <TransitionCount index={offset + definition.partKeys.indexOf(target.key)} frame={frame()} />}

@@ -161,7 +161,8 @@ function createLiveLabels(graphics: DiagramGraphics, { labels, definition }: Liv
 }
 
 /** The state itself, or its parent in a drawing without nested states. */
-const toDrawn = ({ nodes }: DiagramGraphics, state: string): string => (nodes.has(state) ? state : topLevelState(state))
+export const toDrawn = ({ nodes }: DiagramGraphics, state: string): string =>
+  nodes.has(state) ? state : topLevelState(state)
 
 function describeState(
   graphics: DiagramGraphics,

@@ -201,7 +201,7 @@ describe('the status', () => {
       { source: 'healthy', events: [1] },
       { source: 'failing', events: [3, 5] },
     ])
-    expect(getPartLabels(system, 'status.degrades', 'failing')?.title).toBe('Failing → Degraded')
+    expect(getPartLabels(system, 'status.degrades', { source: 'failing' })?.title).toBe('Failing → Degraded')
     expect(getPartLabels(system, 'status.recovers')?.title).toBe('Degraded or Failing → Healthy')
     const { lab } = start('traffic: { to: web, rate: 5 }\nservices: { web: { workers: 4, guessed: { workers: 4 } } }')
     expect(getPartLabels(lab, 'status.recovers')?.title).toBe('Degraded or Failing → Healthy')

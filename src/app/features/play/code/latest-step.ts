@@ -54,7 +54,7 @@ export function findLatestStep(
 function describePath(lab: AnyLab, first: number, parts: readonly number[]): string {
   const { names } = lab.partRegistry
   // A path needs one state per step, so a transition with several sources is named by its first.
-  const labelsOf = (part: number) => getPartLabels(lab, names[part]!, listSources(lab, names[part]!)[0])!
+  const labelsOf = (part: number) => getPartLabels(lab, names[part]!, { source: listSources(lab, names[part]!)[0] })!
   const { diagram, from, to } = labelsOf(first)
   const remaining = parts.filter((part) => part !== first).map(labelsOf)
   const path = [from.label, to.label]

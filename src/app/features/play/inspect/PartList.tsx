@@ -64,7 +64,7 @@ function PartRow({ lab, name }: { readonly lab: AnyLab; readonly name: string })
   const rows =
     groups.length > 0
       ? groups.map(({ source, events }) => ({
-          title: getPartLabels(lab, name, source)!.title,
+          title: getPartLabels(lab, name, { source })!.title,
           times: events.length,
           event: groups.length > 1 ? events.at(-1) : undefined,
         }))

@@ -80,8 +80,8 @@ function Offer(
 /** Names the target where it differs from the pinned transition, which the panel's heading names. */
 function describeTarget({ lab, part }: OfferProps, { diagram, from, key, kind }: RecipeTarget): string {
   if (kind === 'state') return `To reach “${plain(nodeInfo(lab.partRegistry.diagrams[diagram.key], key).label)}”: `
-  const sources = new Set(listSources(lab, part).map((source) => getPartLabels(lab, part, source)?.from.label))
-  return from !== undefined && sources.size > 1 ? `${getPartLabels(lab, part, from)?.title}: ` : ''
+  const titleFrom = (source: string) => getPartLabels(lab, part, { source, compact: diagram.compact })?.title
+  return from !== undefined && new Set(listSources(lab, part).map(titleFrom)).size > 1 ? `${titleFrom(from)}: ` : ''
 }
 
 /** Identifies the position of a run that is at rest. */

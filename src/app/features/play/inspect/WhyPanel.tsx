@@ -6,12 +6,15 @@ import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { formatStepTitle } from '../../../../contract/step.ts'
 import { isSystem } from '../../../../contract/system/lab.ts'
+import { topLevelState } from '../../../../machine/machine.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { WhyExplanation as Answer } from '../../../../worker/protocol.ts'
+import { useDiagramSelection } from '../../../state/page/diagram-selection.ts'
 import { openTrace } from '../../../state/page/traces.ts'
 import { clearExplanation, refreshExplanation, toggleBreakpoint } from '../../../state/run/inspection.ts'
 import { seekEvent } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { Quantities } from '../../../ui/Emphasis.tsx'
 import { CausalChain, FailurePath } from './CausalChain.tsx'
@@ -34,8 +37,12 @@ interface WhyPanelProps {
 /** Explains the selected transition, or else the step or the caption: a short account, then the guard and the causes. */
 export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
   const pinned = useSession((state) => state.pinned)
-  const source = useSession((state) => findSource(lab, pinned, state.detail?.spans, state.why?.taken?.position.event))
-  const labels = pinned === undefined ? undefined : getPartLabels(lab, pinned, source)
+  const left = useSession((state) => findSource(lab, pinned, state.detail?.spans, state.why?.taken?.position.event))
+  const selected = useDiagramSelection((state) => state.selection?.target.from)
+  // If the user selected another arrow than the one last taken, the heading names all sources.
+  const source = selected === undefined || topLevelState(selected) === left ? left : undefined
+  const compact = useVisibleDiagram(({ diagram }) => diagram?.compact === true && diagram.key === pinned?.split('.')[0])
+  const labels = pinned === undefined ? undefined : getPartLabels(lab, pinned, { source, compact })
   const why = useSession((state) => state.why)
   const isOutdated = useSession(
     ({ frame, playing }) => !playing && frame?.underway !== undefined && why?.subject?.time !== frame.position.time,

@@ -3,7 +3,7 @@ import { describeGoal, parseCondition } from '../../../../contract/condition.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
 import type { Flow } from '../../../../machine/flow.ts'
-import { type Machine, topLevelState } from '../../../../machine/machine.ts'
+import { isNestedTransition, type Machine, topLevelState } from '../../../../machine/machine.ts'
 import type { Drawable, PartText, Tone } from '../../../../machine/part.ts'
 import type { Sequence } from '../../../../machine/sequence.ts'
 
@@ -48,11 +48,20 @@ function sourceEnd(machine: Machine, sources: readonly string[]): PartEndpoint {
   return { label: states.length === 2 ? labels.join(' or ') : `One of ${states.length} states`, tone: 'plain' }
 }
 
-function ends(drawable: Drawable, key: string, source?: string): readonly [PartEndpoint, PartEndpoint] {
+/** How an arrow is drawn: from one of its `source` states, and without nested states if the diagram is `compact`. */
+interface Drawn {
+  readonly source?: string | undefined
+  readonly compact?: boolean
+}
+
+function ends(drawable: Drawable, key: string, { source, compact }: Drawn): readonly [PartEndpoint, PartEndpoint] {
   if (drawable.kind === 'machine') {
     const machine = drawable as Machine
-    const edge = machine.edges[key]
-    return [sourceEnd(machine, [source ?? edge?.from ?? []].flat()), stateEnd(machine, edge?.to ?? '')]
+    const { from = [], to = '' } = machine.edges[key] ?? {}
+    const sources = [source ?? from].flat()
+    const isMerged = compact && !sources.every((each) => isNestedTransition(machine, each, to))
+    const toDrawn = (state: string): string => (isMerged ? topLevelState(state) : state)
+    return [sourceEnd(machine, sources.map(toDrawn)), stateEnd(machine, toDrawn(to))]
   }
   if (drawable.kind === 'flow') {
     const flow = drawable as Flow
@@ -77,14 +86,14 @@ export function formatEdgeLabel(lab: AnyLab, name: string, params: ParamValues |
   return label === undefined || label.includes('{') ? undefined : plain(label)
 }
 
-/** Looks up a part's display text by its `diagram.part` name. `source` selects one of a transition's source states. */
-export function getPartLabels(lab: AnyLab, name: string, source?: string): PartLabels | undefined {
+/** Looks up a part's display text by its `diagram.part` name. */
+export function getPartLabels(lab: AnyLab, name: string, drawn: Drawn = {}): PartLabels | undefined {
   const number = lab.partRegistry.names.indexOf(name)
   const text = lab.partRegistry.texts[number]
   const diagram = name.slice(0, name.indexOf('.'))
   const drawable = (lab.partRegistry.diagrams as Readonly<Record<string, Drawable>>)[diagram]
   if (!text || !drawable) return undefined
-  const [from, to] = ends(drawable, name.slice(diagram.length + 1), source)
+  const [from, to] = ends(drawable, name.slice(diagram.length + 1), drawn)
   return { number, diagram, text, from, to, title: `${from.label} → ${to.label}` }
 }
 
