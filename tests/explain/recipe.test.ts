@@ -93,6 +93,14 @@ describe('a recipe', () => {
     expectToFire(inspect(session), target, recipe)
   })
 
+  test('presses no fault button that Play has replaced with the one that reverts it', () => {
+    const session = openPlay(labNamed('split-brain'), [{ at: 1190, do: 'part' }], 4417)
+    const target = arrow('wins', 'roles')
+    const recipe = askRecipe(session, { target })
+    expect(recipe.text).not.toMatch(/^Press \*\*Partition the network/)
+    expectToFire(inspect(session), target, recipe)
+  })
+
   test('lowers the load', () => {
     const session = openPlay(labNamed('hysteresis'), [{ at: 0, set: { level: 1 } }], 9000)
     expect(askRecipe(session, { target: state('off', 'own') }).text).toMatch(/^Set \*\*Pool utilization\*\* to 54% and/)

@@ -14,7 +14,7 @@ import {
 } from '../../contract/param.ts'
 import { PLAY } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
-import { endOf, type Gesture, listPlayFaults, pressButton } from '../../scenario/play-faults.ts'
+import { endOf, type Gesture, listButtons, listPlayFaults, pressButton } from '../../scenario/play-faults.ts'
 import { presetScenario } from '../../scenario/scenario.ts'
 
 /** Acts to try. Their times are playback time from now, at Play's speed. */
@@ -43,6 +43,15 @@ const controlOf = (gesture: Gesture): string | undefined => gesture.do ?? Object
 export function aim<Act extends Gesture>(lab: AnyLab, act: Act): Act {
   const target = lab.main === DESIGN ? lab.designSlot?.actTargets[act.do ?? ''] : undefined
   return target && !act.with ? { ...act, with: target } : act
+}
+
+/** Whether a plan presses a fault's button while Play shows the one that reverts it in its place. */
+export function repeatsFault({ lab, past }: Present, plan: Plan): boolean {
+  return listButtons(lab).some(([fault, back]) => {
+    const isToggle = (act: PlannedAct): boolean => act.do === fault || act.do === back
+    const presses = [past.findLast(isToggle), ...plan.filter(isToggle)]
+    return back !== undefined && presses.some((act, index) => act?.do === fault && presses[index + 1]?.do === fault)
+  })
 }
 
 /** Sets a control to each of the values, if it is on screen and can change during a run. */

@@ -11,7 +11,7 @@ import { isTunable } from '../../scenario/tuning.ts'
 import type { Budget } from '../../sim/budget.ts'
 import { Simulation } from '../../sim/simulation.ts'
 import type { RecordedRun } from '../moment-search.ts'
-import { aim, listFaultPlans, listFurtherPlans, listSlowPlans, type Plan, type Present } from './plans.ts'
+import { aim, listFaultPlans, listFurtherPlans, listSlowPlans, type Plan, type Present, repeatsFault } from './plans.ts'
 import { type AnySimulation, type Arrivals, staysVisible, watchTarget } from './target.ts'
 import { describeRecipe } from './text.ts'
 import type { Arrival, Recipe, RecipeQuestion, RecipeTarget } from './types.ts'
@@ -102,6 +102,7 @@ class PlanTrials {
     const { target, keepsSettings } = this.#question
     const changed: ParamValues = Object.assign({}, ...plan.map((act) => toIntervention(lab, act).set))
     if (keepsSettings && Object.keys(changed).some((name) => isTunable(lab, name))) return false
+    if (repeatsFault(this.present, plan)) return false
     const fitsLink = this.#done.length + this.#scheduled.length + plan.length <= MAX_ACTS
     return fitsLink && staysVisible(lab, target, params, { ...params, ...changed })
   }
