@@ -178,7 +178,7 @@ test.each([
     ['0 so far', '1 so far', '2 so far'],
   ],
   ['api-gateway', 'breaker.barred', { flaky: 1, errorsInRow: 3 }, ['0 so far', '1 so far', '2 so far']],
-  ['health-checks', 'container.unreadies', { hungShare: 1, readyFall: 2 }, ['0 so far', '1 so far']],
+  ['health-checks', 'container.unreadies', { hungShare: 1, readyFall: 2 }, ['0 so far', 'search-1: 1×', 'auth-1: 1×']],
   ['gossip', 'rumor.tires', { k: 6 }, ['0 so far', '2 so far', '4 so far']],
 ])('%s counts up to %s with %j', (id, name, settings, texts) => {
   expect(listTexts(id, name, settings)).toEqual(texts)

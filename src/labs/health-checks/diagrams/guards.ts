@@ -2,6 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import { countGuard, type Guard, type Guards, timerGuard } from '../../../contract/guard.ts'
 import { type Check, type CheckConfig, isInFlight, runDeadline } from '../../../engines/health/check.ts'
 import { type ContainerConfig, earliestStartTime, type ProbeKind } from '../../../engines/health/container.ts'
+import { hostName } from '../model/topology.ts'
 import type { Replica } from '../model/world.ts'
 
 /** The timeout of a check's run, or the time until its next one. */
@@ -13,15 +14,16 @@ export function checkGuards(check: Check, config: CheckConfig | undefined, now: 
   return check.state === 'waiting' ? { begins: next } : { repeats: { ...next, from: check.state } }
 }
 
-/** The consecutive probe results and the timers that decide a pod's next state. */
-export function containerGuards({ container, grace }: Replica, config: ContainerConfig, now: Millis): Guards {
+/** The consecutive probe results and the timers that decide a pod's next state. A count names its pod. */
+export function containerGuards({ container, grace, host }: Replica, config: ContainerConfig, now: Millis): Guards {
   const inARow = (kind: ProbeKind, result: 'passed' | 'failed'): Guard | undefined => {
     const rule = config.probes[kind]
     if (!rule) return undefined
     const { consecutive, last } = container.workers[kind].check
     const count = (last === 'pass') === (result === 'passed') ? consecutive : 0
     const needed = result === 'passed' ? rule.rise : rule.fall
-    return { ...countGuard(count, needed, 'on next probe'), from: container.state }
+    const guard = { ...countGuard(count, needed, 'on next probe'), from: container.state }
+    return count > 0 ? { ...guard, text: `${hostName(host)}: ${count}×` } : guard
   }
   switch (container.state) {
     case 'waiting':
