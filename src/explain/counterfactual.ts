@@ -189,7 +189,7 @@ function measureGain(figures: readonly NamedFigure[], { around, total }: Amounts
   const harms = prefer(gains, ({ figure }) => isHarm(figure))
   const [gain] = prefer(harms, saves(MIN_SAVED))
   const prices = compare(figures, total, unfixed.total).filter(({ figure, isBetter }) => !isBetter && isHarm(figure))
-  const [lead] = prefer(changes, ({ figure }) => isHarm(figure))
+  const [lead] = prefer(changes, ({ figure }) => isHarm(figure) || figure.isSymptom === true)
   return gain && lead?.isBetter ? [gain, ...prices.slice(0, 1)] : []
 }
 

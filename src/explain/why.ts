@@ -3,7 +3,9 @@ import { isCalm } from '../contract/caption.ts'
 import type { Difference } from '../contract/display/differences.ts'
 import { formatGuard } from '../contract/display/text.ts'
 import { describeDifference } from '../contract/display/without-text.ts'
+import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
+import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { formatStepTitle, type Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
@@ -13,6 +15,7 @@ import { chainOf } from './causal-chain.ts'
 import type { Causes } from './counterfactual.ts'
 import { type Finding, investigate, type Question } from './investigation.ts'
 import { listRunMoments, type RecordedRun, toActionSource } from './moment-search.ts'
+import { MIN_CALM } from './moments.ts'
 import { type ToldMove, tellMove } from './step.ts'
 import type { Moment, WhyExplanation } from './types.ts'
 
@@ -74,15 +77,20 @@ function tellActions(source: ActionSource, { controls, fix, harm, harmless, seco
 }
 
 /** Tells how the latest trouble ended, if it has. An end before the fix would read as its result. */
-function tellRecovery(moments: readonly Moment[], fixedAt: Millis, now: Millis): string | undefined {
+function tellRecovery(lab: AnyLab, moments: readonly Moment[], fixedAt: Millis, now: Millis): string | undefined {
   const past = moments.filter(({ position }) => position.time <= now)
+  // An event did not end the trouble if it had to be repeated, or if the trouble went on long after it.
+  const calmSince = past.findLast(({ kind }) => kind === 'recovery')?.position.time ?? 0
+  const earliest = Math.max(fixedAt, calmSince - MIN_CALM * playSpeedOf(lab))
   const findEndAfter = (index: number) =>
-    past.slice(index).find(({ position, tone }) => tone === 'fine' && position.time >= fixedAt)
+    past
+      .slice(index)
+      .find(({ firstText, position, tone }) => tone === 'fine' && !firstText && position.time >= earliest)
   const trouble = past.findLastIndex(({ kind, tone }) => kind !== 'action' && tone !== 'fine')
   if (trouble < 0) return undefined
   // Harm can be counted after the event that ended it, as when calls time out.
   const end = findEndAfter(trouble) ?? findEndAfter(past.findLastIndex(({ kind }) => kind === 'action'))
-  return end && `${(end.firstText ?? end.text).slice(0, -1)}, at ${formatEventTime(end.position.time)}.`
+  return end && `${end.text.slice(0, -1)}, at ${formatEventTime(end.position.time)}.`
 }
 
 type Sentences = readonly (string | undefined)[]
@@ -166,7 +174,7 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   // A caption whose event is a moment reports the recovery itself.
   const isRoutine = caption && isCalm(caption) && context?.moments.every((moment) => !part || moment.part !== part)
   const fixedAt = recorded.history.acts[causes.fix?.uses[0] ?? -1]?.at ?? 0
-  const recovery = context && isRoutine ? tellRecovery(context.moments, fixedAt, context.subject.time) : undefined
+  const recovery = context && isRoutine ? tellRecovery(lab, context.moments, fixedAt, context.subject.time) : undefined
   const followsFix = Boolean(causes.fix && caption && isCalm(caption) && replayed.simulation.now >= fixedAt)
   // After a recovery, the latest routine step adds nothing.
   const sentences = tellAccount(

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { getPartLabels } from '../../src/app/features/play/inspect/part-labels.ts'
 import { formatMetrics } from '../../src/contract/display/text.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
@@ -153,4 +154,43 @@ test('two actions are named with the harm that they share, since only one may ha
   ]
   const { account } = askWhy(openPlay((await loadLab('hierarchical-control'))!, acts, 12_200, {}, 6333))
   expect(account![0]).toMatch(/Stop the parent.*Hotspot multiplier.*as a result \d+ requests were rejected needlessly/)
+})
+
+test('the lock’s caption moves on from a rejected write when a holder crashes', async () => {
+  const lab = (await loadLab('distributed-lock'))!
+  const acts = [
+    { at: 2640, do: 'pause' },
+    { at: 6850, do: 'crash' },
+  ]
+  const kindAt = (time: number) => openPlay(lab, acts, time).handle({ id: 0, kind: 'inspect' }).caption.kind
+  expect([8000, 9000, 10_000].map(kindAt)).toEqual(['rejection', 'orphaned', 'expiry'])
+})
+
+test('Why credits the end of flapping to the fix, despite its cost, and not to a cooldown', async () => {
+  const acts = [
+    { at: 59_900, set: { rate: 1500 } },
+    { at: 177_700, set: { lower: 0.75 } },
+    { at: 269_900, set: { lower: 0.35 } },
+  ]
+  const { account } = askWhy(openPlay((await loadLab('autoscaling'))!, acts, 374_000))
+  expect(account![0]).toMatch(/from 75% to 35%, and as a result the autoscaler flapped \d times instead of \d/)
+  expect(account![1]).toMatch(/^Operation returned to normal/)
+})
+
+test('the first of several pods to return is not told as the recovery', async () => {
+  const acts = [
+    { at: 4000, set: { hungShare: 0.5 } },
+    { at: 26_000, set: { hungShare: 0 } },
+  ]
+  const { account, moments } = askWhy(openPlay((await loadLab('health-checks'))!, acts, 70_000))
+  expect(moments!.findLast(({ part }) => part === 'container.readies')!.firstText).toContain('became ready')
+  expect(account![1]).toMatch(/^Operation returned to normal/)
+})
+
+test.each([
+  ['split-brain', 'roles.outdated', 'Leader → Follower', 'Leader → No leader'],
+  ['autoscaling', 'machine.expires', 'Cooldown → Stable', 'Waiting → Stable'],
+])('in %s, Why names %s by the states that the visible diagram draws', async (id, part, overview, whole) => {
+  const lab = (await loadLab(id))!
+  expect([true, false].map((compact) => getPartLabels(lab, part, { compact })!.title)).toEqual([overview, whole])
 })

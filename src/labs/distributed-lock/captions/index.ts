@@ -80,11 +80,18 @@ const holding = defineCaption(
 const describeWaiting = (waiting: number): string =>
   waiting === 0 ? 'nobody is waiting' : `${waiting} ${pluralize(waiting, 'client is', 'clients are')} waiting`
 
+/** Whether a holder has crashed since an event, which then is old news. */
+function isBeforeCrash({ last, world }: LockRunState, { time }: { readonly time: Millis }): boolean {
+  const crashedAt = last(clientParts.crashes)
+  return crashedAt > time && (world.groundTruth.orphanedAt[0]! >= 0 || last(life.expires) > crashedAt)
+}
+
 /** Reports the most harmful recent event, or else who holds the first lock. */
 export function caption(run: LockRunState): Caption {
   const [harm] = harms.flatMap(([part, report]) => {
     const event = findRecent(run, CAPTION_DURATION, part)
-    return event ? report({ ...event.values, reason: run.tell(event) }, event) : []
+    if (!event || (part === storage.rejects && isBeforeCrash(run, event))) return []
+    return report({ ...event.values, reason: run.tell(event) }, event)
   })
   if (run.params.service === 'election') return harm ?? electionCaption(run)
   const { gaveUp: count, gaveUpAt } = run.world.totals
@@ -94,7 +101,7 @@ export function caption(run: LockRunState): Caption {
 
 function describeExpiry(run: LockRunState): Caption | undefined {
   const expired = findRecent(run, CAPTION_DURATION, life.expires)
-  if (!expired) return undefined
+  if (!expired || isBeforeCrash(run, expired)) return undefined
   const write = run.latest(storage.harmless)
   const wroteLate = write !== undefined && write.time > expired.time && write.values.client === expired.values.client
   // The event that ends a lease also grants the lock to a queued client.
