@@ -180,7 +180,7 @@ export const rolloutMachine = defineMachine({
       from: 'degraded',
       to: 'progressing',
       label: 'release',
-      description: 'An aborted release restarts only on an operator’s command.',
+      description: 'An aborted release restarts only when an operator or a pipeline releases it again.',
       message: 'Version {version} was released again',
       tone: 'caution',
       reason: 'It was released again, from the first step.',

@@ -18,5 +18,5 @@ export const experiment: Experiment<typeof params> = {
   conclude: (_, { value }) =>
     'Only a leader with a quorum can commit: the minority side committed ' +
     `${formatCount(value('smallSide'), 'writes')} and healing lost ${formatNumber(value('lost'))}, ` +
-    `at the cost of ${formatCount(value('unanswered') + value('refused'), 'failed writes')}.`,
+    `at the cost of ${formatCount(value('unanswered'), 'timeouts')} and ${formatCount(value('refused'), 'rejections')}.`,
 }

@@ -83,7 +83,7 @@ export const frozen = defineCaption('frozen', 'failed', ({ cpuSeen }: Numbers<'c
 export const flapping = defineCaption(
   'flapping',
   'failed',
-  () => 'The autoscaler is **flapping**: it keeps adding instances and removing them again.',
+  () => 'The autoscaler has been **flapping**: it has repeatedly added instances and removed them again.',
 )
 
 export const scaled = defineCaption(

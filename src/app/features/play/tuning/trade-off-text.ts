@@ -29,7 +29,7 @@ export const namePrice = ({ figure }: Price): string =>
 /** Gives a chart's figures for Before and After in the form that the catch uses. */
 export function describeChange(figure: Figure, { before, after, differs }: TradeOffChart): string {
   if (!Number.isFinite(after - before)) return ''
-  if (!differs) return 'About equal'
+  if (!differs) return 'No clear change'
   if (!isToldAsGap(figure)) return `${formatMean(figure, before)} → ${formatMean(figure, after)}`
   return `${after > before ? 'Worse' : 'Better'} by ${formatMean(figure, Math.abs(after - before))}`
 }
