@@ -41,11 +41,16 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?acts=40000:minInstances=7;41000:minInstances=2&at=42000',
     { caption: /outside the limits\*\* of 7 to 20/, why: /limits/, never: /forecast/ },
   ],
+  [
+    'feedback-loops',
+    'play?seed=4757&late=less&acts=5400:arrivalRate=480;9900:errors=0.8&at=18400',
+    { caption: /^Requests fail: the service \*\*returns errors/, why: /Arrival rate.*Error rate/ },
+  ],
   ['feedback-loops', 'play?acts=4100:pause&at=7100', { why: /queue holds/, never: /does no work/ }],
   [
     'feedback-loops',
     'play?room=50&errors=0.01&acts=4100:arrivalRate=600&at=9000',
-    { why: /rejects attempts/, never: /errors|not overload/ },
+    { why: /rejects attempts/, never: /errors/ },
   ],
   [
     'oscillation',

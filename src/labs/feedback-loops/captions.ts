@@ -40,8 +40,7 @@ const erring = defineCaption(
   'erring',
   ({ isCollapsed }) => (isCollapsed ? 'failed' : 'caution'),
   ({ errors }: Numbers<'errors'> & { readonly isCollapsed: boolean }) =>
-    'Requests fail, and the cause is not overload: ' +
-    `the service **returns errors** for ${formatQuantity(errors, 'share')} of attempts.`,
+    `Requests fail: the service **returns errors** for ${formatQuantity(errors, 'share')} of attempts.`,
 )
 
 /** Attempts and the retries among them are those of the last second. */
