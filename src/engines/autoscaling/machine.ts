@@ -8,7 +8,7 @@ export const scalerMachine = defineMachine({
   title: 'Anti-flapping',
   rows: {
     wide: ['. scalingUp', 'stable . cooldown', '. scalingDown'],
-    tall: ['. . . stable', 'scalingUp . . . . . scalingDown', '. . . cooldown'],
+    tall: ['. . . . . stable', 'scalingUp . . . . . . . . scalingDown', '. . . . . cooldown'],
     folded: ['. . . stable', 'scalingUp . . . . . scalingDown', '. . . cooldown'],
   },
   initial: 'stable',

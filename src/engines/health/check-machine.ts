@@ -4,7 +4,7 @@ import { defineMachine } from '../../machine/machine.ts'
 export const checkMachine = defineMachine({
   title: 'Health check',
   rows: {
-    wide: ['. . success', 'waiting running', '. timeout . failed', 'running.execute running.measure running.validate'],
+    wide: ['. failed', 'waiting running success', '. timeout', 'running.execute running.measure running.validate'],
     tall: ['waiting . . . success', '. . running', 'timeout . . . failed'],
     narrow: ['waiting . . . . . timeout', '. . . running', 'failed . . . . . success'],
   },

@@ -10,7 +10,7 @@ export const lockMachine = defineMachine({
   title: 'Life cycle of a lock',
   rows: {
     wide: ['. released', 'available acquired extended', '. expired'],
-    tall: ['. . . . available', '. . . . acquired', 'released . . . . . . . expired', '. . . . extended'],
+    tall: ['. . . available', '. . . acquired', 'released . . . . . . . . . expired', '. . . extended'],
     narrow: ['. . . available', '. . . acquired', 'released . . . . . expired', '. . . extended'],
     folded: ['released available expired', '. acquired', '. extended'],
   },

@@ -17,6 +17,14 @@ const loopRows = ['signal producers queue', '. green', '. yellow level']
 const pressureFlow = defineFlow({
   title: 'Item flow and backpressure signals',
   rows: {
+    wide: [
+      'unheard producers queue consumer done',
+      'signal green',
+      '. yellow level',
+      '. red . outside',
+      '. . lost',
+      ...producerColumn,
+    ],
     tall: ['unheard done consumer', ...loopRows, '. red . outside', '. lost', ...producerColumn],
     narrow: ['done consumer', 'unheard', ...loopRows, 'red . outside', '. lost', ...producerColumn],
   },

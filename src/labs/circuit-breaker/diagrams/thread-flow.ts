@@ -6,6 +6,15 @@ const quiet = { numbers: ['call'], quiet: true } as const
 export const threadFlow = defineFlow({
   title: 'Thread safety',
   rows: {
+    wide: [
+      'first line . . stampede',
+      'second lock . section release',
+      'third . . . wiped',
+      'others turnedAway',
+      'state',
+      'failures',
+      'lastFailure',
+    ],
     tall: [
       'first second third others',
       '.',
