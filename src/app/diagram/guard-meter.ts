@@ -4,6 +4,8 @@ import { PROGRESS_SIZE } from './drawing-options.ts'
 
 /** Between a label and a value beside it, in drawing units. */
 const SIDE_GAP = 4
+/** A value above its label moves into the unused top of its box, so that its descenders clear the label. */
+const LIFT = 3
 
 /** The outline of the left `share` of a rounded box around the origin. Unlike a CSS clip, it survives an export. */
 function outlineFill(width: number, height: number, corner: number, share: number): string {
@@ -55,7 +57,7 @@ export class GuardMeter {
     const { x, y } = this.#side
     const across = Math.sign(x) * (width / 2 + SIDE_GAP)
     const down = x === 0 && y === 0 ? -(height + PROGRESS_SIZE.height) / 2 : y
-    update(this.#value, 'transform', `translate(${across} ${down})`)
+    update(this.#value, 'transform', `translate(${across} ${down < 0 ? down - LIFT : down})`)
     const text = guard ? describeGuard(guard) : ''
     if (text === this.text) return
     this.text = text
