@@ -155,7 +155,9 @@ function listEvents(
 /** Tells the totals of the first figure that rose between two readings, and of the other that rose most. */
 function describeHarm({ lab, log }: MomentSource, before: Reading, reading: Reading): string | undefined {
   const [first, ...others] = log.figures.flatMap((figure, index) => {
-    const [earlier, value, margin] = [before.values[index]!, reading.values[index]!, figure.margin ?? 1]
+    const earlier = before.values[index]!
+    const value = reading.values[index]!
+    const margin = figure.margin ?? 1
     const rise = (value - earlier) / margin
     return rise >= 1 ? { figure, rise, value, hasEarlierHarm: earlier >= margin } : []
   })
