@@ -23,6 +23,7 @@ const CALLS: Readonly<Record<string, Call>> = {
   'run a link': ['run', '#/circuit-breaker?seed=3&at=1000'],
   'run goals and a comparison': ['run', breaker, { ...short, ...trial, versus: { workers: 1 } }],
   'run the text of a system': ['run', system, { ...short, set: { 'web.workers': 2 } }],
+  'run a system until it settles': ['run', system, { until: 'settled' }],
   'run a system object': ['run', { traffic: { to: 'web', rate: 5 }, services: { web: {} } }, short],
   sweep: ['sweep', breaker, { ...short, seeds: 2, vary: { arrivalRate: [1, 50] }, probe: 'calls', best: 'highest' }],
   importConfig: ['importConfig', breaker, readInput('application.yml'), { name: 'payments' }],

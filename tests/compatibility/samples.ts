@@ -117,3 +117,25 @@ export const sampleEarlierVersions = {
   ],
   design: [{ answer: { design: 'stateDiagram-v2\n  [*] --> Edited' }, time: 1_700_000_001_000, reason: 'edited' }],
 } as const
+
+const shownRun: SavedRun = { ...sampleTabRun, view: 'flow', preset: 'play' }
+
+/** A saved run for each kind of comparison, by history entry. */
+export const sampleComparedRuns: Readonly<Record<string, SavedRun>> = {
+  none: { ...shownRun, comparison: { kind: 'none' } },
+  without: { ...shownRun, comparison: { kind: 'without' } },
+  settings: { ...shownRun, comparison: { kind: 'settings', overrides: { openWait: 2000 }, editing: 'first' } },
+  tuning: {
+    ...shownRun,
+    comparison: {
+      kind: 'tuning',
+      ownRun: LINK,
+      tuning: {
+        before: { openWait: 5000 },
+        setting: 'openWait',
+        base: { openWait: 4000 },
+        replaced: { params: { openWait: 4000 }, acts: [{ at: 900, set: { openWait: 1000 } }] },
+      },
+    },
+  },
+}

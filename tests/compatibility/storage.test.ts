@@ -1,9 +1,11 @@
 // @vitest-environment happy-dom
 import { describe, expect, test, vi } from 'vitest'
+import { EVENING_STOPS } from '../../src/app/state/page/evening.ts'
 import { loadFixtures, missingLeaves } from './fixtures.ts'
 import legacy from './releases/cfa346f/legacy-storage.json' with { type: 'json' }
 import {
   sampleColumns,
+  sampleComparedRuns,
   sampleLastRun,
   sampleLayout,
   sampleLesson,
@@ -207,6 +209,24 @@ describe.each(await loadFixtures('course-record', writeCourseRecord))('course re
   test('they are restored from a backup, and survive a reload', async () => {
     expect((await loadPage()).importBackupFile(released.backup)).not.toHaveProperty('skipped')
     expect((await loadPage({ local: dump(localStorage) })).exportBackupFile()).toMatchObject(released.backup)
+  })
+})
+
+async function writeComparisons(): Promise<{ local: object; session: object; stops: readonly object[] }> {
+  const page = await loadPage()
+  page.saveComparisons()
+  flushWrites()
+  return { local: dump(localStorage), session: dump(sessionStorage), stops: EVENING_STOPS }
+}
+
+describe.each(await loadFixtures('saved-runs', writeComparisons))('saved runs of %s', (_, released) => {
+  test('each keeps its view, preset and comparison', async () => {
+    expect((await loadPage(released)).loadedComparisons()).toEqual(sampleComparedRuns)
+  })
+
+  test('the stored index of the evening names the same lesson or task', async () => {
+    expect((await loadPage(released)).loadedData()).toMatchObject({ preferences: { evening: true, eveningStop: 5 } })
+    expect(EVENING_STOPS.slice(0, released.stops.length)).toEqual(released.stops)
   })
 })
 

@@ -23,6 +23,7 @@ import { loadAllTasks } from '../../src/labs/task-catalog.ts'
 import drills from './releases/96526b0e/drills.json' with { type: 'json' }
 import {
   sampleColumns,
+  sampleComparedRuns,
   sampleEarlierVersions,
   sampleGoals,
   sampleLastRun,
@@ -143,6 +144,15 @@ export async function saveCourseRecord(system: string): Promise<void> {
   updateProgress('gossip', sampleSteps)
   setPreferences(sampleColumns)
 }
+
+/** Saves runs with their comparisons, and a place in the evening. */
+export function saveComparisons(): void {
+  for (const [entry, run] of Object.entries(sampleComparedRuns)) saveRunForEntry(entry, run)
+  setPreferences({ evening: true, eveningStop: 5 })
+}
+
+export const loadedComparisons = (): object =>
+  Object.fromEntries(Object.keys(sampleComparedRuns).map((entry) => [entry, getSavedRun(entry)]))
 
 /** The data that the application currently holds. */
 export const loadedData = (): Record<string, unknown> => ({

@@ -1,0 +1,46 @@
+import { describe, expect, test } from 'vitest'
+import { listVisibleCharts } from '../../src/app/charts/column-layout.ts'
+import { chartsToCsv } from '../../src/app/charts/csv.ts'
+import { findViewTab, listViewTabs } from '../../src/contract/display/layout.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import { defaults } from '../../src/contract/param.ts'
+import { loadLabs } from '../../src/labs/catalog.ts'
+import type { FrameDetail } from '../../src/worker/protocol.ts'
+import { loadFixtures } from './fixtures.ts'
+import { deriveSystem, readInput, SYSTEM_FILES } from './system-files.ts'
+
+const labs = new Map<string, AnyLab>([
+  ...(await loadLabs()).map((lab) => [lab.id, lab] as const),
+  ...SYSTEM_FILES.map((name) => [name, deriveSystem(readInput(name))] as const),
+])
+
+const NO_SAMPLES = { samples: { time: [], values: {} }, spans: [] } as unknown as FrameDetail
+
+/** The first line of Tools › Export › Charts as CSV. */
+function headingsOf(lab: AnyLab, preset: string): string {
+  const params = { ...defaults(lab.params), ...lab.presets.find(({ key }) => key === preset)?.params }
+  return chartsToCsv(lab, listVisibleCharts(lab, params), NO_SAMPLES, { from: 0, to: 0 }).trim()
+}
+
+function describeViews(lab: AnyLab) {
+  const presetByHeadings = new Map(lab.presets.map(({ key }) => [headingsOf(lab, key), key]))
+  return {
+    tabs: listViewTabs(lab).map(({ key }) => key),
+    csv: [...presetByHeadings].map(([headings, preset]) => ({ preset, headings })),
+  }
+}
+
+const releases = await loadFixtures('views', () =>
+  Object.fromEntries([...labs].map(([name, lab]) => [name, describeViews(lab)])),
+)
+
+describe.each(releases)('views of %s', (_, released) => {
+  test.each(Object.entries(released))('%s: each key opens its own tab', (name, { tabs }) => {
+    expect(tabs.map((key) => findViewTab(labs.get(name)!, key).key)).toEqual(tabs)
+  })
+
+  test.each(Object.entries(released))('%s: the charts’ CSV starts with the same headings', (name, { csv }) => {
+    for (const { preset, headings } of csv)
+      expect(`${headingsOf(labs.get(name)!, preset)},`.slice(0, headings.length + 1)).toBe(`${headings},`)
+  })
+})
