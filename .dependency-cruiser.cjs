@@ -296,8 +296,14 @@ const rules = [
   {
     name: 'scenario-folders',
     comment: 'The folders of src/scenario build on its top-level files, and not on each other',
-    from: { path: '^src/scenario/([^/]+)' },
+    from: { path: '^src/scenario/([^/]+)', pathNot: '^src/scenario/tune/' },
     to: { path: '^src/scenario/[^/]+/', pathNot: '^src/scenario/$1/' },
+  },
+  {
+    name: 'scenario-tune',
+    comment: 'Tune is the exception: it requests its runs as sweeps',
+    from: { path: '^src/scenario/tune/' },
+    to: { path: '^src/scenario/[^/]+/', pathNot: '^src/scenario/(tune|sweep)/' },
   },
   {
     name: 'contract-declarations',

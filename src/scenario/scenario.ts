@@ -2,7 +2,7 @@ import type { Millis } from '../base/units.ts'
 import { labOf, needsOf, specOf } from '../contract/derive.ts'
 import { DESIGN } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { defaults, type ParamValues } from '../contract/param.ts'
+import { defaults, type Param, type ParamValues } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { asSystem } from '../contract/system/lab.ts'
 import type { Position } from '../sim/model.ts'
@@ -32,7 +32,7 @@ export interface TrialConfig {
 }
 
 /** The goals, trial and comparison attached to a scenario. They do not affect the run. */
-export interface ExperimentConfig {
+export interface Study {
   /** Probe conditions in the format of `serializeCondition`. */
   readonly goals?: readonly string[] | undefined
   readonly trial?: TrialConfig | undefined
@@ -45,7 +45,7 @@ export interface ExperimentConfig {
 }
 
 /** The content of a link or file: a scenario with its position, breakpoints, goals, trial and comparison. */
-export interface SharedScenario extends ExperimentConfig {
+export interface SharedScenario extends Study {
   readonly scenario: Scenario
   readonly position?: Position
   /** Pause conditions in the format of `serializeCondition`. */
@@ -144,3 +144,9 @@ export const withAct = (acts: readonly PlannedAct[], added: PlannedAct): readonl
   added,
   ...listActsAfter(acts, added),
 ]
+
+/** Whether a setting belongs to the mechanism, and does more than select what is observed. */
+export function isTunable({ params }: AnyLab, name: string): boolean {
+  const param: Param | undefined = Object.hasOwn(params, name) ? params[name] : undefined
+  return param?.group === 'mechanism' && !param.replays && param.kind !== 'spec' && param.kind !== 'trace'
+}

@@ -15,15 +15,15 @@ import { FORMAT_VERSION, type RawScenario } from './migration.ts'
 import { quoteUntrusted } from './notice.ts'
 import { listReplacedSettings } from './replaced-settings.ts'
 import {
-  type ExperimentConfig,
+  isTunable,
   presetScenario,
   type Scenario,
   type SharedScenario,
+  type Study,
   sortActs,
   specScenario,
   type TrialConfig,
 } from './scenario.ts'
-import { isTunable } from './tuning.ts'
 import {
   collectErrors,
   declaredParam,
@@ -187,7 +187,7 @@ function validConditions(
   return [...retained]
 }
 
-function validStudy(raw: RawScenario, lab: AnyLab, scenario: Scenario, report: ErrorReporter): ExperimentConfig {
+function validStudy(raw: RawScenario, lab: AnyLab, scenario: Scenario, report: ErrorReporter): Study {
   const goals = validConditions(raw.goals, 'goal', (text) => parseGoal(lab, text), report)
   const trial = raw.trial !== undefined && validTrial(raw.trial, report)
   const versus = raw.versus !== undefined && validVersus(raw, lab, scenario, report)

@@ -2,11 +2,11 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import { measureRun } from '../../src/experiment/sweep.ts'
 import { parseActs } from '../../src/scenario/act-text.ts'
 import { presetScenario, type Scenario, withSettings } from '../../src/scenario/scenario.ts'
-import { listIncidents } from '../../src/scenario/sweep/incidents.ts'
-import { findCatch, type Judge } from '../../src/scenario/sweep/prices.ts'
 import { listRunIndexes, type SweepRunResult } from '../../src/scenario/sweep/sweep.ts'
-import { chartTradeOff, type TradeOffChart } from '../../src/scenario/sweep/trade-off.ts'
-import { planTuning } from '../../src/scenario/tuning.ts'
+import { listIncidents } from '../../src/scenario/tune/incidents.ts'
+import { findCatch, type Judge } from '../../src/scenario/tune/prices.ts'
+import { chartTradeOff, type TradeOffChart } from '../../src/scenario/tune/trade-off.ts'
+import { planTuning } from '../../src/scenario/tune/tuning.ts'
 
 const results = new Map<string, readonly SweepRunResult[]>()
 

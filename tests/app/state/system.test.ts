@@ -15,7 +15,7 @@ import type { SimulationClient } from '../../../src/app/state/run/frame-schedule
 import { pause, seek } from '../../../src/app/state/run/playback.ts'
 import { openSession, redo, restartRun, setParams, triggerAction, undo } from '../../../src/app/state/run/run.ts'
 import { connectSimulation, refreshFrameDetail, sendCommand } from '../../../src/app/state/run/simulation-connection.ts'
-import { updateExperimentConfig, useSession } from '../../../src/app/state/session/session.ts'
+import { updateStudy, useSession } from '../../../src/app/state/session/session.ts'
 import { specDifferences } from '../../../src/contract/derive.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
 import type { Fix } from '../../../src/system/analysis/fixes/report.ts'
@@ -66,7 +66,7 @@ beforeEach(async () => {
 test('an edit replays the run, keeps what still exists and names the rest', async () => {
   void triggerAction('目录.slow')
   void triggerAction('web.slow')
-  updateExperimentConfig({ goals: ['目录.requests:atLeast:1', 'failed:atMost:9'] })
+  updateStudy({ goals: ['目录.requests:atLeast:1', 'failed:atMost:9'] })
   await settle()
   expect(runSystem(smallShopText, 'edit')).toBeUndefined()
   await settle()

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest'
 import { describeHint, type HintStage, nextHintStage } from '../../../src/app/features/play/summary/hint.ts'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
 import { useBaselineRun } from '../../../src/app/state/run/baseline-store.ts'
-import { resetExperiment, setWithout, stopComparing } from '../../../src/app/state/run/compare.ts'
+import { resetStudy, setWithout, stopComparing } from '../../../src/app/state/run/compare.ts'
 import { dragParam } from '../../../src/app/state/run/drag.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { followSlowerRun } from '../../../src/app/state/run/pace.ts'
@@ -79,7 +79,7 @@ let lowered = 0
 connectSimulation(connect, (call) => void calls.push(call))
 
 beforeEach(async () => {
-  resetExperiment()
+  resetStudy()
   useSession.setState({ lab: undefined, frame: undefined, past: [], future: [] })
   void openPreset(lab, 'play')
   pause()

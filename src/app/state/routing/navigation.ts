@@ -29,7 +29,7 @@ import {
 import { playLink } from '../page/lab-links.ts'
 import { closeSideTool, showCourseItem, usePanels } from '../page/panels.ts'
 import { describeLeadIn } from '../page/view-link.ts'
-import { resetExperiment } from '../run/compare.ts'
+import { resetStudy } from '../run/compare.ts'
 import { explainTransition, explainTransitionAt } from '../run/inspection.ts'
 import { PLAYBACK_SPEEDS, setSpeed } from '../run/playback.ts'
 import { type OpenOptions, openSharedScenario, pushUndoStep } from '../run/run.ts'
@@ -234,7 +234,7 @@ const HOME_START = { time: 3000, event: LAST_EVENT }
 
 async function showHome(): Promise<void> {
   usePage.setState({ page: { kind: 'home' } })
-  resetExperiment()
+  resetStudy()
   try {
     const [id = ''] = labIds
     preloadLab(id)

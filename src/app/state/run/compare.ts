@@ -87,7 +87,7 @@ export function openComparison({ scenario, versus }: RunPair, time: Millis): voi
 export const stopComparing = (): void => changeComparison(NO_COMPARISON, 'ending the comparison')
 
 /** Clears the goals and the comparison without an undo step, for a page that opens runs of its own. */
-export const resetExperiment = (): void => useSession.setState({ study: {}, comparison: NO_COMPARISON })
+export const resetStudy = (): void => useSession.setState({ study: {}, comparison: NO_COMPARISON })
 
 export function selectEditedRun(editing: EditedRun): void {
   const compared = selectCompared(useSession.getState())

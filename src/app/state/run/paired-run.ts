@@ -4,7 +4,7 @@ import { describeTuning, describeWithout, type WithoutAccount } from '../../../c
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { RunOutcome } from '../../../contract/without.ts'
 import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
-import { listOwnChanges } from '../../../scenario/tuning.ts'
+import { listOwnChanges } from '../../../scenario/tune/tuning.ts'
 import { withoutMechanism } from '../../../scenario/without.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { getTuning, showNotice, useSession } from '../session/session.ts'

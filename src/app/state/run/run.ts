@@ -16,6 +16,7 @@ import { asSystem, isSystem } from '../../../contract/system/lab.ts'
 import { isSameScenario } from '../../../course/model/step-move.ts'
 import {
   findMatchingPreset,
+  isTunable,
   presetScenario,
   type Scenario,
   type SharedScenario,
@@ -24,7 +25,7 @@ import {
   withSettings,
 } from '../../../scenario/scenario.ts'
 import { withSpec } from '../../../scenario/spec-positions.ts'
-import { isTunable, retune } from '../../../scenario/tuning.ts'
+import { retune } from '../../../scenario/tune/tuning.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { takeSnapshot } from '../page/snapshot.ts'

@@ -8,14 +8,14 @@ import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { useSession } from '../session/session.ts'
 import { openScenario } from './run.ts'
 
-interface ResolvedExperimentConfig {
+interface ResolvedStudy {
   readonly scenario: Scenario
   readonly trial: TrialConfig
   readonly goals: readonly string[]
 }
 
 /** Returns the current scenario, its goals, and the seed count and run length with which to check them. */
-export function useExperimentConfig(lab: AnyLab): ResolvedExperimentConfig {
+export function useStudy(lab: AnyLab): ResolvedStudy {
   const shown = useSession((state) => state.frame?.scenario)
   const preset = useSession((state) => state.preset)
   const { goals, trial } = useSession((state) => state.study)

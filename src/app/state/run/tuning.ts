@@ -1,7 +1,7 @@
 import { rememberLast } from '../../../base/remember.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
-import { planTuning, withoutTuning } from '../../../scenario/tuning.ts'
+import { planTuning, withoutTuning } from '../../../scenario/tune/tuning.ts'
 import { encodeRun, parseSavedRun } from '../page/history.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
 import { NO_COMPARISON } from '../session/comparison.ts'

@@ -1,6 +1,6 @@
 import type { ParamValues } from '../../../contract/param.ts'
-import type { ExperimentConfig } from '../../../scenario/scenario.ts'
-import type { Tuning } from '../../../scenario/tuning.ts'
+import type { Study } from '../../../scenario/scenario.ts'
+import type { Tuning } from '../../../scenario/tune/tuning.ts'
 
 export type EditedRun = 'first' | 'second'
 
@@ -15,13 +15,13 @@ export type Comparison =
 export const NO_COMPARISON: Comparison = { kind: 'none' }
 
 /** Reads the comparison of a link or file. */
-export function readComparison({ versus, without, tuning }: ExperimentConfig): Comparison {
+export function readComparison({ versus, without, tuning }: Study): Comparison {
   if (versus && tuning) return { kind: 'tuning', tuning: { before: versus, setting: tuning } }
   if (versus) return { kind: 'settings', overrides: versus, editing: 'second' }
   return without ? { kind: 'without' } : NO_COMPARISON
 }
 
-export function toLinkFields(comparison: Comparison): ExperimentConfig {
+export function toLinkFields(comparison: Comparison): Study {
   if (comparison.kind === 'tuning') return { versus: comparison.tuning.before, tuning: comparison.tuning.setting }
   if (comparison.kind === 'settings') return { versus: comparison.overrides }
   return comparison.kind === 'without' ? { without: true } : {}

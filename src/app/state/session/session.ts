@@ -2,8 +2,8 @@ import { create } from 'zustand'
 import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValue, ParamValues } from '../../../contract/param.ts'
-import type { ExperimentConfig, Scenario } from '../../../scenario/scenario.ts'
-import type { Tuning } from '../../../scenario/tuning.ts'
+import type { Scenario, Study } from '../../../scenario/scenario.ts'
+import type { Tuning } from '../../../scenario/tune/tuning.ts'
 import type { Frame, FrameDetail, Moment, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
 import type { NoticeAction } from '../../ui/recovery.ts'
 import { type Comparison, NO_COMPARISON } from './comparison.ts'
@@ -110,7 +110,7 @@ export interface Session {
   readonly why: WhyExplanation | undefined
   readonly breakpoints: readonly string[]
   /** Goals, seed count and run length. Preserved across scenarios of the same lab. */
-  readonly study: Pick<ExperimentConfig, 'goals' | 'trial'>
+  readonly study: Pick<Study, 'goals' | 'trial'>
   readonly comparison: Comparison
   /** Why the run paused. Cleared on resume. */
   readonly stop: StopReason | undefined
@@ -167,7 +167,7 @@ export const subscribeToRun = (listener: (session: Session, before: Session) => 
     if (!session.isReplaying && !before.isReplaying) listener(session, before)
   })
 
-export const updateExperimentConfig = (change: Session['study']): void =>
+export const updateStudy = (change: Session['study']): void =>
   useSession.setState(({ study }) => ({ study: { ...study, ...change } }))
 
 /** Returns the comparison with the Before run, while the user's run is its After run. */

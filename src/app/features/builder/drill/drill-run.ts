@@ -7,7 +7,7 @@ import type { Exercise, OtherRun } from '../../../../system/drills/exercise.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
 import { selectScope } from '../../../state/page/scope.ts'
 import { usePage } from '../../../state/routing/navigation.ts'
-import { resetExperiment } from '../../../state/run/compare.ts'
+import { resetStudy } from '../../../state/run/compare.ts'
 import { clearExplanation } from '../../../state/run/inspection.ts'
 import { PLAYBACK_SPEEDS, seek, setSpeed } from '../../../state/run/playback.ts'
 import { openSession } from '../../../state/run/run.ts'
@@ -49,7 +49,7 @@ export function showDrillRun(
   const filter = (frame: Frame): Frame =>
     other ? frame : withAlert(exercise, isRevealed ? frame : concealFrame(exercise, frame))
   leaveLesson()
-  resetExperiment()
+  resetStudy()
   clearExplanation()
   useSession.setState({ drill: { filter, condition: other?.condition } })
   const scenario = { ...specScenario(lab), ...(seed !== undefined && { seed }), ...(other && { acts: other.acts }) }

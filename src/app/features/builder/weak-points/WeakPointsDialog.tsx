@@ -20,7 +20,7 @@ import { finishStep } from '../../../state/page/journey.ts'
 import { showSettings } from '../../../state/page/panels.ts'
 import { pause } from '../../../state/run/playback.ts'
 import { openScenario } from '../../../state/run/run.ts'
-import { useExperimentConfig } from '../../../state/run/study.ts'
+import { useStudy } from '../../../state/run/study.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { GuessNote } from '../../play/sweep/GuessNote.tsx'
 import { SweepProgress } from '../../play/sweep/SweepProgress.tsx'
@@ -94,7 +94,7 @@ function TrialForm({ search }: { readonly search: WeakPointSearch }) {
 
 /** Injects each single fault into the current system and ranks the results. */
 export default function WeakPointsDialog({ lab, onClose }: { readonly lab: AnyLab; readonly onClose: () => void }) {
-  const { scenario } = useExperimentConfig(lab)
+  const { scenario } = useStudy(lab)
   const trial = useWeakPointTrial()
   const sweep = useWeakPointRuns((runs) => runs.sweep)
   const search = useMemo(

@@ -13,7 +13,7 @@ import { useBackgroundJob } from '../../../state/jobs/use-job.ts'
 import { encodeLinkIfShort } from '../../../state/page/history.ts'
 import { openComparison, selectOverrides } from '../../../state/run/compare.ts'
 import { seek } from '../../../state/run/playback.ts'
-import { useExperimentConfig } from '../../../state/run/study.ts'
+import { useStudy } from '../../../state/run/study.ts'
 import { showNotice, useSession } from '../../../state/session/session.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
 import { SweepProgress } from '../sweep/SweepProgress.tsx'
@@ -51,7 +51,7 @@ export default function ComparisonResults({ lab }: { readonly lab: AnyLab }) {
 
 function FirstDifference({ lab, pair }: PairProps) {
   const job = useBackgroundJob()
-  const { trial } = useExperimentConfig(lab)
+  const { trial } = useStudy(lab)
   // The search horizon doubles as the run advances, so that playback does not restart the search on every frame.
   const until = useSession(
     ({ frame }) => trial.until * 2 ** Math.max(0, Math.ceil(Math.log2((frame?.end.time ?? 0) / trial.until))),
@@ -141,7 +141,7 @@ function ComparisonTimeLink({ pair, time }: Pick<PairProps, 'pair'> & Pick<RunDi
 }
 
 function Outcomes({ lab, pair: { scenario, versus } }: PairProps) {
-  const { trial, goals } = useExperimentConfig(lab)
+  const { trial, goals } = useStudy(lab)
   const sweep = useMemo(
     () => createComparisonSweep(lab, scenario, trial, { goals, versus }),
     [lab, scenario, trial, goals, versus],

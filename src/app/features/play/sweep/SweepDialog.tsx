@@ -7,7 +7,7 @@ import { isSameSweep, type Sweep } from '../../../../scenario/sweep/sweep.ts'
 import { createTrialSweep, trialScenario } from '../../../../scenario/sweep/trial.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { pause } from '../../../state/run/playback.ts'
-import { useExperimentConfig } from '../../../state/run/study.ts'
+import { useStudy } from '../../../state/run/study.ts'
 import { useChallenges } from '../../../state/session/lab-tools.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { GoalList } from './CustomGoals.tsx'
@@ -23,7 +23,7 @@ const MAX_RUNS = 10_000
 
 /** Varies one or two numeric settings of the current scenario and compares the results over several seeds. */
 export default function SweepDialog({ lab, onClose }: { readonly lab: AnyLab; readonly onClose: () => void }) {
-  const { scenario, trial, goals } = useExperimentConfig(lab)
+  const { scenario, trial, goals } = useStudy(lab)
   const drafts = useSweepForm((state) => state.drafts)
   const measuredScenario = trialScenario(lab, scenario, trial)
   const numbers = sweepableParams(lab, measuredScenario)

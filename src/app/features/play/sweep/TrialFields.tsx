@@ -4,8 +4,8 @@ import type { NumberParam } from '../../../../contract/param.ts'
 import type { TrialConfig } from '../../../../scenario/scenario.ts'
 import { listUserSettingChanges } from '../../../../scenario/sweep/trial.ts'
 import { MAX_RUN_DURATION, MAX_SEEDS } from '../../../../scenario/valid-values.ts'
-import { useExperimentConfig } from '../../../state/run/study.ts'
-import { updateExperimentConfig } from '../../../state/session/session.ts'
+import { useStudy } from '../../../state/run/study.ts'
+import { updateStudy } from '../../../state/session/session.ts'
 import { NumberField } from '../../../ui/controls/NumberControl.tsx'
 
 const HOUR = 3_600_000
@@ -45,8 +45,8 @@ export function LabelledNumber({ label, range, value, onChange }: LabelledNumber
 
 /** Form fields for the number of seeds, the run length, and whether the user's changes apply from time 0. */
 export function TrialFields({ lab }: { readonly lab: AnyLab }) {
-  const { scenario, trial } = useExperimentConfig(lab)
-  const change = (part: Partial<TrialConfig>): void => updateExperimentConfig({ trial: { ...trial, ...part } })
+  const { scenario, trial } = useStudy(lab)
+  const change = (part: Partial<TrialConfig>): void => updateStudy({ trial: { ...trial, ...part } })
   return (
     <div className="study-row">
       <LabelledNumber

@@ -1,6 +1,6 @@
 import { titleRun } from '../../../../contract/display/tuning-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { listOwnChanges } from '../../../../scenario/tuning.ts'
+import { listOwnChanges } from '../../../../scenario/tune/tuning.ts'
 import { useTradeOff } from './store.ts'
 
 /** Titles a run with its values, starting with the setting in use. As a component, it changes without its picture. */

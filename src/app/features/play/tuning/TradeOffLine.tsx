@@ -3,7 +3,7 @@ import { formatMean } from '../../../../contract/display/differences.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { NumberParam, ParamValue } from '../../../../contract/param.ts'
 import type { Figure } from '../../../../contract/without.ts'
-import { axisOf, type SettingChange, type TradeOffChart } from '../../../../scenario/sweep/trade-off.ts'
+import { axisOf, type SettingChange, type TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
 
 export interface PlotProps<Setting> {
   readonly param: Setting

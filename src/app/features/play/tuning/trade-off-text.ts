@@ -6,9 +6,9 @@ import { describeLoss, isToldAsGap } from '../../../../contract/display/without-
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
 import type { Figure } from '../../../../contract/without.ts'
-import type { Incident } from '../../../../scenario/sweep/incidents.ts'
-import type { Catch, Price } from '../../../../scenario/sweep/prices.ts'
-import type { TradeOffChart } from '../../../../scenario/sweep/trade-off.ts'
+import type { Incident } from '../../../../scenario/tune/incidents.ts'
+import type { Catch, Price } from '../../../../scenario/tune/prices.ts'
+import type { TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
 
 /** Names an incident by its control, as it reads after "with". */
 function nameFault(lab: AnyLab, { fault, name }: Incident): string {

@@ -5,7 +5,7 @@ import type { Fix, FixReport } from '../../../../../system/analysis/fixes/report
 import { writeValues } from '../../../../../system/format/write.ts'
 import { compareWith, stopComparing } from '../../../../state/run/compare.ts'
 import { seek } from '../../../../state/run/playback.ts'
-import { showNotice, updateExperimentConfig, useSession } from '../../../../state/session/session.ts'
+import { showNotice, updateStudy, useSession } from '../../../../state/session/session.ts'
 import { reportEdit } from '../edit-report.ts'
 import { runSystem } from '../run-system.ts'
 import { getCurrentRun, toIncidentText } from '../system-text.ts'
@@ -37,7 +37,7 @@ export function compareFix({ set }: Fix, { seeds, until }: FixReport): void {
   const { params } = getCurrentRun(useSession.getState())!.scenario
   const differences = Object.entries(specScenario(lab).params).filter(([key, value]) => params[key] !== value)
   // The comparison's table then covers the same time as the suggestion's figures.
-  updateExperimentConfig({ trial: { seeds: seeds.length, until, fromStart: true } })
+  updateStudy({ trial: { seeds: seeds.length, until, fromStart: true } })
   compareWith(Object.fromEntries(differences), 'first')
   seek(until)
 }

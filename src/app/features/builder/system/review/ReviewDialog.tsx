@@ -7,7 +7,7 @@ import { type ReviewProgress, reviewSystem } from '../../../../../system/analysi
 import { createSearchStore } from '../../../../state/jobs/search-job.ts'
 import { finishStep } from '../../../../state/page/journey.ts'
 import { pause } from '../../../../state/run/playback.ts'
-import { useExperimentConfig } from '../../../../state/run/study.ts'
+import { useStudy } from '../../../../state/run/study.ts'
 import { downloadText } from '../../../../ui/clipboard.ts'
 import { Dialog } from '../../../../ui/Dialog.tsx'
 import { LoadError } from '../../../../ui/LoadError.tsx'
@@ -21,7 +21,7 @@ const useReview = createSearchStore<readonly Block[], ReviewProgress>()
 
 /** Reviews the current system. Closing the dialog cancels an unfinished review. */
 export default function ReviewDialog({ lab, onClose }: { readonly lab: AnyLab; readonly onClose: () => void }) {
-  const { scenario } = useExperimentConfig(lab)
+  const { scenario } = useStudy(lab)
   const text = useSystemText(lab)
   const current = useMemo(() => JSON.stringify(scenario), [scenario])
   const { failure, progress, request, result, subject } = useReview()

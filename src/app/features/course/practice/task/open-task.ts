@@ -9,7 +9,7 @@ import type { TaskAnswer } from '../../../../../course/model/course-task.ts'
 import { listRevealedTasks } from '../../../../../course/model/design-challenge.ts'
 import type { CourseTask } from '../../../../../course/model/task-kinds.ts'
 import { loadCourseTasks } from '../../../../../labs/task-catalog.ts'
-import { resetExperiment } from '../../../../state/run/compare.ts'
+import { resetStudy } from '../../../../state/run/compare.ts'
 import { clearExplanation } from '../../../../state/run/inspection.ts'
 import { leaveLesson } from '../../../../state/session/lesson.ts'
 import { showNotice, useSession } from '../../../../state/session/session.ts'
@@ -43,7 +43,7 @@ async function findTask(lab: AnyLab, query: URLSearchParams): Promise<CourseTask
 /** Stops whatever the page ran before, and loads the task that a link's query names. */
 export async function openTask(lab: AnyLab, query: URLSearchParams): Promise<OpenedTask> {
   leaveLesson()
-  resetExperiment()
+  resetStudy()
   clearExplanation()
   useSession.setState({ playing: false })
   updateProgress(lab.id, { opened: true })

@@ -7,8 +7,8 @@ import {
   type ParamValues,
   withDependentBounds,
 } from '../../contract/param.ts'
-import { listOwnChanges, withoutMove, withSettingAt } from '../tuning.ts'
 import { type Finding, findLoss, findPrice, isCutShort, type Judge, measure, type Price, severityOf } from './prices.ts'
+import { listOwnChanges, withoutMove, withSettingAt } from './tuning.ts'
 
 /** All settings of the two runs, and the one in use. */
 export interface SettingChange {

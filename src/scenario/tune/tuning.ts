@@ -1,5 +1,5 @@
-import type { Millis } from '../base/units.ts'
-import type { AnyLab } from '../contract/lab.ts'
+import type { Millis } from '../../base/units.ts'
+import type { AnyLab } from '../../contract/lab.ts'
 import {
   applyDependentBounds,
   type Param,
@@ -7,9 +7,9 @@ import {
   type ParamValues,
   paramsImpliedBy,
   withImpliedChanges,
-} from '../contract/param.ts'
-import type { PlannedAct } from '../contract/preset.ts'
-import { type Scenario, sortActs, withSettings } from './scenario.ts'
+} from '../../contract/param.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
+import { isTunable, type Scenario, sortActs, withSettings } from '../scenario.ts'
 
 /** The comparison of a run, which is the After run, with the Before run. A link carries `before` and `setting`. */
 export interface Tuning {
@@ -26,12 +26,6 @@ export interface Tuning {
 export interface TunedRun {
   readonly after: Scenario
   readonly tuning: Tuning
-}
-
-/** Whether a setting belongs to the mechanism, and does more than select what is observed. */
-export function isTunable({ params }: AnyLab, name: string): boolean {
-  const param: Param | undefined = Object.hasOwn(params, name) ? params[name] : undefined
-  return param?.group === 'mechanism' && !param.replays && param.kind !== 'spec' && param.kind !== 'trace'
 }
 
 const pick = (values: ParamValues, isWanted: (name: string) => boolean): ParamValues =>

@@ -4,8 +4,8 @@ import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { figuresOf } from '../../contract/without.ts'
 import type { Scenario } from '../scenario.ts'
+import type { Sweep, SweepRunResult } from '../sweep/sweep.ts'
 import { findLongestTimer, type Incident } from './incidents.ts'
-import type { Sweep, SweepRunResult } from './sweep.ts'
 
 /** What judges a lab's settings. */
 export interface Judge {

@@ -5,8 +5,8 @@ import { PLAY, playSpeedOf } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 import { endOf, type Gesture, listPlayFaults } from '../play-faults.ts'
 import { paramsAt } from '../run.ts'
-import { presetScenario, type Scenario, sortActs } from '../scenario.ts'
-import { differingFrom, findTrouble, isTunable } from '../tuning.ts'
+import { isTunable, presetScenario, type Scenario, sortActs } from '../scenario.ts'
+import { differingFrom, findTrouble } from './tuning.ts'
 
 /** A fault, its end and the recovery. */
 export interface Incident {
