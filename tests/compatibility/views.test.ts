@@ -44,3 +44,33 @@ describe.each(releases)('views of %s', (_, released) => {
       expect(`${headingsOf(labs.get(name)!, preset)},`.slice(0, headings.length + 1)).toBe(`${headings},`)
   })
 })
+
+test('a series keeps its column when it is renamed or leaves its chart, and a new one follows', () => {
+  const lab = labs.get('backpressure')!
+  const items = lab.charts.find(({ key }) => key === 'items')
+  const series = [
+    { probe: 'served', label: 'new' },
+    { probe: 'dropped', label: 'renamed' },
+  ]
+  const csv = chartsToCsv(lab, [{ ...items, title: 'Other', unit: '', series }], NO_SAMPLES, { from: 0, to: 0 })
+  expect(csv.trim().split(',').slice(1)).toEqual([
+    'Items: accepted (per second)',
+    'Items: rejected (per second)',
+    'Items: dropped (per second)',
+    'Other: new',
+  ])
+})
+
+test.each([
+  ['backpressure', 'Queue depth: waiting (items)'],
+  ['oscillation', 'Accumulated error: missing (instances × s)'],
+  ['without-consensus', 'Sold: merge (tickets)'],
+  ['hysteresis', 'Pool utilization: observed (%)'],
+])('%s keeps the heading “%s” of 0.8.0', (name, heading) => {
+  expect(headingsOf(labs.get(name)!, 'play')).toContain(heading)
+})
+
+test('a user’s limiter keeps its own headings', () => {
+  const slot = labs.get('rate-limiting')!.designSlot!
+  expect(headingsOf(slot.install(slot.reference), 'play')).toContain('Reference tokens: ')
+})

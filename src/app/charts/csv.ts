@@ -5,21 +5,8 @@ import { type CsvField, formatCsv } from '../../scenario/csv.ts'
 import type { FrameDetail } from '../../worker/protocol.ts'
 import { stateAt } from '../state/page/spans.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
+import { listColumns } from './csv-columns.ts'
 import { getMainStateMachine, stateLabel } from './tones.ts'
-
-/** Names a column for each series, after its service or call if it has one. Equal names are told apart by their probes. */
-function listColumns(charts: readonly Chart[]): readonly { readonly probe: string; readonly head: string }[] {
-  const columns = charts.flatMap(({ scope, title, unit, series }) =>
-    series.map(({ probe, label }) => ({
-      probe,
-      head: `${scope === undefined ? '' : `${scope}: `}${title}: ${label}${unit ? ` (${unit})` : ''}`,
-    })),
-  )
-  return columns.map(({ probe, head }) => ({
-    probe,
-    head: columns.some((other) => other.head === head && other.probe !== probe) ? `${head} [${probe}]` : head,
-  }))
-}
 
 /**
  * Formats the charts within a time range as CSV (RFC 4180): time in milliseconds, the main machine's state if there is
@@ -29,7 +16,7 @@ export function chartsToCsv(lab: AnyLab, charts: readonly Chart[], detail: Frame
   const { samples, spans } = detail
   // Built-in states have stable keys. A design's keys are generated, so its labels are written instead.
   const design = lab.main === DESIGN ? getMainStateMachine(lab) : undefined
-  const columns = listColumns(charts)
+  const columns = listColumns(lab, charts)
   const head = ['time (ms)', ...(spans.length > 0 ? ['state'] : []), ...columns.map((column) => column.head)]
   const rows: CsvField[][] = [head]
   samples.time.forEach((time, i) => {

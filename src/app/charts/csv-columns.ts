@@ -1,0 +1,64 @@
+import type { Chart } from '../../contract/chart.ts'
+import { DESIGN } from '../../contract/design/design-slot.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import releasedColumns from './released-columns.json' with { type: 'json' }
+
+interface Column {
+  readonly probe: string
+  readonly head: string
+}
+
+/** Headings by lab, chart and probe. A lab whose charts differ under a user's design also has the entry `<lab>.design`. */
+type Headings = Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, string>>>>>>
+
+/** Scripts read these headings, so they stay when a series is renamed or leaves its chart. */
+const RELEASED: Headings = releasedColumns
+
+/** The headings that were different up to release 0.8.0. */
+const EARLIER: Headings = {
+  backpressure: {
+    depth: { depth: 'Queue depth: waiting (items)' },
+    served: { served: 'Served: processed (per second)' },
+  },
+  oscillation: {
+    off: { missing: 'Accumulated error: missing (instances × s)', idle: 'Accumulated error: idle (instances × s)' },
+  },
+  'without-consensus': {
+    sold: {
+      overwrite: 'Sold: overwrite (tickets)',
+      merge: 'Sold: merge (tickets)',
+      rights: 'Sold: quotas (tickets)',
+      majority: 'Sold: majority (tickets)',
+    },
+  },
+  hysteresis: { reading: { reading: 'Pool utilization: observed (%)' } },
+}
+
+/**
+ * Lists the CSV columns of a lab's charts: the released ones in their order, then one for each other series, named
+ * after its labels, then the earlier headings. Equal names are told apart by their probes.
+ */
+export function listColumns(lab: AnyLab, charts: readonly Chart[]): readonly Column[] {
+  const hasDesign = lab.main === DESIGN || lab.project?.isRunning
+  const ofLab = (headings: Headings): Headings[string] =>
+    (hasDesign && headings[`${lab.id}.design`]) || (headings[lab.id] ?? {})
+  const listFixed = (headings: Headings): readonly Column[] =>
+    Object.entries(ofLab(headings))
+      .filter(([chart]) => charts.some(({ key }) => key === chart))
+      .flatMap(([, heads]) => Object.entries(heads).map(([probe, head]) => ({ probe, head })))
+  const fixed = listFixed(RELEASED)
+  const others = charts.flatMap(({ key, scope, title, unit, series }) =>
+    series
+      .filter(({ probe }) => ofLab(RELEASED)[key]?.[probe] === undefined)
+      .map(({ probe, label }) => ({
+        probe,
+        head: `${scope === undefined ? '' : `${scope}: `}${title}: ${label}${unit ? ` (${unit})` : ''}`,
+      })),
+  )
+  const all = [...fixed, ...others]
+  const distinguish = ({ probe, head }: Column): Column => ({
+    probe,
+    head: all.some((other) => other.head === head && other.probe !== probe) ? `${head} [${probe}]` : head,
+  })
+  return [...fixed, ...others.map(distinguish), ...listFixed(EARLIER)]
+}
