@@ -74,3 +74,17 @@ test('a run is saved as a file and opened from it', async ({ page }) => {
   await button(page, 'Share').click()
   await expect(dialog.getByTestId('digest')).toHaveText(digest ?? '')
 })
+
+test('the tabs and the address work while the run plays', async ({ page }) => {
+  await page.goto('./#/circuit-breaker/play')
+  await button(page, 'Take backend down').click()
+  await button(page, 'Restore backend').waitFor()
+  for (const name of ['Practice', 'Play', 'Lesson', 'Play']) {
+    const tab = page.locator('.lab-tabs').getByRole('link', { name })
+    await tab.click()
+    await expect(tab).toHaveAttribute('aria-current', 'page')
+    if (name !== 'Play') continue
+    await expect(page).toHaveURL(/circuit-breaker\/play\?.*kill/)
+    await expect(button(page, 'Pause')).toBeVisible()
+  }
+})

@@ -195,7 +195,8 @@ export function toOpening(
   }
 }
 
-function updateUrl(): void {
+/** Writes the current run to the address, and saves it. */
+export function updateUrl(): void {
   const session = useSession.getState()
   const shared = toSharedScenario(session)
   if (!shared || activeEntry === undefined) return

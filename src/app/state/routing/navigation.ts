@@ -25,6 +25,7 @@ import {
   saveCurrentRun,
   saveRunForEntry,
   setActiveHistoryEntry,
+  updateUrl,
 } from '../page/history.ts'
 import { playLink } from '../page/lab-links.ts'
 import { closeSideTool, showCourseItem, usePanels } from '../page/panels.ts'
@@ -145,7 +146,12 @@ export async function showCurrentRoute(): Promise<void> {
   const { labs } = useLoadedLabs.getState()
   const before = saved && parseSavedRun(saved, labs)
   const opened = before?.kind === 'lab' ? before : readLink(link, labs)
-  const activate = (): unknown => navigationId === navigationCount && !isEmbedded && setActiveHistoryEntry(entryId)
+  const activate = (): void => {
+    if (navigationId !== navigationCount || isEmbedded) return
+    setActiveHistoryEntry(entryId)
+    // The address of a restored run may be only the lab's, which opens the lesson.
+    if (saved) updateUrl()
+  }
   if (openLesson) {
     usePage.setState({ page: { kind: 'lab' } })
     void openLesson({ link, saved, opened }).then(activate)
@@ -164,7 +170,7 @@ export async function showCurrentRoute(): Promise<void> {
     const play = saved?.playing ?? options.playing ?? opened.shared.position === undefined
     void showLab(opened, { ...(opened === before && saved), play }, isPlay ? PLAY : undefined).then(() => {
       if (navigationId === navigationCount && options.why !== undefined && !isEmbedded) openSharedWhy(options.why)
-      return activate()
+      activate()
     })
     applyDisplayOptions(options)
     useSession.setState(saved?.undoHistory ?? { past: [], future: [] })
