@@ -89,7 +89,9 @@ test('after a drag, Space resumes and pauses, help stays off the picture and axe
   }
   await page.locator('[data-param="arrivalRate"]').getByRole('slider').focus()
   const help = (await page.locator('.hint').boundingBox())!
-  expect(help.x + help.width).toBeLessThanOrEqual((await page.locator('#view').boundingBox())!.x)
+  const setting = (await page.locator('[data-param="arrivalRate"]').boundingBox())!
+  expect(help.x - (setting.x + setting.width)).toBeLessThan(60)
+  expect(Math.max(help.y - (setting.y + setting.height), setting.y - (help.y + help.height))).toBeLessThan(60)
   expect(await findViolations(page, '.settings')).toEqual([])
 })
 

@@ -30,7 +30,7 @@ export function Emphasis({ text }: { readonly text: string }) {
       const Tag = i % 2 === 1 ? 'strong' : 'span'
       return (
         // biome-ignore lint/suspicious/noArrayIndexKey: text fragments are identified only by position
-        <Tag key={i}>
+        <Tag key={i} className={Tag === 'strong' && /\d/.test(piece) ? 'tabular' : undefined}>
           <Quantities text={piece} />
         </Tag>
       )

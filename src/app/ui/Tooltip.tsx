@@ -2,25 +2,13 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { placeTooltip } from './tooltip-place.ts'
 
 const DELAY = 350
-/** In pixels: a tooltip's greatest width, and its distance from the sides of its column. */
-const WIDTH = 280
-const MARGIN = 8
-/** What shows the effect of a setting or a fault. */
-const FIGURES = '#view, .caption, .chart-row'
-
-function positionTooltip(tooltip: HTMLElement, target: Element): void {
-  const column = target.closest('.settings')
-  const maxWidth = Math.min(WIDTH, (column?.clientWidth ?? innerWidth) - 2 * MARGIN)
-  tooltip.style.maxWidth = `${maxWidth}px`
-  placeTooltip(tooltip, target, column ? FIGURES : undefined)
-}
 
 /** Shows the `data-hint` text of the hovered or keyboard-focused element. */
 export function Tooltip() {
   const [shown, setShown] = useState<Element>()
   const tooltip = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
-    if (shown && tooltip.current) positionTooltip(tooltip.current, shown)
+    if (shown && tooltip.current) placeTooltip(tooltip.current, shown)
   }, [shown])
   useEffect(() => {
     let waiting: ReturnType<typeof setTimeout> | undefined
@@ -69,11 +57,8 @@ export function Tooltip() {
   }, [])
   const text = shown?.getAttribute('data-hint')
   if (!text) return null
-  // The nearest free place can be far from a setting, so its help names it.
-  const label = shown?.closest('.control')?.querySelector('.control-label')?.textContent
   return (
     <div className="hint" ref={tooltip} aria-hidden>
-      {label && <b>{label}: </b>}
       {text}
     </div>
   )

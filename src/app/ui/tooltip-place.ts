@@ -4,6 +4,8 @@ type Box = Pick<DOMRect, 'left' | 'top' | 'width' | 'height'>
 /** In pixels: a tooltip's distance from the viewport's edge, and from what it avoids. */
 const MARGIN = 8
 const GAP = 6
+/** Further from its target than this, in pixels, a tooltip would seem to belong to something else. */
+const REACH = 60
 const CONTROLS = '.control, button, a[href], input, select, textarea, summary, [role="button"], [role="slider"]'
 /** The sentences that tell the story. They are kept clear like controls. */
 const SENTENCES = '.caption-text, .play-hint'
@@ -18,7 +20,7 @@ const countCovered = (box: Box, others: readonly Box[]): number =>
   others.filter((other) => sharedLengths(box, other).every((length) => length > 0)).length
 
 /**
- * Finds the place nearest to `target` at which a tooltip covers no control and, if possible, no figure.
+ * Finds a place beside `target` at which a tooltip covers the fewest controls, and then the fewest figures.
  * It tries the places that touch one of them, because the nearest free one always does.
  */
 function findPlace(
@@ -26,11 +28,10 @@ function findPlace(
   target: Box,
   { controls, figures, viewport }: { controls: readonly Box[]; figures: readonly Box[]; viewport: Box },
 ): Box {
-  const avoided = [target, ...controls]
   const within = (starts: readonly number[], last: number): number[] => [
     ...new Set(starts.map((start) => Math.round(Math.max(MARGIN, Math.min(start, last - MARGIN))))),
   ]
-  const edges = [...avoided, ...figures]
+  const edges = [target, ...controls, ...figures]
   const lefts = within(
     [target.left, ...edges.flatMap((box) => [box.left + box.width + GAP, box.left - width - GAP])],
     viewport.width - width,
@@ -44,8 +45,8 @@ function findPlace(
   let best = { box: target, cost: Infinity }
   for (const box of lefts.flatMap((left) => tops.map((top) => ({ left, top, width, height })))) {
     const distance = sharedLengths(box, target).reduce((sum, length) => sum + Math.max(GAP + 1, -length), 0)
-    if (distance >= best.cost) continue
-    const cost = distance + figureCost * countCovered(box, figures) + controlCost * countCovered(box, avoided)
+    if (distance > REACH || countCovered(box, [target]) > 0) continue
+    const cost = distance + figureCost * countCovered(box, figures) + controlCost * countCovered(box, controls)
     if (cost < best.cost) best = { box, cost }
   }
   return best.box
