@@ -261,10 +261,9 @@ function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSes
       await user.press('All settings')
       await user.press('Burst of calls')
       await user.press('Undo Burst of calls')
-      await user.press('Tools')
-      await user.press('Compare')
+      await user.press('Without the breaker')
       await expect.poll(() => textOf('.without-account')).toMatch(/with the breaker|no clear difference/i)
-      await user.press('Compare')
+      await user.press('Without the breaker')
       await user.press('Tools')
       for (const dialog of ['Export', 'Share']) {
         await user.press(dialog)

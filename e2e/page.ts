@@ -49,8 +49,7 @@ export async function openTool(page: Page, name: string): Promise<void> {
 
 /** Compares the run with a second one that starts with the same settings. */
 export async function compareSettings(page: Page): Promise<void> {
-  await openTool(page, 'Compare')
-  await openTool(page, 'Compare other settings')
+  await openTool(page, 'Compare settings')
 }
 
 /** Puts only the diagram above a phone's sliders. In landscape that is a tab, and otherwise a menu item. */

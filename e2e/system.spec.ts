@@ -148,7 +148,7 @@ test('the YAML and the controls stay in sync, and a bad edit leaves the system r
 
 test('a comparison can add a mechanism to run B only, and survives a reload', async ({ page }) => {
   await openAt(page, '/system/shop', 3000)
-  await openTool(page, 'Compare')
+  await openTool(page, 'Compare settings')
   await page.getByLabel('Selection', { exact: true }).selectOption('web')
   await button(page, 'Add mechanism').click()
   await page.getByRole('menuitem', { name: /^Rate limit/ }).click()

@@ -5,6 +5,8 @@ export interface MenuItem {
   readonly key: string
   readonly label: string
   readonly note?: string
+  /** The heading above this item and the others that name it. */
+  readonly group?: string
   readonly checked?: boolean
   readonly disabled?: boolean
   readonly onSelect: () => void
@@ -72,6 +74,28 @@ function MenuList({ id, label, items, align, multiple, onClose }: MenuListProps)
     const start = chosen ?? first
     start?.focus()
   }, [])
+  const toButton = (item: MenuItem): React.ReactNode => (
+    <button
+      key={item.key}
+      type="button"
+      className="menu-item"
+      role={item.checked === undefined ? 'menuitem' : multiple ? 'menuitemcheckbox' : 'menuitemradio'}
+      {...(item.checked !== undefined && { 'aria-checked': item.checked })}
+      disabled={item.disabled}
+      tabIndex={-1}
+      onPointerDown={(event) => item.onPointerDown?.(event, onClose)}
+      onClick={() => {
+        onClose()
+        item.onSelect()
+      }}
+    >
+      <span className="menu-check">{item.checked ? <Check size={14} /> : item.icon}</span>
+      <span>
+        <span className="menu-label">{item.label}</span>
+        {item.note !== undefined && <span className="menu-note">{item.note}</span>}
+      </span>
+    </button>
+  )
   return (
     <div
       ref={list}
@@ -86,28 +110,21 @@ function MenuList({ id, label, items, align, multiple, onClose }: MenuListProps)
         event.stopPropagation()
       }}
     >
-      {items.map((item) => (
-        <button
-          key={item.key}
-          type="button"
-          className="menu-item"
-          role={item.checked === undefined ? 'menuitem' : multiple ? 'menuitemcheckbox' : 'menuitemradio'}
-          {...(item.checked !== undefined && { 'aria-checked': item.checked })}
-          disabled={item.disabled}
-          tabIndex={-1}
-          onPointerDown={(event) => item.onPointerDown?.(event, onClose)}
-          onClick={() => {
-            onClose()
-            item.onSelect()
-          }}
-        >
-          <span className="menu-check">{item.checked ? <Check size={14} /> : item.icon}</span>
-          <span>
-            <span className="menu-label">{item.label}</span>
-            {item.note !== undefined && <span className="menu-note">{item.note}</span>}
-          </span>
-        </button>
-      ))}
+      {items.map((item) => {
+        const { group } = item
+        if (group === undefined) return toButton(item)
+        const members = items.filter((other) => other.group === group)
+        return (
+          item === members[0] && (
+            <fieldset key={group} className="menu-group" aria-label={group}>
+              <div className="menu-heading" aria-hidden>
+                {group}
+              </div>
+              {members.map(toButton)}
+            </fieldset>
+          )
+        )
+      })}
     </div>
   )
 }

@@ -1,9 +1,9 @@
 import { beforeEach, expect, test } from 'vitest'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
 import {
+  compareSettings,
   promoteSecondRun,
   setSecondRunParam,
-  startComparison,
   stopComparing,
   useSecondRun,
 } from '../../../src/app/state/run/compare.ts'
@@ -77,14 +77,14 @@ const alone = (): readonly number[] => {
 }
 
 test('the second run starts identical and in sync', async () => {
-  startComparison()
+  compareSettings()
   await advanceFrames(6)
   expect(second().frame?.position.time).toBe(first().frame?.position.time)
   expect(second().frame?.counts).toEqual(first().frame?.counts)
 })
 
 test('when paused, both runs show values for the exact position', async () => {
-  startComparison()
+  compareSettings()
   play()
   await advanceFrames(20)
   pause()
@@ -94,7 +94,7 @@ test('when paused, both runs show values for the exact position', async () => {
 })
 
 test('while its chart data is not due, a playing second run does not keep asking for it', async () => {
-  startComparison()
+  compareSettings()
   play()
   await advanceFrames(6)
   const before = sent
@@ -107,7 +107,7 @@ test('while its chart data is not due, a playing second run does not keep asking
 test('overrides apply from time 0, with the same seed and actions', async () => {
   void triggerAction(deed)
   await advanceFrames(4)
-  startComparison()
+  compareSettings()
   setSecondRunParam(name, other)
   await advanceFrames(8)
   expect(second().frame?.params[name]).toBe(other)
@@ -118,7 +118,7 @@ test('overrides apply from time 0, with the same seed and actions', async () => 
 })
 
 test('playback and actions apply to both runs', async () => {
-  startComparison()
+  compareSettings()
   setSecondRunParam(name, other)
   play()
   await advanceFrames(30)
@@ -132,7 +132,7 @@ test('playback and actions apply to both runs', async () => {
 })
 
 test('an action after rewinding branches both runs', async () => {
-  startComparison()
+  compareSettings()
   setSecondRunParam(name, other)
   void triggerAction(deed)
   await advanceFrames(10)
@@ -145,7 +145,7 @@ test('an action after rewinding branches both runs', async () => {
 })
 
 test('changing the first run preserves the overrides of the second', async () => {
-  startComparison()
+  compareSettings()
   setSecondRunParam(name, other)
   setParam(name, param?.kind === 'number' ? param.min : 0)
   await advanceFrames(10)
@@ -153,7 +153,7 @@ test('changing the first run preserves the overrides of the second', async () =>
 })
 
 test('promoting the second run makes it current and closes its worker', async () => {
-  startComparison()
+  compareSettings()
   setSecondRunParam(name, other)
   await advanceFrames(8)
   const workers = open
@@ -166,7 +166,7 @@ test('promoting the second run makes it current and closes its worker', async ()
 })
 
 test('a failed second run ends the comparison, and Retry restores its overrides', async () => {
-  startComparison()
+  compareSettings()
   setSecondRunParam(name, other)
   await advanceFrames(8)
   failing = true
@@ -181,7 +181,7 @@ test('a failed second run ends the comparison, and Retry restores its overrides'
 })
 
 test('opening another lab or ending the comparison clears its state', async () => {
-  startComparison()
+  compareSettings()
   setSecondRunParam(name, other)
   await advanceFrames(4)
   stopComparing()
@@ -191,7 +191,7 @@ test('opening another lab or ending the comparison clears its state', async () =
 
 test('a second run that hits a limit names the setting and waits for a change', async () => {
   played = crowdingLab
-  startComparison()
+  compareSettings()
   played = lab
   setSecondRunParam('jamsAfter', 1)
   await advanceFrames(300)
@@ -207,7 +207,7 @@ test('a second run that hits a limit names the setting and waits for a change', 
 })
 
 test('a comparison is part of the link for as long as it lasts', async () => {
-  startComparison()
+  compareSettings()
   setSecondRunParam(name, other)
   await advanceFrames(4)
   expect(toSharedScenario(first())?.versus).toEqual({ [name]: other })
@@ -216,7 +216,7 @@ test('a comparison is part of the link for as long as it lasts', async () => {
 })
 
 test('zooming while paused refreshes the charts of the second run', async () => {
-  startComparison()
+  compareSettings()
   await advanceFrames(4)
   zoomTo({ from: 0, to: 900 })
   await advanceFrames(4)
@@ -225,7 +225,7 @@ test('zooming while paused refreshes the charts of the second run', async () => 
 })
 
 test('a replay moves both runs beyond their end, unseen by listeners, and leaves the session as it was', async () => {
-  startComparison()
+  compareSettings()
   await advanceFrames(6)
   const before = first()
   const workers = open

@@ -73,7 +73,6 @@ export function LabBar({
   const stop = useEveningStop(lab.id, tab === 'lesson' ? '' : place?.key)
   const items = [
     ...(compact ? [...buttons, ...tools, theme] : tools),
-    ...(inCourse ? [] : [{ key: 'course', label: 'Course', onSelect: () => location.assign(course) }]),
     ...(stop === undefined ? [] : eveningTools),
     { key: 'help', label: 'Help', onSelect: () => openDialog({ shown: 'help' }) },
   ]

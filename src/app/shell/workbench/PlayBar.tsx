@@ -6,7 +6,7 @@ import { presentRun } from '../../features/sharing/present/actions.ts'
 import { selectCurrentSequence, useSequences } from '../../features/sharing/present/store.ts'
 import { openDialog } from '../../state/page/dialogs.ts'
 import { showResultsTab, showSideTool } from '../../state/page/panels.ts'
-import { compareSettings, startComparison, stopComparing, useIsComparing, usePairing } from '../../state/run/compare.ts'
+import { compareSettings, stopComparing, useIsComparing } from '../../state/run/compare.ts'
 import { redo, undo } from '../../state/run/run.ts'
 import { fetchTools, useLoadedLabs } from '../../state/session/loaded-labs.ts'
 import { useSession } from '../../state/session/session.ts'
@@ -25,7 +25,6 @@ const SystemMenu = lazyComponent('The examples', () => afterFirstPicture(() => i
 export function PlayBar({ lab, compact }: { readonly lab: AnyLab; readonly compact: boolean }) {
   const tools = useTools(lab)
   const history = useHistoryItems()
-  const imports = useImports(lab)
   const undoButtons =
     !compact &&
     history.some(({ disabled }) => !disabled) &&
@@ -46,7 +45,7 @@ export function PlayBar({ lab, compact }: { readonly lab: AnyLab; readonly compa
       beside={isSystem(lab) && <SystemMenu lab={lab} />}
       history={undoButtons}
       buttons={tools.filter(({ checked }) => checked)}
-      tools={[...(compact ? history : []), ...tools.filter(({ checked }) => !checked), ...imports]}
+      tools={[...(compact ? history : []), ...tools.filter(({ checked }) => !checked)]}
     />
   )
 }
@@ -72,29 +71,43 @@ function useImports(lab: AnyLab): readonly MenuItem[] {
     {
       key: 'file',
       label: 'Open a file',
-      note: 'A saved run, a sequence, a system or configuration for any lab',
+      note: 'A run, sequence, system or configuration',
       onSelect: () => pickFile(openDroppedFile),
     },
   ]
 }
 
 function useTools(lab: AnyLab): readonly MenuItem[] {
-  const isPaired = usePairing() !== undefined
-  const comparing = useIsComparing() || isPaired
+  const comparing = useIsComparing()
   return [
-    { key: 'compare', label: 'Compare', checked: comparing, onSelect: comparing ? stopComparing : startComparison },
-    ...(isPaired ? [{ key: 'versus', label: 'Compare other settings', onSelect: compareSettings }] : []),
-    { key: 'sweep', label: 'Sweep', onSelect: () => openDialog({ shown: 'sweep' }) },
-    { key: 'goals', label: 'Goals', onSelect: () => showSideTool('goals') },
-    { key: 'details', label: 'Run details', onSelect: () => showResultsTab('details') },
-    { key: 'notes', label: 'Notes', onSelect: () => showSideTool('notes') },
-    ...(workbenchOf(lab).isCourseLab
-      ? [{ key: 'about', label: 'About this lab', onSelect: () => showSideTool('about') }]
-      : []),
-    { key: 'present', label: 'Present', onSelect: present },
-    { key: 'export', label: 'Export', onSelect: () => openDialog({ shown: 'export' }) },
+    ...inGroup('Analyse', [
+      {
+        key: 'compare',
+        label: 'Compare settings',
+        checked: comparing,
+        onSelect: comparing ? stopComparing : compareSettings,
+      },
+      { key: 'sweep', label: 'Sweep', onSelect: () => openDialog({ shown: 'sweep' }) },
+      { key: 'goals', label: 'Goals', onSelect: () => showSideTool('goals') },
+      { key: 'details', label: 'Run details', onSelect: () => showResultsTab('details') },
+    ]),
+    ...inGroup('Import and export', [
+      ...useImports(lab),
+      { key: 'export', label: 'Export', onSelect: () => openDialog({ shown: 'export' }) },
+    ]),
+    ...inGroup('Learn and teach', [
+      ...(workbenchOf(lab).isCourseLab
+        ? [{ key: 'about', label: 'About this lab', onSelect: () => showSideTool('about') }]
+        : []),
+      { key: 'notes', label: 'Notes', onSelect: () => showSideTool('notes') },
+      { key: 'present', label: 'Present', onSelect: present },
+      { key: 'course', label: 'Course', onSelect: () => location.assign(`#/course?item=${lab.id}`) },
+    ]),
   ]
 }
+
+const inGroup = (group: string, items: readonly MenuItem[]): readonly MenuItem[] =>
+  items.map((item) => ({ ...item, group }))
 
 function useHistoryItems(): readonly MenuItem[] {
   const past = useSession((state) => state.past.at(-1)?.change)

@@ -70,10 +70,6 @@ export const setWithout = (on: boolean): void =>
 /** Starts a comparison with identical settings and selects the second run for editing. */
 export const compareSettings = (): void => compareWith({})
 
-/** Compares with the run without the mechanism, or with other settings if the lab has no such run. */
-export const startComparison = (): void =>
-  useSession.getState().lab?.play?.without ? setWithout(true) : compareSettings()
-
 /** Starts a comparison with these setting overrides, replacing any current one. */
 export const compareWith = (overrides: ParamValues, editing: EditedRun = 'second'): void =>
   changeComparison({ kind: 'settings', overrides, editing }, 'comparing')

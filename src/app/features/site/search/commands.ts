@@ -5,7 +5,7 @@ import type { LabTools } from '../../../../contract/tools.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { togglePanels } from '../../../state/page/panels.ts'
 import { startOver } from '../../../state/routing/choose-preset.ts'
-import { startComparison, stopComparing } from '../../../state/run/compare.ts'
+import { compareSettings, stopComparing } from '../../../state/run/compare.ts'
 import { nextTransition, previousTransition } from '../../../state/run/playback.ts'
 import { redo, restartRun, restartWithSeed, triggerAction, undo } from '../../../state/run/run.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -38,7 +38,7 @@ export function listCommands(lab: AnyLab | undefined, tools?: LabTools): readonl
   return [
     useSession.getState().comparison.kind !== 'none'
       ? command('End comparison', 'compare', stopComparing)
-      : command('Compare two runs', 'side by side, without', startComparison),
+      : command('Compare two runs', 'side by side, other settings', compareSettings),
     command('Export', 'configuration, download, yaml, png, svg, mermaid, markdown, csv', () =>
       openDialog({ shown: 'export' }),
     ),
