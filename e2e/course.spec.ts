@@ -108,7 +108,7 @@ test('the home page and the course continue at the first unfinished lesson or ta
     localStorage.setItem(`setpoint.progress ${new URL('.', location.href).pathname}`, JSON.stringify({ labs }))
   })
   await page.goto('./')
-  await link(page, 'Continue the evening, 3 of 8').click()
+  await link(page, 'Continue the course, 3 of 8').click()
   await expect(page).toHaveURL(/#\/rate-limiting\?lesson=1$/)
   await page.goBack()
   await page.getByRole('link', { name: 'Course', exact: true }).first().click()

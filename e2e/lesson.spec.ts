@@ -74,7 +74,7 @@ async function pressWithKeyboard(page: Page, target: Locator): Promise<void> {
 test('a learner causes a failure and fixes it with the mouse, and the link keeps the attempt', async ({ page }) => {
   const errors = collectErrors(page)
   await page.goto('./')
-  await page.getByRole('link', { name: 'Start here' }).click()
+  await page.getByRole('link', { name: 'Start the course' }).click()
   await expect(page).toHaveURL(/#\/circuit-breaker\?lesson=1$/)
   await expect(page.locator('[data-object="breaker"]')).toHaveCount(0)
 

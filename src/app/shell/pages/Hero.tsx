@@ -3,6 +3,7 @@ import { formatTimestamp } from '../../../base/units.ts'
 import { labIds } from '../../../labs/catalog.ts'
 import type { ListedLab } from '../../features/site/catalog/lab-list.ts'
 import { EVENING_LABS, EVENING_LINK } from '../../state/page/evening.ts'
+import { playLink } from '../../state/page/lab-links.ts'
 import { resumeRun } from '../../state/routing/navigation.ts'
 import { useSession } from '../../state/session/session.ts'
 import { SYSTEM } from '../../state/session/system.ts'
@@ -12,13 +13,13 @@ import { lazyComponent } from '../../ui/lazy.tsx'
 
 const waiting = <p className="starting">Loading…</p>
 const Showcase = lazyComponent('This run', () => import('./Showcase.tsx'), { fallback: waiting })
-const CONTINUE = 'Continue the evening'
+const CONTINUE = 'Continue the course'
 const EveningLabel = lazyComponent('Your place', () => import('../../features/course/outline/EveningLabel.tsx'), {
   fallback: CONTINUE,
   frame: () => CONTINUE,
 })
 
-/** The top of the home page: what Setpoint is, the way into the course, and a system to break. */
+/** The top of the home page: what Setpoint is, the ways into the playground and the course, and a system to break. */
 export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
   // The previous page's lab stays in the session until the first lab has loaded.
   const lab = useSession(({ lab }) => (lab?.id === labIds[0] ? lab : undefined))
@@ -30,9 +31,15 @@ export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
           Break a running system, and watch circuit breakers, locks and autoscalers respond in live diagrams. Then write
           your own in TypeScript.
         </p>
-        <EveningButton />
+        <div className="hero-buttons">
+          <a className="button primary large" href={playLink(labIds[0] ?? '')}>
+            Open the playground <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
+          </a>
+          <EveningButton />
+        </div>
         <p className="hero-note">
-          Already know them? <a href="#/drill">Take an on-call drill</a>.
+          <span id="evening">The course teaches four mechanisms in a two-hour evening.</span> Already know them?{' '}
+          <a href="#/drill">Take an on-call drill</a>.
         </p>
         <LastRun listed={listed} />
       </div>
@@ -50,15 +57,9 @@ function EveningButton() {
   })
   const hasEntered = usePreferences((state) => state.eveningStop !== undefined)
   return (
-    <>
-      <a className="button primary large start-here" href={EVENING_LINK} aria-describedby="evening">
-        {hasBegun || hasEntered ? <EveningLabel /> : 'Start here'}{' '}
-        <ArrowRight size={16} strokeWidth={1.75} aria-hidden />
-      </a>
-      <p id="evening" className="hero-note">
-        A course for one evening: learn four mechanisms, draw each one, and break it. Allow two hours.
-      </p>
-    </>
+    <a className="button large" href={EVENING_LINK} aria-describedby="evening">
+      {hasBegun || hasEntered ? <EveningLabel /> : 'Start the course'}
+    </a>
   )
 }
 

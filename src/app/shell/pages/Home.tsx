@@ -1,6 +1,7 @@
-import { useMemo } from 'react'
+import { useEffect, useMemo } from 'react'
 import { type ListedLab, labGroups, listLabs } from '../../features/site/catalog/lab-list.ts'
 import { useAllLabs } from '../../features/site/catalog/use-all-labs.ts'
+import { LABS_LINK, showLabs } from '../../features/site/navigation/labs-link.ts'
 import { PageBar } from '../../features/site/navigation/PageBar.tsx'
 import { SymptomList } from '../../features/site/symptoms/SymptomList.tsx'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
@@ -15,6 +16,9 @@ const SearchBox = lazyComponent('The search', loadSearchBox, { fallback: <div cl
 export function Home() {
   const labs = useAllLabs()
   const listed = useMemo(() => listLabs(labs), [labs])
+  useEffect(() => {
+    if (location.hash === LABS_LINK) showLabs()
+  }, [])
   return (
     <div className="page home">
       <PageBar />
@@ -23,7 +27,9 @@ export function Home() {
         <div className="home-index">
           <section aria-labelledby="labs">
             <header>
-              <h2 id="labs">The labs</h2>
+              <h2 id="labs" tabIndex={-1}>
+                The labs
+              </h2>
               <search>
                 <SearchBox />
               </search>

@@ -31,7 +31,7 @@ function selectInvitation({ frame }: Session): string {
   if (frame.params['backend'] === 'down')
     return isClosed ? 'Watch the circuit breaker count the failures.' : 'Press the backend again to restore it.'
   return isClosed
-    ? 'Calls succeed again. The evening’s first lesson explains why.'
+    ? 'Calls succeed again. Open the playground to try more.'
     : 'Watch the breaker test the backend, and close.'
 }
 

@@ -7,5 +7,5 @@ export default function EveningLabel() {
   const progress = useProgress()
   const left = usePreferences((state) => state.eveningStop)
   const stop = findResumeStop(progress, left)
-  return stop < 0 ? 'Review your evening' : `Continue the evening, ${stop + 1} of ${listEvening(progress).length}`
+  return stop < 0 ? 'Review your evening' : `Continue the course, ${stop + 1} of ${listEvening(progress).length}`
 }

@@ -1,10 +1,10 @@
 import { usePage } from '../../../state/routing/navigation.ts'
 import { Brand } from './Brand.tsx'
 import { HelpButton } from './HelpButton.tsx'
+import { LABS_LINK, showLabs } from './labs-link.ts'
 import { ThemeButton } from './ThemeButton.tsx'
 
 const links = [
-  { href: '#/', label: 'Home', kind: 'home' },
   { href: '#/course', label: 'Course', kind: 'course' },
   { href: '#/system', label: 'Builder', kind: 'system' },
   { href: '#/glossary', label: 'Glossary', kind: 'glossary' },
@@ -19,6 +19,9 @@ export function PageBar({ children }: { readonly children?: React.ReactNode }) {
       <Brand />
       {children}
       <nav className="bar-links" aria-label="Pages">
+        <a href={LABS_LINK} onClick={(event) => showLabs() && event.preventDefault()}>
+          Labs
+        </a>
         {links.map((link) => (
           <a key={link.kind} href={link.href} aria-current={link.kind === kind ? 'page' : undefined}>
             {link.label}
