@@ -2,6 +2,7 @@ import type { Millis } from '../base/units.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Experiment } from './experiment.ts'
 import type { Params, Values } from './param.ts'
+import type { TimelineRows } from './timeline.ts'
 import type { Without } from './without.ts'
 
 /** The key of the preset that Play opens. It starts healthy, schedules no fault and never pauses by itself. */
@@ -53,8 +54,7 @@ interface MechanismOff<P extends Params> {
 export interface Playground<P extends Params, World> {
   /** At most two further buttons, each with the act that reverts it. */
   readonly buttons?: readonly (readonly [act: string, back?: string])[]
-  /** Chart keys in order of importance, starting with the lab's own quantity. The first two visible ones are shown. */
-  readonly charts: readonly string[]
+  readonly timeline: TimelineRows<P>
   /** The probes of metrics in order of importance. The first two visible ones are shown. */
   readonly metrics: readonly string[]
   /** Required if the lab has requests or messages. */

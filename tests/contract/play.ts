@@ -121,8 +121,6 @@ export const quickPlayRules: readonly ContractRule[] = [
           if (lab.params[dial].shownWhen?.({ ...values, ...set }) === false) yield `${dial} is hidden with ${name}`
           if (listMainSettings(lab, { ...values, ...set }).includes(dial)) yield `${dial} appears twice with ${name}`
         }
-      for (const key of lab.play.charts)
-        if (!lab.charts.some((chart) => chart.key === key)) yield `no chart is called ${key}`
       for (const key of lab.play.metrics)
         if (!lab.metrics.some(({ probe }) => probe === key)) yield `no metric reads ${key}`
     },

@@ -6,7 +6,9 @@ import type { Params, ParamValues } from '../param.ts'
 const FIRST_COUNT = 2
 
 export function listFirstCharts(lab: AnyLab, values: ParamValues): readonly Chart[] {
-  const ranked = lab.play?.charts.flatMap((name) => lab.charts.filter(({ key }) => key === name)) ?? []
+  const { signal = [], response = [], result = [] } = lab.play?.timeline ?? {}
+  const keys = [...signal, ...response, ...result].map((row) => (typeof row === 'string' ? row : row.key))
+  const ranked = keys.flatMap((name) => lab.charts.filter(({ key }) => key === name))
   return firstVisible([...ranked, ...lab.charts], values)
 }
 

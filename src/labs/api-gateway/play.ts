@@ -7,7 +7,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, GatewayWorld> = {
   buttons: [['noisy', 'calm']],
-  charts: ['answers', 'usable'],
+  timeline: { signal: ['answers'], response: [], result: ['usable'] },
   metrics: ['answered', 'hurt'],
   sendOne: { act: 'sendOne', noun: 'request', stops: listTrackedStops },
   off({ addressRate, globalRate, guard, userRate }) {

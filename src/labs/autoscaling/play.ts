@@ -7,7 +7,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, ScalingWorld> = {
   buttons: [['surge']],
-  charts: ['instances', 'requests'],
+  timeline: { signal: ['instances'], response: [], result: ['requests'] },
   metrics: ['slowShare', 'instanceHours'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off(values) {

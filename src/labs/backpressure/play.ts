@@ -6,7 +6,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, PressureWorld> = {
   buttons: [['burst']],
-  charts: ['depth', 'depthByLaw', 'limit', 'items'],
+  timeline: { signal: ['depth', 'depthByLaw', 'limit'], response: [], result: ['items'] },
   metrics: ['p99', 'lost'],
   off: ({ overflow, reaction }) =>
     reaction === 'ignore' && overflow !== 'block' && overflow !== 'codel'

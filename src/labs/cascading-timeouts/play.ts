@@ -6,7 +6,7 @@ import type { params } from './params/index.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, ChainWorld> = {
-  charts: ['line', 'users'],
+  timeline: { signal: ['line'], response: [], result: ['users'] },
   metrics: ['answered', 'wasted'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off(values) {

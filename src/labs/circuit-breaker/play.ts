@@ -5,7 +5,7 @@ import type { params } from './params/index.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, BreakerWorld> = {
-  charts: ['outcomes', 'failures', 'rates'],
+  timeline: { signal: ['outcomes', 'failures'], response: [], result: ['rates'] },
   metrics: ['answered', 'failed'],
   sendOne: { act: 'sendOne', noun: 'call', stops: ({ tracking }) => tracking.stops },
   off: (_, state) =>

@@ -6,7 +6,7 @@ import { hasCanaryAnalysis, type params } from './params/index.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, ReleaseWorld> = {
-  charts: ['share', 'answers'],
+  timeline: { signal: ['share'], response: [], result: ['answers'] },
   metrics: ['hurt', 'good'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off(values) {

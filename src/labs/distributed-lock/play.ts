@@ -11,7 +11,7 @@ const ENDLESS_TTL: Millis = 600_000
 
 export const play: Playground<typeof params, LockWorld> = {
   buttons: [['crash']],
-  charts: ['locks', 'writes'],
+  timeline: { signal: ['locks'], response: [], result: ['writes'] },
   metrics: ['rejected', 'conflictsSoFar'],
   off(values) {
     if (values.service !== 'election' && values.ttl >= ENDLESS_TTL)

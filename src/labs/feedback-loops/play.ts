@@ -5,7 +5,7 @@ import { isThrottled, type params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, FeedbackWorld> = {
-  charts: ['calls', 'users'],
+  timeline: { signal: ['calls'], response: [], result: ['users'] },
   metrics: ['late', 'repeated'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off({ late, tries, waiting }) {

@@ -6,7 +6,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, GossipWorld> = {
   buttons: [['partition', 'heal']],
-  charts: ['informed', 'tellings'],
+  timeline: { signal: ['informed'], response: [], result: ['tellings'] },
   metrics: ['informed', 'timeToAll'],
   off: ({ rumors, watch }) =>
     !rumors && watch === 'off'

@@ -6,7 +6,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, HealthWorld> = {
   buttons: [['dbDown', 'heal']],
-  charts: ['rotation', 'requests'],
+  timeline: { signal: ['rotation'], response: [], result: ['requests'] },
   metrics: ['failed', 'restarts'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off({ liveReads, readyReads, rotationBy }) {

@@ -5,7 +5,7 @@ import type { params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, BudgetWorld> = {
-  charts: ['limits', 'leasedLoad', 'staticLoad', 'centralLoad', 'served'],
+  timeline: { signal: ['limits', 'leasedLoad', 'staticLoad', 'centralLoad'], response: [], result: ['served'] },
   metrics: ['missed', 'messages'],
   sendOne: { act: 'sendOne', noun: 'message', stops: ({ stops }) => stops },
   off: ({ way }) =>

@@ -5,7 +5,7 @@ import type { params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, LoopWorld> = {
-  charts: ['instances', 'picture', 'requests'],
+  timeline: { signal: ['instances', 'picture'], response: [], result: ['requests'] },
   metrics: ['good', 'waste'],
   off: ({ rule }) =>
     rule === 'hand'

@@ -6,7 +6,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, FleetWorld> = {
   buttons: [['away']],
-  charts: ['wrong', 'messages'],
+  timeline: { signal: ['wrong'], response: [], result: ['messages'] },
   metrics: ['wrong', 'messageRate'],
   off: ({ resyncEvery, way }) =>
     way === 'watch' && resyncEvery === 0

@@ -7,7 +7,11 @@ import { isUnlimited } from './view/traffic.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, LimiterWorld> = {
-  charts: ['count', 'meter', 'ahead', 'reasons', 'tokens', 'window', 'queue', 'outcomes', 'users'],
+  timeline: {
+    signal: ['count', 'meter', 'ahead', 'reasons', 'tokens', 'window', 'queue', 'outcomes'],
+    response: [],
+    result: ['users'],
+  },
   metrics: ['admitted', 'refused'],
   sendOne: { act: 'sendOne', noun: 'call', stops: ({ tracking }) => tracking.stops },
   off: (values) =>

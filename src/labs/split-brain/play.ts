@@ -7,7 +7,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, ClusterWorld> = {
   buttons: [['crash', 'restart']],
-  charts: ['leaders', 'decisions'],
+  timeline: { signal: ['leaders'], response: [], result: ['decisions'] },
   metrics: ['decided', 'lost'],
   off(values) {
     if (hasSafeQuorums(values)) return undefined

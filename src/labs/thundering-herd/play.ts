@@ -5,7 +5,7 @@ import { type params, resolveCacheSettings } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, HerdWorld> = {
-  charts: ['running', 'reads'],
+  timeline: { signal: ['running'], response: [], result: ['reads'] },
   metrics: ['queries', 'slow'],
   sendOne: { act: 'sendOne', noun: 'read', stops: ({ tracking }) => tracking.stops },
   off: (values) =>

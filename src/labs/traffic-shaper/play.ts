@@ -5,7 +5,7 @@ import type { params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, ShaperWorld> = {
-  charts: ['rates', 'waits'],
+  timeline: { signal: ['rates'], response: [], result: ['waits'] },
   metrics: ['callP99', 'dropped'],
   off: (values) =>
     values.scheduler === 'fifo' && values.calls > 0

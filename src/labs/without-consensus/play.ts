@@ -5,7 +5,7 @@ import type { params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, ShopWorld> = {
-  charts: ['sold', 'counted', 'things', 'stale', 'beliefs'],
+  timeline: { signal: ['sold', 'counted', 'things', 'stale'], response: [], result: ['beliefs'] },
   metrics: ['bad', 'refused'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracked }) => tracked.stops },
   experiment,

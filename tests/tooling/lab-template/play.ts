@@ -1,4 +1,5 @@
 import type { Playground } from '../../../src/contract/play.ts'
+import { stateRow } from '../../../src/contract/timeline.ts'
 import { experiment } from './experiment.ts'
 import type { BulkheadWorld } from './model/world.ts'
 import type { params } from './params.ts'
@@ -6,7 +7,7 @@ import { without } from './without.ts'
 
 /** What Play shows first. Add `sendOne` to follow a single request through the picture. */
 export const play: Playground<typeof params, BulkheadWorld> = {
-  charts: ['concurrency', 'requests'],
+  timeline: { signal: ['concurrency'], response: [stateRow('Limiter')], result: ['requests'] },
   metrics: ['succeeded', 'rejected'],
   experiment,
   without,

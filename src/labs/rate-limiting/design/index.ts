@@ -209,7 +209,7 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
     },
   },
   changes: {
-    play: { ...play, charts: [tokensChart.key, 'outcomes', 'users'] },
+    play: { ...play, timeline: { signal: [tokensChart.key], response: [], result: ['outcomes', 'users'] } },
     charts: [
       tokensChart,
       ...charts.filter(({ key }) => !hidden.includes(key) && !builtInCharts.includes(key)),
