@@ -39,6 +39,10 @@ export interface Act<P extends Params, Event> extends Scoped {
   readonly args?: Readonly<Record<string, Argument>>
   /** The act that reverts this one after a scheduled duration. It receives the arguments that both declare. */
   readonly endedBy?: string
+  /** Of the faults that name this act as their end, a press ends only the latest. */
+  readonly endsOne?: true
+  /** Whether a press with these arguments ends the fault with this key. By default, their shared arguments must agree. */
+  readonly ends?: (args: Readonly<Record<string, number>>, fault: string) => boolean
   /** Overrides the default arguments so that the button and shortcut target the selected node or key. */
   targetArgs?(params: Values<P>): Readonly<Record<string, number>>
   /** Parameter values that the act applies. */

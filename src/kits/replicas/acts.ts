@@ -68,6 +68,7 @@ export const replicaActs: Readonly<Record<ReplicaActName, ReplicaAct>> = {
     icon: 'rotate-ccw',
     key: 'u',
     flag: 'restart',
+    endsOne: true,
     args: nodeArgument('Which node restarts.', 'the last to stop'),
     event: ({ node: requested = -1 }) => ({ type: 'restart', node: requested }),
   }),

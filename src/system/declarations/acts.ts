@@ -44,6 +44,8 @@ const affectedReplicas = {
 } as const
 
 const faultNames = ['All faults', 'Slowdown', 'Errors', 'Crash', 'Bad release']
+/** The acts that each of those ends, after the first. */
+const faultActs = [['slow', 'stuck'], ['errors'], ['crash'], ['badRelease']]
 
 /** The faults of a service, or of one of its named operations. */
 function serviceActs(node: OperationNode, replicaActs: Acts): Acts {
@@ -75,6 +77,7 @@ function serviceActs(node: OperationNode, replicaActs: Acts): Acts {
       key: '',
       flag: `${title} fault ends`,
       args: { fault: oneOf(0, 'Fault', 'The fault to end.', isNamed ? faultNames.slice(0, 3) : faultNames) },
+      ends: ({ fault }, key) => faultActs[fault! - 1]?.some((name) => key === `${node.key}.${name}`) ?? true,
       event: ({ fault }) => ({ type: 'recover', ...target, fault: recoverable[fault!]! }),
     }),
   }

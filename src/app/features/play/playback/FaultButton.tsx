@@ -3,6 +3,7 @@ import { qualifiedLabel } from '../../../../contract/display/text.ts'
 import type { Act, AnyLab } from '../../../../contract/lab.ts'
 import type { Params, ParamValues } from '../../../../contract/param.ts'
 import type { Preset } from '../../../../contract/preset.ts'
+import { type Episode, isInForce, listEpisodes } from '../../../../scenario/episodes.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { nextTransition } from '../../../state/run/playback.ts'
@@ -36,16 +37,15 @@ function currentFaultAction(
   selection: string | undefined,
 ): string | undefined {
   const [inject, revert] = fault.map((name) => name && forSelection(lab, name, selection))
-  const sets = Object.entries(inject === undefined ? {} : ((lab.acts[inject]?.sets ?? {}) as ParamValues))
-  // A fault that sets no parameter, such as a partition, is active from its injection until it is reverted.
-  const last = frame?.scenario.acts.findLast(
-    (action) => action.at <= frame.position.time && (action.do === inject || action.do === revert),
-  )
-  const isActive =
-    sets.length > 0
-      ? sets.every(([name, value]) => frame?.params[name] === (last?.set?.[name] ?? value))
-      : last?.do === inject
-  return isActive && revert !== undefined ? revert : inject
+  if (!frame || inject === undefined || revert === undefined) return inject
+  const { params, position, scenario } = frame
+  const isInjected = (episode: Episode): boolean =>
+    episode.kind === 'button' && episode.control === inject && isInForce(episode, position.time)
+  // A scenario can start with the fault's settings, and a slider can reach them.
+  const sets = Object.entries((lab.acts[inject]?.sets ?? {}) as ParamValues)
+  const isSet = sets.length > 0 && sets.every(([name, value]) => params[name] === value)
+  const wasPressed = scenario.acts.some((act) => act.do === inject)
+  return isSet || (wasPressed && listEpisodes(lab, scenario).some(isInjected)) ? revert : inject
 }
 
 /** Returns the action of the main fault button. */
