@@ -35,6 +35,15 @@ export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
   readonly repeatAfter?: Millis
 }
 
+/** A few words on the timeline that mark where a part of the conclusion happened. */
+export interface ConclusionNote {
+  readonly text: string
+  readonly row: 'signal' | 'response' | 'result'
+  readonly start: Millis
+  /** Absent for an instant. */
+  readonly end?: Millis
+}
+
 /** Two to four steps that answer a lab's question. Play's hint and `tests/conclusions/` both follow them. */
 export interface Experiment<P extends Params = Params> {
   readonly steps: readonly ExperimentStep<P>[]
@@ -57,4 +66,7 @@ export interface ExperimentProgress {
   /** Set if the step's condition has come true since the last sample, which a pause on a transition can show. */
   readonly isEnding?: true
   readonly conclusion?: string
+  /** The part of the run that the conclusion is about. */
+  readonly period?: { readonly start: Millis; readonly end: Millis }
+  readonly notes?: readonly ConclusionNote[]
 }

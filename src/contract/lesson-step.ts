@@ -125,6 +125,8 @@ export interface StepControl<P extends Params = Params> {
   readonly min?: number
   readonly max?: number
   readonly step?: number
+  /** Further stops of the slider. The solution of the step's turn is always one. */
+  readonly stops?: readonly number[]
   readonly options?: readonly string[]
 }
 

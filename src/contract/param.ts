@@ -37,6 +37,8 @@ export interface NumberParam extends Common, Ranged {
   readonly default: number
   /** Uses a logarithmic slider. A minimum of 0 becomes a separate leftmost position. */
   readonly scale?: 'log'
+  /** Values at which the slider stops besides the round ones. */
+  readonly stops?: readonly number[]
   /** The unit of a rate whose label names it, such as “Crashes per hour”. Typed rates are converted to it. */
   readonly rateUnit?: '/min' | '/h'
   /** Words for the values that switch a limit off, such as `{ 0: 'None' }`. They are displayed and can be typed. */

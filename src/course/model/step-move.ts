@@ -20,13 +20,21 @@ import { isSameValue } from '../../scenario/spec-positions.ts'
 import { buildScenario } from './recipe.ts'
 
 /** Returns the parameters that a step offers. */
-export const listStepControls = ({ controls = [] }: Pick<LessonStep, 'controls'>): readonly StepControl[] =>
-  controls.map((control) => (typeof control === 'string' ? { param: control } : control))
+export function listStepControls({
+  controls = [],
+  turn,
+}: Pick<LessonStep, 'controls' | 'turn'>): readonly StepControl[] {
+  return controls.map((declared) => {
+    const control: StepControl = typeof declared === 'string' ? { param: declared } : declared
+    const solution = turn?.solution.set?.[control.param]
+    return typeof solution === 'number' ? { ...control, stops: [...(control.stops ?? []), solution] } : control
+  })
+}
 
 /** Returns a parameter with the slider range or the options that a step offers. */
-export function narrowParam(param: Param, { min, max, step, options }: StepControl): Param {
+export function narrowParam(param: Param, { min, max, step, stops, options }: StepControl): Param {
   if (param.kind === 'number')
-    return { ...param, min: min ?? param.min, max: max ?? param.max, step: step ?? param.step }
+    return { ...param, min: min ?? param.min, max: max ?? param.max, step: step ?? param.step, ...(stops && { stops }) }
   if (param.kind !== 'choice' || !options) return param
   const { as: _, ...rest } = param
   return {

@@ -20,6 +20,7 @@ export function Grip({ label, param, place, style, vertical = false }: GripProps
   const track = useRef<HTMLSpanElement>(null)
   /** Maps the pointer to a value with the geometry at the start of a drag, because each new value redraws the picture. */
   const drag = useRef<(event: PointerEvent) => number>(undefined)
+  const isTrackPressed = useRef(false)
   const registerHandle = setting?.registerHandle
   useLayoutEffect(() => registerHandle?.(param), [registerHandle, param])
   if (!setting) return null
@@ -39,9 +40,11 @@ export function Grip({ label, param, place, style, vertical = false }: GripProps
     drag.current = (to) => findNearestStop(stops, place, at + travel(to))
   }
   // Only a gauge's track takes the pointer. Another track would cover the objects below it.
+  // The handle jumps on release, which a finger that scrolls the page never reports.
   const jump = ({ clientX, currentTarget, target }: PointerEvent): void => {
     const { left, width } = currentTarget.getBoundingClientRect()
-    if (target === currentTarget) change(findNearestStop(stops, place, (clientX - left) / width))
+    if (target === currentTarget && isTrackPressed.current)
+      change(findNearestStop(stops, place, (clientX - left) / width))
   }
   const step = (event: KeyboardEvent): void => {
     const next = findStopAfterKey(stops, value, event.key, !vertical && place(max) < place(min))
@@ -52,7 +55,19 @@ export function Grip({ label, param, place, style, vertical = false }: GripProps
     change(next)
   }
   return (
-    <span ref={track} className="grip-track" data-picture="out" style={style} onPointerDown={jump}>
+    <span
+      ref={track}
+      className="grip-track"
+      data-picture="out"
+      style={style}
+      onPointerDown={() => {
+        isTrackPressed.current = true
+      }}
+      onPointerLeave={() => {
+        isTrackPressed.current = false
+      }}
+      onPointerUp={jump}
+    >
       <span
         className="grip"
         role="slider"

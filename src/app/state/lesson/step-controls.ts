@@ -31,11 +31,12 @@ function registerHandle(param: string): () => void {
 }
 
 /** Offers a step's settings and faults on its picture. */
-export function createStepControls(lab: AnyLab, { step, move, scenario }: ActiveStep): PictureControls {
+export function createStepControls(lab: AnyLab, { step, move, scenario, initial }: ActiveStep): PictureControls {
   const offered = listStepControls(step)
   const settings = createPictureControls(lab, {
     settings: offered,
     values: scenario.params,
+    initial,
     onSet: (name, value) => changeStepSetting(move, name, value),
   })
   return {

@@ -12,20 +12,22 @@ import {
 import { narrowParam } from '../../../course/model/step-move.ts'
 import type { PictureControls, PictureNumber } from '../../../view/touch/controls.ts'
 
-/** A slider can have thousands of stops. The longest text is among the highest ones. */
-const MEASURED_STOPS = 100
-
 interface Offer {
   /** The settings that may be changed. Defaults to all. */
   readonly settings?: readonly StepControl[]
   readonly values: ParamValues
+  /** The values with which the run opened, to which a handle can return. */
+  readonly initial?: ParamValues
   readonly onSet: (name: string, value: ParamValue) => void
   /** Without it, the lab's acts are not offered. */
   readonly onAct?: (name: string, args?: Readonly<Record<string, number>>) => void
 }
 
 /** Connects a picture's objects to the same changes as the sliders and buttons beside it. */
-export function createPictureControls(lab: AnyLab, { settings, values, onSet, onAct }: Offer): PictureControls {
+export function createPictureControls(
+  lab: AnyLab,
+  { settings, values, initial = values, onSet, onAct }: Offer,
+): PictureControls {
   const findParam = (name: string): Param | undefined => {
     const param = (lab.params as Params)[name]
     const control = settings ? settings.find((each) => each.param === name) : { param: name }
@@ -35,9 +37,10 @@ export function createPictureControls(lab: AnyLab, { settings, values, onSet, on
     const param = findParam(name)
     if (param?.kind !== 'number') return undefined
     const value = Number(values[name])
-    const stops = sliderStops(withDependentBounds(param, values), [value])
-    const count = Math.min(stops.last + 1, MEASURED_STOPS)
-    const texts = Array.from({ length: count }, (_, i) => formatParamValue(param, stops.valueAt(stops.last - i)))
+    const stops = sliderStops(withDependentBounds(param, values), [value, Number(initial[name])])
+    const texts = Array.from({ length: stops.last + 1 }, (_, i) =>
+      formatParamValue(param, stops.valueAt(stops.last - i)),
+    )
     const longestText = texts.reduce((longest, text) => (text.length > longest.length ? text : longest))
     return {
       label: param.label,

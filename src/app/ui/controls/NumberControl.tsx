@@ -2,6 +2,7 @@ import { RotateCcw } from 'lucide-react'
 import { useId, useMemo, useState } from 'react'
 import { sliderStops } from '../../../contract/display/slider-stops.ts'
 import type { NumberParam } from '../../../contract/param.ts'
+import { useRangeInput } from '../../../view/touch/use-range-input.ts'
 import { displayUnit, formatFieldUnit, formatFieldValue, parseFieldInput } from './field-text.ts'
 
 export interface NumberControlProps {
@@ -19,15 +20,24 @@ export interface NumberControlProps {
 /** A number field for any valid value, and a slider that extends to hold it. */
 export function NumberControl({ param, limits, value, original, hasSlider = true, onChange }: NumberControlProps) {
   const id = useId()
-  // The value at the start of a drag. It keeps an extended slider from shrinking under the pointer.
+  // The value at the start of a drag stays a stop, so the track does not change under the pointer.
   const [held, setHeld] = useState<number>()
-  const lowest = Math.min(value, original, held ?? value, limits.min)
-  const highest = Math.max(value, original, held ?? value, limits.max)
-  const stops = useMemo(() => sliderStops(limits, [lowest, highest]), [limits, lowest, highest])
+  const start = held ?? value
+  const lowest = Math.min(value, start, original, limits.min)
+  const highest = Math.max(value, start, original, limits.max)
+  const stops = useMemo(
+    () => sliderStops(limits, [original, start, lowest, highest]),
+    [limits, original, start, lowest, highest],
+  )
   const index = stops.indexOf(value)
   const changed = value !== original
   const [message, setMessage] = useState<string>()
-  const at = (point: number): React.CSSProperties => ({ '--at': point / stops.last }) as React.CSSProperties
+  const handlers = useRangeInput((stop) => {
+    setMessage(undefined)
+    setHeld(start)
+    onChange(stops.valueAt(stop))
+  })
+  const at = (point: number): React.CSSProperties => ({ '--at': point / (stops.last || 1) }) as React.CSSProperties
   return (
     <div className="control" data-changed={changed || undefined} data-hint={param.help}>
       <label className="control-label" htmlFor={hasSlider ? id : `${id}-field`}>
@@ -56,11 +66,7 @@ export function NumberControl({ param, limits, value, original, hasSlider = true
             aria-valuetext={`${formatFieldValue(param, value)} ${formatFieldUnit(param, value)}`.trim()}
             aria-describedby={`${id}-help`}
             onBlur={() => setHeld(undefined)}
-            onChange={(event) => {
-              setMessage(undefined)
-              setHeld(held ?? value)
-              onChange(stops.valueAt(Number(event.target.value)))
-            }}
+            {...handlers}
           />
         </span>
       )}

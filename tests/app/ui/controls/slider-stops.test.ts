@@ -2,6 +2,7 @@ import { array, assert, integer, property } from 'fast-check'
 import { expect, test } from 'vitest'
 import { sliderStops } from '../../../../src/contract/display/slider-stops.ts'
 import { type NumberParam, roundToGrid, validValue } from '../../../../src/contract/param.ts'
+import { loadLabs } from '../../../../src/labs/catalog.ts'
 
 const rate: NumberParam = {
   kind: 'number',
@@ -55,7 +56,7 @@ test.each([
 test('logarithmic stops have roughly equal ratios', () => {
   const stops = sliderStops(nodes)
   const middle = stops.valueAt(Math.round(stops.last / 2))
-  expect(middle).toBeGreaterThan(200)
+  expect(middle).toBeGreaterThanOrEqual(200)
   expect(middle).toBeLessThan(400)
 })
 
@@ -67,4 +68,31 @@ test.each([0.002, 123_456])('the slider extends to hold %d, with valid ascending
   expect([values[0], values.at(-1)]).toEqual([Math.min(1, value), Math.max(100, value)])
   expect(values).toEqual([...new Set(values)].sort((a, b) => a - b))
   expect(values.map((stop) => validValue(param, stop))).toEqual(values)
+})
+
+function listStops(param: NumberParam, values?: readonly number[]) {
+  const stops = sliderStops(param, values)
+  return Array.from({ length: stops.last + 1 }, (_, index) => stops.valueAt(index))
+}
+
+test('a logarithmic slider has a dozen round stops per decade, whatever its step', () => {
+  const stops = listStops({ ...rate, min: 1 / 60, max: 1000, step: 1 / 60, scale: 'log' })
+  expect(stops.filter((stop) => stop >= 10 && stop < 100)).toEqual([10, 12, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90])
+  expect(stops.slice(0, 3)).toEqual([1 / 60, 0.05, 0.1])
+})
+
+test('an even slider has no more stops than a pointer can reach, and keeps its opening value', () => {
+  expect(listStops({ ...rate, max: 3000, step: 10 }, [480]).slice(8, 13)).toEqual([400, 450, 480, 500, 550])
+})
+
+test.each(await loadLabs())('the sliders of $id keep their ends, and stop where the hint asks', (lab) => {
+  for (const param of Object.values<NumberParam>(lab.params).filter(({ kind }) => kind === 'number')) {
+    const stops = listStops(param)
+    const between = stops.slice(1, -1)
+    expect([stops[0], stops.at(-1)]).toEqual([param.min, param.max])
+    expect(between.map((stop) => validValue(param, stop))).toEqual(between)
+    expect(stops.length, param.label).toBeGreaterThanOrEqual(Math.min(9, (param.max - param.min) / param.step))
+  }
+  for (const step of lab.play!.experiment!.steps)
+    if ('set' in step && typeof step.to === 'number') expect(listStops(lab.params[step.set])).toContain(step.to)
 })

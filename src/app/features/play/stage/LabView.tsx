@@ -14,6 +14,7 @@ import { explainTransitionAt, followNode } from '../../../state/run/inspection.t
 import { seek } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
 import { DisplayedRunContext, useDisplayedParams, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { getPresetParams } from '../../../state/session/scenario-edits.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { getViewEdits, setViewEdits, useViewEdits } from '../../../state/session/view-edits.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
@@ -66,9 +67,16 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const readOnly = useContext(ReadOnlyContext)
   const onSet = run === useSecondRun ? setSecondRunParam : dragParam
   const values = useDisplayedParams()
+  const preset = useSession((state) => state.preset)
+  const initial = useMemo(() => getPresetParams(lab, preset), [lab, preset])
   const live = useMemo(
-    () => values && { ...createPictureControls(lab, { values, onSet, onAct }), hasSliders: !readOnly, rewind: seek },
-    [lab, values, onSet, readOnly],
+    () =>
+      values && {
+        ...createPictureControls(lab, { values, initial, onSet, onAct }),
+        hasSliders: !readOnly,
+        rewind: seek,
+      },
+    [lab, values, initial, onSet, readOnly],
   )
   const edits = useViewEdits((all) => getViewEdits(lab.id, view, all))
   const Component = components[`${lab.id}/${view}`] ?? components[lab.id]
