@@ -1,9 +1,12 @@
 import type { Millis } from '../base/units.ts'
 import { labOf, SPEC } from '../contract/derive.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { WorkSource } from '../contract/system/fault-response.ts'
 import { readAccruedHarm, readPendingHarm } from '../contract/system/harm.ts'
 import { requireSystem } from '../contract/system/lab.ts'
-import { readProbe, startRun } from '../experiment/condition.ts'
+import { type AnyRun, readProbe, startRun } from '../experiment/condition.ts'
 import type { Resumable } from '../experiment/resumable.ts'
+import type { Budget } from '../sim/budget.ts'
 import type { Replay, Variant } from '../system/analysis/judge/causes.ts'
 import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
@@ -19,39 +22,65 @@ export interface Window {
   readonly to: Millis
 }
 
+/** The most events for the replay of a run that had `events` events. */
+export const limitReplay = (events: number): number => MAX_GROWTH.factor * events + MAX_GROWTH.events
+
+/** The run of one variant, which stops after `maxEvents` events. */
+export class VariantRun {
+  readonly lab: AnyLab
+  readonly run: AnyRun
+  readonly #workloads: readonly WorkSource[]
+  readonly #maxEvents: number
+
+  constructor({ lab, shared: { scenario } }: RunRequest, { acts, set }: Variant, maxEvents: number) {
+    // A variant with another text brings all of its parameters.
+    const params = SPEC in set ? set : { ...scenario.params, ...set }
+    this.lab = labOf(lab, params)
+    this.run = startRun(this.lab, { ...scenario, acts, params })
+    this.#workloads = requireSystem(lab).faultResponse(scenario.params).workloads
+    this.#maxEvents = maxEvents
+  }
+
+  /** Returns false if a limit stopped the run before `time`. */
+  *reach(time: Millis, budget: Budget): Resumable<boolean> {
+    for (;;) {
+      const ended = this.run.advance({ time, event: this.#maxEvents }, budget)
+      if (ended !== 'behind') return ended === 'arrived' && this.run.number < this.#maxEvents
+      if (yield) return false
+    }
+  }
+
+  get accruedHarm(): number {
+    return readAccruedHarm(this.#workloads, (probe) => readProbe(this.lab, this.run, probe))
+  }
+
+  /** Includes the harm that is still under way. */
+  get totalHarm(): number {
+    return this.accruedHarm + readPendingHarm((probe) => readProbe(this.lab, this.run, probe))
+  }
+}
+
 /** Replays variants of a run that had `events` events. One replay serves all windows, which are in time order. */
 export function createReplays(
-  { lab: original, shared: { scenario } }: RunRequest,
+  request: RunRequest,
   execution: Execution,
   windows: readonly Window[],
   events: number,
   maxEvents = MAX_EVENTS,
 ): (window: number) => Replay {
-  const { workloads } = requireSystem(original).faultResponse(scenario.params)
   const known = new Map<string, readonly number[]>()
   let left = maxEvents
 
-  function* measure({ acts, set }: Variant): Resumable<readonly number[]> {
-    // A variant with another text brings all of its parameters.
-    const params = SPEC in set ? set : { ...scenario.params, ...set }
-    const lab = labOf(original, params)
-    const run = startRun(lab, { ...scenario, acts, params })
-    const read = (probe: string): number => readProbe(lab, run, probe)
-    const limit = Math.min(left, MAX_GROWTH.factor * events + MAX_GROWTH.events)
-    function* reach(time: Millis): Resumable<boolean> {
-      for (;;) {
-        const ended = run.advance({ time, event: limit }, execution.budget)
-        if (ended !== 'behind') return ended === 'arrived' && run.number < limit
-        if (yield) return false
-      }
-    }
+  function* measure(variant: Variant): Resumable<readonly number[]> {
+    const replay = new VariantRun(request, variant, Math.min(left, limitReplay(events)))
     const harms: number[] = []
     for (const { from, to } of windows) {
-      const before = (yield* reach(from)) ? readAccruedHarm(workloads, read) : NaN
-      if (Number.isNaN(before) || !(yield* reach(to))) break
-      harms.push(readAccruedHarm(workloads, read) - before + readPendingHarm(read))
+      if (!(yield* replay.reach(from, execution.budget))) break
+      const before = replay.accruedHarm
+      if (!(yield* replay.reach(to, execution.budget))) break
+      harms.push(replay.totalHarm - before)
     }
-    left -= run.number
+    left -= replay.run.number
     return harms
   }
 

@@ -36,12 +36,14 @@ export interface ConfirmedCause {
   readonly removed: number
 }
 
-/** A setting, or a missing mechanism, without which the trigger does at most half of its harm. */
+/** A setting, or a missing mechanism, without which the trigger does at most half of its harm over the whole incident. */
 export interface ConfirmedWeakness extends Pick<ConfirmedCause, 'settings' | 'removed'> {
   /** What the run recorded: "the pool of 5 connections from api to db ran out". */
   readonly text: string
   /** Completes "a replay with …": "a pool of 50". */
   readonly replay: string
+  /** The replay's values, as the system format writes them. Null removes a setting. They are no advice. */
+  readonly set: Readonly<Record<string, unknown>>
 }
 
 /** A time during which a system was degraded or failing. */

@@ -16,14 +16,15 @@ import {
 } from '../system/analysis/judge/causes.ts'
 import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
+import { createWholeReplay, type Incident, listIncidents } from './story-incidents.ts'
 import { createReplays, type Window } from './story-replays.ts'
 import type { ConfirmedWeakness } from './story-types.ts'
 
-/** These replays come on top of those for the causes, and have at most this many events. */
+/** The replays that screen the suspects have at most this many events. Those that pass are replayed whole. */
 const MAX_EVENTS = 5_000_000
 const MAX_PERIODS = 4
 const MAX_WEAKNESSES = 3
-/** A replay goes on for half of a period's length, and at least this long, so that postponed harm still counts. */
+/** A replay goes on for half of an incident's length, and at least this long, so that postponed harm still counts. */
 const MIN_AFTERMATH: Millis = 30_000
 
 /** An unhealthy period. */
@@ -32,14 +33,17 @@ interface Trouble extends Window, PeriodRecord {
   readonly hasEnded: boolean
 }
 
-/** Of a period that never ends, a replay covers about this many events, and at least this time. */
-const LASTING = { events: 150_000, time: 180_000 }
+/** Of an incident that never ends, a replay covers about this many events, and at least this time. */
+const LASTING = { screening: 150_000, whole: 2_000_000, time: 180_000 }
 
-function toWindow({ from, hasEnded, to }: Trouble, next: Trouble | undefined, events: number): Window {
-  if (!hasEnded) return { from, to: Math.min(to, from + Math.max(LASTING.time, (to * LASTING.events) / events)) }
-  const aftermath = Math.max(MIN_AFTERMATH, (to - from) / 2)
-  return { from, to: Math.min(to + aftermath, next?.from ?? Infinity) }
+/** Returns the end of an incident's replays. Of a lasting period, they cover `share` of the run's length. */
+function findEnd({ from, hasEnded, next, to }: Incident, last: Trouble, share: number): Millis {
+  if (!hasEnded) return Math.min(to, last.from + Math.max(LASTING.time, to * share))
+  return Math.min(next, to + Math.max(MIN_AFTERMATH, (to - from) / 2))
 }
+
+const mergeSettings = (suspects: readonly SuspectedWeakness[]): SuspectedWeakness['set'] =>
+  Object.assign({}, ...suspects.map(({ set }) => set))
 
 /** Returns the run without some suspects, unless the system would be invalid or an act changes the same settings. */
 function toVariant(
@@ -48,7 +52,7 @@ function toVariant(
   suspects: readonly SuspectedWeakness[],
 ): Variant | undefined {
   const { acts, params } = scenario
-  const set: SuspectedWeakness['set'] = Object.assign({}, ...suspects.map((suspect) => suspect.set))
+  const set = mergeSettings(suspects)
   const isChanged = (key: string): boolean => Object.keys(set).some((own) => overlaps(own, key))
   if (acts.some((act) => Object.keys(act.set ?? {}).some(isChanged))) return undefined
   const edited = requireSystem(lab).derive(rules.edit(specOfLab(lab), set)).lab
@@ -60,15 +64,20 @@ function toVariant(
 
 async function confirmGroups(
   groups: readonly (readonly SuspectedWeakness[])[],
-  remove: Remove<SuspectedWeakness>,
+  screen: Remove<SuspectedWeakness>,
+  measureWhole: (suspects: readonly SuspectedWeakness[]) => Promise<number>,
 ): Promise<readonly ConfirmedWeakness[]> {
   const confirmed: Result<SuspectedWeakness>[] = []
   for (const group of groups) {
     // Partial causes must not crowd out the main one.
     if (confirmed.length >= MAX_WEAKNESSES && confirmed.some(({ removed }) => removed >= NEARLY_ALL)) break
-    const results = (await testTogether(group, remove)).filter(({ removed }) => removed >= MIN_REMOVED)
-    const [best] = results.sort((a, b) => b.removed - a.removed)
-    if (best) confirmed.push(best)
+    const results = (await testTogether(group, screen)).filter(({ removed }) => removed >= MIN_REMOVED)
+    for (const { suspects } of results.sort((a, b) => b.removed - a.removed)) {
+      const removed = await measureWhole(suspects)
+      if (!(removed >= MIN_REMOVED)) continue
+      confirmed.push({ suspects, removed })
+      break
+    }
   }
   // Unlimited capacity cures any overload, so a mechanism that acted comes first if its removal suffices too.
   const weigh = ({ removed, suspects }: Result<SuspectedWeakness>): number =>
@@ -80,6 +89,7 @@ async function confirmGroups(
       text: suspects.map(({ text }) => text).join(', and '),
       replay: formatList([...new Set(suspects.map(({ replay }) => replay))]),
       settings: suspects.flatMap(({ set }) => Object.keys(set)),
+      set: mergeSettings(suspects),
       removed,
     }))
 }
@@ -88,6 +98,7 @@ async function testPeriod(
   request: RunRequest,
   record: PeriodRecord,
   replay: Replay,
+  replayWhole: (variant: Variant) => Promise<number>,
 ): Promise<readonly ConfirmedWeakness[]> {
   const [harm = NaN] = await replay([{ acts: request.shared.scenario.acts, set: {} }])
   if (!(harm >= MIN_HARM)) return []
@@ -97,17 +108,31 @@ async function testPeriod(
     const [left = NaN] = variant ? await replay([variant]) : []
     return Math.min(1, 1 - left / harm)
   }
-  const remove: Remove<SuspectedWeakness> = async (groups) => {
+  const screen: Remove<SuspectedWeakness> = async (groups) => {
     const results: Result<SuspectedWeakness>[] = []
     for (const suspects of groups) results.push({ suspects, removed: await measure(suspects) })
     return results
   }
+  const measureWhole = (suspects: readonly SuspectedWeakness[]) => replayWhole(toVariant(request, rules, suspects)!)
   const { lastResort, likely } = rules.listSuspects(specOfLab(request.lab), record)
-  const confirmed = await confirmGroups(likely, remove)
-  return confirmed.length > 0 ? confirmed : await confirmGroups(lastResort, remove)
+  const confirmed = await confirmGroups(likely, screen, measureWhole)
+  return confirmed.length > 0 ? confirmed : await confirmGroups(lastResort, screen, measureWhole)
 }
 
-/** Replays the worst periods of a run that had `events` events without each suspect. The result is by period index. */
+/** The periods of one incident often have the same suspects, so each result is kept. */
+function cacheWholeReplays(request: RunRequest, execution: Execution, incident: Incident, events: number) {
+  let measure: ReturnType<typeof createWholeReplay> | undefined
+  const known = new Map<string, number>()
+  return async (variant: Variant): Promise<number> => {
+    const key = JSON.stringify(variant.set)
+    measure ??= createWholeReplay(request, incident, events, execution.budget)
+    if (!known.has(key)) known.set(key, await execution.drive(measure(variant)))
+    // A replay that the time limit cut short confirms nothing.
+    return execution.isOverdue() ? NaN : known.get(key)!
+  }
+}
+
+/** Tests the suspects of the worst periods of a run that had `events` events. The result is by period index. */
 export async function findWeaknesses(
   request: RunRequest,
   execution: Execution,
@@ -118,10 +143,20 @@ export async function findWeaknesses(
     .filter(([, { harm }]) => harm >= MIN_HARM)
     .sort(([, a], [, b]) => b.harm - a.harm)
     .slice(0, MAX_PERIODS)
-  const windows = periods.map((period, index) => toWindow(period, periods[index + 1], events))
+  const incidents = listIncidents(request, periods)
+  const cover = (covered: number): readonly Incident[] =>
+    incidents.map((incident) => ({
+      ...incident,
+      to: findEnd(incident, periods[incident.periods.at(-1)!]!, covered / events),
+    }))
+  const windows = cover(LASTING.screening)
+  const wholeReplays = cover(LASTING.whole).map((incident) => cacheWholeReplays(request, execution, incident, events))
   // The windows can end long before the run does, so a long run is no reason to skip them.
   const replayOf = createReplays(request, execution, windows, Math.min(events, MAX_EVENTS / 5), MAX_EVENTS)
   const found = new Map<number, readonly ConfirmedWeakness[]>()
-  for (const [index, period] of worst) found.set(index, await testPeriod(request, period, replayOf(index)))
+  for (const [index, period] of worst) {
+    const incident = incidents.findIndex((candidate) => candidate.periods.includes(index))
+    found.set(index, await testPeriod(request, period, replayOf(incident), wholeReplays[incident]!))
+  }
   return found
 }

@@ -29,7 +29,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --jobs
        npm run bench -- --fixes [incident…]
        npm run bench -- --planted seeds [diagnosis] [current-cause] [weak-points] [story] [story-first]
-                        [lasting-gain] [fix] [--keep folder]
+                        [no-false-weakness] [lasting-gain] [fix] [--keep folder]
        npm run bench -- --drills seeds [--keep folder]
        npm run bench -- --weak-points checkout
        npm run bench -- --traces

@@ -9,12 +9,13 @@ import {
   type WatchedRun,
 } from '../../contract/system/settling.ts'
 import { linkName } from '../mechanisms/names.ts'
+import { hidesTooLong } from '../mechanisms/queue/describe.ts'
 import { isConsuming, storedIn } from '../mechanisms/queue/state.ts'
 import { isRolling } from '../model/controllers/deployment.ts'
 import { countReplicas, isServing } from '../model/controllers/pool.ts'
 import { operationLatency } from '../model/expected.ts'
 import { countStalled } from '../model/harm.ts'
-import type { Plan, ServicePlan } from '../model/plan.ts'
+import type { Plan, QueuePlan, ServicePlan } from '../model/plan.ts'
 import { ratesOf } from '../model/run-length.ts'
 import { listUpstreamEdges } from '../model/symptoms.ts'
 import type { System } from '../model/system.ts'
@@ -138,8 +139,11 @@ function describeReplacement(world: SystemWorld, plan: Plan, service: ServicePla
   return isChanging ? `replicas of ${plainTitle(service)} are still starting or stopping` : undefined
 }
 
+/** A lasting fault hides messages forever, so they are pending only until the first have had every delivery. */
+const timeToDeadLetter = ({ spec }: QueuePlan): Millis => ((spec.maxDeliveries ?? 1) + 1) * spec.visibilityTimeout
+
 /** Names a process whose effect is yet to come, even if no figure moves. */
-function describePending(world: SystemWorld, plan: Plan, now: Millis): string | undefined {
+function describePending(world: SystemWorld, plan: Plan, now: Millis, lastAct: Millis): string | undefined {
   const [replacement] = plan.services.flatMap((service) => describeReplacement(world, plan, service, now) ?? [])
   if (replacement) return replacement
   const unattended = plan.queues.find(({ consumer, index }) => {
@@ -149,6 +153,10 @@ function describePending(world: SystemWorld, plan: Plan, now: Millis): string | 
     )
   })
   if (unattended) return `the messages of ${plainTitle(unattended)} wait for a consumer`
+  const hiding = plan.queues.find(
+    (queue) => hidesTooLong(world.messaging.queues[queue.index]!) && now < lastAct + timeToDeadLetter(queue),
+  )
+  if (hiding) return `messages of ${plainTitle(hiding)} are hidden until their visibility timeout ends`
   const outdated = plan.edges.find(
     ({ cache, index }) => cache && world.edges[index]?.cache?.expiresAt.some((at) => at > now + cache.ttl),
   )
@@ -293,7 +301,7 @@ export function watchSettling(
       const { now, params, world } = run
       if (now < lastAct) return { kind: 'early', reason: 'its faults are not over' }
       const plan = planOf(params as ParamValues)
-      const pending = describePending(world, plan, now)
+      const pending = describePending(world, plan, now, lastAct)
       const parts = splitWindow(samples)
       const [trend] = pending
         ? [{ kind: 'pending', reason: pending } as const]

@@ -18,7 +18,7 @@ import type { GraphData } from '../../../src/system/view-data.ts'
 import { findFixes } from '../analysis/first-fix.ts'
 import { compile, start } from '../run.ts'
 import type { Score } from './story-scores.ts'
-import { scoreLastingGain, scoreStory } from './story-scores.ts'
+import { scoreLastingGain, scoreStatedWeaknesses, scoreStory } from './story-scores.ts'
 
 // Compares the builder's verdicts with the known answer of a planted incident.
 
@@ -170,6 +170,7 @@ export const scorers = {
   'weak-points': scoreWeakPoints,
   story: (drill: Drill) => scoreStory(drill),
   'story-first': (drill: Drill) => scoreStory(drill, true),
+  'no-false-weakness': scoreStatedWeaknesses,
   'lasting-gain': scoreLastingGain,
   fix: (drill: Drill) => scoreFix(drill),
   'fix-or-fallback': (drill: Drill) => scoreFix(drill, true),

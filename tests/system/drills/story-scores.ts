@@ -1,10 +1,14 @@
 import { run } from '../../../src/api/index.ts'
+import { extendUntilSettled } from '../../../src/api/run-length.ts'
 import { formatDuration, formatPercent, formatRounded, type Millis } from '../../../src/base/units.ts'
 import { readAccruedHarm, readPendingHarm } from '../../../src/contract/system/harm.ts'
 import { overlaps } from '../../../src/contract/system/remedies.ts'
+import { SettlingMonitor } from '../../../src/experiment/settling.ts'
+import { specScenario } from '../../../src/scenario/scenario.ts'
 import type { FixReport } from '../../../src/system/analysis/fixes/report.ts'
 import { responseOf } from '../../../src/system/drills/controls.ts'
 import type { Drill } from '../../../src/system/drills/index.ts'
+import { writeValues } from '../../../src/system/format/write.ts'
 import { findFixes } from '../analysis/first-fix.ts'
 import { start } from '../run.ts'
 
@@ -16,15 +20,19 @@ export interface Score {
   readonly note: string
 }
 
-const stories = new WeakMap<Drill, ReturnType<typeof run>>()
+const stories = new WeakMap<object, ReturnType<typeof run>>()
+
+function tellStory(drill: Pick<Drill, 'spec'>): ReturnType<typeof run> {
+  if (!stories.has(drill)) stories.set(drill, run({ system: drill.spec }, { until: 'settled', jobs: 1 }))
+  return stories.get(drill)!
+}
 
 /**
  * A weakness that the story names must be a planted setting, or the mechanism that has it, at the same place. With
  * `isFirstOnly`, it must be the first weakness of the period that lost the most.
  */
 export async function scoreStory(drill: Drill, isFirstOnly = false): Promise<Score> {
-  if (!stories.has(drill)) stories.set(drill, run({ system: drill.spec }, { until: 'settled', jobs: 1 }))
-  const { position, story } = await stories.get(drill)!
+  const { position, story } = await tellStory(drill)
   const periods = story!.periods.toSorted((a, b) => b.lost - a.lost)
   const all = periods.flatMap(({ weaknesses }) => weaknesses)
   const named = isFirstOnly ? (periods[0]?.weaknesses.slice(0, 1) ?? []) : all
@@ -51,6 +59,47 @@ function followHarm(spec: string, seed: number): (time: Millis) => { accrued: nu
     own.simulation.advance({ time, event: Infinity })
     const accrued = readAccruedHarm(responseOf(own.lab).workloads, read)
     return { accrued, total: ((accrued + readPendingHarm(read)) * time) / own.simulation.now }
+  }
+}
+
+/** Returns when a system has settled, but no time before `earliest`. */
+function findSettledTime(spec: string, seed: number, earliest: Millis): Millis {
+  const { lab, simulation } = start(spec, { seed })
+  const scenario = specScenario(lab)
+  const monitor = new SettlingMonitor(lab, scenario.acts, simulation)
+  simulation.observer = { sampled: (time) => monitor.sample(time) }
+  simulation.advance({ time: earliest, event: Infinity })
+  for (const time of extendUntilSettled(lab, scenario, simulation, monitor))
+    if (simulation.advance({ time, event: Infinity }) !== 'arrived') break
+  return Math.max(earliest, simulation.now)
+}
+
+/** The share of a run's harm that some values remove, from time 0 until `end` and the changed system has settled. */
+export function measureRemoved(spec: string, set: object, seed: number, end: Millis): number {
+  const changed = writeValues(spec, set as Parameters<typeof writeValues>[1])
+  const until = findSettledTime(changed, seed, end)
+  return 1 - followHarm(changed, seed)(until).total / followHarm(spec, seed)(until).total
+}
+
+const MIN_REMOVED = 0.5
+const MAX_OVERSTATED = 0.1
+
+/** Every stated weakness must account for half of the whole run's harm, and for at most 10 points less than stated. */
+export async function scoreStatedWeaknesses(drill: Pick<Drill, 'spec'>): Promise<Score> {
+  const { position, seed, story } = await tellStory(drill)
+  const stated = story!.periods.flatMap(({ weaknesses }) => weaknesses)
+  const distinct = new Map(stated.map((weakness) => [JSON.stringify(weakness), weakness]))
+  const results = [...distinct.values()].map(({ removed, replay, set }) => {
+    const whole = measureRemoved(drill.spec, set, seed, position.time)
+    return {
+      holds: whole >= Math.max(MIN_REMOVED, removed - MAX_OVERSTATED),
+      text: `${replay} (stated ${formatPercent(removed)}, whole run ${formatPercent(whole)})`,
+    }
+  })
+  const refuted = results.filter(({ holds }) => !holds).length
+  return {
+    isRight: refuted === 0,
+    note: `${refuted} of ${results.length} refuted: ${results.map(({ text }) => text).join('; ') || 'no weakness'}.`,
   }
 }
 
