@@ -18,6 +18,7 @@ import type { RunState } from './run-state.ts'
 import type { Solution } from './solution.ts'
 import type { Move, MoveDetails } from './step.ts'
 import type { LabTools } from './tools.ts'
+import type { Track } from './track.ts'
 
 /** A user action, such as injecting a fault. The scenario records it with its virtual time. */
 export interface Act<P extends Params, Event> extends Scoped {
@@ -235,6 +236,7 @@ export interface Lab<
   /** Required if a client's request can stay in flight indefinitely, or as long as a setting allows. */
   readonly overdue?: Overdue<NoInfer<P>, NoInfer<World>>
   readonly charts: readonly Chart<P>[]
+  readonly tracks?: readonly Track<NoInfer<P>, NoInfer<World>>[]
   /** Headline metrics, success first and failure second. Two to four may be visible in any preset. */
   readonly metrics: readonly Metric<P>[]
   /** The load slider and the fault slider, which come first in Play and in embeds. */

@@ -149,6 +149,7 @@ function detailOf(
     // The states of a mechanism that is not selected would contradict the picture.
     ...(isTabInactive(lab, lab.main ?? '', params as never) && { spans: [] }),
     samples: recorder.history.samples(window, now, world, params, probes),
+    ...(recorder.tracks && { tracks: recorder.tracks.read(window, run.end.time) }),
     overdue: countOverdue(lab, { world, params, now }),
     paths: recorder.paths(position),
     window,

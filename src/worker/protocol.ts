@@ -9,6 +9,7 @@ import type { TrackedStop } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import type { Step } from '../contract/step.ts'
 import type { RecentRequests, TraceQuery, TraceResult } from '../contract/system/tracing.ts'
+import type { TrackData } from '../contract/track.ts'
 import type { RunOutcome } from '../contract/without.ts'
 import type { PresetResult } from '../course/check/preset-result.ts'
 import type { DemonstrationResult } from '../course/model/claim.ts'
@@ -224,6 +225,8 @@ export interface FrameDetail {
   readonly nodeSpans?: readonly (readonly StateSpan[])[]
   readonly harms?: readonly HarmSpan[]
   readonly samples: Samples
+  /** The data of the lab's tracks in the window, by key. */
+  readonly tracks?: Readonly<Record<string, TrackData>>
   /** Requests that are still in flight long after they should have completed. */
   readonly overdue?: number
   readonly paths: readonly FlowPath[]

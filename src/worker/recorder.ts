@@ -19,6 +19,7 @@ import { ExperimentLog } from './experiment-log.ts'
 import { FlowPaths } from './flow-paths.ts'
 import { SampleHistory } from './history.ts'
 import type { FlowPath, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
+import { TrackRecorder } from './tracks/track-recorder.ts'
 
 /** When the log exceeds this many lines, the oldest quarter is dropped. */
 const MAX_LINES = 20_000
@@ -51,6 +52,7 @@ export class Recorder implements Observer<unknown> {
   /** 1 for each part that leaves no record. One dense table keeps a system's thousands of parts in the CPU's cache. */
   readonly #unrecorded: Uint8Array
   readonly history: SampleHistory
+  readonly tracks: TrackRecorder | undefined
   #lines: Line[] = []
   /** Caches formatted settings by parameter object. */
   readonly #formattedParams = new WeakMap<object, Readonly<Record<string, string>>>()
@@ -97,6 +99,7 @@ export class Recorder implements Observer<unknown> {
     )
     this.#anyFails = anyFails(lab.invariants.map(({ holds }) => holds))
     this.history = new SampleHistory(lab)
+    this.tracks = lab.tracks && new TrackRecorder(lab.tracks, simulation)
     this.moments = isSystem(lab) ? undefined : new MomentLog(lab, simulation)
     const experiment = runsDesign(lab) ? undefined : lab.play?.experiment
     this.experiment = experiment && new ExperimentLog(lab, experiment, simulation, getActs)
@@ -150,11 +153,17 @@ export class Recorder implements Observer<unknown> {
     if (spans.length > MAX_SPANS) spans.splice(0, MAX_SPANS / 4)
   }
 
+  handling(): void {
+    this.tracks?.beforeEvent()
+  }
+
   handled(): void {
     const { number, now, params, world, acted } = this.#simulation
     if (number <= this.#known) return
     this.#known = number
-    if (acted > this.actEvents.length) this.#recordAct()
+    const isAct = acted > this.actEvents.length
+    this.tracks?.afterEvent(isAct)
+    if (isAct) this.#recordAct()
     if (!this.#anyFails(world, params as never, now)) return
     for (const invariant of this.#lab.invariants as readonly Invariant<never, unknown>[]) {
       if (invariant.holds(world, params as never, now) !== false || this.#broken.has(invariant.key)) continue
@@ -175,6 +184,7 @@ export class Recorder implements Observer<unknown> {
 
   sampled(time: Millis): void {
     this.history.record(time, this.#simulation.world, this.#simulation.params)
+    this.tracks?.sampled(time)
     this.moments?.sampled(time)
     this.experiment?.sampled(time)
     if (this.armed) this.#pause(this.breakpoints.sampled(time))
@@ -208,6 +218,7 @@ export class Recorder implements Observer<unknown> {
     this.#paths.truncate(position)
     while ((this.actEvents.at(-1) ?? 0) > position.event) this.actEvents.pop()
     this.history.truncate(position.time)
+    this.tracks?.truncate(position)
     this.moments?.truncate(position)
     this.experiment?.truncate(position.time)
   }

@@ -19,6 +19,7 @@ import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
+import { tracks } from './tracks.ts'
 import { views } from './view/data/index.ts'
 import { warnings } from './warnings.ts'
 
@@ -40,6 +41,7 @@ const lab = defineLab({
   probes,
   overdue,
   charts,
+  tracks,
   metrics,
   layout: {
     mainSettings: ['ttl', 'leaseDuration', 'renewDeadline', 'heartbeat', 'fencing'],

@@ -18,6 +18,7 @@ import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes, SAMPLE_INTERVAL } from './probes.ts'
 import { solutions } from './solution/index.ts'
+import { tracks } from './tracks.ts'
 import { views } from './view/data/index.ts'
 import { warnings } from './warnings.ts'
 
@@ -38,6 +39,7 @@ const lab = defineLab({
   probes,
   overdue,
   charts,
+  tracks,
   metrics,
   layout: {
     mainSettings: ({ checkMode }) =>

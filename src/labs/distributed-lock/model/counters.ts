@@ -43,6 +43,8 @@ export interface GroundTruth {
   readonly live: Int32Array
   /** The highest token issued for each resource. */
   readonly issued: Float64Array
+  /** How often each resource's lock has expired. */
+  readonly expiries: Uint32Array
   /** Grants of a token that was not higher than the one before. */
   nonIncreasingTokens: number
   /** Releases by a non-owner that succeeded despite the ownership check. */
@@ -112,6 +114,7 @@ export const createGroundTruth = (servers: number, resources: number, params: Lo
   span: new Int32Array(resources).fill(-1),
   live: new Int32Array(servers * resources),
   issued: new Float64Array(resources),
+  expiries: new Uint32Array(resources),
   nonIncreasingTokens: 0,
   foreignReleases: 0,
   firstRegisteredToken: new Float64Array(resources).fill(

@@ -63,6 +63,7 @@ export function recordLockTransitions(
     if (server > 0) continue
     if (edge === 'expires' || edge === 'invalid') {
       totals.expired += 1
+      groundTruth.expiries[lock - 1]! += 1
       recordLockLoss(actorOf(world, a).obstacles, ctx.now, ctx.number)
     }
     if (edge === 'releases' || edge === 'snatches') totals.released += 1

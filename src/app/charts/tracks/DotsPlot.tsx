@@ -1,0 +1,87 @@
+import { Curve } from 'recharts'
+import { formatDuration } from '../../../base/units.ts'
+import { type Point, UNFINISHED } from '../../../contract/chart.ts'
+import type { DotsTrack, TimedDot } from '../../../contract/track.ts'
+import { Marks } from '../../../view/lanes/Marks.tsx'
+import { roundUpAxisMax } from '../range.ts'
+import { placeLabels } from './labels.ts'
+import { Gutter, Labels, OnTimeAxis, scaleTime, type TrackPlotProps } from './parts.tsx'
+
+/** Pixels that keep a dot at the end of the scale whole, and that separate "never" from the scale. */
+const INSET = 6
+const NEVER_HEIGHT = 15
+/** With more dots than this, they are smaller, and only those of the most important kind have a text. */
+const CROWD = 16
+const MAX_LABELS = 8
+
+/** Returns the position of a value, and the ticks. */
+function createScale({ scale }: DotsTrack, values: readonly number[], height: number) {
+  const finite = values.filter(Number.isFinite)
+  const isDuration = scale === 'duration'
+  const low = isDuration || finite.length === 0 ? 0 : Math.min(...finite)
+  const reach = Math.max(low, ...finite) - low
+  const span = isDuration ? roundUpAxisMax(reach || 1000) : Math.max(4, 2 * Math.ceil(reach / 2))
+  const top = INSET + (isDuration ? NEVER_HEIGHT : 0)
+  const bottom = height - (isDuration ? 0 : INSET)
+  const y = (value: number): number => (value === UNFINISHED ? INSET : bottom - ((value - low) / span) * (bottom - top))
+  const format = (value: number): string => (isDuration && value > 0 ? formatDuration(value) : String(value))
+  const ticks = [low, low + span / 2, low + span].map((value) => [y(value), format(value)] as const)
+  return { y, ticks: isDuration ? [...ticks, [INSET, 'never'] as const] : ticks }
+}
+
+/** The guide's known values in the time range. */
+function readGuide({ samples, track, view }: TrackPlotProps<DotsTrack>): readonly Point[] {
+  const values = track.guide && samples?.values[track.guide.probe]
+  if (!values) return []
+  return Array.from(samples!.time, (time, index): Point => [time, values[index]!]).filter(
+    ([time, value]) => time >= view.from && time <= view.to && Number.isFinite(value),
+  )
+}
+
+export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
+  const { data, height, track, view, width } = props
+  const dots = data?.dots ?? []
+  const guide = readGuide(props)
+  const x = scaleTime(view, width)
+  const { ticks, y } = createScale(
+    track,
+    [...dots.map(({ value }) => value), ...guide.map(([, value]) => value)],
+    height,
+  )
+  const place = ({ at, value }: TimedDot): Point => [x(at), y(value)]
+  const groups = Object.entries(track.markLooks)
+    .map(([kind, look]) => ({ kind, look, own: dots.filter((dot) => dot.kind === kind) }))
+    .filter(({ own }) => own.length > 0)
+  const labels = (dots.length > CROWD ? groups.slice(-1) : groups)
+    .flatMap(({ own }) => (own.length > CROWD ? own.slice(-1) : own))
+    .flatMap((dot) => (dot.text === undefined ? [] : { text: dot.text, at: place(dot) }))
+    .slice(-MAX_LABELS)
+    .reverse()
+  return (
+    <>
+      <Gutter ticks={dots.length + guide.length > 0 ? ticks : []} hasGrid width={width} height={height} />
+      <OnTimeAxis {...props}>
+        <Curve
+          className="chart-mark-line"
+          type="stepAfter"
+          fill="none"
+          points={guide.map(([time, value]) => ({ x: x(time), y: y(value) }))}
+        />
+        {groups.map(({ kind, look, own }) => (
+          <Marks
+            key={kind}
+            look={look}
+            points={own.map(place)}
+            radius={dots.length > CROWD && look.shape !== 'cross' ? 2 : 3.5}
+          />
+        ))}
+        <Labels labels={placeLabels(labels, ['right', 'below', 'left'], dots.map(place), [width, height])} />
+      </OnTimeAxis>
+      {dots.length + guide.length === 0 && (
+        <p className="chart-empty">
+          <span>{track.empty}</span>
+        </p>
+      )}
+    </>
+  )
+}

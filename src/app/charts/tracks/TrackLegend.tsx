@@ -1,0 +1,33 @@
+import { memo } from 'react'
+import { formatNumber } from '../../../base/units.ts'
+import type { Track, TrackData } from '../../../contract/track.ts'
+import { listSigns } from '../../../view/lanes/signs.tsx'
+import { listOccurring } from './layout.ts'
+
+const guideSign = (
+  <svg width="13" height="12" aria-hidden>
+    <path className="chart-mark-line" d="M0 6h13" />
+  </svg>
+)
+
+/** The entries of a track's legend: what occurs in view, its guide, and the number of members without a lane. */
+export const listTrackSigns = (track: Track, data: TrackData | undefined): ReturnType<typeof listSigns> => [
+  ...listSigns(track, listOccurring(data)),
+  ...(track.kind === 'dots' && track.guide ? [[guideSign, track.guide.label] as const] : []),
+  ...(data?.omitted ? [[null, `${formatNumber(data.omitted)} more not shown`] as const] : []),
+]
+
+export const TrackLegend = memo(function TrackLegend({
+  data,
+  track,
+}: {
+  readonly track: Track
+  readonly data: TrackData | undefined
+}) {
+  return listTrackSigns(track, data).map(([sign, label]) => (
+    <span key={label} className="chart-series">
+      {sign}
+      <span className="chart-series-label">{label}</span>
+    </span>
+  ))
+})

@@ -1,0 +1,19 @@
+import { formatRoundedDuration, type Millis } from '../../../base/units.ts'
+import type { Track, TrackData } from '../../../contract/track.ts'
+
+function listFacts(track: Track, { curves = [], dots = [], lanes = [] }: TrackData, at: Millis): readonly string[] {
+  if (track.kind === 'curves') return curves.flatMap(({ text }) => text ?? [])
+  if (track.kind === 'lanes')
+    return lanes.flatMap(({ name, periods }) => {
+      const period = periods.findLast(({ from, to }) => from <= at && at <= to)
+      return period ? `${name} ${period.labels?.[0] ?? track.looks[period.state]?.label ?? period.state}`.trim() : []
+    })
+  const dot = dots.findLast((each) => each.at <= at)
+  if (!dot) return []
+  const value = track.scale === 'duration' ? formatRoundedDuration(dot.value) : dot.value
+  return [`latest ${dot.text ?? `${value} ${track.markLooks[dot.kind]?.label}`}`]
+}
+
+/** Says what a track shows at a time, for screen readers. */
+export const describeTrack = (track: Track, data: TrackData | undefined, at: Millis): string =>
+  `${track.title}: ${listFacts(track, data ?? {}, at).join('; ') || 'none'}`

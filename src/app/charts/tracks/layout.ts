@@ -1,0 +1,28 @@
+import type { Track, TrackData } from '../../../contract/track.ts'
+
+/** The height of a lane with its gap, in pixels. */
+const LANE = { min: 14, max: 28 }
+/** The approximate width of a character of a lane's name, and the space around the name. */
+const CHAR_WIDTH = 5.8
+const NAME_MARGIN = 14
+
+/** The least and the greatest useful height of a track's plot, in pixels. */
+export function trackHeight(track: Track, data: TrackData | undefined): { readonly min: number; readonly max: number } {
+  if (track.kind === 'curves') return { min: 120, max: 280 }
+  if (track.kind === 'dots') return { min: 56, max: 200 }
+  const count = Math.max(1, data?.lanes?.length ?? 0)
+  return { min: Math.max(20, count * LANE.min), max: count * LANE.max }
+}
+
+/** The width that a track needs to the left of its plot, in pixels. */
+export function trackGutter(track: Track, data: TrackData | undefined): number {
+  const names = track.kind === 'lanes' ? (data?.lanes ?? []).map(({ name }) => name) : ['never']
+  return Math.ceil(Math.max(0, ...names.map(({ length }) => length)) * CHAR_WIDTH) + NAME_MARGIN
+}
+
+/** The keys of the states and marks that occur in a track's data. */
+export const listOccurring = ({ curves = [], dots = [], lanes = [] }: TrackData = {}): ReadonlySet<string> =>
+  new Set([
+    ...lanes.flatMap(({ periods }) => periods.map(({ state }) => state)),
+    ...[...lanes.flatMap(({ marks = [] }) => marks), ...dots, ...curves].map(({ kind }) => kind),
+  ])
