@@ -63,7 +63,7 @@ function SingleLimit({ compact, layout, place, system }: LimiterProps) {
   )
   return (
     <>
-      <Place box={[left - 8, top - 6, width + 16, road - top + 26]} object="limiter" />
+      <Place box={[left - 8, top - 6, width + 16, floor - top + 6]} object="limiter" />
       <Place box={[isNarrow ? 0 : left - 150, labelTop, isNarrow ? left - 12 : 134]} className="limiter-name">
         <h2>{charted.name}</h2>
         {hasGauge ? <Gauge param="refill" /> : refill > 0 && `refills at ${formatQuantity(refill, '/s')}`}
@@ -78,7 +78,7 @@ function SingleLimit({ compact, layout, place, system }: LimiterProps) {
         half={5}
       />
       <FallingTokens system={system} layout={layout} place={place} top={top} floor={floor} />
-      {content === 'counted' && <TimeWindow box={[left - 20, floor + 5, width + 40, 16]} system={system} />}
+      {content === 'counted' && <TimeWindow box={[left - 20, floor + 8, width + 40, 16]} system={system} />}
       <Place
         box={[
           left + width + 18,

@@ -14,8 +14,8 @@ import './view.css'
 /** Minimum plot height and the gap between plots, in CSS pixels. */
 const MIN_PLOT_HEIGHT = 70
 const GAP = 10
-/** Below this width, a limiter's labels move above its plot. */
-const NARROW = 600
+/** Up to this width, a limiter's labels move above its plot. */
+const NARROW = 560
 const LABEL_HEIGHT = 24
 
 /**
@@ -27,7 +27,8 @@ export default function SideBySide({ compact = false, data, params, onSet }: Lab
   const rows = useRef<HTMLDivElement>(null)
   const x = createTimeScale(side.from, Math.max(1, side.now), useWidth(plot), 0.5, 14)
   const [across, high] = useSize(rows)
-  const each = Math.floor(high / side.rows.length) - GAP - (across < NARROW ? LABEL_HEIGHT : 0)
+  const aroundPlot = GAP + (across <= NARROW ? LABEL_HEIGHT : 0)
+  const each = Math.floor(high / side.rows.length) - aroundPlot
   return (
     <div className="limiters">
       {!compact && <Choice params={params} onSet={onSet} />}
@@ -40,7 +41,11 @@ export default function SideBySide({ compact = false, data, params, onSet }: Lab
           <Arrivals side={side} x={x} />
         </div>
       </div>
-      <div className="limiters-rows" ref={rows} style={{ flexBasis: side.rows.length * (MIN_PLOT_HEIGHT + GAP) }}>
+      <div
+        className="limiters-rows"
+        ref={rows}
+        style={{ flexBasis: side.rows.length * (MIN_PLOT_HEIGHT + aroundPlot) }}
+      >
         {side.rows.map((row) => (
           <section
             key={row.lane}
