@@ -30,13 +30,29 @@ export function toInterventions(lab: AnyLab, scenario: Scenario): readonly Inter
   return scenario.acts.map((act) => ({ at: act.at, ...toIntervention(active, act) }))
 }
 
+/** Returns the parameters after an act, including those that it pushes along by moving their bounds. */
+export function applyAct(lab: AnyLab, params: ParamValues, act: Omit<PlannedAct, 'at'>): ParamValues {
+  return applyDependentBounds(lab.params, { ...params, ...lab.acts[act.do ?? '']?.sets, ...act.set } as ParamValues)
+}
+
 /** Returns the parameters after all acts up to and including `time`. */
-export const paramsAt = (lab: AnyLab, { params, acts }: Scenario, time: Millis): ParamValues =>
-  Object.assign(
-    {},
-    params,
-    ...acts.filter(({ at }) => at <= time).map((act) => toIntervention(labOf(lab, params), act).set),
-  )
+export function paramsAt(lab: AnyLab, { params, acts }: Scenario, time: Millis): ParamValues {
+  const active = labOf(lab, params)
+  return acts.reduce<ParamValues>((values, act) => (act.at <= time ? applyAct(active, values, act) : values), params)
+}
+
+/**
+ * Adds to a change the settings that it frees. Lowering the high watermark pushes the low one along, so raising it asks
+ * for the low one's last chosen value again. It is written into the act, because links replay without this rule.
+ */
+export function withFreedSettings(lab: AnyLab, scenario: Scenario, change: ParamValues): ParamValues {
+  const changes = scenario.acts.map((act) => toIntervention(lab, act).set)
+  const chosen: ParamValues = Object.assign({}, scenario.params, ...changes, change)
+  const wanted = applyDependentBounds(lab.params, chosen)
+  const pushed = applyAct(lab, paramsAt(lab, scenario, Infinity), { set: change })
+  const freed = Object.entries(chosen).filter(([name]) => wanted[name] !== pushed[name])
+  return { ...change, ...Object.fromEntries(freed) }
+}
 
 /** Builds the argument for `new Simulation`. Schedule the acts separately with `plan(toInterventions(…))`. */
 export function simulationSetup(

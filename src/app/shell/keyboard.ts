@@ -3,6 +3,7 @@ import { showSideTool, togglePanels } from '../state/page/panels.ts'
 import { getPageShortcuts, type KeyBindings } from '../state/page/shortcuts.ts'
 import { continueInPlay } from '../state/routing/lab-tabs.ts'
 import { usePage } from '../state/routing/navigation.ts'
+import { listenForRelease } from '../state/run/drag.ts'
 import { toggleBreakpoint } from '../state/run/inspection.ts'
 import {
   goToEnd,
@@ -66,21 +67,41 @@ function breakOnPinned(): void {
   if (pinned !== undefined) toggleBreakpoint(pinned)
 }
 
+const BUTTONS = 'button, a:not(.lab-tab), summary, [role="button"], [role="tab"]'
+
+/** The control that has the focus only because it was clicked. Space then pauses, and does not press it again. */
+let clicked: Element | null = null
+
+function trackClickedControl(signal: AbortSignal): void {
+  const onPress = ({ target }: Event): void => {
+    clicked =
+      target instanceof Element
+        ? (target.closest(`input, ${BUTTONS}`) ?? target.closest('label')?.control ?? null)
+        : null
+  }
+  const onFocus = ({ target }: Event): void => {
+    if (target !== clicked) clicked = null
+  }
+  addEventListener('pointerdown', onPress, { capture: true, signal })
+  addEventListener('focusin', onFocus, { signal })
+}
+
 /** Whether the focused element handles this key itself, in which case it is not a shortcut. */
 function isHandledByTarget(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof Element)) return false
   if (target.closest('dialog[open], [contenteditable], textarea, select')) return true
+  const isPress = key === ' ' && target !== clicked
   const input = target.closest('input')
   if (input) {
     const isJump = key === 'Home' || key === 'End'
     if (input.type === 'range') return isJump
     const isTicked = input.type === 'checkbox' || input.type === 'radio'
-    return !isTicked || isJump || key === ' '
+    return !isTicked || isJump || isPress
   }
-  return key === ' ' && target.closest('button, a:not(.lab-tab), summary, [role="button"], [role="tab"]') !== null
+  return isPress && target.closest(BUTTONS) !== null
 }
 
-/** Listens for the page's shortcuts until the returned function is called. */
+/** Listens for the page's shortcuts, and for the end of each drag, until the returned function is called. */
 export function listenForKeys(): () => void {
   const listener = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.altKey) return
@@ -88,8 +109,12 @@ export function listenForKeys(): () => void {
       if (handleModifiedKey(event)) event.preventDefault()
     } else if (!event.repeat || event.key === '.' || event.key === ',') handleSingleKey(event)
   }
-  addEventListener('keydown', listener)
-  return () => removeEventListener('keydown', listener)
+  const listening = new AbortController()
+  const { signal } = listening
+  addEventListener('keydown', listener, { signal })
+  trackClickedControl(signal)
+  listenForRelease(signal)
+  return () => listening.abort()
 }
 
 function handleModifiedKey(event: KeyboardEvent): boolean {
@@ -130,6 +155,8 @@ function handleSingleKey(event: KeyboardEvent): void {
     inLab && Object.entries(useSession.getState().lab?.acts ?? {}).find(([, { key }]) => key.toLowerCase() === letter)
   if (!step && !own) return
   event.preventDefault()
+  // A button is pressed when Space comes up.
+  if (letter === ' ') addEventListener('keyup', (up) => up.preventDefault(), { once: true })
   if (step) step()
   else if (own) void triggerAction(own[0])
 }

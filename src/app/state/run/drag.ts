@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import type { ParamValue } from '../../../contract/param.ts'
 import { useSession } from '../session/session.ts'
-import { isTuned, setParam } from './run.ts'
+import { closeUndoStep, isTuned, setParam } from './run.ts'
 import { getPendingOpenCommand } from './simulation-connection.ts'
 
 /** The least wall-clock time between two recorded values of a drag. Each value makes the link longer. */
@@ -51,4 +51,21 @@ export function dragParam(name: string, value: ParamValue): void {
     useSession.setState({ dragged: isRecorded ? { name, value, isSent: true } : undefined })
     apply(name, value)
   }
+}
+
+/** These keys move a slider in small steps, which form one drag. */
+const SLIDER_KEYS = /^(Arrow|Page)/
+
+function release(): void {
+  flush()
+  closeUndoStep()
+}
+
+/** Ends a drag, and its undo step, when the pointer is released or the user does something else. */
+export function listenForRelease(signal: AbortSignal): void {
+  // These reach the window after the control, which may set its last value on release.
+  for (const type of ['pointerup', 'pointercancel']) addEventListener(type, release, { signal })
+  for (const type of ['pointerdown', 'click', 'drop', 'popstate'])
+    addEventListener(type, release, { capture: true, signal })
+  addEventListener('keydown', ({ key }) => SLIDER_KEYS.test(key) || release(), { capture: true, signal })
 }

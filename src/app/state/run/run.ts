@@ -14,6 +14,7 @@ import {
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { asSystem, isSystem } from '../../../contract/system/lab.ts'
 import { isSameScenario } from '../../../course/model/step-move.ts'
+import { withFreedSettings } from '../../../scenario/run.ts'
 import {
   findMatchingPreset,
   isTunable,
@@ -44,8 +45,6 @@ import { initialRunState, type Session, type Snapshot, type UndoStep, useSession
 import { selectView, usePreferences } from '../storage/preferences.ts'
 import { getPendingOpenCommand, sendCommand, sendOpenCommand } from './simulation-connection.ts'
 
-/** Changes to the same setting within this wall-clock time form one undo step. */
-const UNDO_MERGE_WINDOW: Millis = 1200
 const MAX_UNDO_STEPS = 100
 /** During playback, an act waits at most this long in wall-clock time for a round virtual time, which is short in a link. */
 const ACT_DELAY: Millis = 20
@@ -53,8 +52,13 @@ const ACT_DELAY: Millis = 20
 /** A replay that takes less wall-clock time than this shows only its end, so that the picture holds still in a drag. */
 const TUNING_BUDGET: Millis = 400
 
-/** The latest undo step and its wall-clock time, for merging rapid changes. */
-let gesture: { readonly step: UndoStep; readonly wall: Millis } | undefined
+/** The undo step that further changes of the same kind join, until `closeUndoStep`. */
+let openStep: UndoStep | undefined
+
+/** Makes the next change an undo step of its own. */
+export function closeUndoStep(): void {
+  openStep = undefined
+}
 
 /** Without `system`, a run with another text is another system. */
 export type OpenOptions = { readonly [Field in keyof Snapshot]?: Snapshot[Field] | undefined } & {
@@ -173,19 +177,15 @@ export function openPreset(lab: AnyLab, key?: string, change?: string): Promise<
   return openSession({ lab, scenario, preset: preset?.key, play: true, guided: true })
 }
 
-/** Pushes the current or pending run onto the undo stack. Rapid repeats are merged unless `separate` is set. */
+/** Pushes the current or pending run onto the undo stack. Repeats within one drag are merged unless `separate` is set. */
 export function pushUndoStep(change: string, { lab = useSession.getState().lab, separate = false } = {}): void {
   const { past, lab: present } = useSession.getState()
   const run = takeSnapshot()
   if (!run || lab?.id !== present?.id || run.scenario.lab !== lab?.id) return
   const before = past.at(-1)
-  const again =
-    before &&
-    before.change === change &&
-    gesture?.step === before &&
-    performance.now() - gesture.wall < UNDO_MERGE_WINDOW
+  const again = before !== undefined && before === openStep && before.change === change
   const step = again ? before : { ...run, change }
-  gesture = separate ? undefined : { step, wall: performance.now() }
+  openStep = separate ? undefined : step
   if (!again) useSession.setState({ past: [...past.slice(1 - MAX_UNDO_STEPS), step], future: [] })
 }
 
@@ -235,7 +235,16 @@ export function setParam(name: string, value: ParamValue): void {
   pushUndoStep(param.label)
   if (param.replays || drill) replay(scenario)
   else if (param.restarts) varyRun(param.label, () => ({ scenario, position: undefined }), false)
-  else void intervene({ set: change })
+  else void intervene({ set: withFreedSettings(lab, getRunBeforeChange(frame, name), change) })
+}
+
+/** Returns the run so far. While it is paused, a slider's next value replaces its last one, which is then left out. */
+function getRunBeforeChange({ position, scenario }: Frame, name: string): Scenario {
+  const acts = scenario.acts.filter(({ at }) => at <= position.time)
+  const last = acts.at(-1)
+  const isReplaced =
+    !useSession.getState().playing && last?.at === position.time && Object.keys(last.set ?? {}).join() === name
+  return { ...scenario, acts: isReplaced ? acts.slice(0, -1) : acts }
 }
 
 /**
@@ -350,7 +359,7 @@ function moveInHistory(from: 'past' | 'future', to: 'past' | 'future'): void {
   const step = state[from].at(-1)
   const targetLab = step && [lab, ...useLoadedLabs.getState().labs].find((item) => item?.id === step.scenario.lab)
   if (!targetLab || !run || !step) return
-  gesture = undefined
+  closeUndoStep()
   const here: UndoStep = { ...run, change: step.change }
   useSession.setState({ [from]: state[from].slice(0, -1), [to]: [...state[to], here] })
   const text = specOf(step.scenario.params)
