@@ -1,3 +1,4 @@
+import { formatEventTime } from '../base/units.ts'
 import type { Explanation } from '../contract/account.ts'
 import { fillTemplate, formatTemplateValue } from '../contract/display/text.ts'
 import type { Params } from '../contract/param.ts'
@@ -17,14 +18,17 @@ function describeGuard({ states }: Design, { holds, rule, values }: TestedGuard)
   return readings.length > 0 ? `${result}, with ${readings.join(' and ')}` : result
 }
 
-/** Explains a diagram's latest decision by the last guard that it tested. Without one, the latest transition comes first. */
+/** Explains a diagram's decision by the last guard that it tested. Without one, Why gives the arrow's own reason. */
 export const explainDecision = (design: Design): Explanation<Params, HasDesignSlot, unknown> => ({
   kind: 'design',
-  account({ occurrence, present }) {
-    const { answer, code, guard } = present.world.designSlot!
+  account({ caption, now, occurrence, present, world }) {
+    const isEarlier = occurrence !== undefined && occurrence.event !== caption?.event?.event
+    // In a state diagram, the latest decision before an arrow has nothing to do with that arrow.
+    if (isEarlier && !design.flowchart) return undefined
+    const { answer, code, guard } = (isEarlier ? world : present.world).designSlot!
     if (code || answer === '') return undefined
-    const reason = guard ? `after ${describeGuard(design, guard)}` : 'without testing a condition'
-    const decision = `Your diagram last decided “${answer}” ${reason}.`
-    return guard || design.flowchart || !occurrence ? { rule: decision } : { present: decision }
+    const subject = isEarlier ? `At ${formatEventTime(now)}, your diagram` : 'Your diagram last'
+    if (guard) return { rule: `${subject} decided “${answer}” after ${describeGuard(design, guard)}.` }
+    return occurrence ? undefined : { rule: `Your diagram has taken no arrow yet, and decides “${answer}”.` }
   },
 })

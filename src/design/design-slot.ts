@@ -27,6 +27,10 @@ export interface DesignSlotDeclaration<World extends HasDesignSlot, Values> exte
   readonly keepsReference?: boolean
   readonly actTargets?: DesignSlot<AnyLab>['actTargets']
   readonly needs?: Partial<Values>
+  /** Settings that only the built-in mechanism uses. Each has a control only if the design reads it. */
+  readonly replacedSettings?: readonly string[]
+  /** The replaced settings on which a reading or an event depends, by its name. */
+  readonly settingsBehind?: Readonly<Record<string, readonly string[]>>
   /** Keys of other diagrams, views and charts that show engine internals. They are hidden while a design runs. */
   readonly hides: readonly string[]
   /** Keys of engine-specific invariants to skip. All others must hold under any design. */
@@ -81,7 +85,7 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
   })
   const designSlots: readonly DesignSlot<AnyLab>[] = declared.map((slot) => {
     const { about, actTargets = {}, driver, empty, exercise, needs = {}, reference, replaces, tasks } = slot
-    const { code, component, events, wording } = driver.adapter
+    const { answers, code, component, events, wording } = driver.adapter
     const properties = { about, actTargets, empty, install, needs, reference, replaces, tasks, wording }
     return withLazy(
       {
@@ -94,6 +98,9 @@ export function withDesignSlot<Lab extends AnyLab, World extends HasDesignSlot, 
         all: () => designSlots,
         selectedBy: (text) => designSlots[indexFor(text)]!,
         findCause: (world, missed) => installer.value.findCause(slot, world as HasDesignSlot, missed),
+        findHarmfulArrow: (world) => (world as HasDesignSlot).designSlot?.harmfulArrow,
+        listInterventions: (world) =>
+          Object.keys(answers).flatMap((answer) => (world as HasDesignSlot).designSlot?.interventions[answer] ?? []),
         findLoop: (world) => (world as HasDesignSlot).designSlot?.loop,
         review: (text) => installer.value.review(declared, text),
       } satisfies Omit<DesignSlot<AnyLab>, 'words'>,

@@ -1,6 +1,6 @@
 import { LateBinding } from '../base/lazy.ts'
 import type { Unit } from '../base/units.ts'
-import type { DesignCause, Disagreement } from '../contract/design/design-slot.ts'
+import type { DesignCause, Disagreement, TakenArrow } from '../contract/design/design-slot.ts'
 import type { Params } from '../contract/param.ts'
 import type { SimContext } from '../sim/model.ts'
 import type { Blame } from './causes.ts'
@@ -45,6 +45,9 @@ export interface DesignRunState {
   /** For any instance: the latest decision, its state and branch, and the transition that began the latest state change. */
   readonly latest: { member: number; decision: string; state: number; arrow: number; branch: number }
   readonly blamed: Blame[]
+  harmfulArrow?: TakenArrow
+  /** For the displayed flowchart: the latest branch to each decision other than the default. */
+  readonly interventions: Record<string, TakenArrow>
   difference?: Disagreement
   /** Set if the design is TypeScript. */
   code?: CodeRunState
@@ -182,6 +185,8 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
     if (drawn) {
       world.designSlot!.answer = answer
       world.designSlot!.guard = guard
+      if (branch >= 0 && answer !== this.#defaultDecision)
+        world.designSlot!.interventions[answer] = { part: world.designSlot!.firstPart + 1 + branch, event: ctx.number }
     }
     return { answer, amount }
   }
@@ -229,6 +234,13 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
     }
   }
 
+  /** Records for Why that the arrow to the current state or decision has just done harm. Only for a slot with one instance. */
+  blameArrow({ designSlot }: World): void {
+    if (!designSlot || designSlot.latest.arrow < 0) return
+    const { answer, enteredBy, firstPart, interventions, latest } = designSlot
+    designSlot.harmfulArrow = interventions[answer] ?? { part: firstPart + 1 + latest.arrow, event: enteredBy }
+  }
+
   /** Records the `violation` part, which is numbered after the design's transitions. */
   recordViolation(world: World, ctx: AnyContext<Values>): void {
     ctx.recordPart(world.designSlot!.firstPart + 1 + this.getDesign(world).arrows.length)
@@ -248,6 +260,7 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
       answer: '',
       latest,
       blamed: [],
+      interventions: {},
     }
     runner.value.start(this, world, ctx)
   }

@@ -1,5 +1,6 @@
 import type { AnyLab } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
+import type { Design } from './design.ts'
 
 /** Lists the mechanism's settings, except for those that still have an effect. */
 export const listMechanismSettings = <P extends Params>(
@@ -7,6 +8,17 @@ export const listMechanismSettings = <P extends Params>(
   except: readonly (keyof P)[],
 ): (keyof P & string)[] =>
   Object.keys(params).filter((name) => params[name]!.group === 'mechanism' && !except.includes(name))
+
+/** Lists the names of the events, readings, settings and variables that a diagram's rules use. */
+export function listUsedTerms({ arrows, setup, states }: Design, events: readonly string[]): readonly string[] {
+  const rules = [...arrows, ...states.flatMap((state) => state.rules)]
+  const actions = [...setup, ...rules.flatMap((rule) => rule.actions)]
+  const values = [...rules.flatMap(({ delay, guard }) => [delay, guard]), ...actions.map(({ value }) => value)]
+  return [
+    ...rules.flatMap(({ trigger }) => events[trigger] ?? []),
+    ...values.flatMap((value) => value?.names ?? []).map(({ name }) => name),
+  ]
+}
 
 /** Hides the controls of settings that have no effect while a user's diagram or class runs. */
 export const withoutControls = (params: Params, names: readonly string[]): Params => ({

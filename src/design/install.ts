@@ -30,7 +30,7 @@ import {
 import type { DesignTimer, HasDesignSlot } from './driver.ts'
 import { runner } from './driver.ts'
 import { designRunner } from './execution.ts'
-import { withoutControls, withoutGuards } from './hidden-controls.ts'
+import { listUsedTerms, withoutControls, withoutGuards } from './hidden-controls.ts'
 import { findSlotDirective, splitSourceLines } from './outline.ts'
 import { createPresenters } from './presenters.ts'
 
@@ -179,6 +179,18 @@ function labelReference(
   return { ...registry, texts }
 }
 
+/** Shows a replaced setting exactly if the design reads it. A class gets the slot's sliders as its configuration. */
+function withActiveControls(params: Params, declared: AnyDesignSlot, design: Design, text: string): Params {
+  const { driver, needs = {}, replacedSettings = [], settingsBehind = {} } = declared
+  const terms = isCode(text) ? driver.adapter.sliders : listUsedTerms(design, driver.events)
+  const indirect = Object.entries(settingsBehind).flatMap(([term, names]) => (terms.includes(term) ? names : []))
+  const unread = replacedSettings.filter((name) => !terms.includes(name) && !indirect.includes(name))
+  // Its own condition may depend on a setting that is now hidden.
+  const named = replacedSettings.filter((name) => terms.includes(name))
+  const shown = Object.fromEntries(named.map((name) => [name, { ...params[name]!, shownWhen: () => true }]))
+  return withoutControls({ ...params, ...shown }, [...Object.keys(needs), ...unread])
+}
+
 const createExporter = (label: string, text: string, design: Design) =>
   ({ key: DESIGN, label, language: 'mermaid', text: () => toPortableMermaid(text, design) }) as const
 
@@ -214,7 +226,7 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
         ...(violation && { violation: createViolationMachine(violation) }),
       }),
     ),
-    params: withoutControls(lab.params, Object.keys(declared.needs ?? {})),
+    params: withActiveControls(lab.params, declared, design, text),
     main: DESIGN,
     diagrams: [
       { key: DESIGN, tab: diagram.title, highlight: presenters.highlight },

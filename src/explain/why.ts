@@ -13,6 +13,7 @@ import { type ActionSource, describeActions } from './action-text.ts'
 import { readCaption } from './caption.ts'
 import { chainOf } from './causal-chain.ts'
 import type { Causes } from './counterfactual.ts'
+import { findDecisiveArrow } from './design-arrow.ts'
 import { type Finding, investigate, type Question } from './investigation.ts'
 import { listRunMoments, type RecordedRun, toActionSource } from './moment-search.ts'
 import { MIN_CALM } from './moments.ts'
@@ -35,7 +36,8 @@ export interface WhyQuery {
 
 type Subject = WhyExplanation['subject']
 
-function toQuestion({ lab, run }: RecordedRun, { event, moment, part, step }: WhyQuery): [Question, Subject] {
+function toQuestion(recorded: RecordedRun, { event, moment, part, step }: WhyQuery): [Question, Subject] {
+  const { lab, run } = recorded
   const indexOf = (name: string): number => lab.partRegistry.names.indexOf(name)
   const time = run.simulation.now
   if (part !== undefined) return [{ part: indexOf(part), event }, undefined]
@@ -50,8 +52,9 @@ function toQuestion({ lab, run }: RecordedRun, { event, moment, part, step }: Wh
       { time, step },
     ]
   const caption = readCaption(lab, run.simulation)
+  const arrow = findDecisiveArrow(recorded, caption) ?? caption.event
   return [
-    { part: caption.event?.part, event: caption.event?.event, caption },
+    { part: arrow?.part, event: arrow?.event, caption },
     { time, caption },
   ]
 }
@@ -172,7 +175,11 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const params = recorded.run.simulation.params as ParamValues
   const actions = tellActions(toActionSource(recorded, query.scheduled), causes, params)
   // A caption whose event is a moment reports the recovery itself.
-  const isRoutine = caption && isCalm(caption) && context?.moments.every((moment) => !part || moment.part !== part)
+  const isRoutine =
+    caption &&
+    isCalm(caption) &&
+    question.event === caption.event?.event &&
+    context?.moments.every((moment) => !part || moment.part !== part)
   const fixedAt = recorded.history.acts[causes.fix?.uses[0] ?? -1]?.at ?? 0
   const recovery = context && isRoutine ? tellRecovery(lab, context.moments, fixedAt, context.subject.time) : undefined
   const followsFix = Boolean(causes.fix && caption && isCalm(caption) && replayed.simulation.now >= fixedAt)

@@ -292,12 +292,17 @@ describe('the evening’s link', () => {
     expect(stderr).not.toContain('“leeann” carries')
   })
 
-  test('is reported if an answer is the reference', async () => {
-    const files = { 'links.txt': handIn('Ada', requireTask(course, undefined, '2.2')) }
-    expect(await sim(files, ['--task', '2.2'])).toMatchObject({
+  test.each([
+    [undefined, ''],
+    [false, ''],
+    [true, 'links.txt:1: The answer of “Ada” to rate-limiting/2.2 is the reference, which the page had shown first.\n'],
+  ])('a diagram that equals the reference is reported only if that was shown: %s', async (wasShown, stderr) => {
+    const { lab, task } = requireTask(course, undefined, '2.2')
+    const link = `https://example.org/setpoint/#${encodeAnswerLink(lab.id, task.key, task.reference, wasShown)}`
+    expect(await sim({ 'links.txt': `Ada ${link}` }, ['--task', '2.2'])).toMatchObject({
       status: 0,
       stdout: 'key,name,email,rate-limiting/2.2,total\r\nAda,Ada,,solved,1\r\n',
-      stderr: 'links.txt:1: The answer of “Ada” to rate-limiting/2.2 is the reference.\n',
+      stderr,
     })
   })
 
@@ -567,5 +572,81 @@ describe('encodings and archives', () => {
     expect(await checkAnswers([{ name: 'essay', text: `Name,Text\nAda,${'word '.repeat(500_000)}` }])).toMatchObject([
       { verdict: 'unreadable', reason: expect.stringContaining('too long for a roster') },
     ])
+  })
+})
+
+/** Returns each row's name and verdict. */
+const listVerdicts = async (files: Files) => (await grade(files)).sheet.map((row) => row.replace(/^.*?\|/, ''))
+
+describe('a team’s file', () => {
+  const worksheet = (...teams: readonly string[]): string =>
+    [
+      'Identifier,Full name,Group',
+      ...['11,Al One', '12,Bo Two'].map((row, at) => `Participant ${row},${teams[at]}`),
+    ].join('\n')
+  const fileOf = (team: string, id = 71, download = 'all') => ({
+    [`${download}/${team}_${id}_assignsubmission_file/a.txt`]: RIGHT,
+  })
+
+  test.each<[string, Files, readonly string[]]>([
+    [
+      'counts for nobody if its download has two teams of that name',
+      { 'w.csv': worksheet('Red', 'Red'), ...fileOf('Red'), ...fileOf('Red', 72) },
+      ['unreadable', 'unreadable'],
+    ],
+    [
+      'counts if the team has another number in another download',
+      { 'w.csv': worksheet('Red', 'Red'), ...fileOf('Red'), ...fileOf('Red', 72, 'late') },
+      ['solved', 'solved'],
+    ],
+    [
+      'counts although the platform removed spaces and punctuation',
+      { 'w.csv': worksheet('Red #1', 'Blue'), ...fileOf('Red1') },
+      ['solved', 'unanswered'],
+    ],
+    [
+      'counts for nobody if that leaves two teams with one name',
+      { 'w.csv': worksheet('Red 1.1', 'Red 11'), ...fileOf('Red11') },
+      ['unreadable', 'unreadable'],
+    ],
+    [
+      'is a learner’s own if a learner has that name',
+      { 'w.csv': worksheet('Blue', 'Al One'), ...fileOf('Al One') },
+      ['solved', 'unanswered'],
+    ],
+  ])('%s', async (_, files, [al, bo]) => {
+    expect((await listVerdicts(files)).slice(0, 2)).toEqual([`Al One|${al}`, `Bo Two|${bo}`])
+  })
+
+  test('from Canvas counts only for the member whose ID it has, if the teams are under another heading', async () => {
+    const { sheet, stderr } = await grade({
+      'r.csv': 'Name,ID,Squad\nAl One,101,Red\nBo Two,102,Red',
+      'all/red_101_5003_a.txt': RIGHT,
+    })
+    expect(sheet).toEqual(['101|Al One|solved', '102|Bo Two|unanswered'])
+    expect(stderr).toContain('Only that learner gets the result')
+  })
+})
+
+describe('a file with a listed learner’s ID', () => {
+  test.each([
+    ['a shorter form of the name', 'Ann B. Lee', 'Ann Lee'],
+    ['a longer form of the name', 'Ann Lee', 'Ann B. Lee'],
+    ['the name in another order and without accents', 'Zoë Lee', 'Lee Zoe'],
+    ['no name, because grading is anonymous', 'Ann Lee', 'Participant'],
+  ])('is theirs if it has %s', async (_, listed, written) => {
+    const files = {
+      'w.csv': `Identifier,Full name\nParticipant 11,${listed}\nParticipant 12,Bo Two`,
+      [`all/${written}_11_assignsubmission_file/a.txt`]: RIGHT,
+    }
+    expect(await listVerdicts(files)).toEqual([`${listed}|solved`, 'Bo Two|unanswered'])
+  })
+
+  test('is not theirs if the shorter form is a classmate’s whole name', async () => {
+    const files = {
+      'w.csv': 'Identifier,Full name\nParticipant 11,Ann B. Lee\nParticipant 12,Ann Lee',
+      'all/Ann Lee_11_assignsubmission_file/a.txt': RIGHT,
+    }
+    expect(await listVerdicts(files)).toEqual(['Ann B. Lee|unreadable', 'Ann Lee|unreadable', 'Ann Lee|solved'])
   })
 })

@@ -100,6 +100,12 @@ export interface DesignCause {
   readonly position: Position
 }
 
+/** One use of a design's arrow: the index of its part, and the number of the event. */
+export interface TakenArrow {
+  readonly part: number
+  readonly event: number
+}
+
 /** A design exercise. Its test scenarios have fixed seeds, so only a design's behaviour decides the verdict. */
 export interface DesignTask extends Check {
   readonly key: string
@@ -164,6 +170,10 @@ export interface DesignSlot<Lab> extends DesignExercises {
   readonly review: (text: string) => DesignCheck
   /** Explains a missed goal from the world at the end of a design's run, if the lab knows a cause for it. */
   readonly findCause: (world: unknown, missed: MissedGoal) => DesignCause | undefined
+  /** Returns the latest arrow that the lab recorded as doing harm, such as one that freed a lock in use. */
+  readonly findHarmfulArrow: (world: unknown) => TakenArrow | undefined
+  /** For a flowchart: the latest branch to each decision other than the default, such as a rejection, in declared order. */
+  readonly listInterventions: (world: unknown) => readonly TakenArrow[]
   /** Explains the first infinite loop of a design's run, if it had one. */
   readonly findLoop: (world: unknown) => DesignCause | undefined
   /** Returns the lab with the design installed, or the unmodified lab if the design is empty or invalid. */

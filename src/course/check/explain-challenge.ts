@@ -1,5 +1,5 @@
 import { formatTimestamp, type Millis } from '../../base/units.ts'
-import type { Caption } from '../../contract/caption.ts'
+import { isCalm } from '../../contract/caption.ts'
 import { describeBounds, formatResult, type Measurement } from '../../contract/condition.ts'
 import { describeViolatedInvariant } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
@@ -16,12 +16,10 @@ import { measureRun } from './demonstration.ts'
 import { findHarm } from './harm.ts'
 import type { CheckResult } from './run.ts'
 
-/** The number of captions that are compared to find the worst part of a run. */
+/** The number of captions that are read in a period. */
 const CAPTION_SAMPLES = 60
 
-const severities: Readonly<Record<Caption['tone'], number>> = { idle: 0, fine: 0, suspect: 1, caution: 1, failed: 2 }
-
-/** Quotes a caption from the middle of the worst part of a period. In the builder, that is the diagnosis. */
+/** Quotes the caption at the end of a period or, if that is calm, the latest that is not. In the builder, it is the diagnosis. */
 function quoteCaption(lab: AnyLab, scenario: Scenario, from: Millis, until: Millis): Explanation {
   const run = startRun(lab, scenario)
   const captions = Array.from({ length: CAPTION_SAMPLES }, (_, index) => {
@@ -29,9 +27,7 @@ function quoteCaption(lab: AnyLab, scenario: Scenario, from: Millis, until: Mill
     run.advance({ time, event: Infinity })
     return { time, ...lab.caption(createRunState(lab, run) as never) }
   })
-  const severity = Math.max(...captions.map(({ tone }) => severities[tone]))
-  const worst = captions.filter(({ tone }) => severities[tone] === severity)
-  const { time, text } = worst[Math.floor(worst.length / 2)]!
+  const { time, text } = captions.findLast((caption) => !isCalm(caption)) ?? captions.at(-1)!
   return { position: endOf(time), text: `At ${formatTimestamp(time)}: ${text.replaceAll('**', '')}` }
 }
 

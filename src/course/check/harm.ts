@@ -35,7 +35,7 @@ export interface MissedRun {
   readonly reference: Scenario
 }
 
-/** The period in which a caption describes the harm. The run opens at its end, unless a caption is quoted. */
+/** The period in which a caption describes the harm. The run opens at its end, unless the caption there is calm. */
 export interface Harm {
   readonly from: Millis
   readonly time: Millis
@@ -129,7 +129,12 @@ function locateHarm(miss: MissedRun, samples: readonly Sample[]): Harm {
   if (goal.atMost === 0)
     return at(runToCondition(lab, scenario, { probe: goal.probe, atLeast: Number.MIN_VALUE }, until)?.now)
   const waiting = samples.findLast(({ isUnfinished }) => isUnfinished)
-  if (waiting || unit === 'ms') return { from: 0, time: waiting?.time ?? findLongest(samples, until) }
+  if (waiting)
+    return {
+      from: samples.findLast(({ time, isUnfinished }) => time < waiting.time && !isUnfinished)?.time ?? 0,
+      time: waiting.time,
+    }
+  if (unit === 'ms') return { from: 0, time: findLongest(samples, until) }
   return { from: 0, time: isTooHigh || unit === 'share' ? findSteepestInFault(samples, miss, isTooHigh) : until }
 }
 

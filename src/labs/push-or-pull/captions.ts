@@ -124,8 +124,9 @@ export function caption(run: FleetRunState): Caption {
   // Polling records no part for a worker's death.
   const death = way === 'pull' ? asStandIn(latest(push.workerDies)) : latest({ push, ack, watch }[way].workerDies)
   const isLosing = values.loss > 0 || (world.partitioned && way !== 'watch')
-  if (loss && isLosing) return losing(fleet, loss)
-  if (death && values.lifetime > 0 && (way !== 'watch' || values.resyncEvery > 0)) return dying(fleet, death)
+  const isDying = death !== undefined && values.lifetime > 0 && (way !== 'watch' || values.resyncEvery > 0)
+  if (loss && isLosing && !isBehindByDeaths(run)) return losing(fleet, loss)
+  if (isDying) return dying(fleet, death)
   const hasDrift = drifted.includes(1)
   const delay = way === 'pull' ? values.pullEvery + 2 * values.latency : 0
   const isUnderway = now <= world.changeArrivesAt + delay && !hasDrift
@@ -156,6 +157,13 @@ function listSetbacks({ params: values, world }: FleetRunState): readonly Setbac
     world.fleets[strategy]!.workers[agent] !== world.desired.workers ||
     (strategy === WATCH && world.stream[agent] !== WATCHING)
   return world.setbacks[strategy]!.flatMap((setback, agent) => (setback && isBehind(agent) ? setback : []))
+}
+
+/** Whether dead workers keep more agents behind than undelivered messages do. */
+function isBehindByDeaths(run: FleetRunState): boolean {
+  const recorded = listSetbacks(run)
+  const count = (...kinds: readonly Setback[]): number => recorded.filter((each) => kinds.includes(each)).length
+  return count('workerFailure') > count('loss', 'partition')
 }
 
 /** Says how an agent learns the desired state under the selected strategy. */

@@ -52,3 +52,9 @@ test('a throughput is shown when it is judged, not while the senders start up', 
 test('a rollout that is too slow is shown at its deadline', () => {
   expect(miss('system/connection-exhaustion', { 'api.rollingUpdate.maxSurge': 0.1 }).time).toBe(45_000)
 })
+
+test('a slow recovery is shown once its 5 s have passed, also with settings that the challenge does not explain', () => {
+  const { read, time } = miss('circuit-breaker/outage', { failuresToOpen: 5, openWait: 5000, countsClientErrors: true })
+  expect(read('timeToRecover')).toBeGreaterThan(5000)
+  expect(time).toBeLessThan(46_000)
+})

@@ -7,6 +7,7 @@ import { toRunnableDiagram } from '../../../course/model/task-run.ts'
 import EveningLabel from '../../features/course/outline/EveningLabel.tsx'
 import { useNextStep } from '../../features/course/outline/OutlineProgress.tsx'
 import { listOutline, type OutlineItem } from '../../features/course/outline/outline.ts'
+import { useTaskSystem } from '../../features/course/practice/task/use-task-system.ts'
 import { WithoutSwitch } from '../../features/play/parameters/WithoutSwitch.tsx'
 import { FaultButton } from '../../features/play/playback/FaultButton.tsx'
 import { PHONE_WIDTH } from '../../features/play/stage/Views.tsx'
@@ -54,6 +55,7 @@ const revealStage = (): void => document.getElementById('main')?.scrollIntoView(
 /** An upright phone has no room for the settings beside the diagram, so its bar has the hint, the fault and Without. */
 function SolvedTask({ lab, item }: { readonly lab: AnyLab; readonly item: OutlineItem }) {
   const { label, link } = useNextStep(lab.id, item)
+  useTaskSystem(lab, item.key)
   const hint = useSession((session) => describeDesignHint(lab, session))
   const isPhone = useMediaQuery(`(max-width: ${PHONE_WIDTH - 1}px) and (min-height: 480px)`)
   if (isPhone) {
@@ -72,7 +74,6 @@ function SolvedTask({ lab, item }: { readonly lab: AnyLab; readonly item: Outlin
   }
   return (
     <>
-      <p>A slider changes your {item.kind === 'code' ? 'class' : 'diagram'} only if it reads that setting.</p>
       <a className="button plain" href={item.link}>
         Back to task
       </a>

@@ -11,6 +11,7 @@ import {
   type ParamValues,
   withImpliedChanges,
 } from '../../../contract/param.ts'
+import { PLAY } from '../../../contract/play.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { asSystem, isSystem } from '../../../contract/system/lab.ts'
 import { isSameScenario } from '../../../course/model/step-move.ts'
@@ -31,6 +32,7 @@ import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Frame } from '../../../worker/protocol.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
 import { type Comparison, NO_COMPARISON, readComparison } from '../session/comparison.ts'
+import { findDesignOpening } from '../session/design-opening.ts'
 import { leaveLesson, useLesson } from '../session/lesson.ts'
 import { useLoadedLabs } from '../session/loaded-labs.ts'
 import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
@@ -173,7 +175,8 @@ export function openPreset(lab: AnyLab, key?: string, change?: string): Promise<
   leaveLesson()
   // Carry the design over so that it can be tested in every preset.
   const design = runsDesign(lab) ? useSession.getState().design : ''
-  const scenario = withDesign(lab, presetScenario(lab, preset?.key), design)
+  const kept = design !== '' && preset?.key === PLAY ? findDesignOpening(lab, takeSnapshot()?.scenario.params) : {}
+  const scenario = withDesign(lab, withSettings(presetScenario(lab, preset?.key), kept), design)
   return openSession({ lab, scenario, preset: preset?.key, play: true, guided: true })
 }
 

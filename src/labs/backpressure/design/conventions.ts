@@ -70,6 +70,7 @@ export const conventions: Conventions = {
     Accepting: { names: /accept|normal|flowing|^(?:green|healthy|running|open)$/ },
   },
   transition,
+  unsupported: /\b(?:half|thirds?|quarters?|almost|nearly|mostly|partly)(?= (?:full|empty))/,
   graphs: [
     [
       ['Accepting', 'Pressuring'],

@@ -1,5 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 import { DesignDriver, getDesignCounter, incrementDesignCounter } from '../../../design/driver.ts'
+import { listUsedTerms } from '../../../design/hidden-controls.ts'
 import { type Signal, signalOf } from '../../../engines/backpressure/queue.ts'
 import { type PressureContext, type PressureWorld, totalLost } from '../model/world.ts'
 import { type PressureParams, params } from '../params/index.ts'
@@ -69,11 +70,7 @@ const WATERMARKS = ['high mark', 'low mark', 'high', 'low']
 /** Whether a diagram runs whose conditions read neither watermark. */
 export function ignoresWatermarks(world: PressureWorld): boolean {
   if (!world.designSlot || world.designSlot.code) return false
-  const { arrows, setup, states } = designDriver.getDesign(world)
-  const rules = [...arrows, ...states.flatMap((state) => state.rules)]
-  const assigned = [...setup, ...rules.flatMap(({ actions }) => actions)].map(({ value }) => value)
-  const values = [...rules.map(({ guard }) => guard), ...assigned]
-  return !values.some((value) => value?.names?.some(({ name }) => WATERMARKS.includes(name)))
+  return !listUsedTerms(designDriver.getDesign(world), designDriver.events).some((name) => WATERMARKS.includes(name))
 }
 
 /** A queue size at which the user's diagram takes an arrow. `label` is its comparison: "> 45". */
@@ -121,6 +118,8 @@ export function listDesignThresholds(
 /** Attributes a lost item to the user's design, and records the queue depth if the first one came despite a signal. */
 export function blameDesignForLoss(world: PressureWorld, ctx: PressureContext): void {
   designDriver.blame(world, ctx, 'loses')
+  // Under green, the fault is an arrow that has not fired.
+  if (currentSignal(world) !== 'green') designDriver.blameArrow(world)
   if (getDesignCounter(world, 'losses') === 0 && currentSignal(world) !== 'green')
     incrementDesignCounter(world, 'lossDepth', world.queue.fifo.size)
   incrementDesignCounter(world, 'losses')

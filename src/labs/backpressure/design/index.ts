@@ -126,6 +126,8 @@ export const designSlot: DesignSlotDeclaration<PressureWorld, PressureParams> = 
     'Your state machine chooses the signal sent to producers. A full queue accepts no items, regardless of the signal.',
   inPlay: { keeps: ['capacity', 'high', 'low', 'feedbackDelay', 'serviceTime'], set: { offered: 60 } },
   replaces: 'machine',
+  replacedSettings: ['high', 'low', 'hysteresis'],
+  settingsBehind: { 'high mark': ['high'], 'low mark': ['low'] },
   hides: [],
   unchecked: ['marks'],
   probes: {

@@ -122,6 +122,8 @@ export const designSlot: DesignSlotDeclaration<ReleaseWorld, ReleaseParams> = {
   inPlay: { keeps: ['arrivalRate', 'replicas', 'capacity', 'interval', 'limit'] },
   replaces: 'machine',
   needs: { strategy: 'canary', router: true, analysis: true, checkCount: 0, pauseUnclear: false, noData: 'pass' },
+  replacedSettings: ['judge', 'limit', 'latencyLimit', 'minSamples', 'failureLimit'],
+  settingsBehind: { alarm: ['judge', 'limit', 'latencyLimit', 'minSamples'] },
   hides: ['judge'],
   unchecked: ['checks'],
   probes: {},

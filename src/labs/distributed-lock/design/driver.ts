@@ -89,6 +89,7 @@ export function blameFalseExpiry(world: LockWorld, ctx: LockContext, isGranted: 
   const isTimeout = designDriver.getDesign(world).arrows[world.designSlot!.latest.arrow]?.trigger === AFTER
   const ignoresHeartbeat = isTimeout && getDesignCounter(world, 'isHeartbeatIgnored') === 1
   designDriver.blame(world, ctx, isGranted ? 'regrants' : ignoresHeartbeat ? 'ignoresHeartbeat' : 'revokes')
+  if (world.designSlot!.enteredBy === ctx.number) designDriver.blameArrow(world)
 }
 
 function notifyRelease(world: LockWorld, ctx: LockContext, detail: EventDetail): void {

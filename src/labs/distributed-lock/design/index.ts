@@ -92,6 +92,7 @@ export const designSlot: DesignSlotDeclaration<LockWorld, LockParams> = {
     'when you grant it to another client or enter a state that always grants. The lab handles tokens and clients.',
   replaces: 'life',
   needs: { service: 'single', resources: 1, waiting: 'none', repeated: 'refused', releaseBy: 'owner' },
+  replacedSettings: ['noticed', 'sweepEvery'],
   hides: ['election'],
   unchecked: [],
   probes: {

@@ -110,6 +110,7 @@ export const designSlot: DesignSlotDeclaration<HealthWorld, HealthParams> = {
   replaces: 'check',
   needs: { rotationBy: 'active' },
   actTargets: { kill: { replica: 0 }, hang: { replica: 0 } },
+  replacedSettings: ['lbFall', 'lbRise'],
   hides: ['flow'],
   unchecked: [],
   probes: {

@@ -193,6 +193,8 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
   replaces: 'bucket',
   keepsReference: true,
   needs: { focus: 'tokenBucket', watched: 1, longestWait: 0 },
+  replacedSettings: ['capacity', 'refill'],
+  settingsBehind: { rate: ['refill'] },
   hides: hidden,
   unchecked: [],
   probes: {

@@ -1,7 +1,9 @@
 import { rememberLast } from '../../../../base/remember.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Params, ParamValues } from '../../../../contract/param.ts'
+import { PLAY } from '../../../../contract/play.ts'
 import { useEditedOverrides } from '../../../state/run/compare.ts'
+import { useTaskOpening } from '../../../state/session/design-opening.ts'
 import { useShownParams } from '../../../state/session/displayed-run.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { getPresetParams } from '../../../state/session/scenario-edits.ts'
@@ -9,7 +11,7 @@ import { useSession } from '../../../state/session/session.ts'
 
 interface EditedSettings {
   readonly values: ParamValues
-  /** What a control resets to: the values of the lesson step or preset, or run A's while run B is edited. */
+  /** What a control resets to: the values of the lesson step, task or preset, or run A's while run B is edited. */
   readonly baseline: ParamValues
 }
 
@@ -20,7 +22,8 @@ const presetParamsOf = rememberLast(getPresetParams)
 export function useSettings(lab: AnyLab): EditedSettings {
   const preset = useSession((state) => state.preset)
   const stepParams = useLesson((state) => state.active?.initial)
-  const baseline = stepParams ?? presetParamsOf(lab, preset)
+  const taskParams = useTaskOpening(({ params }) => (preset === PLAY ? params : undefined))
+  const baseline = stepParams ?? taskParams ?? presetParamsOf(lab, preset)
   const values = useShownParams() ?? baseline
   const overrides = useEditedOverrides()
   return overrides ? { values: { ...values, ...overrides }, baseline: values } : { values, baseline }
