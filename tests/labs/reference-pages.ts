@@ -8,7 +8,7 @@ const GENERATED = "This page is generated from the labs' declarations. Update it
 
 const INTRODUCTION = `# Labs
 
-For each lab: the results that \`npm run theory\` checks it against, its export
+For each lab: the sources that \`npm run theory\` checks it against, its export
 formats and what its model omits. [Evidence](../evidence.md#export-evidence) explains the evidence levels in brackets,
 [Formats](formats.md) lists the imports, and [Ranges](lab-ranges.md) the limits of each parameter.
 
@@ -71,13 +71,9 @@ function ranges(lab: AnyLab): string {
   return `## ${lab.number}. ${lab.title}\n\n${items.join('\n') || 'No exceptions.'}`
 }
 
-/** Names each source once, after the results that it gives. */
-async function listSources(lab: AnyLab): Promise<readonly string[]> {
-  const titlesBySource = new Map<string, readonly string[]>()
-  for (const { title, source } of (await lab.loadTheory?.()) ?? [])
-    titlesBySource.set(source, [...(titlesBySource.get(source) ?? []), title])
-  return Array.from(titlesBySource, ([source, titles]) => `${titles.join('; ')} (${source})`)
-}
+const listSources = async (lab: AnyLab): Promise<readonly string[]> => [
+  ...new Set(((await lab.loadTheory?.()) ?? []).map(({ source }) => source)),
+]
 
 async function section(lab: AnyLab): Promise<string> {
   const formats = lab.exporters.map(
@@ -87,7 +83,7 @@ async function section(lab: AnyLab): Promise<string> {
     `## ${lab.number}. ${lab.title}`,
     `\`${lab.id}\`: ${lab.question}`,
     `**Exports:** ${formats.join('; ') || 'none'}.`,
-    '**Theory and sources**',
+    '**Sources**',
     list(await listSources(lab)),
     '**Not modelled**',
     list(lab.omissions),
