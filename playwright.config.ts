@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { defineConfig } from '@playwright/test'
 import { dist } from './e2e/site.ts'
+import { LAPTOP } from './e2e/windows.ts'
 import { installedBrowser } from './src/tooling/browser.mjs'
 // Playwright would compile every lab with Babel, which takes ten times as long.
 import './src/tooling/source-hook.mjs'
@@ -50,9 +51,14 @@ export default defineConfig({
   expect: { timeout: 15_000 },
   use: {
     baseURL,
-    viewport: { width: 1440, height: 900 },
+    viewport: LAPTOP,
     actionTimeout: 30_000,
-    launchOptions: { args: ['--disable-gpu', `--js-flags=${jsFlags}`], ...(executablePath && { executablePath }) },
+    launchOptions: {
+      // Scrollbars take space, as on Windows and Linux.
+      ignoreDefaultArgs: ['--hide-scrollbars'],
+      args: ['--disable-gpu', `--js-flags=${jsFlags}`],
+      ...(executablePath && { executablePath }),
+    },
     // Tracing slows every test, and so does `screenshot: 'only-on-failure'`, which captures each page as it closes.
     // A failure leaves the page's accessibility tree. Record more with `npx playwright test <file> --trace on`.
     // Otherwise every browser context would precache the whole site. Tests that need the service worker opt in.

@@ -15,6 +15,7 @@ import {
   waitForLab,
 } from './page.ts'
 import { kinds, show } from './pictures.ts'
+import { PHONE } from './windows.ts'
 
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in ${colorScheme} colours`, colorScheme === 'dark' ? {} : release, () => {
@@ -69,7 +70,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
         await show(page, diagram)
         expect(await findViolations(page, '.stage')).toEqual([])
       }
-      await page.setViewportSize({ width: 390, height: 844 })
+      await page.setViewportSize(PHONE)
       await expect(page.locator('.stacked')).toBeVisible()
       await expect(page.getByRole('slider').first()).toBeVisible()
       expect(await findViolations(page)).toEqual([])

@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { clockOf, collectErrors, openAt, openTab, openView } from './page.ts'
+import { PHONE } from './windows.ts'
 
 test('a scale-up appears in the log, the Why panel and the instance timeline', async ({ page }) => {
   const errors = collectErrors(page)
@@ -21,7 +22,7 @@ test('a scale-up appears in the log, the Why panel and the instance timeline', a
 })
 
 test('on a phone, the instance timeline draws its bars', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 })
+  await page.setViewportSize(PHONE)
   await openAt(page, '/autoscaling/morning?picture=instances', 45_000)
   await expect(page.locator('rect[data-stage="ready"]').first()).toBeVisible()
 })

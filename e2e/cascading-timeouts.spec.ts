@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { clockOf, collectErrors, openAt, openView } from './page.ts'
 import { readHandle } from './picture-moves.ts'
+import { PHONE } from './windows.ts'
 
 test('each span of the waterfall is described and opens its explanation in Why', async ({ page }) => {
   const errors = collectErrors(page)
@@ -47,7 +48,7 @@ test('selecting a worker or a service changes what is traced without moving the 
 })
 
 test('on a phone the time axis and the timeout handle are vertical', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 })
+  await page.setViewportSize(PHONE)
   await openAt(page, '/cascading-timeouts?picture=trace', 14_000)
   await expect(page.locator('.time-columns')).toContainText('wasted')
   const handle = page.locator('#view').getByRole('slider', { name: 'Call timeout' })

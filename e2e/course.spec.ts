@@ -3,6 +3,7 @@ import { encodeAnswerLink } from '../src/course/answers/task-link.ts'
 import { labIds } from '../src/labs/catalog.ts'
 import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, eventOf, expectAccessible, release } from './page.ts'
+import { LAPTOP, PHONE } from './windows.ts'
 
 const link = (page: Page, name: string | RegExp): Locator => page.getByRole('link', { name })
 const taskHeading = (page: Page, number: string): Locator => page.getByRole('heading', { name: `Task ${number}:` })
@@ -40,10 +41,7 @@ test('a task fails with its cause, is solved, saved and shared, and leads on', a
   expect(errors).toEqual([])
 })
 
-for (const viewport of [
-  { width: 1366, height: 768 },
-  { width: 390, height: 844 },
-]) {
+for (const viewport of [LAPTOP, PHONE]) {
   test(
     `at ${viewport.width} px, a challenge explains a miss beside its picture, is solved and leads on`,
     viewport.width === 390 ? {} : release,
@@ -80,7 +78,7 @@ for (const viewport of [
 }
 
 test('a verdict keeps the last of several goals in view, and calls no final value “so far”', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.setViewportSize(LAPTOP)
   const arrows = [
     'Free --> Held : acquire',
     'Held --> Free : release',
@@ -176,7 +174,7 @@ test('a link with an unknown task opens its run and says so', async ({ page }) =
 })
 
 test('on a phone, a task is found by search and fits the screen', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 })
+  await page.setViewportSize(PHONE)
   await page.goto('./')
   await page.getByRole('combobox', { name: 'Search' }).fill('task 1.3')
   await page.keyboard.press('Enter')

@@ -3,6 +3,7 @@ import { catalog } from './catalog.ts'
 import { drawn, fillIn, finish } from './drawing.ts'
 import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, comparedRun, findViolations, openAt, openView, release } from './page.ts'
+import { LAPTOP, PHONE } from './windows.ts'
 
 const { empty, tasks } = catalog[0]!.designSlot!
 
@@ -86,10 +87,7 @@ test('typing at the end of an informal label keeps the line break', async ({ pag
   await expect(line).toHaveText('Open --> HalfOpen : cooldown elapsed again')
 })
 
-for (const viewport of [
-  { width: 1366, height: 768 },
-  { width: 390, height: 844 },
-])
+for (const viewport of [LAPTOP, PHONE])
   test(
     `an unclear label is answered in a popover at ${viewport.width} px`,
     viewport.width === 390 ? {} : release,

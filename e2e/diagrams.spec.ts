@@ -3,6 +3,7 @@ import { test } from './fixtures.ts'
 import { runUntil } from './lockstep.ts'
 import { button, clockOf, findViolations, openAt, openLab } from './page.ts'
 import { declared, diagrams, keysIn, kinds, show } from './pictures.ts'
+import { PHONE, TOUCH_PHONE } from './windows.ts'
 
 for (const [kind, { lab, diagram }] of kinds) {
   test(`a ${kind} is rendered in the page, without ELK, if its drawing fails to load`, async ({ page }) => {
@@ -70,7 +71,7 @@ test('Make it happen plays to the selected state, and its link and Undo work as 
 })
 
 test('on a phone, the step that Make it happen reaches leaves the diagram whole', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 })
+  await page.setViewportSize(PHONE)
   await openAt(page, '/split-brain/play', 1500)
   await page.locator('.diagram [role="button"][data-part="wins"]').click()
   await button(page, 'Make it happen').click()
@@ -141,7 +142,7 @@ test('following is off until chosen, and Fit restores the whole diagram', async 
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  test.use(TOUCH_PHONE)
 
   test('a tap on the background reveals the zoom button, even if no corner is free', async ({ page }) => {
     await openAt(page, '/distributed-lock/play', 1000)

@@ -2,12 +2,13 @@ import { expect } from '@playwright/test'
 import { centerOf, drag, drawn, fillIn, finish, popoverOf, waitForDrawing } from './drawing.ts'
 import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, findViolations } from './page.ts'
+import { LAPTOP, TOUCH_PHONE } from './windows.ts'
 
 const TASK = './#/circuit-breaker?task=1.1'
 
 test('task 1.1 is solved by dragging alone', async ({ page }) => {
   const errors = collectErrors(page)
-  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.setViewportSize(LAPTOP)
   await page.goto(TASK)
   await drag(page, 'Closed', 'Open')
   const place = await centerOf(drawn(page, 'HalfOpen'))
@@ -79,7 +80,7 @@ test('an arrow is added, deleted and restored with the keyboard', async ({ page 
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true })
+  test.use(TOUCH_PHONE)
 
   test('a finger draws an arrow in a flowchart, and a tap edits a box', async ({ page }) => {
     await page.goto('./#/backpressure?task=4.2')

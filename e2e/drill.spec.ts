@@ -7,6 +7,7 @@ import { choosePatterns } from '../src/system/drills/outages/plant.ts'
 import { system } from '../src/system/lab.ts'
 import { test } from './fixtures.ts'
 import { button, collectErrors, expectAccessible, release, tabTo } from './page.ts'
+import { LAPTOP, TOUCH_PHONE } from './windows.ts'
 
 /** Finds a small drill whose pool is too small, so that the journeys do not depend on the generator's details. */
 async function findDrill() {
@@ -40,7 +41,7 @@ test('a learner completes a generated drill with the keyboard, and only evidence
     await page.keyboard.press('Home')
     while ((await menu.inputValue()) !== scope) await page.keyboard.press('ArrowDown')
   }
-  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.setViewportSize(LAPTOP)
   await page.goto(`./#/drill?seed=${seed}&level=1`)
   await page.getByText(exercise.alert.text).waitFor({ timeout: 120_000 })
   await node(page, 'Clients').waitFor()
@@ -77,7 +78,7 @@ test('a learner completes a generated drill with the keyboard, and only evidence
 })
 
 test.describe('on a phone', release, () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.use(TOUCH_PHONE)
 
   test('a student completes a shared drill by touch, and gets a link to hand in', async ({ page }) => {
     const { exercise, key, value } = await findDrill()

@@ -6,6 +6,7 @@ import { test } from './fixtures.ts'
 import { goToStep } from './lesson-page.ts'
 import { runUntil } from './lockstep.ts'
 import { button, collectErrors } from './page.ts'
+import { TOUCH_PHONE } from './windows.ts'
 
 const TASKS = { 'circuit-breaker': '1.1', 'rate-limiting': '2.2', 'distributed-lock': '3.2', backpressure: '4.1' }
 
@@ -142,7 +143,7 @@ test('Without draws the backend of a learner’s limiter like the one beside it'
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 } })
+  test.use(TOUCH_PHONE)
 
   test('Break it shows every arrow, what to do, the fault, Without and Next', async ({ page }) => {
     await breakDesign(page, 'distributed-lock')

@@ -16,17 +16,18 @@ import {
   openView,
   release,
   runPast,
-  showPhoneDiagram,
   showSystemView,
 } from './page.ts'
 import { declared, diagrams, keysIn, type Lab, show, showView } from './pictures.ts'
+import * as windows from './windows.ts'
 
 type Size = readonly [width: number, height: number]
 
-const LAPTOP: Size = [1366, 768]
-const SHORT_LAPTOP: Size = [1366, 650]
-const DESKTOP: Size = [1440, 900]
-const PHONE: Size = [390, 844]
+const toSize = ({ width, height }: typeof windows.LAPTOP): Size => [width, height]
+
+const LAPTOP = toSize(windows.LAPTOP)
+const DESKTOP = toSize(windows.DESKTOP)
+const PHONE = toSize(windows.PHONE)
 const LANDSCAPE_PHONE: Size = [844, 390]
 const NARROW_EMBED_SIZES: readonly Size[] = [
   [700, 600],
@@ -85,12 +86,6 @@ async function checkViewport(page: Page, lab: Lab, [width, height]: Size, elemen
   await expectDiagramVisible(page, lab, where)
   await expect.poll(() => findTextBelow(page, 10.9), `small text ${where}`).toEqual([])
   expect(await horizontalOverflow(page), where).toBe(0)
-}
-
-/** A phone shows a tall diagram whole only without the picture. */
-async function showDiagramOn(page: Page, [width, height]: Size): Promise<void> {
-  await page.setViewportSize({ width, height })
-  await showPhoneDiagram(page)
 }
 
 const firstChart = (page: Page): Locator => page.locator('.chart-row[data-chart]').first()
@@ -208,8 +203,6 @@ for (const lab of catalog) {
     const time = await openAtResult(page, lab, LAPTOP)
     await checkViewport(page, lab, LAPTOP, [...mainControls(page, lab), firstChart(page)])
     await checkGeometry(page, 'Overview', LAPTOP)
-    // The phone layout scrolls, so only the diagram and playback are on screen at first.
-    await showDiagramOn(page, PHONE)
     await checkViewport(page, lab, PHONE, [])
     await checkGeometry(page, 'Overview', PHONE)
     await openAllSettings(page)
@@ -233,9 +226,8 @@ for (const lab of catalog) {
     const errors = collectErrors(page)
     await openAtResult(page, lab, DESKTOP)
     await checkViewport(page, lab, DESKTOP, [...mainControls(page, lab), firstChart(page)])
-    await showDiagramOn(page, LANDSCAPE_PHONE)
     await checkViewport(page, lab, LANDSCAPE_PHONE, [])
-    await checkGeometry(page, 'Overview', SHORT_LAPTOP)
+    await checkGeometry(page, 'Overview', toSize(windows.HALF_SCREEN))
     await checkDiagrams(page, lab, DESKTOP)
     await checkAccessibility(page, lab, otherTheme)
     expect(errors).toEqual([])

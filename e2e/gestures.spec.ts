@@ -16,8 +16,6 @@ import {
   waitForLab,
 } from './page.ts'
 
-test.use({ viewport: { width: 1366, height: 768 } })
-
 const SEEDS = [1, 2, 3]
 const GESTURES_PER_SEED = 8
 const EXERCISES = 7

@@ -15,8 +15,6 @@ import {
   unfoldPlayback,
 } from './page.ts'
 
-test.use({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' })
-
 const leftWidth = (page: Page): Promise<number> => page.locator('#left').evaluate(({ clientWidth }) => clientWidth)
 
 /** Drags a slider to a fraction of its track without releasing the mouse button. */

@@ -10,9 +10,10 @@ import { findLayoutFaults, goToStep, skipToResult } from './lesson-page.ts'
 import { installClock } from './lockstep.ts'
 import { solveGoal } from './picture-moves.ts'
 import { startPrivateServer } from './site.ts'
+import { LAPTOP, PHONE } from './windows.ts'
 
 const FOLDER = 'screenshots'
-const screens = { laptop: { width: 1366, height: 768 }, phone: { width: 390, height: 844 } }
+const screens = { laptop: LAPTOP, phone: PHONE }
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,

@@ -34,6 +34,7 @@ import {
   solveWithPointer,
   stepHandleTo,
 } from './picture-moves.ts'
+import { LAPTOP, TOUCH_PHONE } from './windows.ts'
 
 const steps: readonly LessonStep[] = breakerLesson.steps
 const stepOf = (name: string): LessonStep => steps.find(({ key }) => key === name) as LessonStep
@@ -230,7 +231,7 @@ test('a new user follows a whole lesson by keyboard and opens the first task', a
 })
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.use(TOUCH_PHONE)
 
   test('a finger drags vertical handles without scrolling the page', async ({ page }) => {
     await dragVerticalHandles(page, await fingerOf(page))
@@ -347,7 +348,7 @@ test('a saved step beyond the end of the lesson opens its last step', async ({ p
 
 async function openLesson(page: Page, lab: AnyLab): Promise<readonly LessonStep[]> {
   const lesson = await loadLesson(lab.id)
-  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.setViewportSize(LAPTOP)
   await openWithinBudget(page, `#/${lab.id}`)
   return lesson.steps
 }

@@ -3,6 +3,7 @@ import AxeBuilder from '@axe-core/playwright'
 import { type BrowserContext, expect, type Locator, type Page, type TestDetails } from '@playwright/test'
 import { labIds, loadLabCore } from '../src/labs/catalog.ts'
 import { runFor, runUntil } from './lockstep.ts'
+import { DESKTOP, LAPTOP, PHONE } from './windows.ts'
 
 /** Test details for a repetition on another screen, theme, browser or install method: `npm run test:release` runs it. */
 export const release = { tag: '@release' }
@@ -12,9 +13,9 @@ export const suiteFor = (screen: string, main = 'phone'): TestDetails => (screen
 
 /** The viewport matrix of the main journeys. */
 export const screens = Object.entries({
-  desktop: { width: 1440, height: 900 },
-  laptop: { width: 1366, height: 768 },
-  phone: { width: 390, height: 844 },
+  desktop: DESKTOP,
+  laptop: LAPTOP,
+  phone: PHONE,
 })
 
 export const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
@@ -25,7 +26,7 @@ export const comparedRun = (page: Page, run: 'A' | 'B'): Locator =>
 
 /** Opens a tab of the right column. */
 export function openTab(page: Page, name: string): Promise<void> {
-  return page.locator('.column').getByRole('tab', { name }).click()
+  return page.locator('.column, .stage[data-figure]').getByRole('tab', { name }).click()
 }
 
 /** Opens a view of the centre column by its tab or its menu entry. The entry of an inactive one changes settings. */
@@ -52,13 +53,9 @@ export async function compareSettings(page: Page): Promise<void> {
   await openTool(page, 'Compare settings')
 }
 
-/** Puts only the diagram above a phone's sliders. In landscape that is a tab, and otherwise a menu item. */
-export async function showPhoneDiagram(page: Page): Promise<void> {
-  const { width, height } = page.viewportSize()!
-  if (width > height) return page.getByRole('tab', { name: 'Diagram', exact: true }).click()
-  await page.locator('[data-menus-only]').getByRole('button', { name: 'View options' }).click()
-  await page.getByRole('menuitemcheckbox', { name: 'Diagram', exact: true }).click()
-}
+/** Shows one of a phone's figures. */
+export const showFigure = (page: Page, name: 'Diagram' | 'Picture' | 'Charts'): Promise<void> =>
+  page.getByRole('tab', { name, exact: true }).click()
 
 /** The link to Play, Lesson or Practice. */
 export const labTab = (page: Page, name: string): Locator =>

@@ -9,8 +9,6 @@ import { test } from './fixtures.ts'
 import { runUntil } from './lockstep.ts'
 import { button, clockOf, collectErrors, dragSlider, eventOf, findViolations, openAt, shownDigest } from './page.ts'
 
-test.use({ viewport: { width: 1366, height: 768 } })
-
 /** The second of playback at which a slider is dragged. */
 const DRAG_AT = 2
 /** How far a slider is dragged along its track. */

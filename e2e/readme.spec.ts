@@ -5,8 +5,6 @@ import { testUncached as test } from './fixtures.ts'
 import { runFor, runUntil } from './lockstep.ts'
 import { button, collectErrors, dragSlider, eventOf, runPast, selectSpeed, shownDigest } from './page.ts'
 
-test.use({ viewport: { width: 1366, height: 768 } })
-
 /** The two counts that a pattern captures in a sentence. */
 async function readCounts(sentence: Locator, pattern: RegExp): Promise<readonly [number, number]> {
   await expect(sentence).toContainText(pattern)

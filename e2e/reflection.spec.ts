@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { runUntil } from './lockstep.ts'
 import { button, collectErrors, eventOf, findViolations, openAt, runPast } from './page.ts'
+import { LAPTOP } from './windows.ts'
 
 const ANSWER = 'Nobody sees the present, and no two see the same past.'
 const answer = (page: Page) => page.getByRole('textbox', { name: 'Your answer', exact: true })
@@ -135,7 +136,7 @@ test('at 320 px the page is accessible, and a bookmark and an answer can be adde
 })
 
 test('Pause and the list of runs are in the window while a run plays', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.setViewportSize(LAPTOP)
   await page.goto('./#/reflection?question=4')
   await runPast(page, 0)
   await expect(button(page, 'Pause')).toBeInViewport({ ratio: 1 })

@@ -1,7 +1,8 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { runUntil } from './lockstep.ts'
-import { button, collectErrors, openAt, openLab, showPhoneDiagram } from './page.ts'
+import { button, collectErrors, openAt, openLab, showFigure } from './page.ts'
+import { TOUCH_PHONE } from './windows.ts'
 
 const SMALL_WINDOWS = [
   { width: 320, height: 640 },
@@ -15,7 +16,7 @@ const overflow = (page: Page): Promise<number> =>
   page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth)
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+  test.use(TOUCH_PHONE)
 
   test('the timeline, settings and log are reachable without horizontal scrolling, with targets of 44 pixels', async ({
     page,
@@ -47,7 +48,6 @@ test.describe('on a phone', () => {
 
   test('pinching zooms a diagram', async ({ page }) => {
     await openAt(page, '/circuit-breaker', 5000)
-    await showPhoneDiagram(page)
     const drawing = page.locator('.diagram-window svg.d-drawing').first()
     const before = await drawing.boundingBox()
     const box = await page.locator('.diagram-window').first().boundingBox()

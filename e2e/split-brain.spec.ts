@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { button, collectErrors, openAt, playUntil } from './page.ts'
+import { PHONE } from './windows.ts'
 
 const node = (page: Page, name: string) => page.getByRole('button', { name: new RegExp(`^${name}\\b.*, term`) })
 
@@ -53,7 +54,7 @@ test('the state strip above the charts follows the selected node', async ({ page
 
 test('on a phone a node’s menu moves it to the other side', async ({ page }) => {
   await openAt(page, '/split-brain', 8000)
-  await page.setViewportSize({ width: 390, height: 844 })
+  await page.setViewportSize(PHONE)
   await node(page, 'B').click()
   const picture = (await page.locator('.scene').boundingBox())!
   const menu = (await page.getByRole('group', { name: 'Node B' }).boundingBox())!

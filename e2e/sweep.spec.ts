@@ -3,6 +3,7 @@ import { simulate } from '../src/cli/sim-run.ts'
 import { catalog } from './catalog.ts'
 import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, findViolations, openAt, openTool } from './page.ts'
+import { PHONE } from './windows.ts'
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] })
 
@@ -45,7 +46,7 @@ test('a two-parameter sweep works by keyboard and shows the pass/fail boundary',
 })
 
 test('on a phone a long sweep can be cancelled and its partial results shown as a table', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 })
+  await page.setViewportSize(PHONE)
   await page.goto('./#/circuit-breaker?trial=seeds=200;until=3600000&at=1000')
   await openTool(page, 'Sweep')
   await button(page, /^Start .* runs/).click()

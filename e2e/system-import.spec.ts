@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { traceShop } from '../tests/system/import/shop-traces.ts'
 import { test } from './fixtures.ts'
 import { button, collectErrors, expectAccessible, findViolations, openAt, screens, suiteFor } from './page.ts'
+import { LAPTOP } from './windows.ts'
 
 const services = (page: Page): Locator =>
   page.getByRole('group', { name: 'System graph' }).getByRole('button', { name: /^Service/ })
@@ -68,7 +69,7 @@ test('traces of 25 services lead through every step to an applied fix', async ({
   const dialog = page.getByRole('dialog')
   const steps = page.getByRole('navigation', { name: 'Steps' })
   const nextStep = steps.locator('[aria-current="step"]')
-  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.setViewportSize(LAPTOP)
   await openAt(page, '/system/scratch', 100)
   await nextStep.click()
   const chooser = page.waitForEvent('filechooser')

@@ -2,6 +2,7 @@ import { expect } from '@playwright/test'
 import { lesson } from '../src/system/course/steps.ts'
 import { test } from './fixtures.ts'
 import { card, skipToResult } from './lesson-page.ts'
+import { LAPTOP } from './windows.ts'
 
 test('the capstone judges a database that the learner adds on the graph, and keeps the progress', async ({ page }) => {
   await page.goto('./#/system?lesson=2')
@@ -25,7 +26,7 @@ test('the capstone judges a database that the learner adds on the graph, and kee
 })
 
 test('the last step leads to the workbench, whose table lists the cause first and selects it', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.setViewportSize(LAPTOP)
   await page.goto('./#/system?lesson=7')
   await skipToResult(page, lesson.steps[6]!)
   await card(page).getByRole('button', { name: 'Open in the builder' }).click()

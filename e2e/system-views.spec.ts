@@ -3,8 +3,6 @@ import { test } from './fixtures.ts'
 import { runUntil } from './lockstep.ts'
 import { clockOf } from './page.ts'
 
-test.use({ viewport: { width: 1366, height: 768 } })
-
 test('the token bucket preset shows its flow and chart, and a query keeps the default scenario', async ({ page }) => {
   await page.goto('./#/rate-limiting/token-bucket')
   await expect(page.getByRole('button', { name: 'Scenarios Token bucket under a burst' })).toBeVisible()

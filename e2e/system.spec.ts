@@ -14,6 +14,7 @@ import {
   startFromScratch,
   suiteFor,
 } from './page.ts'
+import { LAPTOP } from './windows.ts'
 
 const graph = (page: Page): Locator => page.getByRole('group', { name: 'System graph' })
 const part = (page: Page, name: string): Locator => graph(page).getByRole('button', { name, exact: true })
@@ -163,7 +164,7 @@ test('a comparison can add a mechanism to run B only, and survives a reload', as
 })
 
 test('a selection and its state diagram leave the graph as it is', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 })
+  await page.setViewportSize(LAPTOP)
   await openAt(page, '/system/retry-amplification', 1000)
   await part(page, 'Service orders').waitFor()
   const before = await graph(page).boundingBox()

@@ -1,12 +1,13 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, expectAccessible, openAt } from './page.ts'
+import { PHONE } from './windows.ts'
 
 test('on a phone, the trade-off is under the slider, follows the keyboard, and returns when Keep is undone', async ({
   page,
 }) => {
   const errors = collectErrors(page)
-  await page.setViewportSize({ width: 390, height: 844 })
+  await page.setViewportSize(PHONE)
   await openAt(page, '/circuit-breaker/play?acts=3000:kill;12000:heal;25000:openWait=2000', 25_000)
   await page.getByRole('switch', { name: 'Replay with these settings' }).click()
   const setting = page.locator('[data-param="openWait"]')

@@ -6,6 +6,8 @@ interface Tab<Key> {
   readonly label: string
   /** A small count beside the label. */
   readonly note?: string | undefined
+  /** The id of this tab's panel, if it is not the list's. */
+  readonly panel?: string
 }
 
 interface TabsProps<Key> {
@@ -21,14 +23,15 @@ interface TabsProps<Key> {
 export function Tabs<Key extends string>({ label, tabs, selected, panel, onSelect }: TabsProps<Key>) {
   const list = useRef<HTMLDivElement>(null)
   useOverflowIndicator(list)
+  const selectedId = `${tabs.find(({ key }) => key === selected)?.panel ?? panel}-${selected}`
   useEffect(() => {
     // Deferred, because measuring immediately would force a synchronous layout.
     const request = requestAnimationFrame(() => {
-      const tab = document.getElementById(`${panel}-${selected}`)
+      const tab = document.getElementById(selectedId)
       if (list.current && tab) list.current.scrollLeft += scrollDistanceTo(list.current, tab)
     })
     return () => cancelAnimationFrame(request)
-  }, [panel, selected])
+  }, [selectedId])
   const move = (event: React.KeyboardEvent): void => {
     const at = tabs.findIndex(({ key }) => key === selected)
     const indexByKey: Readonly<Record<string, number>> = {
@@ -50,11 +53,11 @@ export function Tabs<Key extends string>({ label, tabs, selected, panel, onSelec
         <button
           key={tab.key}
           type="button"
-          id={`${panel}-${tab.key}`}
+          id={`${tab.panel ?? panel}-${tab.key}`}
           className="tab"
           role="tab"
           aria-selected={tab.key === selected}
-          aria-controls={panel}
+          aria-controls={tab.panel ?? panel}
           tabIndex={tab.key === selected ? 0 : -1}
           onClick={() => onSelect(tab.key)}
         >

@@ -7,14 +7,15 @@ const SLACK = 4
  * Marks an element that scrolls vertically with `data-scrolls`, and describes its scrollbar in `--thumb-size` and
  * `--thumb-position`. A phone hides its own scrollbars until the user scrolls.
  */
-export function useScrollCue(element: RefObject<HTMLElement | null>, isEnabled: boolean): void {
+export function useScrollCue(element: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const { current } = element
-    if (!current || !isEnabled) return undefined
+    if (!current) return undefined
     const mark = (): void => {
       const { clientHeight, scrollHeight, scrollTop, style } = current
       const hidden = scrollHeight - clientHeight
-      if (!current.toggleAttribute('data-scrolls', hidden > SLACK)) return
+      const scrolls = hidden > SLACK && getComputedStyle(current).overflowY === 'auto'
+      if (!current.toggleAttribute('data-scrolls', scrolls)) return
       style.setProperty('--thumb-size', `${(100 * clientHeight) / scrollHeight}%`)
       style.setProperty('--thumb-position', `${(100 * scrollTop) / hidden}%`)
     }
@@ -33,5 +34,5 @@ export function useScrollCue(element: RefObject<HTMLElement | null>, isEnabled: 
       current.removeEventListener('scroll', mark)
       current.removeAttribute('data-scrolls')
     }
-  }, [element, isEnabled])
+  }, [element])
 }

@@ -6,13 +6,14 @@ import { ChartArea } from '../../features/play/stage/ChartArea.tsx'
 import { ComparedCharts } from '../../features/play/stage/ComparedCharts.tsx'
 import { Metrics } from '../../features/play/stage/Metrics.tsx'
 import { MainChart, PlayResults, TuningResults } from '../../features/play/stage/PlayResults.tsx'
-import { selectResultsTab, showResultsTab, usePanels } from '../../state/page/panels.ts'
+import { useResultsTabs } from '../../features/play/stage/use-results-tabs.ts'
+import { showResultsTab, usePanels } from '../../state/page/panels.ts'
 import { useSelectedScope } from '../../state/page/scope.ts'
 import { useIsComparing } from '../../state/run/compare.ts'
 import { getTuning, useSession } from '../../state/session/session.ts'
-import { usePreferences } from '../../state/storage/preferences.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
+import { ScrollPane } from '../../ui/ScrollPane.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
 import { NoticeDock } from '../Notices.tsx'
 
@@ -23,34 +24,29 @@ const ServiceTable = lazyComponent('The services', () =>
 )
 const EventLog = lazyComponent('The log', () => import('../../features/play/inspect/EventLog.tsx'))
 
-/** The right column, with the Charts, Why and Log tabs. Run details has a tab while it is open or an invariant is violated. */
-export default function ResultsColumn({ lab, stacked }: { readonly lab: AnyLab; readonly stacked: boolean }) {
-  const preferred = usePreferences(selectResultsTab)
-  const tab = usePanels(({ isWhyOpen }) => (isWhyOpen ? 'why' : preferred))
-  // In one column, the trade-off follows its slider instead.
-  const tuned = useSession((session) => (stacked || tab !== 'charts' ? undefined : getTuning(session)?.setting))
+interface ResultsColumnProps {
+  readonly lab: AnyLab
+  /** False inside a phone's stage, whose own tabs include these. */
+  readonly hasTabs: boolean
+  readonly hasNotices: boolean
+}
+
+/** The results of the run: Charts, Why and Log. */
+export default function ResultsColumn({ lab, hasTabs, hasNotices }: ResultsColumnProps) {
+  const { tab, tabs } = useResultsTabs()
+  const tuned = useSession((session) => (tab === 'charts' ? getTuning(session)?.setting : undefined))
   const hasCourseItem = usePanels(({ course }) => course !== undefined)
   const comparing = useIsComparing()
   const Results = isSystem(lab) ? SystemResults : PlayResults
-  const violated = useSession(
-    ({ detail }) => detail?.invariantStatuses.filter(({ state }) => state === 'broken').length,
-  )
-  const tabs = [
-    { key: 'charts', label: 'Charts' },
-    { key: 'why', label: 'Why' },
-    { key: 'log', label: 'Log' },
-    { key: 'details', label: 'Run details', note: violated ? `${violated} violated` : undefined },
-  ] as const
-  const shown = tabs.filter(({ key }) => key !== 'details' || tab === key || violated)
   return (
     <section id="results-column" className="column" aria-label="Run results">
       <header className="column-head">
         <h2 className="unseen">Results</h2>
-        <Tabs label="Results" panel="results" tabs={shown} selected={tab} onSelect={showResultsTab} />
+        {hasTabs && <Tabs label="Results" panel="results" tabs={tabs} selected={tab} onSelect={showResultsTab} />}
       </header>
       {comparing && tab !== 'charts' && <p className="run-label">Run A</p>}
       {(tab === 'why' || tab === 'details' || tuned) && <MainChart lab={lab} />}
-      <div key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
+      <ScrollPane key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
         {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
         {tab === 'charts' && !comparing && !tuned && <Results lab={lab} />}
         {tuned && (
@@ -61,8 +57,8 @@ export default function ResultsColumn({ lab, stacked }: { readonly lab: AnyLab; 
         {tab === 'why' && <WhyPanel lab={lab} offersRecipe={!hasCourseItem} />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}
-      </div>
-      {!stacked && <NoticeDock />}
+      </ScrollPane>
+      {hasNotices && <NoticeDock />}
     </section>
   )
 }

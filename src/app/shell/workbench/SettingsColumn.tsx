@@ -13,6 +13,7 @@ import { workbenchOf } from '../../state/session/workbench.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 import { lazyComponent } from '../../ui/lazy.tsx'
+import { ScrollPane } from '../../ui/ScrollPane.tsx'
 
 const Challenges = lazyComponent('The goals', () => import('../../features/play/challenges/Challenges.tsx'))
 const CourseCard = lazyComponent('This task', () =>
@@ -45,7 +46,7 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
   return (
     <section id="learning-column" className="column" aria-label="Controls">
       <h2 className="unseen">Controls</h2>
-      <div className="column-body" data-compared={comparing || undefined} data-tool={tool}>
+      <ScrollPane className="column-body" data-compared={comparing || undefined} data-tool={tool}>
         <div id="learning" className="learning-panel" data-tool={tool}>
           {tool ? (
             <Tool key={tool} lab={lab} tool={tool} />
@@ -62,7 +63,7 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
           note={tool === 'goals' ? 'Goals check run A.' : `${workbenchOf(lab).sharedByRuns} apply to both runs.`}
         />
         {isSystem(lab) ? <Builder lab={lab} /> : <Settings lab={lab} featured={taskControls} />}
-      </div>
+      </ScrollPane>
     </section>
   )
 }

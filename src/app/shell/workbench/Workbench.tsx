@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { PlaybackBar } from '../../features/play/playback/PlaybackBar.tsx'
 import { EVENING_STOPS } from '../../state/page/evening.ts'
-import { STACKED_LAYOUT_QUERY } from '../../state/page/panels.ts'
+import { usePanels } from '../../state/page/panels.ts'
 import { continueInPlay, detachFromLesson } from '../../state/routing/lab-tabs.ts'
 import { usePage } from '../../state/routing/navigation.ts'
 import { useIsComparing } from '../../state/run/compare.ts'
@@ -10,8 +10,8 @@ import { startPresetPlayback } from '../../state/run/preset-playback.ts'
 import { useLesson } from '../../state/session/lesson.ts'
 import { useSession } from '../../state/session/session.ts'
 import { usePreferences } from '../../state/storage/preferences.ts'
+import { useLayout } from '../../ui/layout.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
-import { useMediaQuery } from '../../ui/use-media.ts'
 import { LabBar, openInPlayItem } from './LabBar.tsx'
 import { PlayBar } from './PlayBar.tsx'
 import { PlayColumns } from './PlayColumns.tsx'
@@ -24,10 +24,12 @@ const Slide = lazyComponent('The presentation', () => import('../../features/sha
 
 const stopPresenting = (): void => usePage.setState({ page: { kind: 'lab' } })
 
-/** The lab page: top bar, three columns and playback. Small windows stack the columns and scroll. */
+/** The lab page: top bar, Play or a lesson, and playback. */
 export default function Workbench({ presented }: { readonly presented: boolean }) {
   const lab = useSession((state) => state.lab)
-  const stacked = useMediaQuery(STACKED_LAYOUT_QUERY)
+  const layout = useLayout()
+  const stacked = layout !== 'laptop'
+  const isExpanded = usePanels((state) => state.isExpanded)
   const isStepScreen = useLesson((state) => state.active !== undefined)
   const comparing = useIsComparing()
   useEffect(startPresetPlayback, [])
@@ -41,6 +43,9 @@ export default function Workbench({ presented }: { readonly presented: boolean }
     <div
       key={lab.id}
       className={stacked ? 'workbench stacked' : 'workbench'}
+      data-layout={layout}
+      data-play={!isStepScreen || undefined}
+      data-expanded={(isExpanded && layout !== 'phone') || undefined}
       data-step-screen={isStepScreen || undefined}
     >
       {isStepScreen ? (
@@ -50,7 +55,7 @@ export default function Workbench({ presented }: { readonly presented: boolean }
       )}
       <main aria-label={lab.title}>
         <h1 className="unseen">{lab.title}</h1>
-        {isStepScreen ? <StepColumns lab={lab} stacked={stacked} /> : <PlayColumns lab={lab} stacked={stacked} />}
+        {isStepScreen ? <StepColumns lab={lab} stacked={stacked} /> : <PlayColumns lab={lab} layout={layout} />}
       </main>
       <div className="workbench-footer">
         {!isStepScreen && <CourseInPlay lab={lab} />}

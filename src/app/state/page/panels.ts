@@ -5,7 +5,13 @@ import { type Preferences, type ResultsTab, setPreferences, usePreferences } fro
 /** A tool that opens above Play's settings. */
 export type SideTool = 'goals' | 'notes' | 'about'
 
+/** What a phone's stage shows. Why covers it for as long as it is open. */
+export type PhoneFigure = 'diagram' | 'picture' | 'results'
+
 interface PanelState {
+  readonly figure?: PhoneFigure
+  /** Whether the results take the place of the stage's figures. */
+  readonly isExpanded?: boolean
   readonly isWhyOpen?: boolean
   readonly tool?: SideTool | undefined
   /** The lab whose "Read more" section is expanded. */
@@ -18,9 +24,6 @@ interface PanelState {
 
 /** Panel state that is not persisted. */
 export const usePanels = create<PanelState>()(() => ({}))
-
-/** Windows that are too small for three columns stack them instead. */
-export const STACKED_LAYOUT_QUERY = '(max-width: 1023px), (max-height: 479px)'
 
 /** Returns the right column's tab while Why is closed. Earlier releases also stored Why, and used `guideTab`. */
 export function selectResultsTab({ resultsTab, guideTab }: Preferences): ResultsTab {
@@ -51,11 +54,15 @@ export function showCourseItem(course: string | undefined): void {
   scrollTo(0, 0)
 }
 
+export const showFigure = (figure: PhoneFigure): void => usePanels.setState({ figure, isWhyOpen: false })
+
 /** Reveals a tab of the right column. */
 export function showResultsTab(tab: ResultsTab): void {
-  usePanels.setState({ isWhyOpen: tab === 'why' })
+  if (tab === 'why') usePanels.setState({ isWhyOpen: true })
+  else showFigure('results')
   setPreferences({ resultsTab: tab === 'why' ? 'charts' : tab, guideOpen: true })
-  if (matchMedia(STACKED_LAYOUT_QUERY).matches) document.getElementById('results-column')?.scrollIntoView()
+  // A phone has the results of a system or of two compared runs below the settings.
+  document.querySelector('.stacked main > #results-column')?.scrollIntoView()
 }
 
 export const showSettings = (): void => setPreferences({ controlsOpen: true })

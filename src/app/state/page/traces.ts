@@ -1,9 +1,9 @@
 import { create } from 'zustand'
 import { isSystem } from '../../../contract/system/lab.ts'
 import type { TraceQuery } from '../../../contract/system/tracing.ts'
+import { STACKED_LAYOUT_QUERY } from '../../ui/layout.ts'
 import { useSession } from '../session/session.ts'
 import { selectView } from '../storage/preferences.ts'
-import { STACKED_LAYOUT_QUERY } from './panels.ts'
 
 /** Key of the view that shows request traces. */
 export const TRACES_VIEW = 'traces'

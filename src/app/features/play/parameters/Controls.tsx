@@ -1,60 +1,84 @@
-import { qualifiedLabel } from '../../../../contract/display/text.ts'
+import { fillTemplate, formatParams, qualifiedLabel } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
-import { STACKED_LAYOUT_QUERY } from '../../../state/page/panels.ts'
 import { setSecondRunParam, useEditedRun } from '../../../state/run/compare.ts'
 import { dragParam } from '../../../state/run/drag.ts'
 import { setParams } from '../../../state/run/run.ts'
 import { useMarkedControl } from '../../../state/session/experiment.ts'
-import { getTuning, useSession } from '../../../state/session/session.ts'
 import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { ImpliedParamsChoice } from '../../../ui/controls/ImpliedParamsChoice.tsx'
 import { NumberControl } from '../../../ui/controls/NumberControl.tsx'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { TraceControl } from '../../../ui/controls/TraceControl.tsx'
-import { lazyComponent } from '../../../ui/lazy.tsx'
-import { useAfterRelease } from '../../../ui/use-after-release.ts'
-import { useMediaQuery } from '../../../ui/use-media.ts'
 import { isSettingVisible, useSettings } from './use-settings.ts'
 import { WarningNote } from './WarningNote.tsx'
-
-const TradeOff = lazyComponent('The trade-off', () => import('../tuning/TradeOff.tsx'))
 
 interface ControlsProps {
   readonly lab: AnyLab
   readonly names: readonly string[]
   /** Adds the service or call to each label. */
   readonly qualified?: boolean
+  /** Only marks a control that has a warning. The caller shows its `SettingNotes` where they move no control. */
+  readonly marksOnly?: boolean
 }
 
 /** Controls and warnings for the named parameters. Those without effect in the current mode are omitted. */
-export function Controls({ lab, names, qualified = false }: ControlsProps) {
-  const { values, baseline } = useSettings(lab)
-  // A wide screen has the trade-off in the right column.
-  const isStacked = useMediaQuery(STACKED_LAYOUT_QUERY)
-  const tuned = useAfterRelease(useSession((state) => (isStacked ? getTuning(state)?.setting : undefined)))
+export function Controls({ lab, names, qualified = false, marksOnly = false }: ControlsProps) {
+  const settings = useSettings(lab)
   const marked = useMarkedControl('set')
   return names
-    .filter((name) => isSettingVisible(lab, name, values))
+    .filter((name) => isSettingVisible(lab, name, settings.values))
     .map((name) => {
-      const warning = lab.warnings?.find(({ param, when }) => param === name && when(values as never))
       const param: Param = qualified
         ? { ...lab.params[name], label: qualifiedLabel(lab.params[name]) }
         : lab.params[name]
-      const reason = values[name] === baseline[name] ? undefined : param.whyIneffective?.(values)
+      const { warning, reason } = findNotes(lab, name, settings)
+      const note = warning ? fillTemplate(warning.text, formatParams(lab.params, settings.values)) : reason
+      const isWarned = marksOnly && note !== undefined
       return (
-        <div key={name} data-param={name} data-marked={name === marked || undefined}>
-          <Control name={name} param={param} values={values} baseline={baseline} />
-          {name === tuned && <TradeOff lab={lab} setting={name} />}
-          {warning && <WarningNote lab={lab} warning={warning} values={values} />}
-          {reason && (
-            <p className="control-warning" role="status">
-              This setting has no effect. {reason}
-            </p>
-          )}
+        <div
+          key={name}
+          data-param={name}
+          data-marked={name === marked || undefined}
+          data-warned={isWarned || undefined}
+        >
+          <Control name={name} param={isWarned ? { ...param, help: `${note} ${param.help}` } : param} {...settings} />
+          {note && !marksOnly && <SettingNotes lab={lab} name={name} subject="This setting" />}
         </div>
       )
     })
+}
+
+function findNotes(lab: AnyLab, name: string, { values, baseline }: ReturnType<typeof useSettings>) {
+  const param: Param = lab.params[name]
+  return {
+    warning: lab.warnings?.find((each) => each.param === name && each.when(values as never)),
+    reason: values[name] === baseline[name] ? undefined : param.whyIneffective?.(values),
+  }
+}
+
+interface SettingNotesProps {
+  readonly lab: AnyLab
+  readonly name: string
+  /** What the sentence calls the setting. */
+  readonly subject: string
+}
+
+/** A setting's warning, and the reason why its change has no effect. */
+export function SettingNotes({ lab, name, subject }: SettingNotesProps) {
+  const settings = useSettings(lab)
+  if (!isSettingVisible(lab, name, settings.values)) return null
+  const { warning, reason } = findNotes(lab, name, settings)
+  return (
+    <>
+      {warning && <WarningNote lab={lab} warning={warning} values={settings.values} />}
+      {reason && (
+        <p className="control-warning" role="status">
+          {subject} has no effect. {reason}
+        </p>
+      )}
+    </>
+  )
 }
 
 /** The main load and fault sliders, side by side. */

@@ -22,7 +22,7 @@ export function Scenarios({ lab }: { readonly lab: AnyLab }) {
     <div className="scenarios">
       <button type="button" className="disclosure" aria-expanded={open} onClick={() => setOpen(!open)}>
         <ChevronRight size={15} strokeWidth={1.75} aria-hidden />
-        Scenarios <small>{running?.key !== PLAY && (running?.title ?? 'Custom')}</small>
+        Scenarios <small className="unseen">{running?.key !== PLAY && (running?.title ?? 'Custom')}</small>
       </button>
       {open && (
         <ul ref={reveal}>

@@ -1,3 +1,4 @@
+import './main-controls.css'
 import { useRef } from 'react'
 import { listMainSettings } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
@@ -5,6 +6,7 @@ import { FaultButtons } from '../playback/FaultButton.tsx'
 import { SendOne } from '../tracking/SendOne.tsx'
 import { TuningSwitch } from '../tuning/TuningSwitch.tsx'
 import { AllSettings } from './AllSettings.tsx'
+import { SettingNotes } from './Controls.tsx'
 import { Scenarios } from './Scenarios.tsx'
 import { SettingsGroup } from './SettingsGroup.tsx'
 import { useSettings } from './use-settings.ts'
@@ -38,19 +40,26 @@ export function Settings({ lab, featured }: SettingsProps) {
   const main = useMainSettings(lab).filter((name) => !params.includes(name) && !lab.dials.includes(name))
   const load = lab.dials.filter((name) => !params.includes(name))
   return (
-    <section className="settings" aria-label="Settings">
+    <section className="settings play-settings" aria-label="Settings">
       {featured && <SettingsGroup lab={lab} {...featured} />}
-      <SettingsGroup lab={lab} title="Load and faults" params={load}>
+      <SettingsGroup lab={lab} title="Load and faults" params={load} isMain>
         <div className="acts">
           <FaultButtons lab={lab} />
           <SendOne lab={lab} />
         </div>
       </SettingsGroup>
-      <WithoutSwitch lab={lab} />
-      <TuningSwitch />
-      <SettingsGroup lab={lab} title={lab.title} params={main} />
-      <AllSettings lab={lab} listed={[...params, ...main, ...load]} />
-      <Scenarios lab={lab} />
+      <SettingsGroup lab={lab} title={lab.title} params={main} isMain />
+      <div className="comparison-row">
+        <WithoutSwitch lab={lab} />
+        <TuningSwitch />
+      </div>
+      <div className="more-settings">
+        <AllSettings lab={lab} listed={[...params, ...main, ...load]} />
+        <Scenarios lab={lab} />
+        {[...load, ...main].map((name) => (
+          <SettingNotes key={name} lab={lab} name={name} subject={lab.params[name].label} />
+        ))}
+      </div>
     </section>
   )
 }

@@ -9,17 +9,21 @@ interface SettingsGroupProps {
   readonly title: string
   readonly params: readonly string[]
   readonly acts?: readonly string[]
+  /** One of Play's first groups, whose controls keep their place. */
+  readonly isMain?: boolean
   readonly children?: ReactNode
 }
 
 /** A titled group of controls and action buttons. Renders nothing if it would be empty. */
-export function SettingsGroup({ lab, title, params, acts = [], children }: SettingsGroupProps) {
+export function SettingsGroup({ lab, title, params, acts = [], isMain = false, children }: SettingsGroupProps) {
   const { values } = useSettings(lab)
   if (!children && acts.length === 0 && !params.some((name) => isSettingVisible(lab, name, values))) return null
   return (
-    <section className="control-group" aria-label={title}>
+    <section className={isMain ? 'control-group main-group' : 'control-group'} aria-label={title}>
       <h3>{title}</h3>
-      <Controls lab={lab} names={params} />
+      <div>
+        <Controls lab={lab} names={params} marksOnly={isMain} />
+      </div>
       {acts.length > 0 && <ActButtons lab={lab} names={acts} />}
       {children}
     </section>

@@ -49,7 +49,7 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
           <div className="figure-body" data-follows-state>
             <div id="view" className="figure-view">
               {pairing ? (
-                <PairedViews pairing={pairing} lab={lab} tab={tab} natural={narrow} compact={narrow} />
+                <PairedViews pairing={pairing} lab={lab} tab={tab} natural={narrow} />
               ) : (
                 <TabView lab={lab} tab={tab} natural={narrow} compact={isEmbedded} />
               )}

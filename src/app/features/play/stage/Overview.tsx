@@ -1,14 +1,17 @@
 import { ChevronRight, ChevronUp } from 'lucide-react'
 import { useContext, useRef, useState } from 'react'
+import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { PLAY } from '../../../../contract/play.ts'
 import { useSize } from '../../../../view/use-width.ts'
+import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
+import type { PhoneFigure } from '../../../state/page/panels.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
+import { arrangeFigures, COMPACT_HEIGHT } from './arrangement.ts'
 import { LabView } from './LabView.tsx'
 
 export const DEFAULT_SYSTEM_HEIGHT = 200
@@ -21,56 +24,61 @@ const NATURAL_SCENE_HEIGHT = 220
 /** How far the label of a tracked request extends below the picture. */
 const TRACKED_LABEL_HEIGHT = 22
 
-/** The least height at which a picture is complete in the compact form that lessons use. */
-const COMPACT_HEIGHT = 140
-
-/** Prefers the compact picture to none where a tall diagram leaves only `room` pixels. */
-function choosePicture({ layout }: AnyLab, room: number): { systemHeight: number; isCompact: boolean } {
-  const usual = layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT
-  const isCompact = room < usual && room >= COMPACT_HEIGHT
-  return { systemHeight: isCompact ? Math.floor(room) : usual, isCompact }
-}
+/** A diagram is assumed to need this height until it has loaded, so that a phone's picture does not come and go. */
+export const USUAL_DIAGRAM: DiagramHeights = { min: 190, preferred: 220 }
 
 interface OverviewProps {
   readonly lab: AnyLab
   readonly tab: ViewTab
   readonly natural: boolean
-  readonly brief?: boolean | undefined
+  readonly figure?: PhoneFigure | undefined
   readonly maps: boolean
   readonly caption: React.ReactNode
 }
 
 /**
- * The system view and the mechanism's diagram. The system view collapses when the diagram would become illegible.
- * If the user expands it anyway, the Overview scrolls.
+ * The system view and the mechanism's diagram. The system view shrinks, and then collapses, before the diagram
+ * becomes illegible. If the user expands it anyway, the Overview scrolls.
  */
-export function Overview({ lab, tab, natural, brief = false, maps, caption }: OverviewProps) {
+export function Overview({ lab, tab, natural, figure, maps, caption }: OverviewProps) {
   const root = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(root)
-  const diagramPane = useRef<HTMLDivElement>(null)
-  useScrollCue(diagramPane, brief)
-  const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
+  useScrollCue(root)
+  const [needed, setNeeded] = useState(USUAL_DIAGRAM)
   const [override, setOverride] = useState<boolean>()
   const diagram = useDisplayedRun(({ frame }) => findTabDiagram(lab, tab, frame?.params))
   const isRunB = useContext(DisplayedRunContext) !== useSession
-  const isPlay = useSession(({ preset }) => preset === PLAY)
-  const { systemHeight, isCompact } = choosePicture(lab, isPlay && !natural ? height - needed.min : Infinity)
+  const usual = lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT
   const hasSystemView = lab.views?.some(({ key }) => key === tab.key)
-  const open = hasSystemView && (override ?? (natural || height >= systemHeight + needed.min))
-  const spare = natural ? 0 : Math.max(0, height - systemHeight - needed.preferred)
-  const sceneHeight = natural
-    ? Math.max(systemHeight, NATURAL_SCENE_HEIGHT)
-    : Math.max(systemHeight, Math.min(Math.round(height * SCENE_SHARE), height - needed.min))
+  const arrangement =
+    natural || !hasSystemView ? 'column' : arrangeFigures({ width, height, needed: usual + needed.min, figure })
+  const isColumn = arrangement === 'column'
+  const room = natural ? Math.max(usual, NATURAL_SCENE_HEIGHT) : height - (isColumn ? needed.min : 0)
+  // The effect of a user's design shows only in the picture, so that one stays.
+  const open = hasSystemView && (!isColumn || (override ?? (room >= COMPACT_HEIGHT || diagram === DESIGN)))
+  const systemHeight = override ? usual : Math.max(COMPACT_HEIGHT, Math.min(usual, room))
+  const isCompact = systemHeight < usual
+  const spare = natural ? 0 : Math.max(0, height - systemHeight - (isColumn ? needed.preferred : 0))
+  const share = isColumn
+    ? Math.round(height * SCENE_SHARE)
+    : Math.min(height - TRACKED_LABEL_HEIGHT, MAX_PICTURE_SCALE * usual)
+  const sceneHeight = natural ? room : Math.max(systemHeight, Math.min(share, room))
   const { pictureHeight, pictureStyle } = lab.layout.isScene
     ? { pictureHeight: sceneHeight, pictureStyle: { height: sceneHeight } }
-    : fitPicture(systemHeight, width, spare)
-  const diagramSlack = Math.max(0, height - pictureHeight - needed.min)
-  const marginBottom = lab.play?.sendOne && !natural ? Math.min(TRACKED_LABEL_HEIGHT, diagramSlack) : undefined
+    : fitPicture(systemHeight, arrangement === 'row' ? width / 2 : width, spare)
+  const slack = Math.max(0, room - pictureHeight)
+  const marginBottom = lab.play?.sendOne && !natural ? Math.min(TRACKED_LABEL_HEIGHT, slack) : undefined
   const Chevron = open ? ChevronUp : ChevronRight
-  const heights = { '--diagram-height': `${needed.min}px`, '--system-height': `${pictureHeight}px` }
+  const heights = { '--diagram-height': `${needed.min}px` }
   return (
-    <div ref={root} className="overview" style={heights as React.CSSProperties}>
-      {hasSystemView && (
+    <div
+      ref={root}
+      className="overview"
+      data-arrangement={arrangement}
+      data-follows-state={figure && true}
+      style={heights as React.CSSProperties}
+    >
+      {hasSystemView && arrangement !== 'diagram' && (
         <div
           className="overview-system"
           data-compact={isCompact}
@@ -99,19 +107,17 @@ export function Overview({ lab, tab, natural, brief = false, maps, caption }: Ov
         </div>
       )}
       <div
-        ref={diagramPane}
         className="view-pane overview-diagram"
         data-kind="diagram"
-        data-follows-state={brief || undefined}
-        style={{ minHeight: open && !brief ? needed.min : 0 }}
+        style={{ minHeight: open || figure ? needed.min : 0 }}
       >
         {diagram && (
           <LiveDiagram
             lab={lab}
             name={diagram}
             compact
-            natural={natural && !brief}
-            steady={brief}
+            natural={natural}
+            steady={figure !== undefined}
             idle={isRunB}
             onHeights={setNeeded}
           />

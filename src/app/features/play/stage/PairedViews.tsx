@@ -3,24 +3,30 @@ import { useContext, useRef, useState } from 'react'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
-import { useWidth } from '../../../../view/use-width.ts'
+import { useSize } from '../../../../view/use-width.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
+import type { PhoneFigure } from '../../../state/page/panels.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import type { Pairing } from '../../../state/run/compare.ts'
 import { usePairedRun } from '../../../state/run/paired-run.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
+import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { Catch } from '../tuning/Catch.tsx'
 import { RunTitle } from '../tuning/RunTitle.tsx'
+import { KeepButton } from '../tuning/TuningSwitch.tsx'
+import { arrangeFigures, COMPACT_HEIGHT } from './arrangement.ts'
 import { LabView } from './LabView.tsx'
-import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
+import { DEFAULT_SYSTEM_HEIGHT, USUAL_DIAGRAM } from './Overview.tsx'
 import { PHONE_WIDTH, TabView } from './Views.tsx'
 
-/** The heights in pixels of a view other than the system's picture, and of a compact picture. */
+/** The heights in pixels of a view other than the system's picture, and of a picture's title. */
 const VIEW_HEIGHT = 380
-const COMPACT_HEIGHT = 180
+const TITLE_HEIGHT = 22
+/** In a lower stage, in pixels, the verdict takes the caption's place. */
+const MIN_CAPTION_HEIGHT = 570
 
 /** The second run follows the first, so its picture offers nothing to press or drag. */
 const UNTOUCHABLE: PictureControls = { ...NO_CONTROLS, hasSliders: true }
@@ -31,75 +37,104 @@ export interface PairedViewsProps {
   readonly tab: ViewTab
   /** The views set their own height, for a page that scrolls. */
   readonly natural: boolean
-  /** Draws the pictures in their compact form, so that both fit above a phone's sliders. */
-  readonly compact: boolean
+  /** The part of the Overview that a phone shows. */
+  readonly figure?: PhoneFigure | undefined
+  /** Play's caption, which follows the verdict. */
+  readonly caption?: React.ReactNode
 }
 
 /** The pictures of the user's run and the one beside it, what they show, and the mechanism's diagram. */
-export default function PairedViews({ pairing, lab, tab, natural, compact }: PairedViewsProps) {
-  const name = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never))
+export default function PairedViews({ pairing, lab, tab, natural, figure, caption }: PairedViewsProps) {
+  const name = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never)) ?? 'it'
   const isOff = useSession(({ frame }) => frame?.outcome?.isOff)
   const diagram = useSession(({ frame }) =>
     tab.kind === 'overview' ? findTabDiagram(lab, tab, frame?.params) : undefined,
   )
-  const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
+  const [needed, setNeeded] = useState(USUAL_DIAGRAM)
+  const root = useRef<HTMLDivElement>(null)
+  const figures = useRef<HTMLDivElement>(null)
+  const [, stageHeight] = useSize(root)
+  const [width, height] = useSize(figures)
+  useScrollCue(figures)
   const hasPictures = tab.kind === 'overview' || tab.kind === 'custom'
   const usual = tab.kind === 'custom' ? VIEW_HEIGHT : (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT)
-  const height = compact ? Math.min(usual, COMPACT_HEIGHT) : usual
-  const style = { '--picture-height': `${height}px` } as React.CSSProperties
-  if (name === undefined) return null
+  const least = TITLE_HEIGHT + (natural || tab.kind === 'custom' ? usual : COMPACT_HEIGHT)
+  const arrangement =
+    natural || !diagram ? 'column' : arrangeFigures({ width, height, needed: 2 * least + needed.min, figure })
+  const isStack = arrangement === 'row' || natural || height >= 2 * least + (arrangement === 'column' ? needed.min : 0)
+  const style = { '--least-height': `${least}px`, '--usual-height': `${usual + TITLE_HEIGHT}px` } as React.CSSProperties
   const isTuning = pairing === 'before'
   const ownTitle = isOff ? 'Your run' : `With ${name}`
   const own = (
-    <Picture lab={lab} tab={tab} compact={compact} title={isTuning ? <RunTitle lab={lab} run="After" /> : ownTitle} />
+    <Picture lab={lab} tab={tab} usual={usual} title={isTuning ? <RunTitle lab={lab} run="After" /> : ownTitle} />
   )
   const other = (
     <DisplayedRunContext value={useBaselineRun}>
       <Picture
         lab={lab}
         tab={tab}
-        compact={compact}
+        usual={usual}
         title={isTuning ? <RunTitle lab={lab} run="Before" /> : `Without ${name}`}
       />
     </DisplayedRunContext>
   )
   return (
-    <div className="without" data-kind={tab.kind} style={style}>
-      {hasPictures ? (
-        <div className="without-pictures">
-          {isTuning && other}
-          {own}
-          {!isTuning && other}
-        </div>
-      ) : (
-        <TabView lab={lab} tab={tab} natural={natural} />
-      )}
-      <Account
-        lab={lab}
-        pairing={pairing}
-        lead={isTuning ? 'Up to now: ' : ''}
-        waiting={isTuning ? 'Replaying both runs' : `Replaying your run without ${name}`}
-      />
-      {isTuning && <Catch lab={lab} />}
-      {diagram && (
-        <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>
-          <div className="view-pane overview-diagram" data-kind="diagram">
-            <LiveDiagram lab={lab} name={diagram} compact natural={natural} onHeights={setNeeded} />
+    <div
+      ref={root}
+      className="without"
+      data-kind={tab.kind}
+      data-fitted={!natural && caption !== undefined}
+      style={style}
+    >
+      <div ref={figures} className="paired-figures" data-arrangement={arrangement}>
+        {hasPictures ? (
+          <div className="without-pictures" data-wraps={isStack}>
+            {isTuning && other}
+            {own}
+            {!isTuning && other}
           </div>
+        ) : (
+          <TabView lab={lab} tab={tab} natural={natural} />
+        )}
+        {diagram && (
+          <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>
+            <div className="view-pane overview-diagram" data-kind="diagram">
+              <LiveDiagram lab={lab} name={diagram} compact natural={natural} onHeights={setNeeded} />
+            </div>
+          </div>
+        )}
+      </div>
+      <div className="paired-footer" data-short={!natural && stageHeight < MIN_CAPTION_HEIGHT}>
+        <div className="paired-verdict">
+          <Account
+            lab={lab}
+            pairing={pairing}
+            lead={isTuning ? 'Up to now: ' : ''}
+            waiting={isTuning ? 'Replaying both runs' : `Replaying your run without ${name}`}
+          />
+          {isTuning && <Catch lab={lab} />}
         </div>
-      )}
+        {caption && isTuning && <KeepButton />}
+        {caption && (
+          <div className="paired-caption" data-picture="out">
+            {caption}
+          </div>
+        )}
+      </div>
     </div>
   )
 }
 
-function Picture({
-  lab,
-  tab,
-  compact,
-  title,
-}: Omit<PairedViewsProps, 'natural' | 'pairing'> & { readonly title: React.ReactNode }) {
+interface PictureProps extends Pick<PairedViewsProps, 'lab' | 'tab'> {
+  /** The height, in pixels, below which the picture takes its compact form. */
+  readonly usual: number
+  readonly title: React.ReactNode
+}
+
+function Picture({ lab, tab, usual, title }: PictureProps) {
   const root = useRef<HTMLElement>(null)
-  const width = useWidth(root)
+  const [width, height] = useSize(root)
+  const compact = tab.kind === 'overview' && height < usual + TITLE_HEIGHT
   const isOwn = useContext(DisplayedRunContext) === useSession
   const isBehind = useDisplayedRun((state) => state.catchingUp)
   const caption = useDisplayedRun(({ frame }) => (isOwn ? undefined : frame?.caption.text))

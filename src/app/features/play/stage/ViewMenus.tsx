@@ -6,7 +6,7 @@ import { useSelectedTab } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { setPreferences, usePreferences } from '../../../state/storage/preferences.ts'
 import { setFullScreen } from '../../../ui/full-screen.ts'
-import { Menu, type MenuItem } from '../../../ui/Menu.tsx'
+import { Menu } from '../../../ui/Menu.tsx'
 import { describeActivation, openView } from './open-view.ts'
 
 interface MoreViewsProps {
@@ -35,15 +35,13 @@ export function MoreViewsMenu({ lab, tabs }: MoreViewsProps) {
     })
   const icon = <ChevronDown size={16} strokeWidth={1.75} aria-hidden />
   if (!tabs) return <Menu label="All views" className="icon-button" align="end" button={icon} items={items} />
-  return <Menu label="More views" className="button plain" button={<>More views {icon}</>} items={items} />
+  return <Menu label="More views" className="button plain more-views" button={<>More {icon}</>} items={items} />
 }
 
-/** `figures` are a phone's choices of what stays above the sliders. */
-export function ViewOptionsMenu({ figures = [] }: { readonly figures?: readonly MenuItem[] }) {
+export function ViewOptionsMenu() {
   const counts = usePreferences((state) => state.counts)
   const sideBySide = usePreferences((state) => state.sideBySide)
   const items = [
-    ...figures,
     {
       key: 'counts',
       label: 'Show transition counts',

@@ -6,6 +6,7 @@ import { isCode } from '../../../../contract/param.ts'
 import { useWidth } from '../../../../view/use-width.ts'
 import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
+import type { PhoneFigure } from '../../../state/page/panels.ts'
 import { TRACES_VIEW } from '../../../state/page/traces.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { withInterpreter } from '../../../state/session/loaded-labs.ts'
@@ -39,8 +40,8 @@ interface TabViewProps {
   readonly natural?: boolean
   /** Omits nested states, the design editor and embedded sweep maps. */
   readonly compact?: boolean
-  /** A tall view gets a window that scrolls, and that follows a diagram's current state. */
-  readonly brief?: boolean
+  /** The part of the Overview that a phone shows. */
+  readonly figure?: PhoneFigure | undefined
   /** Overview only: shown directly under the diagram. */
   readonly caption?: React.ReactNode
 }
@@ -57,7 +58,7 @@ export function TabView(props: TabViewProps) {
       {workbenchOf(lab).hasGraph && (tab.kind === 'overview' || (tab.kind === 'custom' && (compact || readOnly))) ? (
         <SystemOverview caption={props.caption} lab={lab} view={tab.key} natural={natural} />
       ) : tab.kind === 'overview' ? (
-        <Overview caption={props.caption} lab={lab} tab={tab} natural={natural} brief={props.brief} maps={!compact} />
+        <Overview caption={props.caption} lab={lab} tab={tab} natural={natural} figure={props.figure} maps={!compact} />
       ) : (
         <Pane key={tab.key} {...props} />
       )}
@@ -66,17 +67,17 @@ export function TabView(props: TabViewProps) {
 }
 
 function Pane(props: TabViewProps) {
-  const { brief = false, tab } = props
+  const { natural, tab } = props
   const pane = useRef<HTMLDivElement>(null)
   const [heights, setHeights] = useState<DiagramHeights>()
-  useScrollCue(pane, brief)
+  useScrollCue(pane)
   return (
     <div
       ref={pane}
       className="view-pane"
       style={{ '--diagram-height': `${heights?.min ?? 0}px` } as React.CSSProperties}
       data-kind={tab.kind}
-      data-follows-state={brief || undefined}
+      data-follows-state={!natural || undefined}
       tabIndex={tab.kind === 'custom' ? 0 : undefined}
     >
       <PaneContent {...props} onHeights={setHeights} />

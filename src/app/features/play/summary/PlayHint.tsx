@@ -1,11 +1,13 @@
+import { useShallow } from 'zustand/react/shallow'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { setWithout } from '../../../state/run/compare.ts'
 import { setParam, triggerAction } from '../../../state/run/run.ts'
+import { startTuning } from '../../../state/run/tuning.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
-import { useAfterRelease } from '../../../ui/use-after-release.ts'
 import { describeDesignHint } from './design-hint.ts'
-import { describeHint } from './hint.ts'
+import { describeHint, type Suggestion, suggestNext } from './hint.ts'
 import { useHintStage } from './store.ts'
 
 function makeGesture(): void {
@@ -15,38 +17,46 @@ function makeGesture(): void {
   else setParam(gesture.set, gesture.to)
 }
 
-/** The experiment's present step, or its conclusion and what to try next. A lab without an experiment shows `fallback`. */
+function follow(suggestion: Suggestion): void {
+  if (suggestion.kind === 'tune')
+    document
+      .querySelector<HTMLElement>(
+        `[data-param="${suggestion.setting}"] :is([type="range"], [role="switch"], input:checked, select)`,
+      )
+      ?.focus()
+  else if (suggestion.kind === 'without') setWithout(true)
+  else startTuning()
+}
+
+/**
+ * A box of fixed size with the lab's question and the experiment's present step, or with its conclusion and a button
+ * for what to try next. A lab without an experiment shows `fallback`.
+ */
 export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fallback: string | undefined }) {
   const stage = useHintStage()
   const text =
-    useAfterRelease(useSession((session) => describeHint(stage, lab, session) ?? describeDesignHint(lab, session))) ??
-    fallback
-  const conclusion = useAfterRelease(useSession((session) => selectExperiment(session)?.conclusion))
+    useSession((session) => describeHint(stage, lab, session) ?? describeDesignHint(lab, session)) ?? fallback
+  const next = useSession(useShallow((session) => suggestNext(stage, lab, session)))
   const hasSteps = useSession((session) => stage === 'experiment' && selectExperiment(session) !== undefined)
   const isWaiting = useSession((session) => selectExperiment(session)?.gesture === undefined)
-  if (!text) return null
+  const isRestoring = useSession((session) => selectExperiment(session)?.isRestoring)
+  const stepLabel = isRestoring ? 'Restore' : 'Do it'
   return (
     <div className="play-hint" data-steps={hasSteps || undefined}>
-      <div aria-live="polite">
-        {conclusion && (
-          <p className="play-conclusion">
-            <Emphasis text={conclusion} />
-          </p>
-        )}
-        <p id="play-hint-text">
-          <Emphasis text={text} />
-        </p>
-      </div>
-      {hasSteps && (
+      <h3 className={next || isRestoring ? 'unseen' : 'headline'}>{lab.question}</h3>
+      <p id="play-hint-text" className={next && 'play-conclusion'} aria-live="polite">
+        <Emphasis text={text ?? ''} />
+      </p>
+      {(next || hasSteps) && (
         <button
           type="button"
-          className="button"
-          aria-describedby="play-hint-text"
-          aria-disabled={isWaiting}
+          className={next || isRestoring ? 'button' : 'button hint-step'}
+          aria-describedby={next ? undefined : 'play-hint-text'}
+          aria-disabled={!next && isWaiting}
           data-marked={!isWaiting || undefined}
-          onClick={makeGesture}
+          onClick={next ? () => follow(next) : makeGesture}
         >
-          Do it
+          {next?.label ?? stepLabel}
         </button>
       )}
     </div>

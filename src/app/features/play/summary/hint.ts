@@ -21,13 +21,13 @@ export function nextHintStage(stage: HintStage, { comparison, frame }: Session):
 }
 
 /** Returns the setting that the lab suggests, or else the first main setting with a slider. */
-function settingToTune(lab: AnyLab, params: ParamValues): Param | undefined {
+function settingToTune(lab: AnyLab, params: ParamValues): string | undefined {
   const main = listMainSettings(lab, params).filter(
     (name) => isTunable(lab, name) && lab.params[name].shownWhen?.(params) !== false,
   )
   const name =
     main.find((key) => key === lab.play?.firstToTune) ?? main.find((key) => lab.params[key].kind === 'number')
-  return lab.params[name ?? main[0] ?? '']
+  return name ?? main[0]
 }
 
 function describeGesture(lab: AnyLab, gesture: ExperimentGesture): string {
@@ -50,17 +50,29 @@ function describeStep(lab: AnyLab, progress: ExperimentProgress, isPlaying: bool
   return `${count} Now watch ${watch}.${isOverdue ? ' If your other changes prevent it, **Start over**.' : ''}`
 }
 
-/** Says what to do next, or returns undefined if the page is not following an experiment. */
+/** Says what to do next or what the experiment showed. Returns undefined if the page is not following an experiment. */
 export function describeHint(stage: HintStage, lab: AnyLab, session: Session): string | undefined {
   if (session.comparison.kind === 'tuning')
     return 'Try other values and watch the trade-off. **Keep** continues with the After run.'
   const progress = selectExperiment(session)
   if (!progress) return undefined
   if (stage === 'done') return 'Try another fault and ask **Why?**, or **Share** this run.'
-  if (!progress.conclusion) return describeStep(lab, progress, session.playing)
+  return progress.conclusion ?? describeStep(lab, progress, session.playing)
+}
+
+/** The one thing that the hint's button offers after the conclusion. */
+export type Suggestion = { readonly label: string } & (
+  | { readonly kind: 'without' | 'replay' }
+  | { readonly kind: 'tune'; readonly setting: string }
+)
+
+/** Leads from the conclusion to the run without the mechanism, then to a setting, and then to its replay. */
+export function suggestNext(stage: HintStage, lab: AnyLab, session: Session): Suggestion | undefined {
+  if (stage === 'done' || session.comparison.kind === 'tuning' || !selectExperiment(session)?.conclusion)
+    return undefined
   const { params } = session.frame!
-  if (stage !== 'tune')
-    return `Turn on **${lab.play!.without.label(params as never)}** to compare, or select an arrow and **Make it happen**.`
-  if (canTune(session)) return 'Turn on **Replay with these settings** to see what your change gains and costs.'
-  return `Now tune it: change **${settingToTune(lab, params)?.label ?? 'a setting'}**.`
+  if (stage !== 'tune') return { kind: 'without', label: `See it without ${lab.play!.without.name(params as never)}` }
+  if (canTune(session)) return { kind: 'replay', label: 'Replay your change' }
+  const setting = settingToTune(lab, params)
+  return setting === undefined ? undefined : { kind: 'tune', setting, label: `Tune ${lab.params[setting].label}` }
 }

@@ -17,23 +17,13 @@ const sides = {
 
 type Side = keyof typeof sides
 
-/** Three resizable columns. The side columns can be collapsed. */
-export function Columns({ left, centre, right }: Readonly<Record<Side | 'centre', ReactNode>>) {
-  return (
-    <div className="columns">
-      <SideColumn id="left">{left}</SideColumn>
-      {centre}
-      <SideColumn id="right">{right}</SideColumn>
-    </div>
-  )
-}
-
 function onResize(listener: () => void): () => void {
   addEventListener('resize', listener)
   return () => removeEventListener('resize', listener)
 }
 
-function SideColumn({ id, children }: { readonly id: Side; readonly children: ReactNode }) {
+/** A column beside a laptop's stage, which can be resized and collapsed. */
+export function SideColumn({ id, children }: { readonly id: Side; readonly children: ReactNode }) {
   const side = sides[id]
   const open = usePreferences((state) => state[side.open])
   const stored = usePreferences((state) => state[side.width])
@@ -41,7 +31,11 @@ function SideColumn({ id, children }: { readonly id: Side; readonly children: Re
   const windowWidth = useSyncExternalStore(onResize, () => innerWidth)
   const width = open ? Math.max(MIN_SIDE_WIDTH, stored, Math.round(windowWidth * share)) : COLLAPSED_WIDTH
   return (
-    <div id={id} className="side-column" style={{ width, maxWidth: `${MAX_SIDE_SHARE * 100}%` }}>
+    <div
+      id={id}
+      className="side-column"
+      style={{ '--width': `min(${width}px, ${MAX_SIDE_SHARE * 100}vw)` } as React.CSSProperties}
+    >
       {open ? (
         children
       ) : (
