@@ -42,3 +42,18 @@ export function formatTickDuration(at: Millis, step: Millis): string {
     step >= DAY ? [DAY, 'd'] : step >= HOUR ? [HOUR, 'h'] : step >= MINUTE ? [MINUTE, 'min'] : [SECOND, 's']
   return `${at / size} ${unit}`
 }
+
+/** Leading digits of 1, 2 and 5 are at most this factor apart. */
+const MAX_ROUNDING = 2.5
+
+/**
+ * Returns how many steps make the shortest round duration of at least `min`: one of `digits`, followed by zeros. If no
+ * such duration is near, it returns the fewest steps that reach `min`.
+ */
+export function countStepsToRound(step: Millis, min: Millis, digits: readonly number[]): number {
+  const fewest = Math.max(1, Math.ceil(min / step - 1e-6))
+  if (fewest === 1) return 1
+  const power = 10 ** (String(Math.floor(fewest * step)).length - 1)
+  const counts = [power, 10 * power].flatMap((unit) => digits.map((digit) => (digit * unit) / step))
+  return counts.find((count) => Number.isInteger(count) && count >= fewest && count <= MAX_ROUNDING * fewest) ?? fewest
+}

@@ -11,7 +11,8 @@ export interface PeriodLook {
 
 /** How one kind of event is drawn. */
 export interface MarkLook {
-  readonly label: string
+  /** Its entry in the legend, if it needs one. */
+  readonly label?: string
   readonly shape: 'dot' | 'diamond' | 'cross' | 'triangle' | 'restart'
   readonly tone: Tone
 }

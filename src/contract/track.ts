@@ -18,7 +18,7 @@ export interface LanesTrack<P extends Params = Params, World = unknown> extends 
   name(member: number, params: Values<P>): string
   /** The key of the member's look at this instant. Undefined leaves a gap. */
   state(world: World, member: number, params: Values<P>, now: Millis): string | undefined
-  /** A number to write on the period, such as a token or a term, or 0 for none. A new number begins a new period. */
+  /** A number to write on the period, such as a token, or 0 for none. A new number begins a new period. */
   tag?(world: World, member: number): number
   /** How many events of a kind in `markLooks` the member has had. Each increase is marked. */
   countMarks?(world: World, member: number, kind: string): number

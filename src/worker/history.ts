@@ -1,8 +1,9 @@
+import { countStepsToRound } from '../base/time-ticks.ts'
 import type { Millis } from '../base/units.ts'
 import { type Probe, UNFINISHED } from '../contract/chart.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
-import type { ChartWindow, Readings, Samples } from './protocol.ts'
+import type { ChartWindow, Extremes, Readings, Samples } from './protocol.ts'
 
 /**
  * The resolution is halved when the history reaches this size: about 100 minutes at 100 ms per row, and 0.5 MB per
@@ -11,6 +12,8 @@ import type { ChartWindow, Readings, Samples } from './protocol.ts'
 const MAX_ROWS = 65_536
 /** A lab with hundreds of probes gets fewer rows, so that its history stays within this many values (64 MB). */
 const MAX_VALUES = 128 * MAX_ROWS
+/** A bucket lasts 100, 200, 400 or 500 ms and so on, so that whole buckets fill bars of 1, 2 or 5 s. */
+const BUCKET_DIGITS = [1, 2, 4, 5]
 
 /** What one column samples: a probe, or one option of a probe that a parameter selects. */
 interface Source {
@@ -129,13 +132,14 @@ export class SampleHistory {
     only?: ReadonlySet<string>,
   ): Samples {
     const row = this.#every * this.#stride
-    const step = Math.max(1, Math.ceil((to - from) / row / points))
+    const step = countStepsToRound(row, (to - from) / points, BUCKET_DIGITS)
     const first = Math.max(0, Math.floor(from / (row * step)))
     const last = Math.min(Math.ceil(to / (row * step)), Math.floor((this.#rows - 1) / step))
     const count = Math.max(0, last - first)
     const time = new Float64Array(count)
     for (let i = 0; i < count; i += 1) time[i] = (first + i + 1) * step * row
     const values: Record<string, Float64Array> = {}
+    const extremes: Record<string, Extremes> = {}
     this.#names.forEach((name, p) => {
       if (only?.has(name) === false) return
       const column = this.#columnOf(p, params)
@@ -143,25 +147,13 @@ export class SampleHistory {
       const counting = this.#probes[p]?.kind === 'count'
       for (let i = 0; i < count; i += 1) {
         const start = (first + i) * step
-        target[i] = counting ? growth(column, start, step, row) : outlier(column, start + 1, step)
+        target[i] = counting ? growth(column, start, step, row) : column[start + step]!
       }
       values[name] = target
+      const hidden = !counting && step > 1 && findHiddenExtremes(column.subarray(first * step), count, step)
+      if (hidden) extremes[name] = hidden
     })
-    return { time, values, here: this.#here(now, world, params, step, only) }
-  }
-
-  /** Reads the current probe values, and each counter's increase since the last bucket of `step` rows. */
-  #here(now: Millis, world: unknown, params: unknown, step: number, only?: ReadonlySet<string>): Samples['here'] {
-    // The sample at the current time may not have been recorded yet.
-    const newest = Math.min(now / (this.#every * this.#stride), this.#rows - 1)
-    const since = Math.floor(newest / step) * step
-    const readings = this.read(now, world, params, only)
-    const grown: Record<string, number> = {}
-    this.#names.forEach((name, p) => {
-      const total = readings.totals[name]
-      if (total !== undefined) grown[name] = total - this.#columnOf(p, params)[since]!
-    })
-    return { ...readings, time: now, grown }
+    return { time, values, extremes, here: { ...this.read(now, world, params, only), time: now } }
   }
 
   /** Reads the current probe values without recording them. `only` selects the probes. */
@@ -189,28 +181,25 @@ const doubled = (column: Float64Array): Float64Array => {
 const growth = (column: Float64Array, start: number, step: number, row: Millis): number =>
   (((column[start + step] as number) - (column[start] as number)) * 1000) / (step * row)
 
-/** Returns the value furthest from the bucket's mean (the later one on a tie), so that spikes stay visible. */
-function outlier(column: Float64Array, start: number, step: number): number {
-  if (step === 1) return column[start] as number
-  let sum = 0
-  let known = 0
-  for (let r = start; r < start + step; r += 1) {
-    const value = column[r] as number
-    if (!Number.isNaN(value)) {
-      sum += value
-      known += 1
+/** Finds the minima and maxima that a line through the last values of `count` buckets would miss, if there are any. */
+function findHiddenExtremes(column: Float64Array, count: number, step: number): Extremes | undefined {
+  let found: Extremes | undefined
+  for (let bucket = 0; bucket < count; bucket += 1) {
+    const last = column[(bucket + 1) * step]!
+    const before = bucket === 0 ? last : column[bucket * step]!
+    let low = Infinity
+    let high = -Infinity
+    for (let r = bucket * step + 1; r <= (bucket + 1) * step; r += 1) {
+      if (column[r]! < low) low = column[r]!
+      if (column[r]! > high) high = column[r]!
     }
+    // These are false beside a gap, where no line is drawn.
+    const reachesLow = low >= Math.min(before, last)
+    const reachesHigh = high <= Math.max(before, last)
+    if (low > high || (reachesLow && reachesHigh)) continue
+    found ??= { lows: new Float64Array(count).fill(NaN), highs: new Float64Array(count).fill(NaN) }
+    if (!reachesLow) found.lows[bucket] = low
+    if (!reachesHigh) found.highs[bucket] = high
   }
-  if (known === 0) return NaN
-  const mean = sum / known
-  let chosen = NaN
-  let distance = -1
-  for (let r = start; r < start + step; r += 1) {
-    const deviation = Math.abs((column[r] as number) - mean)
-    if (deviation >= distance) {
-      chosen = column[r] as number
-      distance = deviation
-    }
-  }
-  return chosen
+  return found
 }

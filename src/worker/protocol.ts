@@ -174,17 +174,21 @@ export interface Readings {
   readonly totals: Readonly<Record<string, number>>
 }
 
+/** A gauge's minimum and maximum in each bucket. They are NaN where the line between the last values reaches them. */
+export interface Extremes {
+  readonly lows: Float64Array
+  readonly highs: Float64Array
+}
+
 /** Chart data, with one value per probe and entry of `time`. After a rewind it extends beyond the current position. */
 export interface Samples {
   readonly time: Float64Array
-  /** Gauge values and per-second counter rates, by probe. Missing values are NaN. */
+  /** By probe, a gauge's value at the end of each bucket, or a counter's rate per second in it. Missing values are NaN. */
   readonly values: Readonly<Record<string, Float64Array>>
+  /** By probe, for the gauges that have peaks or dips between their values. */
+  readonly extremes?: Readonly<Record<string, Extremes>> | undefined
   /** Probe values at the current position, which is usually between two samples. */
-  readonly here: Readings & {
-    readonly time: Millis
-    /** Each counter's increase since the last sample at or before `time`. */
-    readonly grown: Readonly<Record<string, number>>
-  }
+  readonly here: Readings & { readonly time: Millis }
 }
 
 export interface StopReason {

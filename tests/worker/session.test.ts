@@ -220,15 +220,16 @@ describe('what a frame shows', () => {
     expect(smooth.go(9000).detail?.samples).toEqual(rough.go(9000).detail?.samples)
   })
 
-  test('the samples and the increase since the last one add up to the count', () => {
+  test('the samples add up to the count', () => {
     const { go } = opened()
-    for (const time of [40, 5000, 5030, 9099, 5000, 5070]) {
+    go(9500)
+    for (const time of [1000, 5000, 9000, 5000]) {
       const { caption, detail } = go(time)
       const { samples } = detail ?? {}
       const sampled = samples?.time.filter((at) => at <= time).length ?? 0
       const rates = Array.from(samples?.values['inside'] ?? []).slice(0, sampled)
       const before = rates.reduce((sum, rate) => sum + (rate * (samples?.time[0] ?? 0)) / 1000, 0)
-      expect(`**${Math.round(before + (samples?.here.grown['inside'] ?? NaN))}** are inside`).toBe(caption.text)
+      expect(`**${Math.round(before)}** are inside`).toBe(caption.text)
     }
   })
 

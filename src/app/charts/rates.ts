@@ -1,3 +1,4 @@
+import { countStepsToRound } from '../../base/time-ticks.ts'
 import type { Millis } from '../../base/units.ts'
 import type { Samples } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
@@ -14,6 +15,8 @@ export interface BarChartData {
 /** The numbers of bars are fixed, so that their values do not depend on the screen size. */
 const MAX_BARS = 30
 const MIN_BARS = 6
+/** Bars last 1, 2 or 5 s and so on, so that whole counts give round rates. */
+const BAR_DIGITS = [1, 2, 5]
 const SECOND: Millis = 1000
 /** Allows for floating-point error in a number of events. */
 const EPSILON = 1e-6
@@ -91,7 +94,7 @@ export function samplesToBars(samples: Samples, probes: readonly string[], min: 
   const { time } = samples
   const step = getSampleInterval(samples) || (time[0] ?? 0)
   if (step === 0) return { span: 0, rows: [] }
-  const each = Math.max(1, Math.ceil(min / step - EPSILON))
+  const each = countStepsToRound(step, min, BAR_DIGITS)
   const span = each * step
   const firstCell = Math.round(time[0]! / step) - 1
   const starts = [...time.keys()].filter((i) => (firstCell + i) % each === 0)
@@ -115,24 +118,8 @@ export function barHeightAt(samples: Samples, { rows, span }: BarChartData, prob
   return rows.findLast((row) => at > row.time - span / 2)?.[probe] ?? Number.NaN
 }
 
-/**
- * The value that a legend shows, which is normally the height of the bar. At the playback position, a gauge has its exact
- * value. A counter has the rate of one bar's duration up to there, if that differs from the bar by an event or more.
- */
+/** The value that a legend shows: the height of the bar or, at the playback position, the exact value of a gauge. */
 export function rateAt(samples: Samples, bars: BarChartData, probe: string, at: Millis): number {
-  const { here, time } = samples
-  const height = barHeightAt(samples, bars, probe, at)
-  if (at !== here.time || bars.span === 0) return height
-  const grown = here.grown[probe]
-  if (grown === undefined) return here.levels[probe] ?? height
-  const step = getSampleInterval(samples) || time[0]!
-  const end = time.findLastIndex((sampleTime) => sampleTime <= at) + 1
-  if (end === 0 || Number.isNaN(height)) return height
-  // A sample that is due counts as taken, as it is in a run that has been played further.
-  const due = at - time[end - 1]! >= step && bars.span > step ? 1 : 0
-  const start = Math.max(0, end + due - Math.round(bars.span / step))
-  const sampled = ((end - start) * step) / SECOND
-  const seconds = sampled + (at - time[end - 1]!) / SECOND
-  const count = meanOf(samples.values[probe], start, end) * sampled + grown
-  return isEven([count]) && height > 0 && Math.abs(count - height * seconds) < 1 - EPSILON ? height : count / seconds
+  const { levels, time } = samples.here
+  return (at === time ? levels[probe] : undefined) ?? barHeightAt(samples, bars, probe, at)
 }

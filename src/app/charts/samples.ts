@@ -11,13 +11,26 @@ export function getSampleInterval({ time }: Samples): Millis {
 
 const known = (value: number | undefined): number | null => (value === undefined || Number.isNaN(value) ? null : value)
 
-/** One row per sample. */
-export function samplesToPoints(samples: Samples, probes: readonly string[]): readonly ChartPoint[] {
-  return Array.from(samples.time, (time, i) => {
-    const row: Record<string, number | null> & { time: number } = { time }
-    for (const probe of probes) row[probe] = known(samples.values[probe]?.[i])
-    return row
+/**
+ * One row per bucket, with its last values. Rows with its dips and peaks come before it at the same time, so that none
+ * is drawn earlier than it happened.
+ */
+export function samplesToPoints({ extremes, time, values }: Samples, probes: readonly string[]): readonly ChartPoint[] {
+  const rows: ChartPoint[] = []
+  time.forEach((end, i) => {
+    const last: Record<string, number | null> & { time: number } = { time: end }
+    for (const probe of probes) last[probe] = known(values[probe]?.[i])
+    for (const side of ['lows', 'highs'] as const) {
+      let row: ChartPoint = last
+      for (const probe of probes) {
+        const value = known(extremes?.[probe]?.[side][i])
+        if (value !== null) row = { ...row, [probe]: value }
+      }
+      if (row !== last) rows.push(row)
+    }
+    rows.push(last)
   })
+  return rows
 }
 
 /** The gauges at the playback position, if that is past the last sample, so that a line ends at its legend's value. */
@@ -27,12 +40,13 @@ export function pointAtEnd({ here, time }: Samples, probes: readonly string[]): 
 }
 
 /** Leaves out what another run has not sampled yet, so that the unfinished bars of both cover the same time. */
-export function samplesUntil({ time, values, here }: Samples, other: Samples | undefined): Samples {
+export function samplesUntil({ time, values, extremes, here }: Samples, other: Samples | undefined): Samples {
   const end = other?.time.at(-1) ?? 0
   const count = time.findLastIndex((sampleTime) => sampleTime <= end) + 1
   return {
     time: time.subarray(0, count),
     values: Object.fromEntries(Object.entries(values).map(([probe, column]) => [probe, column.subarray(0, count)])),
+    extremes,
     here: here.time > Math.max(end, other?.here.time || 0) ? { ...here, time: 0 } : here,
   }
 }

@@ -38,6 +38,10 @@ export const charts: readonly Chart<typeof params>[] = [
   lines('check', 'Token check', 'ms', idle, [series('checkWait', 'wait')], {
     shownWhen: ({ forgedRate, pageLoad, verifyCost }) => forgedRate > 0 || verifyCost * pageLoad >= 1,
   }),
+  bars('legitimate', 'Legitimate requests', 'per second', idle, [
+    series('legitimateOk', 'succeeded', 'fine'),
+    series('hurt', 'failed', 'failed'),
+  ]),
 ]
 
 export const metrics: readonly Metric<typeof params>[] = [

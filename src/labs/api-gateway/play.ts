@@ -7,7 +7,11 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, GatewayWorld> = {
   buttons: [['noisy', 'calm']],
-  timeline: { signal: ['answers'], response: [], result: ['usable'] },
+  timeline: {
+    signal: [{ key: 'answers', title: 'All requests' }],
+    response: ['backendLanes'],
+    result: ['legitimate'],
+  },
   metrics: ['answered', 'hurt'],
   sendOne: { act: 'sendOne', noun: 'request', stops: listTrackedStops },
   off({ addressRate, globalRate, guard, userRate }) {

@@ -42,7 +42,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'per second',
     'No writes yet.',
     [series('accepted', 'accepted', 'fine'), series('rejected', 'rejected', 'refused')],
-    { floor: 4 },
+    { floor: 2 },
   ),
   bars(
     'locks',
@@ -54,7 +54,7 @@ export const charts: readonly Chart<typeof params>[] = [
       series('gaveUp', 'timed out', 'refused'),
       series('lost', 'lost', 'failed'),
     ],
-    { floor: 4 },
+    { floor: 2 },
   ),
   lines(
     'tokens',

@@ -4,6 +4,7 @@ import { experiment } from './experiment.ts'
 import { hasTokens } from './model/config.ts'
 import type { LockWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
+import { hasComparableTokens } from './tracks.ts'
 import { without } from './without.ts'
 
 /** A lock with this TTL does not expire while a user watches. */
@@ -11,7 +12,11 @@ const ENDLESS_TTL: Millis = 600_000
 
 export const play: Playground<typeof params, LockWorld> = {
   buttons: [['crash']],
-  timeline: { signal: ['locks'], response: [], result: ['writes'] },
+  timeline: {
+    signal: ['leaseLanes'],
+    response: [{ key: 'clientLanes', isMain: true }],
+    result: ['writeDots', { key: 'writes', shownWhen: (values) => !hasComparableTokens(values) }],
+  },
   metrics: ['rejected', 'conflictsSoFar'],
   off(values) {
     if (values.service !== 'election' && values.ttl >= ENDLESS_TTL)

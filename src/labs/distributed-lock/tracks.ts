@@ -3,7 +3,10 @@ import { isAcquiring, isHolding } from '../../engines/lock/client.ts'
 import { hasTokens } from './model/config.ts'
 import { STALE, STORED } from './model/spans.ts'
 import type { LockWorld } from './model/world.ts'
-import type { params } from './params/index.ts'
+import type { LockParams, params } from './params/index.ts'
+
+/** The tokens of different locks do not belong on one scale. */
+export const hasComparableTokens = (values: LockParams): boolean => hasTokens(values) && values.resources === 1
 
 const leases: LanesTrack<typeof params, LockWorld> = {
   kind: 'lanes',
@@ -53,8 +56,7 @@ const writes: DotsTrack<typeof params, LockWorld> = {
   },
   guide: { probe: 'issued', label: 'newest token' },
   empty: 'No writes yet.',
-  // The tokens of different locks cannot be compared.
-  shownWhen: (values) => hasTokens(values) && values.resources === 1,
+  shownWhen: hasComparableTokens,
   count: ({ writes }) => writes.total,
   read({ writes }, index) {
     const row = index % writes.flags.length

@@ -51,7 +51,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'Rumor messages',
     'per second',
     'No rumor messages yet.',
-    [series('news', 'first delivery'), series('known', 'duplicate', 'caution'), series('lost', 'lost', 'failed')],
+    [series('news', 'first delivery', 'fine'), series('known', 'duplicate', 'idle'), series('lost', 'lost', 'failed')],
     { floor: 50, shownWhen: hasRumors },
   ),
   lines('agreement', 'Membership agreement', '%', 'Failure detection is off.', [series('agreement', 'agree')], {

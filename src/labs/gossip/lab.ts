@@ -16,6 +16,7 @@ import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { solutions } from './solution/index.ts'
+import { tracks } from './tracks.ts'
 import { views } from './view/data/index.ts'
 import { warnings } from './warnings.ts'
 
@@ -43,12 +44,13 @@ const lab = defineLab({
   views,
   probes,
   charts,
+  tracks,
   metrics,
   firstSweep: { param: 'fanout' },
   layout: {
     mainSettings: ({ rumors }) =>
       rumors
-        ? ['way', 'fanout', 'roundPeriod', 'k']
+        ? ['nodes', 'way', 'fanout', 'roundPeriod', 'k']
         : ['watch', 'probeInterval', 'suspicionMultiplier', 'heartbeatInterval', 'suspectAfter', 'phiThreshold'],
     exercise: ['spread', 'merge', 'detection'],
     overviewDiagram: ({ rumors }) => (rumors ? 'rumor' : 'members'),

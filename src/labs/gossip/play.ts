@@ -1,12 +1,19 @@
 import type { Playground } from '../../contract/play.ts'
 import { experiment } from './experiment.ts'
 import type { GossipWorld } from './model/world.ts'
-import type { params } from './params/index.ts'
+import type { GossipParams, params } from './params/index.ts'
 import { without } from './without.ts'
+
+/** A row about failure detection, which is the subject once rumors are off. */
+const withoutRumors = (key: string) => ({ key, shownWhen: ({ rumors }: GossipParams) => !rumors })
 
 export const play: Playground<typeof params, GossipWorld> = {
   buttons: [['partition', 'heal']],
-  timeline: { signal: ['informed'], response: [], result: ['tellings'] },
+  timeline: {
+    signal: ['rumorCurves', withoutRumors('members')],
+    response: ['rumorDots', withoutRumors('agreement')],
+    result: ['tellings', withoutRumors('mistakes'), withoutRumors('traffic')],
+  },
   metrics: ['informed', 'timeToAll'],
   off: ({ rumors, watch }) =>
     !rumors && watch === 'off'

@@ -1,6 +1,7 @@
 import { PLAY } from '../../contract/play.ts'
 import type { PlannedAct, Preset } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
+import { OPENING_NODES } from './reference-run.ts'
 
 type GossipPreset = Preset<typeof params>
 
@@ -157,7 +158,7 @@ export const presets: readonly GossipPreset[] = [
     description:
       'Twelve nodes spread a new rumor every 6 s. Each sends it ten times and then stops, while SWIM detects failures.',
     params: {
-      nodes: 12,
+      nodes: OPENING_NODES,
       rumorEvery: 0,
       rumorRate: 10,
       fanout: 2,

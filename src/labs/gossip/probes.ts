@@ -109,4 +109,12 @@ export const probes = {
   ),
   falseSuspicions: gauge('False suspicions', '', ({ stats }) => stats.falseSuspicions),
   falseDeaths: gauge('Running nodes wrongly declared dead', '', ({ stats }) => stats.falseDeaths),
+  endedRumors: counter('Rumors that converged or stopped', '', ({ outcomeCount }) => outcomeCount),
+  lastTimeToAll: gauge(
+    'Latest convergence time',
+    'ms',
+    ({ outcomes }) => outcomes.findLast(({ missed }) => missed === 0)?.age ?? NaN,
+  ),
+  medianTimeToAll: gauge('Median convergence time without loss', 'ms', ({ medianTime }) => medianTime),
+  lastMissed: gauge('Nodes that the latest rumor missed', 'nodes', ({ outcomes }) => outcomes.at(-1)?.missed ?? NaN),
 } as const satisfies Readonly<Record<string, Probe<typeof params, GossipWorld>>>

@@ -23,7 +23,7 @@ export const charts: readonly Chart<typeof params>[] = [
     '',
     'No pod yet.',
     [series('auth', 'Auth', 'solid'), series('orders', 'Orders', 'dashed'), series('search', 'Search', 'dotted')],
-    { stepped: true, floor: 4, marks: [referenceLine('all', ({ replicas }) => replicas)] },
+    { stepped: true, floor: 2, marks: [referenceLine('all', ({ replicas }) => replicas)] },
   ),
   bars(
     'requests',
@@ -36,7 +36,7 @@ export const charts: readonly Chart<typeof params>[] = [
       series('replicaErrors', 'failed at a pod', 'failed'),
       series('refused', 'no pod in rotation', 'refused'),
     ],
-    { tall: true, floor: 10 },
+    { tall: true, floor: 4 },
   ),
   lines(
     'restarts',
@@ -81,4 +81,24 @@ export const charts: readonly Chart<typeof params>[] = [
   lines('line', 'Database backlog', 'seconds', 'No database queries yet.', [series('dbLine', 'time to drain')], {
     floor: 0.1,
   }),
+  lines(
+    'probeFailures',
+    'Failed probes in a row',
+    'worst pod',
+    'The probes are off.',
+    [series('livenessFailures', 'liveness'), series('readinessFailures', 'readiness', 'caution')],
+    {
+      stepped: true,
+      floor: 2,
+      marks: [
+        referenceLine('restart at {liveFall}', ({ liveFall, liveReads }) =>
+          liveReads === 'none' ? undefined : liveFall,
+        ),
+        referenceLine('remove at {readyFall}', ({ readyFall, readyReads, rotationBy }) =>
+          rotationBy === 'readiness' && readyReads !== 'none' ? readyFall : undefined,
+        ),
+        referenceLine('remove at {lbFall}', ({ lbFall, rotationBy }) => (rotationBy === 'active' ? lbFall : undefined)),
+      ],
+    },
+  ),
 ]

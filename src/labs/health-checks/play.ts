@@ -6,7 +6,11 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, HealthWorld> = {
   buttons: [['dbDown', 'heal']],
-  timeline: { signal: ['rotation'], response: [], result: ['requests'] },
+  timeline: {
+    signal: ['probeFailures'],
+    response: [{ key: 'podLanes', isMain: true }],
+    result: ['requests'],
+  },
   metrics: ['failed', 'restarts'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off({ liveReads, readyReads, rotationBy }) {

@@ -4,8 +4,8 @@ import type { Check } from '../../engines/health/check.ts'
 import type { Rotation } from '../../engines/health/rotation.ts'
 import { percentile } from '../../kits/latencies.ts'
 import { getMaxDetectionTime } from './model/rotation.ts'
-import { DB } from './model/topology.ts'
-import type { HealthTotals, HealthWorld } from './model/world.ts'
+import { BALANCER_CHECK, DB, LIVENESS_PROBE, READINESS_PROBE } from './model/topology.ts'
+import { getCheckConfig, getCheckState, type HealthTotals, type HealthWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 type HealthProbe = Probe<typeof params, HealthWorld>
@@ -58,6 +58,21 @@ const verdicts = ({ replicas }: HealthWorld, wanted: Check['verdict']): number =
   let count = 0
   for (const { checks } of replicas) for (const { verdict } of checks) if (verdict === wanted) count += 1
   return count
+}
+
+/** The longest current series of failures of a probe on any pod, up to its threshold. NaN if the probe is off. */
+function countFailuresInARow({ replicas, rules }: HealthWorld, source: number): number {
+  const threshold = getCheckConfig(rules, source)?.fall
+  if (threshold === undefined) return NaN
+  let most = 0
+  for (const replica of replicas) {
+    const { consecutive, last } = getCheckState(replica, source)
+    if (last !== 'fail' && last !== 'timeout') continue
+    // The kubelet resets the count in the same event in which it reaches the threshold and kills the container.
+    const hasKilled = consecutive === 0 && replica.container.state === 'stopping'
+    most = Math.max(most, hasKilled ? threshold : consecutive)
+  }
+  return Math.min(most, threshold)
 }
 
 /** Measurements used by charts, metrics and challenges. */
@@ -130,6 +145,19 @@ export const probes = {
     kind: 'level',
     read: ({ replicas }) =>
       replicas.reduce((sum, { checks }) => sum + checks.reduce((each, { changes }) => each + changes, 0), 0),
+  },
+  livenessFailures: {
+    label: 'Consecutive liveness failures, up to the threshold',
+    unit: '',
+    kind: 'level',
+    read: (world) => countFailuresInARow(world, LIVENESS_PROBE),
+  },
+  readinessFailures: {
+    label: 'Consecutive readiness or active check failures, up to the threshold',
+    unit: '',
+    kind: 'level',
+    read: (world, { rotationBy }) =>
+      countFailuresInARow(world, rotationBy === 'active' ? BALANCER_CHECK : READINESS_PROBE),
   },
 } as const satisfies Readonly<Record<string, HealthProbe>>
 

@@ -21,7 +21,7 @@ export const charts: readonly Chart<typeof params>[] = [
       tall: true,
       floor: 1,
       marks: [
-        referenceLine('threshold', ({ band, threshold }) => (band > 0 ? undefined : threshold)),
+        referenceLine('one threshold', ({ threshold }) => threshold),
         referenceLine('on above', (values) => (values.band > 0 ? userSwitchRules(values).high : undefined)),
         referenceLine('off below', (values) => (values.band > 0 ? userSwitchRules(values).low : undefined)),
       ],

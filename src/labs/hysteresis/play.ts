@@ -5,7 +5,11 @@ import type { params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, SwitchingWorld> = {
-  timeline: { signal: ['reading'], response: [], result: ['changes'] },
+  timeline: {
+    signal: ['reading'],
+    response: ['ownLane', 'singleLane'],
+    result: ['changes'],
+  },
   metrics: ['changes', 'wrong'],
   off({ averaged, band, hold, inARow }) {
     if (band > 0 || hold > 0 || inARow > 1 || averaged > 1) return undefined

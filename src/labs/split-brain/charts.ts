@@ -1,5 +1,5 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
-import { bars, lines, metric, series, when } from '../../contract/declare.ts'
+import { bars, lines, metric, referenceLine, series, when } from '../../contract/declare.ts'
 import type { params } from './params.ts'
 
 const EMPTY = 'Nothing to show yet.'
@@ -11,6 +11,7 @@ const decisions = [
 ]
 const harm = [series('lost', 'lost', 'failed'), series('contradicted', 'conflicting', 'dashed')]
 const queue = [series('queued', 'waiting'), series('changed', 'renumbered', 'dashed')]
+const reach = [series('leaderReach', 'newest leader', 'fine'), series('oldLeaderReach', 'old leader', 'caution')]
 const steps = { stepped: true, floor: 2 }
 
 /** The lab's time series charts, in display order. */
@@ -23,6 +24,10 @@ export const charts: readonly Chart<typeof params>[] = [
   lines<typeof params>('queue', 'Queued writes', '', EMPTY, queue, { shownWhen: when('minority', 'queue') }),
   lines('time', 'Commit latency', 'ms', EMPTY, [series('p50', 'p50', 'solid'), series('p95', 'p95', 'dashed')]),
   bars('messages', 'Messages', 'per second', EMPTY, [series('messages', 'sent', 'idle')]),
+  lines('reach', 'Nodes in reach', '', 'There is no leader.', reach, {
+    ...steps,
+    marks: [referenceLine('quorum {copiesNeeded}', ({ copiesNeeded }) => copiesNeeded)],
+  }),
 ]
 
 /** The headline metrics of a run. */

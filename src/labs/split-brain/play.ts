@@ -7,7 +7,11 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, ClusterWorld> = {
   buttons: [['crash', 'restart']],
-  timeline: { signal: ['leaders'], response: [], result: ['decisions'] },
+  timeline: {
+    signal: ['reach'],
+    response: [{ key: 'nodeLanes', isMain: true }],
+    result: ['decisions'],
+  },
   metrics: ['decided', 'lost'],
   off(values) {
     if (hasSafeQuorums(values)) return undefined

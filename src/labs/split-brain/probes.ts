@@ -1,10 +1,21 @@
 import type { Probe } from '../../contract/chart.ts'
 import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { isLeader } from '../../engines/raft/node.ts'
 import { hasSafeQuorums } from '../../engines/raft/quorums.ts'
 import { percentile } from '../../kits/latencies.ts'
+import { canConnect } from '../../kits/network.ts'
 import { replicaProbes } from '../../kits/replicas/observability.ts'
 import type { ClusterWorld } from './model/world.ts'
 import type { params } from './params.ts'
+
+/** Counts the running nodes to which a leader can connect, including itself. Rank 0 is the leader of the highest term. */
+function countReached({ nodes, replicas }: ClusterWorld, rank: number): number {
+  const leader = nodes.filter(isLeader).sort((a, b) => b.term - a.term)[rank]
+  if (!leader) return NaN
+  return nodes.filter(
+    ({ id, role }) => id === leader.id || (role !== 'down' && canConnect(replicas.network, leader.id, id)),
+  ).length
+}
 
 /** Values sampled for charts, metrics and goals. */
 export const probes: Readonly<Record<string, Probe<typeof params, ClusterWorld>>> = {
@@ -42,4 +53,6 @@ export const probes: Readonly<Record<string, Probe<typeof params, ClusterWorld>>
   agreed: gauge('Time since the logs converged', 'ms', ({ convergedAt }, _, now) => now - convergedAt),
   messages: replicaProbes.messages,
   traffic: gauge('Mean message rate', '/s', ({ replicas }, _, now) => (1000 * replicas.network.sent) / (now || NaN)),
+  leaderReach: gauge('Nodes that the newest leader reaches', 'nodes', (world) => countReached(world, 0)),
+  oldLeaderReach: gauge('Nodes that an older leader reaches', 'nodes', (world) => countReached(world, 1)),
 }

@@ -10,7 +10,7 @@ export function listSigns(
 ): readonly (readonly [sign: ReactNode, label: string])[] {
   return [...Object.entries(looks), ...Object.entries(markLooks)].flatMap(([key, look]) => {
     if (look.label === undefined || only?.has(key) === false) return []
-    const sign = 'shape' in look ? <MarkSign {...look} /> : <PeriodSign {...look} />
+    const sign = 'shape' in look ? <MarkSign key={key} {...look} /> : <PeriodSign key={key} {...look} />
     return [[sign, look.label] as const]
   })
 }

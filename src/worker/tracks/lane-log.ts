@@ -107,8 +107,9 @@ export class LaneLog {
   }
 }
 
-const collator = new Intl.Collator('en', { numeric: true })
-const byName = (a: Lane, b: Lane): number => collator.compare(a.name, b.name)
+/** Pads numbers, so that "Client 10" follows "Client 9". */
+const sortKey = ({ name }: Lane): string => name.replace(/\d+/g, (digits) => digits.padStart(6, '0'))
+const byName = (a: Lane, b: Lane): number => (sortKey(a) < sortKey(b) ? -1 : 1)
 
 /** The change that applies at a time, and all later ones. */
 function changesFrom(changes: readonly Change[], from: Millis): Change[] {

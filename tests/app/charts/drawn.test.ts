@@ -52,10 +52,10 @@ describe('a constant rate is level', () => {
     expect(new Set(valuesFrom('fallback', 7000))).toEqual(new Set([3, 4]))
   })
 
-  test('but a change of rate is a step, and a burst counts at once', async () => {
+  test('but a change of rate is a step, and a burst counts from the next sample', async () => {
     const { valuesFrom } = await draw('rate-limiting', 'outcomes', '10000:background=3', 20_000)
     expect([...new Set(valuesFrom('allowedFirst', 1000))]).toEqual([2, 3])
-    expect((await draw('rate-limiting', 'outcomes', '5010:burst', 5020)).legend).toBeGreaterThan(10)
+    expect((await draw('rate-limiting', 'outcomes', '5010:burst', 5120)).legend).toBeGreaterThan(10)
   })
 })
 

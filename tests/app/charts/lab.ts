@@ -84,7 +84,7 @@ export const toy = {
 const nine = (read: (i: number) => number): Float64Array => Float64Array.from({ length: 9 }, (_, i) => read(i))
 
 /** A playback position for tests that do not depend on it. */
-export const nowhere = { time: Number.NaN, levels: {}, totals: {}, grown: {} }
+export const nowhere = { time: Number.NaN, levels: {}, totals: {} }
 
 /** Nine samples of a run that enters Open at 400 ms. */
 export const shown: FrameDetail = {

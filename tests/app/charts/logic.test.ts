@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { layoutChartColumn, listVisibleCharts } from '../../../src/app/charts/column-layout.ts'
 import { chartsToCsv } from '../../../src/app/charts/csv.ts'
 import { spreadApart, spreadLines } from '../../../src/app/charts/line-spacing.ts'
-import { rateAt } from '../../../src/app/charts/rates.ts'
 import { RedrawScheduler } from '../../../src/app/charts/redraw-scheduler.ts'
 import { prepareRowData } from '../../../src/app/charts/row-data.ts'
 import { hasAreaFill, seriesStyles, sortSeriesForStacking } from '../../../src/app/charts/series-style.ts'
@@ -220,7 +219,7 @@ test('an off-screen chart is not redrawn until it is visible', () => {
 
 test('a line ends at the value that its legend shows between two samples', () => {
   const rowsAt = (time: number) => {
-    const here = { time, levels: { p50: 9 }, totals: {}, grown: {} }
+    const here = { time, levels: { p50: 9 }, totals: {} }
     const samples = { time: [100, 200], values: { p50: [1, 2], p99: [3, 4] }, here } as unknown as Samples
     return prepareRowData(
       { chart: latency, samples, view: { from: 0, to: 400 }, levels: [], hidden: new Set() },
@@ -400,17 +399,6 @@ test('the unfinished bar of a run that is further ahead does not count its futur
   const shown = { ...input, view, chart: calls, samples: until(42), beside: until(80), overlaid: 'answered' }
   const { rows, beside } = prepareRowData(shown, undefined, 0)
   expect(beside.rows).toEqual(rows)
-})
-
-test('a rate at the time of a sample is the same before and after that sample is taken', () => {
-  const rates = Float64Array.from({ length: 42 }, (_, i) => (i === 31 || i === 41 ? 10 : 0))
-  const until = (count: number): Samples => ({
-    time: Float64Array.from({ length: count }, (_, i) => 100 * (i + 1)),
-    values: { answered: rates.subarray(0, count) },
-    here: { ...nowhere, time: 4200, totals: { answered: 2 }, grown: { answered: 42 - count } },
-  })
-  const bars = { span: 1000, rows: [{ time: 4500, answered: 0 }] }
-  expect([41, 42].map((count) => rateAt(until(count), bars, 'answered', 4200))).toEqual([1, 1])
 })
 
 test('CSV names the states of a design by their escaped labels', async () => {

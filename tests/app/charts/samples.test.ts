@@ -91,17 +91,15 @@ test('the rate is the bar height, or a trailing average in an incomplete bar', (
   expect(rateAt(counts, bars, 'calls', 5000)).toBeNaN()
 })
 
-test('values at the playback position are exact between samples', () => {
-  const at = (time: number, levels: Readonly<Record<string, number>>, grown: typeof levels): Samples => ({
+test('a gauge is exact at the playback position, and a counter keeps the height of its bar', () => {
+  const at = (time: number, levels: Readonly<Record<string, number>>): Samples => ({
     ...samples(100, [10, 20]),
-    here: { time, levels, totals: {}, grown },
+    here: { time, levels, totals: {} },
   })
-  expect(gaugeValueAt(at(230, { calls: 7 }, {}), 'calls', 230)).toBe(7)
-  expect(gaugeValueAt(at(230, { calls: 7 }, {}), 'calls', 229)).toBe(20)
-  expect(gaugeValueAt(at(230, {}, { calls: 7 }), 'calls', 230)).toBe(20)
-  const counts = at(250, {}, { calls: 16 })
-  expect(rateAt(counts, samplesToBars(counts, ['calls'], 200), 'calls', 250)).toBe((1 + 2 + 16) / 0.25)
-  expect(rateAt(counts, samplesToBars(counts, ['calls'], 200), 'calls', 240)).toBe(15)
-  const stacked = at(250, { calls: 7 }, {})
+  expect(gaugeValueAt(at(230, { calls: 7 }), 'calls', 230)).toBe(7)
+  expect(gaugeValueAt(at(230, { calls: 7 }), 'calls', 229)).toBe(20)
+  const counts = at(250, {})
+  expect(rateAt(counts, samplesToBars(counts, ['calls'], 200), 'calls', 250)).toBe(15)
+  const stacked = at(250, { calls: 7 })
   expect(rateAt(stacked, samplesToBars(stacked, ['calls'], 200), 'calls', 250)).toBe(7)
 })

@@ -7,8 +7,8 @@ export interface TimeRange {
   readonly to: Millis
 }
 
-/** Maximum number of points per chart series. More would slow down rendering without adding visible detail. */
-const MAX_POINTS = 150
+/** Maximum number of points per chart series: 150 in view, and the margins. More would only slow down rendering. */
+const MAX_POINTS = 169
 /** The zoom limit, in samples. */
 const MIN_SAMPLES = 10
 /** Round axis lengths within a minute or an hour. Consecutive steps keep the plot at least 80% full. */

@@ -1,5 +1,6 @@
 import { createRumor, receiveRumor } from '../../../engines/gossip/rumor.ts'
 import type { GossipParams } from '../params/index.ts'
+import { recordOutcome } from './outcomes.ts'
 import { createTotals, type GossipContext, type GossipWorld, NEVER, type RumorSpread } from './world.ts'
 
 /** Each rumor costs as much to simulate as the first, so a large cluster gets fewer of them. */
@@ -33,15 +34,24 @@ export function beginConcurrentRumor(world: GossipWorld, { now }: GossipContext,
   receiveRumor(rumor, source, now)
   world.concurrentBegun += 1
   const number = -world.concurrentBegun
-  world.concurrent.push({ rumor, number, source, began: now, complete: NEVER, inFlight: 0, ownTotals: createTotals() })
+  world.concurrent.push({
+    rumor,
+    number,
+    source,
+    began: now,
+    complete: NEVER,
+    inFlight: 0,
+    ownTotals: createTotals(),
+    hasOutcome: false,
+  })
 }
 
 /** Lets the current rumor go on without being drawn. Returns false if it has ended, or if the next one replaces it. */
 export function keepSpreading(world: GossipWorld, { params }: GossipContext): boolean {
   if (!areIndependent(params) || !(isOnItsWay(world, params) || (isWindingDown(world, world) && hasRoom(world))))
     return false
-  const { began, complete, inFlight, number, ownTotals, rumor, source } = world
-  world.concurrent.push({ began, complete, inFlight, number, ownTotals, rumor, source })
+  const { began, complete, hasOutcome, inFlight, number, ownTotals, rumor, source } = world
+  world.concurrent.push({ began, complete, hasOutcome, inFlight, number, ownTotals, rumor, source })
   return true
 }
 
@@ -59,6 +69,7 @@ export function settleConcurrentRumors(world: GossipWorld, { now, params }: Goss
   const remaining: RumorSpread[] = []
   for (const spread of world.concurrent) {
     if (spread.complete === NEVER && spread.rumor.informed >= world.replicas.up) spread.complete = now
+    if (!isOnItsWay(spread, params)) recordOutcome(world, spread, now)
     if (isOnItsWay(spread, params) || isWindingDown(spread, world)) remaining.push(spread)
     else countMissedNodes(world, spread)
   }

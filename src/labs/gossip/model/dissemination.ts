@@ -19,6 +19,7 @@ import type { GossipEventOfType, RumorMessage } from './events.ts'
 import { countFault, type DeliveryFault, findDropReason } from './faults.ts'
 import { MAX_CIRCLE_NODES } from './geometry.ts'
 import { messageCodes } from './message-kinds.ts'
+import { recordOutcome } from './outcomes.ts'
 import { resetPrediction } from './prediction.ts'
 import { beginRounds, recordDelivery } from './rounds.ts'
 import { checkTrackedRumor, endTracking, trackHop } from './tracking.ts'
@@ -41,6 +42,7 @@ const { rumor: parts } = partRegistry.parts
 /** Starts a new current rumor at a running node. */
 export function beginRumor(world: GossipWorld, ctx: GossipContext, node: number): void {
   const goesOn = keepSpreading(world, ctx)
+  if (!goesOn) recordOutcome(world, world, ctx.now)
   const end = goesOn ? 'is still spreading, but no longer drawn' : 'was replaced before it reached every node'
   endTracking(world, end, 'caution', ctx)
   world.isOvertaking = !goesOn && world.complete === NEVER && world.rumor.infective > 0
@@ -52,6 +54,7 @@ export function beginRumor(world: GossipWorld, ctx: GossipContext, node: number)
   world.lostBy = {}
   world.informedBy = {}
   world.ownTotals = createTotals()
+  world.hasOutcome = false
   world.number += 1
   world.rumor = createRumor(world.replicas.capacity)
   world.source = node
@@ -76,6 +79,7 @@ export function checkRumorConvergence(world: GossipWorld, ctx: GossipContext): v
   const { up } = world.replicas
   if (world.number === 0 || world.complete !== NEVER || world.rumor.informed < up || up === 0) return
   world.complete = ctx.now
+  recordOutcome(world, world, ctx.now)
   world.rounds = world.round.number
   checkTrackedRumor(world, ctx)
 }
@@ -253,6 +257,7 @@ function learn(world: GossipWorld, spread: RumorSpread, ctx: GossipContext, node
   count(world, spread, 'news')
   world.waited += ctx.now - spread.began
   if (spread === world) recordFirstDelivery(world, ctx, node, from)
+  else if (spread.rumor.informed >= world.replicas.up) recordOutcome(world, spread, ctx.now)
   if (!ctx.params.forwards) stopSpreading(spread.rumor, node)
   return true
 }

@@ -35,6 +35,7 @@ import {
   startMember,
   stopMember,
 } from './membership.ts'
+import { recordOutcome } from './outcomes.ts'
 import { advanceRound, beginRounds, scheduleAntiEntropy, startNodeRounds } from './rounds.ts'
 import { checkTrackedRumor, trackRumor } from './tracking.ts'
 import { createWorld, type GossipContext, type GossipWorld, toRumorConfig } from './world.ts'
@@ -96,6 +97,7 @@ function round(world: GossipWorld, event: GossipEventOfType<'round'>, ctx: Gossi
   const { params } = ctx
   ctx.after(params.roundPeriod, event)
   advanceRound(world, ctx)
+  if (!isOnItsWay(world, params)) recordOutcome(world, world, ctx.now)
   settleConcurrentRumors(world, ctx)
   checkTrackedRumor(world, ctx)
   if (params.clocks === 'own') return

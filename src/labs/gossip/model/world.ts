@@ -79,6 +79,20 @@ export interface RumorSpread {
   inFlight: number
   /** Its share of the run's totals. */
   ownTotals: RumorTotals
+  /** Whether it is among the world's outcomes yet. */
+  hasOutcome: boolean
+}
+
+/** How a rumor spread, until it had reached every running node or stopped short. */
+export interface RumorOutcome {
+  readonly age: Millis
+  /** The running nodes that it had not reached. */
+  readonly missed: number
+  /** Whether any of its messages had been lost. */
+  readonly hasLoss: boolean
+  /** The share of the running nodes that it had reached at each of these ages. */
+  readonly ages: readonly Millis[]
+  readonly shares: readonly number[]
 }
 
 /** Complete simulation state of the lab. It is itself the current rumor, which the page draws. */
@@ -92,6 +106,11 @@ export interface GossipWorld extends HasDesignSlot, RumorSpread {
   /** The rumors that spread beside the current one, and how many have begun there. */
   concurrent: RumorSpread[]
   concurrentBegun: number
+  /** The latest outcomes of all rumors, oldest first, and their number since the start. */
+  readonly outcomes: RumorOutcome[]
+  outcomeCount: number
+  /** The median time of those that reached every node without losing a message, or NaN. */
+  medianTime: Millis
   /** The round in which the rumor converged. */
   rounds: number
   /** Number of informed nodes that went down. `learnt` counts first deliveries. */
@@ -188,6 +207,10 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     config: toRumorConfig(params),
     concurrent: [],
     concurrentBegun: 0,
+    outcomes: [],
+    outcomeCount: 0,
+    medianTime: NaN,
+    hasOutcome: false,
     number: 0,
     source: 0,
     began: NEVER,

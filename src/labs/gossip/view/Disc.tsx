@@ -17,6 +17,8 @@ const outcomes: Readonly<Record<number, string>> = {
 
 /** With more messages than this, their lines are fainter. */
 const CROWD = 600
+/** In a larger cluster, the lines would bury the nodes. */
+const MAX_NODES_WITH_LINES = 400
 
 interface NodeMarksProps {
   /** One ASCII character per node, so that an unchanged cluster is not drawn again. */
@@ -53,7 +55,7 @@ export function Disc({ frame, layout }: { readonly frame: PropagationFrame; read
   const target = node >= 0 ? node : Math.max(0, source)
   const [x, y] = points[target]!
   const lines: Record<string, string> = { other: '', known: '', news: '', lost: '' }
-  for (const { fate, from, kind, to } of recent)
+  for (const { fate, from, kind, to } of flags.length > MAX_NODES_WITH_LINES ? [] : recent)
     lines[outcomes[isLost(fate) ? LOST_MESSAGE : kind] ?? 'other'] += `M${centres[from]}L${centres[to]}`
   return (
     <div

@@ -1,0 +1,83 @@
+import { formatCount, formatDuration, formatRoundedDuration, type Millis } from '../../base/units.ts'
+import { UNFINISHED } from '../../contract/chart.ts'
+import type { AgeCurve, CurvesTrack, DotsTrack, Track } from '../../contract/track.ts'
+import { findMedian, measureSpread } from './model/outcomes.ts'
+import type { GossipWorld, RumorOutcome } from './model/world.ts'
+import type { GossipParams, params } from './params/index.ts'
+import { OPENING_NODES, simulateReference } from './reference-run.ts'
+
+const markLooks = {
+  clean: { label: 'no loss', shape: 'dot', tone: 'fine' },
+  lossy: { label: 'with loss', shape: 'diamond', tone: 'plain' },
+  missed: { label: 'missed nodes', shape: 'cross', tone: 'failed' },
+} as const
+
+const kindSoFar = ({ hasLoss }: RumorOutcome): string => (hasLoss ? 'lossy' : 'clean')
+const kindOf = (outcome: RumorOutcome): string => (outcome.missed > 0 ? 'missed' : kindSoFar(outcome))
+
+function describe({ age, missed }: RumorOutcome): string {
+  if (missed > 0) return `missed ${formatCount(missed, 'nodes')}`
+  return age < 1000 ? formatDuration(Math.round(age)) : formatRoundedDuration(age)
+}
+
+const toCurve = ({ ages, shares }: RumorOutcome, kind: string, text?: string): AgeCurve => ({
+  kind,
+  points: ages.map((age, index) => [age, shares[index]!]),
+  text,
+})
+
+/** Lists the recent rumors and those on their way. The medians with and without loss and the latest miss have a text. */
+function readCurves(world: GossipWorld, values: GossipParams, now: Millis): readonly AgeCurve[] {
+  const { concurrent, outcomes } = world
+  const reference = values.nodes === OPENING_NODES ? undefined : simulateReference(values)
+  const withSize = (nodes: number, outcome: RumorOutcome): string =>
+    `${formatCount(nodes, 'nodes')}: ${describe(outcome)}`
+  const clean = findMedian(outcomes.filter(({ hasLoss }) => !hasLoss))
+  const lossy = findMedian(outcomes.filter(({ hasLoss }) => hasLoss))
+  const miss = outcomes.findLast(({ missed }) => missed > 0)
+  const textOf = (outcome: RumorOutcome): string | undefined => {
+    if (outcome === clean) return reference ? withSize(values.nodes, outcome) : `median ${describe(outcome)}`
+    return outcome === lossy || outcome === miss ? describe(outcome) : undefined
+  }
+  const onTheirWay = [world, ...concurrent]
+    .filter(({ hasOutcome, number }) => number !== 0 && !hasOutcome)
+    .map((spread) => measureSpread(world, spread, now))
+  return [
+    ...(reference ? [toCurve(reference, 'reference', withSize(OPENING_NODES, reference))] : []),
+    ...outcomes.map((outcome) => toCurve(outcome, kindOf(outcome), textOf(outcome))),
+    ...onTheirWay.map((spread) => toCurve(spread, kindSoFar(spread))),
+  ]
+}
+
+const byAge: CurvesTrack<typeof params, GossipWorld> = {
+  kind: 'curves',
+  key: 'rumorCurves',
+  title: 'Nodes informed',
+  axisLabel: 'time since the rumor began',
+  markLooks: { reference: { shape: 'dot', tone: 'idle' }, ...markLooks, missed: { shape: 'cross', tone: 'failed' } },
+  shownWhen: ({ rumors }) => rumors,
+  read: readCurves,
+}
+
+const times: DotsTrack<typeof params, GossipWorld> = {
+  kind: 'dots',
+  key: 'rumorDots',
+  title: 'Time to reach all',
+  scale: 'duration',
+  markLooks,
+  empty: 'No rumor has ended yet.',
+  shownWhen: ({ rumors }) => rumors,
+  count: ({ outcomeCount }) => outcomeCount,
+  read({ outcomeCount, outcomes }, index) {
+    const outcome = outcomes.at(index - outcomeCount)
+    return (
+      outcome && {
+        kind: kindOf(outcome),
+        value: outcome.missed > 0 ? UNFINISHED : outcome.age,
+        text: describe(outcome),
+      }
+    )
+  },
+}
+
+export const tracks: readonly Track<typeof params, GossipWorld>[] = [byAge, times]
