@@ -17,7 +17,7 @@ test('a scale-up appears in the log, the Why panel and the instance timeline', a
   await expect(why.getByText('Metrics used by recent evaluations.')).toBeVisible()
   await page.keyboard.press('End')
   await openView(page, 'Instance history')
-  await expect(page.getByText(/Instance 2: starting from 00:\d\d for/)).toBeAttached()
+  await expect(page.getByText(/Instance 2: starting from 00:\d\d\.\d for/)).toBeAttached()
   expect(errors).toEqual([])
 })
 

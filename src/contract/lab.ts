@@ -121,6 +121,8 @@ export interface View<P extends Params, World> {
   readonly first?: true
   /** `read` returns an `XYPlot`, which the page renders without the lab's `View.tsx`. */
   readonly plane?: true
+  /** `read` returns `Lanes`, which the page renders in the same way. */
+  readonly lanes?: true
 }
 
 /** Settings under which a diagram or view has nothing to show. */

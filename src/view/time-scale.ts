@@ -5,8 +5,6 @@ import type { Millis } from '../base/units.ts'
 const AXIS_LABEL_WIDTH = 92
 export const AXIS_RIGHT_MARGIN = 16
 export const AXIS_TOP_MARGIN = 24
-/** Difference between row height and bar height, in pixels. */
-const GAP = 10
 
 const MIN_TICK_STEP: Millis = 100
 /** Minimum distance between ticks, in pixels. */
@@ -36,16 +34,4 @@ export function computeTimeTicks(
 ): readonly { at: Millis; text: string }[] {
   const step = Math.max(MIN_TICK_STEP, tickStep(to - from, length, minSpacing))
   return tickTimes(from, to, step).map((at) => ({ at, text: formatTickDuration(at, step) }))
-}
-
-/** Heights of a timeline row and its bar, in pixels. */
-export interface RowHeights {
-  readonly row: number
-  readonly bar: number
-}
-
-/** Divides the available height into rows of 24 to `max` pixels. */
-export function computeRowHeights(rows: number, availableHeight: number, max: number): RowHeights {
-  const row = Math.floor(Math.min(max, Math.max(24, availableHeight / rows)))
-  return { row, bar: row - GAP }
 }

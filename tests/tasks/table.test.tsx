@@ -74,8 +74,8 @@ test('a cell’s position is the event that gives it its value', () => {
   const run = startRun(gossip, buildScenario(gossip, timeline.scenario))
   const stateAt = (event: number) => {
     run.advance({ ...position, event })
-    const { rows } = readDetectionTimeline(run.world as never, run.params as never, run.now)
-    return rows.find(({ node }) => node === 3)?.segments.at(-1)?.as
+    const { lanes } = readDetectionTimeline(run.world as never, run.params as never, run.now)
+    return lanes.find(({ name }) => name === 'n3’s view')?.periods.at(-1)?.state
   }
   expect([stateAt(position.event - 1), stateAt(position.event)]).toEqual(['suspect', 'dead'])
 })

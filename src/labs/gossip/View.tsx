@@ -3,13 +3,11 @@ import type { LabViewProps } from '../../view/lab-view.ts'
 import { Merge } from './view/Merge.tsx'
 import { PropagationView } from './view/PropagationView.tsx'
 import { Rounds } from './view/Rounds.tsx'
-import { Timeline } from './view/Timeline.tsx'
 import './view/view.css'
 
 const components: Readonly<Record<string, ComponentType<LabViewProps>>> = {
   propagation: PropagationView,
   spread: Rounds,
-  detection: Timeline,
   merge: Merge,
 }
 

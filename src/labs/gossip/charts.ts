@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { areIndependent } from './model/concurrent-rumors.ts'
 import { getActiveDetector } from './model/world.ts'
 import type { GossipParams, params } from './params/index.ts'
 
@@ -13,7 +14,15 @@ const hasNoRumors = ({ rumors }: GossipParams): boolean => !rumors
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Informed', 'informed', 'of nodes', { tone: 'fine', none: 'no rumor yet', shownWhen: hasRumors }),
   metric('Uninformed', 'missed', 'nodes', { tone: 'failed', none: 'no rumor yet', shownWhen: hasRumors }),
-  metric('Convergence time', 'timeToAll', 'to all nodes', { none: 'not converged', shownWhen: hasRumors }),
+  metric('Convergence time', 'timeToAll', 'to all nodes', {
+    none: 'not converged',
+    shownWhen: (values) => hasRumors(values) && !areIndependent(values),
+  }),
+  // Of independent rumors, the one that is drawn is usually still on its way.
+  metric('Convergence time', 'lastTimeToAll', 'latest to reach all', {
+    none: 'not converged',
+    shownWhen: (values) => hasRumors(values) && areIndependent(values),
+  }),
   metric('Messages', 'messagesPerNode', 'per node', { none: 'no node is up', shownWhen: hasRumors }),
   metric('Agreement', 'agreement', 'of all views', {
     tone: 'fine',
@@ -51,7 +60,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'Rumor messages',
     'per second',
     'No rumor messages yet.',
-    [series('news', 'first delivery', 'fine'), series('known', 'duplicate', 'idle'), series('lost', 'lost', 'failed')],
+    [series('news', 'first delivery'), series('known', 'duplicate', 'idle'), series('lost', 'lost', 'failed')],
     { floor: 50, shownWhen: hasRumors },
   ),
   lines('agreement', 'Membership agreement', '%', 'Failure detection is off.', [series('agreement', 'agree')], {

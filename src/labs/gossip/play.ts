@@ -14,7 +14,7 @@ export const play: Playground<typeof params, GossipWorld> = {
     response: ['rumorDots', withoutRumors('agreement')],
     result: ['tellings', withoutRumors('mistakes'), withoutRumors('traffic')],
   },
-  metrics: ['informed', 'timeToAll'],
+  metrics: ['informed', 'lastTimeToAll', 'timeToAll'],
   off: ({ rumors, watch }) =>
     !rumors && watch === 'off'
       ? { text: 'Failure detection is off, so no node notices a crash.', label: 'Enable SWIM', set: { watch: 'swim' } }

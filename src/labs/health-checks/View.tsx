@@ -2,13 +2,11 @@ import type { ComponentType } from 'react'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { Dashboard } from './view/Dashboard.tsx'
 import { HealthSystem } from './view/HealthSystem.tsx'
-import { Strips } from './view/Strips.tsx'
 import './view/view.css'
 
 const components: Readonly<Record<string, ComponentType<LabViewProps>>> = {
   system: HealthSystem,
   dashboard: Dashboard,
-  strips: Strips,
 }
 
 /** Renders the selected custom (non-Mermaid) view. */

@@ -13,8 +13,8 @@ test('an imported HPA scales from 400 to about 1,000 pods, and the timeline coun
   )
   const { now, params, world } = play(300_000, { ...('set' in read && read.set), ...load })
   expect(world.fleet.instances.filter(({ phase }) => phase === 'ready')).toHaveLength(1000)
-  const { bars, hidden } = readInstances(world, params, now)
-  expect(bars.length + hidden).toBe(1000)
+  const { lanes, note } = readInstances(world, params, now)
+  expect(note).toBe(`${1000 - lanes.length} instances not shown`)
 })
 
 test('a stabilization window of two hours holds the replica count for two hours', () => {

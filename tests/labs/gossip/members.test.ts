@@ -97,8 +97,8 @@ describe('SWIM', () => {
     expect(invariantStatus(healed, 'agree')).toBeUndefined()
     expect([invariantStatus(healed, 'forward'), invariantStatus(healed, 'final')]).toEqual([true, true])
     expect(taken(healed, 'members.joins') + taken(healed, 'members.rejoins')).toBe(0)
-    const { rows } = readDetectionTimeline(healed.world, healed.params, healed.now)
-    expect(rows.some(({ segments }) => segments.at(-1)?.as === 'unknown')).toBe(true)
+    const { lanes } = readDetectionTimeline(healed.world, healed.params, healed.now)
+    expect(lanes.some(({ periods }) => periods.at(-1)?.state === 'unknown')).toBe(true)
   })
 
   test('a probe by TCP keeps loss from becoming suspicion', () => {
@@ -138,18 +138,20 @@ describe('SWIM', () => {
 describe('heartbeats', () => {
   test('all nodes suspect at 10 s, and the death announcement arrives with delays of 3 s and 5 s', () => {
     const run = playPreset('timeline', 25_000)
-    const { member, rows } = readDetectionTimeline(run.world, run.params, run.now)
-    const lines = rows.map(({ node, segments }) => [
-      node,
-      ...segments.filter(({ from }, i) => from > 0 || i === 0).map(({ as, from }) => `${as} ${Math.round(from / 100)}`),
+    const { lanes } = readDetectionTimeline(run.world, run.params, run.now)
+    const lines = lanes.map(({ name, periods }) => [
+      name,
+      ...periods
+        .filter(({ from }, i) => from > 0 || i === 0)
+        .map(({ state, from }) => `${state} ${Math.round(from / 100)}`),
     ])
-    expect(member).toBe(0)
+    expect(lanes.map(({ endText }) => endText)).toEqual([undefined, 'first', '+3 s', '+5 s', 'first'])
     expect(lines).toEqual([
-      [0, 'up 0', 'down 10'],
-      [1, 'unknown 0', 'alive 0', 'suspect 100', 'dead 150'],
-      [2, 'unknown 0', 'alive 30', 'suspect 100', 'dead 180'],
-      [3, 'unknown 0', 'alive 50', 'suspect 100', 'dead 200'],
-      [4, 'unknown 0', 'alive 0', 'suspect 100', 'dead 150'],
+      ['n0 actual state', 'up 0', 'down 10'],
+      ['n1’s view', 'unknown 0', 'alive 0', 'suspect 100', 'dead 150'],
+      ['n2’s view', 'unknown 0', 'alive 30', 'suspect 100', 'dead 180'],
+      ['n3’s view', 'unknown 0', 'alive 50', 'suspect 100', 'dead 200'],
+      ['n4’s view', 'unknown 0', 'alive 0', 'suspect 100', 'dead 150'],
     ])
   })
 

@@ -80,12 +80,12 @@ test('a hung process does not respond, and a stopped one refuses connections', (
 
 test('the status history shows how long each state has lasted', () => {
   const run = playPreset('shared', 40_000)
-  const { strips } = readStatusTimeline(run.world, run.params, run.now)
-  const levels = (what: string) =>
-    strips.find((strip) => strip.service === 'Auth' && strip.what === what)?.segments.map(({ level }) => level)
-  expect(levels('Cache')).toEqual([0])
-  expect(levels('DB')?.at(-1)).toBe(2)
-  expect(levels('Rotation')?.at(-1)).toBe(3)
+  const { lanes } = readStatusTimeline(run.world, run.params, run.now)
+  const states = (what: string) =>
+    lanes.find(({ name }) => name.startsWith(`Auth · ${what}`))?.periods.map(({ state }) => state)
+  expect(states('Cache')).toEqual(['all'])
+  expect(states('DB')?.at(-1)).toBe('none')
+  expect(states('Rotation')?.at(-1)).toBe('panic')
 })
 
 const readFrame = ({ now, params, world }: HealthRun) => readSystemFrame(world, params, now)

@@ -1,12 +1,14 @@
 import type { Millis } from '../../../base/units.ts'
-import { findFittingLabel } from '../../../view/TimeBar.tsx'
+import { findFittingLabel } from '../../../view/lanes/LaneRow.tsx'
 import { computeTimeTicks, type TimeScale } from '../../../view/time-scale.ts'
-import { deadlineLines, type LaneSegment, type TimeLane } from './TimeLanes.tsx'
+import { deadlineLines, type LaneSegment, looks, type TimeLane } from './TimeLanes.tsx'
 
 /** Pixel sizes of the left margin (time labels), the right margin (drag handle) and a line of text. */
 const LEFT_MARGIN = 36
 export const RIGHT_MARGIN = 20
 const LINE_HEIGHT = 14
+/** The text is larger than a lane's, so less of it fits. */
+const TEXT_SCALE = 0.9
 
 interface TimeColumnsProps {
   readonly lanes: readonly TimeLane[]
@@ -36,13 +38,15 @@ export function TimeColumns({ columns, cursor, lanes, now, to, width, y }: TimeC
       ))}
       {now <= to && <path className="time-now" d={`M${LEFT_MARGIN} ${y(now)}H${right}`} />}
       {lanes.map(({ end, key, name, segments }, index) => (
-        <g key={key} transform={`translate(${LEFT_MARGIN + (index + 0.5) * column} 0)`}>
+        <g key={key} className="lane" transform={`translate(${LEFT_MARGIN + (index + 0.5) * column} 0)`}>
           <text y={y(0) / 2} fontWeight={600}>
-            {findFittingLabel([name], column + LINE_HEIGHT) ?? name.split(' ')[0]}
+            {findFittingLabel([name], column * TEXT_SCALE) ?? name.split(' ')[0]}
           </text>
           {segments.map((segment) => (
             <g
-              key={`${segment.variant} ${segment.from}`}
+              key={`${segment.state} ${segment.from}`}
+              data-fill={looks[segment.state].fill}
+              data-tone={looks[segment.state].tone}
               data-item={segment.item}
               data-cursor={segment.item === cursor}
             >
@@ -51,7 +55,9 @@ export function TimeColumns({ columns, cursor, lanes, now, to, width, y }: TimeC
           ))}
           {end && (
             <g className="time-end" data-good={end.good}>
-              <text y={y(end.at) + LINE_HEIGHT}>{findFittingLabel([end.text], column) ?? (end.good ? 'ok' : '×')}</text>
+              <text y={y(end.at) + LINE_HEIGHT}>
+                {findFittingLabel([end.text], column * TEXT_SCALE) ?? (end.good ? 'ok' : '×')}
+              </text>
             </g>
           )}
         </g>
@@ -63,16 +69,14 @@ export function TimeColumns({ columns, cursor, lanes, now, to, width, y }: TimeC
   )
 }
 
-function Bar({ from, variant, to, width, labels, y }: LaneSegment & { readonly y: TimeScale; readonly width: number }) {
+function Bar({ from, to, width, labels, y }: LaneSegment & { readonly y: TimeScale; readonly width: number }) {
   const height = Math.max(1, y(to) - y(from))
   return (
-    <g className="time-bar" data-look={variant}>
-      <rect x={-width / 2} y={y(from)} width={width} height={height} rx={Math.min(3, height / 2)} />
+    <>
+      <path d={`M${-width / 2} ${y(from)}h${width}v${height}h${-width}z`} />
       {height >= LINE_HEIGHT - 2 && (
-        <text y={y(from) + height / 2}>
-          {findFittingLabel(labels, width + (variant === 'failed' ? 0 : LINE_HEIGHT))}
-        </text>
+        <text y={y(from) + height / 2}>{findFittingLabel(labels, width * TEXT_SCALE)}</text>
       )}
-    </g>
+    </>
   )
 }

@@ -1,16 +1,21 @@
 import type { Millis } from '../../../base/units.ts'
+import type { Period } from '../../../contract/lanes.ts'
+import { LaneRow } from '../../../view/lanes/LaneRow.tsx'
 import { TimeAxis } from '../../../view/TimeAxis.tsx'
-import { type BarVariant, TimeBar } from '../../../view/TimeBar.tsx'
 import { AXIS_TOP_MARGIN, createTimeScale, type TimeScale } from '../../../view/time-scale.ts'
 
-/** A bar in a lane, with alternative labels from longest to shortest. */
-export interface LaneSegment {
-  readonly variant: BarVariant
-  readonly from: Millis
-  readonly to: Millis
+/** A caller that waits, a queued call, useful work, wasted work, and wasted work that is still ahead. */
+export const looks = {
+  open: { fill: 'tint', tone: 'idle' },
+  waits: { fill: 'empty', tone: 'idle' },
+  works: { fill: 'solid', tone: 'plain' },
+  failed: { fill: 'hatched', tone: 'failed' },
+  ahead: { fill: 'empty', tone: 'failed' },
+} as const
+
+export interface LaneSegment extends Period {
+  readonly state: keyof typeof looks
   readonly labels: readonly string[]
-  /** Index of the bar in the enclosing `Picker`. */
-  readonly item?: number
 }
 
 /** One participant's activity over time and its outcome. */
@@ -31,9 +36,9 @@ interface TimeLanesProps {
   readonly width: number
   /** Lane height in pixels. `rows` is the number of lanes to reserve space for. */
   readonly row: number
-  readonly rows?: number
+  readonly rows: number
   /** Index of the selected bar. */
-  readonly cursor?: number
+  readonly cursor: number
 }
 
 /** Positions the deadline lines up to `to`, at least 3 px apart so that they do not overlap. */
@@ -51,7 +56,7 @@ export function deadlineLines(lanes: readonly TimeLane[], to: Millis, scale: Tim
 }
 
 /** Draws named lanes on a time axis. Hidden from screen readers, so callers must provide a text alternative. */
-export function TimeLanes({ cursor = -1, from, lanes, now, row, rows = lanes.length, to, width }: TimeLanesProps) {
+export function TimeLanes({ cursor, from, lanes, now, row, rows, to, width }: TimeLanesProps) {
   const x = createTimeScale(from, to, width)
   const gap = row > 30 ? 4 : 2
   return (
@@ -59,18 +64,14 @@ export function TimeLanes({ cursor = -1, from, lanes, now, row, rows = lanes.len
       <TimeAxis from={from} to={to} now={now} x={x} top={AXIS_TOP_MARGIN} bottom={AXIS_TOP_MARGIN + rows * row} />
       {lanes.map(({ end, key, name, segments }, index) => (
         <g key={key} transform={`translate(0 ${AXIS_TOP_MARGIN + index * row})`}>
-          <text x={12} y={row / 2} fontWeight={600}>
-            {name}
-          </text>
-          {segments.map((segment) => (
-            <g
-              key={`${segment.variant} ${segment.from}`}
-              data-item={segment.item}
-              data-cursor={segment.item === cursor}
-            >
-              <TimeBar {...segment} x={x} y={gap} height={row - 2 * gap} />
-            </g>
-          ))}
+          <LaneRow
+            lane={{ name, periods: segments }}
+            looks={looks}
+            cursor={cursor}
+            x={x}
+            y={gap}
+            height={row - 2 * gap}
+          />
           {end && (
             <g className="time-end" data-good={end.good} transform={`translate(${x(end.at) + 16} ${row / 2})`}>
               {end.good ? <circle r="5" /> : <path d="M-4-4 4 4M-4 4 4-4" />}

@@ -1,6 +1,7 @@
 import { entryRow, oldest } from '../../../base/circular-log.ts'
-import type { Millis } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
 import type { View } from '../../../contract/lab.ts'
+import type { Lanes } from '../../../contract/lanes.ts'
 import { computeWorstCaseDurations } from '../../../kits/requests/worst-case.ts'
 import type { ChainWorld } from '../model/world.ts'
 import type { ChainParams, params } from '../params/index.ts'
@@ -59,17 +60,15 @@ interface Block {
   readonly orphan: boolean
 }
 
-export interface WorkerTimelineData {
-  readonly now: Millis
-  readonly span: Millis
-  readonly workers: number
-  readonly blocks: readonly Block[]
-}
+const workLooks = {
+  used: { label: 'in time', fill: 'tint', tone: 'fine' },
+  wasted: { label: 'wasted', fill: 'hatched', tone: 'failed' },
+} as const
 
 /** The worker timeline spans at least this long, and at least five service times. */
 const MIN_TIMELINE_SPAN: Millis = 30_000
 
-function readWorkerTimeline(world: ChainWorld, params: ChainParams, now: Millis): WorkerTimelineData {
+function readWorkerTimeline(world: ChainWorld, params: ChainParams, now: Millis): Lanes {
   const { workerCalls, done, requests } = world
   const { calls } = requests
   const span = Math.max(MIN_TIMELINE_SPAN, 5 * params.serviceTime)
@@ -79,12 +78,26 @@ function readWorkerTimeline(world: ChainWorld, params: ChainParams, now: Millis)
   })
   for (const row of activeWorkerRows(world))
     blocks.push({ worker: calls.worker[row]!, from: calls.startedAt[row]!, to: now, orphan: calls.orphan[row] === 1 })
-  return { now, span, workers: Math.min(workerCalls.length, params.workers), blocks }
+  const lanes = Array.from({ length: Math.min(workerCalls.length, params.workers) }, (_, index) => ({
+    name: `Worker ${index + 1}`,
+    periods: blocks
+      .filter(({ worker }) => worker === index)
+      .map(({ from, orphan, to }) => {
+        const state = orphan ? 'wasted' : 'used'
+        return { state, from, to, labels: [workLooks[state].label] }
+      }),
+  }))
+  const wasted = formatNumber(blocks.filter(({ orphan }) => orphan).length)
+  const note =
+    blocks.length === 0
+      ? 'C has not started any calls yet.'
+      : `${formatCount(blocks.length, 'calls')} in the last ${formatDuration(span)}, ${wasted} of them wasted.`
+  return { from: Math.max(0, now - span), to: Math.max(span, now), now, looks: workLooks, lanes, note }
 }
 
 /** The custom views that `View.tsx` renders. */
 export const views: readonly View<typeof params, ChainWorld>[] = [
   { key: 'waterfall', tab: 'System', read: readChain, first: true },
   { key: 'trace', tab: 'Request trace', read: readTrace },
-  { key: 'work', tab: 'Workers at C', read: readWorkerTimeline },
+  { key: 'work', tab: 'Workers at C', read: readWorkerTimeline, lanes: true },
 ]

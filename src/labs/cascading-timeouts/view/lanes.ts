@@ -41,7 +41,7 @@ export function buildWaterfallLanes(traced: TraceViewData): { readonly lanes: re
     return {
       key: `waits ${index}`,
       name: named(span.service === 0 ? 'User' : serviceName(span.service - 1, depth), span),
-      segments: [...before, { variant: 'open', from: since(span.sentAt), to: since(until), labels, why }],
+      segments: [...before, { state: 'open', from: since(span.sentAt), to: since(until), labels, why }],
       ...(span.service > 0 && { deadline: span.deadline - start }),
       ...(span.endedAt > 0 && {
         end: { at: since(span.endedAt), good: span.outcome === OK, text: outcomeLabels[span.outcome] ?? 'failed' },
@@ -70,8 +70,8 @@ function segmentsOf(span: TraceSpan, since: (time: Millis) => Millis, { now, spa
   const left = since(span.leftAt)
   const due = since(span.due)
   const why = span.why.begun ?? span.why.sent
-  const bar = (variant: Bar['variant'], from: Millis, to: Millis, ...labels: string[]) => ({
-    variant,
+  const bar = (state: Bar['state'], from: Millis, to: Millis, ...labels: string[]) => ({
+    state,
     from,
     to,
     labels,

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { Legend } from '../../../view/Legend.tsx'
+import { CHAR_WIDTH, LaneRow, PeriodSign } from '../../../view/lanes/LaneRow.tsx'
 import { TimeAxis } from '../../../view/TimeAxis.tsx'
-import { CHAR_WIDTH, PeriodSign, TimeRow } from '../../../view/TimeRow.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { createTimeScale } from '../../../view/time-scale.ts'
 import { STALE, STORED } from '../model/spans.ts'
@@ -51,26 +51,29 @@ export function Chart({ layout, timeline }: { readonly timeline: LockTimeline; r
     <>
       <TimeAxis from={from} to={to} now={now} x={x} top={top} bottom={storage + bar} />
       {locks.map((lock) => (
-        <TimeRow
+        <LaneRow
           key={lock}
           {...shared}
-          name={resources > 1 ? `Lock ${lock + 1}` : 'Lock'}
           object="lock"
           y={top + lock * row}
-          periods={listLockPeriods(timeline, lock)}
+          lane={{ name: resources > 1 ? `Lock ${lock + 1}` : 'Lock', periods: listLockPeriods(timeline, lock) }}
         />
       ))}
       {clients.map((client, index) => (
-        <TimeRow
+        <LaneRow
           key={client}
           {...shared}
-          name={`Client ${client}`}
           object={`clients client-${client}`}
           y={clientsTop + index * row}
-          periods={listClientPeriods(timeline, client)}
+          lane={{ name: `Client ${client}`, periods: listClientPeriods(timeline, client) }}
         />
       ))}
-      <TimeRow {...shared} name="Storage" object="storage" y={storage} periods={listValuePeriods(timeline)} />
+      <LaneRow
+        {...shared}
+        object="storage"
+        y={storage}
+        lane={{ name: 'Storage', periods: listValuePeriods(timeline) }}
+      />
       {[...writes.toSorted((a, b) => (a.flags & STALE) - (b.flags & STALE)).entries()].map(([position, write]) => {
         const tone = (write.flags & STORED) === 0 ? 'refused' : write.flags & STALE ? 'failed' : 'fine'
         const start = clientsTop + clients.indexOf(write.client) * row + bar

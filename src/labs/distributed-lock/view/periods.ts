@@ -1,4 +1,4 @@
-import type { Period, PeriodLook } from '../../../view/TimeRow.tsx'
+import type { Period, PeriodLook } from '../../../contract/lanes.ts'
 import { ASSUMED_HELD, DOWN, GRANTED, PAUSED, WAITING } from '../model/spans.ts'
 import { BLOCKED, ORPHANED, STALE_VALUE } from './data/harm.ts'
 import type { LockTimeline } from './data/timeline.ts'

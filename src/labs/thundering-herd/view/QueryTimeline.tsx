@@ -1,15 +1,27 @@
 import { formatDuration } from '../../../base/units.ts'
+import { toPeriods } from '../../../contract/lanes.ts'
+import { LaneRow } from '../../../view/lanes/LaneRow.tsx'
 import { Plot } from '../../../view/Plot.tsx'
 import { SystemLayout } from '../../../view/system/Boxes.tsx'
 import { TimeAxis } from '../../../view/TimeAxis.tsx'
-import { TimeBar } from '../../../view/TimeBar.tsx'
 import { AXIS_TOP_MARGIN, createTimeScale } from '../../../view/time-scale.ts'
 import { formatQueries } from '../captions/index.ts'
 import type { QueryBar } from '../model/trace.ts'
 import type { readQueryTimeline } from './data.ts'
 
 const STRIP = 24
-const barVariants = { used: 'fine', duplicate: 'failed', lost: 'ahead' } as const
+const queryLooks = {
+  running: { fill: 'solid', tone: 'plain' },
+  used: { fill: 'solid', tone: 'fine' },
+  duplicate: { fill: 'hatched', tone: 'failed' },
+  lost: { fill: 'empty', tone: 'failed' },
+} as const
+const markLooks = { lost: { shape: 'cross', tone: 'failed' } } as const
+const entryLooks = {
+  fresh: { fill: 'solid', tone: 'fine' },
+  stale: { fill: 'tint', tone: 'idle' },
+  missing: { fill: 'empty', tone: 'failed' },
+} as const
 
 /** Timeline of one refill: a bar per query in start order, above the cache entry's state. */
 export function QueryTimeline({ herd, history, now }: ReturnType<typeof readQueryTimeline>) {
@@ -19,43 +31,34 @@ export function QueryTimeline({ herd, history, now }: ReturnType<typeof readQuer
   const to = from + 7000 * Math.max(1, Math.ceil((last - from) / 7000))
   const filled =
     filledAt <= now ? `first value after ${formatDuration(Math.round(filledAt - herd.from))}` : 'no value yet'
+  const entry = history.map(({ from: since, state, version }) => ({
+    from: since,
+    state: state in entryLooks ? state : 'missing',
+    labels: state === 'absent' ? [state] : [`${state}, version ${version}`, state],
+  }))
   const draw = (width: number, height: number) => {
     const x = createTimeScale(from, to, width, 16)
     const row = Math.min(20, (height - AXIS_TOP_MARGIN - STRIP - 12) / Math.max(1, size))
     const query = (bar: QueryBar) => {
       const y = AXIS_TOP_MARGIN + bar.nth * row
       const high = Math.max(bar.end === 'used' ? 6 : 1, row * stride - (row > 4 ? 2 : 0))
-      const variant = bar.nth === 0 && bar.to > now ? 'works' : barVariants[bar.end]
-      return (
-        <g key={bar.query}>
-          <TimeBar variant={variant} from={bar.from} to={Math.min(now, bar.to)} x={x} y={y} height={high} />
-          {bar.end === 'lost' && <path className="plot-line" d={`M${x(bar.to) + 4} ${y + high / 2 - 3}l6 6m0-6-6 6`} />}
-        </g>
-      )
+      const state = bar.nth === 0 && bar.to > now ? 'running' : bar.end
+      const periods = [{ state, from: bar.from, to: Math.min(now, bar.to) }]
+      const lane = { name: '', periods, marks: bar.end === 'lost' ? [{ kind: 'lost', at: bar.to }] : [] }
+      return <LaneRow key={bar.query} lane={lane} looks={queryLooks} markLooks={markLooks} x={x} y={y} height={high} />
     }
     return (
       <>
         <TimeAxis from={from} to={to} now={now} x={x} top={AXIS_TOP_MARGIN} bottom={height} />
         {bars.filter(({ end }) => end !== 'used').map(query)}
         {bars.filter(({ end }) => end === 'used').map(query)}
-        {history.map(({ from: since, state, version }, n) => {
-          const words = state === 'absent' ? [state] : [`${state}, version ${version}`, state]
-          const span = {
-            from: since,
-            to: history[n + 1]?.from ?? now,
-            x,
-            y: height - STRIP - 1,
-            height: STRIP,
-            labels: words,
-          }
-          return (
-            <TimeBar
-              key={`${since} ${words}`}
-              variant={state === 'fresh' ? 'fine' : state === 'stale' ? 'open' : 'ahead'}
-              {...span}
-            />
-          )
-        })}
+        <LaneRow
+          lane={{ name: '', periods: toPeriods(entry, now) }}
+          looks={entryLooks}
+          x={x}
+          y={height - STRIP - 1}
+          height={STRIP}
+        />
       </>
     )
   }

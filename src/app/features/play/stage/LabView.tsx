@@ -1,6 +1,7 @@
 import { type ComponentType, useContext, useMemo } from 'react'
 import type { XYPlot } from '../../../../contract/chart.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import type { Lanes } from '../../../../contract/lanes.ts'
 import type { LabViewProps } from '../../../../view/lab-view.ts'
 import { PlaybackSpeedContext } from '../../../../view/motion.ts'
 import { NO_CONTROLS, type PictureControls, PictureControlsContext } from '../../../../view/touch/controls.ts'
@@ -26,6 +27,9 @@ type Module = { readonly default: ComponentType<LabViewProps> }
 const modules = import.meta.glob<Module>(['../../../../labs/*/View.tsx', '../../../../labs/*/view/*Tab.tsx'])
 const waiting = <div className="diagram-wait picture-wait" />
 const PlanePlot = lazyComponent('This view', () => import('../../../../view/PlanePlot.tsx'), { fallback: waiting })
+const LanesView = lazyComponent('This view', () => import('../../../../view/lanes/LanesView.tsx'), {
+  fallback: waiting,
+})
 const components = Object.fromEntries(
   Object.entries(modules).map(([path, load]) => [
     path.replace(/.*\/labs\/|\/View\.tsx|view\/|Tab\.tsx/g, '').toLowerCase(),
@@ -81,7 +85,9 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const edits = useViewEdits((all) => getViewEdits(lab.id, view, all))
   const Component = components[`${lab.id}/${view}`] ?? components[lab.id]
   if (frame?.view?.key !== view) return waiting
-  if (lab.views?.find(({ key }) => key === view)?.plane) return <PlanePlot plane={frame.view.data as XYPlot} />
+  const declared = lab.views?.find(({ key }) => key === view)
+  if (declared?.lanes) return <LanesView data={frame.view.data as Lanes} title={declared.tab} />
+  if (declared?.plane) return <PlanePlot plane={frame.view.data as XYPlot} />
   if (!Component) return waiting
   return (
     <PictureControlsContext value={controls ?? live ?? NO_CONTROLS}>

@@ -1,4 +1,5 @@
-import type { Millis } from '../../../../base/units.ts'
+import { formatDuration, type Millis } from '../../../../base/units.ts'
+import { type Lane, type Lanes, toPeriods } from '../../../../contract/lanes.ts'
 import {
   ACTUAL_STATE_DOWN,
   ACTUAL_STATE_UP,
@@ -7,41 +8,35 @@ import {
 } from '../../model/history.ts'
 import type { GossipWorld } from '../../model/world.ts'
 import type { GossipParams } from '../../params/index.ts'
-
-/** An observed member state, or an actual state (`up` or `down`). */
-export type TimelineState = 'unknown' | 'alive' | 'suspect' | 'dead' | 'left' | 'up' | 'down'
+import { memberLooks, type TimelineState } from '../member-looks.ts'
 
 const seen: readonly TimelineState[] = ['alive', 'suspect', 'dead', 'left', 'up', 'down', 'unknown']
 
 /** A period of constant state that lasts until the next segment. */
-export interface MemberStateSegment {
+interface MemberStateSegment {
   readonly from: Millis
   readonly as: TimelineState
 }
 
 /** One timeline row: the actual state or one observer's view. */
-export interface DetectionRow {
+interface DetectionRow {
   /** The observer, or the member itself in the actual-state row. */
   readonly node: number
   readonly segments: readonly MemberStateSegment[]
-}
-
-/** Actual and observed state history of one member. */
-export interface DetectionTimeline {
-  readonly member: number
-  readonly now: Millis
-  /** Start of the time axis. */
-  readonly from: Millis
-  readonly rows: readonly DetectionRow[]
 }
 
 /** Default time span. It grows up to MAX_SPAN so that the latest change stays visible. */
 const SPAN: Millis = 60_000
 const BEFORE: Millis = 40_000
 const MAX_SPAN: Millis = 180_000
+/** The axis starts at this length, and grows in steps. */
+const MIN_SPAN: Millis = 25_000
+const SPAN_STEP: Millis = 5000
+/** Detections closer together than this are labeled as simultaneous. */
+const TOGETHER: Millis = 10
 
 /** Builds the detection timeline for the focused member. */
-export function readDetectionTimeline(world: GossipWorld, params: GossipParams, now: Millis): DetectionTimeline {
+export function readDetectionTimeline(world: GossipWorld, params: GossipParams, now: Millis): Lanes {
   const { focus, observer, since } = world.stats
   const size = world.replicas.nodes.used
   const member = focus < 0 ? (observer + 1) % size : focus
@@ -59,7 +54,26 @@ export function readDetectionTimeline(world: GossipWorld, params: GossipParams, 
     rowOf(world, member, member, [{ from: 0, as: joined ? 'down' : 'up' }]),
     ...observers.map((node) => rowOf(world, node, member, initialSegments(world, since, joined))),
   ]
-  return { member, now, from: beginning(rows, now, spanScale(params)), rows }
+  const from = beginning(rows, now, spanScale(params))
+  const to = Math.max(from + MIN_SPAN, Math.ceil((now + 1) / SPAN_STEP) * SPAN_STEP)
+  return { from, to, now, looks: memberLooks, lanes: toLanes(rows, member, now) }
+}
+
+/** An observer that holds the member dead ends with how long after the first one it did so. */
+function toLanes(rows: readonly DetectionRow[], member: number, now: Millis): readonly Lane[] {
+  const deaths = rows.map(({ segments }) => (segments.at(-1)?.as === 'dead' ? segments.at(-1)!.from : Infinity))
+  return rows.map(({ node, segments }, index) => {
+    const delay = deaths[index]! - Math.min(...deaths)
+    const text = delay < TOGETHER ? 'first' : `+${formatDuration(Math.round(delay / TOGETHER) * TOGETHER)}`
+    return {
+      name: node === member ? `n${member} actual state` : `n${node}’s view`,
+      periods: toPeriods(
+        segments.map(({ as, from }) => ({ state: as, from, labels: [as] })),
+        now,
+      ),
+      endText: Number.isFinite(delay) ? text : undefined,
+    }
+  })
 }
 
 /** Stretches the time spans for detectors that take longer than the default span to declare a member dead. */

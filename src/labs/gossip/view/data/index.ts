@@ -10,6 +10,6 @@ import { readMembershipTables } from './tables.ts'
 export const views: readonly View<typeof params, GossipWorld>[] = [
   { key: 'propagation', tab: 'Propagation', read: readPropagationFrame, first: true },
   { key: 'spread', tab: 'Propagation pattern', read: readRumorRounds },
-  { key: 'detection', tab: 'Detection timeline', read: readDetectionTimeline },
+  { key: 'detection', tab: 'Detection timeline', read: readDetectionTimeline, lanes: true },
   { key: 'merge', tab: 'Membership merge', read: readMembershipTables },
 ]

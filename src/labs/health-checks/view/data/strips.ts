@@ -1,56 +1,37 @@
 import type { Millis } from '../../../../base/units.ts'
+import { type Lanes, toPeriods } from '../../../../contract/lanes.ts'
 import { listStatusChanges, ROWS_PER_SERVICE } from '../../model/strips.ts'
-import { CHECK_COUNT, checkLabels, SERVICE_COUNT, serviceNames } from '../../model/topology.ts'
+import { checkLabels, serviceNames } from '../../model/topology.ts'
 import type { HealthWorld } from '../../model/world.ts'
 import type { HealthParams } from '../../params/index.ts'
 
-/** A period of constant state that lasts until the next segment. */
-export interface StatusSegment {
-  readonly from: Millis
-  /** Replicas passing: 0 all, 1 some, 2 none. 3 means panic mode. */
-  readonly level: number
-}
+/** In the order of the model's status levels. */
+const looks = {
+  all: { label: 'all pods', fill: 'tint', tone: 'fine' },
+  some: { label: 'some', fill: 'hatched', tone: 'caution' },
+  none: { label: 'none', fill: 'solid', tone: 'failed' },
+  panic: { label: 'panic: all get traffic', fill: 'hatched', tone: 'suspect' },
+} as const
+const states = Object.keys(looks)
 
-export interface StatusTimelineRow {
-  readonly service: string
-  readonly what: string
-  readonly critical: boolean
-  readonly segments: readonly StatusSegment[]
-}
+/** The least and the greatest length of the displayed history. */
+const MIN_SPAN: Millis = 20_000
+const MAX_SPAN: Millis = 60_000
 
-/** Recent status history, with one strip per check and rotation of each service. */
-export interface StatusTimelineData {
-  readonly from: Millis
-  readonly now: Millis
-  readonly strips: readonly StatusTimelineRow[]
-}
-
-/** Length of the displayed history. */
-const SPAN: Millis = 60_000
-
-/** Builds the status strips for the last minute. */
-export function readStatusTimeline({ rules, strips }: HealthWorld, _: HealthParams, now: Millis): StatusTimelineData {
-  const from = Math.max(0, now - SPAN)
-  const rows = SERVICE_COUNT * ROWS_PER_SERVICE
-  const segments: StatusSegment[][] = Array.from({ length: rows }, (_, row) => [
-    { from, level: strips.before[row] as number },
-  ])
+/** The last minute's status, with one lane per check and rotation of each service. */
+export function readStatusTimeline({ rules, strips }: HealthWorld, _: HealthParams, now: Millis): Lanes {
+  const from = Math.max(0, now - MAX_SPAN)
+  const rows = Array.from(strips.before, (level) => [{ from, state: states[level]! }])
   for (const { at, level, row } of listStatusChanges(strips)) {
-    const into = segments[row] as StatusSegment[]
-    if (at <= from) into[0] = { from, level }
-    else into.push({ from: at, level })
+    if (at <= from) rows[row]!.pop()
+    rows[row]!.push({ from: Math.max(from, at), state: states[level]! })
   }
-  return {
-    from,
-    now,
-    strips: segments.map((parts, row) => {
-      const source = row % ROWS_PER_SERVICE
-      return {
-        service: serviceNames[Math.floor(row / ROWS_PER_SERVICE)] ?? '',
-        what: source === CHECK_COUNT ? 'Rotation' : (checkLabels[source] ?? ''),
-        critical: source < CHECK_COUNT && rules.critical[source] === true,
-        segments: parts,
-      }
-    }),
-  }
+  const lanes = rows.map((changes, row) => {
+    const source = row % ROWS_PER_SERVICE
+    const group = serviceNames[Math.floor(row / ROWS_PER_SERVICE)]!
+    const name = `${group} · ${checkLabels[source] ?? 'Rotation'}${rules.critical[source] ? '*' : ''}`
+    return { name, group, periods: toPeriods(changes, now) }
+  })
+  const note = 'Check rows show how many pods pass (* critical). Rotation rows show how many are available.'
+  return { from, to: Math.max(MIN_SPAN, now), now, looks, lanes, note }
 }
