@@ -12,6 +12,7 @@ const requiredModules = ['params', 'acts', 'model', 'probes', 'charts', 'diagram
 const modules = [
   ...requiredModules,
   'play',
+  'tracks',
   'experiment',
   'without',
   'warnings',
@@ -37,6 +38,7 @@ const fieldModules: Partial<Record<keyof AnyLab, string>> = {
   overdue: 'overdue',
   charts: 'charts',
   metrics: 'charts',
+  tracks: 'tracks',
   diagrams: 'diagrams',
   partRegistry: 'diagrams/parts',
   presets: 'presets',

@@ -1,7 +1,7 @@
 import { PLAY } from '../../contract/play.ts'
 import type { PlannedAct, Preset } from '../../contract/preset.ts'
+import { OPENING_NODES } from './model/reference-run.ts'
 import type { params } from './params/index.ts'
-import { OPENING_NODES } from './reference-run.ts'
 
 type GossipPreset = Preset<typeof params>
 

@@ -2,9 +2,9 @@ import { formatCount, formatDuration, formatRoundedDuration, type Millis } from 
 import { UNFINISHED } from '../../contract/chart.ts'
 import type { AgeCurve, CurvesTrack, DotsTrack, Track } from '../../contract/track.ts'
 import { findMedian, measureSpread } from './model/outcomes.ts'
+import { OPENING_NODES, simulateReference } from './model/reference-run.ts'
 import type { GossipWorld, RumorOutcome } from './model/world.ts'
 import type { GossipParams, params } from './params/index.ts'
-import { OPENING_NODES, simulateReference } from './reference-run.ts'
 
 const markLooks = {
   clean: { label: 'no loss', shape: 'dot', tone: 'fine' },

@@ -1,9 +1,9 @@
-import { Simulation } from '../../sim/simulation.ts'
-import { partRegistry } from './diagrams/parts.ts'
-import { model } from './model/index.ts'
-import { findMedian } from './model/outcomes.ts'
-import type { RumorOutcome } from './model/world.ts'
-import type { GossipParams } from './params/index.ts'
+import { Simulation } from '../../../sim/simulation.ts'
+import { partRegistry } from '../diagrams/parts.ts'
+import type { GossipParams } from '../params/index.ts'
+import { model } from './index.ts'
+import { findMedian } from './outcomes.ts'
+import type { RumorOutcome } from './world.ts'
 
 /** The size of the cluster with which Play opens. */
 export const OPENING_NODES = 12
