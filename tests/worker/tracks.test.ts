@@ -11,7 +11,9 @@ const POINTS = 150
 
 /** Opens Play at a time, with the whole run in view. `tracks` replaces the lab's own. */
 async function open(id: string, query: string, at: number, tracks?: readonly Track[]) {
-  const lab = { ...(await loadLab(id))!, ...(tracks && { tracks }) }
+  // The design slot would install the original lab.
+  const { designSlot: _, ...plain } = (await loadLab(id))!
+  const lab = { ...plain, ...(tracks && { tracks }) }
   const link = readLink(`#/${id}/play?${query}&at=${at}`, [lab])
   if (link.kind !== 'lab') throw new Error('the link is not valid')
   const session = new Session([lab], () => 0)
