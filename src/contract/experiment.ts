@@ -1,7 +1,12 @@
 import type { Millis } from '../base/units.ts'
-import type { Params, ParamValue } from './param.ts'
+import type { Params, ParamValue, Values } from './param.ts'
 
-/** Gives a setting a value. For a slider, every value `within` these bounds counts too. */
+interface Period {
+  readonly start: Millis
+  readonly end: Millis
+}
+
+/** Gives a setting a value. A slider works anywhere `within` these bounds, and also counts if it is dragged past them. */
 export interface SettingGesture<P extends Params = Params> {
   readonly set: keyof P & string
   readonly to: ParamValue
@@ -15,9 +20,15 @@ export type ExperimentGesture<P extends Params = Params> = SettingGesture<P> | {
  * What a run has done since a step's gesture. A name is a probe, a part (`machine.opens`), which is counted, or one of
  * the lab's figures (`without.failed`).
  */
-export interface Observation {
-  /** The virtual time that has passed. */
+export interface Observation<P extends Params = Params> extends Period {
+  /** The part that the figures cover. It starts after the gesture if the observation has started again. */
+  readonly span: Period
+  /** The length of `span`. */
   readonly lasted: Millis
+  /** The settings at its end. */
+  readonly params: Values<P>
+  /** The extremes of the experiment's `rangeOf` since its first gesture. */
+  readonly range: readonly [min: number, max: number]
   readonly value: (name: string) => number
   readonly growth: (name: string) => number
   /** The growth per second, rounded to a whole number. */
@@ -28,7 +39,14 @@ export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
   /** What follows the gesture, as it reads after "watch": "the breaker open". */
   readonly watch: string
   /** Ends the step, once the run has shown what `watch` promises. */
-  readonly until: (seen: Observation) => boolean
+  until(seen: Observation<P>): boolean
+  /**
+   * Substitutes for the gesture, which count once `until` holds: keys of settings and acts, or 'faults' for any fault. The
+   * step's own slider stands for a value short of `within`.
+   */
+  readonly or?: readonly string[]
+  /** The index of the step whose fault this one ends. If that had a substitute, the hint asks to end the substitute. */
+  readonly ends?: number
   /** For a step that waits for something to stop: the observation starts again whenever this value changes. */
   readonly steady?: string
   /** For a press that can miss: the virtual time after which the hint asks for another. */
@@ -39,6 +57,8 @@ export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
 export interface ConclusionNote {
   readonly text: string
   readonly row: 'signal' | 'response' | 'result'
+  /** The key of one of these rows. Defaults to the first. */
+  readonly key?: string
   readonly start: Millis
   /** Absent for an instant. */
   readonly end?: Millis
@@ -47,8 +67,15 @@ export interface ConclusionNote {
 /** Two to four steps that answer a lab's question. Play's hint and `tests/conclusions/` both follow them. */
 export interface Experiment<P extends Params = Params> {
   readonly steps: readonly ExperimentStep<P>[]
-  /** Answers the question in one sentence, from what each step observed. */
-  readonly conclude: (...seen: Observation[]) => string
+  /** The probe whose extremes the conclusion needs. */
+  readonly rangeOf?: string
+  /**
+   * Answers the question in at most 135 characters. It gets what each step observed, and then what the whole experiment
+   * did. The user may have changed any slider, so it must check whatever it claims beyond the steps' conditions.
+   */
+  conclude(...seen: Observation<P>[]): string
+  /** One or two notes, from the same observations. */
+  notes?(...seen: Observation<P>[]): readonly ConclusionNote[]
 }
 
 /** How far a run has taken its lab's experiment. */
@@ -59,14 +86,16 @@ export interface ExperimentProgress {
   readonly gesture?: ExperimentGesture | undefined
   /** Set if the gesture restores a setting that the step depends on. */
   readonly isRestoring?: boolean
+  /** Set if what the gesture restores seems to prevent the step. */
+  readonly isBlocked?: boolean
   /** Set if the step's gesture has been made before. */
   readonly isRepeat?: boolean
-  /** Set if the step has waited much longer than it does with the opening settings. */
+  /** Set if the step has waited much longer than usual, and nothing is left to restore. */
   readonly isOverdue?: boolean
   /** Set if the step's condition has come true since the last sample, which a pause on a transition can show. */
   readonly isEnding?: true
   readonly conclusion?: string
   /** The part of the run that the conclusion is about. */
-  readonly period?: { readonly start: Millis; readonly end: Millis }
+  readonly period?: Period
   readonly notes?: readonly ConclusionNote[]
 }

@@ -1,50 +1,55 @@
 import type { Millis } from '../base/units.ts'
-import { listMainSettings } from '../contract/display/layout.ts'
-import type {
-  Experiment,
-  ExperimentGesture,
-  ExperimentProgress,
-  Observation,
-  SettingGesture,
-} from '../contract/experiment.ts'
+import type { Experiment, Observation } from '../contract/experiment.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
-import { PLAY, playSpeedOf } from '../contract/play.ts'
+import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { figuresOf } from '../contract/without.ts'
-import { listButtons } from '../scenario/play-faults.ts'
-import { presetScenario } from '../scenario/scenario.ts'
 import type { Simulation } from '../sim/simulation.ts'
+import { ExperimentControls, type StepStanding } from './experiment-controls.ts'
 
 type AnySimulation = Simulation<unknown, unknown, unknown>
 type Reader = Observation['value']
 
-/** After this much playback at Play's speed, a step is overdue. */
-const STEP_TIMEOUT: Millis = 45_000
+/** With the opening settings, most steps end within this much playback at Play's speed. */
+export const USUAL_STEP_TIME: Millis = 15_000
+
+/** A run's values at one sample. */
+interface Reading {
+  readonly time: Millis
+  readonly value: Reader
+}
+
+/** One try at a step, which lasts while the same cause can produce its outcome. */
+interface Attempt extends Pick<StepStanding, 'cause' | 'pressedAt'> {
+  readonly start: Millis
+  /** Where its observation begins. */
+  readonly from: Reading
+}
 
 /** The experiment's state from one sample on. */
 interface Entry {
   readonly time: Millis
-  readonly finished: readonly Observation[]
-  /** When the previous step's gesture was made. A button that was pressed before that does not count. */
-  readonly since: Millis
-  /** Present once the step's gesture has been made, with the values at `time`. */
-  readonly made?: { readonly at: Millis; readonly value: Reader }
+  /** What each finished step observed, and after the last one what the whole experiment did. */
+  readonly seen: readonly Observation[]
+  /** For each finished step, whether a substitute produced its outcome. */
+  readonly substituted: readonly boolean[]
+  /** Where the first step's observation began. */
+  readonly origin?: Reading | undefined
+  readonly range: Observation['range']
+  /** When the present step's own gesture was first made. */
+  readonly triedAt?: Millis | undefined
+  readonly attempt?: Attempt | undefined
 }
 
-const OPENING: Entry = { time: -Infinity, finished: [], since: 0 }
+const OPENING: Entry = { time: -Infinity, seen: [], substituted: [], range: [Infinity, -Infinity] }
 
-/** Lists the settings that a step depends on: the choices with which Play opens, and what the steps so far have set. */
-function listRequiredSettings(lab: AnyLab, steps: readonly ExperimentGesture[]): readonly SettingGesture[] {
-  const { params } = presetScenario(lab, PLAY)
-  const choices = listMainSettings(lab, params).filter((name) => lab.params[name].kind !== 'number')
-  const required = new Map<string, SettingGesture>(choices.map((set) => [set, { set, to: params[set]! }]))
-  for (const step of steps) if ('set' in step) required.set(step.set, step)
-  return [...required.values()]
-}
-
-function isSet({ set, to, within }: SettingGesture, params: ParamValues): boolean {
-  return within ? Number(params[set]) >= within[0] && Number(params[set]) <= within[1] : params[set] === to
+/** The experiment at a run's position. */
+export interface ExperimentStatus extends StepStanding, Pick<Entry, 'seen'> {
+  readonly done: number
+  readonly isEnding?: boolean
+  /** The playback time for which the step has been tried with the present settings. Absent if it has not been tried. */
+  readonly waited?: Millis
 }
 
 /** Returns a reader for each name that an observation accepts. */
@@ -58,37 +63,34 @@ function createReaders(lab: AnyLab, run: AnySimulation): ReadonlyMap<string, (ti
   return readers
 }
 
-function observe(before: Reader, value: Reader, lasted: Millis): Observation {
-  const growth: Reader = (name) => value(name) - before(name)
-  return { lasted, value, growth, rate: (name) => Math.round((growth(name) * 1000) / lasted) }
-}
-
 /** Follows a lab's experiment at each sample, so that its progress depends only on the scenario and the position. */
 export class ExperimentLog {
-  readonly #lab: AnyLab
-  readonly #experiment: Experiment
+  readonly lab: AnyLab
+  readonly experiment: Experiment
   readonly #run: AnySimulation
   readonly #getActs: () => readonly PlannedAct[]
   readonly #readers: ReturnType<typeof createReaders>
-  readonly #requiredByStep: readonly (readonly SettingGesture[])[]
+  readonly #controls: ExperimentControls
   #entries: Entry[] = [OPENING]
   /** Earlier samples are replays after a rewind. */
   #unseenFrom: Millis = 0
 
   constructor(lab: AnyLab, experiment: Experiment, run: AnySimulation, getActs: () => readonly PlannedAct[]) {
-    this.#lab = lab
-    this.#experiment = experiment
+    this.lab = lab
+    this.experiment = experiment
     this.#run = run
     this.#getActs = getActs
     this.#readers = createReaders(lab, run)
-    this.#requiredByStep = experiment.steps.map((_, index, all) => listRequiredSettings(lab, all.slice(0, index + 1)))
+    this.#controls = new ExperimentControls(lab, experiment.steps)
   }
 
   sampled(time: Millis): void {
     if (time < this.#unseenFrom) return
     this.#unseenFrom = time + 1
-    const next = this.#advance(this.#entries.at(-1)!, time)
-    if (next) this.#entries.push(next)
+    const last = this.#entries.at(-1)!
+    if (last.substituted.length === this.experiment.steps.length) return
+    const next = this.#advance(this.#widenRange(last, time), time)
+    if (next !== last) this.#entries.push({ ...next, time })
   }
 
   /** Discards the samples at or after `time`. */
@@ -97,59 +99,93 @@ export class ExperimentLog {
     this.#entries = this.#entries.filter((entry) => entry.time < time)
   }
 
-  /** The progress at the run's position. A gesture counts at once, also while the run is paused. */
-  get progress(): ExperimentProgress {
+  /** The controls at the run's position. */
+  get controls(): ExperimentControls {
+    return this.#controls.update(this.#run.params as ParamValues, this.#getActs(), this.#run.acted)
+  }
+
+  /** A gesture counts at once, also while the run is paused. */
+  get status(): ExperimentStatus {
     const { now } = this.#run
     const entry = this.#entries.findLast(({ time }) => time < now)!
-    const done = entry.finished.length
-    const step = this.#experiment.steps[done]
-    if (!step) return { done, conclusion: this.#experiment.conclude(...entry.finished) }
-    const missing = this.#findMissingGesture(entry, now)
-    if (!missing && this.#advance(entry, now)?.finished[done]) return { done, isEnding: true }
-    if (!missing) return { done, isOverdue: now - (entry.made?.at ?? now) > STEP_TIMEOUT * playSpeedOf(this.#lab) }
-    // A step has functions, which cannot be sent to the page.
-    const gesture = 'set' in missing ? { set: missing.set, to: missing.to } : { press: missing.press }
-    const isRepeat = this.#entries.some(({ finished, made, time }) => made && finished.length === done && time < now)
-    return { done, gesture, isRepeat, isRestoring: missing !== step }
+    const { seen, triedAt } = entry
+    const done = entry.substituted.length
+    const step = this.experiment.steps[done]
+    if (!step) return { done, seen }
+    const status = { ...this.#judge(entry, now), done, seen, isEnding: this.#advance(entry, now).seen !== seen }
+    if (triedAt === undefined) return status
+    return { ...status, waited: (now - Math.max(triedAt, this.controls.findLastChange(step))) / playSpeedOf(this.lab) }
   }
 
-  /** Returns the entry that a sample leads to, if it changes anything. */
-  #advance(entry: Entry, time: Millis): Entry | undefined {
-    const { finished, made, since } = entry
-    const step = this.#experiment.steps[finished.length]
-    if (!step) return undefined
-    if (this.#findMissingGesture(entry, time)) return made && { time, finished, since }
-    const value: Reader = (name) => this.#readers.get(name)?.(time) ?? NaN
-    if (!made || (step.steady && value(step.steady) !== made.value(step.steady)))
-      return { time, finished, since, made: { at: made?.at ?? time, value: this.#snapshot(time) } }
-    const lasted = time - entry.time
-    if (!step.until(observe(made.value, value, lasted))) return undefined
-    return { time, finished: [...finished, observe(made.value, this.#snapshot(time), lasted)], since: made.at }
+  #judge({ seen, substituted }: Entry, time: Millis): StepStanding {
+    return this.controls.judge(substituted, seen.at(-1)?.start ?? 0, time)
   }
 
-  #findMissingGesture({ finished, since }: Entry, time: Millis): ExperimentGesture | undefined {
-    const step = this.#experiment.steps[finished.length]!
-    const unset = this.#requiredByStep[finished.length]!.find((each) => !isSet(each, this.#run.params as ParamValues))
-    if (unset) return unset
-    const earliest = Math.max(since, time - (step.repeatAfter ?? Infinity))
-    return 'press' in step && !this.#isPressed(step.press, earliest) ? step : undefined
+  #widenRange(entry: Entry, time: Millis): Entry {
+    const value = this.#read(time).value(this.experiment.rangeOf ?? '')
+    const [min, max] = entry.range
+    return value < min || value > max ? { ...entry, range: [Math.min(min, value), Math.max(max, value)] } : entry
   }
 
-  /** Whether a button's settings apply or, if it has none, whether it has been pressed and not reverted. */
-  #isPressed(act: string, since: Millis): boolean {
-    const { acted, params } = this.#run
-    const pair = listButtons(this.#lab).find((button) => button.includes(act))!
-    const faultSettings = Object.entries(this.#lab.acts[pair[0]]!.sets ?? {})
-    if (faultSettings.length > 0) {
-      const isFaulty = faultSettings.every(([name, value]) => (params as ParamValues)[name] === value)
-      return act === pair[0] ? isFaulty : !isFaulty
-    }
-    const latest = this.#getActs().findLast((each, index) => index < acted && pair.includes(each.do ?? ''))
-    return latest?.do === act && latest.at >= since
+  /** Returns the entry that a sample leads to, which is the same one if nothing changes. */
+  #advance(entry: Entry, time: Millis): Entry {
+    const { attempt, substituted } = entry
+    const step = this.experiment.steps[substituted.length]!
+    const { cause, pressedAt } = this.#judge(entry, time)
+    if (!cause) return attempt ? { ...entry, attempt: undefined } : entry
+    if (!attempt || cause !== attempt.cause || pressedAt !== attempt.pressedAt)
+      return this.#startAttempt(entry, { cause, pressedAt }, time)
+
+    const now = this.#read(time)
+    const { from, start } = attempt
+    if (step.steady && now.value(step.steady) !== from.value(step.steady)) return this.#observeAgain(entry, time)
+    if (step.until(this.#observe(entry, start, from, now))) return this.#finishStep(entry, attempt, time)
+    // A long wait with other settings would dilute the figures of what follows.
+    const hasChangedLate = this.#isLong(this.controls.findLastChange(step) - from.time)
+    return hasChangedLate ? this.#observeAgain(entry, time) : entry
   }
 
-  #snapshot(time: Millis): Reader {
+  #startAttempt(entry: Entry, standing: Pick<Attempt, 'cause' | 'pressedAt'>, time: Millis): Entry {
+    const { attempt } = entry
+    const triedAt = entry.triedAt ?? (standing.cause === 'gesture' ? time : undefined)
+    // A slider is a substitute on its way to the wanted value, and the outcome may already have begun there.
+    if (attempt && attempt.pressedAt === standing.pressedAt && !this.#isLong(time - attempt.start))
+      return { ...entry, triedAt, attempt: { ...attempt, ...standing } }
+    const range = entry.origin ? entry.range : OPENING.range
+    return { ...entry, range, triedAt, attempt: { ...standing, start: time, from: this.#snapshot(time) } }
+  }
+
+  #isLong(duration: Millis): boolean {
+    return duration > USUAL_STEP_TIME * playSpeedOf(this.lab)
+  }
+
+  #observeAgain(entry: Entry, time: Millis): Entry {
+    return { ...entry, attempt: { ...entry.attempt!, from: this.#snapshot(time) } }
+  }
+
+  #finishStep(entry: Entry, { cause, from, start }: Attempt, time: Millis): Entry {
+    const { origin = from, range } = entry
+    const end = this.#snapshot(time)
+    const seen = [...entry.seen, this.#observe(entry, start, from, end)]
+    if (seen.length === this.experiment.steps.length) seen.push(this.#observe(entry, seen[0]!.start, origin, end))
+    return { time, seen, substituted: [...entry.substituted, cause === 'substitute'], origin, range }
+  }
+
+  #observe({ range }: Entry, start: Millis, from: Reading, { time: end, value }: Reading): Observation {
+    const lasted = end - from.time
+    const growth: Reader = (name) => value(name) - from.value(name)
+    const rate: Reader = (name) => Math.round((growth(name) * 1000) / lasted)
+    const span = { start: from.time, end }
+    return { start, end, lasted, span, value, growth, rate, range, params: this.#run.params as Observation['params'] }
+  }
+
+  /** Its values are valid only until the run moves on. */
+  #read(time: Millis): Reading {
+    return { time, value: (name) => this.#readers.get(name)?.(time) ?? NaN }
+  }
+
+  #snapshot(time: Millis): Reading {
     const values = new Map([...this.#readers].map(([name, read]) => [name, read(time)]))
-    return (name) => values.get(name) ?? NaN
+    return { time, value: (name) => values.get(name) ?? NaN }
   }
 }

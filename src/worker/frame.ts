@@ -8,6 +8,7 @@ import { runDigest } from '../experiment/run-digest.ts'
 import { readCaption } from '../explain/caption.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Timeline } from '../sim/timeline.ts'
+import { readProgress } from './experiment-progress.ts'
 import type {
   ChartWindow,
   CommandProgress,
@@ -76,7 +77,7 @@ export function buildFrame(
     ...(without
       ? { outcome: readOutcome(without, simulation as never, lab.interceptions?.(simulation.world), caption) }
       : {}),
-    ...(recorder.experiment && { experiment: recorder.experiment.progress }),
+    ...(recorder.experiment && { experiment: readProgress(recorder.experiment) }),
     behind: done.behind ?? false,
     ...(tracked.length > 0 ? { tracked: [...tracked] } : {}),
     ...(underway ? { underway } : {}),

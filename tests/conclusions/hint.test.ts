@@ -2,8 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { isCalm } from '../../src/contract/caption.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
+import { readLink } from '../../src/scenario/sharing/codec.ts'
 import { sampleOf } from '../sample.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
+import { deviate } from './deviations.ts'
 import { SEEDS, Visit } from './first-screen.ts'
 import { HintFollower } from './hint-follower.ts'
 
@@ -15,6 +17,12 @@ const visits = SEEDS.flatMap((offset) => [0.5, 1, 2].map((pace) => ({ offset, pa
 function expectConclusion({ progress }: HintFollower): void {
   expect(progress).toHaveProperty('conclusion', expect.stringMatching(/\d/))
   expect(progress.conclusion).not.toMatch(/NaN|Infinity|undefined|[–—]|[-−]\d/)
+  // The hint's box and the timeline have room for this much.
+  expect(progress.conclusion!.replaceAll('**', '').length, progress.conclusion).toBeLessThanOrEqual(135)
+  for (const { text, start, end = start } of progress.notes!) {
+    expect(text).toMatch(/^(?!.*NaN).{1,24}$/)
+    expect(progress.period!.start <= start && start <= end && end <= progress.period!.end, text).toBe(true)
+  }
 }
 
 describe.each(labs.filter(({ play }) => play?.experiment))('the experiment of $id', (lab) => {
@@ -35,6 +43,12 @@ describe.each(labs.filter(({ play }) => play?.experiment))('the experiment of $i
   test.each(sampleOf([0, 1], 1))('tolerates sliders at end %i of their bounds', (end) => {
     expectConclusion(new HintFollower(lab).followAll(1, ({ to, within }) => within?.[end] ?? to))
   })
+})
+
+const deviations = labs.slice(0, -1).flatMap((lab) => [1, 2, 3].map((seed) => ({ id: lab.id, lab, seed })))
+
+test.each(sampleOf(deviations, 6))('the hint of $id leads from deviation $seed to a conclusion', ({ lab, seed }) => {
+  expect(deviate(lab, seed).user.progress.conclusion).toMatch(/^(?!.*(NaN|Infinity|undefined)).*\d/)
 })
 
 describe('a step', () => {
@@ -67,10 +81,94 @@ describe('a step', () => {
     expect(user.wait(20).progress).toMatchObject({ gesture: { set: 'reaction', to: 'pause' }, isRestoring: true })
   })
 
-  test('is overdue if another setting prevents its effect', () => {
-    const user = open('circuit-breaker').make({ set: 'arrivalRate', to: 0 }).followAll()
-    expect(user.progress).toEqual({ done: 0, isOverdue: true })
+  test('names the setting that prevents its effect, and not a harmless one', () => {
+    const user = open('distributed-lock').make({ set: 'workTime', to: 900 }).make({ set: 'ttl', to: 12_000 })
+    user.wait(5).make({ press: 'pause' })
+    expect(user.wait(8).progress).toMatchObject({ gesture: { press: 'pause' }, isRepeat: true })
+    expect(user.wait(8).progress).toMatchObject({ gesture: { set: 'ttl', to: 1500 }, isBlocked: true })
+    expectConclusion(user.followAll())
   })
+})
+
+/** Opens Play as a link with these acts does. */
+function openLink(id: string, acts: string, at: number): HintFollower {
+  const { scenario, position } = readLink(`#/${id}/play?acts=${acts}&at=${at}`, labs).shared
+  return open(id).send({ kind: 'open', scenario, position, budget: Infinity })
+}
+
+test.each([
+  [
+    'accepts another fault, and asks to end that',
+    'circuit-breaker',
+    '5000:connectionErrors=1',
+    15_000,
+    { done: 1, gesture: { set: 'connectionErrors', to: 0 } },
+  ],
+  [
+    'keeps its instruction while another fault has no effect',
+    'circuit-breaker',
+    '5000:connectionErrors=0.01',
+    15_000,
+    { done: 0, gesture: { press: 'kill' }, isRepeat: false },
+  ],
+  [
+    'asks for the button that ends another fault',
+    'backpressure',
+    '3000:stop',
+    20_000,
+    { done: 1, gesture: { press: 'heal' } },
+  ],
+  ['accepts a slider that went too far', 'oscillation', '35500:delay=2000;36500:delay=4000', 90_100, { done: 1 }],
+  [
+    'names a load that produces nothing',
+    'circuit-breaker',
+    '3000:arrivalRate=0;5000:kill',
+    25_000,
+    { gesture: { set: 'arrivalRate', to: 4 }, isBlocked: true },
+  ],
+  [
+    'names the setting that bounds its slider',
+    'autoscaling',
+    '40000:upper=0.7;61000:rate=1500',
+    400_000,
+    { gesture: { set: 'upper', to: 0.8 }, isBlocked: true },
+  ],
+])('the hint %s', (_, id, acts, at, expected) => {
+  expect(openLink(id, acts, at).progress).toMatchObject(expected)
+})
+
+test.each([
+  [
+    'credits no gap that did not help',
+    'hysteresis',
+    '12000:band=0;16200:noise=0.07;32900:level=0.65',
+    56_000,
+    /^A gap helps only if/,
+  ],
+  ['gives the range that the chart shows', 'oscillation', '35500:delay=2000;72250:cure=waits', 97_250, /from 0 to 200/],
+  ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
+  [
+    'counts the parent’s load as its chart does',
+    'hierarchical-control',
+    '5000:crowd=6;16000:way=central;22000:way=handed',
+    30_000,
+    /parent 4 times a second instead of 2\d\d/,
+  ],
+  [
+    'leaves out earlier play',
+    'split-brain',
+    '3000:loss=0.6;13000:loss=0;20000:part;28000:heal',
+    33_000,
+    / 1?\d writes timed out/,
+  ],
+])('the conclusion %s', (_, id, acts, at, expected) => {
+  expect(openLink(id, acts, at).progress.conclusion).toMatch(expected)
+})
+
+test('a note marks the period that its sentence measures', () => {
+  const { conclusion, notes } = openLink('circuit-breaker', '5100:kill;11450:heal', 15_000).progress
+  expect(conclusion).toMatch(/22 calls.* 1.8 s after/)
+  expect(notes).toMatchObject([{ text: 'closed 1.8 s later', start: 11_500, end: 13_300 }, { text: '22 rejected' }])
 })
 
 test('a link, a rewind and a branch each show the progress of their own instant', () => {

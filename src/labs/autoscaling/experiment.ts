@@ -2,6 +2,9 @@ import { formatCount } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
+/** With thresholds further apart, reversals come from changes in the load and not from the scaling itself. */
+const NARROW_GAP = 0.205
+
 export const experiment: Experiment<typeof params> = {
   steps: [
     {
@@ -16,20 +19,26 @@ export const experiment: Experiment<typeof params> = {
       set: 'lower',
       to: 0.75,
       within: [0.74, 0.8],
+      or: ['lower', 'upper'],
       watch: 'the count flap',
-      until: ({ growth }) => growth('flaps') >= 4,
+      until: ({ growth, params: { lower, upper } }) => growth('flaps') >= 4 && upper - lower < NARROW_GAP,
     },
     {
       set: 'lower',
       to: 0.35,
       within: [0.01, 0.45],
+      ends: 1,
       watch: 'the count settle',
       steady: 'actions',
-      until: ({ lasted }) => lasted >= 100_000,
+      until: ({ lasted, params: { lower, upper }, value }) =>
+        lasted >= 100_000 && upper - lower >= NARROW_GAP && value('capacity') > value('offered'),
     },
   ],
-  conclude: (_, close, apart) =>
-    'Each scaling action pushed the CPU past the opposite threshold, so the count flapped ' +
-    `${formatCount(close.growth('flaps'), 'times')}; with a wider gap, it settled at ` +
-    `${formatCount(apart.value('ready'), 'instances')}.`,
+  conclude: (_load, _close, apart) =>
+    'Scaling pushed the CPU past the opposite threshold, so the count **flapped**. ' +
+    `With a wider gap, it settled at ${formatCount(apart.value('ready'), 'instances')}.`,
+  notes: (_load, close, apart) => [
+    { row: 'response', text: 'flapping', ...close.span },
+    { row: 'response', text: `settled at ${apart.value('ready')}`, ...apart.span },
+  ],
 }

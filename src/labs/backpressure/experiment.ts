@@ -8,6 +8,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'slowdown',
       to: 6,
       within: [3, 10],
+      or: ['faults', 'offered', 'burst'],
       watch: 'the producers pause',
       until: ({ growth, lasted }) => lasted >= 10_000 && growth('machine.presses') > 0,
     },
@@ -15,11 +16,16 @@ export const experiment: Experiment<typeof params> = {
       set: 'slowdown',
       to: 1,
       within: [1, 1.5],
+      ends: 0,
       watch: 'the queue drain',
       until: ({ growth, lasted, value }) => lasted >= 2000 && value('depth') <= 1 && growth('sent') > 0,
     },
   ],
-  conclude: (_, { value }) =>
-    `A queue should slow its producers: this one paused them ${formatCount(value('machine.presses'), 'times')}, ` +
-    `and lost ${formatNumber(value('lost'))} of ${formatCount(value('sent'), 'items')}.`,
+  conclude: (_slow, _drained, { growth }) =>
+    `A queue should slow its producers: this one paused them ${formatCount(growth('machine.presses'), 'times')}, ` +
+    `and lost ${formatNumber(growth('lost'))} of ${formatCount(growth('sent'), 'items')}.`,
+  notes: (_slow, _drained, { growth, span }) => [
+    { row: 'response', text: `paused ${formatCount(growth('machine.presses'), 'times')}`, ...span },
+    { row: 'result', text: `${formatNumber(growth('lost'))} lost`, ...span },
+  ],
 }

@@ -1,3 +1,4 @@
+import { formatNumber } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
@@ -8,9 +9,10 @@ export const experiment: Experiment<typeof params> = {
       set: 'arrivalRate',
       to: 15,
       within: [10, 25],
+      or: ['arrivalRate', 'slowShare'],
       watch: 'every request time out',
       steady: 'answered',
-      until: ({ lasted }) => lasted >= 3000,
+      until: ({ lasted, params: { service }, value }) => lasted >= 3000 && service === 'running' && value('line') >= 5,
     },
     {
       set: 'passesDeadline',
@@ -20,6 +22,10 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_light, _overload, cured) =>
-    'C worked on calls whose callers were about to give up, so no request succeeded; ' +
-    `with the deadline propagated, ${cured.rate('answered')} of ${cured.rate('offered')} per second did.`,
+    'C worked for callers that were about to give up, so no request succeeded. ' +
+    `With the deadline propagated, ${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did.`,
+  notes: (_light, overload, cured) => [
+    { row: 'result', text: 'none succeeded', ...overload.span },
+    { row: 'result', text: `${cured.rate('answered')}/s succeeded`, ...cured.span },
+  ],
 }

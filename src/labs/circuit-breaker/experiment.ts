@@ -1,13 +1,31 @@
-import { formatCount, formatRoundedDuration } from '../../base/units.ts'
+import { formatCount, formatNumber, formatRoundedDuration } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
 export const experiment: Experiment<typeof params> = {
   steps: [
-    { press: 'kill', watch: 'the breaker open', until: ({ growth }) => growth('without.rejected') >= 5 },
-    { press: 'heal', watch: 'probes close the breaker', until: ({ growth }) => growth('machine.closes') > 0 },
+    { press: 'kill', or: ['faults'], watch: 'the breaker open', until: ({ growth }) => growth('without.rejected') > 0 },
+    {
+      press: 'heal',
+      ends: 0,
+      watch: 'probes close the breaker',
+      // Probes can succeed while an error rate is still being lowered.
+      until: ({ growth, value }) =>
+        growth('machine.closes') > 0 || value('machine.closes') >= value('machine.opens') + value('machine.opensSlow'),
+    },
   ],
-  conclude: (_, recovery) =>
-    `After repeated failures, the breaker rejected ${formatCount(recovery.value('without.rejected'), 'calls')} ` +
-    `without a wait, and probes closed it ${formatRoundedDuration(recovery.lasted)} after the backend recovered.`,
+  conclude: (_outage, recovery, whole) =>
+    `After repeated failures, the breaker rejected ${formatCount(whole.growth('without.rejected'), 'calls')} without a wait. ` +
+    (recovery.growth('machine.closes') > 0
+      ? `Probes closed it ${formatRoundedDuration(recovery.end - recovery.start)} after the backend recovered.`
+      : 'It closed once its probes succeeded.'),
+  notes(_outage, { end, growth, start }, whole) {
+    const rejected = {
+      row: 'result',
+      text: `${formatNumber(whole.growth('without.rejected'))} rejected`,
+      ...whole.span,
+    } as const
+    if (growth('machine.closes') === 0) return [rejected]
+    return [{ row: 'response', text: `closed ${formatRoundedDuration(end - start)} later`, start, end }, rejected]
+  },
 }

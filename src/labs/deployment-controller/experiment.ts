@@ -6,16 +6,22 @@ export const experiment: Experiment<typeof params> = {
   steps: [
     {
       press: 'breakVersion',
+      or: ['newErrors', 'leakAfter', 'surprise'],
       watch: 'the canary roll back',
       until: ({ growth, value }) => growth('hurt') > 0 && value('rolledBack') === 1,
     },
     {
       press: 'fixVersion',
+      ends: 0,
       watch: 'for a release that completes',
       until: ({ growth }) => growth('machine.completes') > 0,
     },
   ],
-  conclude: (broken) =>
-    'Test a release on a share of the traffic: the canary was rolled back after it affected ' +
-    `${formatCount(broken.growth('hurt'), 'users')}, and the fixed version was promoted.`,
+  conclude: (_broken, _fixed, whole) =>
+    'Test a release on a share of the traffic: the bad one was rolled back, and the fixed one promoted. ' +
+    `Failures affected ${formatCount(whole.growth('hurt'), 'users')}.`,
+  notes: (broken, fixed) => [
+    { row: 'response', text: 'rolled back', start: broken.end },
+    { row: 'response', text: 'promoted', start: fixed.end },
+  ],
 }

@@ -1,6 +1,10 @@
 import { formatCount, formatRoundedDuration } from '../../base/units.ts'
-import type { Experiment } from '../../contract/experiment.ts'
+import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
+
+/** The probe holds the longest wait of the run, which is this crash's only if it has grown. */
+const describeExpiry = ({ growth, value }: Observation<typeof params>): string =>
+  growth('orphanTime') === 0 ? 'expired' : `expired ${formatRoundedDuration(value('orphanTime'))} later`
 
 export const experiment: Experiment<typeof params> = {
   steps: [
@@ -8,6 +12,7 @@ export const experiment: Experiment<typeof params> = {
       press: 'pause',
       // A holder that has already sent its write is paused in vain.
       repeatAfter: 6000,
+      or: ['faults', 'workTime'],
       watch: 'fencing reject its late write',
       until: ({ growth }) => growth('rejected') > growth('without.rejected'),
     },
@@ -18,8 +23,8 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, value }) => growth('life.expires') > 0 && growth('acquired') > 0 && value('orphanTime') > 0,
     },
   ],
-  conclude: (_, crash) =>
-    'A lock lasts only for its TTL, and only the newest token may write: ' +
-    `fencing rejected ${formatCount(crash.value('rejected'), 'writes')}, ` +
-    `and the lock expired ${formatRoundedDuration(crash.value('orphanTime'))} after its holder crashed.`,
+  conclude: (_pause, crash, whole) =>
+    `Only the newest token may write: fencing rejected ${formatCount(whole.growth('rejected'), 'writes')}. ` +
+    `When its holder crashed, the lock’s TTL ${describeExpiry(crash)}.`,
+  notes: (_pause, crash) => [{ row: 'response', text: describeExpiry(crash), ...crash.span }],
 }

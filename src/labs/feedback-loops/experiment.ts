@@ -13,8 +13,11 @@ export const experiment: Experiment<typeof params> = {
     },
     {
       press: 'pause',
+      or: ['arrivalRate'],
+      repeatAfter: 20_000,
       watch: 'a retry storm outlast the pause',
-      until: ({ growth, value }) => value('back') >= 5000 && value('recent') < 0.1 && growth('repeated') > 0,
+      until: ({ growth, lasted, value }) =>
+        lasted >= 7000 && value('pending') > 0 && value('recent') < 0.1 && growth('repeated') > 0,
     },
     { set: 'late', to: 'limit', watch: 'the storm end', until: ({ value }) => value('recent') > 0.9 },
     {
@@ -25,7 +28,11 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, rate, value }) => lasted >= 5000 && rate('answered') > 0.9 * value('capacity'),
     },
   ],
-  conclude: (_calm, _storm, cured, overload) =>
-    `After one pause, ${formatNumber(cured.value('repeated'))} retries amplified the failure, but a throttle stabilized ` +
+  conclude: (_calm, _storm, _cured, overload, whole) =>
+    `${formatNumber(whole.growth('repeated'))} retries amplified the failure, but a throttle stabilized ` +
     `the service at ${overload.rate('answered')} successes per second, of a possible ${overload.value('capacity')}.`,
+  notes: (_calm, storm, _cured, overload) => [
+    { row: 'response', text: 'retry storm', start: storm.end },
+    { row: 'result', text: `${overload.rate('answered')}/s succeeded`, ...overload.span },
+  ],
 }

@@ -2,24 +2,34 @@ import { formatRoundedDuration } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
+const PODS = 6
+
 export const experiment: Experiment<typeof params> = {
   steps: [
     {
       press: 'hang',
+      repeatAfter: 60_000,
       watch: 'a restart cure the pod',
-      until: ({ growth }) => growth('restarts') > 0 && growth('container.readies') > 0,
+      until: ({ growth, params: { hungShare } }) =>
+        hungShare === 0 && growth('restarts') > 0 && growth('container.readies') > 0,
     },
     {
       set: 'hungShare',
       to: 0.5,
       within: [0.35, 0.6],
+      or: ['hungShare'],
       watch: 'restarted pods hang again',
-      until: ({ growth }) => growth('restarts') >= 5,
+      until: ({ growth, params: { hungShare } }) => growth('restarts') >= Math.ceil(hungShare * PODS) + 2,
     },
-    { set: 'hungShare', to: 0, watch: 'the pods return', until: ({ value }) => value('available') >= 6 },
+    { set: 'hungShare', to: 0, watch: 'the pods return', until: ({ value }) => value('available') >= PODS },
   ],
-  conclude: (once) =>
-    'Readiness takes a hung pod out of rotation, and liveness restarts it: ' +
-    `that cured one hang in ${formatRoundedDuration(once.lasted)}, ` +
-    'but no restart could cure a recurring one.',
+  conclude: ({ end, params: { liveFall, readyFall }, start }) =>
+    (readyFall < liveFall
+      ? 'Readiness takes a hung pod out of rotation, and liveness restarts it. '
+      : 'Liveness restarts a hung pod. ') +
+    `That cured one hang in ${formatRoundedDuration(end - start)}, but not a recurring one.`,
+  notes: ({ end, start }, recurring) => [
+    { row: 'response', text: `cured in ${formatRoundedDuration(end - start)}`, start, end },
+    { row: 'response', text: 'hung again', ...recurring.span },
+  ],
 }

@@ -1,6 +1,9 @@
 import { formatCount, formatNumber } from '../../base/units.ts'
-import type { Experiment } from '../../contract/experiment.ts'
+import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
+
+/** How many more requests per second leases served than static quotas. */
+const gainOf = ({ rate }: Observation<typeof params>): number => rate('byHanded') - rate('byOwn')
 
 export const experiment: Experiment<typeof params> = {
   steps: [
@@ -8,8 +11,9 @@ export const experiment: Experiment<typeof params> = {
       set: 'crowd',
       to: 6,
       within: [5, 8],
+      or: ['crowd'],
       watch: 'the quota follow the load',
-      until: ({ growth, lasted }) => lasted >= 8000 && growth('byHanded') > growth('byOwn'),
+      until: (seen) => seen.lasted >= 8000 && gainOf(seen) >= 5,
     },
     {
       set: 'way',
@@ -24,9 +28,8 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted }) => lasted >= 3000 && growth('reports') > 0,
     },
   ],
-  conclude: (hotspot, central, leased) =>
-    'Divide the budget globally, and admit locally: each second, ' +
-    `leases served ${formatCount(hotspot.rate('byHanded') - hotspot.rate('byOwn'), 'more requests')} than static quotas, ` +
-    `with ${formatCount(Math.round(leased.value('messages')), 'messages')} ` +
-    `instead of a central limit’s ${formatNumber(Math.round(central.value('messages')))}.`,
+  conclude: (hotspot, _central, { growth, lasted, rate }) =>
+    `Admit locally: leases served ${formatCount(gainOf(hotspot), 'more requests')} a second than static quotas, and asked the parent ` +
+    `${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')} a second instead of ${formatNumber(rate('questions'))}.`,
+  notes: (hotspot) => [{ row: 'result', text: `${gainOf(hotspot)}/s more than static`, ...hotspot.span }],
 }

@@ -1,6 +1,14 @@
 import { formatCount } from '../../base/units.ts'
-import type { Experiment } from '../../contract/experiment.ts'
+import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
+
+/** Credits the gap only if it has at least halved the changes, without the help of another filter. */
+function describeGap({ growth, params: { averaged, hold, inARow } }: Observation<typeof params>): string {
+  if (averaged > 1 || hold > 0 || inARow > 1) return 'With your settings,'
+  return 2 * growth('changes') <= growth('singleChanges')
+    ? 'Noise rarely crosses the gap between two thresholds:'
+    : 'A gap helps only if it is wider than the noise:'
+}
 
 export const experiment: Experiment<typeof params> = {
   steps: [
@@ -8,6 +16,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'noise',
       to: 0.07,
       within: [0.05, 0.08],
+      or: ['noise'],
       watch: 'the single threshold flap',
       until: ({ growth, lasted }) => lasted >= 10_000 && growth('singleChanges') >= 4,
     },
@@ -19,8 +28,10 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 16_000 && value('changes') % 2 === 1,
     },
   ],
-  conclude: (_, { value }) =>
-    'Noise rarely crosses the gap between two thresholds: your switch changed state ' +
-    `${formatCount(value('changes'), 'times')}, and the one with a single threshold ` +
-    `${formatCount(value('singleChanges'), 'times')}.`,
+  conclude: (_noisy, _raised, whole) =>
+    `${describeGap(whole)} your switch changed state ${formatCount(whole.growth('changes'), 'times')}, ` +
+    `and a single threshold ${formatCount(whole.growth('singleChanges'), 'times')}.`,
+  notes: (_noisy, _raised, { growth, span }) => [
+    { row: 'result', text: `${formatCount(growth('changes'), 'changes')} against ${growth('singleChanges')}`, ...span },
+  ],
 }

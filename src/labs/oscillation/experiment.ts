@@ -1,4 +1,4 @@
-import { formatCount, formatRoundedDuration } from '../../base/units.ts'
+import { formatRounded } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
@@ -8,13 +8,18 @@ export const experiment: Experiment<typeof params> = {
       set: 'delay',
       to: 2000,
       within: [1500, 3000],
+      or: ['delay'],
       watch: 'the instance count swing',
-      until: ({ lasted, value }) => lasted >= 20_000 && value('swing') > 50,
+      until: ({ growth, lasted, value }) => lasted >= 20_000 && growth('turns') >= 2 && value('swing') > 50,
     },
     { set: 'cure', to: 'waits', watch: 'the count settle', until: ({ value }) => value('swing') < 2 },
   ],
-  conclude: (delayed, cured) =>
-    'With old metrics, the controller corrects the same error repeatedly: the count swung by ' +
-    `${formatCount(Math.round(delayed.value('swing')), 'instances')}, until a cooldown settled it ` +
-    `within ${formatRoundedDuration(cured.lasted)}.`,
+  rangeOf: 'ready',
+  conclude: (_delayed, { range }) =>
+    'With old metrics, the controller corrects one error repeatedly: ' +
+    `the count swung from ${range.map(formatRounded).join(' to ')}, until a cooldown settled it.`,
+  notes: (delayed, { end, range, start }) => [
+    { row: 'response', text: range.map(formatRounded).join(' to '), start: delayed.start, end: start },
+    { row: 'response', text: 'settled', start: end },
+  ],
 }

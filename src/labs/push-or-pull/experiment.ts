@@ -6,11 +6,15 @@ export const experiment: Experiment<typeof params> = {
   steps: [
     {
       press: 'kill',
+      or: ['lifetime', 'loss'],
       watch: 'which strategies replace them',
-      until: ({ lasted, value }) => lasted >= 10_000 && value('wrongPush') >= value('wrongWatch') + 6,
+      // Every strategy is out of sync just after a change.
+      until: ({ lasted, value }) =>
+        lasted >= 10_000 && !(value('sinceChange') < 2000) && value('wrongPush') >= value('wrongWatch') + 6,
     },
     {
       press: 'resume',
+      ends: 0,
       watch: 'a new command repair Push',
       until: ({ lasted, value }) => lasted >= 2000 && value('wrongPush') === 0,
     },
@@ -18,4 +22,5 @@ export const experiment: Experiment<typeof params> = {
   conclude: ({ value }) =>
     `Let agents reconcile: push left ${formatCount(value('wrongPush'), 'agents')} out of sync until the next change, ` +
     `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
+  notes: ({ end, value }) => [{ row: 'result', text: `push: ${value('wrongPush')} out of sync`, start: end }],
 }

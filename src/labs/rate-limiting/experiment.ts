@@ -8,6 +8,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'background',
       to: 20,
       within: [10, 1000],
+      or: ['background', 'patternCalls', 'burst'],
       watch: 'the bucket run empty',
       until: ({ growth, lasted }) => lasted >= 4000 && growth('refused') > 0,
     },
@@ -19,7 +20,18 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (bucket, log) =>
-    'Both limiters reject the excess, but a bucket spends saved tokens on a burst: ' +
-    `it allowed up to ${formatCount(bucket.value('most'), 'calls')} in a window, ` +
-    `and the sliding log ${formatNumber(log.value('most'))}.`,
+    (bucket.value('most') > log.value('most')
+      ? 'Both reject the excess, but a bucket spends saved tokens on a burst: it '
+      : 'Both reject the excess. With these settings, the bucket ') +
+    `allowed up to ${formatCount(bucket.value('most'), 'calls')} in a window, and the sliding log ${formatNumber(log.value('most'))}.`,
+  // The peaks are those of the whole run, so the bucket's may precede the experiment.
+  notes: ({ end, growth, span, value }, log) => [
+    {
+      row: 'response',
+      text: `bucket: up to ${formatNumber(value('most'))}`,
+      start: growth('most') > 0 ? span.start : 0,
+      end,
+    },
+    { row: 'response', text: `log: up to ${formatNumber(log.value('most'))}`, ...log.span },
+  ],
 }

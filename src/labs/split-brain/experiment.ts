@@ -15,8 +15,22 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 3000 && value('leaders') === 1,
     },
   ],
-  conclude: (_, { value }) =>
-    'Only a leader with a quorum can commit: the minority side committed ' +
-    `${formatCount(value('smallSide'), 'writes')} and healing lost ${formatNumber(value('lost'))}, ` +
-    `at the cost of ${formatCount(value('unanswered'), 'timeouts')} and ${formatCount(value('refused'), 'rejections')}.`,
+  conclude(_parted, _healed, { growth }) {
+    const committed = formatCount(growth('smallSide'), 'writes')
+    if (growth('smallSide') > 0 || growth('lost') > 0)
+      return `With these quorums, the minority side committed ${committed}, and ${formatCount(growth('lost'), 'committed writes')} got lost.`
+    return (
+      'Only a leader with a quorum can commit: the minority side committed nothing, so nothing was lost. ' +
+      `${formatCount(growth('unanswered'), 'writes')} timed out.`
+    )
+  },
+  notes: (parted, _healed, { growth, span }) => [
+    { row: 'response', text: `${parted.value('leaders')} leaders`, start: parted.end },
+    {
+      row: 'result',
+      text:
+        growth('lost') > 0 ? `${formatNumber(growth('lost'))} lost` : `${formatNumber(growth('unanswered'))} timed out`,
+      ...span,
+    },
+  ],
 }

@@ -2,12 +2,15 @@ import { formatCount, formatNumber } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
+const describeQueries = (count: number): string => (count === 1 ? '1 query' : `${formatNumber(count)} queries`)
+
 export const experiment: Experiment<typeof params> = {
   steps: [
     {
       set: 'clients',
       to: 5000,
       within: [2000, 20000],
+      or: ['faults', 'clients', 'stampede'],
       watch: 'the servers refresh at once',
       until: ({ growth, lasted }) => lasted >= 2500 && growth('duplicates') >= 10,
     },
@@ -20,7 +23,10 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (herd, locked) =>
-    'One reader should recompute a key while the others use the cache: ' +
-    `up to ${formatNumber(herd.value('mostAtOnce'))} queries ran at once, but with a shared lock, ` +
-    `${formatCount(locked.growth('served'), 'reads')} needed only ${formatNumber(locked.growth('queries'))}.`,
+    `One reader should recompute a key: the servers ran ${formatNumber(herd.growth('duplicates'))} duplicate queries, but with a shared lock, ` +
+    `${formatCount(locked.growth('served'), 'reads')} needed ${describeQueries(locked.growth('queries'))}.`,
+  notes: (herd, locked) => [
+    { row: 'response', text: `${formatNumber(herd.growth('duplicates'))} duplicates`, ...herd.span },
+    { row: 'response', text: describeQueries(locked.growth('queries')), ...locked.span },
+  ],
 }

@@ -21,4 +21,6 @@ export const experiment: Experiment<typeof params> = {
   conclude: (_, fifo, priority) =>
     `Uploads should wait, because voice cannot: its p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
     `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority.`,
+  notes: (_, fifo, priority) =>
+    [fifo, priority].map(({ end, value }) => ({ row: 'result', text: formatDuration(value('callP99')), start: end })),
 }

@@ -8,6 +8,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'rate',
       to: 10,
       within: [8, 50],
+      or: ['faults', 'rate'],
       watch: 'the shops oversell',
       until: ({ growth, value }) =>
         growth('without.oversold') > 0 && value('bad') > 0 && value('least') === value('most'),
@@ -21,5 +22,9 @@ export const experiment: Experiment<typeof params> = {
   ],
   conclude: (merged, quotas) =>
     'Replicas can agree on a count, but cannot keep a limit unless they divide it first: merging oversold ' +
-    `${formatCount(merged.value('without.oversold'), 'tickets')}, and quotas ${quotas.value('without.oversold')}.`,
+    `${formatCount(merged.value('bad'), 'tickets')}, and quotas ${quotas.value('bad')}.`,
+  notes: (merged, quotas) => [
+    { row: 'result', text: `merging: ${merged.value('bad')} oversold`, start: merged.end },
+    { row: 'result', text: `quotas: ${quotas.value('bad')}`, start: quotas.end },
+  ],
 }

@@ -1,18 +1,20 @@
 // @vitest-environment happy-dom
-import { afterEach, expect, test, vi } from 'vitest'
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { currentRunUrl } from '../../../src/app/features/sharing/share/share-url.ts'
-import { dragParam } from '../../../src/app/state/run/drag.ts'
+import { dragParam, listenForRelease } from '../../../src/app/state/run/drag.ts'
 import { pause } from '../../../src/app/state/run/playback.ts'
-import { openPreset } from '../../../src/app/state/run/run.ts'
+import { openPreset, undo } from '../../../src/app/state/run/run.ts'
 import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
 import { selectShownParams } from '../../../src/app/state/session/displayed-run.ts'
 import { fetchLab } from '../../../src/app/state/session/loaded-labs.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
 import { sliderStops } from '../../../src/contract/display/slider-stops.ts'
 import { runDigest } from '../../../src/experiment/run-digest.ts'
+import { paramsAt } from '../../../src/scenario/run.ts'
 import { readLink } from '../../../src/scenario/sharing/codec.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { startRun } from '../../contract/running.ts'
+import { AWKWARD_SHAPES, Hand } from '../../gestures.ts'
 
 const FRAMES_PER_SECOND = 60
 
@@ -65,3 +67,49 @@ test.each(['circuit-breaker', 'autoscaling', 'health-checks'])(
     expect(runDigest(lab, run)).toBe(useSession.getState().frame.digest)
   },
 )
+
+/** Opens Play, and makes a hand's strokes with the pointer, which rests for `frames` after each value. */
+async function perform(lab, { strokes }: Hand, frames: number, isPaused = false) {
+  const listening = new AbortController()
+  listenForRelease(listening.signal)
+  onTestFinished(() => listening.abort())
+  const showFrame = await openPlay(lab)
+  for (let frame = 0; frame < 20; frame += 1) await showFrame()
+  if (isPaused) pause()
+  useSession.setState({ past: [] })
+  for (const stroke of strokes) {
+    dispatchEvent(new Event('pointerdown'))
+    for (const { set } of stroke) {
+      dragParam(...Object.entries(set!)[0]!)
+      for (let frame = 0; frame < frames; frame += 1) await showFrame()
+    }
+    dispatchEvent(new Event('pointerup'))
+    await showFrame()
+  }
+  return showFrame
+}
+
+test.each([
+  ['quick', 2, AWKWARD_SHAPES],
+  ['slow', 80, ['ramp'] as const],
+])('each %s drag is one undo step', async (_, frames, shapes) => {
+  const lab = await fetchLab('circuit-breaker')
+  const hand = new Hand(lab, 1)
+  for (const shape of shapes) hand.drag('connectionErrors', shape)
+  const showFrame = await perform(lab, hand, frames)
+  expect(useSession.getState().past).toHaveLength(hand.strokes.length)
+  undo()
+  await showFrame()
+  expect(useSession.getState().frame.params.connectionErrors).toBe(
+    hand.strokes.at(-2)?.at(-1).set.connectionErrors ?? 0,
+  )
+})
+
+test.each([false, true])('a drag out and back restores the setting that it pushed (paused: %s)', async (isPaused) => {
+  const lab = await fetchLab('backpressure')
+  const hand = new Hand(lab, 1).drag('high', 'outAndBack', 0.02)
+  await perform(lab, hand, 16, isPaused)
+  expect(useSession.getState().frame.params).toMatchObject({ high: 0.5, low: 0.2 })
+  // A link that does not ask for it keeps the pushed value.
+  expect(paramsAt(lab, hand.scenario, Infinity)).toMatchObject({ high: 0.5, low: 0.02 })
+})

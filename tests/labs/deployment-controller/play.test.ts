@@ -11,11 +11,12 @@ test('the pipeline keeps releasing after a rollback, and promotes the fix', () =
 
 test('a faulty version that is promoted keeps failing until a healthy release replaces it', () => {
   const at = watchPlay(lab, { analysis: false, newErrors: 0.3 }, { at: 150_000, do: 'fixVersion' })
+  expect(at(10).view('system')).toHaveProperty('versions.0.name', 'Version 1')
   expect(at(160).probe('true1')).toBe(0.3)
   expect(at(160).caption.tone).toBe('failed')
   expect(at(160).view('system')).toHaveProperty('versions.0.name', 'Promoted v2')
   expect(at(300).probe('true1')).toBe(0)
-  expect(at(300).view('system')).toHaveProperty('versions.0.name', 'Version 1')
+  expect(at(300).view('system')).toMatchObject({ versions: [{ name: 'Promoted v2', isFaulty: false }, {}] })
 })
 
 test.each([true, false])('overload rolls back a healthy version only if rejections count (%s)', (countsRejections) => {

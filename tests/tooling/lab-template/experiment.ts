@@ -20,6 +20,7 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted }) => lasted >= 3000,
     },
   ],
-  conclude: (_, { value }) =>
-    `The bulkhead rejected ${formatCount(value('rejected'), 'requests')} instead of letting them pile up.`,
+  conclude: (_slow, _fast, { growth }) =>
+    `The bulkhead rejected ${formatCount(growth('rejected'), 'requests')} instead of letting them pile up.`,
+  notes: (_slow, _fast, { growth, span }) => [{ row: 'result', text: `${growth('rejected')} rejected`, ...span }],
 }

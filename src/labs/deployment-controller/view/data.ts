@@ -83,10 +83,13 @@ function describeDuration({ release: { at, promoted, undone } }: ReleaseWorld, n
   return { words, time: wholeSeconds(end - at), fraction: (end - at) / (now - at) || 0 }
 }
 
+/** A promoted release takes version 1's place. It keeps its name until the next release, or for as long as it is faulty. */
+const isPromotedInPlace = ({ inheritedErrors, release, rollout }: ReleaseWorld): boolean =>
+  inheritedErrors !== undefined || (release.promoted >= 0 && rollout.state === 'stable' && rollout.stable.version === 1)
+
 const readVersion = (world: ReleaseWorld, set: ReleaseParams, version: Version, now: Millis) => ({
   ...getReplicaSet(world, version),
-  /** A faulty release takes version 1's place when it is promoted, but its errors are not version 1's. */
-  name: version === 1 && world.inheritedErrors !== undefined ? 'Promoted v2' : `Version ${version}`,
+  name: version === 1 && isPromotedInPlace(world) ? 'Promoted v2' : `Version ${version}`,
   share: getTrafficShare(world, version),
   errors: trueErrorRate(world, set, version, now),
   isFaulty: trueErrorRate(world, set, version, now) > set.oldErrors,

@@ -38,16 +38,26 @@ function describeGesture(lab: AnyLab, gesture: ExperimentGesture): string {
   return `Set **${param.label}** to ${param.kind === 'number' && gesture.to !== param.min ? 'about ' : ''}${value}`
 }
 
+function describeObstacle(lab: AnyLab, gesture: ExperimentGesture): string {
+  if ('press' in gesture) return `Another fault may be in the way. ${describeGesture(lab, gesture)}`
+  const param: Param = lab.params[gesture.set]
+  const verb = param.kind === 'switch' ? 'Turn it' : 'Set it to'
+  return `**${param.label}** may be in the way. ${verb} ${formatParamValue(param, gesture.to)}`
+}
+
 function describeStep(lab: AnyLab, progress: ExperimentProgress, isPlaying: boolean): string {
-  const { done, gesture, isEnding, isOverdue, isRepeat, isRestoring } = progress
+  const { done, gesture, isBlocked, isEnding, isOverdue, isRepeat, isRestoring } = progress
   const { steps } = lab.play!.experiment!
   const { watch } = steps[done]!
   const count = `${done + 1} of ${steps.length}:`
+  if (gesture && isBlocked) return `${count} ${describeObstacle(lab, gesture)} to continue.`
+  if (isOverdue)
+    return `${count} An earlier change may still be delaying this step. Keep playing, or press **Start over**.`
   if (gesture && isRestoring) return `${count} ${describeGesture(lab, gesture)} to continue the experiment.`
   if (gesture) return `${count} ${describeGesture(lab, gesture)}${isRepeat ? ' again' : ''}, and watch ${watch}.`
   if (!isPlaying && isEnding) return `${count} Done. Press **Play** to continue.`
   if (!isPlaying) return `${count} Press **Play**, and watch ${watch}.`
-  return `${count} Now watch ${watch}.${isOverdue ? ' If your other changes prevent it, **Start over**.' : ''}`
+  return `${count} Now watch ${watch}.`
 }
 
 /** Says what to do next or what the experiment showed. Returns undefined if the page is not following an experiment. */

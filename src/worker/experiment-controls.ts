@@ -1,0 +1,167 @@
+import type { Millis } from '../base/units.ts'
+import { listMainSettings } from '../contract/display/layout.ts'
+import type { ExperimentGesture, ExperimentStep, SettingGesture } from '../contract/experiment.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { ParamValues } from '../contract/param.ts'
+import { PLAY, playSpeedOf } from '../contract/play.ts'
+import type { PlannedAct } from '../contract/preset.ts'
+import { isFaultValue } from '../scenario/controls.ts'
+import { type Episode, listEpisodes } from '../scenario/episodes.ts'
+import { endOf, listButtons } from '../scenario/play-faults.ts'
+import { presetScenario } from '../scenario/scenario.ts'
+
+/** A fault that passes by itself, such as a burst, can still produce an outcome for this much playback. */
+const AFTERMATH: Millis = 12_000
+
+/** How the controls stand towards one step. */
+export interface StepStanding {
+  /** What the user has to do next. */
+  readonly missing?: ExperimentGesture | undefined
+  /** Set if `missing` is a setting on which the step depends. */
+  readonly isRestoring?: boolean
+  /** What can now produce the outcome: the step's own gesture, or a substitute. Absent if nothing can. */
+  readonly cause?: 'gesture' | 'substitute' | undefined
+  /** When the step's button was last pressed, also if that press has missed. */
+  readonly pressedAt?: Millis | undefined
+}
+
+/** Compares a run's controls with Play's opening, and with what an experiment asks for. */
+export class ExperimentControls {
+  readonly opening: ParamValues
+  params: ParamValues
+  /** The settings that differ from the opening. */
+  changed: readonly string[] = []
+  readonly #lab: AnyLab
+  readonly #steps: readonly ExperimentStep[]
+  readonly #requiredByStep: readonly (readonly SettingGesture[])[]
+  #acts: readonly PlannedAct[] = []
+  #acted = 0
+  /** The episodes of buttons that send an event. The other buttons show in `params`. */
+  #presses: readonly Episode[] = []
+
+  constructor(lab: AnyLab, steps: readonly ExperimentStep[]) {
+    this.#lab = lab
+    this.#steps = steps
+    this.opening = presetScenario(lab, PLAY).params
+    this.params = this.opening
+    const choices = listMainSettings(lab, this.opening).filter((name) => lab.params[name].kind !== 'number')
+    const required = new Map<string, SettingGesture>(choices.map((set) => [set, { set, to: this.opening[set]! }]))
+    this.#requiredByStep = steps.map((step) => [...('set' in step ? required.set(step.set, step) : required).values()])
+  }
+
+  /** Takes the controls as the first `acted` acts have left them. */
+  update(params: ParamValues, acts: readonly PlannedAct[], acted: number): this {
+    if (params === this.params && acts === this.#acts && acted === this.#acted) return this
+    this.params = params
+    this.#acts = acts
+    this.#acted = acted
+    this.changed = Object.keys(this.#lab.params).filter((name) => params[name] !== this.opening[name])
+    const events = acts.filter((act, index) => index < acted && this.#lab.acts[act.do ?? '']?.event)
+    this.#presses = listEpisodes(this.#lab, { params: this.opening, acts: events })
+    return this
+  }
+
+  /** Lists the settings that a step depends on: the choices with which Play opens, and what the steps so far have set. */
+  listRequired(step: number): readonly SettingGesture[] {
+    return this.#requiredByStep[step]!
+  }
+
+  /** Returns when the user last did anything other than pressing a step's button. */
+  findLastChange(step: ExperimentStep): Millis {
+    let index = this.#acted - 1
+    while ('press' in step && this.#acts[index]?.do === step.press) index -= 1
+    return this.#acts[index]?.at ?? 0
+  }
+
+  /**
+   * Judges the step after those that are done. `substituted` says for each of them whether a substitute produced its
+   * outcome. A button that was pressed before `since` counts only while its fault lasts.
+   */
+  judge(substituted: readonly boolean[], since: Millis, time: Millis): StepStanding {
+    const step = this.#steps[substituted.length]!
+    const substitutesOf = (index = -1) => (substituted[index] ? this.#listSubstitutes(this.#steps[index]!) : [])
+    const unset = this.listRequired(substituted.length).find(
+      (each) =>
+        each !== step && !this.#isSet(each) && substitutesOf(this.#steps.indexOf(each as ExperimentStep)).length === 0,
+    )
+    if (unset) return { missing: unset, isRestoring: true }
+
+    const own: StepStanding =
+      'press' in step ? this.#judgePress(step, since, time) : { missing: this.#isSet(step) ? undefined : step }
+    const unended = substitutesOf(step.ends).filter((control) => !('set' in step) || control !== step.set)
+    const missing = own.missing ?? unended.flatMap((control) => this.findUndo(control) ?? [])[0]
+    if (!missing) return { ...own, cause: 'gesture' }
+    const recent = Math.max(since, time - AFTERMATH * playSpeedOf(this.#lab))
+    return { ...own, missing, cause: this.#listSubstitutes(step, recent).length > 0 ? 'substitute' : undefined }
+  }
+
+  /** Lists the buttons whose faults wait to be ended. */
+  listPressed(): readonly string[] {
+    return this.#presses.filter(({ end }) => end === undefined).map(({ control }) => control)
+  }
+
+  /** Returns the gesture that takes a setting or a button back to Play's opening. */
+  findUndo(control: string): ExperimentGesture | undefined {
+    const lab = this.#lab
+    const isSetting = this.changed.includes(control)
+    const press = isSetting
+      ? listButtons(lab).find(([act]) => control in this.#settingsOf(act) && this.#isApplied(act))?.[1]
+      : endOf(lab, { do: control }, this.opening)?.do
+    if (press) return { press }
+    return isSetting ? { set: control, to: this.opening[control]! } : undefined
+  }
+
+  /** A slider counts from the near bound of `within` to the end of its track. */
+  #isSet(gesture: SettingGesture): boolean {
+    const { set, to, within } = gesture
+    if (!within) return this.params[set] === to
+    return this.#isRaise(gesture) ? Number(this.params[set]) >= within[0] : Number(this.params[set]) <= within[1]
+  }
+
+  #isRaise({ set, to }: SettingGesture): boolean {
+    const opening = this.opening[set]!
+    if (to !== opening) return to > opening
+    return this.#steps.some((step) => 'set' in step && step.set === set && step.to < opening)
+  }
+
+  #settingsOf(act: string): ParamValues {
+    return (this.#lab.acts[act]!.sets ?? {}) as ParamValues
+  }
+
+  #isApplied(act: string): boolean {
+    return Object.entries(this.#settingsOf(act)).every(([name, value]) => this.params[name] === value)
+  }
+
+  #judgePress(step: ExperimentStep & { readonly press: string }, since: Millis, time: Millis): StepStanding {
+    const [fault] = listButtons(this.#lab).find((pair) => pair.includes(step.press))!
+    const settings = Object.keys(this.#settingsOf(fault))
+    const latest = this.#presses.findLast(({ control }) => control === fault)
+    const isOn = latest !== undefined && latest.end === undefined
+    if (step.press !== fault) {
+      const left = isOn ? fault : settings.find((name) => this.changed.includes(name))
+      return { missing: left === undefined ? undefined : this.findUndo(left) }
+    }
+    if (settings.length > 0) return { missing: this.#isApplied(fault) ? undefined : step }
+    if (isOn) return {}
+    if (!latest || latest.back.length > 0 || latest.start < since) return { missing: step }
+    const hasMissed = time - latest.start > (step.repeatAfter ?? Infinity)
+    return { missing: hasMissed ? step : undefined, pressedAt: latest.start }
+  }
+
+  /** Lists the controls of a step's `or` that are in use, or were at `recent`. Load counts only if it was raised. */
+  #listSubstitutes({ or }: ExperimentStep, recent = Infinity): readonly string[] {
+    if (!or) return []
+    const acceptsFaults = or.includes('faults')
+    const settings = this.changed.filter((name) => {
+      const from = this.opening[name]!
+      const to = this.params[name]!
+      if (or.includes(name)) return this.#lab.params[name].group === 'mechanism' || to > from
+      return acceptsFaults && isFaultValue(this.#lab, name, from, to)
+    })
+    const presses = this.#presses.filter(
+      ({ back, control, end = Infinity, isFault }) =>
+        (or.includes(control) || (acceptsFaults && isFault)) && back.length === 0 && end >= recent,
+    )
+    return [...settings, ...presses.map(({ control }) => control)]
+  }
+}

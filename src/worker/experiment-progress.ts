@@ -1,0 +1,111 @@
+import type { ExperimentGesture, ExperimentProgress, SettingGesture } from '../contract/experiment.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { type ParamValue, type ParamValues, withDependentBounds } from '../contract/param.ts'
+import { PLAY, playSpeedOf } from '../contract/play.ts'
+import type { PlannedAct } from '../contract/preset.ts'
+import { pressButton } from '../scenario/play-faults.ts'
+import { simulationSetup, toInterventions } from '../scenario/run.ts'
+import { presetScenario } from '../scenario/scenario.ts'
+import { Simulation } from '../sim/simulation.ts'
+import { ExperimentLog, type ExperimentStatus, USUAL_STEP_TIME } from './experiment-log.ts'
+
+/** After this much playback, any change is suspected, also one that does not stall a rehearsal by itself. */
+const SUSPICION_TIME = 2 * USUAL_STEP_TIME
+const STEP_TIMEOUT = 3 * USUAL_STEP_TIME
+/** A rehearsal holds up a frame, so it gives up after this many events, and only this many settings get one. */
+const MAX_REHEARSAL_EVENTS = 50_000
+const MAX_REHEARSALS = 6
+
+/** A step has functions, which cannot be sent to the page. */
+const toPlain = (gesture: ExperimentGesture): ExperimentGesture =>
+  'set' in gesture ? { set: gesture.set, to: gesture.to } : { press: gesture.press }
+
+/** Follows the hint from Play's opening with only one setting changed. Returns whether it stalls by step `last`. */
+function rehearse({ experiment, lab }: ExperimentLog, last: number, name: string, value: ParamValue): boolean {
+  const play = presetScenario(lab, PLAY)
+  const acts: PlannedAct[] = []
+  const structural = experiment.steps.flatMap((step) =>
+    'set' in step && lab.params[step.set].restarts ? [[step.set, step.to] as const] : [],
+  )
+  const scenario = { ...play, params: { ...play.params, ...Object.fromEntries(structural), [name]: value }, acts }
+  const run = new Simulation(simulationSetup(lab, scenario))
+  const log = new ExperimentLog(lab, experiment, run as never, () => acts)
+  run.observer = log
+  const interval = 3000 * playSpeedOf(lab)
+  const deadline = (last + 1) * STEP_TIMEOUT * playSpeedOf(lab)
+  for (let time = interval; time < deadline; time += interval) {
+    if (run.advance({ time, event: Infinity }, { events: MAX_REHEARSAL_EVENTS - run.number }) !== 'arrived')
+      return false
+    const { done, missing, waited = 0 } = log.status
+    if (done > last) return false
+    if (waited > SUSPICION_TIME) return true
+    if (!missing) continue
+    const act = 'set' in missing ? { set: { [missing.set]: missing.to } } : pressButton(lab, missing.press, run.params)
+    acts.push({ ...act, at: time + 1 })
+    run.plan(toInterventions(lab, scenario))
+  }
+  return true
+}
+
+/** Every frame of a stalled step asks again. */
+const rehearsed = new Map<string, boolean>()
+
+function stallsAlone(log: ExperimentLog, step: number, name: string): boolean {
+  const value = log.controls.params[name]!
+  const key = [log.lab.id, step, name, value].join()
+  if (!rehearsed.has(key)) rehearsed.set(key, rehearse(log, step, name, value))
+  return rehearsed.get(key)!
+}
+
+function isReachable(lab: AnyLab, { set, to }: SettingGesture, params: ParamValues): boolean {
+  if (typeof to !== 'number') return true
+  const { min, max } = withDependentBounds(lab.params[set], params)
+  return to >= min && to <= max
+}
+
+/** Returns the gesture that restores a setting which bounds the wanted slider short of its value. */
+function findBound({ controls, lab }: ExperimentLog, wanted: SettingGesture): ExperimentGesture | undefined {
+  const { changed, opening, params } = controls
+  if (isReachable(lab, wanted, params)) return undefined
+  const bound = changed.find((name) => isReachable(lab, wanted, { ...params, [name]: opening[name]! }))
+  return bound === undefined ? undefined : controls.findUndo(bound)
+}
+
+/** Returns the gesture that removes the likeliest reason why a step's outcome does not come. */
+function findObstacle(log: ExperimentLog, status: ExperimentStatus): ExperimentGesture | undefined {
+  const { done, missing, pressedAt, waited = 0 } = status
+  if (missing && 'set' in missing) return findBound(log, missing)
+  if (waited <= USUAL_STEP_TIME || (missing && pressedAt === undefined)) return undefined
+
+  const { controls, experiment, lab } = log
+  const { params } = controls
+  const required = controls.listRequired(done)
+  const buttons = experiment.steps.slice(0, done + 1).flatMap((step) => ('press' in step ? step.press : []))
+  const isAskedFor = (name: string): boolean =>
+    required.some(({ set }) => set === name) || buttons.some((act) => lab.acts[act]!.sets?.[name] === params[name])
+  const settings = controls.changed.filter((name) => !isAskedFor(name))
+  const tested = settings.slice(0, MAX_REHEARSALS).find((name) => stallsAlone(log, done, name))
+  if (tested) return controls.findUndo(tested)
+
+  const inexact = required.filter(({ set, to }) => params[set] !== to)
+  const farOff = inexact.find(({ set, within }) => !within || +params[set]! < within[0] || +params[set]! > within[1])
+  if (farOff || waited <= SUSPICION_TIME) return farOff
+  const faults = controls.listPressed().filter((act) => !buttons.includes(act))
+  return [...faults, ...settings].flatMap((control) => controls.findUndo(control) ?? [])[0] ?? inexact[0]
+}
+
+/** Returns what the hint shows at the run's position. */
+export function readProgress(log: ExperimentLog): ExperimentProgress {
+  const { experiment, status } = log
+  const { done, isEnding, isRestoring = false, missing, seen, waited } = status
+  if (done === experiment.steps.length) {
+    const { start, end } = seen.at(-1)!
+    const notes = experiment.notes?.(...seen) ?? []
+    return { done, conclusion: experiment.conclude(...seen), period: { start, end }, notes }
+  }
+  if (isEnding) return { done, isEnding }
+  const obstacle = findObstacle(log, status)
+  if (obstacle) return { done, gesture: toPlain(obstacle), isRestoring: true, isBlocked: true }
+  if (missing) return { done, gesture: toPlain(missing), isRestoring, isRepeat: waited !== undefined }
+  return { done, isOverdue: (waited ?? 0) > STEP_TIMEOUT }
+}
