@@ -1,4 +1,4 @@
-import { describeTuning, describeWithout, type WithoutAccount } from '../../src/contract/display/without-text.ts'
+import { describeWithout, type WithoutAccount } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { validValue } from '../../src/contract/param.ts'
 import { type RunOutcome, readOutcome } from '../../src/contract/without.ts'
@@ -16,7 +16,7 @@ import { drag, playParams, playPreset, playScenario, playUntil, press, virtualTi
 import type { ContractRule } from './rule.ts'
 import { type AnyRun, randomScenarios, startRun } from './running.ts'
 import { thorough } from './thorough.ts'
-import { findFalseAccount, findFalseFigures } from './without-account.ts'
+import { findFalseAccount } from './without-account.ts'
 import { withoutFacts } from './without-facts.ts'
 
 // All times are seconds of playback at the opening speed.
@@ -193,20 +193,6 @@ export const withoutRules: readonly ContractRule[] = [
           for (const fault of findFalseAccount(lab, describeWithout(lab, ...outcomes), runs, ...outcomes))
             yield `with ${name} at ${time} ms, ${fault}`
         }
-      }
-    },
-  },
-  {
-    name: 'Tune agrees with the two runs for every main slider',
-    *violations({ lab }) {
-      const before = troubledScenario(lab)
-      for (const slider of listSliders(lab, playParams(lab))) {
-        const { name, set } = drag(lab, slider, 0.65)
-        const runs = [startRun(lab, { ...before, params: playParams(lab, set) }), startRun(lab, before)] as const
-        const outcomes = readAt(lab, runs, virtualTime(lab, READINGS[2]))
-        if (!outcomes) continue
-        const account = describeTuning(lab, ...outcomes, 'another value')
-        for (const fault of findFalseFigures(lab, account, ...outcomes, true)) yield `with ${name}, ${fault}`
       }
     },
   },

@@ -41,7 +41,7 @@ test.each([...exercises.flatMap(slidersOf), ...sampleOf(labs.slice(exercises.len
   async (id, setting, lab) => {
     for (const { name, set } of [0, 1].map((end) => drag(lab, setting, end))) {
       if (set![setting] === playParams(lab)[setting]) continue
-      const { price, tried } = await tuneAfterFault(lab, set!).findCatch()
+      const { price, tried } = await tuneAfterFault(lab, set!).findVerdict()
       expect(tried.length).toBeGreaterThan(0)
       expect(price === undefined, name).toBe(ENDS_WITHOUT_CATCH.includes(`${id} ${name}`))
     }
@@ -88,10 +88,10 @@ test.each([
   ['health-checks', '6000:hang;9000:liveReads=none', 'hung'],
 ])('%s, %s: the catch is %s, and Show me opens one of the runs whose mean it gives', async (id, acts, key) => {
   const lab = labNamed(id)
-  const { findCatch, tuning } = tune(lab, acts)
-  const { example, price } = await findCatch()
+  const { findVerdict, tuning } = tune(lab, acts)
+  const { example, price } = await findVerdict()
   const { after, until } = example!
-  const runs = price!.incident.runs.map((run) => ({ ...run, params: after.params }))
+  const runs = price!.runs.map((run) => ({ ...price!.incident.runs[run]!, params: after.params }))
   const read = (run: Scenario) =>
     [run, withSettings(run, tuning.before)].map((each) => figuresAt(lab, each, until)[key]!)
   const pairs = runs.map(read).filter((pair) => pair.every(Number.isFinite))
@@ -115,9 +115,9 @@ test.each([
   ['circuit-breaker', '5000:kill;10000:openWait=80300'],
   ['distributed-lock', '3000:pause;8000:ttl=46590'],
 ])('%s, %s: the chart agrees with the catch, and does not level off where the runs end', async (id, acts) => {
-  const { findCatch, drawCharts } = tune(labNamed(id), acts)
+  const { findVerdict, drawCharts } = tune(labNamed(id), acts)
   const { after, before, keepsRising, points } = (await drawCharts())[1]!
-  expect(after - before).toBeCloseTo((await findCatch()).price!.gap)
+  expect(after - before).toBeCloseTo((await findVerdict()).price!.gap)
   expect(keepsRising).toBe(true)
   expect(points.at(-1)!.mean).toBeGreaterThan(points.at(-2)!.mean)
 })
@@ -128,23 +128,23 @@ test('no mitigation does not win because the user tried a worse one', async () =
 })
 
 test('a choice leads with the user’s incident, and a catch at another load states that load', async () => {
-  const { findCatch, drawCharts } = tune(
+  const { findVerdict, drawCharts } = tune(
     labNamed('feedback-loops'),
     '5000:arrivalRate=200;10000:pause;20000:late=limit',
   )
-  expect((await findCatch()).price!.incident.load).toEqual(['arrivalRate', 85])
+  expect((await findVerdict()).price!.incident.load).toEqual(['arrivalRate', 85])
   const [first] = await drawCharts()
   expect(first!.price!.incident.fault).toBeUndefined()
   expect(first!.after).toBeLessThan(first!.before)
 })
 
 test('a window is not judged by the calls per window', async () => {
-  const { price } = await tune(labNamed('rate-limiting'), '3000:burst;8000:window=20000').findCatch()
+  const { price } = await tune(labNamed('rate-limiting'), '3000:burst;8000:window=20000').findVerdict()
   expect(price?.key).not.toBe('peak')
 })
 
 test('the catch of a timer lasts until that timer has expired', async () => {
-  const { price } = await tune(labNamed('distributed-lock'), '3000:pause;8000:ttl=600000').findCatch()
+  const { price } = await tune(labNamed('distributed-lock'), '3000:pause;8000:ttl=600000').findVerdict()
   expect(price!.own).toBeGreaterThan(590_000)
 })
 

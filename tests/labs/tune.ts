@@ -4,9 +4,10 @@ import { parseActs } from '../../src/scenario/act-text.ts'
 import { presetScenario, type Scenario, withSettings } from '../../src/scenario/scenario.ts'
 import { listRunIndexes, type SweepRunResult } from '../../src/scenario/sweep/sweep.ts'
 import { listIncidents } from '../../src/scenario/tune/incidents.ts'
-import { findCatch, type Judge } from '../../src/scenario/tune/prices.ts'
+import type { Judge } from '../../src/scenario/tune/prices.ts'
 import { chartTradeOff, type TradeOffChart } from '../../src/scenario/tune/trade-off.ts'
 import { planTuning } from '../../src/scenario/tune/tuning.ts'
+import { findVerdict } from '../../src/scenario/tune/verdict.ts'
 
 const results = new Map<string, readonly SweepRunResult[]>()
 
@@ -38,11 +39,12 @@ export function tune(lab: AnyLab, gestures: Scenario | string) {
     before,
     tuning,
     incidents: judge.incidents,
-    findCatch: () => findCatch(judge, change.after, change.before),
+    change,
+    findVerdict: () => findVerdict(judge, change.after, change.before),
     async drawCharts() {
       const charts: TradeOffChart[] = []
-      const { price } = await findCatch(judge, change.after, change.before)
-      for await (const chart of chartTradeOff(judge, change, price)) charts.push(chart)
+      const verdict = await findVerdict(judge, change.after, change.before)
+      for await (const chart of chartTradeOff(judge, change, verdict)) charts.push(chart)
       return charts
     },
   }

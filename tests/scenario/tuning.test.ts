@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { listDifferences } from '../../src/contract/display/differences.ts'
 import { listMainSettings } from '../../src/contract/display/layout.ts'
-import { describeSettingChange } from '../../src/contract/display/tuning-text.ts'
+import { titleRun } from '../../src/contract/display/tuning-text.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { parseActs, serializeActs } from '../../src/scenario/act-text.ts'
 import { isTunable, presetScenario, withSettings } from '../../src/scenario/scenario.ts'
@@ -16,9 +16,9 @@ const labNamed = (name: string) => labs.find(({ id }) => id === name)!
 const breaker = labNamed('circuit-breaker')
 const scenarioOf = (lab, acts: string) => ({ ...presetScenario(lab, 'play'), acts: parseActs(acts) }) as never
 
-function describeChange(lab, acts: string) {
+function titleAfter(lab, acts: string) {
   const { after, before } = tune(lab, acts)
-  return describeSettingChange(lab, listOwnChanges(lab, after.params, before.params), after.params, before.params)
+  return titleRun(lab, 'After', listOwnChanges(lab, after.params, before.params), after.params)
 }
 
 test('Before has the settings of the first fault, and After has the current ones from the start', () => {
@@ -33,19 +33,19 @@ test('Before has the settings of the first fault, and After has the current ones
 })
 
 test.each([
-  ['circuit-breaker', '1000:kill;2000:openWait=600000', 'recovery timeout at 10 min (was 5 s)'],
+  ['circuit-breaker', '1000:kill;2000:openWait=600000', 'recovery timeout at 10 min'],
   [
     'distributed-lock',
     '1000:pause;2000:ttl=6000;3000:heartbeat=100',
-    'TTL at 6 s (was 1.5 s) and heartbeat interval at 100 ms (was 500 ms)',
+    'TTL at 6 s, heartbeat interval at 100 ms',
   ],
   [
     'distributed-lock',
     '1000:pause;2000:ttl=6000;3000:heartbeat=100;4000:fencing=none',
-    'all 3 changes to the settings',
+    'TTL at 6 s, heartbeat interval at 100 ms and 1 more',
   ],
-])('the sentence names all of the user’s changes or none, and nothing that followed: %s, %s', (id, acts, text) => {
-  expect(describeChange(labNamed(id), acts)).toBe(text)
+])('a title names the user’s changes, and nothing that followed: %s, %s', (id, acts, text) => {
+  expect(titleAfter(labNamed(id), acts)).toBe(`After: ${text}`)
 })
 
 test('choosing an option is one change, whatever it implies', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeTuning, describeWithout } from '../../src/contract/display/without-text.ts'
+import { describeWithout } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
@@ -65,23 +65,6 @@ describe('the sentence', () => {
     ['worse', { failed: 9, rejected: 0 }, {}, 'With the breaker, 9 calls failed at the backend instead of 0.'],
   ])('is of the kind %s', (kind, withIt, withoutIt, text) => {
     expect(describeWithout(breaker, outcome(withIt), outcome(withoutIt))).toMatchObject({ kind, text })
-  })
-
-  test.each([
-    ['same', {}, 'With a shorter timeout, this run shows no clear difference.'],
-    ['helps', { succeeded: 61 }, 'With a shorter timeout, 11 more calls succeeded.'],
-    [
-      'worse',
-      { succeeded: 40, rejected: 10 },
-      'With a shorter timeout, 10 fewer calls succeeded, because 10 more calls were rejected.',
-    ],
-    [
-      'mixed',
-      { succeeded: 61, timedOut: 4 },
-      'With a shorter timeout, 11 more calls succeeded. In return, 4 more callers waited for a timeout.',
-    ],
-  ])('about a change of settings is of the kind %s', (kind, after, text) => {
-    expect(describeTuning(breaker, outcome(after), outcome({}), 'a shorter timeout')).toMatchObject({ kind, text })
   })
 
   test('says so if the user has turned the mechanism off', () => {

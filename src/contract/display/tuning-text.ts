@@ -1,4 +1,3 @@
-import { formatCount } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
 import type { Param, ParamValue, ParamValues } from '../param.ts'
 import { formatParamValue } from './text.ts'
@@ -6,7 +5,7 @@ import { formatParamValue } from './text.ts'
 /** Returns a label as it reads within a sentence. An initialism such as TTL keeps its capitals. */
 export const inSentence = (label: string): string => label.replace(/^\p{Lu}(?=\p{Ll})/u, (first) => first.toLowerCase())
 
-/** More changes than this do not fit in a sentence or a title. */
+/** More changes than this do not fit in a title. */
 const MAX_NAMED = 2
 
 const VERBS: Readonly<Record<string, string>> = { switch: '', number: ' at' }
@@ -15,25 +14,6 @@ const VERBS: Readonly<Record<string, string>> = { switch: '', number: ' at' }
 export function describeSetting(lab: AnyLab, name: string, value: ParamValue): string {
   const param: Param = lab.params[name]
   return `${inSentence(param.label)}${VERBS[param.kind] ?? ' set to'} ${formatParamValue(param, value)}`
-}
-
-/**
- * Says how the After run's settings differ from the Before run's, as it reads after "With": "TTL at 6 s (was 1.5 s)".
- * Of the `changed` settings it names all or none, because any of them may cause the difference.
- */
-export function describeSettingChange(
-  lab: AnyLab,
-  changed: readonly string[],
-  after: ParamValues,
-  before: ParamValues,
-): string {
-  if (changed.length > MAX_NAMED) return `all ${formatCount(changed.length, 'changes')} to the settings`
-  return changed
-    .map(
-      (name) =>
-        `${describeSetting(lab, name, after[name]!)} (was ${formatParamValue(lab.params[name], before[name]!)})`,
-    )
-    .join(' and ')
 }
 
 /** Titles a run with its values of the `changed` settings: "Before: TTL at 1.5 s". */

@@ -14,10 +14,10 @@ import {
 /** What two runs show at one instant. */
 export interface WithoutAccount {
   /**
-   * `same`: no clear difference. `costs`: a price and no gain. `mixed`: a change of settings has both. `pending`: the
+   * `same`: no clear difference. `costs`: a price and no gain. `pending`: the
    * latest fault has not reached both runs. `off`: the user's own run has the mechanism off too.
    */
-  readonly kind: 'same' | 'helps' | 'worse' | 'costs' | 'mixed' | 'pending' | 'off'
+  readonly kind: 'same' | 'helps' | 'worse' | 'costs' | 'pending' | 'off'
   /** Plain text, short enough for two lines unless it adds that the faults differ. */
   readonly text: string
   /** The keys of the figures that the text reports, in its order. */
@@ -35,7 +35,7 @@ const fillClause = ({ figure }: Pick<Difference, 'figure'>, count: number, value
     .replace('{n}', value)
 
 /** Whether a figure's text counts good things, whose total says little. */
-export const isToldAsGap = ({ isBenefit, isShortfall }: Figure): boolean => Boolean(isBenefit ?? isShortfall)
+const isToldAsGap = ({ isBenefit, isShortfall }: Figure): boolean => Boolean(isBenefit ?? isShortfall)
 
 /** "5 fewer calls succeeded" */
 function tellGap(difference: Difference, format = formatFigure): string {
@@ -152,12 +152,9 @@ export function describeWithout(
   return complete(weighMechanism(withoutOf(lab), withIt, withoutIt, previous), withIt, withoutIt)
 }
 
-const tellChange = (each: Difference): string =>
-  each.figure.unit || each.figure.isPeak ? tellValues(each, false) : tellGap(each)
-
 /** Tells a difference of means as a clause with both values, or with their gap if the text counts good things. */
-export function describeLoss(lab: AnyLab, loss: Difference, params: ParamValues): string {
-  const clause = isToldAsGap(loss.figure) ? tellGap(loss, formatMean) : tellValues(loss, false, formatMean)
+export function describeMeans(lab: AnyLab, means: Difference, params: ParamValues): string {
+  const clause = isToldAsGap(means.figure) ? tellGap(means, formatMean) : tellValues(means, false, formatMean)
   return fillTerms(clause, withoutOf(lab).terms?.(params as never))
 }
 
@@ -172,31 +169,4 @@ export function describeAmount(lab: AnyLab, figure: Figure, value: number, param
   const amount = formatFigure(figure, value)
   if (figure.isShortfall) return `the number of ${figure.label.toLowerCase()} was ${amount}`
   return fillTerms(fillClause({ figure }, Math.round(value), amount), withoutOf(lab).terms?.(params as never))
-}
-
-function weighChange({ causes = {} }: Without, all: readonly Difference[], change: string): WithoutAccount {
-  const differences = all.filter(({ key }) => !(key in causes))
-  const [first] = differences
-  if (!first) return { kind: 'same', text: `With ${change}, this run shows no clear difference.`, figures: [] }
-  const selection = selectDifferences(differences, first.isBetter, all)
-  const kind = selection.opposite.length > 0 ? 'mixed' : first.isBetter ? 'helps' : 'worse'
-  return compose(kind, `With ${change},`, 'In return', selection, tellChange)
-}
-
-/**
- * Compares a run after a change of settings with the run before it, at the same instant. `change` reads after "With":
- * "recovery timeout at 2 s (was 5 s)". `previous` is as for `describeWithout`.
- */
-export function describeTuning(
-  lab: AnyLab,
-  after: RunOutcome,
-  before: RunOutcome,
-  change: string,
-  previous?: WithoutAccount,
-): WithoutAccount {
-  const without = withoutOf(lab)
-  const account = complete(weighChange(without, listAll(without, after, before, previous), change), after, before)
-  const delay = after.awaits ?? before.awaits
-  // Putting a fault off can be the very effect of a setting, so the figures stay.
-  return delay ? { ...account, kind: 'pending', text: `${account.text} One run ${delay}.` } : account
 }

@@ -43,6 +43,7 @@ export const without = defineWithout<typeof params, PressureWorld>({
       text: 'the producers sent {n} {item|items}',
       read: probes.sent.read,
       isBenefit: true,
+      countsAttempts: true,
       margin: 20,
     },
     // CoDel drops items to keep this low, so its losses alone would be half of the comparison.
@@ -58,6 +59,13 @@ export const without = defineWithout<typeof params, PressureWorld>({
     },
   },
   effects: {
+    served: {
+      label: 'Items served',
+      text: '{n} {item was|items were} served',
+      read: ({ latencies }) => latencies.total,
+      isBenefit: true,
+      margin: 20,
+    },
     meanLatency: {
       label: 'Mean latency',
       text: 'the mean latency was {n}',

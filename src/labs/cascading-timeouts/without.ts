@@ -16,10 +16,13 @@ export const without = defineWithout<typeof params, ChainWorld>({
   hint: ({ service, slowShare }) =>
     service === 'running' && slowShare === 0 ? 'Stop C for a few seconds, and then start it.' : '',
   noGainReason: ({ service }) => (service === 'stopped' ? 'Start C again.' : ''),
-  hiddenHarm: (setting, { passesDeadline, rules }) =>
-    setting === 'timeouts' && rules === 'own' && passesDeadline
+  hiddenHarm(setting, { passesDeadline, rules }) {
+    if (rules !== 'own' || !passesDeadline) return ''
+    if (setting === 'callTimeout') return 'Deadline propagation caps this timeout at the user’s, which hides the harm of a longer one.'
+    return setting === 'timeouts'
       ? 'Deadline propagation caps every downstream timeout here. Without it, Longer lets a call outlast its caller.'
-      : '',
+      : ''
+  },
   gains: {
     ...successFigures<typeof params, ChainWorld>({
       noun: 'Requests',

@@ -51,7 +51,7 @@ export const without = defineWithout<typeof params, LockWorld>({
   effects: {
     lostLocks: {
       label: 'Locks lost while in use',
-      text: '{n} {lock|locks} expired while in use',
+      text: '{n} {lock was|locks were} lost while in use',
       // A lock that is too short for any work is hardly ever in use, which is no gain.
       read: ({ totals }) => (totals.accepted > 0 ? totals.falseExpiries : NaN),
     },

@@ -40,14 +40,6 @@ export const without = defineWithout<typeof params, HealthWorld>({
     },
   },
   effects: {
-    detection: {
-      label: 'Time to remove a faulty pod',
-      text: 'a faulty pod stayed in rotation for up to {n}',
-      read: (world, _, now) => getMaxDetectionTime(world, now),
-      unit: 'ms',
-      margin: 500,
-      isInternal: true,
-    },
     hung: {
       label: 'Time that pods stayed hung',
       isSymptom: true,
@@ -55,6 +47,14 @@ export const without = defineWithout<typeof params, HealthWorld>({
       read: (world, _, now) => measureHungTime(world, now),
       unit: 'ms',
       margin: 1000,
+      isInternal: true,
+    },
+    detection: {
+      label: 'Time to remove a faulty pod',
+      text: 'a faulty pod stayed in rotation for up to {n}',
+      read: (world, _, now) => getMaxDetectionTime(world, now),
+      unit: 'ms',
+      margin: 500,
       isInternal: true,
     },
   },

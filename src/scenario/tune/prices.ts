@@ -1,11 +1,9 @@
-import type { Millis } from '../../base/units.ts'
-import { type Difference, listDifferences, type Measured } from '../../contract/display/differences.ts'
+import { type Difference, listDifferences, type Measured, meanOf } from '../../contract/display/differences.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
-import { figuresOf } from '../../contract/without.ts'
-import type { Scenario } from '../scenario.ts'
+import { type Figure, figuresOf } from '../../contract/without.ts'
 import type { Sweep, SweepRunResult } from '../sweep/sweep.ts'
-import { findLongestTimer, type Incident } from './incidents.ts'
+import type { Incident } from './incidents.ts'
 
 /** What judges a lab's settings. */
 export interface Judge {
@@ -18,18 +16,18 @@ export interface Judge {
 /** A figure that some settings make worse than others in one incident. */
 export interface Price extends Difference {
   readonly incident: Incident
+  /** The indexes of the incident's runs whose means it gives. A run in which the figure does not apply is left out. */
+  readonly runs: readonly number[]
+  /** Set if it gives one run that was severalfold worse, because the others do not repeat the loss. */
+  readonly isOutlier?: true
 }
 
-/** The most important price of some settings, if they have one. */
-export interface Finding {
-  readonly price: Price | undefined
+/** What some settings cost, compared with others. */
+interface Prices {
+  /** The worst first. */
+  readonly prices: readonly Price[]
   /** The incidents that could be simulated to their end. */
   readonly tried: readonly Incident[]
-}
-
-/** The price of the After run's settings, with the most typical of the runs that show it. */
-export interface Catch extends Finding {
-  readonly example?: { readonly after: Scenario; readonly until: Millis }
 }
 
 /** Bounds the cost of a run to a few tenths of a second. */
@@ -56,16 +54,49 @@ export async function measure(
 
 const hasEnded = ({ figures }: Measured): boolean => Object.keys(figures).length > 0
 
-/** Returns the difference in a price's figure and incident, if `params` do worse there than `reference`. */
+/** Measures the runs behind a price with any settings. */
+export async function measurePrice(judge: Judge, price: Price, params: ParamValues): Promise<readonly Measured[]> {
+  const measured = await measure(judge, price.incident, params)
+  return price.runs.map((run) => measured[run]!)
+}
+
+/** Returns the difference in a price's figure and runs, if `params` do worse there than `reference`. */
 export async function findLoss(
   judge: Judge,
-  { key, figure, incident }: Price,
+  price: Price,
   params: ParamValues,
   reference: ParamValues,
 ): Promise<Price | undefined> {
-  const own = await measure(judge, incident, params)
-  const [difference] = listDifferences({ [key]: figure }, own, await measure(judge, incident, reference))
-  return difference?.isBetter === false ? { ...difference, incident } : undefined
+  const own = await measurePrice(judge, price, params)
+  const other = await measurePrice(judge, price, reference)
+  const [difference] = listDifferences({ [price.key]: price.figure }, own, other)
+  return difference?.isBetter === false ? { ...price, ...difference } : undefined
+}
+
+/** One run counts by itself if it is this many times worse, and worse by more than this many of the figure's margins. */
+const SEVERALFOLD = 3
+
+const isSeveralfoldLoss = ({ isBetter, other, own, size }: Difference): boolean =>
+  !isBetter && size > SEVERALFOLD && Math.max(own, other) >= SEVERALFOLD * Math.min(own, other)
+
+/** Finds a loss in one figure that the runs repeat, or else the worst run with a severalfold loss. */
+function compareRuns(
+  [key, figure]: readonly [string, Figure],
+  own: readonly Measured[],
+  other: readonly Measured[],
+): Omit<Price, 'incident'> | undefined {
+  const runs = [...own.keys()].filter((run) => [own, other].every((side) => Number.isFinite(side[run]?.figures[key])))
+  const [repeated] = listDifferences({ [key]: figure }, own, other)
+  if (repeated) return repeated.isBetter ? undefined : { ...repeated, runs }
+
+  // If the other runs make up for a loss, chance has only moved the harm from one run to another.
+  const rise = meanOf(own, key) - meanOf(other, key)
+  if (figure.isBenefit ? rise >= 0 : rise <= 0) return undefined
+  const singles = runs.flatMap((run) =>
+    listDifferences({ [key]: figure }, [own[run]!], [other[run]!]).map((loss) => ({ ...loss, runs: [run] })),
+  )
+  const [worst] = singles.filter(isSeveralfoldLoss).sort((a, b) => b.gap - a.gap)
+  return worst && { ...worst, isOutlier: true }
 }
 
 /** A broken guarantee comes first, and then what callers experience. */
@@ -74,7 +105,7 @@ export function severityOf({ figure }: Difference): number {
   return figure.isInternal ? 0 : 1
 }
 
-const isOwn = ({ incident }: Price): boolean => incident.fault === undefined
+export const isOwn = ({ incident }: Price): boolean => incident.fault === undefined
 
 /** The loss as a part of the larger value. The margins keep one event against none from counting as the largest. */
 const shareOf = ({ figure: { margin = 1 }, gap, own, other }: Difference): number =>
@@ -85,14 +116,17 @@ const OWN_PREFERENCE = 2
 
 const weightOf = (price: Price): number => shareOf(price) * (isOwn(price) ? OWN_PREFERENCE : 1)
 
-/** Finds where `params` do worse than `reference`. Each incident offers the first of the lab's figures that is worse. */
-export async function findPrice(
-  judge: Judge,
-  params: ParamValues,
-  reference: ParamValues,
-  isWanted?: (price: Price) => Promise<boolean>,
-): Promise<Finding> {
-  const figures = judge.lab.play ? figuresOf(judge.lab.play.without) : {}
+/** Lists the figures that can compare two settings over a whole incident, in the lab's order of importance. */
+function listComparable({ play }: AnyLab, params: ParamValues, reference: ParamValues): readonly [string, Figure][] {
+  return Object.entries(play ? figuresOf(play.without) : {}).filter(
+    ([, { countsAttempts, definedBy = '', isMomentary }]) =>
+      !countsAttempts && !isMomentary && params[definedBy] === reference[definedBy],
+  )
+}
+
+/** Lists where `params` do worse than `reference`: by severity, then in the lab's order of figures, and then by size. */
+export async function listPrices(judge: Judge, params: ParamValues, reference: ParamValues): Promise<Prices> {
+  const figures = listComparable(judge.lab, params, reference)
   const prices: Price[] = []
   const tried: Incident[] = []
   for (const incident of judge.incidents) {
@@ -101,67 +135,12 @@ export async function findPrice(
     const own = await measure(judge, incident, params)
     if (!own.every(hasEnded)) continue
     tried.push(incident)
-    for (const loss of listDifferences(figures, own, other)) {
-      const { definedBy = '', isMomentary } = loss.figure
-      if (loss.isBetter || isMomentary || params[definedBy] !== reference[definedBy]) continue
-      if (isWanted && !(await isWanted({ ...loss, incident }))) continue
-      prices.push({ ...loss, incident })
-      break
+    for (const figure of figures) {
+      const loss = compareRuns(figure, own, other)
+      if (loss) prices.push({ ...loss, incident })
     }
   }
-  prices.sort((a, b) => severityOf(b) - severityOf(a) || weightOf(b) - weightOf(a))
-  return { price: prices[0], tried }
-}
-
-/** Whether a timer that starts as the fault ends is still running at the end of an incident. */
-const outlasts = (timer: Millis, { runs, until }: Incident): boolean =>
-  runs.some(({ acts }) => (acts.at(-1)?.at ?? 0) + timer > until)
-
-/** Returns by how much `params` do worse than `reference` in each of a price's runs. */
-async function listGaps(
-  judge: Judge,
-  { key, figure, incident }: Price,
-  params: ParamValues,
-  reference: ParamValues,
-): Promise<readonly number[]> {
-  const own = await measure(judge, incident, params)
-  const other = await measure(judge, incident, reference)
-  const sign = figure.isBenefit ? -1 : 1
-  return own.map(({ figures }, run) => sign * (Number(figures[key]) - Number(other[run]?.figures[key])))
-}
-
-/** A loss is not over if it grows by this factor in a run that is half as long again. */
-const MIN_GROWTH = 1.1
-
-/** Whether a timer in `params` outlasts a price's incident, and its harm goes on. */
-export async function isCutShort(
-  judge: Judge,
-  price: Price,
-  params: ParamValues,
-  reference: ParamValues,
-): Promise<boolean> {
-  const { incident } = price
-  if (!outlasts(findLongestTimer(judge.lab, params, reference), incident)) return false
-  const gaps = await listGaps(judge, price, params, reference)
-  const run = gaps.findIndex((gap) => gap > 0)
-  if (run < 0) return false
-  const longer = { ...incident, runs: incident.runs.slice(run, run + 1), until: Math.round(1.5 * incident.until) }
-  const [later = NaN] = await listGaps(judge, { ...price, incident: longer }, params, reference)
-  return later > MIN_GROWTH * gaps[run]!
-}
-
-/** Finds the price of a change. Its incident lasts until the changed timers have expired, if their harm does. */
-export async function findCatch(judge: Judge, after: ParamValues, before: ParamValues): Promise<Catch> {
-  let { price, tried } = await findPrice(judge, after, before)
-  if (!price) return { price, tried }
-  if (await isCutShort(judge, price, after, before)) {
-    const until = price.incident.until + findLongestTimer(judge.lab, after, before)
-    price = (await findLoss(judge, { ...price, incident: { ...price.incident, until } }, after, before)) ?? price
-  }
-  const { gap: mean, incident } = price
-  const distances = (await listGaps(judge, price, after, before)).map((gap) =>
-    gap > 0 ? Math.abs(gap - mean) : Infinity,
-  )
-  const typical = incident.runs[distances.indexOf(Math.min(...distances))]!
-  return { price, tried, example: { after: { ...typical, params: after }, until: incident.until } }
+  const rankOf = (price: Price): number => figures.findIndex(([key]) => key === price.key)
+  prices.sort((a, b) => severityOf(b) - severityOf(a) || rankOf(a) - rankOf(b) || weightOf(b) - weightOf(a))
+  return { prices, tried }
 }

@@ -7,7 +7,9 @@ import {
   type ParamValues,
   withDependentBounds,
 } from '../../contract/param.ts'
-import { type Finding, findLoss, findPrice, isCutShort, type Judge, measure, type Price, severityOf } from './prices.ts'
+import type { Incident } from './incidents.ts'
+import { findLoss, type Judge, listPrices, measurePrice, type Price } from './prices.ts'
+import { isCutShort, type Verdict } from './verdict.ts'
 import { listOwnChanges, withoutMove, withSettingAt } from './tuning.ts'
 
 /** All settings of the two runs, and the one in use. */
@@ -23,6 +25,13 @@ export interface TradeOffPoint {
   readonly mean: number
 }
 
+/** The price to draw, if there is one. */
+interface Finding {
+  readonly price: Price | undefined
+  /** The incidents that could be simulated to their end. */
+  readonly tried: readonly Incident[]
+}
+
 /** One price across a setting's values, where lower is better. It has no points if no price was found. */
 export interface TradeOffChart extends Finding {
   /** The end of a slider whose price this is. A choice has none. */
@@ -33,8 +42,8 @@ export interface TradeOffChart extends Finding {
   /** The means of the two runs. Before is not one of the points if it differs in other settings too. */
   readonly before: number
   readonly after: number
-  /** Whether they differ by more than chance. */
-  readonly differs?: boolean
+  /** Present if the curve does not show what its end of the slider costs. Without a price, no fault tests that end. */
+  readonly end?: { readonly value: number; readonly price: Price | undefined } | undefined
 }
 
 /** A slider's track is measured at the ends of this many equal parts. */
@@ -60,10 +69,10 @@ async function findFirstPrice(
 ): Promise<Finding> {
   let finding: Finding = { price: undefined, tried: [] }
   for (const reference of references) {
-    const wanted = await findPrice(judge, params, reference, isWanted)
-    const next = wanted.price ? wanted : await findPrice(judge, params, reference)
-    if (next.price) return next
-    if (next.tried.length > finding.tried.length) finding = next
+    const { prices, tried } = await listPrices(judge, params, reference)
+    for (const price of prices) if (await isWanted?.(price)) return { price, tried }
+    if (prices[0]) return { price: prices[0], tried }
+    if (tried.length > finding.tried.length) finding = { price: undefined, tried }
   }
   return finding
 }
@@ -78,14 +87,11 @@ async function drawChart(
   const { price } = finding
   if (!price) return { ...finding, points: [], before: NaN, after: NaN }
   const meanWith = async (params: ParamValues): Promise<number> =>
-    meanOf(await measure(judge, price.incident, params), price.key)
+    meanOf(await measurePrice(judge, price, params), price.key)
   const points: TradeOffPoint[] = []
   for (const value of values)
     points.push({ value, mean: await meanWith(value === after[setting] ? after : settingsAt(value)) })
-  const differs = Boolean(
-    (await findLoss(judge, price, after, before)) ?? (await findLoss(judge, price, before, after)),
-  )
-  const chart = { ...finding, points, differs, before: await meanWith(before), after: await meanWith(after) }
+  const chart = { ...finding, points, before: await meanWith(before), after: await meanWith(after) }
   return price.figure.isBenefit ? asShortfall(chart) : chart
 }
 
@@ -96,38 +102,45 @@ function asShortfall(chart: TradeOffChart): TradeOffChart {
   return { ...chart, points, before: best - chart.before, after: best - chart.after }
 }
 
-/** Finds the price of the first of `values`, which run from one end of a slider to the other. */
+/** Whether a price's figure is worse at one end of a slider than at the other. */
+async function isWorseAt(judge: Judge, price: Price, end: ParamValues, opposite: ParamValues): Promise<boolean> {
+  const here = meanOf(await measurePrice(judge, price, end), price.key)
+  const there = meanOf(await measurePrice(judge, price, opposite), price.key)
+  return !(price.figure.isBenefit ? there <= here : there >= here)
+}
+
+/** Finds the price of the first of `values`, which run from one end of a slider to the other. `start` is Before's. */
 async function findPriceOfEnd(
   judge: Judge,
-  { setting, before, after }: SettingChange,
+  start: number,
   values: readonly number[],
   settingsAt: SettingsAt,
-  caught: Price | undefined,
 ): Promise<Finding> {
-  const start = Number(before[setting])
   const end = settingsAt(values[0]!)
   const opposite = settingsAt(values.at(-1)!)
-  /** A figure that rises at both ends belongs to the worse one, so that the two charts differ. */
-  async function isWorstHere({ figure, incident, key }: Price): Promise<boolean> {
-    const usual = judge.incidents.find(({ runs }) => runs === incident.runs) ?? incident
-    const here = meanOf(await measure(judge, usual, end), key)
-    const there = meanOf(await measure(judge, usual, opposite), key)
-    return !(figure.isBenefit ? there <= here : there >= here)
-  }
   // Before's value can be as bad as the end itself, so values further inward follow.
   const references = [settingsAt(start), settingsAt(values[Math.floor(values.length / 2)]!), opposite]
-  const finding = await findFirstPrice(judge, end, references, isWorstHere)
-  const onSide = values.slice(0, Math.max(0, values.indexOf(start)))
-  if (caught && onSide.includes(Number(after[setting]))) {
-    const { price } = finding
-    if (!price || (severityOf(caught) >= severityOf(price) && (await isWorstHere(caught))))
-      return { ...finding, price: caught }
-  }
+  // A figure that rises at both ends belongs to the worse one, so that the two charts differ.
+  const finding = await findFirstPrice(judge, end, references, (price) => isWorseAt(judge, price, end, opposite))
+  if (finding.price || values.indexOf(start) < 2) return finding
   // An end can be too large to simulate, while the values on the way to it do harm.
-  const inward = onSide[1]
-  if (finding.price || inward === undefined) return finding
-  const nearer = await findPrice(judge, settingsAt(inward), settingsAt(start))
+  const nearer = await findFirstPrice(judge, settingsAt(values[1]!), [settingsAt(start)])
   return nearer.price ? nearer : finding
+}
+
+/** Warns of an end of a slider that a curve would let pass as free. `values` run from that end to the other. */
+async function checkEnd(
+  judge: Judge,
+  { keepsRising, points, price }: TradeOffChart,
+  start: number,
+  values: readonly number[],
+  settingsAt: SettingsAt,
+): Promise<TradeOffChart['end']> {
+  const value = values[0]!
+  if (!price || keepsRising) return undefined
+  const [best] = points.filter(({ mean }) => Number.isFinite(mean)).sort((a, b) => a.mean - b.mean)
+  if (best && (await findLoss(judge, price, settingsAt(value), settingsAt(best.value)))) return undefined
+  return { value, price: (await findPriceOfEnd(judge, start, values, settingsAt)).price }
 }
 
 async function* chartSlider(
@@ -135,10 +148,12 @@ async function* chartSlider(
   change: SettingChange,
   param: NumberParam,
   settingsAt: SettingsAt,
-  caught: Price | undefined,
+  verdict: Verdict,
 ): AsyncIterable<TradeOffChart> {
   const axis = axisOf(param, change)
-  const chosen = [change.before, change.after].map((params) => Number(params[change.setting]))
+  const start = Number(change.before[change.setting])
+  const current = Number(change.after[change.setting])
+  const chosen = [start, current]
   const track = Array.from({ length: TRACK_PARTS + 1 }, (_, part) =>
     axis.valueAt(Math.round((part / TRACK_PARTS) * axis.last)),
   )
@@ -146,35 +161,54 @@ async function* chartSlider(
   const low = axis.valueAt(param.valueNames?.[axis.valueAt(0)] === undefined ? 0 : 1)
   const values = [...new Set([...track, low, ...chosen])].sort((a, b) => a - b)
   const ordered = values.filter((value) => value >= low)
-  const tooLow = await findPriceOfEnd(judge, change, ordered, settingsAt, caught)
-  yield { ...(await drawChart(judge, change, tooLow, values, settingsAt)), side: 'low' }
+  const high = axis.valueAt(axis.last)
 
-  const tooHigh = await findPriceOfEnd(judge, change, ordered.toReversed(), settingsAt, caught)
-  const { price } = tooHigh
-  let drawn = values
-  let keepsRising = false
-  if (price && param.unit === 'ms') {
+  /** Off can act like either end, so the figures decide which way a move to or from it goes. */
+  async function isRaised(): Promise<boolean> {
+    const { gain, price } = verdict
+    if (Math.min(start, current) >= low) return current > start
+    if (price) return await isWorseAt(judge, price, settingsAt(high), settingsAt(low))
+    return gain !== undefined && (await isWorseAt(judge, gain, settingsAt(low), settingsAt(high)))
+  }
+
+  /** A timer that outlasts the runs would seem to level off, so its curve stops there. */
+  async function drawTimer(finding: Finding, price: Price): Promise<TradeOffChart> {
     const { incident } = price
     const cut = Math.max(...chosen, incident.until)
-    const high = axis.valueAt(axis.last)
-    keepsRising = cut < high && (await isCutShort(judge, price, settingsAt(high), settingsAt(chosen[0]!)))
+    const keepsRising = cut < high && (await isCutShort(judge, price, settingsAt(high), settingsAt(Math.min(...chosen) || low)))
     const shortest = judge.incidents.includes(incident) ? 0 : MIN_TIMER_SHARE * incident.until
     const longest = keepsRising ? cut : high
-    drawn = values.filter((value) => value <= low || chosen.includes(value) || (value >= shortest && value <= longest))
+    const drawn = values.filter((value) => value <= low || chosen.includes(value) || (value >= shortest && value <= longest))
+    const chart = { ...(await drawChart(judge, change, finding, drawn, settingsAt)), keepsRising }
+    const neverExpires = !keepsRising && high > incident.until
+    return neverExpires ? { ...chart, end: { value: high, price: undefined } } : chart
   }
-  yield { ...(await drawChart(judge, change, tooHigh, drawn, settingsAt)), side: 'high', keepsRising }
+
+  // The catch is the price of the end towards which the slider moved, and the gain is that of the end which it left.
+  const towards = (await isRaised()) ? 'high' : 'low'
+  for (const side of ['low', 'high'] as const) {
+    const inward = side === 'low' ? ordered : ordered.toReversed()
+    const told = side === towards ? verdict.price : verdict.gain
+    const finding = told ? { price: told, tried: verdict.tried } : await findPriceOfEnd(judge, start, inward, settingsAt)
+    const chart =
+      finding.price && side === 'high' && param.unit === 'ms'
+        ? await drawTimer(finding, finding.price)
+        : await drawChart(judge, change, finding, values, settingsAt)
+    yield { ...chart, side, end: (await checkEnd(judge, chart, start, inward, settingsAt)) ?? chart.end }
+  }
 }
 
-/** Draws the price of Before's option, that of After's, and that of any other which those charts do not show as worse. */
+/** Draws the gain, the catch, and the price of any other option which those charts do not show as worse. */
 async function* chartChoice(
   judge: Judge,
   change: SettingChange,
   values: readonly ParamValue[],
   settingsAt: SettingsAt,
+  { gain, price: caught, tried }: Verdict,
 ) {
   const chosen = [change.before, change.after].flatMap((params) => params[change.setting] ?? [])
-  const drawn: Price[] = []
-  let finding: Finding = { price: undefined, tried: [] }
+  const drawn = [gain, caught].flatMap((price) => price ?? [])
+  for (const price of drawn) yield await drawChart(judge, change, { price, tried }, values, settingsAt)
   async function isShownWorse(params: ParamValues, reference: ParamValues): Promise<boolean> {
     for (const price of drawn) if (await findLoss(judge, price, params, reference)) return true
     return false
@@ -184,31 +218,42 @@ async function* chartChoice(
     if (other === undefined || (await isShownWorse(settingsAt(value), settingsAt(other)))) continue
     // Before's option can beat After's, and still lose to a third.
     const references = value === change.before[change.setting] ? [other, ...values] : [other]
-    finding = await findFirstPrice(judge, settingsAt(value), references.map(settingsAt))
-    if (!finding.price) continue
-    drawn.push(finding.price)
+    const finding = await findFirstPrice(judge, settingsAt(value), references.map(settingsAt))
+    const { price } = finding
+    if (!price || drawn.some(({ incident, key }) => key === price.key && incident.runs === price.incident.runs)) continue
+    drawn.push(price)
     yield await drawChart(judge, change, finding, values, settingsAt)
     if (drawn.length === MAX_CHOICE_CHARTS) return
   }
-  if (drawn.length < 2) yield await drawChart(judge, change, { ...finding, price: undefined }, values, settingsAt)
+  if (drawn.length < 2) yield await drawChart(judge, change, { price: undefined, tried }, values, settingsAt)
+}
+
+/** Of a verdict on several changes, keeps what the move from `base` to `after` causes by itself. */
+async function narrowVerdict(judge: Judge, { gain, price, tried }: Verdict, after: ParamValues, base: ParamValues): Promise<Verdict> {
+  return {
+    gain: gain && (await findLoss(judge, gain, base, after)),
+    price: price && (await findLoss(judge, price, after, base)),
+    tried,
+  }
 }
 
 /**
  * Measures what goes wrong at each end of a slider, or with the options of a choice, and yields one chart after another.
- * A slider's chart draws the `caught` price where it can, so that the two give the same figures.
+ * The charts draw the verdict's gain and catch, from the same runs.
  */
-export function chartTradeOff(
+export async function* chartTradeOff(
   judge: Judge,
   change: SettingChange,
-  caught: Price | undefined,
+  verdict: Verdict,
 ): AsyncIterable<TradeOffChart> {
   const { lab } = judge
   const { setting, before, after } = change
   const param: Param = lab.params[setting]
   const base = withoutMove(lab, after, before, setting)
   const settingsAt: SettingsAt = (value) => withSettingAt(lab, base, setting, value)
-  // The catch of several changes may be the price of another setting.
-  const own = listOwnChanges(lab, after, before).length === 1 ? caught : undefined
-  if (param.kind === 'number') return chartSlider(judge, change, param, settingsAt, own)
-  return chartChoice(judge, change, param.kind === 'choice' ? Object.keys(param.options) : [false, true], settingsAt)
+  const hasOtherChanges = listOwnChanges(lab, after, before).some((name) => name !== setting)
+  const own = hasOtherChanges ? await narrowVerdict(judge, verdict, after, base) : verdict
+  const options = param.kind === 'choice' ? Object.keys(param.options) : [false, true]
+  if (param.kind === 'number') yield* chartSlider(judge, change, param, settingsAt, own)
+  else yield* chartChoice(judge, change, options, settingsAt, own)
 }

@@ -8,7 +8,7 @@ import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import type { Pairing } from '../../../state/run/compare.ts'
-import { usePairedRun } from '../../../state/run/paired-run.ts'
+import { useRunWithout } from '../../../state/run/paired-run.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
@@ -106,15 +106,8 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
       </div>
       <div className="paired-footer" data-short={!natural && stageHeight < MIN_CAPTION_HEIGHT}>
         <div className="paired-verdict">
-          <Account
-            lab={lab}
-            pairing={pairing}
-            lead={isTuning ? 'Up to now: ' : ''}
-            waiting={isTuning ? 'Replaying both runs' : `Replaying your run without ${name}`}
-          />
-          {isTuning && <Catch lab={lab} />}
+{isTuning ? <Catch lab={lab}>{caption && <KeepButton />}</Catch> : <Account lab={lab} waiting={`Replaying your run without ${name}`} />}
         </div>
-        {caption && isTuning && <KeepButton />}
         {caption && (
           <div className="paired-caption" data-picture="out">
             {caption}
@@ -166,20 +159,14 @@ function Picture({ lab, tab, usual, title }: PictureProps) {
   )
 }
 
-interface AccountProps extends Pick<PairedViewsProps, 'lab' | 'pairing'> {
-  readonly lead: string
-  readonly waiting: string
-}
-
 /** Screen readers hear the sentence while the run is paused, when its figures hold still. */
-function Account({ lab, pairing, lead, waiting }: AccountProps) {
-  const account = usePairedRun(lab, pairing)
+function Account({ lab, waiting }: { readonly lab: AnyLab; readonly waiting: string }) {
+  const account = useRunWithout(lab)
   const share = useBaselineRun(({ frame }) => frame?.underway?.share)
   const playing = useSession((state) => state.playing)
   return (
     <p className="without-account" data-kind={account?.kind} role="status" aria-live={playing ? 'off' : 'polite'}>
       <span>
-        {account && lead && <b>{lead}</b>}
         <Quantities text={account?.text ?? `${waiting}…`} />
       </span>
       {!account && share !== undefined && <progress aria-label={waiting} value={share} />}

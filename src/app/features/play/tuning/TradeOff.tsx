@@ -1,5 +1,4 @@
 import './trade-off.css'
-import { formatRoundedDuration } from '../../../../base/units.ts'
 import { formatMean } from '../../../../contract/display/differences.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Param } from '../../../../contract/param.ts'
@@ -7,7 +6,7 @@ import type { SettingChange, TradeOffChart } from '../../../../scenario/tune/tra
 import { useTradeOff } from './store.ts'
 import { TradeOffBars } from './TradeOffBars.tsx'
 import { TradeOffLine } from './TradeOffLine.tsx'
-import { describeChange, describeTried, nameIncident, namePrice } from './trade-off-text.ts'
+import { describeLimit, describeRuns, namePrice } from './trade-off-text.ts'
 
 const SIDES = { low: 'Too low', high: 'Too high' } as const
 
@@ -22,8 +21,7 @@ export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; reado
   const title = `Trade-off of ${lab.params[setting].label}`
   const isCurrent = change?.setting === setting
   const hidden = isCurrent && lab.play?.without.hiddenHarm?.(setting, change.after as never)
-  const drop = charts.some(({ price }) => price?.figure.isBenefit) ? ' A drop counts from the best result.' : ''
-  const note = isDone ? `Lower is better. Means of three whole incidents.${drop}` : 'Simulating whole incidents…'
+  const note = isDone ? 'Means of three whole incidents' : 'Simulating whole incidents…'
   return (
     <figure
       ref={isCurrent && charts.length > 0 ? reveal : null}
@@ -35,7 +33,7 @@ export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; reado
       {hidden && <p className="trade-off-chart trade-off-title">{hidden}</p>}
       {isCurrent &&
         charts.map((chart, index) => (
-          <Chart key={chart.side ?? String(index)} lab={lab} change={change} chart={chart} isFirst={index === 0} />
+          <Chart key={chart.side ?? String(index)} lab={lab} change={change} chart={chart} />
         ))}
       <p>{failure === undefined ? note : `The trade-off could not be measured. ${failure}`}</p>
     </figure>
@@ -46,50 +44,28 @@ interface ChartProps {
   readonly lab: AnyLab
   readonly change: SettingChange
   readonly chart: TradeOffChart
-  readonly isFirst: boolean
 }
 
-function Chart({ lab, change, chart, isFirst }: ChartProps) {
-  const { price, side, tried } = chart
+function Chart({ lab, change, chart }: ChartProps) {
+  const { price, side } = chart
   const param: Param = lab.params[change.setting]
-  const lead = side && <b>{SIDES[side]}: </b>
-  if (!price) {
-    const verdict = side || isFirst ? 'No harm found' : 'No other harm found'
-    return (
-      <div className="trade-off-chart" data-side={side}>
-        <p className="trade-off-title">
-          <span>
-            {lead}
-            {tried.length > 0 ? verdict : 'Not tested'}
-          </span>
-        </p>
-        <p>{describeTried(lab, tried)}</p>
-      </div>
-    )
-  }
-  const { figure, incident } = price
+  const figure = price?.figure
   const lowest = Math.min(...chart.points.map(({ mean }) => mean))
   return (
     <div className="trade-off-chart" data-side={side}>
-      <p className="trade-off-title">
-        <span>
-          {lead}
-          {namePrice(price)}
-        </span>
-        <b className="trade-off-change">
-          <span className="unseen">From Before to After: </span>
-          {describeChange(figure, chart)}
-        </b>
-      </p>
       <p>
-        With {nameIncident(lab, incident)}, in runs of {formatRoundedDuration(incident.until)}.
-        {figure.isViolation && lowest > 0 && <b> No value tried gets below {formatMean(figure, lowest)}.</b>}
+        <span className="trade-off-title">
+          {side && <b>{SIDES[side]}: </b>}
+          {price ? namePrice(price) : side && 'Untested'}
+        </span>{' '}
+        {price && describeRuns(lab, price)}
       </p>
-      {param.kind === 'number' ? (
-        <TradeOffLine param={param} change={change} chart={chart} figure={figure} />
-      ) : (
-        <TradeOffBars param={param} change={change} chart={chart} figure={figure} />
-      )}
+      {figure && param.kind === 'number' && <TradeOffLine param={param} change={change} chart={chart} figure={figure} />}
+      {figure && param.kind !== 'number' && <TradeOffBars param={param} change={change} chart={chart} figure={figure} />}
+      <p className="trade-off-title">
+        {describeLimit(lab, change.setting, chart)}
+        {figure?.isViolation && lowest > 0 && <b> No value tried gets below {formatMean(figure, lowest)}.</b>}
+      </p>
     </div>
   )
 }

@@ -4,9 +4,10 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { serializeActs } from '../../../../scenario/act-text.ts'
 import { type Scenario, withSettings } from '../../../../scenario/scenario.ts'
 import { listIncidents } from '../../../../scenario/tune/incidents.ts'
-import { type Catch, findCatch, type Judge, measure } from '../../../../scenario/tune/prices.ts'
+import { type Judge, measure } from '../../../../scenario/tune/prices.ts'
 import { chartTradeOff, type SettingChange, type TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
 import { planTuning } from '../../../../scenario/tune/tuning.ts'
+import { findVerdict, type Verdict } from '../../../../scenario/tune/verdict.ts'
 import { keepIdleWorkersAlive } from '../../../../worker/client.ts'
 import { getPendingOpenCommand } from '../../../state/run/simulation-connection.ts'
 import { showIncident } from '../../../state/run/tuning.ts'
@@ -16,7 +17,7 @@ import { runInTurn } from './trade-off-worker.ts'
 /** What is known so far of the change that is being tuned. */
 interface TradeOffState {
   readonly change?: SettingChange
-  readonly caught?: Catch
+  readonly verdict?: Verdict
   /** While a setting is dragged, the charts of an earlier value stay until they are replaced. */
   readonly charts: readonly TradeOffChart[]
   readonly isDone: boolean
@@ -35,9 +36,9 @@ let opened: Scenario | undefined
 export const hasSameFaults = (a: Scenario, b: Scenario): boolean =>
   a.lab === b.lab && a.seed === b.seed && serializeActs(a.acts) === serializeActs(b.acts)
 
-/** Opens the run that the catch tells. The catch and the charts stay as they are. */
+/** Opens the run that the catch tells. The verdict and the charts stay as they are. */
 export function showCatch(): void {
-  const example = useTradeOff.getState().caught?.example
+  const example = useTradeOff.getState().verdict?.example
   if (!example) return
   opened = example.after
   showIncident(example.after, example.until)
@@ -58,10 +59,10 @@ async function judgeChange(judge: Judge, change: SettingChange): Promise<void> {
   const earlier = isSameSetting ? previous.charts.map((chart) => ({ ...chart, after: NaN })) : []
   useTradeOff.setState({ change, charts: earlier, isDone: false }, true)
   if (isSameSetting) await new Promise((resolve) => setTimeout(resolve, REST))
-  const caught = await findCatch(judge, change.after, change.before)
-  useTradeOff.setState({ caught })
+  const verdict = await findVerdict(judge, change.after, change.before)
+  useTradeOff.setState({ verdict })
   const charts: TradeOffChart[] = []
-  for await (const chart of chartTradeOff(judge, change, caught.price)) {
+  for await (const chart of chartTradeOff(judge, change, verdict)) {
     charts.push(chart)
     useTradeOff.setState({ charts: [...charts, ...earlier.slice(charts.length)] })
   }

@@ -1,14 +1,14 @@
 import { formatRoundedDuration } from '../../../../base/units.ts'
 import { formatList } from '../../../../base/word-list.ts'
-import { formatMean } from '../../../../contract/display/differences.ts'
 import { describeSetting, inSentence } from '../../../../contract/display/tuning-text.ts'
-import { describeLoss, isToldAsGap } from '../../../../contract/display/without-text.ts'
+import { describeMeans } from '../../../../contract/display/without-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { ParamValues } from '../../../../contract/param.ts'
-import type { Figure } from '../../../../contract/without.ts'
 import type { Incident } from '../../../../scenario/tune/incidents.ts'
-import type { Catch, Price } from '../../../../scenario/tune/prices.ts'
-import type { TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
+import type { Price } from '../../../../scenario/tune/prices.ts'
+import type { Verdict } from '../../../../scenario/tune/verdict.ts'
+import { formatParamValue } from '../../../../contract/display/text.ts'
+import { listOwnChanges } from '../../../../scenario/tune/tuning.ts'
+import type { SettingChange, TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
 
 /** Names an incident by its control, as it reads after "with". */
 function nameFault(lab: AnyLab, { fault, name }: Incident): string {
@@ -18,35 +18,61 @@ function nameFault(lab: AnyLab, { fault, name }: Incident): string {
   return dial ? describeSetting(lab, ...dial) : `“${lab.acts[fault.do ?? '']?.label}”`
 }
 
-/** Also states the load where it is not the user's, because the same button can then have the opposite result. */
-export const nameIncident = (lab: AnyLab, incident: Incident): string =>
-  nameFault(lab, incident) + (incident.load ? ` and ${describeSetting(lab, ...incident.load)}` : '')
+/**
+ * Says where a price was measured, or nothing for the mean of the user's own incident. It states a load that is not the
+ * user's, because the same button can then have the opposite result.
+ */
+export function describeRuns(lab: AnyLab, { incident, isOutlier }: Price): string {
+  const phrases = [
+    isOutlier && 'in one of three runs',
+    incident.fault && `with ${nameFault(lab, incident)}`,
+    incident.load && `and ${describeSetting(lab, ...incident.load)}`,
+  ]
+  return phrases.filter(Boolean).join(' ')
+}
 
 /** Names a chart's figure so that less is better. */
 export const namePrice = ({ figure }: Price): string =>
   figure.isBenefit ? `Drop in ${inSentence(figure.label)}` : figure.label
 
-/** Gives a chart's figures for Before and After in the form that the catch uses. */
-export function describeChange(figure: Figure, { before, after, differs }: TradeOffChart): string {
-  if (!Number.isFinite(after - before)) return ''
-  if (!differs) return 'No clear change'
-  if (!isToldAsGap(figure)) return `${formatMean(figure, before)} → ${formatMean(figure, after)}`
-  return `${after > before ? 'Worse' : 'Better'} by ${formatMean(figure, Math.abs(after - before))}`
+const TOO_LARGE = 'The incidents could not be simulated to their end. Try a lower load.'
+const UNTESTED_END = 'These faults do not test this end.'
+
+/** Says what a chart does not show. Empty if it shows the price of its end. */
+export function describeLimit(lab: AnyLab, setting: string, { end, price, side, tried }: TradeOffChart): string {
+  if (end?.price) return `The harm at ${formatParamValue(lab.params[setting], end.value)}: ${inSentence(namePrice(end.price))}.`
+  if (price) return end ? UNTESTED_END : ''
+  if (tried.length === 0) return TOO_LARGE
+  const faults = formatList(tried.map((incident) => nameFault(lab, incident)))
+  return `${side ? UNTESTED_END : 'Other faults may show harm.'} Tried: ${faults}.`
 }
 
-/** Says which incidents showed no price. */
-export function describeTried(lab: AnyLab, tried: readonly Incident[]): string {
-  if (tried.length === 0) return 'The incidents could not be simulated to their end. Try a lower load.'
-  return `Tried: ${formatList(tried.map((incident) => nameFault(lab, incident)))}. Other faults or settings may show harm.`
+/** One line of the band. */
+export type VerdictLine = readonly [heading: string, text: string]
+
+/** Tells the gain and the catch of After's settings. It never recommends a value. */
+export function describeVerdict(
+  lab: AnyLab,
+  { gain, price, tried }: Verdict,
+  { after, before }: SettingChange,
+): readonly VerdictLine[] {
+  if (listOwnChanges(lab, after, before).length === 0) return [['', 'Both runs have the same settings.']]
+  if (tried.length === 0) return [['Untested.', TOO_LARGE]]
+  // A figure can fall in one incident and rise in another, and then both need their names.
+  const ownName = gain?.figure.text === price?.figure.text ? 'in your incident' : ''
+  function tell(told: Price): string {
+    const clauses = [describeRuns(lab, told) || ownName, describeMeans(lab, told, after)]
+    return `${clauses.filter(Boolean).join(', ')}.`
+  }
+  return [
+    ['Gain:', gain ? tell({ ...gain, own: gain.other, other: gain.own }) : 'none is clear with these faults.'],
+    ['Catch:', price ? tell(price) : 'none with these faults, which may not test this setting.'],
+  ]
 }
 
-/** Tells the price of After's settings as a heading and a sentence. It never recommends a value. */
-export function describeCatch(lab: AnyLab, { price, tried }: Catch, after: ParamValues): readonly [string, string] {
-  if (!price) return [tried.length > 0 ? 'No catch found.' : 'Not tested.', describeTried(lab, tried)]
-  const loss = describeLoss(lab, price, after)
-  const length = formatRoundedDuration(price.incident.until)
-  const trial = price.incident.fault
-    ? `With ${nameIncident(lab, price.incident)} (mean of three separate runs of ${length})`
-    : `Over your whole incident and its recovery (mean of three runs of ${length})`
-  return ['The catch:', `${trial}, ${loss}.`]
+/** Says which run Show me opens. */
+export function describeExample({ incident, isOutlier }: Price): string {
+  const runs = `three runs of ${formatRoundedDuration(incident.until)}`
+  const action = isOutlier ? `Open the worst of ${runs}` : `The catch is the mean of ${runs}. Open the most typical`
+  return `${action} as Before and After. Undo returns to your run.`
 }
