@@ -284,7 +284,7 @@ function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSes
     await user.drag('[data-param="openWait"] input[type="range"]', 0)
     await user.press('Replay with these settings')
     await expect.poll(() => textOf('.trade-off[aria-busy="false"]'), patiently).toMatch(/Too low.*Too high/)
-    await expect.poll(() => textOf('.tuning-catch')).toContain('failed at the backend')
+    await expect.poll(() => textOf('.tuning-catch')).toContain('waited for a timeout')
   })
 
   test(`in ${name} a user imports probes and opens a run from files`, suiteFor(name, 'WebKit'), async ({ baseURL }) => {

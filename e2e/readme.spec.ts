@@ -57,20 +57,22 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
 
   await dragSlider(page, 'openWait', 0)
   await page.getByRole('switch', { name: 'Replay with these settings' }).click()
-  await expect(comparison).toContainText(/recovery timeout at 100\sms \(was 5\ss\)/)
+  const verdict = page.locator('.tuning-catch')
   await expect(page.getByRole('figure', { name: 'Trade-off of Recovery timeout' })).toHaveAttribute(
     'aria-busy',
     'false',
   )
-  await expect(chart).toBeInViewport({ ratio: 1 })
-  await expect(comparison).toContainText(/fewer\scalls were rejected/)
-  const [failed, failedBefore] = await readCounts(
-    page.locator('.tuning-catch'),
-    /The catch:.* ([\d.]+)\scalls failed at the backend instead of (\d+(?:\.\d+)?)/,
+  for (const part of [verdict, page.locator('.trade-off')]) await expect(part).toBeInViewport({ ratio: 1 })
+  await expect(verdict).toContainText(/^Gain:.*(more\scalls succeeded|calls were rejected)/)
+  const [timedOut, timedOutBefore] = await readCounts(
+    verdict,
+    /Catch:.* ([\d.]+)\scallers waited for a timeout instead of (\d+(?:\.\d+)?)/,
   )
-  expect(failed).toBeGreaterThan(failedBefore)
-  await expect(page.locator('.trade-off')).toContainText(/Too low: Failures.*Too high: Drop in successful calls/)
-  const sentence = await comparison.textContent()
+  expect(timedOut).toBeGreaterThan(timedOutBefore)
+  await expect(page.locator('.trade-off')).toContainText(
+    /Too low: Timed-out.*Too high: (Drop in successful|Rejected) calls/,
+  )
+  const sentence = await verdict.textContent()
 
   const digest = await shownDigest(page)
   const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
@@ -83,7 +85,7 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
   const recipient = await browser.newPage()
   await recipient.goto(link)
   await expect.poll(() => eventOf(recipient)).toBe(event)
-  await expect(recipient.locator('.without-account')).toHaveText(sentence!)
+  await expect(recipient.locator('.tuning-catch')).toHaveText(sentence!)
   expect(await shownDigest(recipient)).toBe(digest)
   await recipient.close()
   expect(errors).toEqual([])

@@ -33,7 +33,7 @@ const openPage = (browser: Browser) =>
   browser.newPage({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' })
 const replaySwitch = (page: Page) => page.getByRole('switch', { name: 'Replay with these settings' })
 
-/** Presses the switch, and returns the milliseconds until the catch is told, and until the charts are finished. */
+/** Presses the switch, and returns the milliseconds until the verdict is told, and until the charts are finished. */
 const timeCurve = (page: Page): Promise<number[]> =>
   replaySwitch(page).evaluate(async (control: HTMLElement) => {
     const start = performance.now()
@@ -48,35 +48,22 @@ const timeCurve = (page: Page): Promise<number[]> =>
     return times
   })
 
-/** Moves the slider one stop, and returns the milliseconds until the frame after the sentence has changed. */
+/** Moves the slider one stop, and returns the milliseconds until the frame after its verdict is told. */
 const timeMove = (page: Page, setting: string): Promise<number> =>
   page.locator(`[data-param="${setting}"] [type="range"]`).evaluate(async (slider: HTMLInputElement) => {
-    const sentence = () => document.querySelector('.without-account')?.textContent
-    const before = sentence()
+    const band = document.querySelector('.tuning-catch')!
     const start = performance.now()
     const stop = (slider.valueAsNumber + 1) % (Number(slider.max) + 1)
     Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')!.set!.call(slider, stop)
     slider.dispatchEvent(new Event('input', { bubbles: true }))
-    while (sentence() === before) await new Promise(requestAnimationFrame)
+    for (const isBusy of ['true', 'false']) while (band.ariaBusy !== isBusy) await new Promise(requestAnimationFrame)
     await new Promise(requestAnimationFrame)
     return performance.now() - start
   })
 
-/** Returns the slowest of three moves that start as soon as both runs are drawn, before the charts are. */
-async function timeBusyMove(browser: Browser, site: string, lab: AnyLab): Promise<number> {
-  const page = await openPage(browser)
-  await page.goto(site + addressOf(lab))
-  await replaySwitch(page).click()
-  await page.waitForFunction(() => document.querySelector('.without-account[data-kind]'))
-  const moves: number[] = []
-  while (moves.length < 3) moves.push(await timeMove(page, sliderOf(lab)))
-  await page.close()
-  return Math.max(...moves)
-}
-
 /** Prints how long Replay with these settings takes in each lab, and its frame rate. */
 export async function reportTuning(ids: readonly string[]): Promise<void> {
-  const rows = [['Lab', 'Catch, ms', 'Charts, ms', 'Slider move, ms', 'While computing, ms', 'Frames/s']]
+  const rows = [['Lab', 'Verdict, ms', 'Charts, ms', 'Next verdict, ms', 'Frames/s']]
   await onSite(async (browser, site) => {
     for (const id of ids.length > 0 ? ids : labIds) {
       const lab = (await loadLab(id))!
@@ -91,7 +78,7 @@ export async function reportTuning(ids: readonly string[]): Promise<void> {
       await page.waitForTimeout(500)
       const frames = await countFrames(page)
       await page.close()
-      rows.push([id, ...[...curve, median(moves), await timeBusyMove(browser, site, lab), frames].map(plain)])
+      rows.push([id, ...[...curve, median(moves), frames].map(plain)])
     }
   })
   printTable('Replay with these settings', rows)

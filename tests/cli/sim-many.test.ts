@@ -71,9 +71,9 @@ describe('a sweep', () => {
 
   test('reports the best passing value and the failure threshold', async () => {
     const options = '--preset calm --set load=even --sweep rate=1,2,50 --probe calls --best highest'
-    expect((await run(options)).stderr).toMatch(/^Best: .* 50\/s\./)
+    expect((await run(options)).stderr).toMatch(/^(Fewest|Most|Lowest|Highest) [^:]+: .* 50\/s\./)
     expect((await run(`${options} --goal refused:atMost:0`)).stderr).toMatch(
-      /^Best that meets the goals: .* 2\/s\.[\s\S]*fail at .* 50\/s/,
+      /^[^:]+ within the goals: .* 2\/s\.[\s\S]*fail at .* 50\/s/,
     )
     expect((await run(`${options} --goal calls:atMost:0`)).status).toBe(5)
   })

@@ -25,12 +25,11 @@ const RANK_TOLERANCE = 1.25
 const withoutOf = (lab: AnyLab) => lab.play!.without as Without
 
 /** Lists the numbers that the text must contain for a figure, in its order. */
-function listExpectedNumbers(figure: Figure, own: number, other: number, isTuning: boolean): readonly string[] {
-  const { isBenefit, isPeak, isShortfall, unit } = figure
+function listExpectedNumbers(figure: Figure, own: number, other: number): readonly string[] {
+  const { isBenefit, isShortfall } = figure
   const format = (value: number) => formatFigure(figure, value)
   const isMore = isShortfall ? own < other : own > other
-  if (isBenefit || isShortfall || (isTuning && !unit && !isPeak))
-    return [`${format(Math.abs(own - other))} ${isMore ? 'more' : 'fewer'}`]
+  if (isBenefit || isShortfall) return [`${format(Math.abs(own - other))} ${isMore ? 'more' : 'fewer'}`]
   return other === 0 ? [format(own)] : [format(own), `instead of ${format(other)}`]
 }
 
@@ -44,23 +43,22 @@ function measureAdvantages(figures: Readonly<Record<string, Figure>>, own: RunOu
 }
 
 /** Checks that a sentence has the runs' figures, tells the largest difference, and tells both directions. */
-export function* findFalseFigures(
+function* findFalseFigures(
   lab: AnyLab,
   { figures: told, kind, text }: WithoutAccount,
   own: RunOutcome,
   other: RunOutcome,
-  isTuning = false,
 ): Iterable<string> {
   const { causes, gains, prices } = withoutOf(lab)
   const figures = figuresOf(withoutOf(lab))
   if (text.length > MAX_LENGTH || /[{}–]|-\d|NaN/.test(text)) yield `“${text}” is too long or malformed`
   const expected = told.flatMap((key) =>
-    listExpectedNumbers(figures[key] ?? causes![key]!, own.figures[key]!, other.figures[key]!, isTuning),
+    listExpectedNumbers(figures[key] ?? causes![key]!, own.figures[key]!, other.figures[key]!),
   )
   if (!new RegExp(expected.map((number) => ` ${number}\\b`).join('.*')).test(text))
     yield `“${text}” does not have ${expected.join(', ')}`
   if (kind === 'off' || kind === 'pending') return
-  const all = measureAdvantages(isTuning ? figures : { ...gains, ...prices }, own, other)
+  const all = measureAdvantages({ ...gains, ...prices }, own, other)
   const toldOf = all.filter(({ key }) => told.includes(key))
   const largestTold = Math.max(1, ...toldOf.map(({ advantage }) => Math.abs(advantage)))
   for (const { advantage, figure, key } of all.filter((each) => !told.includes(each.key))) {

@@ -29,7 +29,7 @@ test('the elapsed time can still meet a lower bound', async () => {
 
 test.each(['lowest', 'highest'])('a sweep for the %s time ranks unfinished runs last', async (best) => {
   const { stdout, stderr } = await run(`${BREAKER} --sweep openWait=2s,54s --probe timeToRecover --best ${best} --json`)
-  expect(stderr).toMatch(/^Best: [^\n]* 2 s\..*ranked last: 3 runs/s)
+  expect(stderr).toMatch(/^(Fewest|Most|Lowest|Highest) [^:]+: [^\n]* 2 s\..*ranked last: 3 runs/s)
   expect(JSON.parse(stdout)[1]).toMatchObject({ 'timeToRecover.median': null, known: 0, unfinished: 3 })
 })
 

@@ -101,6 +101,26 @@ describe('a recipe', () => {
     expectToFire(inspect(session), target, recipe)
   })
 
+  test.each([
+    ['autoscaling', [], 61_000, 'underuses', /^Set \*\*Request rate\*\* to 1\d\d\/s and/],
+    ['distributed-lock', [], 3100, 'releases', /^Set \*\*Work time\*\* to 200 ms and/],
+    ['circuit-breaker', [{ at: 5100, do: 'kill' }], 5600, 'closes', /^Wait 3 s, press \*\*Restore backend\*\* and/],
+    ['split-brain', [{ at: 3100, do: 'part' }], 3700, 'outdated', /^Wait 3 s, press \*\*Heal the network\*\* and/],
+  ])('in %s waits first or lowers the load, and adds no fault', (id, acts, time, key, text) => {
+    const session = openPlay(labNamed(id), acts, time)
+    const target = listArrowTargets(labNamed(id), inspect(session)).find((each) => each.key === key)!
+    const recipe = askRecipe(session, { target })
+    expect(recipe.text).toMatch(text)
+    expectToFire(inspect(session), target, recipe)
+  })
+
+  test('takes the selected arrow of one agent among many', () => {
+    const session = openPlay(labNamed('push-or-pull'), [], 3100)
+    const target = { ...arrow('breaks', 'watch'), from: 'listing' }
+    const { step } = expectToFire(inspect(session), target, askRecipe(session, { target }))
+    expect(step?.arrows).toContainEqual({ key: 'breaks', from: 'listing' })
+  })
+
   test('lowers the load', () => {
     const session = openPlay(labNamed('hysteresis'), [{ at: 0, set: { level: 1 } }], 9000)
     expect(askRecipe(session, { target: state('off', 'own') }).text).toMatch(/^Set \*\*Pool utilization\*\* to 54% and/)

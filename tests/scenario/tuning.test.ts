@@ -2,11 +2,17 @@ import { describe, expect, test } from 'vitest'
 import { listDifferences } from '../../src/contract/display/differences.ts'
 import { listMainSettings } from '../../src/contract/display/layout.ts'
 import { titleRun } from '../../src/contract/display/tuning-text.ts'
+import { measureRun } from '../../src/experiment/sweep.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { parseActs, serializeActs } from '../../src/scenario/act-text.ts'
 import { isTunable, presetScenario, withSettings } from '../../src/scenario/scenario.ts'
 import { readLink } from '../../src/scenario/sharing/codec.ts'
 import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
+import { createParameterSweep } from '../../src/scenario/sweep/question.ts'
+import { listRunIndexes } from '../../src/scenario/sweep/sweep.ts'
+import { analyzeSweep } from '../../src/scenario/sweep/sweep-analysis.ts'
+import { createTrialSweep, defaultTrial } from '../../src/scenario/sweep/trial.ts'
+import { coverIncident } from '../../src/scenario/tune/incidents.ts'
 import { listOwnChanges, planTuning, retune, withoutMove, withSettingAt } from '../../src/scenario/tune/tuning.ts'
 import { changeOf, drag, playParams, playPreset, playScenario, press, virtualTime } from '../contract/play-session.ts'
 import { tune } from '../labs/tune.ts'
@@ -34,15 +40,11 @@ test('Before has the settings of the first fault, and After has the current ones
 
 test.each([
   ['circuit-breaker', '1000:kill;2000:openWait=600000', 'recovery timeout at 10 min'],
-  [
-    'distributed-lock',
-    '1000:pause;2000:ttl=6000;3000:heartbeat=100',
-    'TTL at 6 s, heartbeat interval at 100 ms',
-  ],
+  ['distributed-lock', '1000:pause;2000:ttl=6000;3000:heartbeat=100', 'TTL at 6 s, heartbeat interval at 100 ms'],
   [
     'distributed-lock',
     '1000:pause;2000:ttl=6000;3000:heartbeat=100;4000:fencing=none',
-    'TTL at 6 s, heartbeat interval at 100 ms and 1 more',
+    'TTL at 6 s, fencing token check set to Off and 1 more',
   ],
 ])('a title names the user’s changes, and nothing that followed: %s, %s', (id, acts, text) => {
   expect(titleAfter(labNamed(id), acts)).toBe(`After: ${text}`)
@@ -85,6 +87,30 @@ test.each([
   const [own] = tune(breaker, `${acts};9000:openWait=2000`).incidents
   expect(own!.runs.map((run) => serializeActs(run.acts))).toEqual(expected)
 })
+
+test('a slider that a hand has brought nearly back needs no ending', () => {
+  const drags = '3000:arrivalRate=50;3100:arrivalRate=200;8000:arrivalRate=20;8100:arrivalRate=4.5'
+  expect(serializeActs(tune(breaker, `${drags};9000:openWait=2000`).incidents[0]!.runs[0]!.acts)).toBe(drags)
+})
+
+test.each(['3240:kill;6740:heal', '3240:connectionErrors=1;6740:connectionErrors=0'])(
+  'a new sweep of %s covers the recovery, and names its metric instead of a best value',
+  (acts) => {
+    const scenario = scenarioOf(breaker, acts)
+    const trial = coverIncident(breaker, scenario, defaultTrial(breaker, scenario, 'play'))
+    const question = {
+      axes: [{ param: 'failuresToOpen', values: [1, 5, 10] }],
+      probe: 'failed',
+      best: 'lowest',
+    } as const
+    const sweep = createParameterSweep(breaker, createTrialSweep(breaker, scenario, trial, []), question)
+    const results = listRunIndexes(sweep).map((run) => measureRun(breaker, sweep, run))
+    const text = analyzeSweep(breaker, question, sweep, results).messages.join(' ')
+    expect(trial.until).toBe(22_000)
+    expect(text).toMatch(/^Fewest failed calls: Failures to open 1 call\..*other faults may show its price/)
+    expect(text).not.toMatch(/best|unfinished/i)
+  },
+)
 
 test.each([
   ['two of three runs agree', {}, [20, 20, 10], [10, 10, 10], true],

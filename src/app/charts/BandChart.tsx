@@ -24,6 +24,8 @@ interface BandChartProps {
   readonly param: NumberParam
   readonly probe: { readonly label: string; readonly unit: Unit }
   readonly answer: SweepAnalysis
+  /** Labels the leading result. */
+  readonly objective: 'lowest' | 'highest'
   /** The theoretical value at each point of the sweep. */
   readonly law: { readonly label: string; readonly values: readonly number[] } | undefined
   /** Parameter values at which theory predicts a change in behaviour. */
@@ -109,7 +111,7 @@ function labelSide(cells: readonly SweepCellSummary[], level: number) {
   return away(0) > away(-1) ? 'insideBottomLeft' : 'insideBottomRight'
 }
 
-function References({ answer: { best, cells }, axis, levels, limits }: BandChartProps) {
+function References({ answer: { best, cells }, axis, levels, limits, objective }: BandChartProps) {
   const at = ({ settings }: SweepCellSummary): number => Number(settings[axis.param])
   return (
     <>
@@ -138,7 +140,7 @@ function References({ answer: { best, cells }, axis, levels, limits }: BandChart
           fill="none"
           stroke="var(--ink)"
           pointerEvents="none"
-          label={axisLabel('best', 'top')}
+          label={axisLabel(objective, 'top')}
         />
       )}
     </>

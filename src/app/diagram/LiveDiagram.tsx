@@ -9,7 +9,7 @@ import { explainTransition, toggleBreakpoint } from '../state/run/inspection.ts'
 import { useWatchedScope } from '../state/run/watched-scopes.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../state/session/displayed-run.ts'
 import { useLesson } from '../state/session/lesson.ts'
-import { createFrameSubscriber, useSession } from '../state/session/session.ts'
+import { createFrameSubscriber, selectPlayingSpeed, useSession } from '../state/session/session.ts'
 import { useTrackedPath } from '../state/session/tracked-path.ts'
 import { useVisibleDiagram } from '../state/session/visible-diagram.ts'
 import { usePreferences } from '../state/storage/preferences.ts'
@@ -84,7 +84,7 @@ export function LiveDiagram(props: LiveDiagramProps) {
   const diagram = lab.diagrams.find(({ key }) => key === name)
   useWatchedScope(diagram?.scope)
   const playing = useDisplayedRun((state) => state.playing)
-  const speed = useDisplayedRun((state) => state.speed)
+  const speed = useDisplayedRun(selectPlayingSpeed)
   const breakpoints = useDisplayedRun((state) => state.breakpoints)
   const stopped = useDisplayedRun((state) => (state.stop?.by === 'breakpoint' ? state.stop.what : undefined))
   const featured = useLesson((state) => state.pointed)

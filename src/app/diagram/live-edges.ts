@@ -6,7 +6,6 @@ import { placeCountBadges } from './count-badges.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './diagram-frame.ts'
 import { type EdgeGraphics, markEdge, setEdgeCount, setEdgeLabel } from './edge-graphics.ts'
-import { createFlashLimiter } from './flash-limiter.ts'
 import {
   chooseArrowLabel,
   createTransitionHighlight,
@@ -25,10 +24,20 @@ const cool = 2
 /** Minimum firings per second at which an edge inside a composite state is highlighted. */
 const warm = 0.3
 
+interface LitEdges {
+  readonly wanted: readonly string[]
+  /** Changes whenever other lines are lit. */
+  readonly signature: string
+}
+
 /** Updates edge highlights, widths and counts. */
 export interface LiveEdges {
-  /** Updates the SVG at wall-clock time `now`. Returns the milliseconds until a delayed change is due, or 0. */
-  show(frame: DiagramFrame, settings: LiveDiagramSettings, now: number): number
+  /** Returns the transitions to light in a frame, and changes nothing. */
+  select(frame: DiagramFrame, settings: LiveDiagramSettings): LitEdges
+  /** Updates the SVG at wall-clock time `now`. */
+  show(lit: LitEdges, frame: DiagramFrame, settings: LiveDiagramSettings, now: number): void
+  /** Moves the dot along the lit transition, also while the drawing is held. */
+  travel(frame: DiagramFrame, settings: LiveDiagramSettings): void
   /** Returns the key of the visible transition that fired most recently. */
   latest(): string | undefined
   /** Removes the travelling dot, which would otherwise outlive the drawing while it is held for a clip. */
@@ -58,13 +67,13 @@ export function createLiveEdges(
   const edges = edgesOf(graphics, definition)
   const byPart = new Map(edges.flatMap((edge) => edge.parts.map((part) => [part, edge] as const)))
   const heat = createRateTracker(keys.length, offset)
-  const limiter = createFlashLimiter()
   const moveDot = createTransitionDot(graphics.overlay)
   const last = createTransitionHighlight(graphics, definition, labelOf)
   let before = ''
   let shownSignature = ''
   let isStepping = false
   let travels = false
+  let takenAt = 0
   let hasPlacedBadges = false
   const newest = (frame: DiagramFrame, among: (edge: LiveEdge) => boolean) =>
     findLatestTransitions(keys, frame, offset, (part) => {
@@ -79,9 +88,23 @@ export function createLiveEdges(
   return {
     latest: () => last.keys.at(-1),
     dispose: () => moveDot([], 0),
-    show(frame, settings, now) {
+    select(frame, settings) {
+      const { playing } = settings
+      const arrows = findStepArrows(frame, settings)
+      const wanted =
+        arrows?.map(({ key }) => key) ??
+        newest(frame, (edge) =>
+          playing
+            ? !edge.inner && !edge.hot && !isStale(edge, frame, settings.speed)
+            : !edge.inner || isCurrentEvent(edge, frame, offset),
+        )
+      const sources = wanted.flatMap((key) => sourceOf(key, frame, settings, options) ?? [])
+      const signature = [...wanted, ...sources, ...(arrows?.flatMap(({ from }) => from ?? []) ?? [])].join(' ')
+      return { wanted, signature }
+    },
+    show({ wanted, signature }, frame, settings, now) {
       const { playing, showCounts } = settings
-      const arrows = !playing && frame.step?.diagram === settings.diagram ? frame.step.arrows : undefined
+      const arrows = findStepArrows(frame, settings)
       if (heat.update(frame.counts, now, playing) || isStepping !== (arrows !== undefined)) {
         isStepping = arrows !== undefined
         const justTaken = playing ? [] : newest(frame, ({ inner }) => inner)
@@ -96,34 +119,26 @@ export function createLiveEdges(
       if (showCounts && !hasPlacedBadges) placeCountBadges(graphics)
       hasPlacedBadges ||= showCounts
       if (showCounts) for (const edge of edges) writeCounts(edge)
-      const wanted =
-        arrows?.map(({ key }) => key) ??
-        newest(frame, (edge) =>
-          playing
-            ? !edge.inner && !edge.hot && !isStale(edge, frame, settings.speed)
-            : !edge.inner || isCurrentEvent(edge, frame, offset),
-        )
-      const sources = wanted.flatMap((key) => sourceOf(key, frame, settings, options) ?? [])
-      const signature = [...wanted, ...sources, ...(arrows?.flatMap(({ from }) => from ?? []) ?? [])].join(' ')
-      let wait = 0
       if (signature !== shownSignature) {
-        if (limiter.tryShow(signature, now)) {
-          const stepSource = (key: string) => arrows?.find((arrow) => arrow.key === key)?.from
-          last.show(wanted, (key) => stepSource(key) ?? sourceOf(key, frame, settings, options) ?? before)
-          shownSignature = signature
-          travels = playing
-        } else wait = limiter.wait(now)
+        const stepSource = (key: string) => arrows?.find((arrow) => arrow.key === key)?.from
+        last.show(wanted, (key) => stepSource(key) ?? sourceOf(key, frame, settings, options) ?? before)
+        shownSignature = signature
+        travels = playing
       }
       before = frame.highlight[settings.diagram]?.current[0] ?? ''
-      const isAnimated = playing && travels && !prefersReducedMotion() && !isHot(last.keys[0])
-      const elapsed = frame.position.time - (frame.lastTime[offset + keys.indexOf(last.keys[0] ?? '')] ?? 0)
-      const isOnStep = isStepping || (!playing && elapsed === 0)
+      takenAt = frame.lastTime[offset + keys.indexOf(last.keys[0] ?? '')] ?? 0
+      const isOnStep = isStepping || (!playing && frame.position.time === takenAt)
       graphics.svg.classList.toggle('d-ahead', definition.kind === 'machine' && !isOnStep)
-      moveDot(isAnimated ? last.lines.map(({ line }) => line) : [], elapsed / settings.speed)
-      return wait
+    },
+    travel({ position }, { playing, speed }) {
+      const isAnimated = playing && travels && !prefersReducedMotion() && !isHot(last.keys[0])
+      moveDot(isAnimated ? last.lines.map(({ line }) => line) : [], (position.time - takenAt) / speed)
     },
   }
 }
+
+const findStepArrows = ({ step }: DiagramFrame, { diagram, playing }: LiveDiagramSettings) =>
+  !playing && step?.diagram === diagram ? step.arrows : undefined
 
 /** The state that a transition left. A diagram that counts several instances must have recorded it. */
 function sourceOf(

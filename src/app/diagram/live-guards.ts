@@ -4,7 +4,6 @@ import type { Guard } from '../../contract/guard.ts'
 import type { Highlight } from '../../contract/lab.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import { type EdgeGraphics, markEdge, setEdgeLabel } from './edge-graphics.ts'
-import { createFlashLimiter } from './flash-limiter.ts'
 import { GuardMeter } from './guard-meter.ts'
 
 /** Wall-clock time between updates during playback. Each repaints the drawing, and a faster value cannot be read. */
@@ -14,14 +13,13 @@ const NEAR = 2 / 3
 
 /** Marks the arrows of a state machine that can fire next, and fills their guards. */
 export interface LiveGuards {
-  /** Updates the SVG at wall-clock time `now`. Returns the milliseconds until a delayed change is due, or 0. */
-  show(highlight: Highlight, isPlaying: boolean, now: Millis): number
+  /** Updates the SVG at wall-clock time `now`. */
+  show(highlight: Highlight, isPlaying: boolean, now: Millis): void
   /** The value that a transition's arrow from a state shows, or an empty string. */
   textOf(key: string, from: string): string
 }
 
 export function createLiveGuards({ lines }: DiagramGraphics, labelOf: (key: string) => string): LiveGuards {
-  const limiter = createFlashLimiter()
   const meters = new Map<EdgeGraphics, GuardMeter>()
   let shownAt = Number.NEGATIVE_INFINITY
   let shownStates = ''
@@ -35,10 +33,9 @@ export function createLiveGuards({ lines }: DiagramGraphics, labelOf: (key: stri
   return {
     textOf: (key, from) => [...meters].find(([line]) => line.labelKey === key && line.from === from)?.[1].text ?? '',
     show(highlight, isPlaying, now) {
-      const current = highlight.current.join()
-      if (isPlaying && current === shownStates && now - shownAt < UPDATE_INTERVAL) return 0
       const states = listActiveStates(highlight)
-      if (!limiter.tryShow(states.join(), now)) return limiter.wait(now)
+      const current = states.join()
+      if (isPlaying && current === shownStates && now - shownAt < UPDATE_INTERVAL) return
       shownAt = now
       shownStates = current
       const progress = lines.map((line) => {
@@ -48,7 +45,6 @@ export function createLiveGuards({ lines }: DiagramGraphics, labelOf: (key: stri
       })
       const fullest = Math.max(NEAR, ...progress)
       for (const [index, line] of lines.entries()) markEdge(line, 'd-nearest', progress[index] === fullest)
-      return 0
     },
   }
 }

@@ -3,14 +3,12 @@ import type { Highlight } from '../../contract/lab.ts'
 import { topLevelState } from '../../machine/machine.ts'
 import type { DiagramDefinition } from '../../machine/mermaid.ts'
 import type { DiagramGraphics } from './decorate.ts'
-import { createFlashLimiter } from './flash-limiter.ts'
 import { formatNodeNotes } from './notes.ts'
 import { nodeInfo } from './topology.ts'
 
 /** Updates the highlights and notes of nodes. */
 export interface LiveStates {
-  /** Updates the SVG at wall-clock time `now`. Returns the milliseconds until a delayed change is due, or 0. */
-  show(highlight: Highlight, time: Millis, now: number): number
+  show(highlight: Highlight, time: Millis): void
   /** The states that were active at the chart cursor. They get a dashed ring. */
   mark(cursor: readonly string[]): void
 }
@@ -20,7 +18,6 @@ export const formatTimeInState = (time: Millis): string =>
   time < 60_000 ? `${(time / 1000).toFixed(2)} s` : formatDuration(time)
 
 export function createLiveStates(graphics: DiagramGraphics, definition: DiagramDefinition): LiveStates {
-  const limiter = createFlashLimiter()
   const current = new NodeClassToggle(graphics, 'd-current')
   const cursor = new NodeClassToggle(graphics, 'd-cursor')
   const occupied = new NodeClassToggle(graphics, 'd-occupied')
@@ -52,15 +49,13 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
   }
   return {
     mark: (keys) => cursor.set(withOuter(keys)),
-    show(highlight, time, now) {
+    show(highlight, time) {
       const wanted = highlight.population ? [] : highlight.current
       const signature = wanted.join(' ')
-      const admitted = signature === shown || limiter.tryShow(signature, now)
-      if (admitted && signature !== shown) setActive(wanted)
-      if (admitted) shown = signature
+      if (signature !== shown) setActive(wanted)
+      shown = signature
       unreachable.set(highlight.unreachable ?? [])
       write(highlight, time)
-      return admitted ? 0 : limiter.wait(now)
     },
   }
 }

@@ -1,3 +1,4 @@
+import { listActiveStates } from '../../contract/display/next-transitions.ts'
 import type { Highlight } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { topLevelState } from '../../machine/machine.ts'
@@ -7,6 +8,7 @@ import { highlightBranches } from './branch-graphics.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './diagram-frame.ts'
 import { setEdgeLabel } from './edge-graphics.ts'
+import { createFlashLimiter } from './flash-limiter.ts'
 import { createLiveEdges } from './live-edges.ts'
 import { createLiveGuards } from './live-guards.ts'
 import { createLiveStates, formatTimeInState } from './live-states.ts'
@@ -37,6 +39,7 @@ export function createLiveDrawing(
   const guards = definition.kind === 'machine' ? createLiveGuards(graphics, labels.of) : undefined
   const labelWithValue = (key: string, from: string): string =>
     [labels.of(key), guards?.textOf(key, from)].filter(Boolean).join(', ')
+  const limiter = createFlashLimiter()
   let settings = first
   let frame: DiagramFrame | undefined
   let retryTimer: ReturnType<typeof setTimeout> | undefined
@@ -46,16 +49,22 @@ export function createLiveDrawing(
     const now = readDisplayClock()
     const highlight = next.highlight[settings.diagram] ?? { current: [] }
     if (labels.show(next.params)) onLabelsChange(labelWithValue)
-    const waits = [
-      states.show(highlight, next.position.time, now),
-      edges.show(next, settings, now),
-      guards?.show(highlight, settings.playing, now) ?? 0,
-    ].filter((wait) => wait > 0)
+    const lit = edges.select(next, settings)
+    const active = new Set(listActiveStates(highlight).map((state) => toDrawn(graphics, state)))
+    clearTimeout(retryTimer)
+    // A change that would flash holds back the whole drawing, so that its highlights and text show one instant.
+    if (!limiter.tryShow([...active, lit.signature].join(), now)) {
+      edges.travel(next, settings)
+      retryTimer = setTimeout(() => show(next), limiter.wait(now) + 1)
+      return
+    }
+    states.show(highlight, next.position.time)
+    edges.show(lit, next, settings, now)
+    edges.travel(next, settings)
+    guards?.show(highlight, settings.playing, now)
     highlightBranches(graphics.branches, edges.latest())
     for (const { keys, group } of graphics.lines)
       group.classList.toggle('d-lost', highlight.lost?.some((key) => keys.includes(key)) ?? false)
-    clearTimeout(retryTimer)
-    if (waits.length > 0) retryTimer = setTimeout(() => frame && show(frame), Math.min(...waits) + 1)
     if (!settings.playing || now - summarizedAt > 1000) {
       summarizedAt = now
       if (highlight.guards) onLabelsChange(labelWithValue)

@@ -2,6 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import { needsOf, runsDesign } from '../../contract/derive.ts'
 import { DESIGN, designOf } from '../../contract/design/design-slot.ts'
 import { listMainSettings } from '../../contract/display/layout.ts'
+import { sliderStops } from '../../contract/display/slider-stops.ts'
 import { listButtonActs } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import {
@@ -14,6 +15,7 @@ import {
 } from '../../contract/param.ts'
 import { PLAY } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
+import type { Episode } from '../../scenario/episodes.ts'
 import { endOf, type Gesture, listButtons, listPlayFaults, pressButton } from '../../scenario/play-faults.ts'
 import { presetScenario } from '../../scenario/scenario.ts'
 
@@ -26,6 +28,7 @@ export interface Present {
   readonly params: ParamValues
   /** The acts that have happened. */
   readonly past: readonly PlannedAct[]
+  readonly episodes: readonly Episode[]
 }
 
 /** Playback time between two steps, in which the first one can take effect. */
@@ -85,14 +88,24 @@ function listResets(present: Present, names: readonly string[]): readonly Gestur
 
 /** Ends each fault that is present, the latest first, and returns the load to normal. */
 function listEndings(present: Present): readonly Gesture[] {
-  const { lab, past } = present
-  const buttons = past.flatMap((act, index) => {
-    const end = act.do === undefined ? undefined : endOf(lab, act, {})
-    return end && !past.slice(index).some((later) => later.do === end.do) ? end : []
-  })
+  const { episodes, lab, past } = present
+  const buttons = episodes.flatMap(({ end, peak }) => (end === undefined && endOf(lab, past[peak]!, {})) || [])
   const faultSettings = Object.keys(lab.params).filter((name) => lab.params[name].group === 'faults')
   const endings = [...buttons.toReversed(), ...listResets(present, [...lab.dials.toReversed(), ...faultSettings])]
   return [...new Map(endings.map((ending) => [JSON.stringify(ending), ending])).values()]
+}
+
+/** A lower load is this part of the present one. */
+const LOW_LOAD = 0.25
+
+/** Lowers the load dial to a stop of its slider. */
+function lowerLoad(present: Present): readonly Gesture[] {
+  const { lab, params } = present
+  const [dial = ''] = lab.dials
+  const param: Param | undefined = lab.params[dial]
+  if (param?.kind !== 'number') return []
+  const stops = sliderStops(withDependentBounds(param, params))
+  return listChanges(present, dial, [stops.valueAt(stops.indexOf(LOW_LOAD * Number(params[dial])))])
 }
 
 function* pairUp(firsts: readonly Gesture[], gap: Millis, seconds: readonly Gesture[]): Generator<Plan> {
@@ -122,7 +135,10 @@ export function* listFaultPlans(present: Present): Generator<Plan> {
   yield []
   const singles = moves.map((gesture) => atOnce(gesture))
   const oneControl = [...singles, ...listIncidents(present, SHORT_GAP), ...listIncidents(present, LONG_GAP)]
-  for (const ending of endings) yield atOnce(ending)
+  // A fault that has just begun must take effect before it ends.
+  for (const at of [0, SHORT_GAP, LONG_GAP]) for (const ending of endings) yield [{ ...ending, at }]
+  // A surge also leads to what a low load does, but only by ending.
+  for (const gesture of lowerLoad(present)) yield atOnce(gesture)
   // A named fault and its end explain a transition better than a slider's value that happens to cause it.
   yield* oneControl.filter(([first]) => first?.do !== undefined)
   yield* oneControl.filter(([first]) => first?.do === undefined)

@@ -5,6 +5,7 @@ import type { ParamValues } from '../../contract/param.ts'
 import { playSpeedOf } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 import { MAX_ACTS } from '../../scenario/acts.ts'
+import { listEpisodes } from '../../scenario/episodes.ts'
 import { simulationSetup, toIntervention, toInterventions } from '../../scenario/run.ts'
 import { isTunable, presetScenario, withAct, withDesign } from '../../scenario/scenario.ts'
 import type { Budget } from '../../sim/budget.ts'
@@ -12,15 +13,13 @@ import { Simulation } from '../../sim/simulation.ts'
 import type { RecordedRun } from '../moment-search.ts'
 import { aim, listFaultPlans, listFurtherPlans, listSlowPlans, type Plan, type Present, repeatsFault } from './plans.ts'
 import { type AnySimulation, type Arrivals, staysVisible, watchTarget } from './target.ts'
-import { describeRecipe } from './text.ts'
+import { ACT_GRID, describeRecipe } from './text.ts'
 import type { Arrival, Recipe, RecipeQuestion, RecipeTarget } from './types.ts'
 
 /** Playback time for which a plan is watched, at Play's speed. */
 const HORIZON: Millis = 30_000
 /** Waiting and the main fault are also tried for this long, because a timer can be set to ten minutes. */
 const LONG_HORIZON: Millis = 660_000
-/** The first act waits for a multiple of this virtual time, which is short in a link. */
-const ACT_GRID: Millis = 10
 
 /** Work that yields whenever its time slice ends. */
 type Search<Result> = Generator<void, Result>
@@ -67,7 +66,9 @@ class PlanTrials {
 
   constructor({ lab, run, history, budget }: RecordedRun, question: RecipeQuestion) {
     const { simulation } = run
-    this.present = { lab, params: simulation.params as ParamValues, past: history.acts.slice(0, simulation.acted) }
+    const past = history.acts.slice(0, simulation.acted)
+    const episodes = listEpisodes(lab, { params: history.params, acts: past })
+    this.present = { lab, params: simulation.params as ParamValues, past, episodes }
     this.#question = question
     this.#budget = budget
     this.#allowance.slices *= question.effort ?? 1
@@ -81,7 +82,7 @@ class PlanTrials {
     return this.#allowance.slices <= 0
   }
 
-  /** Returns the recipe of the first plan that reaches the target. */
+  /** Returns the recipe of the first plan that reaches the target, without any act that it does not need. */
   *findFirst(plans: Iterable<Plan>, horizon: Millis): Search<Recipe | undefined> {
     for (const plan of plans) {
       if (isSpent(this.#allowance)) break
@@ -90,7 +91,10 @@ class PlanTrials {
       this.#tried.add(key)
       const acts = this.#schedule(plan)
       const { exact, shared } = yield* this.#simulate(acts, horizon)
-      if (exact) return this.#toRecipe(acts, exact)
+      if (exact) {
+        const shorter = plan.map((_, index) => plan.toSpliced(index, 1))
+        return (yield* this.findFirst(shorter, horizon)) ?? this.#toRecipe(acts, exact)
+      }
       if (shared) this.shared ??= this.#toRecipe(acts, shared)
     }
     return undefined

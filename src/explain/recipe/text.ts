@@ -5,6 +5,9 @@ import type { AnyLab } from '../../contract/lab.ts'
 import type { Param } from '../../contract/param.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 
+/** The first act waits for a multiple of this virtual time, which is short in a link. That wait is not told. */
+export const ACT_GRID: Millis = 10
+
 /** Names the control that an act uses. Any further settings are implied by the first. */
 function describeGesture(lab: AnyLab, act: PlannedAct): string {
   const [setting] = Object.entries(act.set ?? {})
@@ -24,7 +27,8 @@ export function describeRecipe(lab: AnyLab, acts: readonly PlannedAct[], now: Mi
     describeGesture(lab, act),
     ...describeWait((acts[index + 1]?.at ?? arrival) - act.at),
   ])
-  const steps = acts.length > 0 ? actions : describeWait(arrival - now)
+  const delay = (acts[0]?.at ?? arrival) - now
+  const steps = acts.length > 0 && delay <= ACT_GRID ? actions : [...describeWait(delay), ...actions]
   const sentence = formatList(steps) || 'play on'
   return `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)}.`
 }

@@ -14,6 +14,10 @@ export const without = defineWithout<typeof params, ScalingWorld>({
     const followsLoad = policy !== 'scheduled' || beneath
     return followsLoad && rate <= startInstances * capacity ? 'Raise the request rate.' : ''
   },
+  hiddenHarm: (setting, { cooldownFrom }) =>
+    setting === 'cooldownUp' && cooldownFrom === 'completion'
+      ? 'The autoscaler also waits until new instances are ready, which hides the overshoot of a short cooldown.'
+      : '',
   gains: {
     failed: {
       label: 'Failed requests',

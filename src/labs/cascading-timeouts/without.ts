@@ -18,7 +18,8 @@ export const without = defineWithout<typeof params, ChainWorld>({
   noGainReason: ({ service }) => (service === 'stopped' ? 'Start C again.' : ''),
   hiddenHarm(setting, { passesDeadline, rules }) {
     if (rules !== 'own' || !passesDeadline) return ''
-    if (setting === 'callTimeout') return 'Deadline propagation caps this timeout at the user’s, which hides the harm of a longer one.'
+    if (setting === 'callTimeout')
+      return 'Deadline propagation caps this timeout at the user’s, which hides the harm of a longer one.'
     return setting === 'timeouts'
       ? 'Deadline propagation caps every downstream timeout here. Without it, Longer lets a call outlast its caller.'
       : ''

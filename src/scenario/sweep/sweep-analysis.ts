@@ -1,4 +1,4 @@
-import { formatCount, formatQuantity, type Unit } from '../../base/units.ts'
+import { capitalize, formatCount, formatQuantity, type Unit } from '../../base/units.ts'
 import { formatTemplateValue } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Scenario } from '../scenario.ts'
@@ -83,6 +83,16 @@ export interface SweepAnalysis {
   readonly messages: readonly string[]
 }
 
+const COUNTED: readonly Unit[] = ['calls', 'requests', 'messages', 'packets']
+
+/** Names what a sweep ranks by, because one metric does not make a setting the best: "Fewest failed calls". */
+function nameObjective(lab: AnyLab, { best, probe }: SweepSpec): string {
+  const { label, unit } = lab.probes[probe]!
+  const needsNoun = COUNTED.includes(unit) && /^\w+ed$/.test(label)
+  if (needsNoun) return `${best === 'lowest' ? 'Fewest' : 'Most'} ${label.toLowerCase()} ${unit}`
+  return `${capitalize(best)} “${label}”`
+}
+
 /** Finds the best setting from the results so far. */
 export function analyzeSweep(
   lab: AnyLab,
@@ -129,11 +139,11 @@ export function analyzeSweep(
   const atEnd = question.axes.length === 1 && (best === cells[0] || best === cells.at(-1))
   const spread = `90% of runs between ${text(best.p5)} and ${text(best.p95)}`
   const messages = [
-    `Best${sweep.goals.length > 0 ? ' that meets the goals' : ''}: ${cellLabel(best)}.`,
+    `${nameObjective(lab, question)}${sweep.goals.length > 0 ? ' within the goals' : ''}: ${cellLabel(best)}.`,
     `${label}: median ${text(best.median)} over ${formatCount(best.played, 'seeds')}, ${spread}.`,
     ...formatActiveWarnings(lab, getSweepRunScenario(sweep, best.run).params),
     ...tradeOffs(lab, question, sweep, results, cells.indexOf(best)),
-    ...(atEnd ? ['The best value is at the edge of the tested range.'] : []),
+    ...(atEnd ? ['That value is at the edge of the tested range, and other faults may show its price.'] : []),
   ]
   return { cells, best, messages: [...messages, ...notes] }
 }

@@ -3,9 +3,10 @@ import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValue, ParamValues } from '../../contract/param.ts'
 import { PLAY, playSpeedOf } from '../../contract/play.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
+import { type Episode, listEpisodes } from '../episodes.ts'
 import { endOf, type Gesture, listPlayFaults } from '../play-faults.ts'
-import { paramsAt } from '../run.ts'
-import { isTunable, presetScenario, type Scenario, sortActs } from '../scenario.ts'
+import { isTunable, presetScenario, type Scenario, sortActs, type TrialConfig } from '../scenario.ts'
+import { MAX_RUN_DURATION } from '../valid-values.ts'
 import { differingFrom, findTrouble } from './tuning.ts'
 
 /** A fault, its end and the recovery. */
@@ -41,19 +42,35 @@ export function findLongestTimer(lab: AnyLab, params: ParamValues, usual: ParamV
   return Math.max(0, ...timers.map((name) => Number(params[name])))
 }
 
-/** Lists the gestures that end the faults and changes of load that still apply after a scenario's last act. */
-function listEndings(lab: AnyLab, scenario: Scenario, opening: ParamValues): readonly Gesture[] {
-  const { acts, params } = scenario
-  const presses = acts.flatMap((act, index) => {
-    const end = act.do === undefined ? undefined : endOf(lab, act, params)
-    const isOpen = end?.do !== undefined && !acts.slice(index).some((later) => later.do === end.do)
-    return isOpen ? end : []
-  })
-  const pressed = { ...scenario, acts: [...acts, ...presses.map((press) => ({ ...press, at: Infinity }))] }
+/** Returns the gesture that ends an episode, if it is still in force after the scenario's last act. */
+function findEnding(lab: AnyLab, { acts, params }: Scenario, { end, peak, values }: Episode): Gesture | undefined {
   // A scenario can start with a fault, which must not come back if the user has cleared it.
-  const raised = differingFrom(differingFrom(paramsAt(lab, pressed, Infinity), params), opening)
-  const reset = endOf(lab, { set: raised }, params)
-  return reset ? [...presses, reset] : presses
+  const isCleared = values && values.last === presetScenario(lab, PLAY).params[values.setting]
+  return end !== undefined || isCleared ? undefined : endOf(lab, acts[peak]!, params)
+}
+
+/** Returns the time of the last act, or the end of a timed fault that outlasts it. */
+const findLastChange = ({ acts }: Scenario, episodes: readonly Episode[]): Millis =>
+  Math.max(acts.at(-1)?.at ?? 0, ...episodes.map(({ end = 0 }) => end))
+
+/** Returns how much virtual time stands for a unit of playback. Long timers, such as imported ones, need more. */
+function findTimeScale(lab: AnyLab, params: ParamValues): number {
+  const speed = playSpeedOf(lab)
+  const needed = (2 * findLongestTimer(lab, params, presetScenario(lab, PLAY).params)) / RECOVERY_TIME
+  return Math.min(Math.max(speed, needed), MAX_STRETCH * speed)
+}
+
+/** Extends a trial over the user's incident and its recovery, so that a sweep judges what Tune does. */
+export function coverIncident(lab: AnyLab, scenario: Scenario, trial: TrialConfig): TrialConfig {
+  if (findTrouble(lab, scenario.acts) < 0) return trial
+  const episodes = listEpisodes(lab, scenario)
+  const recovered = findLastChange(scenario, episodes) + RECOVERY_TIME * findTimeScale(lab, scenario.params)
+  const until = Math.min(Math.max(trial.until, Math.ceil(recovered / 1000) * 1000), MAX_RUN_DURATION)
+  // Applied from the start, a slider's way out and back would cancel, and leave no incident.
+  const hasDraggedFault = episodes.some(
+    ({ back, group, kind }) => kind === 'setting' && group !== 'mechanism' && back.length > 0,
+  )
+  return { ...trial, until, fromStart: trial.fromStart && !hasDraggedFault }
 }
 
 /**
@@ -61,11 +78,8 @@ function listEndings(lab: AnyLab, scenario: Scenario, opening: ParamValues): rea
  * They last longer if that run has long timers, as imported settings do.
  */
 export function listIncidents(lab: AnyLab, before: Scenario): readonly Incident[] {
-  const opening = presetScenario(lab, PLAY).params
   const opensAt = lab.presets.find(({ key }) => key === PLAY)?.from ?? 0
-  const speed = playSpeedOf(lab)
-  const needed = (2 * findLongestTimer(lab, before.params, opening)) / RECOVERY_TIME
-  const scale = Math.min(Math.max(speed, needed), MAX_STRETCH * speed)
+  const scale = findTimeScale(lab, before.params)
 
   /** The times of `acts` and `length` count from `start`. */
   function vary(start: Millis, acts: readonly PlannedAct[], length: Millis): Omit<Incident, 'fault'> {
@@ -77,8 +91,10 @@ export function listIncidents(lab: AnyLab, before: Scenario): readonly Incident[
     return { runs, until: Math.round(start + length * Math.max(...LENGTHS) + RECOVERY_TIME * scale) }
   }
 
-  function finishOwn(first: Millis, last: Millis): Incident {
-    const endings = listEndings(lab, before, opening)
+  function finishOwn(first: Millis): Incident {
+    const episodes = listEpisodes(lab, before)
+    const last = findLastChange(before, episodes)
+    const endings = episodes.flatMap((episode) => findEnding(lab, before, episode) ?? [])
     const length = Math.max(FAULT_TIME * scale, last - first + (endings.length > 0 ? FAULT_TIME * scale : 0))
     const acts = [
       ...before.acts.map((act) => ({ ...act, at: act.at - first })),
@@ -100,6 +116,5 @@ export function listIncidents(lab: AnyLab, before: Scenario): readonly Incident[
   const further = lab.play?.without.furtherFault
   if (further) others.push({ ...inject({ set: further.set }), name: further.name })
   const first = before.acts[findTrouble(lab, before.acts)]
-  const last = before.acts.at(-1)
-  return first && last ? [finishOwn(first.at, last.at), ...others] : others
+  return first ? [finishOwn(first.at), ...others] : others
 }

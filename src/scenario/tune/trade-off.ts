@@ -8,9 +8,9 @@ import {
   withDependentBounds,
 } from '../../contract/param.ts'
 import type { Incident } from './incidents.ts'
-import { findLoss, type Judge, listPrices, measurePrice, type Price } from './prices.ts'
-import { isCutShort, type Verdict } from './verdict.ts'
+import { findLoss, type Judge, listPrices, measurePrice, type Price, severityOf } from './prices.ts'
 import { listOwnChanges, withoutMove, withSettingAt } from './tuning.ts'
+import { isCutShort, type Verdict } from './verdict.ts'
 
 /** All settings of the two runs, and the one in use. */
 export interface SettingChange {
@@ -39,6 +39,8 @@ export interface TradeOffChart extends Finding {
   readonly points: readonly TradeOffPoint[]
   /** Set if the points stop where the timer outlasts the runs, and longer runs show that the harm goes on. */
   readonly keepsRising?: boolean
+  /** Present if a timer makes no difference above this value, because it no longer expires while that matters. */
+  readonly testedUpTo?: ParamValue | undefined
   /** The means of the two runs. Before is not one of the points if it differs in other settings too. */
   readonly before: number
   readonly after: number
@@ -128,7 +130,7 @@ async function findPriceOfEnd(
   return nearer.price ? nearer : finding
 }
 
-/** Warns of an end of a slider that a curve would let pass as free. `values` run from that end to the other. */
+/** Warns of an end of a slider that a curve would let pass as free, or as harmless to callers. `values` run from that end to the other. */
 async function checkEnd(
   judge: Judge,
   { keepsRising, points, price }: TradeOffChart,
@@ -137,10 +139,18 @@ async function checkEnd(
   settingsAt: SettingsAt,
 ): Promise<TradeOffChart['end']> {
   const value = values[0]!
-  if (!price || keepsRising) return undefined
+  if (!price) return undefined
   const [best] = points.filter(({ mean }) => Number.isFinite(mean)).sort((a, b) => a.mean - b.mean)
-  if (best && (await findLoss(judge, price, settingsAt(value), settingsAt(best.value)))) return undefined
-  return { value, price: (await findPriceOfEnd(judge, start, values, settingsAt)).price }
+  const isShown = keepsRising || (best && (await findLoss(judge, price, settingsAt(value), settingsAt(best.value))))
+  if (isShown && !price.figure.isInternal) return undefined
+  const worst = (await findPriceOfEnd(judge, start, values, settingsAt)).price
+  return !isShown || (worst && severityOf(worst) > severityOf(price)) ? { value, price: worst } : undefined
+}
+
+/** Returns the value from which the last points of a curve are all the same, if several are. */
+function findPlateau(points: readonly TradeOffPoint[]): ParamValue | undefined {
+  const first = points.findLastIndex(({ mean }) => mean !== points.at(-1)?.mean) + 1
+  return first < points.length - 1 ? points[first]?.value : undefined
 }
 
 async function* chartSlider(
@@ -175,13 +185,15 @@ async function* chartSlider(
   async function drawTimer(finding: Finding, price: Price): Promise<TradeOffChart> {
     const { incident } = price
     const cut = Math.max(...chosen, incident.until)
-    const keepsRising = cut < high && (await isCutShort(judge, price, settingsAt(high), settingsAt(Math.min(...chosen) || low)))
+    const keepsRising =
+      cut < high && (await isCutShort(judge, price, settingsAt(high), settingsAt(Math.min(...chosen) || low)))
     const shortest = judge.incidents.includes(incident) ? 0 : MIN_TIMER_SHARE * incident.until
     const longest = keepsRising ? cut : high
-    const drawn = values.filter((value) => value <= low || chosen.includes(value) || (value >= shortest && value <= longest))
+    const drawn = values.filter(
+      (value) => value <= low || chosen.includes(value) || (value >= shortest && value <= longest),
+    )
     const chart = { ...(await drawChart(judge, change, finding, drawn, settingsAt)), keepsRising }
-    const neverExpires = !keepsRising && high > incident.until
-    return neverExpires ? { ...chart, end: { value: high, price: undefined } } : chart
+    return keepsRising || high <= incident.until ? chart : { ...chart, testedUpTo: findPlateau(chart.points) }
   }
 
   // The catch is the price of the end towards which the slider moved, and the gain is that of the end which it left.
@@ -189,12 +201,14 @@ async function* chartSlider(
   for (const side of ['low', 'high'] as const) {
     const inward = side === 'low' ? ordered : ordered.toReversed()
     const told = side === towards ? verdict.price : verdict.gain
-    const finding = told ? { price: told, tried: verdict.tried } : await findPriceOfEnd(judge, start, inward, settingsAt)
+    const finding = told
+      ? { price: told, tried: verdict.tried }
+      : await findPriceOfEnd(judge, start, inward, settingsAt)
     const chart =
       finding.price && side === 'high' && param.unit === 'ms'
         ? await drawTimer(finding, finding.price)
         : await drawChart(judge, change, finding, values, settingsAt)
-    yield { ...chart, side, end: (await checkEnd(judge, chart, start, inward, settingsAt)) ?? chart.end }
+    yield { ...chart, side, end: await checkEnd(judge, chart, start, inward, settingsAt) }
   }
 }
 
@@ -220,7 +234,8 @@ async function* chartChoice(
     const references = value === change.before[change.setting] ? [other, ...values] : [other]
     const finding = await findFirstPrice(judge, settingsAt(value), references.map(settingsAt))
     const { price } = finding
-    if (!price || drawn.some(({ incident, key }) => key === price.key && incident.runs === price.incident.runs)) continue
+    if (!price || drawn.some(({ incident, key }) => key === price.key && incident.runs === price.incident.runs))
+      continue
     drawn.push(price)
     yield await drawChart(judge, change, finding, values, settingsAt)
     if (drawn.length === MAX_CHOICE_CHARTS) return
@@ -229,7 +244,12 @@ async function* chartChoice(
 }
 
 /** Of a verdict on several changes, keeps what the move from `base` to `after` causes by itself. */
-async function narrowVerdict(judge: Judge, { gain, price, tried }: Verdict, after: ParamValues, base: ParamValues): Promise<Verdict> {
+async function narrowVerdict(
+  judge: Judge,
+  { gain, price, tried }: Verdict,
+  after: ParamValues,
+  base: ParamValues,
+): Promise<Verdict> {
   return {
     gain: gain && (await findLoss(judge, gain, base, after)),
     price: price && (await findLoss(judge, price, after, base)),

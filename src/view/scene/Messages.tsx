@@ -1,4 +1,6 @@
+import { useContext } from 'react'
 import type { Millis } from '../../base/units.ts'
+import { PlaybackSpeedContext } from '../motion.ts'
 import { LaneMarkers, type Point, useMarkerElements } from '../system/LaneMarkers.tsx'
 import type { LaneMarker } from '../system/lane-animation.ts'
 import { useReducedMotion } from '../system/use-reduced-motion.ts'
@@ -23,8 +25,6 @@ export interface Message extends Pick<LaneMarker, 'key' | 'tone' | 'retry' | 'co
   readonly isDropped?: boolean | undefined
   /** The fraction of the way at which a lost message stops instead. */
   readonly lostAt?: number | undefined
-  /** Rests at its receiver for the remainder of its crossing, in a paused picture that already shows its effect. */
-  readonly hasArrived?: boolean | undefined
 }
 
 interface MessagesProps {
@@ -38,30 +38,44 @@ interface MessagesProps {
 interface Flight {
   readonly marker: LaneMarker
   readonly points: readonly [Point, Point]
+  /** Set if it rests at its receiver, in a paused picture that already shows its effect. */
+  readonly hasArrived?: boolean
 }
 
-/** Places a message by virtual time. Undefined if it is not drawn yet, or no longer. */
-export function findFlight(message: Message, now: Millis, speed: number, isStill: boolean): Flight | undefined {
+/** `still` is playback with reduced motion. */
+type Motion = 'moving' | 'still' | 'paused'
+
+/** The end of a marker's line. */
+const END = 0.99
+
+/**
+ * Places a message by virtual time. Undefined if it is not drawn yet, or no longer. Playback slows a fast message down,
+ * whereas a paused picture shows where it really is.
+ */
+export function findFlight(message: Message, now: Millis, speed: number, motion: Motion): Flight | undefined {
   const { key, tone, retry, content, from, to, sentAt, arrivesAt = sentAt, hop = 0, isLost, lostAt = 0.5 } = message
   const actual = (arrivesAt - sentAt) / speed
   const duration = Math.max(MIN_CROSSING, actual)
-  const at = ((now - sentAt) / speed - hop * (duration - actual)) / duration
-  if (at < (isStill ? 0 : -0.4) || at >= (isLost ? 1.5 : 1)) return undefined
+  const slowed = ((now - sentAt) / speed - hop * (duration - actual)) / duration
+  const real = now >= arrivesAt ? 1 : (now - sentAt) / (arrivesAt - sentAt)
+  const at = motion === 'paused' ? real : slowed
+  if (at < (motion === 'moving' ? -0.4 : 0) || slowed >= (isLost ? 1.5 : 1)) return undefined
   const share = isLost ? lostAt : 1
   const points = [from, isLost ? between(from, to, lostAt) : to] as const
-  if (at >= share || message.isDropped)
-    return { marker: { key, at: 0.99, duration, tone: 'failed', isHeld: true }, points }
-  const place = message.hasArrived ? 0.99 : isStill ? 0.7 : at / share
-  return { marker: { key, tone, retry, content, at: place, duration: duration * share }, points }
+  if ((isLost && at >= share) || message.isDropped)
+    return { marker: { key, at: END, duration, tone: 'failed', isHeld: true }, points }
+  const place = motion === 'still' ? 0.7 : Math.min(END, at / share)
+  return { marker: { key, tone, retry, content, at: place, duration: duration * share }, points, hasArrived: at >= 1 }
 }
 
 /** Draws messages in flight, placed by virtual time. With reduced motion, the first on each link rests near its receiver. */
 export function Messages({ messages, now, speed }: MessagesProps) {
-  const isStill = useReducedMotion()
+  const playback = useReducedMotion() ? 'still' : 'moving'
+  const motion = useContext(PlaybackSpeedContext) === 0 ? 'paused' : playback
   const taken = new Set<string>()
   const flights = messages.flatMap((message) => {
-    const flight = findFlight(message, now, speed, isStill)
-    if (!flight || !isStill) return flight ?? []
+    const flight = findFlight(message, now, speed, motion)
+    if (!flight || (motion !== 'still' && !flight.hasArrived)) return flight ?? []
     // Resting messages on one link would lie on top of each other.
     const place = flight.points.join(' ')
     return !taken.has(place) && taken.add(place) ? flight : []
@@ -78,7 +92,7 @@ export function Messages({ messages, now, speed }: MessagesProps) {
   )
 }
 
-/** The speed at which to draw a fast protocol. A paused picture would otherwise show long-delivered messages in flight. */
+/** The speed at which to draw a fast protocol. A paused picture would otherwise show long-delivered messages. */
 export const findPace = (speed: number, playing = false): number => (playing ? speed : Math.min(1, speed))
 
 type Traced = Readonly<Record<'from' | 'to' | 'kind' | 'sentAt', number>>

@@ -7,6 +7,7 @@ import { ToneShape } from '../ToneShape.tsx'
 import { usePictureControls } from '../touch/controls.ts'
 import { getElementScale } from '../use-width.ts'
 import { type Area, areaAround, findFreeSpot } from './free-spots.ts'
+import { between } from './geometry.ts'
 import { MessageCard } from './MessageCard.tsx'
 import { findFlight, type Message, Messages } from './Messages.tsx'
 
@@ -16,6 +17,8 @@ const QUIET_BUTTONS = 10
 /** The room in pixels that a button needs, with its ring. A chip with a token is wider. */
 const ROUND: Point = [28, 28]
 const WIDE: Point = [56, 28]
+/** A delivered message stays beyond this part of its way, or it would seem to be in flight. */
+const NEAR_RECEIVER = 0.6
 /** What a message's button must not cover. */
 const OBSTACLES = '.scene-node, .scene-label, .scene-badge, button:not(.scene-message, .scene-card *), .press > span'
 
@@ -70,10 +73,12 @@ function placeButtons({ messages, now, speed }: PressableMessagesProps, obstacle
     .flatMap((message) => {
       const limit = isUnderway(message) ? MAX_BUTTONS : QUIET_BUTTONS
       if (!message.read || taken.length - obstacles.length >= limit) return []
-      // A response in flight does not wait for the slower drawing of its request.
-      const flight = findFlight(isUnderway(message) ? { ...message, hop: 0 } : message, now, speed, false)
+      const flight = findFlight(message, now, speed, 'paused')
+      if (!flight) return []
       const size = message.isWide ? WIDE : ROUND
-      const spot = flight && flight.marker.at >= 0 && findFreeSpot(flight.points, flight.marker.at, size, taken)
+      const [from, to] = flight.points
+      const start = flight.hasArrived ? between(from, to, NEAR_RECEIVER) : from
+      const spot = findFreeSpot([start, to], flight.marker.at, size, taken)
       if (!spot) return []
       taken.push(areaAround(spot, size))
       return [{ message, reading: message.read(), marker: flight.marker, spot }]

@@ -1,7 +1,9 @@
 import '../../load-on-demand.ts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { followRecipe } from '../../../src/app/features/play/inspect/recipe.ts'
 import { describeHint, type HintStage, nextHintStage } from '../../../src/app/features/play/summary/hint.ts'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
+import { takeSnapshot } from '../../../src/app/state/page/snapshot.ts'
 import { useBaselineRun } from '../../../src/app/state/run/baseline-store.ts'
 import { resetStudy, setWithout, stopComparing } from '../../../src/app/state/run/compare.ts'
 import { dragParam } from '../../../src/app/state/run/drag.ts'
@@ -238,4 +240,15 @@ test('playback waits until the second run has opened, and never leaves it behind
   release()
   await advanceFrames(30)
   expect(frame().position.time).toBeGreaterThan(3400)
+})
+
+test('Make it happen travels fast, and a run that is saved on the way has the user’s speed', async () => {
+  const { speed } = session()
+  const arrival = { position: { time: 300_000, event: Infinity }, part: '' }
+  await act(() => followRecipe({ kind: 'acts', acts: [], arrival, text: '' }))
+  await advanceFrames(20)
+  expect(frame().position.time).toBeGreaterThan(10_000)
+  expect(takeSnapshot()?.speed).toBe(speed)
+  await act(pause)
+  expect(session().travelSpeed).toBeUndefined()
 })

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { useSession } from '../session/session.ts'
+import { selectPlayingSpeed, useSession } from '../session/session.ts'
 import { useBaselineRun } from './baseline-store.ts'
 import { holdPlaybackWhile, wakeScheduler } from './simulation-connection.ts'
 
@@ -7,7 +7,8 @@ import { holdPlaybackWhile, wakeScheduler } from './simulation-connection.ts'
 const MAX_LAG: Millis = 150
 
 function isTrailing(): boolean {
-  const { frame: first, speed } = useSession.getState()
+  const { frame: first } = useSession.getState()
+  const speed = selectPlayingSpeed(useSession.getState())
   const { frame: second } = useBaselineRun.getState()
   if (!first || !second) return true
   return second.stop?.by !== 'limit' && first.position.time - second.position.time > MAX_LAG * speed

@@ -97,7 +97,7 @@ export function goToEnd(): void {
 }
 
 export function setSpeed(speed: number): void {
-  useSession.setState({ speed })
+  useSession.setState({ speed, travelSpeed: undefined })
   refreshFrameDetail()
 }
 

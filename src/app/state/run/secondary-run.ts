@@ -3,7 +3,7 @@ import { designOf } from '../../../contract/design/design-slot.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { isSameAct, type Scenario } from '../../../scenario/scenario.ts'
 import type { Command, Frame } from '../../../worker/protocol.ts'
-import { initialRunState, type Session, showTextNotice, useSession } from '../session/session.ts'
+import { initialRunState, type Session, selectPlayingSpeed, showTextNotice, useSession } from '../session/session.ts'
 import { toChartWindow } from '../session/time-range.ts'
 import { DETAIL_INTERVAL, isSameWindow } from './frame-scheduler.ts'
 import { createSecondaryClient } from './simulation-connection.ts'
@@ -86,7 +86,7 @@ export class SecondaryRun {
     this.#options.ended(failure)
   }
 
-  #follow({ lab: first, preset, playing, speed, view, zoomed, labView, cursor, study }: Session): void {
+  #follow({ lab: first, preset, playing, speed, travelSpeed, view, zoomed, labView, cursor, study }: Session): void {
     const { lab = first } = this.#store.getState()
     if (lab?.id !== first?.id) {
       this.#end()
@@ -97,6 +97,7 @@ export class SecondaryRun {
       preset,
       playing,
       speed,
+      travelSpeed,
       view,
       zoomed,
       labView,
@@ -108,11 +109,11 @@ export class SecondaryRun {
   }
 
   #isBehind(second = this.#store.getState().frame): boolean {
-    const { frame: first, playing, speed } = useSession.getState()
+    const { frame: first, playing } = useSession.getState()
     if (!first || !second || !this.#displayed) return true
     const lag = first.position.time - second.position.time
     if (second.stop?.by === 'limit' && lag >= 0) return false
-    if (playing) return Math.abs(lag) > TOLERATED_LAG * speed
+    if (playing) return Math.abs(lag) > TOLERATED_LAG * selectPlayingSpeed(useSession.getState())
     return lag !== 0 || !isScenarioPrefix(this.#displayed, this.#options.vary(first.scenario))
   }
 

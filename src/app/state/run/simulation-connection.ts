@@ -8,7 +8,14 @@ import type { Command, Frame, Job, JobProgress } from '../../../worker/protocol.
 import { afterFirstPicture, isPicturePending } from '../../ui/first-picture.ts'
 import { createRetryActions } from '../page/history.ts'
 import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
-import { dismissNoticesByTitle, type Session, showNotice, showTextNotice, useSession } from '../session/session.ts'
+import {
+  dismissNoticesByTitle,
+  type Session,
+  selectPlayingSpeed,
+  showNotice,
+  showTextNotice,
+  useSession,
+} from '../session/session.ts'
 import { elapsedRange, maxAutoChartSpan, slidingRange, toChartWindow } from '../session/time-range.ts'
 import { FrameScheduler, type SchedulerHost, type SimulationClient } from './frame-scheduler.ts'
 import { getPresetSpeed, measurePlaybackSpeed, trackSlowOperation } from './playback-rate.ts'
@@ -129,8 +136,9 @@ export function holdPlaybackWhile(isHeld: () => boolean): () => void {
 }
 
 /** While a position is set, playback goes no further, and passes breakpoints and violations on the way. */
-export function steerPlayback(to: Frame['position'] | undefined): void {
+export function steerPlayback(to: Frame['position'] | undefined, travelSpeed?: number): void {
   destination = to
+  useSession.setState({ travelSpeed })
 }
 
 /** Requests fresh chart, log and invariant data. Does nothing before the first run, whose first frame includes it. */
@@ -139,7 +147,8 @@ export function refreshFrameDetail(): void {
 }
 
 function playTo(elapsed: Millis): Command | undefined {
-  const { playing, frame, speed, pauseAt, isReplaying } = useSession.getState()
+  const { playing, frame, pauseAt, isReplaying } = useSession.getState()
+  const speed = selectPlayingSpeed(useSession.getState())
   if (!playing || !frame || isReplaying || mustWait?.()) return undefined
   // Round to microseconds, because links store action and pause times at full precision.
   const time = Math.max(frame.position.time, Math.round((frame.position.time + elapsed * speed) * 1000) / 1000)

@@ -1,9 +1,11 @@
 import { useMemo } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { PLAY } from '../../../contract/play.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
 import { presetScenario, type Scenario, specScenario, type TrialConfig } from '../../../scenario/scenario.ts'
 import { getSweepRunScenario, type Sweep } from '../../../scenario/sweep/sweep.ts'
 import { defaultTrial } from '../../../scenario/sweep/trial.ts'
+import { coverIncident } from '../../../scenario/tune/incidents.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { useSession } from '../session/session.ts'
 import { openScenario } from './run.ts'
@@ -21,7 +23,10 @@ export function useStudy(lab: AnyLab): ResolvedStudy {
   const { goals, trial } = useSession((state) => state.study)
   return useMemo(() => {
     const scenario = shown ?? (isSystem(lab) ? specScenario(lab) : presetScenario(lab, preset))
-    return { scenario, goals: goals ?? [], trial: trial ?? defaultTrial(lab, scenario, preset) }
+    const usual = defaultTrial(lab, scenario, preset)
+    // A link's goals keep the length for which they were written, which is also the CLI's.
+    const isNew = preset === PLAY && !goals?.length
+    return { scenario, goals: goals ?? [], trial: trial ?? (isNew ? coverIncident(lab, scenario, usual) : usual) }
   }, [lab, shown, preset, goals, trial])
 }
 

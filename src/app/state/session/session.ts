@@ -71,6 +71,8 @@ export interface Session {
   readonly since: Millis | undefined
   /** Virtual time per wall time. */
   readonly speed: number
+  /** Replaces `speed` while Make it happen plays to its transition. It is never saved. */
+  readonly travelSpeed?: number | undefined
   /** The pause point of the preset or lesson step, at which playback stops automatically. */
   readonly pauseAt: Frame['position'] | undefined
   /** Replaced each time a run opens, so subscribers can detect it. `guided` marks a preset opened from its start. */
@@ -214,3 +216,6 @@ export const createFrameSubscriber =
       if (state.frame && state.frame !== before.frame) listener(state.frame)
     })
   }
+
+/** The speed at which the run plays now. */
+export const selectPlayingSpeed = ({ speed, travelSpeed }: Session): number => travelSpeed ?? speed

@@ -75,12 +75,9 @@ export function Traffic({ isPaused, layout, speed, system }: TrafficProps) {
         <Icon /> {showsToken && about}
       </Chip>
     )
-    const hasArrived = isPaused && !isLost(fate) && ends.to === storage && arrivesAt <= system.now
     const loss = { isLost: isLost(fate), isDropped: fate === DROPPED }
     const read = () => readMessage(reader, system.messages, message, system.now)
-    return [
-      { ...loss, key: number, from, to, sentAt, arrivesAt, hop, tone, content, hasArrived, isWide: showsToken, read },
-    ]
+    return [{ ...loss, key: number, from, to, sentAt, arrivesAt, hop, tone, content, isWide: showsToken, read }]
   })
   return <PressableMessages messages={messages} now={system.now} speed={speed} />
 }

@@ -119,6 +119,7 @@ export const diagrams: readonly Diagram<typeof params, FleetWorld>[] = [
     isUnlogged: ({ way }) => way !== 'watch',
     highlight: (world, values, now) => ({
       ...countByState(states, statesOf(world)),
+      sources: { ...world.sources },
       guards: watchGuards(world, values, now),
     }),
     omits: ({ lifetime, loss }, _, inStep) =>

@@ -2,6 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import { isCompacted, setDesiredWorkers } from '../../../engines/reconciliation/desired.ts'
 import { restartConvergence, setAgentWorkers } from '../../../engines/reconciliation/fleet.ts'
 import { DISCONNECTED, LISTING, WATCHING } from '../../../engines/reconciliation/watch.ts'
+import { recordSource } from '../../../kits/arrow-sources.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import { healNetwork, partitionNetwork } from '../../../kits/network.ts'
 import { startTracking } from '../../../kits/tracking.ts'
@@ -86,6 +87,8 @@ function scheduleRetry(
 
 /** Closes an agent's watch stream and schedules a reconnect with jitter. */
 function disconnect(world: FleetWorld, agent: number, part: number, ctx: FleetContext): void {
+  const from = world.stream[agent] === WATCHING ? 'watching' : 'listing'
+  if (part === watch.breaks) recordSource(world.sources, partRegistry.diagrams.watch, 'breaks', from)
   world.stream[agent] = DISCONNECTED
   world.lossesInRow[agent] = 0
   world.streamId[agent]! += 1

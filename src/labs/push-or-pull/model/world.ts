@@ -2,6 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import { createDesiredState } from '../../../engines/reconciliation/desired.ts'
 import { createFleet } from '../../../engines/reconciliation/fleet.ts'
 import { WATCHING } from '../../../engines/reconciliation/watch.ts'
+import type { ArrowSources } from '../../../kits/arrow-sources.ts'
 import { createNetwork } from '../../../kits/network.ts'
 import { createTracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
@@ -95,6 +96,7 @@ export function createWorld({ agents }: FleetParams) {
     lastDeliveryAt: new Float64Array(agents),
     /** How often in a row each stream has lost its oldest event. Later events wait behind that one. */
     lossesInRow: new Int32Array(agents),
+    sources: {} as ArrowSources,
     /** Each agent's latest reconnect or retransmission timer, and its next resync. Only the diagram reads them. */
     retryFrom: new Float64Array(agents),
     retryAt: new Float64Array(agents),

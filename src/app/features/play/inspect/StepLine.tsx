@@ -25,10 +25,11 @@ function useStep(): Step | undefined {
   const diagram = useVisibleDiagram((state) => state.diagram)
   const event = useSession(selectPausedEvent)
   const opened = useSession((state) => state.opened)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a reopened run has forgotten its step
+  const scenario = useSession(({ frame }) => frame?.scenario)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a reopened or rewritten run has forgotten its step
   useEffect(() => {
     if (event !== undefined) requestStep(diagram)
-  }, [diagram, event, opened])
+  }, [diagram, event, opened, scenario])
   return useSession(({ frame }) => (event === undefined ? undefined : frame?.step))
 }
 

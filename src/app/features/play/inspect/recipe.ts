@@ -1,6 +1,6 @@
 import type { Millis } from '../../../../base/units.ts'
 import type { Position, Recipe, RecipeQuestion } from '../../../../worker/protocol.ts'
-import { PLAYBACK_SPEEDS, pause, play, setSpeed } from '../../../state/run/playback.ts'
+import { PLAYBACK_SPEEDS, pause, play } from '../../../state/run/playback.ts'
 import { addActs, openScenario, pushUndoStep } from '../../../state/run/run.ts'
 import { sendCommand, steerPlayback } from '../../../state/run/simulation-connection.ts'
 import { getTuning, subscribeToRun, useSession } from '../../../state/session/session.ts'
@@ -36,8 +36,7 @@ function travelTo(destination: Position): Promise<boolean> {
   const needed = Math.max(speed, (destination.time - (frame?.position.time ?? 0)) / MAX_TRAVEL_TIME)
   const travelSpeed = PLAYBACK_SPEEDS.find((each) => each >= needed) ?? Math.max(...PLAYBACK_SPEEDS)
   useSession.setState({ pauseAt: undefined })
-  steerPlayback(destination)
-  setSpeed(travelSpeed)
+  steerPlayback(destination, travelSpeed)
   play()
   return new Promise((resolve) => {
     const unsubscribe = subscribeToRun((session) => {
@@ -46,7 +45,6 @@ function travelTo(destination: Position): Promise<boolean> {
       unsubscribe()
       steerPlayback(undefined)
       if (!isInterrupted) pause()
-      if (session.speed === travelSpeed) setSpeed(speed)
       resolve(!isInterrupted)
     })
   })

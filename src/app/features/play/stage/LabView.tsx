@@ -16,7 +16,7 @@ import { seek } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
 import { DisplayedRunContext, useDisplayedParams, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { getPresetParams } from '../../../state/session/scenario-edits.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { selectPlayingSpeed, useSession } from '../../../state/session/session.ts'
 import { getViewEdits, setViewEdits, useViewEdits } from '../../../state/session/view-edits.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { SweepMapView } from './MapView.tsx'
@@ -60,7 +60,7 @@ const onAct: LabViewProps['onAct'] = (name, numbers) => void triggerAction(name,
 /** Renders a custom view with the lab's `View.tsx`. */
 export function LabView({ lab, view, maps, compact = false, paired = false, controls }: Props) {
   const frame = useDisplayedRun((state) => state.frame)
-  const speed = useDisplayedRun((state) => state.speed)
+  const speed = useDisplayedRun(selectPlayingSpeed)
   const playing = useDisplayedRun((state) => state.playing)
   const followed = useSession((state) => state.followed)
   const run = useContext(DisplayedRunContext)

@@ -106,7 +106,11 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
       </div>
       <div className="paired-footer" data-short={!natural && stageHeight < MIN_CAPTION_HEIGHT}>
         <div className="paired-verdict">
-{isTuning ? <Catch lab={lab}>{caption && <KeepButton />}</Catch> : <Account lab={lab} waiting={`Replaying your run without ${name}`} />}
+          {isTuning ? (
+            <Catch lab={lab}>{caption && <KeepButton />}</Catch>
+          ) : (
+            <Account lab={lab} waiting={`Replaying your run without ${name}`} />
+          )}
         </div>
         {caption && (
           <div className="paired-caption" data-picture="out">

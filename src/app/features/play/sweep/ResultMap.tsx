@@ -110,7 +110,7 @@ function toGridCell(
   const verdict = hasGoals ? `, goals met on ${passed} of ${formatCount(played, 'seeds')}` : ''
   return {
     tone,
-    description: `${median}, 90% from ${p5} to ${p95}${verdict}${best ? ', the best' : ''}`,
+    description: `${median}, 90% from ${p5} to ${p95}${verdict}${best ? `, the ${question.best}` : ''}`,
     content: (
       <>
         {tone && <ToneShape tone={tone} />}

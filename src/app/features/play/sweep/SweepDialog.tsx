@@ -2,6 +2,8 @@ import { useEffect, useRef } from 'react'
 import { formatCount, formatNumber } from '../../../../base/units.ts'
 import { specOf, specOfLab } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { nameEpisode } from '../../../../scenario/episode-text.ts'
+import { listEpisodes } from '../../../../scenario/episodes.ts'
 import { createParameterSweep, type SweepSpec, sweepableParams } from '../../../../scenario/sweep/question.ts'
 import { isSameSweep, type Sweep } from '../../../../scenario/sweep/sweep.ts'
 import { createTrialSweep, trialScenario } from '../../../../scenario/sweep/trial.ts'
@@ -31,16 +33,20 @@ export default function SweepDialog({ lab, onClose }: { readonly lab: AnyLab; re
   const draft = resolveSweepDraft(lab, measuredScenario, challenges ?? [], drafts[lab.id], useSelectedScope())
   const save = (edited = draft): void => useSweepForm.setState({ drafts: { ...drafts, [lab.id]: edited } })
   const question = draftToSweepSpec(draft, numbers)
+  const lasting = listEpisodes(lab, scenario).find(({ end, isFault }) => isFault && end === undefined)
   useEffect(() => {
     pause()
     return () => useCustomSweep.getState().cancel()
   }, [])
   if (!challenges) return null
   return (
-    <Dialog onClose={onClose} title="Which value should I set?" shape="wide">
+    <Dialog onClose={onClose} title="Sweep a setting" shape="wide">
       <div className="sweep-form">
         <SweepSpecFields lab={lab} numbers={numbers} draft={draft} onChange={save} />
         <TrialFields lab={lab} />
+        {lasting && (
+          <p>“{nameEpisode(lab, scenario, lasting)}” never ends in these runs, so they leave out the recovery.</p>
+        )}
         <details>
           <summary>{goals.length === 0 ? 'Add a goal' : formatCount(goals.length, 'goals')}</summary>
           <GoalList lab={lab} />

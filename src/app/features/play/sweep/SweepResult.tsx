@@ -46,7 +46,7 @@ export function SweepResult(props: SweepResultProps) {
       <ResultView {...props} analysis={analysis} onOpen={open} />
       <div className="study-line">
         <button type="button" className="button small" disabled={!best} onClick={() => best && open(best)}>
-          Open best run
+          Open {question.best} result
         </button>
         <button type="button" className="button small" aria-pressed={asTable} onClick={() => setAsTable(!asTable)}>
           Table
@@ -85,6 +85,7 @@ function ResultChart({ lab, question, sweep, results, analysis, onOpen }: SweepV
       param={sweepableParams(lab, scenario).get(axis.param)!}
       probe={lab.probes[question.probe]!}
       answer={analysis}
+      objective={question.best}
       law={
         theory && expected.some(Number.isFinite)
           ? { label: `${theory.label} (${theory.theory})`, values: expected }
@@ -123,7 +124,7 @@ function ResultTable({ lab, question, sweep, analysis, onOpen }: SweepViewProps)
                 <button type="button" onClick={() => onOpen(cell)}>
                   {index(cell)}
                 </button>
-                {cell === analysis.best && ' (best)'}
+                {cell === analysis.best && ` (${question.best})`}
               </th>
               <td>{formatPercentile(cell, 'median', unit)}</td>
               <td>

@@ -60,8 +60,12 @@ function Chart({ lab, change, chart }: ChartProps) {
         </span>{' '}
         {price && describeRuns(lab, price)}
       </p>
-      {figure && param.kind === 'number' && <TradeOffLine param={param} change={change} chart={chart} figure={figure} />}
-      {figure && param.kind !== 'number' && <TradeOffBars param={param} change={change} chart={chart} figure={figure} />}
+      {figure && param.kind === 'number' && (
+        <TradeOffLine param={param} change={change} chart={chart} figure={figure} />
+      )}
+      {figure && param.kind !== 'number' && (
+        <TradeOffBars param={param} change={change} chart={chart} figure={figure} />
+      )}
       <p className="trade-off-title">
         {describeLimit(lab, change.setting, chart)}
         {figure?.isViolation && lowest > 0 && <b> No value tried gets below {formatMean(figure, lowest)}.</b>}

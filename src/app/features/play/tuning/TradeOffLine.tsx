@@ -4,6 +4,7 @@ import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { NumberParam, ParamValue } from '../../../../contract/param.ts'
 import type { Figure } from '../../../../contract/without.ts'
 import { axisOf, type SettingChange, type TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
+import { roundUpAxisMax } from '../../../charts/range.ts'
 
 export interface PlotProps<Setting> {
   readonly param: Setting
@@ -43,13 +44,21 @@ function fitTicks(ticks: readonly Tick[]): readonly Tick[] {
   return fitted
 }
 
+const MINUTE = 60_000
+
+/** Rounds up the top of a figure's scale, in the unit of its label. */
+function roundTop({ unit }: Figure, highest: number): number {
+  const scale = unit && highest > MINUTE ? MINUTE : 1
+  return highest > 0 ? scale * roundUpAxisMax(highest / scale) : 0
+}
+
 const percent = (share: number): string => `${share * 100}%`
 
 /** One figure from 0 to its maximum, along the slider's track. */
 export function TradeOffLine({ param, change, chart, figure }: PlotProps<NumberParam>) {
   const axis = axisOf(param, change)
   const points = chart.points.filter(({ mean }) => Number.isFinite(mean))
-  const highest = Math.max(chart.before || 0, ...points.map(({ mean }) => mean))
+  const highest = roundTop(figure, Math.max(chart.before || 0, ...points.map(({ mean }) => mean)))
   const isNamed = (value: ParamValue | undefined): boolean => param.valueNames?.[Number(value)] !== undefined
   const gap = isNamed(axis.valueAt(0)) ? NAMED_GAP : 0
   const xOf = (value: ParamValue | undefined): number =>
@@ -72,7 +81,7 @@ export function TradeOffLine({ param, change, chart, figure }: PlotProps<NumberP
         <line x1={percent(gap)} x2="100%" y1={BOTTOM} y2={BOTTOM} />
         {[...new Set([0, highest])].map((mean) => (
           <text key={mean} x={-7} y={yOf(mean) + 1} textAnchor="end">
-            {figure.unit && mean > 60_000 ? `${formatMean({}, mean / 60_000)} min` : formatMean(figure, mean)}
+            {figure.unit && mean > MINUTE ? `${formatMean({}, mean / MINUTE)} min` : formatMean(figure, mean)}
           </text>
         ))}
         {ticks.map(({ x, label }) => (

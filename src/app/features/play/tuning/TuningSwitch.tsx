@@ -73,7 +73,7 @@ export function KeepButton() {
   return (
     <button
       type="button"
-      className="button keep-tuning"
+      className="button small"
       data-picture="out"
       data-hint="Continue with the After run"
       onClick={keep}

@@ -1,14 +1,15 @@
 import { formatRoundedDuration } from '../../../../base/units.ts'
 import { formatList } from '../../../../base/word-list.ts'
+import { formatParamValue } from '../../../../contract/display/text.ts'
 import { describeSetting, inSentence } from '../../../../contract/display/tuning-text.ts'
 import { describeMeans } from '../../../../contract/display/without-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import type { ParamValue } from '../../../../contract/param.ts'
 import type { Incident } from '../../../../scenario/tune/incidents.ts'
 import type { Price } from '../../../../scenario/tune/prices.ts'
-import type { Verdict } from '../../../../scenario/tune/verdict.ts'
-import { formatParamValue } from '../../../../contract/display/text.ts'
-import { listOwnChanges } from '../../../../scenario/tune/tuning.ts'
 import type { SettingChange, TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
+import { listOwnChanges } from '../../../../scenario/tune/tuning.ts'
+import type { Verdict } from '../../../../scenario/tune/verdict.ts'
 
 /** Names an incident by its control, as it reads after "with". */
 function nameFault(lab: AnyLab, { fault, name }: Incident): string {
@@ -39,9 +40,12 @@ const TOO_LARGE = 'The incidents could not be simulated to their end. Try a lowe
 const UNTESTED_END = 'These faults do not test this end.'
 
 /** Says what a chart does not show. Empty if it shows the price of its end. */
-export function describeLimit(lab: AnyLab, setting: string, { end, price, side, tried }: TradeOffChart): string {
-  if (end?.price) return `The harm at ${formatParamValue(lab.params[setting], end.value)}: ${inSentence(namePrice(end.price))}.`
-  if (price) return end ? UNTESTED_END : ''
+export function describeLimit(lab: AnyLab, setting: string, chart: TradeOffChart): string {
+  const { end, price, side, testedUpTo, tried } = chart
+  const format = (value: ParamValue): string => formatParamValue(lab.params[setting], value)
+  if (end?.price) return `Further harm at ${format(end.value)}: ${inSentence(namePrice(end.price))}.`
+  if (end) return UNTESTED_END
+  if (price) return testedUpTo === undefined ? '' : `These faults do not test values above ${format(testedUpTo)}.`
   if (tried.length === 0) return TOO_LARGE
   const faults = formatList(tried.map((incident) => nameFault(lab, incident)))
   return `${side ? UNTESTED_END : 'Other faults may show harm.'} Tried: ${faults}.`

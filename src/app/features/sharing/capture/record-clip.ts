@@ -16,7 +16,9 @@ const CHART_SPAN = 1.25 * EXCERPT_LENGTH
 /** A comparison ends on its sentence. Another clip ends on the caption of its last frame. */
 function listCaptions({ captions, times }: ClipPlan, view: HTMLElement): readonly ClipCaption[] {
   const frame = times.length - 1
-  const sentence = view.querySelector('.without-account, .tuning-catch[aria-busy="false"] > [role="status"]')?.textContent
+  const sentence = view.querySelector(
+    '.without-account, .tuning-catch[aria-busy="false"] > [role="status"]',
+  )?.textContent
   const last = sentence ? ({ text: sentence, tone: 'plain' } as const) : useSession.getState().frame?.caption
   return last ? [...captions, { frame, text: last.text, tone: last.tone }] : captions
 }

@@ -1,0 +1,112 @@
+import { describe, expect, test } from 'vitest'
+import type { AnyLab } from '../../../src/contract/lab.ts'
+import type { Figure } from '../../../src/contract/without.ts'
+import type { Incident } from '../../../src/scenario/tune/incidents.ts'
+import type { Judge } from '../../../src/scenario/tune/prices.ts'
+import { chartTradeOff, type TradeOffChart } from '../../../src/scenario/tune/trade-off.ts'
+import { findVerdict } from '../../../src/scenario/tune/verdict.ts'
+
+/** A figure's values after and before the change: one for all three runs, or one for each. */
+type Change = readonly [after: number | readonly number[], before: number | readonly number[]]
+type Results = Readonly<Record<string, Change>>
+type Flags = Readonly<Record<string, Partial<Figure>>>
+
+const AFTER = { isOn: true }
+const BEFORE = { isOn: false }
+
+/** Judges a switch by a table of results for each incident, starting with the user's own. */
+function createJudge(flags: Flags, ...tables: readonly Results[]): Judge {
+  const lab = { params: { isOn: { kind: 'switch' } }, play: { without: { gains: flags } } } as unknown as AnyLab
+  const incidents = tables.map((_, index) => ({
+    fault: index === 0 ? undefined : { do: 'other' },
+    runs: [0, 1, 2].map((seed) => ({ seed, acts: [] })),
+    until: index,
+  })) as unknown as Incident[]
+  const run: Judge['run'] = ({ scenarios, until }) =>
+    Promise.resolve(
+      scenarios.map(({ params, seed }) => {
+        const figures = Object.entries(tables[until]!).map(([key, [after, before]]) => {
+          const values = params['isOn'] ? after : before
+          return [key, typeof values === 'number' ? values : values[seed]]
+        })
+        return { run: seed, values: [], goals: [], figures: Object.fromEntries(figures) }
+      }),
+    )
+  return { lab, incidents, run }
+}
+
+const judge = (flags: Flags, ...tables: readonly Results[]) => findVerdict(createJudge(flags, ...tables), AFTER, BEFORE)
+
+describe('the catch', () => {
+  test.each<[string, Flags, string]>([
+    ['follows the lab’s order before the size', { small: {}, large: {} }, 'small'],
+    ['is a broken guarantee before anything else', { large: {}, small: { isViolation: true } }, 'small'],
+    ['is what callers experience before internal costs', { large: { isInternal: true }, small: {} }, 'small'],
+    ['is not a momentary figure', { large: { isMomentary: true }, small: {} }, 'small'],
+    ['is not a count of attempts', { large: { countsAttempts: true }, small: {} }, 'small'],
+    ['is not defined by the changed setting', { large: { definedBy: 'isOn' }, small: {} }, 'small'],
+  ])('%s', async (_, flags, key) => {
+    expect((await judge(flags, { large: [900, 10] }, { small: [20, 10] })).price?.key).toBe(key)
+  })
+
+  test.each<[string, Change, Change, number]>([
+    ['prefers the user’s incident', [150, 100], [200, 100], 150],
+    ['is in another incident if the loss is far larger there', [120, 100], [900, 100], 900],
+    ['does not take one event against none for the largest loss', [1, 0], [900, 100], 900],
+  ])('%s', async (_, own, other, value) => {
+    expect((await judge({ harm: {} }, { harm: own }, { harm: other })).price?.own).toBe(value)
+  })
+
+  test('is one severalfold loss, and Show me opens that run', async () => {
+    expect(await judge({ harm: {} }, { harm: [[60, 900, 60], 60] })).toMatchObject({
+      price: { own: 900, other: 60, isOutlier: true },
+      example: { after: { seed: 1 } },
+    })
+  })
+
+  test.each<[string, readonly number[], readonly number[]]>([
+    ['is less than threefold', [60, 170, 60], [60, 60, 60]],
+    ['is only a few events', [0, 3, 0], [0, 0, 0]],
+    ['another run makes up for', [60, 900, 60], [950, 60, 60]],
+  ])('is not a single loss that %s', async (_, after, before) => {
+    expect((await judge({ harm: {} }, { harm: [after, before] })).price).toBeUndefined()
+  })
+
+  test('is shown in the run nearest to the mean', async () => {
+    expect((await judge({ harm: {} }, { harm: [[20, 90, 50], 10] })).example?.after.seed).toBe(2)
+  })
+})
+
+describe('the gain', () => {
+  test('is not one lucky run', async () => {
+    expect((await judge({ harm: {} }, { harm: [60, [60, 900, 60]] })).gain).toBeUndefined()
+  })
+
+  test.each<[Partial<Figure>, string]>([
+    [{}, 'own'],
+    [{ isInternal: true }, 'other'],
+  ])('is in the user’s incident, unless it is less severe there: %o', async (own, key) => {
+    expect((await judge({ other: {}, own }, { own: [10, 20] }, { other: [10, 900] })).gain?.key).toBe(key)
+  })
+})
+
+test('an incident that did not end counts as untried', async () => {
+  expect((await judge({ harm: {} }, {}, { harm: [1, 1] })).tried).toHaveLength(1)
+})
+
+test('a chart leaves out the runs that the catch does, so that both give the same means', async () => {
+  const table = createJudge(
+    { harm: {} },
+    {
+      harm: [
+        [30, 50, 700],
+        [10, 10, NaN],
+      ],
+    },
+  )
+  const verdict = await findVerdict(table, AFTER, BEFORE)
+  const charts: TradeOffChart[] = []
+  for await (const chart of chartTradeOff(table, { setting: 'isOn', after: AFTER, before: BEFORE }, verdict))
+    charts.push(chart)
+  expect([verdict.price?.own, charts[0]?.after]).toEqual([40, 40])
+})
