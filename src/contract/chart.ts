@@ -42,6 +42,8 @@ export interface Metric<P extends Params> {
 export interface Series {
   readonly probe: string
   readonly label: string
+  /** An earlier label of a system's series, which stays in CSV headings because scripts read them. */
+  readonly csvLabel?: string
   readonly tone?: Tone
   /** Line pattern of percentiles: p50 solid, p95 dashed, p99 dotted. */
   readonly dash?: 'solid' | 'dashed' | 'dotted'

@@ -54,7 +54,7 @@ test('the chart of a crashed service shows the attempts that its callers could n
   const { series } = run.lab.charts.find(({ key }) => key === 'db.responses')!
   const shown = Object.fromEntries(series.map(({ label, probe }) => [label, run.until(10_000).read(probe)]))
   expect(shown['not sent by web']).toBeGreaterThan(400)
-  expect(shown['not sent by web']! + shown['failed here']!).toBe(run.read('web.failed'))
+  expect(shown['not sent by web']! + shown['failed']!).toBe(run.read('web.failed'))
 })
 
 test('the chart of a service shows no success while all its responses come too late', () => {

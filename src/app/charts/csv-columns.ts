@@ -50,9 +50,9 @@ export function listColumns(lab: AnyLab, charts: readonly Chart[]): readonly Col
   const others = charts.flatMap(({ key, scope, title, unit, series }) =>
     series
       .filter(({ probe }) => ofLab(RELEASED)[key]?.[probe] === undefined)
-      .map(({ probe, label }) => ({
+      .map(({ probe, label, csvLabel = label }) => ({
         probe,
-        head: `${scope === undefined ? '' : `${scope}: `}${title}: ${label}${unit ? ` (${unit})` : ''}`,
+        head: `${scope === undefined ? '' : `${scope}: `}${title}: ${csvLabel}${unit ? ` (${unit})` : ''}`,
       })),
   )
   const all = [...fixed, ...others]

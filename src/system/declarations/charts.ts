@@ -72,7 +72,7 @@ function serviceCharts(system: System, node: ServiceNode): readonly Chart[] {
       [
         series(key('awaited'), 'succeeded', 'fine'),
         series(key('wasted'), 'too late for the caller', 'caution'),
-        series(key('failed'), 'failed here', 'failed'),
+        { ...series(key('failed'), 'failed', 'failed'), csvLabel: 'failed here' },
         ...unsentSeries(system, node),
       ],
       { floor: 4 },

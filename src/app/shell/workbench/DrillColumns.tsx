@@ -10,7 +10,9 @@ import { DrillDebrief } from '../../features/builder/drill/DrillDebrief.tsx'
 import { DrillCharts, DrillStage } from '../../features/builder/drill/DrillEvidence.tsx'
 import { DrillPart } from '../../features/builder/drill/DrillPart.tsx'
 import { DrillSheet } from '../../features/builder/drill/DrillSheet.tsx'
+import { ServiceLatencies } from '../../features/builder/drill/ServiceLatencies.tsx'
 import { useSubject } from '../../features/builder/drill/use-subject.ts'
+import { ScrollPane } from '../../ui/ScrollPane.tsx'
 
 interface DrillColumnsProps extends DrillProps {
   /** The running system. */
@@ -41,6 +43,12 @@ export function DrillColumns({ drill, lab, stacked }: DrillColumnsProps) {
     </>
   )
   const changes = isFixing && <DrillChanges drill={drill} text={text} />
+  const charts = (
+    <DrillCharts lab={lab}>
+      {!stacked && changes}
+      {!isFixing && <ServiceLatencies services={spec.services.map(({ name }) => name)} />}
+    </DrillCharts>
+  )
   const work =
     step === 'debrief' ? <DrillDebrief drill={drill} /> : <DrillPart lab={lab} spec={spec} isEditable={isFixing} />
   const actions =
@@ -65,26 +73,25 @@ export function DrillColumns({ drill, lab, stacked }: DrillColumnsProps) {
         {changes}
         {step === 'debrief' ? (
           <>
-            <DrillCharts lab={lab} />
+            {charts}
             {actions}
           </>
         ) : (
-          <DrillSheet isFixing={isFixing} settings={work} charts={<DrillCharts lab={lab} />} actions={actions} />
+          <DrillSheet isFixing={isFixing} settings={work} charts={charts} actions={actions} />
         )}
       </div>
     )
   return (
     <div className="step-columns">
       <section className="task-side" aria-label="Task">
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
-        <div className="task-text" tabIndex={0}>
+        <ScrollPane className="task-text" tabIndex={0}>
           {brief}
           {work}
-        </div>
+        </ScrollPane>
         {actions}
       </section>
       {stage}
-      <DrillCharts lab={lab}>{changes}</DrillCharts>
+      {charts}
     </div>
   )
 }

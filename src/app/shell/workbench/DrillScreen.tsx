@@ -8,23 +8,23 @@ import { PlaybackBar } from '../../features/play/playback/PlaybackBar.tsx'
 import { setPageShortcuts } from '../../state/page/shortcuts.ts'
 import { togglePlayback } from '../../state/run/playback.ts'
 import { useSession } from '../../state/session/session.ts'
-import { STACKED_LAYOUT_QUERY } from '../../ui/layout.ts'
-import { useMediaQuery } from '../../ui/use-media.ts'
+import { STACKED_LAYOUT_QUERY, useLayout } from '../../ui/layout.ts'
 import { DrillColumns } from './DrillColumns.tsx'
 
 /** An open drill: top bar, columns and playback. */
 export function DrillScreen({ builder, opened }: { readonly builder: AnyLab; readonly opened: OpenedDrill }) {
   const drill = useDrill(builder, opened)
-  const stacked = useMediaQuery(STACKED_LAYOUT_QUERY)
+  const layout = useLayout()
+  const stacked = layout !== 'laptop'
   const [sharing, setSharing] = useState(false)
   const lab = useSession((state) => (state.drill ? state.lab : undefined))
   useEffect(() => setPageShortcuts({ ' ': togglePlayback }), [])
   return (
-    <div className={stacked ? 'workbench stacked drill' : 'workbench drill'} data-step-screen>
+    <div className={stacked ? 'workbench stacked drill' : 'workbench drill'} data-layout={layout} data-step-screen>
       <DrillTopBar level={drill.exercise.level} compact={stacked} onShare={() => setSharing(true)} />
       <main aria-label="On-call drill">
         <h1 className="unseen">On-call drill</h1>
-        {lab && <DrillColumns drill={drill} lab={lab} stacked={stacked} />}
+        {lab && <DrillColumns drill={drill} lab={lab} stacked={layout === 'phone'} />}
       </main>
       <div className="workbench-footer">{lab && <PlaybackBar lab={lab} compact={stacked} simple />}</div>
       {sharing && <DrillShare drill={drill} onClose={() => setSharing(false)} />}

@@ -6,30 +6,32 @@ import { findStepPicture } from '../../../course/model/step-screen.ts'
 import { Lesson } from '../../features/course/learn/Lesson.tsx'
 import { CaptionBar } from '../../features/play/stage/CaptionBar.tsx'
 import { StepResults } from '../../features/play/stage/StepResults.tsx'
-import { PointedOutline, StepDiagram, StepPictures } from '../../features/play/stage/StepStage.tsx'
-import { SharedCaption } from '../../features/play/summary/Headline.tsx'
+import { PointedOutline } from '../../features/play/stage/StepStage.tsx'
 import { startBaselineRun } from '../../state/lesson/baseline-run.ts'
 import { createStepControls } from '../../state/lesson/step-controls.ts'
 import { useViewData } from '../../state/run/use-view-tab.ts'
 import { type ActiveStep, isAwaitingAnswer, useLesson } from '../../state/session/lesson.ts'
 import { useSession } from '../../state/session/session.ts'
+import type { Layout } from '../../ui/layout.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
+import { ScrollRegion } from '../../ui/ScrollRegion.tsx'
+import { StepGrid } from './StepGrid.tsx'
 import { StepStack } from './StepStack.tsx'
 
 const WhyPanel = lazyComponent('The explanation', () => import('../../features/play/inspect/WhyPanel.tsx'))
 
 interface StepColumnsProps {
   readonly lab: AnyLab
-  readonly stacked: boolean
+  readonly layout: Layout
 }
 
-/** The workbench's three columns, with only what the lesson step declares. */
+/** A lesson step's text, figures and results, with only what the step declares. */
 export default function StepColumns(props: StepColumnsProps) {
   const active = useLesson((state) => state.active)
   return active && <Columns {...props} active={active} />
 }
 
-function Columns({ lab, stacked, active }: StepColumnsProps & { readonly active: ActiveStep }) {
+function Columns({ lab, layout, active }: StepColumnsProps & { readonly active: ActiveStep }) {
   const { step } = active
   const picture = findStepPicture(lab, step.screen)
   const tab = picture ?? findViewTab(lab, step.screen.diagram || undefined)
@@ -46,43 +48,18 @@ function Columns({ lab, stacked, active }: StepColumnsProps & { readonly active:
     <CaptionBar tab={tab} prefersStep={prefersStep} />
   )
   const text = (
-    <section id="learning-column" className="step-text" aria-label="Learning">
+    <ScrollRegion id="learning-column" className="step-text" aria-label="Learning" tabIndex={undefined}>
       <h2 className="unseen">Lesson</h2>
       <Lesson lab={lab} />
-    </section>
+    </ScrollRegion>
   )
   const results = <Results lab={lab} active={active} compared={hasBaseline} />
-  if (!stacked) {
-    return (
-      <div className="step-columns">
-        {text}
-        <section id="main" className="stage step-stage" tabIndex={-1} aria-label="Simulation">
-          <SharedCaption />
-          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
-          <div id="view" className="stage-body" tabIndex={0}>
-            {picture && <StepPictures lab={lab} step={step} tab={picture} compared={hasBaseline} controls={controls} />}
-            <StepDiagram lab={lab} step={step} natural={false} />
-          </div>
-          {caption}
-        </section>
-        {results}
-        <PointedOutline />
-      </div>
-    )
-  }
+  const Frame = layout === 'phone' ? StepStack : StepGrid
   return (
-    <StepStack
-      lab={lab}
-      step={step}
-      tab={picture}
-      compared={hasBaseline}
-      controls={controls}
-      text={text}
-      caption={caption}
-    >
+    <Frame lab={lab} step={step} tab={picture} compared={hasBaseline} controls={controls} text={text} caption={caption}>
       {results}
       <PointedOutline />
-    </StepStack>
+    </Frame>
   )
 }
 
@@ -96,10 +73,9 @@ interface ResultsProps {
 function Results({ lab, active, compared }: ResultsProps) {
   const explaining = useSession((state) => state.pinned !== undefined)
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
-    <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0}>
+    <ScrollRegion id="results-column" className="step-results" aria-label="Run results">
       <h2 className={explaining ? 'run-label' : 'unseen'}>{explaining ? 'Why' : 'Results'}</h2>
       {explaining ? <WhyPanel lab={lab} /> : <StepResults lab={lab} step={active.step} compared={compared} />}
-    </section>
+    </ScrollRegion>
   )
 }

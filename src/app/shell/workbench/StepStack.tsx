@@ -4,7 +4,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { LessonStep } from '../../../contract/lesson-step.ts'
 import { TERM_MARK } from '../../../course/model/step-text.ts'
 import type { PictureControls } from '../../../view/touch/controls.ts'
-import { getPictureHeight, StepDiagram, StepPictures } from '../../features/play/stage/StepStage.tsx'
+import { getPictureHeight, HEADING_HEIGHT, StepDiagram, StepPictures } from '../../features/play/stage/StepStage.tsx'
 import { SharedCaption } from '../../features/play/summary/Headline.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
 import { usePinned } from '../../ui/use-pinned.ts'
@@ -13,8 +13,7 @@ import { usePinned } from '../../ui/use-pinned.ts'
 const MAX_PINNED_SHARE = 0.48
 /** The part that two pictures may cover when a control and a verdict must fit below them. */
 const MAX_GOAL_SHARE = 0.4
-/** The heights of a compared picture's heading and of the tabs, in pixels. */
-const HEADING_HEIGHT = 24
+/** In pixels. */
 const TABS_HEIGHT = 44
 
 const FIGURES = [
@@ -27,7 +26,7 @@ const isDiagramPart = (target: string): boolean => target.includes('.')
 const namesDiagramPart = ({ result = '', text }: LessonStep): boolean =>
   [...`${text} ${result}`.matchAll(TERM_MARK)].some(([, , target = '']) => isDiagramPart(target))
 
-interface StepStackProps {
+export interface StepFrameProps {
   readonly lab: AnyLab
   readonly step: LessonStep
   /** The tab of the step's picture, if it has one. */
@@ -41,7 +40,7 @@ interface StepStackProps {
 }
 
 /** A lesson step on a phone: one figure stays in view above the text, and everything else follows the text. */
-export function StepStack({ lab, step, tab, compared, controls, text, caption, children }: StepStackProps) {
+export function StepStack({ lab, step, tab, compared, controls, text, caption, children }: StepFrameProps) {
   const [diagramStep, setDiagramStep] = useState<string>()
   // A learner who steps through transitions, or reads about states, can bring the diagram next to the text.
   const hasChoice = tab !== undefined && (step.stepThrough !== undefined || (!step.turn && namesDiagramPart(step)))

@@ -21,14 +21,12 @@ import { StepDiagram, StepPictures } from '../../features/play/stage/StepStage.t
 import { useViewData } from '../../state/run/use-view-tab.ts'
 import { useSession } from '../../state/session/session.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
+import { ScrollPane } from '../../ui/ScrollPane.tsx'
+import { ScrollRegion } from '../../ui/ScrollRegion.tsx'
 import { CodingEditor, CodingOutput } from './CodingWork.tsx'
 import { PinnedFigure } from './StepStack.tsx'
 
 const WhyPanel = lazyComponent('The explanation', () => import('../../features/play/inspect/WhyPanel.tsx'))
-
-/** The heights of the chart beside an editor, below metrics and without them, in pixels. */
-const LOW_CHART_HEIGHT = 150
-const LONE_CHART_HEIGHT = 208
 
 interface TaskColumnsProps extends AttemptProps {
   readonly item: OutlineItem
@@ -95,11 +93,10 @@ export function TaskColumns({ attempt, item, running, stacked }: TaskColumnsProp
   return (
     <div className="task-columns" data-kind={task.kind}>
       <section className="task-side" aria-label="Task">
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
-        <div className="task-text" tabIndex={0}>
+        <ScrollPane className="task-text" tabIndex={0}>
           {brief}
           {hints}
-        </div>
+        </ScrollPane>
         {check}
       </section>
       <div id="main" className="task-main" tabIndex={-1}>
@@ -191,29 +188,22 @@ function Run({ lab, task, picture, stacked, children }: RunProps) {
   const tab = pictureTab ?? findViewTab(lab, hasEditor ? DESIGN : screen.diagram || undefined)
   const explaining = useSession((state) => state.pinned !== undefined)
   const hasResults = explaining || screen.metrics.length > 0 || screen.chart !== undefined
-  const height = kind === 'diagram' && screen.metrics.length === 0 ? LONE_CHART_HEIGHT : LOW_CHART_HEIGHT
   useViewData(lab, tab)
   return (
     <div className="task-run">
       {!hasEditor && (
         <section className="stage step-stage" aria-label={picture ? 'Simulation' : 'Details'}>
-          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
-          <div id="view" className="stage-body" tabIndex={0}>
+          <ScrollPane id="view" className="stage-body" tabIndex={0}>
             {picture}
             <StepDiagram lab={lab} step={task} natural={stacked} />
-          </div>
+          </ScrollPane>
           <CaptionBar tab={tab} />
           {children}
         </section>
       )}
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
-      <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0} hidden={!hasResults}>
-        {explaining ? (
-          <WhyPanel lab={lab} />
-        ) : (
-          <StepResults lab={lab} step={task} compared={false} {...(hasEditor && { height })} />
-        )}
-      </section>
+      <ScrollRegion id="results-column" className="step-results" aria-label="Run results" hidden={!hasResults}>
+        {explaining ? <WhyPanel lab={lab} /> : <StepResults lab={lab} step={task} compared={false} />}
+      </ScrollRegion>
     </div>
   )
 }

@@ -20,8 +20,7 @@ import { getLoadedLab } from '../../state/session/loaded-labs.ts'
 import { useSession } from '../../state/session/session.ts'
 import { selectView } from '../../state/storage/preferences.ts'
 import { useProgress } from '../../state/storage/progress.ts'
-import { STACKED_LAYOUT_QUERY } from '../../ui/layout.ts'
-import { useMediaQuery } from '../../ui/use-media.ts'
+import { STACKED_LAYOUT_QUERY, useLayout } from '../../ui/layout.ts'
 import { LabBar, openInPlayItem } from './LabBar.tsx'
 import { TaskColumns } from './TaskColumns.tsx'
 
@@ -77,7 +76,8 @@ async function openInPlay(lab: AnyLab, task: CourseTask): Promise<void> {
 
 function TaskScreen({ lab, task, item, shared, checks }: TaskScreenProps) {
   const attempt = useAttempt(lab, task, shared, checks)
-  const stacked = useMediaQuery(STACKED_LAYOUT_QUERY)
+  const layout = useLayout()
+  const stacked = layout !== 'laptop'
   const [sharing, setSharing] = useState(false)
   const running = useSession((state) => (attempt.hasRun ? state.lab : undefined))
   useEffect(() => {
@@ -100,7 +100,7 @@ function TaskScreen({ lab, task, item, shared, checks }: TaskScreenProps) {
     ...versions.commands,
   ]
   return (
-    <div className={stacked ? 'workbench stacked' : 'workbench'} data-step-screen>
+    <div className={stacked ? 'workbench stacked' : 'workbench'} data-layout={layout} data-step-screen>
       <LabBar
         tab="practice"
         lab={lab}
@@ -112,7 +112,7 @@ function TaskScreen({ lab, task, item, shared, checks }: TaskScreenProps) {
       />
       <main aria-label={lab.title}>
         <h1 className="unseen">{lab.title}</h1>
-        <TaskColumns attempt={attempt} item={item} running={running} stacked={stacked} />
+        <TaskColumns attempt={attempt} item={item} running={running} stacked={layout === 'phone'} />
       </main>
       <div className="workbench-footer">
         {running && (

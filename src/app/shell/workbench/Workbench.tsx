@@ -55,7 +55,7 @@ export default function Workbench({ presented }: { readonly presented: boolean }
       )}
       <main aria-label={lab.title}>
         <h1 className="unseen">{lab.title}</h1>
-        {isStepScreen ? <StepColumns lab={lab} stacked={stacked} /> : <PlayColumns lab={lab} layout={layout} />}
+        {isStepScreen ? <StepColumns lab={lab} layout={layout} /> : <PlayColumns lab={lab} layout={layout} />}
       </main>
       <div className="workbench-footer">
         {!isStepScreen && <CourseInPlay lab={lab} />}

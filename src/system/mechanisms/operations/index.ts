@@ -45,7 +45,10 @@ export function operationProbes({ index, isEntry, title }: OperationNode): Reado
 }
 
 export function operationCharts({ topology }: System, { key, service }: OperationNode): readonly Chart[] {
-  const outcomes = [series(`${key}.succeeded`, 'succeeded', 'fine'), series(`${key}.failed`, 'failed here', 'failed')]
+  const outcomes = [
+    series(`${key}.succeeded`, 'succeeded', 'fine'),
+    { ...series(`${key}.failed`, 'failed', 'failed'), csvLabel: 'failed here' },
+  ]
   const workers = [
     series(`${key}.busy`, 'this operation', 'solid'),
     series(`${topology.services[service]!.name}.busy`, 'all operations', 'dashed'),

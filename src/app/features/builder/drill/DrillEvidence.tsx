@@ -7,6 +7,7 @@ import { pause, seek } from '../../../state/run/playback.ts'
 import { refreshFrameDetail } from '../../../state/run/simulation-connection.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
+import { ScrollRegion } from '../../../ui/ScrollRegion.tsx'
 import { Tabs } from '../../../ui/Tabs.tsx'
 import { ChartArea } from '../../play/stage/ChartArea.tsx'
 import { GraphOptionsContext } from '../system/graph/graph-options.ts'
@@ -125,11 +126,10 @@ function Moments({ exercise }: Pick<DrillStageProps, 'exercise'>) {
 export function DrillCharts({ lab, children }: { readonly lab: AnyLab; readonly children?: React.ReactNode }) {
   const scope = useSelectedScope()
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
-    <section id="results-column" className="step-results" aria-label="Run results" tabIndex={0}>
+    <ScrollRegion id="results-column" className="step-results" aria-label="Run results">
       {children}
       <h2 className="run-label">{scope === undefined ? 'Whole system' : formatScope(lab, scope)}</h2>
       <ChartArea lab={lab} />
-    </section>
+    </ScrollRegion>
   )
 }

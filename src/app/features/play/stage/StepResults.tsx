@@ -3,7 +3,7 @@ import type { Chart } from '../../../../contract/chart.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { StepDisplay } from '../../../../contract/lesson-step.ts'
 import { findStepChart, listStepMetrics } from '../../../../course/model/step-screen.ts'
-import { useWidth } from '../../../../view/use-width.ts'
+import { useSize } from '../../../../view/use-width.ts'
 import type { ComparedRun } from '../../../charts/chart-props.ts'
 import { overlayChart, overlayGauges, overlaySamples } from '../../../charts/overlay.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
@@ -14,35 +14,27 @@ import { LiveCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
 import { useStepHeading } from './use-step-heading.ts'
 
-/** Heights in pixels of a step's only chart, and of each of two. */
-const CHART_HEIGHT = 280
-const PAIRED_CHART_HEIGHT = 186
-
 interface StepResultsProps {
   readonly lab: AnyLab
   readonly step: StepDisplay
   /** Whether the baseline is running. */
   readonly compared: boolean
-  /** The height of the chart without a baseline. */
-  readonly height?: number
 }
 
-/** The metrics and the chart that a lesson step declares, each with its baseline. */
-export function StepResults({ lab, step: { screen, baseline }, compared, height = CHART_HEIGHT }: StepResultsProps) {
-  const area = useRef<HTMLElement>(null)
-  const width = useWidth(area)
+/** The metrics and the chart that a lesson step declares, each with its baseline. The chart takes the remaining height. */
+export function StepResults({ lab, step: { screen, baseline }, compared }: StepResultsProps) {
   const withMetrics = useMemo(() => ({ ...lab, metrics: listStepMetrics(lab, screen) }), [lab, screen])
   useWatchedScope(...withMetrics.metrics.map(({ probe }) => lab.probes[probe]?.scope))
   const chart = useMemo(() => findStepChart(lab, screen), [lab, screen])
   const titles = { own: useStepHeading(lab, screen) ?? 'This run', other: baseline?.title ?? '' }
   // The state strip belongs to the diagram, so it is left out with it.
-  const props = chart && width > 0 && { lab, chart, width, hasStrip: screen.diagram !== false }
+  const props = chart && { lab, chart, hasStrip: screen.diagram !== false }
   const isOneLine = chart?.kind === 'lines' && chart.series.length === 1
   return (
     <>
       <Metrics lab={withMetrics} />
-      <section ref={area} className="chart-area" aria-label="Charts">
-        {props && !compared && <StepChart {...props} height={height} />}
+      <section className="chart-area" aria-label="Charts">
+        {props && !compared && <StepChart {...props} />}
         {props && compared && (isOneLine ? <Overlay {...props} {...titles} /> : <Pair {...props} {...titles} />)}
       </section>
     </>
@@ -52,11 +44,10 @@ export function StepResults({ lab, step: { screen, baseline }, compared, height 
 interface ChartProps {
   readonly lab: AnyLab
   readonly chart: Chart
-  readonly width: number
   readonly hasStrip: boolean
 }
 
-type StepChartProps = ChartProps & Omit<React.ComponentProps<typeof LiveCharts>, 'only'>
+type StepChartProps = ChartProps & Omit<React.ComponentProps<typeof LiveCharts>, 'only' | 'width' | 'height'>
 
 const selectGauges = ({ frame }: Session) => frame?.readings.levels
 
@@ -66,7 +57,23 @@ function StepChart({ lab, chart, hasStrip, ...rest }: StepChartProps) {
     return { ...(hasStrip ? lab : withoutStrip), charts: [chart] }
   }, [lab, chart, hasStrip])
   const gauges = useDisplayedRun(selectGauges)
-  return <LiveCharts key={chart.key} lab={withChart} gauges={gauges} keepsZeros {...rest} />
+  const box = useRef<HTMLDivElement>(null)
+  const [width, height] = useSize(box)
+  return (
+    <div ref={box} className="step-plot">
+      {width > 0 && (
+        <LiveCharts
+          key={chart.key}
+          lab={withChart}
+          gauges={gauges}
+          keepsZeros
+          {...rest}
+          width={width}
+          height={height}
+        />
+      )}
+    </div>
+  )
 }
 
 interface ComparedProps extends ChartProps {
@@ -84,7 +91,7 @@ function Overlay({ chart, own, other, ...rest }: ComparedProps) {
     [chart, detail, baseline],
   )
   const gauges = overlayGauges(chart, useSession(selectGauges), useBaselineRun(selectGauges))
-  return <StepChart {...rest} chart={both} detail={merged} gauges={gauges} height={CHART_HEIGHT} />
+  return <StepChart {...rest} chart={both} detail={merged} gauges={gauges} />
 }
 
 function useRunSamples(useRun: typeof useSession): ComparedRun | undefined {
@@ -103,12 +110,12 @@ function Pair({ own, other, ...rest }: ComparedProps) {
       <div className="step-chart" aria-busy={isBehind}>
         <h3>{other}</h3>
         <DisplayedRunContext value={useBaselineRun}>
-          <StepChart {...rest} hasStrip={false} beside={first} height={PAIRED_CHART_HEIGHT} />
+          <StepChart {...rest} hasStrip={false} beside={first} />
         </DisplayedRunContext>
       </div>
       <div className="step-chart">
         <h3>{own}</h3>
-        <StepChart {...rest} hasStrip={false} beside={baseline} height={PAIRED_CHART_HEIGHT} />
+        <StepChart {...rest} hasStrip={false} beside={baseline} />
       </div>
     </>
   )

@@ -1,6 +1,6 @@
 import { workbenchOf } from '../../../state/session/workbench.ts'
 import './step-stage.css'
-import { useContext, useRef, useState } from 'react'
+import { useContext, useEffect, useRef, useState } from 'react'
 import { formatTimestamp } from '../../../../base/units.ts'
 import type { ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
@@ -28,6 +28,12 @@ const DEFAULT_VIEW_HEIGHT = 380
 
 /** The height that a compact diagram gets beyond its least, in pixels. */
 const DIAGRAM_PADDING = 12
+
+/** A flex factor by which a diagram gives up its spare height before the pictures shrink. */
+const SHRINKS_FIRST = 1000
+
+/** The height of a compared picture's heading, in pixels. */
+export const HEADING_HEIGHT = 24
 
 interface StepPicturesProps {
   readonly lab: AnyLab
@@ -109,12 +115,16 @@ interface StepDiagramProps {
   readonly step: StepDisplay
   /** The diagram sets its own height instead of filling the column. */
   readonly natural: boolean
+  /** Receives the least height at which the diagram is legible. */
+  readonly onMinHeight?: (height: number) => void
 }
 
 /** A lesson step's live diagram, if it has one. */
-export function StepDiagram({ lab, step: { screen, stepThrough }, natural }: StepDiagramProps) {
+export function StepDiagram({ lab, step: { screen, stepThrough }, natural, onMinHeight }: StepDiagramProps) {
   const name = useSession(({ frame }) => frame && findStepDiagram(lab, screen, frame.params))
   const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
+  const minHeight = name === undefined ? 0 : needed.min
+  useEffect(() => onMinHeight?.(minHeight), [minHeight, onMinHeight])
   if (name === undefined) return null
   const isAlone = screen.picture === false
   const isSubject = screen.aboutDiagram ?? stepThrough !== undefined
@@ -127,7 +137,9 @@ export function StepDiagram({ lab, step: { screen, stepThrough }, natural }: Ste
           ? {}
           : {
               minHeight: needed.min,
-              flex: isSubject ? `1 1 ${needed.preferred}px` : `0 1 ${needed.min + DIAGRAM_PADDING}px`,
+              flex: isSubject
+                ? `1 ${SHRINKS_FIRST} ${needed.preferred}px`
+                : `0 ${SHRINKS_FIRST} ${needed.min + DIAGRAM_PADDING}px`,
             }
       }
     >

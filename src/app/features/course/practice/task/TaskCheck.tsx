@@ -8,8 +8,7 @@ import { ToneShape } from '../../../../../view/ToneShape.tsx'
 import { useSession } from '../../../../state/session/session.ts'
 import { useProgress } from '../../../../state/storage/progress.ts'
 import { LoadError } from '../../../../ui/LoadError.tsx'
-import { STACKED_LAYOUT_QUERY } from '../../../../ui/layout.ts'
-import { useMediaQuery } from '../../../../ui/use-media.ts'
+import { useLayout } from '../../../../ui/layout.ts'
 import { useNextStep } from '../../outline/OutlineProgress.tsx'
 import type { OutlineItem } from '../../outline/outline.ts'
 import type { AttemptProps } from './TaskBrief.tsx'
@@ -177,7 +176,7 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
 function ShowRunButton({ time, onClick }: { readonly time: Millis; readonly onClick: () => void }) {
   const isThere = useSession(({ frame }) => frame?.position.time === time)
   // On a phone, the button also scrolls to the run.
-  const isShown = !useMediaQuery(STACKED_LAYOUT_QUERY) && isThere
+  const isShown = useLayout() !== 'phone' && isThere
   return (
     <button type="button" className="task-moment" aria-disabled={isShown} onClick={isShown ? undefined : onClick}>
       {isShown ? 'Showing' : 'Show'} the run at {formatTimestamp(time)}
