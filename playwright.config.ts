@@ -22,9 +22,9 @@ const release = /@release/
 const lab = process.env['SETPOINT_LAB']
 const labProject = {
   name: 'lab',
-  testMatch: [`${lab}*`, 'code', 'every-lab', 'lesson', 'play'].map((name) => `${name}.spec.ts`),
+  testMatch: [`${lab}*`, 'code', 'every-lab', 'lesson', 'play', 'window'].map((name) => `${name}.spec.ts`),
   grep: new RegExp(` ${lab}[-.:]`),
-  grepInvert: /^(?!.* lesson\.spec\.ts ).*@release/,
+  grepInvert: /^(?!.* (?:lesson|window)\.spec\.ts ).*@release/,
 }
 
 /**

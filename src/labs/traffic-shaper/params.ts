@@ -221,7 +221,11 @@ export const params = defineParams({
       'bytes',
       'Shaper burst',
       'Capacity of the shaper’s token bucket (burst in tbf). This much passes at link speed before the rate applies.',
-      { ...rootBurst, shownWhen: (all) => Number(all['shapedTo']) > 0 && all['scheduler'] !== 'htb' },
+      {
+        ...rootBurst,
+        shownWhen: (all) => all['scheduler'] !== 'htb',
+        whyIneffective: ({ shapedTo }) => (shapedTo === 0 ? 'The shaper is off.' : undefined),
+      },
     ),
     rootBurst: numberParam(
       1600,

@@ -1,7 +1,12 @@
 import '../../load-on-demand.ts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { followRecipe } from '../../../src/app/features/play/inspect/recipe.ts'
-import { describeHint, type HintStage, nextHintStage } from '../../../src/app/features/play/summary/hint.ts'
+import {
+  describeHint,
+  type HintStage,
+  nextHintStage,
+  suggestNext,
+} from '../../../src/app/features/play/summary/hint.ts'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
 import { takeSnapshot } from '../../../src/app/state/page/snapshot.ts'
 import { useBaselineRun } from '../../../src/app/state/run/baseline-store.ts'
@@ -203,17 +208,17 @@ test('the hint leads through the experiment, Without and the replay, and starts 
     restartRun,
   ]) {
     await act(gesture)
-    seen.push(describeHint(stage, lab, session())?.split('**')[1])
+    seen.push(suggestNext(stage, lab, session())?.label ?? describeHint(stage, lab, session())?.split('**')[1])
   }
   unsubscribe()
   expect(seen).toEqual([
     'Play',
     'Consumer slowdown',
     'Play',
-    'Without backpressure',
-    'Capacity',
-    'Capacity',
-    'Replay with these settings',
+    'See it without backpressure',
+    'Tune Capacity',
+    'Tune Capacity',
+    'Replay your change',
     'Keep',
     'Why?',
     'Consumer slowdown',

@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { PlaybackBar } from '../../features/play/playback/PlaybackBar.tsx'
+import { useIsCapturing } from '../../state/page/dialogs.ts'
 import { EVENING_STOPS } from '../../state/page/evening.ts'
 import { usePanels } from '../../state/page/panels.ts'
 import { continueInPlay, detachFromLesson } from '../../state/routing/lab-tabs.ts'
@@ -31,6 +32,7 @@ export default function Workbench({ presented }: { readonly presented: boolean }
   const stacked = layout !== 'laptop'
   const isExpanded = usePanels((state) => state.isExpanded)
   const isStepScreen = useLesson((state) => state.active !== undefined)
+  const isCapturing = useIsCapturing()
   const comparing = useIsComparing()
   useEffect(startPresetPlayback, [])
   // Only Play has room for a comparison.
@@ -45,7 +47,7 @@ export default function Workbench({ presented }: { readonly presented: boolean }
       className={stacked ? 'workbench stacked' : 'workbench'}
       data-layout={layout}
       data-play={!isStepScreen || undefined}
-      data-expanded={(isExpanded && layout !== 'phone') || undefined}
+      data-expanded={(isExpanded && layout !== 'phone' && !isCapturing) || undefined}
       data-step-screen={isStepScreen || undefined}
     >
       {isStepScreen ? (

@@ -17,3 +17,6 @@ export const useDialogs = create<DialogState>()((): DialogState => ({ shown: 'no
 export const openDialog = (dialog: DialogState): void => useDialogs.setState(dialog, true)
 
 export const closeDialog = (): void => openDialog({ shown: 'none' })
+
+/** Share and Export take pictures of the stage, so it shows all its figures while one of them is open. */
+export const useIsCapturing = (): boolean => useDialogs(({ shown }) => shown === 'share' || shown === 'export')

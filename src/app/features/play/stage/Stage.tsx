@@ -1,6 +1,7 @@
 import { useRef } from 'react'
 import { hasOwnTab, isTabInactive, listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { useIsCapturing } from '../../../state/page/dialogs.ts'
 import { usePanels } from '../../../state/page/panels.ts'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
@@ -42,10 +43,12 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   const hasColumn = usePreferences((state) => state.controlsOpen || layout === 'tablet')
   const hasSummary = usePanels(({ tool }) => tool === undefined) && hasColumn && layout !== 'phone'
   const chosen = usePanels(({ isWhyOpen, figure = 'diagram' }) => (isWhyOpen ? 'results' : figure))
-  const figure = results ? chosen : undefined
+  const isCapturing = useIsCapturing()
+  const figure = results && !isCapturing ? chosen : undefined
   const isSingle = !showAll && !comparing
   // Below a laptop's size, a view that cannot be fitted takes the height that it needs, and the page scrolls.
-  const natural = layout !== 'laptop' && figure !== 'results' && !(isSingle && canFit(lab, tab, layout))
+  const fits = isSingle && canFit(lab, tab, layout) && !(isCapturing && layout === 'phone')
+  const natural = layout !== 'laptop' && figure !== 'results' && !fits
   const root = useRef<HTMLElement>(null)
   const pinned = usePinned(root, figure && !natural ? MAX_PINNED_SHARE : 0)
   const tabs = listViewTabs(lab).filter(({ key }) => key === tab.key || !isTabInactive(lab, key, params))
@@ -72,8 +75,8 @@ export function Stage({ lab, layout, results, children }: StageProps) {
       aria-label="Simulation"
     >
       <header className="column-head">
-        {figure ? (
-          <FigureTabs lab={lab} tab={tab} figure={figure} />
+        {results ? (
+          <FigureTabs lab={lab} tab={tab} figure={chosen} />
         ) : (
           <Tabs
             label="Views"
@@ -83,7 +86,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
             onSelect={(key) => selectView(lab.id, key)}
           />
         )}
-        {!figure && !listsAllViews && <MoreViewsMenu lab={lab} tabs={ownTabs} />}
+        {!results && !listsAllViews && <MoreViewsMenu lab={lab} tabs={ownTabs} />}
         <ViewOptionsMenu />
       </header>
       <SharedCaption />

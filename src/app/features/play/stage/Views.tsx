@@ -31,7 +31,7 @@ const TracesPanel = lazyComponent('The traces', () => import('../../builder/trac
 const YamlPanel = lazyComponent('The editor', () => import('../../builder/system/yaml/YamlPanel.tsx'))
 
 /** Below this width in pixels, custom views use their phone styles. */
-export const PHONE_WIDTH = 640
+export const PHONE_WIDTH = 561
 
 interface TabViewProps {
   readonly lab: AnyLab

@@ -5,6 +5,7 @@ import { stopComparing, usePairing } from '../../../state/run/compare.ts'
 import { canTune, keepTuning, startTuning } from '../../../state/run/tuning.ts'
 import { getTuning, type Session, useSession } from '../../../state/session/session.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
+import { useLayout } from '../../../ui/layout.ts'
 import { useAfterRelease } from '../../../ui/use-after-release.ts'
 
 const HELP =
@@ -48,9 +49,11 @@ export function TuningSwitch() {
   const lacks = useAfterRelease(useSession((session) => (isInCourse ? 'Leave the task first' : describeNeed(session))))
   const needs = on ? undefined : lacks
   useEffect(() => (needs ? undefined : startWorker()), [needs])
+  const layout = useLayout()
   useEffect(() => {
-    if (on) findControl(getTuning(useSession.getState())?.setting)?.scrollIntoView({ block: 'nearest' })
-  }, [on])
+    if (!on || layout === 'laptop') return
+    findControl(getTuning(useSession.getState())?.setting)?.scrollIntoView({ block: 'nearest' })
+  }, [on, layout])
   return (
     <div className="without-switch tuning-switch">
       <SwitchControl

@@ -23,4 +23,4 @@ export function useGraphLayout(data: GraphData, text: string, direction: Directi
 
 /** Calls run down on a phone and in a column that is known to be narrow. Resizing a larger window changes nothing. */
 export const useDirection = (isNarrow = false): Direction =>
-  useMediaQuery('(max-width: 599px)') || isNarrow ? 'down' : 'right'
+  useMediaQuery('(max-width: 699px)') || isNarrow ? 'down' : 'right'

@@ -1,0 +1,52 @@
+import type { Page } from '@playwright/test'
+
+/** Runs in the page. */
+function listCutParts(selectors: readonly string[]): string[] {
+  const TOLERANCE = 1.5
+  const bars = [...document.querySelectorAll('.workbench-footer, .stage[data-pinned="true"]')]
+  const measureCut = (element: Element): number => {
+    const box = element.getBoundingClientRect()
+    const clips = [new DOMRect(0, 0, document.documentElement.clientWidth, innerHeight)]
+    for (let parent = element.parentElement; parent; parent = parent.parentElement)
+      if (getComputedStyle(parent).overflow !== 'visible') clips.push(parent.getBoundingClientRect())
+    const outside = clips.flatMap((clip) => [
+      clip.top - box.top,
+      box.bottom - clip.bottom,
+      clip.left - box.left,
+      box.right - clip.right,
+    ])
+    const covered = bars
+      .filter((bar) => !bar.contains(element))
+      .map((bar) => bar.getBoundingClientRect())
+      .map((bar) => Math.min(box.bottom - bar.top, bar.bottom - box.top, box.right - bar.left, bar.right - box.left))
+    const isText = element.matches('p, button, label, .caption-text, .play-hint')
+    const overflow = isText
+      ? [element.scrollHeight - element.clientHeight, element.scrollWidth - element.clientWidth]
+      : []
+    return Math.max(...outside, ...covered, ...overflow)
+  }
+  return selectors.flatMap((selector) => {
+    const shown = [...document.querySelectorAll(selector)].filter((each) =>
+      each.checkVisibility({ visibilityProperty: true }),
+    )
+    if (shown.length === 0) return [`${selector} is not shown`]
+    const cut = Math.max(...shown.map(measureCut))
+    return cut > TOLERANCE ? [`${selector} is cut by ${Math.round(cut)} px`] : []
+  })
+}
+
+/** Describes the parts that cannot be seen whole without scrolling: missing, clipped, behind a bar, or too small for their text. */
+export const findCutParts = (page: Page, selectors: readonly string[]): Promise<string[]> =>
+  page.evaluate(listCutParts, selectors)
+
+/** The box of each of Play's first controls, whatever has been scrolled. */
+export const measureControls = (page: Page): Promise<string[]> =>
+  page
+    .locator('.main-group :is(.slider, select, .switch, .segments, .button), .comparison-row .switch')
+    .evaluateAll((controls) =>
+      controls.map((control) => {
+        const { x, y, width, height } = control.getBoundingClientRect()
+        const scrolled = scrollY + control.closest('.column-body')!.scrollTop
+        return [x, y + scrolled, width, height].map(Math.round).join()
+      }),
+    )

@@ -1,0 +1,122 @@
+import { expect, type Page } from '@playwright/test'
+import fc from 'fast-check'
+import { listMainSettings } from '../src/contract/display/layout.ts'
+import type { AnyLab } from '../src/contract/lab.ts'
+import { isTunable } from '../src/scenario/scenario.ts'
+import { encodeShortLink } from '../src/scenario/sharing/codec.ts'
+import { HintFollower } from '../tests/conclusions/hint-follower.ts'
+import { SEED, sampleOf } from '../tests/sample.ts'
+import { catalog } from './catalog.ts'
+import { test } from './fixtures.ts'
+import { findCutParts, measureControls } from './in-view.ts'
+import { collectErrors, openLab, release } from './page.ts'
+import { DESKTOP, HALF_SCREEN, LAPTOP, PHONE, TABLET } from './windows.ts'
+
+type Size = typeof LAPTOP
+
+const DIAGRAM = '.overview-diagram .d-drawing'
+const FIRST_CONTROLS = [
+  '.main-group:first-child [data-param]:first-child .slider',
+  '.main-group .fault-button:first-child',
+]
+const ALWAYS = [DIAGRAM, '.caption-text', '.play-hint', '#play-hint-text', '.play-button', ...FIRST_CONTROLS]
+const VERDICT = ['.paired-verdict p', '.paired-footer', DIAGRAM]
+
+/** What each layout shows without scrolling. */
+const IN_VIEW: Readonly<Record<string, readonly string[]>> = {
+  phone: [...ALWAYS, '#view-diagram', '#view-picture', '#results-charts'],
+  tablet: [...ALWAYS, '.overview-system .view-pane', '#results'],
+  laptop: [
+    ...ALWAYS,
+    '.overview-system .view-pane',
+    '.main-group :is(.control, label, .button)',
+    '.comparison-row',
+    '#results .chart-area',
+  ],
+}
+
+/** Draws one window for each layout, between the sizes that it was designed for. */
+function drawWindows(seed: number): Size[] {
+  const between = (least: Size, most: Size) =>
+    fc.record({
+      width: fc.integer({ min: least.width, max: most.width }),
+      height: fc.integer({ min: least.height, max: most.height }),
+    })
+  const windows = fc.tuple(
+    between(PHONE, { width: 699, height: TABLET.height }),
+    between({ width: 700, height: PHONE.height }, { width: 1023, height: TABLET.height }),
+    between({ width: 1024, height: LAPTOP.height }, DESKTOP),
+  )
+  return fc.sample(fc.noBias(windows), { numRuns: 1, seed })[0]!.map((size) => ({ ...size }))
+}
+
+async function expectInView(page: Page, size: Size, when: string, parts?: readonly string[]): Promise<void> {
+  await page.setViewportSize(size)
+  // The layout follows the window in one frame, and the figures follow the layout in the next.
+  await page.evaluate(async () => {
+    for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame)
+  })
+  const layout = await page.locator('.workbench').getAttribute('data-layout')
+  await expect
+    .configure({ soft: true })
+    .poll(() => findCutParts(page, parts ?? IN_VIEW[layout!]!), `${when} at ${size.width} x ${size.height}`)
+    .toEqual([])
+}
+
+const linkTo = (lab: AnyLab, { frame: { scenario, position } }: HintFollower): string =>
+  encodeShortLink({ scenario, position, breakpoints: [] }, lab)
+
+const sample = sampleOf(catalog, 2)
+
+for (const [index, lab] of catalog.entries()) {
+  const suite = sample.includes(lab) ? {} : release
+  test(`${lab.id}: Play fits real windows, and no control moves`, suite, async ({ page }) => {
+    const errors = collectErrors(page)
+    const user = new HintFollower(lab).wait(1)
+    const mainSettings = (): readonly string[] =>
+      listMainSettings(lab, user.frame.params).filter(
+        (name) => lab.params[name].shownWhen?.(user.frame.params) !== false,
+      )
+    const opening = mainSettings()
+    const places = new Map<Size, string[]>()
+    const expectStill = async (size: Size, when: string): Promise<void> => {
+      const boxes = await measureControls(page)
+      expect.soft(boxes, `controls ${when}`).toEqual(places.get(size) ?? boxes)
+      places.set(size, boxes)
+    }
+
+    await openLab(page, linkTo(lab, user))
+    await expectInView(page, LAPTOP, 'tabs', ['.stage .tab'])
+    for (const size of [LAPTOP, HALF_SCREEN, PHONE]) {
+      await expectInView(page, size, 'opening')
+      await expectStill(size, 'at the opening')
+    }
+
+    await page.goto(`./#${linkTo(lab, user.followAll())}`)
+    await page.locator('.play-conclusion').waitFor()
+    // An experiment may choose another algorithm, which has other settings.
+    if (mainSettings().join() !== opening.join()) places.clear()
+    for (const size of [PHONE, HALF_SCREEN, TABLET, ...drawWindows(SEED + index), LAPTOP]) {
+      await expectInView(page, size, 'conclusion')
+      await expectStill(size, 'at the conclusion')
+    }
+
+    await page.locator('.play-hint > .button').click()
+    await page.locator('.without-account[data-kind]').waitFor()
+    for (const size of [PHONE, HALF_SCREEN, LAPTOP]) {
+      await expectInView(page, size, 'Without', VERDICT)
+      await expectStill(size, 'with Without')
+    }
+
+    const setting = mainSettings().find((name) => lab.params[name].kind === 'number' && isTunable(lab, name))
+    const slider = `[data-param="${setting}"] .slider`
+    await page.locator(`${slider} input`).press('ArrowRight')
+    await page.getByRole('switch', { name: 'Replay with these settings' }).click()
+    await page.locator('.tuning-catch[aria-busy="false"]').waitFor({ timeout: 120_000 })
+    for (const size of [LAPTOP, HALF_SCREEN, PHONE]) {
+      await expectInView(page, size, 'Tune', [...VERDICT, '.keep-tuning', slider])
+      await expectStill(size, 'with Tune')
+    }
+    expect(errors).toEqual([])
+  })
+}
