@@ -10,7 +10,7 @@ export interface Probe<P extends Params, World> extends Scoped {
   readonly kind: 'level' | 'count'
   /**
    * The choice parameter that selects which of several algorithms the probe reads, where they all run at once. Every
-   * option is then sampled, and a chart shows the whole history of the selected one.
+   * option is then sampled, and the timeline shows the first one's whole history beside the selected one's.
    */
   readonly selectedBy?: keyof P & string
   /** Returns NaN when there is no value. */
@@ -45,8 +45,10 @@ export interface Series {
   /** An earlier label of a system's series, which stays in CSV headings because scripts read them. */
   readonly csvLabel?: string
   readonly tone?: Tone
-  /** Line pattern of percentiles: p50 solid, p95 dashed, p99 dotted. */
-  readonly dash?: 'solid' | 'dashed' | 'dotted'
+  /** Line pattern of percentiles: p50 solid, p95 dashed, p99 dotted. A wide line stays visible under an equal one. */
+  readonly dash?: 'solid' | 'dashed' | 'dotted' | 'wide'
+  /** In a line chart: drawn as an area on top of the first series. */
+  readonly isStacked?: boolean
   /** Marks the series as a theoretical prediction, drawn dotted. The value cites its author and year. */
   readonly theory?: string
   /** If `probe` reads one of several strategies: the probe that measures the same for a run with these settings. */
@@ -71,6 +73,8 @@ interface CommonChart<P extends Params> extends Scoped {
   readonly tall?: boolean
   /** Message shown while the chart has no data. */
   readonly empty: string
+  /** Written where the first series has no value: "not counted". */
+  readonly gap?: string
   /** Minimum upper bound of the y axis, which keeps the scale stable at low values. */
   readonly floor?: number
   /** Hides the chart under settings for which it would have no data. */

@@ -214,7 +214,7 @@ export const counter = <P extends Params, World>(
 ): Probe<P, World> => ({ label, unit, kind: 'count', read })
 
 type Dash = NonNullable<Series['dash']>
-const isDash = (style: Tone | Dash): style is Dash => style === 'solid' || style === 'dashed' || style === 'dotted'
+const isDash = (style: Tone | Dash): style is Dash => ['solid', 'dashed', 'dotted', 'wide'].includes(style)
 
 /** Declares a chart series for a probe, with an optional tone or dash pattern. */
 export const series = (probe: string, label: string, style?: Tone | Dash): Series => ({
@@ -237,7 +237,7 @@ export const referenceLine = <P extends Params>(label: string, value: ReferenceL
   value,
 })
 
-type Extras<P extends Params> = Pick<Chart<P>, 'tall' | 'floor' | 'marks' | 'shownWhen' | 'showsAllOf'>
+type Extras<P extends Params> = Pick<Chart<P>, 'tall' | 'floor' | 'gap' | 'marks' | 'shownWhen' | 'showsAllOf'>
 
 /** Declares a stacked bar chart of rates. `empty` is shown while there is no data. */
 export const bars = <P extends Params>(

@@ -9,6 +9,8 @@ export interface RowDeclaration<P extends Params = Params>
   extends Partial<Pick<Chart<P>, 'title' | 'unit' | 'series' | 'marks' | 'floor' | 'shownWhen'>> {
   /** The key of a chart or a track, or `STATE_ROW`. */
   readonly key: string
+  /** A few words after the title that prevent a misreading. */
+  readonly aside?: string
   /** The lab's own quantity. It gets extra height, and stays where only one row fits. Defaults to the first row. */
   readonly isMain?: boolean
 }
@@ -32,3 +34,10 @@ export type RowRole = keyof TimelineRows
 
 /** Declares the state strip, titled after whatever has the states. */
 export const stateRow = (title: string) => ({ key: STATE_ROW, title })
+
+/** The setting that selects which algorithm is shown, in a lab where all of them run at once. */
+export const findSelector = ({
+  probes,
+}: {
+  readonly probes: Readonly<Record<string, { readonly selectedBy?: string }>>
+}): string | undefined => Object.values(probes).find(({ selectedBy }) => selectedBy !== undefined)?.selectedBy

@@ -8,7 +8,6 @@ import type { AnySimulation } from '../sim/simulation.ts'
 import { readCaption } from './caption.ts'
 import { isHarm, listFigures } from './effect.ts'
 import { outerTargets } from './outer-targets.ts'
-import type { HarmSpan } from './types.ts'
 import { isUnlogged } from './unlogged.ts'
 
 /** How much of Play's time passes between two readings of the caption. */
@@ -17,8 +16,6 @@ const READING_PERIOD: Millis = 200
 const MAX_READINGS = 2000
 /** Repeats are counted up to this number. */
 export const MAX_REPEATS = 1000
-
-const HARMS = [undefined, 'caution', 'failed'] as const
 
 /** A period, starting at `position`, in which the caption kept its kind and severity. All calm captions are alike. */
 export interface Condition {
@@ -56,8 +53,6 @@ export class MomentLog {
   conditions: Condition[] = []
   readings: Reading[] = []
   events: LoggedEvent[] = []
-  /** When the caption reported harm, so that the state strip can agree with it. */
-  harms: readonly HarmSpan[] = []
 
   constructor(lab: AnyLab, simulation: AnySimulation) {
     this.#lab = lab
@@ -100,13 +95,11 @@ export class MomentLog {
     const previous = this.conditions.at(-1)?.caption
     if (previous && severityOf(previous) === severity && (severity === 0 || previous.kind === caption.kind)) return
     this.conditions.push({ position, caption })
-    if (HARMS[severity] !== this.harms.at(-1)?.harm) this.harms = [...this.harms, { from: time, harm: HARMS[severity] }]
   }
 
   /** Discards everything after a position, when the run branches there. A reading follows all events of its instant. */
   truncate({ event, time }: Position): void {
     this.conditions = this.conditions.filter(({ position }) => position.time < time)
-    this.harms = this.harms.filter(({ from }) => from < time)
     this.readings = this.readings.filter(({ position }) => position.time < time)
     this.events = this.events.filter(({ position }) => position.event <= event)
     this.#latest = new Map(this.events.map((each) => [each.part, each]))

@@ -20,12 +20,6 @@ export interface Moment {
   readonly part?: string
 }
 
-/** A period, starting at `from`, in which the caption reported one degree of harm, or none. */
-export interface HarmSpan {
-  readonly from: Millis
-  readonly harm: 'caution' | 'failed' | undefined
-}
-
 /** The Why panel's explanation of a caption, a step or one occurrence of a part. */
 export interface WhyExplanation {
   /** The sentence that was asked about, and when. Undefined for a part that the user selected. */

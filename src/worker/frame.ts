@@ -2,12 +2,14 @@ import { CODE, isTabInactive } from '../contract/display/layout.ts'
 import type { AnyLab, Diagram, Highlight, View } from '../contract/lab.ts'
 import type { ParamValues, Scoped } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
+import { findSelector } from '../contract/timeline.ts'
 import { readOutcome } from '../contract/without.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { runDigest } from '../experiment/run-digest.ts'
 import { readCaption } from '../explain/caption.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Timeline } from '../sim/timeline.ts'
+import { listActionMarkers } from './action-markers.ts'
 import { readProgress } from './experiment-progress.ts'
 import type {
   ChartWindow,
@@ -136,23 +138,45 @@ function latest({ recorder, run }: ActiveRun): number {
 }
 
 function detailOf(
-  { lab, recorder, run }: ActiveRun,
+  running: ActiveRun,
   acts: readonly PlannedAct[],
   window: ChartWindow,
   probes: ReadonlySet<string> | undefined,
 ): FrameDetail {
+  const { lab, recorder, run, scenario } = running
   const { position, params, world, now } = run.simulation
   return {
     invariantStatuses: recorder.invariantStatuses(position, params),
     log: recorder.log(position, LOG_LINES),
-    flags: recorder.flags(acts),
+    flags: listActionMarkers(lab, { acts, params: scenario.params }),
     ...recorder.spans(run.end.time, window.from, window.to),
     // The states of a mechanism that is not selected would contradict the picture.
     ...(isTabInactive(lab, lab.main ?? '', params as never) && { spans: [] }),
     samples: recorder.history.samples(window, now, world, params, probes),
     ...(recorder.tracks && { tracks: recorder.tracks.read(window, run.end.time) }),
+    ...firstSamplesOf(running, window),
     overdue: countOverdue(lab, { world, params, now }),
     paths: recorder.paths(position),
     window,
+  }
+}
+
+function firstSamplesOf(
+  { lab, recorder, run, scenario }: ActiveRun,
+  window: ChartWindow,
+): Pick<FrameDetail, 'firstSamples'> {
+  const { now, world } = run.simulation
+  const params = run.simulation.params as ParamValues
+  const selector = findSelector(lab)
+  if (selector === undefined || params[selector] === scenario.params[selector]) return {}
+  const selected = new Set(Object.keys(lab.probes).filter((name) => lab.probes[name]!.selectedBy))
+  return {
+    firstSamples: recorder.history.samples(
+      window,
+      now,
+      world,
+      { ...params, [selector]: scenario.params[selector] },
+      selected,
+    ),
   }
 }

@@ -20,7 +20,7 @@ import type { WarningDemonstration } from '../experiment/proof.ts'
 import type { SearchProgress } from '../experiment/search.ts'
 import type { TheoryPoint } from '../experiment/theory-check.ts'
 import type { Recipe, RecipeQuestion } from '../explain/recipe/types.ts'
-import type { HarmSpan, Moment, WhyExplanation } from '../explain/types.ts'
+import type { Moment, WhyExplanation } from '../explain/types.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../scenario/sweep/sweep.ts'
@@ -39,7 +39,7 @@ export type { CausalChainEntry } from '../contract/system/tracing.ts'
 export type { PresetResult } from '../course/check/preset-result.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
 export type { Recipe, RecipeQuestion, RecipeTarget } from '../explain/recipe/types.ts'
-export type { HarmSpan, Moment, WhyExplanation } from '../explain/types.ts'
+export type { Moment, WhyExplanation } from '../explain/types.ts'
 export type { Position } from '../sim/model.ts'
 
 /** The charted range of virtual time and the maximum number of points per series. */
@@ -130,9 +130,16 @@ export interface LogEntry {
   readonly text: string
 }
 
-/** A labelled marker on the timeline, usually for an act. */
+/** A labelled marker on the timeline, usually for an episode. */
 export interface TimelineMarker {
   readonly at: Millis
+  /** The end of a period, or Infinity while it is in force. */
+  readonly end?: Millis
+  readonly isFault?: boolean
+  /** When a slider moved on to each further value that the text names. */
+  readonly steps?: readonly Millis[]
+  /** Its index in `listEpisodes`. */
+  readonly episode?: number
   readonly text: string
   /** Highlights the marker as a key point, such as a preset's pause point. */
   readonly isPausePoint?: true
@@ -227,8 +234,9 @@ export interface FrameDetail {
   readonly spans: readonly StateSpan[]
   /** State history of each node, in a lab that has a state machine per node. */
   readonly nodeSpans?: readonly (readonly StateSpan[])[]
-  readonly harms?: readonly HarmSpan[]
   readonly samples: Samples
+  /** Once another algorithm is selected: the probes that depend on it, for the one with which the run began. */
+  readonly firstSamples?: Samples
   /** The data of the lab's tracks in the window, by key. */
   readonly tracks?: Readonly<Record<string, TrackData>>
   /** Requests that are still in flight long after they should have completed. */

@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { runsDesign } from '../contract/derive.ts'
-import { formatParams, markerLabel, partMessage, partTextFor } from '../contract/display/text.ts'
+import { formatParams, partMessage, partTextFor } from '../contract/display/text.ts'
 import { describeInterception } from '../contract/interception.ts'
 import type { AnyLab, Invariant } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/preset.ts'
@@ -263,14 +263,14 @@ export class Recorder implements Observer<unknown> {
   /**
    * Returns the state spans of the main machine and each node. Outside [from, to], spans too short to see are omitted.
    */
-  spans(end: Millis, from: Millis, to: Millis): Pick<FrameDetail, 'spans' | 'nodeSpans' | 'harms'> {
+  spans(end: Millis, from: Millis, to: Millis): Pick<FrameDetail, 'spans' | 'nodeSpans'> {
     const min = end / 1500
     const visible = (spans: readonly StateSpan[]): StateSpan[] =>
       spans.filter((span, i) => {
         const until = spans[i + 1]?.from ?? Infinity
         return until - span.from >= min || (until >= from && span.from <= to)
       })
-    return { spans: visible(this.#spans), nodeSpans: this.#nodeSpans.map(visible), harms: this.moments?.harms ?? [] }
+    return { spans: visible(this.#spans), nodeSpans: this.#nodeSpans.map(visible) }
   }
 
   /** Returns the main machine's top-level state before an event, if the history reaches back that far. */
@@ -281,20 +281,5 @@ export class Recorder implements Observer<unknown> {
   /** Returns the recent flow paths as of `position`, oldest first. */
   paths(position: Position): FlowPath[] {
     return this.#paths.at(position)
-  }
-
-  /** Returns timeline markers for all acts, including future ones. A slider drag produces one marker. */
-  flags(acts: readonly Parameters<typeof markerLabel>[1][]): { at: Millis; text: string }[] {
-    const params = this.#simulation.params as Parameters<typeof markerLabel>[2]
-    return acts.flatMap((act, i) => {
-      const next = acts[i + 1]
-      const sameDrag =
-        next &&
-        act.set &&
-        next.set &&
-        next.at - act.at < 1000 &&
-        Object.keys(act.set).join() === Object.keys(next.set).join()
-      return sameDrag ? [] : [{ at: act.at, text: markerLabel(this.#lab, act, params) }]
-    })
   }
 }

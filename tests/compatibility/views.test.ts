@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { listVisibleCharts } from '../../src/app/charts/column-layout.ts'
 import { chartsToCsv } from '../../src/app/charts/csv.ts'
+import { listVisibleCharts } from '../../src/app/charts/rows.ts'
 import { findViewTab, listViewTabs } from '../../src/contract/display/layout.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { defaults } from '../../src/contract/param.ts'

@@ -1,4 +1,5 @@
-import { listFirstCharts, listFirstMetrics } from '../../src/contract/display/first-screen.ts'
+import { listTimelineRows } from '../../src/app/charts/rows.ts'
+import { listFirstMetrics } from '../../src/contract/display/first-screen.ts'
 import { sliderStops } from '../../src/contract/display/slider-stops.ts'
 import { listVisibleParts } from '../../src/contract/display/visible-parts.ts'
 import type { ExperimentGesture } from '../../src/contract/experiment.ts'
@@ -95,7 +96,7 @@ export function watchDiagram(lab: AnyLab, run: AnyRun, from: number, to: number)
 export function watchOutcome(lab: AnyLab, run: AnyRun, seconds: number): ReadonlyMap<string, number> {
   const shown = [
     ...listFirstMetrics(lab, run.params),
-    ...listFirstCharts(lab, run.params).flatMap(({ series }) => series),
+    ...listTimelineRows(lab, 'story', run).flatMap((row) => (row.kind === 'chart' ? row.chart.series : [])),
   ]
   const sums = new Map(shown.map(({ probe }) => [probe, 0]))
   for (let second = 1; second <= seconds; second += 1) {

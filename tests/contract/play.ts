@@ -3,6 +3,7 @@ import { listVisibleParts } from '../../src/contract/display/visible-parts.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import type { TrackedStop } from '../../src/contract/play.ts'
+import { STATE_ROW } from '../../src/contract/timeline.ts'
 import { readCaption } from '../../src/explain/caption.ts'
 import { topLevelState } from '../../src/machine/machine.ts'
 import { endOf, listButtons } from '../../src/scenario/play-faults.ts'
@@ -121,6 +122,13 @@ export const quickPlayRules: readonly ContractRule[] = [
           if (lab.params[dial].shownWhen?.({ ...values, ...set }) === false) yield `${dial} is hidden with ${name}`
           if (listMainSettings(lab, { ...values, ...set }).includes(dial)) yield `${dial} appears twice with ${name}`
         }
+      const { signal, response, result } = lab.play.timeline
+      const rowKeys = [STATE_ROW, ...[...lab.charts, ...(lab.tracks ?? [])].map(({ key }) => key)]
+      for (const row of [...signal, ...response, ...result]) {
+        const { key, series = [] } = typeof row === 'string' ? { key: row } : row
+        if (!rowKeys.includes(key)) yield `no chart or track is called ${key}`
+        for (const { probe } of series) if (!(probe in lab.probes)) yield `the row ${key} reads no probe ${probe}`
+      }
       for (const key of lab.play.metrics)
         if (!lab.metrics.some(({ probe }) => probe === key)) yield `no metric reads ${key}`
     },

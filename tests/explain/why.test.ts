@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { markHarm } from '../../src/app/charts/harm.ts'
-import { getMainStateMachine, stateLabel } from '../../src/app/charts/tones.ts'
 import { formatApart } from '../../src/base/units.ts'
 import { formatStepResult } from '../../src/contract/step.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
@@ -195,20 +193,6 @@ test('Next transition passes over repeats of a path, and counts them', () => {
   expect(second.arrows).not.toEqual(first.arrows)
   expect(second.skipped!.count).toBeGreaterThan(1)
   expect(second.skipped!.of).toBe(formatStepResult(first))
-})
-
-test('the state strip marks a green state while the caption reports failures', () => {
-  const session = openPlay(circuitBreaker, [{ at: 5000, set: { connectionErrors: 0.2 } }], 20_000, { tripRate: 1 })
-  const { detail } = session.handle({ id: 0, kind: 'inspect', detail: { from: 0, to: 20_000, points: 100 } })
-  const shown = markHarm({ machine: getMainStateMachine(circuitBreaker), spans: detail!.spans }, detail!.harms)
-  const [healthy, harmed] = shown.spans.filter(({ state }, index) => state !== shown.spans[index - 1]?.state)
-  expect([healthy, harmed].map((span) => stateLabel(shown.machine, span!.state))).toEqual([
-    'Closed',
-    'Closed · warning',
-  ])
-  expect(harmed!.from).toBeGreaterThan(5000)
-  // Half-open has the warning's colour too.
-  expect(shown.ownTones).toEqual({ [harmed!.state]: 'fine' })
 })
 
 test('two compared numbers are printed with enough digits to differ', () => {

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { loadCourse } from '../../src/api/answers/course.ts'
+import { listTimelineRows } from '../../src/app/charts/rows.ts'
 import { labOf } from '../../src/contract/derive.ts'
 import { loadSandboxFor } from '../../src/contract/design/code-slot.ts'
 import { DESIGN, designOf } from '../../src/contract/design/design-slot.ts'
-import { listFirstCharts } from '../../src/contract/display/first-screen.ts'
 import type { Params } from '../../src/contract/param.ts'
 import { playSpeedOf } from '../../src/contract/play.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
@@ -63,7 +63,7 @@ test.each([
   ['rate-limiting/code', 'Calls'],
 ])('the main chart of %s shows the learner’s limiter', async (name, title) => {
   const { lab, scenario } = await play(subjectOf(name), false)
-  expect(listFirstCharts(lab, scenario.params)[0]?.title).toBe(title)
+  expect(listTimelineRows(lab, 'main', scenario)[0]?.title).toBe(title)
 })
 
 test('Without does not explain a learner’s breaker by the built-in threshold', async () => {

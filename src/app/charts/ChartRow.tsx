@@ -2,50 +2,46 @@ import { memo, type RefObject, useMemo, useRef } from 'react'
 import { formatTimestamp, type Millis } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import { memoByValue, useSameValue } from '../../view/memo-by-value.ts'
 import type { Samples } from '../../worker/protocol.ts'
 import { hasSameSpan, type TimeRange } from '../state/session/time-range.ts'
-import type { ChartRowLayout } from './column-layout.ts'
-import { EndLabels } from './EndLabels.tsx'
-import { Legend, type LegendEntry } from './Legend.tsx'
+import type { RowLayout } from './column-layout.ts'
+import { LegendEntry } from './Legend.tsx'
 import { Plot } from './Plot.tsx'
+import { RowHeader } from './RowHeader.tsx'
 import type { RedrawScheduler } from './redraw-scheduler.ts'
 import { type ChartRowData, prepareRowData } from './row-data.ts'
-import { OTHER_RUN_STYLE, type SeriesStyle, seriesStyles } from './series-style.ts'
+import { LEAD_WIDTH, type SourceSamples } from './row-needs.ts'
+import { type QuantityRow, showsTotals } from './rows.ts'
+import { otherRunStyle, seriesStyles } from './series-style.ts'
 import type { ShownSeries } from './shown-series.ts'
 import { TimeAxis } from './TimeAxis.tsx'
 import { TimeShift } from './TimeShift.tsx'
 import { emptiestCorner, formatTheoryCitation } from './theory-note.ts'
-import type { Threshold } from './thresholds.ts'
+import { describeThreshold } from './thresholds.ts'
 import { useScheduledValue } from './use-redraw.ts'
+import type { RowThresholds } from './use-timeline.ts'
 import { ThresholdLines, ValueAxis } from './ValueAxis.tsx'
-import { formatChartValue, getChartUnitMultiplier, seriesValueAt } from './value-format.ts'
-
-/** The data that a chart reads at its next scheduled redraw. */
-export interface LatestChartData {
-  readonly samples: Samples | undefined
-  /** Samples of the other run in a comparison. */
-  readonly beside: Samples | undefined
-  readonly view: TimeRange
-}
+import { formatChartValue, formatLegendValue, getChartUnitMultiplier, seriesValueAt } from './value-format.ts'
 
 /** Minimum plot width, in pixels, for showing the theory citation. In a narrower plot it would cover the data. */
 const MIN_WIDTH_FOR_NOTE = 450
 
-interface ChartRowProps {
+interface ChartRowProps extends RowThresholds {
   readonly lab: AnyLab
-  readonly chart: Chart
+  readonly row: QuantityRow
   readonly shown: ShownSeries
-  readonly row: ChartRowLayout
+  readonly layout: RowLayout
   readonly left: number
   readonly width: number
-  readonly newest: RefObject<LatestChartData>
-  /** For each series that is a gauge, the value that the legend shows instead of the one last drawn. */
-  readonly gauges: readonly (number | undefined)[] | undefined
-  readonly marks: readonly Threshold[]
-  /** Extra values that the y-axis must include, such as thresholds. */
-  readonly levels: readonly number[]
+  /** The data that it reads at its next scheduled redraw. */
+  readonly newest: RefObject<{ readonly samples: SourceSamples; readonly view: TimeRange }>
+  /** The level or total of each series in this frame, which the legend shows instead of the one last drawn. */
+  readonly current: readonly (number | undefined)[] | undefined
   /** The time that the legend describes. Undefined during playback, when it describes the last samples drawn. */
   readonly at: Millis | undefined
+  /** The user points at that time, so a result's legend gives its rates instead of the totals. */
+  readonly isPointed: boolean
   readonly scheduler: RedrawScheduler
   readonly hidden: ReadonlySet<string>
 }
@@ -53,56 +49,41 @@ interface ChartRowProps {
 /**
  * One chart with its legend and axes. Between scheduled redraws, a CSS transform keeps it aligned with the time axis.
  */
-export const ChartRow = memo(function ChartRow(props: ChartRowProps) {
-  const { lab, chart, shown, row, left, width, at, hidden } = props
+export const ChartRow = memoByValue(function ChartRow(props: ChartRowProps) {
+  const { lab, row, shown, layout, left, width, at, hidden, marks } = props
+  const { chart } = row
+  const { top, height } = layout
   const element = useRef<HTMLDivElement>(null)
   const data = useRowData(props, element)
   const factor = getChartUnitMultiplier(chart, lab.probes)
-  const time = at ?? data.samples?.here.time ?? 0
-  const values = useMemo(
-    () =>
-      chart.series.map((series) =>
-        formatChartValue(
-          data.samples ? seriesValueAt(chart, series, data.samples, data.bars, time) : Number.NaN,
-          factor,
-        ),
-      ),
-    [chart, data, time, factor],
-  )
-  const styles = useMemo(() => seriesStyles(chart), [chart])
-  const entries = shown.own.map((series): LegendEntry => {
-    const index = chart.series.findIndex(({ probe }) => probe === series.probe)
-    const gauge = props.gauges?.[index]
-    const value = gauge === undefined ? (values[index] ?? '') : formatChartValue(gauge, factor)
-    return { series, style: styles[index] as SeriesStyle, value: hidden.has(series.probe) ? 'off' : orUnknown(value) }
-  })
-  const other = useOtherEntry(props, data, factor)
-  const summary = [
-    ...chart.series.map((series, i) => `${series.label} ${values[i]}`),
-    ...(other ? [`${other.series.label} ${other.value}`] : []),
-  ].join(', ')
+  const readout = useMemo(() => readValues(chart, shown, data, at), [chart, shown, data, at])
+  const description = useMemo(() => {
+    const series = [...chart.series, ...(shown.other ? [shown.other] : [])]
+    const values = series.map(({ label }, i) => `${label} ${formatChartValue(readout.values[i]!, factor)}`).join(', ')
+    const name = [chart.title, chart.unit, row.variant].filter(Boolean).join(' ')
+    const thresholds = marks.map((mark) => `; ${describeThreshold(mark, factor)}`).join('')
+    return `${name} at ${formatTimestamp(readout.time)}: ${data.empty ? emptyText(chart, data) : values}${thresholds}`
+  }, [chart, data, factor, marks, readout, row, shown])
   return (
-    <div ref={element} className="chart-row" data-chart={chart.key} style={{ top: row.top, height: row.height }}>
-      <div className="chart-label" style={{ top: -row.header }}>
-        <Legend chart={chart} names={row.names} entries={entries} other={other} time={at} hidden={hidden} />
-      </div>
-      <div
-        className="chart-plot"
-        role="img"
-        aria-label={`${chart.title} ${chart.unit} at ${formatTimestamp(time)}: ${data.empty ? emptyText(chart, data) : summary}`}
-        style={{ left, width, height: row.height }}
-      >
-        <ValueAxis range={data.range} factor={factor} width={width} height={row.height} />
+    <div ref={element} className="chart-row" data-chart={row.id} style={{ top, height }}>
+      <RowHeader layout={layout}>
+        <Legend {...props} values={readout.values} totals={data.samples?.here.totals} factor={factor} />
+      </RowHeader>
+      <div className="chart-plot" role="img" aria-label={description} style={{ left, width, height }}>
+        <ValueAxis
+          range={data.range}
+          factor={factor}
+          suffix={chart.unit === '%' ? '%' : ''}
+          width={width}
+          height={height}
+        />
         <div className="chart-clip">
           <TimeShift drawn={data.view} width={width}>
-            <Curves chart={chart} shown={shown} data={data} width={width} height={row.height} hidden={hidden} />
+            <Curves chart={chart} shown={shown} data={data} width={width} height={height} hidden={hidden} />
           </TimeShift>
         </div>
-        <ThresholdLines chart={chart} marks={props.marks} data={data} width={width} height={row.height} />
-        {row.names === 'ends' && (
-          <EndLabels chart={chart} entries={entries} data={data} width={width} height={row.height} />
-        )}
-        {row.hasAxis && <TimeAxis width={width} />}
+        <ThresholdLines chart={chart} marks={marks} data={data} width={width} height={height} />
+        {layout.hasAxis && <TimeAxis width={width} />}
         {width >= MIN_WIDTH_FOR_NOTE && <Note chart={chart} data={data} />}
         {data.empty && (
           <p className="chart-empty">
@@ -119,33 +100,85 @@ interface Drawn extends ChartRowData {
   readonly besideSamples: Samples | undefined
 }
 
-const orUnknown = (value: string): string => (value === '–' ? 'n/a' : value)
+/** The value of each of a chart's series at a time, followed by that of the other run's. */
+function readValues(
+  chart: Chart,
+  { other }: ShownSeries,
+  { bars, beside, besideSamples, samples }: Drawn,
+  at: Millis | undefined,
+) {
+  const time = at ?? samples?.here.time ?? 0
+  const own = chart.series.map((series) => (samples ? seriesValueAt(chart, series, samples, bars, time) : Number.NaN))
+  const ofOther =
+    other && besideSamples && seriesValueAt(chart, other, besideSamples, beside.bars, at ?? besideSamples.here.time)
+  return { time, values: [...own, ofOther ?? Number.NaN] }
+}
 
-function useOtherEntry(
-  { chart, shown: { other }, at }: ChartRowProps,
-  data: Drawn,
-  factor: number,
-): LegendEntry | undefined {
-  return useMemo(() => {
-    const samples = data.besideSamples
-    if (!other) return undefined
-    const value = samples ? seriesValueAt(chart, other, samples, data.beside.bars, at ?? samples.here.time) : Number.NaN
-    return { series: other, style: OTHER_RUN_STYLE, value: orUnknown(formatChartValue(value, factor)) }
-  }, [chart, other, data, at, factor])
+interface LegendProps extends ChartRowProps {
+  readonly values: readonly number[]
+  readonly totals: Samples['here']['totals'] | undefined
+  readonly factor: number
+}
+
+function Legend({ lab, row, shown, layout, current, isPointed, hidden, values, totals, factor }: LegendProps) {
+  const { chart } = row
+  const styles = useMemo(() => seriesStyles(chart), [chart])
+  const hasTotals = showsTotals(lab, row)
+  const widths = layout.entries.slice(hasTotals ? 1 : 0)
+  const read = (probe: string, index: number): number => {
+    if (lab.probes[probe]?.kind !== 'count') return current?.[index] ?? values[index]!
+    return hasTotals && !isPointed ? Math.round(current?.[index] ?? totals?.[probe] ?? 0) : values[index]!
+  }
+  return (
+    <>
+      {hasTotals && (
+        <p className="chart-lead" style={{ width: LEAD_WIDTH }}>
+          {isPointed ? 'per s' : 'total'}
+        </p>
+      )}
+      {shown.own.map((series, place) => {
+        const index = chart.series.findIndex(({ probe }) => probe === series.probe)
+        const value = formatLegendValue(read(series.probe, index), factor)
+        return (
+          <LegendEntry
+            key={series.probe}
+            kind={chart.kind}
+            series={series}
+            style={styles[index]!}
+            value={value}
+            width={widths[place]}
+            isOff={hidden.has(series.probe)}
+          />
+        )
+      })}
+      {shown.other && (
+        <LegendEntry
+          kind="lines"
+          series={shown.other}
+          style={otherRunStyle(chart)}
+          value={formatLegendValue(values.at(-1)!, factor)}
+          width={widths.at(-1)}
+        />
+      )}
+    </>
+  )
 }
 
 /** The data to plot, updated only at this chart's scheduled redraws. */
 function useRowData(props: ChartRowProps, element: RefObject<HTMLDivElement | null>): Drawn {
-  const { chart, newest, levels, hidden } = props
+  const { chart, id, peer, source } = props.row
+  const { hidden } = props
+  const levels = useSameValue(props.levels)
   const overlaid = props.shown.other?.probe
-  const shown = useScheduledValue(props.scheduler, chart.key, element, newest)
+  const { samples: all, view } = useScheduledValue(props.scheduler, id, element, props.newest)
+  const [samples, beside] = [all[source], peer && all[peer]]
   const last = useRef<ChartRowData>(undefined)
   return useMemo(() => {
-    const before = last.current && hasSameSpan(last.current.view, shown.view) ? last.current.range : undefined
-    const data = prepareRowData({ ...shown, chart, levels, hidden, overlaid }, before, performance.now())
+    const before = last.current && hasSameSpan(last.current.view, view) ? last.current.range : undefined
+    const data = prepareRowData({ samples, beside, view, chart, levels, hidden, overlaid }, before, performance.now())
     last.current = data
-    return { ...data, samples: shown.samples, besideSamples: shown.beside }
-  }, [shown, chart, levels, hidden, overlaid])
+    return { ...data, samples, besideSamples: beside }
+  }, [samples, beside, view, chart, levels, hidden, overlaid])
 }
 
 interface CurvesProps {

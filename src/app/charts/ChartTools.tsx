@@ -1,17 +1,18 @@
 import './chart-tools.css'
-import { Ellipsis, Maximize, ZoomIn, ZoomOut } from 'lucide-react'
-import { memo, type ReactNode, type RefObject } from 'react'
+import { Ellipsis } from 'lucide-react'
+import { memo, type RefObject } from 'react'
 import type { Chart } from '../../contract/chart.ts'
 import { zoomRange } from '../state/session/time-range.ts'
 import { ChartMenu } from './ChartMenu.tsx'
 import type { ChartsProps } from './chart-props.ts'
+import { AXIS_HEIGHT, type ChartColumnLayout } from './column-layout.ts'
 import type { RedrawScheduler } from './redraw-scheduler.ts'
 import { useChartExports } from './use-exports.ts'
 
 interface ToolsProps extends Pick<ChartsProps, 'lab' | 'zoomed' | 'onView'> {
   /** Read when a tool is used, so that playback does not render the tools again. */
   readonly latest: RefObject<ChartsProps>
-  readonly charts: readonly Chart[]
+  readonly layout: ChartColumnLayout
   readonly figure: RefObject<HTMLElement | null>
   readonly scheduler: RedrawScheduler
   /** Hidden probes by chart key. */
@@ -21,10 +22,16 @@ interface ToolsProps extends Pick<ChartsProps, 'lab' | 'zoomed' | 'onView'> {
 
 const ICON = { size: 15, strokeWidth: 1.75 }
 
-/** Zoom buttons and a menu. The menu repeats them at a size suitable for touch, and hides or shows each series. */
+/** A menu that exports, zooms and hides series, and the way back from a zoom. They sit beside the first time axis. */
 export const ChartTools = memo(function ChartTools(props: ToolsProps) {
-  const { lab, latest, onView } = props
-  const { status, copyCsv, saveSvg, savePng } = useChartExports(props)
+  const { lab, latest, layout, onView } = props
+  const drawn = [
+    ...new Map(layout.rows.flatMap(({ row }) => (row.kind === 'chart' ? [[row.key, row.chart]] : []))).values(),
+  ]
+  const charts = drawn.flatMap((chart) => (lab.charts as readonly Chart[]).filter(({ key }) => key === chart.key))
+  const { status, copyCsv, saveSvg, savePng } = useChartExports({ ...props, charts })
+  const above = layout.rows.find(({ hasAxis }) => hasAxis)
+  const top = above ? above.top + above.height : layout.total - AXIS_HEIGHT
   const zoom = (factor: number): void => {
     const { view, cursor, position } = latest.current
     const at = cursor ?? position
@@ -32,9 +39,8 @@ export const ChartTools = memo(function ChartTools(props: ToolsProps) {
     onView(zoomRange(view, factor, center, lab.sampleInterval))
   }
   const zooms: readonly Action[] = [
-    { label: 'Zoom in', icon: <ZoomIn {...ICON} />, act: () => zoom(1 / 2) },
-    { label: 'Zoom out', icon: <ZoomOut {...ICON} />, act: () => zoom(2) },
-    { label: 'Reset zoom', icon: <Maximize {...ICON} />, act: () => onView(undefined), disabled: !props.zoomed },
+    { label: 'Zoom in', act: () => zoom(1 / 2) },
+    { label: 'Zoom out', act: () => zoom(2) },
   ]
   const exports: readonly Action[] = [
     { label: 'Copy as CSV', act: copyCsv },
@@ -42,13 +48,17 @@ export const ChartTools = memo(function ChartTools(props: ToolsProps) {
     { label: 'Save as PNG', act: savePng },
   ]
   return (
-    <div className="chart-tools" data-picture="out">
+    <div className="chart-tools" data-picture="out" style={{ top, '--room': `${top}px` } as React.CSSProperties}>
       <ChartMenu label="Chart options" icon={<Ellipsis {...ICON} />}>
         <Items actions={exports} />
         <Items actions={zooms} />
-        <Switches {...props} />
+        <Switches {...props} charts={drawn} />
       </ChartMenu>
-      <Buttons actions={zooms} />
+      {props.zoomed && (
+        <button type="button" className="chart-reset" onClick={() => onView(undefined)}>
+          Reset zoom
+        </button>
+      )}
       <span className="chart-status" role="status">
         {status}
       </span>
@@ -58,37 +68,19 @@ export const ChartTools = memo(function ChartTools(props: ToolsProps) {
 
 interface Action {
   readonly label: string
-  readonly icon?: ReactNode
-  readonly disabled?: boolean
   readonly act: () => void
 }
 
-function Buttons({ actions }: { readonly actions: readonly Action[] }) {
-  return actions.map(({ label, icon, disabled = false, act }) => (
-    <button
-      key={label}
-      type="button"
-      className="chart-tool"
-      aria-label={label}
-      data-hint={label}
-      disabled={disabled}
-      onClick={act}
-    >
-      {icon}
-    </button>
-  ))
-}
-
 function Items({ actions }: { readonly actions: readonly Action[] }) {
-  return actions.map(({ label, disabled = false, act }) => (
-    <button key={label} type="button" disabled={disabled} onClick={act}>
+  return actions.map(({ label, act }) => (
+    <button key={label} type="button" onClick={act}>
       {label}
     </button>
   ))
 }
 
 /** A visibility toggle for each series. */
-function Switches({ charts, hidden, onToggle }: ToolsProps) {
+function Switches({ charts, hidden, onToggle }: ToolsProps & { readonly charts: readonly Chart[] }) {
   return charts.map(({ key, title, series }) => (
     <fieldset key={key}>
       <legend>{title}</legend>

@@ -15,7 +15,8 @@ export const LegendSwatch = memo(function LegendSwatch({
   series: { tone = 'plain' },
   seriesStyle,
 }: LegendMarkProps) {
-  if (kind === 'bars' && tone !== 'refused' && tone !== 'plain') return <ToneShape tone={tone} className="chart-mark" />
+  if (kind === 'bars' && !['refused', 'plain', 'idle'].includes(tone))
+    return <ToneShape tone={tone} className="chart-mark" />
   return (
     <svg className="chart-mark" width="12" height="12" aria-hidden="true" focusable="false">
       {kind === 'bars' ? (
@@ -27,8 +28,20 @@ export const LegendSwatch = memo(function LegendSwatch({
   )
 })
 
-function Piece({ seriesStyle: { dash, round, stroke, width } }: { seriesStyle: SeriesStyle }) {
+function Piece({ seriesStyle: { dash, opacity, round, stroke, width } }: { seriesStyle: SeriesStyle }) {
   const pattern = dash === undefined ? {} : { strokeDasharray: dash }
-  const cap = round ? 'round' : 'butt'
-  return <line x1="0" x2="12" y1="6" y2="6" stroke={stroke} strokeWidth={width} strokeLinecap={cap} {...pattern} />
+  const cap = round && dash ? 'round' : 'butt'
+  return (
+    <line
+      x1="0"
+      x2="12"
+      y1="6"
+      y2="6"
+      stroke={stroke}
+      strokeWidth={width}
+      strokeOpacity={opacity}
+      strokeLinecap={cap}
+      {...pattern}
+    />
+  )
 }

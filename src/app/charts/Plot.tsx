@@ -3,11 +3,11 @@ import { Curve, Surface } from 'recharts'
 import type { Millis } from '../../base/units.ts'
 import type { Chart, Series } from '../../contract/chart.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
-import { spreadLines } from './line-spacing.ts'
 import type { AxisRange } from './range.ts'
 import type { ChartPoint } from './samples.ts'
-import { hasAreaFill, OTHER_RUN_STYLE, type SeriesStyle, seriesStyles, sortSeriesForStacking } from './series-style.ts'
+import { otherRunStyle, type SeriesStyle, seriesStyles, sortSeriesForStacking } from './series-style.ts'
 import type { ShownSeries } from './shown-series.ts'
+import { textWidth } from './text-width.ts'
 
 interface PlotProps {
   readonly chart: Chart
@@ -47,7 +47,18 @@ export const Plot = memo(function Plot(props: PlotProps) {
     <Surface width={width} height={height + 2 * BLEED}>
       {chart.kind === 'bars' && barsFor(stack, seriesStyle, props)}
       {other && otherRunLine(other, props)}
-      {chart.kind === 'lines' && curvesFor(visible, seriesStyle, props)}
+      {areasFor(
+        visible.filter(({ isStacked }) => isStacked),
+        seriesStyle,
+        props,
+      )}
+      {chart.kind === 'lines' &&
+        curvesFor(
+          visible.filter(({ isStacked }) => !isStacked),
+          seriesStyle,
+          props,
+        )}
+      {chart.gap !== undefined && gapLabels(chart.gap, props)}
     </Surface>
   )
 })
@@ -65,45 +76,74 @@ function scaleOf({ view, range, width, height }: PlotProps) {
   }
 }
 
-/** Draws the series as lines, side by side where they coincide. The area below the only measured series is filled. */
-function curvesFor(lines: readonly Series[], seriesStyle: StyleLookup, props: PlotProps): readonly ReactElement[] {
-  const { chart, rows, height } = props
+/** Fills the area of each stacked series, on top of the chart's first line. */
+function areasFor(stacked: readonly Series[], seriesStyle: StyleLookup, props: PlotProps): readonly ReactElement[] {
+  const { chart, rows } = props
   const { x, y } = scaleOf(props)
-  const exact = rows.map((row) =>
-    lines.map(({ probe }) => (typeof row[probe] === 'number' ? y(row[probe]) - BLEED : null)),
-  )
-  // A measurement that matches its theory is meant to lie on it.
-  const measured = exact.map((row) =>
-    row.map((value, i) => (lines[i]?.theory === undefined && value !== null && value >= 0 ? value : null)),
-  )
-  const spread = lines.length > 1 ? spreadLines(measured, height) : exact
-  const heights = exact.map((row, sample) =>
-    row.map((value, i) => (value === null ? null : (spread[sample]?.[i] ?? value) + BLEED)),
-  )
-  return lines.map((series, line) => {
-    const { probe, theory } = series
-    const { stroke, width, dash, round } = seriesStyle(series)
-    const points = rows.map((row, i) => ({ x: x(row.time), y: heights[i]?.[line] ?? null }))
-    const type = chart.kind === 'lines' && chart.stepped && theory === undefined ? 'stepAfter' : 'linear'
+  const outline = (series: readonly Series[]) =>
+    rows.map((row) => ({ x: x(row.time), y: y(series.reduce((sum, { probe }) => sum + (row[probe] ?? 0), 0)) }))
+  return stacked.map((series, index) => {
+    const below = [chart.series[0]!, ...stacked.slice(0, index)]
     return (
-      <Fragment key={probe}>
-        {hasAreaFill(chart) && theory === undefined && (
-          <Curve type={type} points={points} baseLine={y(0)} fill={stroke} fillOpacity={0.12} />
-        )}
-        <Curve
-          type={type}
-          points={points}
-          fill="none"
-          stroke={stroke}
-          strokeWidth={width}
-          {...(dash !== undefined && { strokeDasharray: dash })}
-          // Round caps keep isolated points visible, but would merge dashes.
-          strokeLinecap={round || dash === undefined ? 'round' : 'butt'}
-          strokeLinejoin="round"
-        />
-      </Fragment>
+      <Curve
+        key={series.probe}
+        type="stepAfter"
+        points={outline([...below, series])}
+        baseLine={outline(below)}
+        fill={seriesStyle(series).fill}
+      />
     )
   })
+}
+
+/** Says why a chart's first line is missing, in each gap that has room for the words. */
+function gapLabels(text: string, props: PlotProps): readonly ReactElement[] {
+  const { chart, rows, height } = props
+  const { x } = scaleOf(props)
+  const isGap = (index: number): boolean => rows[index]?.[chart.series[0]!.probe] === null
+  let from = 0
+  return rows.flatMap(({ time }, index) => {
+    if (!isGap(index - 1)) from = Math.max(0, x(time))
+    if (!isGap(index) || isGap(index + 1) || x(time) - from < textWidth(text)) return []
+    return (
+      <text key={time} className="chart-tick" x={(from + x(time)) / 2} y={height - 3} textAnchor="middle">
+        {text}
+      </text>
+    )
+  })
+}
+
+/** Draws the series as lines, the thin over the wide. The area below the base of a stack is filled. */
+function curvesFor(lines: readonly Series[], seriesStyle: StyleLookup, props: PlotProps): readonly ReactElement[] {
+  const { chart, rows } = props
+  const { x, y } = scaleOf(props)
+  return lines
+    .toSorted((a, b) => seriesStyle(b).width - seriesStyle(a).width)
+    .map((series) => {
+      const { probe, theory } = series
+      const { stroke, width, dash, opacity, round } = seriesStyle(series)
+      const points = rows.map((row) => ({ x: x(row.time), y: typeof row[probe] === 'number' ? y(row[probe]) : null }))
+      const type = chart.kind === 'lines' && chart.stepped && theory === undefined ? 'stepAfter' : 'linear'
+      return (
+        <Fragment key={probe}>
+          {chart.series.some(({ isStacked }) => isStacked) && (
+            <Curve type={type} points={points} baseLine={y(0)} fill={stroke} fillOpacity={0.12} />
+          )}
+          <Curve
+            type={type}
+            points={points}
+            fill="none"
+            stroke={stroke}
+            strokeWidth={width}
+            strokeOpacity={opacity}
+            {...(dash !== undefined && { strokeDasharray: dash })}
+            // Round caps keep isolated points visible, but would merge dashes.
+            strokeLinecap={round || dash === undefined ? 'round' : 'butt'}
+            strokeLinejoin="round"
+          />
+        </Fragment>
+      )
+    })
 }
 
 /** The other run's series. Over bars, it follows the tops that its own bars would have. */
@@ -116,12 +156,12 @@ function otherRunLine({ probe }: Series, props: PlotProps): ReactElement {
     return times.map((time) => ({ x: x(time), y: top }))
   })
   const type = chart.kind === 'lines' && chart.stepped ? 'stepAfter' : 'linear'
-  const { stroke, width } = OTHER_RUN_STYLE
+  const { opacity, stroke, width } = otherRunStyle(chart)
   const line = { type, points, fill: 'none', strokeLinejoin: 'round' } as const
   return (
     <>
       {chart.kind === 'bars' && <Curve {...line} stroke="var(--ground)" strokeWidth={width + 2.5} />}
-      <Curve {...line} stroke={stroke} strokeWidth={width} />
+      <Curve {...line} stroke={stroke} strokeWidth={width} strokeOpacity={opacity} />
     </>
   )
 }

@@ -1,45 +1,57 @@
 import { memo } from 'react'
-import type { Millis } from '../../base/units.ts'
-import type { Machine } from '../../machine/machine.ts'
-import type { HarmSpan, StateSpan } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
+import type { StateHistory } from './chart-props.ts'
 import type { RowLayout } from './column-layout.ts'
-import { markHarm } from './harm.ts'
-import { StateSegments } from './StateSegments.tsx'
-import { layoutStateSegments, transientSegments, transitionPositions } from './segments.ts'
-import { stateTone } from './tones.ts'
+import { RowHeader } from './RowHeader.tsx'
+import { fitsName, StateSegments } from './StateSegments.tsx'
+import { layoutStateSegments, transientSegments } from './segments.ts'
+import { toneFill } from './series-style.ts'
+import { TimeAxis } from './TimeAxis.tsx'
+import { stateLabel, stateTone } from './tones.ts'
 
-interface StateRowProps {
-  readonly machine: Machine | undefined
-  readonly spans: readonly StateSpan[]
-  readonly harms: readonly HarmSpan[] | undefined
-  readonly end: Millis
+interface StateRowProps extends StateHistory {
+  readonly layout: RowLayout
   readonly view: TimeRange
+  readonly left: number
   readonly width: number
-  readonly row: RowLayout
 }
 
-/** The state strip above the charts, with a tick at each transition. */
-export const StateRow = memo(function StateRow({ machine, spans, harms, end, view, width, row }: StateRowProps) {
-  const shown = markHarm({ machine, spans }, harms)
-  const segments = layoutStateSegments(shown.spans, end, view, width, (state) => stateTone(shown.machine, state))
-  const transient = transientSegments(spans, end, view, width, (state) => stateTone(machine, state))
-  // Hide state names if several zero-duration states would be drawn over them.
-  const named = transient.length < 2
+/** A machine's states over time. The legend names those that are too short to hold their name. */
+export const StateRow = memo(function StateRow({
+  title,
+  machine,
+  spans,
+  end,
+  view,
+  left,
+  width,
+  layout,
+}: StateRowProps) {
+  const { top, height } = layout
+  const toneOf = (state: string) => stateTone(machine, state)
+  const segments = layoutStateSegments(spans, end, view, width, toneOf)
+  const transient = transientSegments(spans, end, view, width, toneOf)
+  const named = new Set(segments.filter((segment) => fitsName(machine, segment)).map(({ state }) => state))
+  const unnamed = new Set([...segments, ...transient].map(({ state }) => state).filter((state) => !named.has(state)))
   return (
-    <svg className="chart-strip" width={width} height={row.height} aria-hidden="true" focusable="false">
-      <StateSegments
-        machine={shown.machine}
-        ownTones={shown.ownTones}
-        segments={segments}
-        y={0}
-        height={row.height}
-        named={named}
-      />
-      <StateSegments machine={machine} segments={transient} y={0} height={row.height} />
-      {transitionPositions(spans, end, view, width).map((x) => (
-        <rect key={x} className="chart-transition" x={x - 0.75} y={0} width="1.5" height="5" />
-      ))}
-    </svg>
+    <div className="chart-row chart-states" style={{ top, height }}>
+      <RowHeader layout={layout} title={title}>
+        {[...unnamed].map((state) => (
+          <p key={state} className="chart-series">
+            <svg className="chart-mark" width="12" height="12" aria-hidden="true" focusable="false">
+              <rect x="1" y="1" width="10" height="10" rx="1" fill={toneFill(toneOf(state))} />
+            </svg>
+            {stateLabel(machine, state)}
+          </p>
+        ))}
+      </RowHeader>
+      <div className="chart-plot" style={{ left, width, height }}>
+        <svg className="chart-strip" width={width} height={height} aria-hidden="true" focusable="false">
+          <StateSegments machine={machine} segments={segments} y={0} height={height} named />
+          <StateSegments machine={machine} segments={transient} y={0} height={height} />
+        </svg>
+        {layout.hasAxis && <TimeAxis width={width} />}
+      </div>
+    </div>
   )
 })

@@ -1,13 +1,11 @@
 import type { Machine } from '../../machine/machine.ts'
-import type { ShownStates } from './harm.ts'
 import type { StateSegment } from './segments.ts'
 import { toneColour, toneFill } from './series-style.ts'
+import { textWidth } from './text-width.ts'
 import { stateLabel, stateTone } from './tones.ts'
 
 interface StateSegmentsProps {
   readonly machine: Machine | undefined
-  /** A harmed state keeps its own colour above a band of the harm's, which another state may have. */
-  readonly ownTones?: ShownStates['ownTones']
   readonly segments: readonly StateSegment[]
   readonly y: number
   readonly height: number
@@ -15,32 +13,35 @@ interface StateSegmentsProps {
   readonly named?: boolean
 }
 
-/** Average character width of bold 11 px text. */
-const CHAR_WIDTH = 6.4
-const INSET = 10
-const BAND_HEIGHT = 5
+/** A wider segment is set off from the next, which may have the same colour. */
+const MIN_WIDTH_FOR_GAP = 6
+
+const nameWidth = (machine: Machine | undefined, state: string): number => textWidth(stateLabel(machine, state)) + 6
+
+export const fitsName = (machine: Machine | undefined, { state, width }: StateSegment): boolean =>
+  width >= nameWidth(machine, state)
 
 /** A machine's states over time, as coloured and hatched segments. */
-export function StateSegments({ machine, ownTones, segments, y, height, named = false }: StateSegmentsProps) {
-  return segments.map(({ x, width, state }) => {
-    const bandTone = stateTone(machine, state)
-    const tone = ownTones?.[state] ?? bandTone
-    const label = stateLabel(machine, state)
-    const labelWidth = label.length * CHAR_WIDTH
-    const ink = `var(--${tone === 'refused' ? 'failed' : tone}-ink)`
+export function StateSegments({ machine, segments, y, height, named = false }: StateSegmentsProps) {
+  return segments.map((segment) => {
+    const { x, width, state } = segment
+    const tone = stateTone(machine, state)
+    const isNamed = named && fitsName(machine, segment)
+    const gap = named && width >= MIN_WIDTH_FOR_GAP ? 0.75 : 0
     return (
       <g key={x}>
-        <rect x={x} y={y} width={width} height={height} fill={toneFill(tone)} />
-        {bandTone !== tone && (
-          <rect x={x} y={y + height - BAND_HEIGHT} width={width} height={BAND_HEIGHT} fill={toneFill(bandTone)} />
-        )}
-        {named && width >= labelWidth + 2 * INSET && (
-          <>
-            <rect x={x + INSET - 4} y={y} width={labelWidth + 8} height={height} fill={toneColour(tone)} />
-            <text className="chart-state" x={x + INSET} y={y + height / 2} dy="0.35em" fill={ink}>
-              {label}
-            </text>
-          </>
+        <rect x={x} y={y} width={width - gap} height={height} fill={isNamed ? toneColour(tone) : toneFill(tone)} />
+        {isNamed && (
+          <text
+            className="chart-state"
+            x={x + width / 2}
+            y={y + height / 2}
+            dy="0.35em"
+            textAnchor="middle"
+            fill={`var(--${tone === 'refused' ? 'failed' : tone}-ink)`}
+          >
+            {stateLabel(machine, state)}
+          </text>
         )}
       </g>
     )

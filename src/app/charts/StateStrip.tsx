@@ -2,21 +2,14 @@ import './state-strip.css'
 import { type KeyboardEvent, memo, type PointerEvent, useMemo, useRef } from 'react'
 import { formatTimestamp, type Millis } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import { memoByValue } from '../../view/memo-by-value.ts'
 import { getPointerPosition } from '../../view/use-width.ts'
-import type { HarmSpan, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
+import type { StateSpan, TimelineMarker } from '../../worker/protocol.ts'
 import { stateAt } from '../state/page/spans.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
-import { TimelineFlag } from './FlagMark.tsx'
-import { markHarm } from './harm.ts'
+import { describeMarker, hasLength, MARK_RADIUS, toPixels } from './bands.ts'
 import { StateSegments } from './StateSegments.tsx'
-import {
-  layoutFlags,
-  layoutStateSegments,
-  overlapsFlag,
-  type PositionedFlag,
-  transientSegments,
-  transitionPositions,
-} from './segments.ts'
+import { layoutStateSegments, transientSegments } from './segments.ts'
 import { timeTicks } from './time-axis.ts'
 import { getMainStateMachine, stateLabel, stateTone } from './tones.ts'
 
@@ -24,7 +17,6 @@ interface StateStripProps {
   readonly lab: AnyLab
   /** States of the main machine. Without one, the strip only shows elapsed time. */
   readonly spans: readonly StateSpan[]
-  readonly harms?: readonly HarmSpan[] | undefined
   readonly flags: readonly TimelineMarker[]
   /** Times at which a breakpoint triggers. */
   readonly breakpoints?: readonly Millis[]
@@ -127,8 +119,8 @@ function handleKey(event: KeyboardEvent, position: Millis, end: Millis, total: M
 
 type Inner = StateStripProps & { readonly layout: typeof DESKTOP; readonly bar: number }
 
-/** Draws the timeline's bar, action flags and time axis. */
-function Track({ lab, spans, harms, flags, position, end, total, view, layout, bar, phone = false }: Inner) {
+/** Draws the timeline's bar, action bands and time axis. */
+function Track({ lab, spans, flags, end, total, view, layout, bar, phone = false }: Inner) {
   const scale = bar / total
   const played = Math.round(Math.min(end, total) * scale) / scale
   const machine = getMainStateMachine(lab)
@@ -137,15 +129,12 @@ function Track({ lab, spans, harms, flags, position, end, total, view, layout, b
     <>
       <rect className="strip-empty" y={layout.top} width={bar} height={layout.bar} />
       {machine ? (
-        <States lab={lab} spans={spans} harms={harms} end={played} whole={whole} bar={bar} layout={layout} />
+        <States lab={lab} spans={spans} end={played} whole={whole} bar={bar} layout={layout} />
       ) : (
         <rect className="strip-played" y={layout.top} width={played * scale} height={layout.bar} />
       )}
       <rect className="strip-frame" x="0.5" y={layout.top + 0.5} width={bar - 1} height={layout.bar - 1} />
-      {layoutFlags(flags, whole, bar, Math.min(position, total) * scale).map((flag, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: two actions can have the same time and label
-        <TimelineFlag key={i} flag={phone ? { ...flag, side: 'none' } : flag} top={4} foot={layout.top} />
-      ))}
+      <Bands markers={flags} end={played} whole={whole} bar={bar} bottom={layout.top - 2} />
       {view && !phone && <Bracket view={view} scale={scale} bar={bar} y={layout.bracket} />}
       {!phone && <Times whole={whole} bar={bar} y={layout.axis} />}
     </>
@@ -155,33 +144,54 @@ function Track({ lab, spans, harms, flags, position, end, total, view, layout, b
 interface StatesProps {
   readonly lab: AnyLab
   readonly spans: readonly StateSpan[]
-  readonly harms: readonly HarmSpan[] | undefined
   readonly end: Millis
   readonly whole: TimeRange
   readonly bar: number
   readonly layout: typeof DESKTOP
 }
 
-const States = memo(function States({ lab, spans, harms, end, whole, bar, layout }: StatesProps) {
+const States = memo(function States({ lab, spans, end, whole, bar, layout }: StatesProps) {
   const machine = getMainStateMachine(lab)
-  const shown = markHarm({ machine, spans }, harms)
-  const segments = layoutStateSegments(shown.spans, end, whole, bar, (state) => stateTone(shown.machine, state))
+  const segments = layoutStateSegments(spans, end, whole, bar, (state) => stateTone(machine, state))
   const transient = transientSegments(spans, end, whole, bar, (state) => stateTone(machine, state))
   return (
     <>
-      <StateSegments
-        machine={shown.machine}
-        ownTones={shown.ownTones}
-        segments={segments}
-        y={layout.top}
-        height={layout.bar}
-      />
+      <StateSegments machine={machine} segments={segments} y={layout.top} height={layout.bar} />
       <StateSegments machine={machine} segments={transient} y={layout.top} height={layout.bar} />
-      {transitionPositions(spans, end, whole, bar).map((x) => (
-        <rect key={x} className="strip-tick" x={x - 0.75} y={layout.top - 5} width="1.5" height="5" />
-      ))}
     </>
   )
+})
+
+const BAND_HEIGHT = 7
+
+interface BandsProps extends Pick<StatesProps, 'bar' | 'end' | 'whole'> {
+  readonly markers: readonly TimelineMarker[]
+  readonly bottom: number
+}
+
+/** The charts' bands, without their names. One that is still in force ends where the run does. */
+const Bands = memoByValue(function Bands({ markers, end, whole, bar, bottom }: BandsProps) {
+  return markers
+    .filter(({ at }) => at <= whole.to)
+    .map((marker) => {
+      const { left, right } = toPixels(marker.end === Infinity ? { ...marker, end } : marker, whole, bar)
+      return (
+        <g key={marker.episode ?? marker.text} className="strip-band" data-moment={marker.isPausePoint}>
+          <title>{describeMarker(marker)}</title>
+          {hasLength(marker) ? (
+            <rect
+              x={left}
+              y={bottom - BAND_HEIGHT}
+              width={Math.max(MARK_RADIUS, right - left)}
+              height={BAND_HEIGHT}
+              rx="2"
+            />
+          ) : (
+            <path d={`M${left} ${bottom + 1}l-4.5-4.5 4.5-4.5 4.5 4.5Z`} />
+          )}
+        </g>
+      )
+    })
 })
 
 function Bracket({ view, scale, bar, y }: { view: TimeRange; scale: number; bar: number; y: number }) {
@@ -206,7 +216,7 @@ const Times = memo(function Times({ whole, bar, y }: { whole: TimeRange; bar: nu
 })
 
 /** The playhead, the dimmed range after it, and the breakpoints. */
-function Playhead({ position, end, total, flags, breakpoints, notes, layout, bar, phone = false }: Inner) {
+function Playhead({ position, end, total, breakpoints, notes, layout, bar, phone = false }: Inner) {
   const x = (Math.min(position, total) / total) * bar
   const future = (Math.min(end, total) / total) * bar - x
   const middle = layout.top + layout.bar / 2
@@ -222,32 +232,19 @@ function Playhead({ position, end, total, flags, breakpoints, notes, layout, bar
         <>
           <rect className="strip-now" x={x - 1} y="15" width="2" height={layout.top + layout.bar + 3 - 15} />
           <circle className="strip-handle" cx={x} cy="10" r="6" strokeWidth="2" />
-          {notes !== undefined && (
-            <Note texts={notes} x={x + 12} bar={bar} flags={layoutFlags(flags, { from: 0, to: total }, bar, x)} />
-          )}
+          {notes !== undefined && <Note texts={notes} x={x + 12} bar={bar} />}
         </>
       )}
     </>
   )
 }
 
-/** A hint beside the handle, shown only if it avoids the flags and fits within the timeline. */
-function Note({
-  texts,
-  x,
-  bar,
-  flags,
-}: {
-  texts: readonly string[]
-  x: number
-  bar: number
-  flags: readonly PositionedFlag[]
-}) {
-  const fits = (right: number): boolean => right <= bar && !flags.some((flag) => overlapsFlag(flag, x, right))
-  const text = texts.find(({ length }) => fits(x + length * 6))
+/** A hint beside the handle, shown only if it fits within the timeline. */
+function Note({ texts, x, bar }: { texts: readonly string[]; x: number; bar: number }) {
+  const text = texts.find(({ length }) => x + length * 6 <= bar)
   if (text === undefined) return null
   return (
-    <text className="strip-note" x={x} y="14">
+    <text className="strip-note" x={x} y="12">
       {text}
     </text>
   )

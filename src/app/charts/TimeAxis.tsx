@@ -9,7 +9,7 @@ export const TimeAxis = memo(function TimeAxis({ width }: { readonly width: numb
   return (
     <svg className="chart-axis" width={width} height={AXIS_HEIGHT} aria-hidden="true" focusable="false">
       <line x2={width} y1="0.5" y2="0.5" />
-      {timeTicks(view, width, 48, 18).map(({ at, label, x, labelX }) => (
+      {timeTicks(view, width, 48, 10).map(({ at, label, x, labelX }) => (
         <g key={at}>
           <line x1={x} x2={x} y2="4" />
           <text x={labelX} y="16" textAnchor="middle">

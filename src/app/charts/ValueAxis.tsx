@@ -11,29 +11,34 @@ import { formatTick } from './value-format.ts'
 interface ValueAxisProps {
   readonly range: AxisRange
   readonly factor: number
+  readonly suffix: string
   readonly width: number
   readonly height: number
 }
+
+const MIN_HEIGHT_FOR_MIDDLE = 44
 
 /** The y coordinate of a value, in pixels from the top of the plot. */
 const valueToY = (value: number, { bottom, top }: AxisRange, height: number): number =>
   ((top - value) / (top - bottom)) * height
 
-/** The y-axis: three ticks with horizontal grid lines. */
-export const ValueAxis = memoByValue(function ValueAxis({ range, factor, width, height }: ValueAxisProps) {
+/** The y-axis: up to three ticks with horizontal grid lines. */
+export const ValueAxis = memoByValue(function ValueAxis({ range, factor, suffix, width, height }: ValueAxisProps) {
   return (
     <svg className="chart-scale" width={width} height={height} aria-hidden="true" focusable="false">
-      {rangeTicks(range).map((value) => {
-        const y = valueToY(value, range, height)
-        return (
-          <g key={value}>
-            <line className="chart-grid" x1="0" x2={width} y1={y} y2={y} />
-            <text className="chart-tick" x="-7" y={y} dy="0.35em" textAnchor="end">
-              {formatTick(value, factor)}
-            </text>
-          </g>
-        )
-      })}
+      {rangeTicks(range)
+        .filter((_, index) => index !== 1 || height >= MIN_HEIGHT_FOR_MIDDLE)
+        .map((value) => {
+          const y = valueToY(value, range, height)
+          return (
+            <g key={value}>
+              <line className="chart-grid" x1="0" x2={width} y1={y} y2={y} />
+              <text className="chart-tick" x="-7" y={y} dy="0.35em" textAnchor="end">
+                {`${formatTick(value, factor)}${suffix}`}
+              </text>
+            </g>
+          )
+        })}
     </svg>
   )
 })
@@ -64,10 +69,11 @@ export const ThresholdLines = memo(function ThresholdLines({ chart, marks, data,
   return (
     <>
       <svg className="chart-marks" width={width} height={height} aria-hidden="true" focusable="false">
-        {marks.map((mark) => (
+        {marks.map((mark, index) => (
           <path
             key={mark.text}
             className="chart-mark-line"
+            data-alternate={index % 2 === 1 || undefined}
             data-linked={mark.isHighlighted}
             fill="none"
             d={pathOf(mark)}
@@ -76,7 +82,7 @@ export const ThresholdLines = memo(function ThresholdLines({ chart, marks, data,
       </svg>
       <svg className="chart-words" width={width} height={height} aria-hidden="true" focusable="false">
         {drawn.map(({ isBelow, text, x, y }) => (
-          <text key={text} className="chart-mark-text" x={x} y={isBelow ? y + 12 : y - 4.5}>
+          <text key={text} className="chart-mark-text" x={x} y={isBelow ? y + 11 : y - 3.5}>
             {text}
           </text>
         ))}

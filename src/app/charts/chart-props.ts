@@ -1,16 +1,19 @@
 import type { Millis } from '../../base/units.ts'
+import type { ConclusionNote } from '../../contract/experiment.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Machine } from '../../machine/machine.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
-import type { FrameDetail, HarmSpan, Readings, Samples, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
+import type { FrameDetail, Readings, Samples, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
+import type { RowSelection } from './rows.ts'
 
 /** The other run in a comparison. Its values are included in the y-axis ranges, so that both runs share a scale. */
 export interface ComparedRun {
   readonly params: ParamValues
   readonly samples: Samples | undefined
-  /** With a name, such as "without", each chart also draws one of that run's series in grey. */
+  readonly tracks?: FrameDetail['tracks']
+  /** With a name, such as "without", the timeline also draws that run. */
   readonly name?: string | undefined
 }
 
@@ -19,7 +22,6 @@ export interface StateHistory {
   readonly title: string
   readonly machine: Machine | undefined
   readonly spans: readonly StateSpan[]
-  readonly harms?: readonly HarmSpan[] | undefined
   /** The furthest time played. */
   readonly end: Millis
 }
@@ -34,8 +36,8 @@ export interface ChartsProps {
   readonly scenario?: Scenario | undefined
   /** The latest chart data. Without it, only the axes are drawn. */
   readonly detail: FrameDetail | undefined
-  /** Gauge values at `position`. With them, legends follow every frame instead of the less frequent redraws. */
-  readonly gauges?: Readings['levels'] | undefined
+  /** The values at `position`. With them, legends follow every frame instead of the less frequent redraws. */
+  readonly readings?: Readings | undefined
   readonly beside?: ComparedRun | undefined
   /** States of the built-in machine that the user's design replaces, from a separate run. */
   readonly reference?: StateHistory | undefined
@@ -49,7 +51,7 @@ export interface ChartsProps {
   readonly end: Millis
   /** The time range to show. */
   readonly view: TimeRange
-  /** Whether the user chose `view`. If so, it does not follow playback until a double click resets it. */
+  /** Whether the user chose `view`. If so, it does not follow playback until it is reset. */
   readonly zoomed: boolean
   /** The time that the user points at. Defaults to the playback position. */
   readonly cursor: Millis | undefined
@@ -58,8 +60,11 @@ export interface ChartsProps {
   readonly width: number
   /** Stretches the plots to fill this height. */
   readonly height?: number | undefined
-  /** Keys of the charts to show. Defaults to all. */
-  readonly only?: readonly string[] | undefined
+  /** Defaults to all. */
+  readonly rows?: RowSelection | undefined
+  /** The selected part of a system. */
+  readonly scope?: string | undefined
+  readonly notes?: readonly ConclusionNote[] | undefined
   /** Also draws the series that have been zero throughout, because a text may point at them. */
   readonly keepsZeros?: boolean | undefined
   /** The samples of both runs that select the series, so that a replay draws the same ones throughout. */

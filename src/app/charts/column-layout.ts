@@ -1,149 +1,145 @@
-import type { Chart, Series } from '../../contract/chart.ts'
-import type { AnyLab } from '../../contract/lab.ts'
-import type { Params, ParamValues } from '../../contract/param.ts'
-import { isSystem } from '../../contract/system/lab.ts'
-import type { ShownSeries } from './shown-series.ts'
-import { getMainStateMachine } from './tones.ts'
+import type { TimelineMarker } from '../../worker/protocol.ts'
+import type { TimelineRow } from './rows.ts'
 
-/** The vertical position of a plot or state strip, in CSS pixels. */
-export interface RowLayout {
-  readonly top: number
-  readonly height: number
-  /** Height of the title and legend above it. */
-  readonly header: number
+/** The room that a row asks for, in CSS pixels. */
+export interface RowNeeds {
+  readonly row: TimelineRow
+  /** The bounds of its plot's height. */
+  readonly min: number
+  readonly max: number
+  /** The width of the names or ticks to the left of its plot. */
+  readonly gutter: number
+  readonly titleWidth: number
+  /** The width of each entry of its legend. */
+  readonly entries: readonly number[]
+  readonly notes: readonly TimelineMarker[]
+  /** It has an axis of its own, and stands above the actions. */
+  readonly isApart: boolean
 }
 
-/** A chart's row. Its series are named in a legend or at the ends of their lines, or the title names the only one. */
-export interface ChartRowLayout extends RowLayout {
-  readonly names: 'legend' | 'ends' | 'title'
+/** The vertical position of a row's plot. */
+export interface RowLayout extends RowNeeds {
+  readonly top: number
+  readonly height: number
+  /** The height of the title, legend and notes above the plot. */
+  readonly header: number
+  /** The legend starts below the title. */
+  readonly isLegendBelow: boolean
   readonly hasAxis: boolean
 }
 
-/** The geometry of a chart column. It is known before Recharts loads, so that the page can reserve the space. */
 export interface ChartColumnLayout {
-  /** Space to the left of the plots, for the y-axis. */
+  /** The left edge and the width of all plots. */
   readonly left: number
-  readonly right: number
-  /** The state strip, if the lab has a main state machine. */
-  readonly strip: RowLayout | undefined
-  /** A second state strip for the built-in mechanism, shown while a user's design runs. */
-  readonly reference: RowLayout | undefined
-  readonly rows: readonly ChartRowLayout[]
+  readonly width: number
+  readonly actions: { readonly top: number; readonly lanes: number }
+  readonly rows: readonly RowLayout[]
   /** The bottom edge of the last plot. */
   readonly axis: number
   readonly total: number
 }
 
-interface ColumnOptions {
-  readonly width: number
-  /** Stretches the plots to fill this height. */
-  readonly height?: number | undefined
-  readonly hasReference?: boolean
-  /** The settings do not use the main state machine, so its strip would be empty. */
-  readonly isMainInactive?: boolean
-  /** The series that each chart draws, by default all. A plot takes the space that its legend does not need. */
-  readonly shown?: readonly ShownSeries[]
-}
+export const LANE_HEIGHT = 19
+export const NOTE_HEIGHT = 15
+export const AXIS_HEIGHT = 24
+export const PADDING = 12
+const LINE_HEIGHT = 16
+/** The gaps above and below a header leave room for half of a tick label. */
+const ROW_GAP = 6
+const HEADER_GAP = 5
+const TOP_MARGIN = 4
+const APART_GAP = 8
+const MIN_GUTTER = 42
+const MIN_WIDTH = 80
+/** The main row takes this many shares of the spare height. */
+const MAIN_WEIGHT = 1.6
+/** In a column that scrolls: the spare height per share, and the number of rows after which the axis is repeated. */
+const SCROLLING_SHARE = 56
+const ROWS_PER_AXIS = 3
 
-/** Height of the lane at the top that holds action flags. */
-export const FLAG_LANE_HEIGHT = 22
-export const AXIS_HEIGHT = 20
-const STRIP_HEIGHT = 18
-const TITLE_HEIGHT = 18
-const LEGEND_LINE_HEIGHT = 18
-const LEGEND_GAP = 6
-const PADDING = 12
-const ROW_GAP = 12
-const MIN_PLOT_HEIGHT = 24
-/** The space to the right of the plots, for half of the last time label. */
-const RIGHT_MARGIN = 18
-/** A label at the end of a line has two lines of text. */
-export const END_LABEL_HEIGHT = 26
-const MAX_END_LABELS = 3
-/** The largest part of the column's width that labels at the ends of lines may take from the plots. */
-const MAX_END_LABEL_SHARE = 0.22
-/** The first chart has the lab's own quantity, so it is this many times as high as each other. */
-const FIRST_CHART_WEIGHT = 1.3
-/** A column that scrolls repeats the time axis after this many charts, so that one is always in view. */
-const CHARTS_PER_AXIS = 3
-/** Minimum column height, in pixels, at which the state strip is shown. */
-const MIN_HEIGHT_FOR_STRIP = 190
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
-/** A legend entry has a fixed width, so that the legend does not reflow as values change. */
-export const legendEntryWidth = ({ label }: Series): number => Math.max(30, label.length * 6) + 61
+/** The action row's height depends only on the column's, so that no action moves the plots. */
+const countLanes = (height = Infinity): number => (height >= 340 ? 3 : height >= 170 ? 2 : 1)
 
-function legendHeight(series: readonly Series[], width: number): number {
+function countLines(widths: readonly number[], available: number): number {
   let lines = 0
   let remaining = 0
-  for (const entry of series.map(legendEntryWidth)) {
-    if (entry > remaining) {
+  for (const width of widths) {
+    if (width > remaining) {
       lines += 1
-      remaining = width - 2 * PADDING
+      remaining = available
     }
-    remaining -= entry
+    remaining -= width
   }
-  return lines * LEGEND_LINE_HEIGHT
+  return lines
 }
 
-const endLabelWidth = ({ series }: Chart): number => Math.max(48, ...series.map(({ label }) => label.length * 6.3)) + 10
-
-/** Decides from all of a chart's series, so that the names keep their place when another series appears. */
-function placeNames(chart: Chart, width: number): ChartRowLayout['names'] {
-  const { kind, series, title, unit } = chart
-  if (kind !== 'lines') return 'legend'
-  if (series.length > 1)
-    return series.length <= MAX_END_LABELS && endLabelWidth(chart) <= width * MAX_END_LABEL_SHARE ? 'ends' : 'legend'
-  const heading = 7 * (title.length + unit.length + 3) + Math.max(...series.map(legendEntryWidth))
-  return heading <= width - 2 * PADDING ? 'title' : 'legend'
+/** A legend that does not fit beside its title starts below it, unless that takes a further line. */
+function layoutHeader({ entries, notes, titleWidth }: RowNeeds, width: number) {
+  const available = width - 2 * PADDING
+  const lines = countLines([titleWidth, ...entries], available)
+  return {
+    header: lines * LINE_HEIGHT + (notes.length > 0 ? notes.length * NOTE_HEIGHT + 1 : HEADER_GAP),
+    isLegendBelow: lines > 1 && 1 + countLines(entries, available) === lines,
+  }
 }
 
-/** The charts that apply with the given parameters, which default to the lab's defaults. `only` selects and orders them. */
-export function listVisibleCharts(lab: AnyLab, params?: ParamValues, only?: readonly string[]): readonly Chart[] {
-  const values =
-    params ?? Object.fromEntries(Object.entries(lab.params as Params).map(([key, param]) => [key, param.default]))
-  const charts = lab.charts as readonly Chart[]
-  const selected = only?.flatMap((name) => charts.filter(({ key }) => key === name)) ?? charts
-  return selected.filter(({ shownWhen }) => shownWhen?.(values as never) ?? true)
+/** Where not all rows fit, those of the lowest rank are left out, starting at the bottom. */
+function rankOf({ row }: RowNeeds, all: readonly RowNeeds[]): number {
+  if (row.isMain) return 5
+  const leadsRole = row.role !== undefined && all.find((other) => other.row.role === row.role)?.row.key === row.key
+  if (leadsRole) return row.role === 'result' ? 4 : 3
+  return row.kind === 'state' ? 1 : 2
 }
 
-/** Stacks the state strips and the charts above one time axis. */
-export function layoutChartColumn(
-  lab: AnyLab,
-  charts: readonly Chart[],
-  { width, height, hasReference, isMainInactive, shown }: ColumnOptions,
-): ChartColumnLayout {
-  const hasStrip =
-    !isMainInactive &&
-    getMainStateMachine(lab) !== undefined &&
-    (height === undefined || height >= MIN_HEIGHT_FOR_STRIP)
-  const strip = hasStrip ? { top: FLAG_LANE_HEIGHT, height: STRIP_HEIGHT, header: 0 } : undefined
-  const reference = strip && hasReference ? { ...strip, top: FLAG_LANE_HEIGHT + STRIP_HEIGHT + 3 } : undefined
-  let bottom = strip ? (reference ?? strip).top + STRIP_HEIGHT : FLAG_LANE_HEIGHT - ROW_GAP
-  let right = RIGHT_MARGIN
-  const share =
-    height === undefined ? undefined : (height - bottom - AXIS_HEIGHT) / (charts.length - 1 + FIRST_CHART_WEIGHT)
-  const rows = charts.map((chart, i): ChartRowLayout => {
-    const { own = chart.series, other } = shown?.[i] ?? {}
-    const usualNames = placeNames(chart, width)
-    const usualPlot = (chart.tall ? 96 : 80) + (usualNames === 'legend' ? legendHeight(chart.series, width) : 0)
-    const weight = i === 0 ? FIRST_CHART_WEIGHT : 1
-    const room = share === undefined ? usualPlot : share * weight - ROW_GAP - TITLE_HEIGHT - LEGEND_GAP
-    const isCramped = usualNames === 'ends' && room < chart.series.length * END_LABEL_HEIGHT
-    const names = other || isCramped ? 'legend' : usualNames
-    const legend = names === 'legend' ? legendHeight(other ? [...own, other] : own, width) : 0
-    const header = TITLE_HEIGHT + legend + LEGEND_GAP
-    const hasAxis = i === charts.length - 1 || (share === undefined && (i + 1) % CHARTS_PER_AXIS === 0)
-    const row = {
-      top: bottom + ROW_GAP + header,
-      height: Math.max(MIN_PLOT_HEIGHT, room - legend),
-      header,
-      names,
-      hasAxis,
-    }
-    bottom = row.top + row.height + (hasAxis ? AXIS_HEIGHT : 0)
-    if (names === 'ends') right = Math.max(right, endLabelWidth(chart))
-    return row
-  })
-  const left = reference ? 78 : lab.perNode || isSystem(lab) ? 60 : 48
-  return { left, right, strip, reference, rows, axis: bottom - AXIS_HEIGHT, total: bottom }
+const weightOf = ({ row }: RowNeeds): number => (row.isMain ? MAIN_WEIGHT : 1)
+
+/** The spare height per unit of weight. What a row cannot use goes to the others. */
+function shareOf(spare: number, rows: readonly RowNeeds[]): number {
+  if (rows.length === 0) return Infinity
+  const share = spare / sum(rows.map(weightOf))
+  const full = rows.find((row) => row.min + share * weightOf(row) > row.max)
+  return full
+    ? shareOf(
+        spare - (full.max - full.min),
+        rows.filter((row) => row !== full),
+      )
+    : share
+}
+
+/** Stacks the actions and the rows above one time axis. With a `height`, they fill it exactly. */
+export function layoutChartColumn(needs: readonly RowNeeds[], width: number, height?: number): ChartColumnLayout {
+  const lanes = countLanes(height)
+  let shown = needs
+    .map((row) => ({ ...row, ...layoutHeader(row, width) }))
+    .sort((a, b) => Number(b.isApart) - Number(a.isApart))
+  const spare = (): number =>
+    (height ?? Infinity) -
+    (TOP_MARGIN + lanes * LANE_HEIGHT + AXIS_HEIGHT - ROW_GAP) -
+    sum(shown.map(({ header, isApart, min }) => header + min + (isApart ? APART_GAP : ROW_GAP)))
+  while (shown.length > 1 && spare() < 0) {
+    const least = shown.reduce((a, b) => (rankOf(b, needs) <= rankOf(a, needs) ? b : a))
+    shown = shown.filter((row) => row !== least)
+  }
+  const share = height === undefined ? SCROLLING_SHARE : shareOf(spare(), shown)
+  const lastOfStory = shown.findLastIndex(({ row }) => row.role !== undefined)
+  const repeatsAxis = (index: number): boolean =>
+    height === undefined && index > 0 && (index - lastOfStory) % ROWS_PER_AXIS === 0
+  let bottom = TOP_MARGIN
+  const place = (row: (typeof shown)[number]): RowLayout => {
+    const index = shown.indexOf(row)
+    const hasAxis = !row.isApart && (index === shown.length - 1 || repeatsAxis(index))
+    const top = bottom + row.header
+    const plot = Math.floor(Math.max(LINE_HEIGHT, Math.min(row.max, row.min + share * weightOf(row))))
+    bottom = top + plot + (row.isApart ? APART_GAP : hasAxis ? AXIS_HEIGHT : ROW_GAP)
+    return { ...row, top, height: plot, hasAxis }
+  }
+  const apart = shown.filter(({ isApart }) => isApart).map(place)
+  const actions = { top: bottom, lanes }
+  bottom += lanes * LANE_HEIGHT
+  const rows = [...apart, ...shown.slice(apart.length).map(place)]
+  const left = Math.max(MIN_GUTTER, ...rows.map(({ gutter }) => gutter))
+  const axis = rows.length > apart.length ? bottom - AXIS_HEIGHT : bottom
+  return { left, width: Math.max(MIN_WIDTH, width - left - PADDING), actions, rows, axis, total: bottom }
 }

@@ -49,7 +49,11 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
   const other = overlaid && input.beside ? samplesUntil(input.beside, samples) : input.beside
   const beside = toRows(input, other, besideProbes)
   const others = besideProbes === probes ? [] : besideProbes
-  const shown = extent([...rows, ...beside.rows], [...visible, ...others], stacked)
+  const shown = extent(
+    [...rows, ...beside.rows],
+    [...visible, ...others],
+    stacked || chart.series.some(({ isStacked }) => isStacked),
+  )
   const all = extent(overlaid ? [...rows, ...beside.rows] : rows, [...probes, ...others], stacked)
   const floor = chart.floor ?? 0
   const high = Math.max(

@@ -9,6 +9,7 @@ export interface SeriesStyle {
   readonly width: number
   /** SVG dash array; undefined is a solid line. */
   readonly dash: string | undefined
+  readonly opacity?: number
   readonly round: boolean
   /** Bar fill: a colour or a hatch pattern. */
   readonly fill: string
@@ -24,37 +25,40 @@ export const toneColour = (tone: Tone): string =>
 /** Returns the SVG fill for a status: its hatch pattern or its colour. */
 export const toneFill = (tone: Tone): string => (HATCHED.has(tone) ? `url(#hatch-${tone})` : toneColour(tone))
 
-/** The line of another run. It is wider than this run's lines, so that it differs without colour too. */
-export const OTHER_RUN_STYLE: SeriesStyle = {
+/** The line of another run is wide, so that it shows on both sides of a line of this run that has the same value. */
+export const otherRunStyle = ({ kind }: Chart): SeriesStyle => ({
   stroke: 'var(--idle)',
-  width: 3,
+  width: kind === 'bars' ? 3 : WIDTHS.wide,
+  ...(kind === 'lines' && { opacity: WIDE_OPACITY }),
   dash: undefined,
   round: true,
   fill: 'none',
-}
+})
 
-const DASHES = { solid: undefined, dashed: '5 3', dotted: '1.5 2.5' } as const
-const WIDTHS = { solid: 2.25, dashed: 1.75, dotted: 1.75 } as const
+const WIDE_OPACITY = 0.55
+const DASHES = { solid: undefined, dashed: '5 3', dotted: '0.1 4', wide: undefined } as const
+/** No line is moved aside. Where two coincide, the dashes or dots of one stand out from under the other. */
+const WIDTHS = { solid: 1.75, dashed: 2.25, dotted: 3, wide: 5.5 } as const
 const PATTERNS = ['solid', 'dashed', 'dotted'] as const
 
-/** Styles a chart's series. Percentiles share a hue, and other lines cycle through hues and dash patterns. */
+/** Styles a chart's series. Those that declare neither cycle through hues and dash patterns. */
 export function seriesStyles(chart: Chart): readonly SeriesStyle[] {
-  const percentiles = chart.series.some(({ dash }) => dash !== undefined)
   let hue = 0
   return chart.series.map((series) => {
     if (series.theory !== undefined) {
       return { stroke: 'var(--ink-2)', width: 2, dash: '0.1 4.5', round: true, fill: 'var(--ink-2)' }
     }
     const index = hue
-    if (!percentiles || series.dash === undefined) hue += 1
+    hue += 1
     const pattern = series.dash ?? PATTERNS[index % PATTERNS.length] ?? 'solid'
-    const own = percentiles ? 'var(--series-1)' : `var(--series-${(index % 3) + 1})`
+    const own = `var(--series-${(index % 3) + 1})`
     const tone = series.tone === 'plain' ? undefined : series.tone
     return {
       stroke: tone ? lineColour(tone) : own,
       width: WIDTHS[pattern],
       dash: DASHES[pattern],
-      round: false,
+      round: pattern === 'dotted',
+      ...(pattern === 'wide' && { opacity: WIDE_OPACITY }),
       fill: tone ? toneFill(tone) : own,
     }
   })
@@ -66,9 +70,4 @@ const lineColour = (tone: Tone): string => (tone === 'caution' ? 'var(--caution-
 /** Sorts series for stacking, least severe at the bottom. The sort is stable. */
 export function sortSeriesForStacking(series: readonly Series[]): readonly Series[] {
   return [...series].sort((a, b) => getToneSeverity(a.tone ?? 'plain') - getToneSeverity(b.tone ?? 'plain'))
-}
-
-/** Whether the area under the curve is filled, which applies to charts with one measured line. */
-export function hasAreaFill(chart: Chart): boolean {
-  return chart.kind === 'lines' && chart.series.filter(({ theory }) => theory === undefined).length === 1
 }

@@ -1,5 +1,6 @@
 import type { Chart } from '../../contract/chart.ts'
 import type { ChartRowData } from './row-data.ts'
+import { textWidth } from './text-width.ts'
 import { listThresholdPieces, type Threshold } from './thresholds.ts'
 
 /** A threshold's label, in pixels from the plot's top left corner. */
@@ -15,15 +16,14 @@ export interface ThresholdLabel {
 type Box = readonly [left: number, right: number, top: number, bottom: number]
 type Plotted = Pick<ChartRowData, 'range' | 'rows' | 'view'>
 
-const LABEL_HEIGHT = 14
-const CHARACTER_WIDTH = 6.5
-const INSET = 6
+const LABEL_HEIGHT = 11
+const INSET = 3
 /** The places that a label tries, as shares of the free width. */
 const PLACES = [0, 1, 0.5, 0.25, 0.75]
 
 const boxOf = ({ isBelow, text, x, y }: ThresholdLabel): Box => {
   const top = isBelow ? y + 2 : y - 2 - LABEL_HEIGHT
-  return [x, x + CHARACTER_WIDTH * text.length, top, top + LABEL_HEIGHT]
+  return [x, x + textWidth(text), top, top + LABEL_HEIGHT]
 }
 
 const overlaps = (a: Box, b: Box): boolean => a[0] < b[1] && b[0] < a[1] && a[2] < b[3] && b[2] < a[3]
@@ -73,9 +73,9 @@ export function placeThresholdLabels(
   const placed: ThresholdLabel[] = []
   for (const { from, text, to, value } of shown) {
     const y = toY(value)
-    const rightmost = Math.max(INSET, toX(to) - INSET - CHARACTER_WIDTH * text.length)
+    const rightmost = Math.max(INSET, toX(to) - INSET - textWidth(text))
     const leftmost = Math.min(toX(from) + INSET, rightmost)
-    const sides = y < 8 ? [true] : y > height - LABEL_HEIGHT ? [false] : [false, true]
+    const sides = y < 7 ? [true] : y > height - LABEL_HEIGHT ? [false] : [false, true]
     const all = PLACES.flatMap((share) =>
       sides.map((isBelow) => ({ text, y, x: leftmost + share * (rightmost - leftmost), isBelow })),
     )

@@ -1,13 +1,16 @@
 import { formatNumber, formatQuantity, type Millis, type Unit } from '../../base/units.ts'
-import type { Chart, Probe } from '../../contract/chart.ts'
+import type { Chart } from '../../contract/chart.ts'
 import { describeGoal } from '../../contract/condition.ts'
 import { varySetting } from '../../contract/display/governed.ts'
 import { PLACEHOLDER } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
 import type { Goal } from '../../contract/preset.ts'
+import { findSelector } from '../../contract/timeline.ts'
+import { applyAct } from '../../scenario/run.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
+import { formatChartValue } from './value-format.ts'
 
 /** A threshold line with its current value and label. */
 export interface Threshold {
@@ -38,18 +41,13 @@ export function listSettingsPeriods(
   current: ParamValues,
   view: TimeRange,
 ): readonly SettingsPeriod[] {
-  const selectors = Object.values<Pick<Probe<Params, never>, 'selectedBy'>>(lab.probes).flatMap(
-    ({ selectedBy }) => selectedBy ?? [],
-  )
-  const selection = Object.fromEntries(selectors.map((name) => [name, current[name]!]))
+  const selector = findSelector(lab)
+  const selection = selector === undefined ? {} : { [selector]: current[selector]! }
   const cellOf = (at: Millis): number => Math.ceil(Math.max(0, at - view.from) / (view.to - view.from) / RESOLUTION)
-  const changes = [
-    { at: 0, set: params },
-    ...acts.map(({ at, do: name = '', set }) => ({ at, set: { ...lab.acts[name]?.sets, ...set } })),
-  ]
-  const values = {}
-  return changes.flatMap(({ at, set }, index) => {
-    Object.assign(values, set)
+  const changes = [{ at: 0 }, ...acts]
+  let values = params
+  return changes.flatMap(({ at, ...act }, index) => {
+    values = applyAct(lab, values, act)
     const isSuperseded = cellOf(changes[index + 1]?.at ?? Infinity) === cellOf(at)
     return isSuperseded || at > view.to ? [] : [{ from: at, values: { ...values, ...selection } }]
   })
@@ -98,6 +96,10 @@ export function chartThresholds(
     return [steps.some(({ value }) => value !== threshold.value) ? { ...threshold, steps } : threshold]
   })
 }
+
+/** Names a threshold and gives its value, for screen readers. */
+export const describeThreshold = ({ text, value }: Threshold, factor: number): string =>
+  `threshold ${formatChartValue(value, factor)} (${text})`
 
 /** A level piece of a threshold's line. */
 export interface ThresholdPiece extends TimeRange {

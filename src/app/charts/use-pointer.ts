@@ -14,8 +14,8 @@ interface PointerOptions {
   readonly onView: (view: TimeRange | undefined) => void
 }
 
-/** A drag shorter than this many pixels counts as a click. */
-const CLICK = 4
+/** A drag shorter than this many pixels counts as a click, because a hand slips while it presses. */
+const CLICK = 16
 /** While zoomed, a click waits this many milliseconds in case it becomes a double click. */
 const DOUBLE = 260
 

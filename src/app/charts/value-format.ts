@@ -27,6 +27,12 @@ export function formatTick(value: number, factor: number): string {
   return size < 1e6 ? `${formatChartValue(value / 1000, factor)}k` : `${formatChartValue(value / 1e6, factor)}M`
 }
 
+/** Formats a value in the few characters that a legend has for it. */
+export function formatLegendValue(value: number, factor: number): string {
+  if (Number.isNaN(value)) return 'n/a'
+  return Math.abs(value * factor) < 100_000 ? formatChartValue(value, factor) : formatTick(value, factor)
+}
+
 /** The value of a series at a time, or NaN if unknown. */
 export function seriesValueAt(
   chart: Chart,

@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { type TimelineRows } from '../../contract/timeline.ts'
 import type { params, ScalingParams } from './params/index.ts'
 
 const thresholds = ({ policy, beneath }: ScalingParams): boolean =>
@@ -59,8 +60,8 @@ export const charts: readonly Chart<typeof params>[] = [
     {
       floor: 1,
       marks: [
-        referenceLine('scale up', (values) => bound(values, 'upper')),
-        referenceLine('scale down', (values) => bound(values, 'lower')),
+        referenceLine('scale up above', (values) => bound(values, 'upper')),
+        referenceLine('scale down below', (values) => bound(values, 'lower')),
       ],
     },
   ),
@@ -108,3 +109,20 @@ export const charts: readonly Chart<typeof params>[] = [
     { stepped: true, floor: 4 },
   ),
 ]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: [{ key: 'cpu', series: [series('cpuSeen', 'observed')] }],
+  response: [
+    {
+      key: 'instances',
+      isMain: true,
+      series: [
+        series('ready', 'ready', 'fine'),
+        { ...series('warming', 'warming up', 'suspect'), isStacked: true },
+        { ...series('starting', 'starting', 'caution'), isStacked: true },
+        { ...series('pending', 'pending', 'failed'), isStacked: true },
+      ],
+    },
+  ],
+  result: ['requests'],
+}

@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { ScalingWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
@@ -7,7 +8,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, ScalingWorld> = {
   buttons: [['surge']],
-  timeline: { signal: ['instances'], response: [], result: ['requests'] },
+  timeline,
   metrics: ['slowShare', 'instanceHours'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off(values) {

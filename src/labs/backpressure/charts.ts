@@ -1,6 +1,7 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
+import { stateRow, type TimelineRows } from '../../contract/timeline.ts'
 import type { PressureParams, params } from './params/index.ts'
 import { mm1kOf } from './theory/formulas.ts'
 
@@ -80,7 +81,7 @@ export const charts: readonly Chart<typeof params>[] = [
       series('rejected', 'rejected', 'refused'),
       series('dropped', 'dropped', 'failed'),
     ],
-    { floor: 20 },
+    { floor: 4 },
   ),
   bars('served', 'Served', 'per second', 'No item has been served yet.', [series('served', 'served', 'fine')], {
     floor: 20,
@@ -142,3 +143,9 @@ export const charts: readonly Chart<typeof params>[] = [
     { floor: 0.02, shownWhen: matchesMm1k },
   ),
 ]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: ['depth', 'depthByLaw'],
+  response: [stateRow('Flow control'), 'limit'],
+  result: [{ key: 'items', title: 'Items from producers' }],
+}

@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { PressureWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
@@ -6,7 +7,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, PressureWorld> = {
   buttons: [['burst']],
-  timeline: { signal: ['depth', 'depthByLaw', 'limit'], response: [], result: ['items'] },
+  timeline,
   metrics: ['p99', 'lost'],
   off: ({ overflow, reaction }) =>
     reaction === 'ignore' && overflow !== 'block' && overflow !== 'codel'

@@ -1,12 +1,13 @@
 import type { Playground } from '../../contract/play.ts'
 import { resolveCallSettings } from '../../kits/requests/settings.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { ChainWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, ChainWorld> = {
-  timeline: { signal: ['line'], response: [], result: ['users'] },
+  timeline,
   metrics: ['answered', 'wasted'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off(values) {

@@ -91,4 +91,10 @@ export const probes = {
   extraCalls: gauge('Extra calls at C from retries and hedging', 'share', ({ requests: { served, services } }) =>
     served.offered > 0 ? Math.max(0, services.reached.at(-1)! / served.offered - 1) : NaN,
   ),
+  usefulWork: counter(
+    'Useful work at C, in worker-seconds',
+    '',
+    ({ stats }) => Math.round(stats.worked - stats.wasted) / 1000,
+  ),
+  wastedWork: counter('Wasted work at C, in worker-seconds', '', ({ stats }) => Math.round(stats.wasted) / 1000),
 } as const satisfies Readonly<Record<string, Probe<typeof params, ChainWorld>>>

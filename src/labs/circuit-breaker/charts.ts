@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { stateRow, type TimelineRows } from '../../contract/timeline.ts'
 import { breakerConfigOf } from './model/config.ts'
 import type { BreakerParams, params } from './params/index.ts'
 
@@ -29,11 +30,11 @@ export const charts: readonly Chart<typeof params>[] = [
     'No calls yet.',
     [
       series('answered', 'succeeded', 'fine'),
-      series('fallback', 'rejected: fallback', 'caution'),
+      series('fallback', 'rejected', 'caution'),
       series('failed', 'failed', 'failed'),
-      series('rejected', 'rejected: error', 'refused'),
+      series('rejected', 'rejected, no fallback', 'refused'),
     ],
-    { tall: true, floor: 12 },
+    { tall: true, floor: 4 },
   ),
   lines(
     'failures',
@@ -44,6 +45,7 @@ export const charts: readonly Chart<typeof params>[] = [
     {
       stepped: true,
       floor: 6,
+      gap: 'not counted',
       shownWhen: (values) => breakerConfigOf(values).trip !== 'rate',
       marks: [
         referenceLine('opens at {failuresToOpen}', (values) => limitOf(values, 'atLeast')),
@@ -60,6 +62,7 @@ export const charts: readonly Chart<typeof params>[] = [
     {
       stepped: true,
       floor: 1,
+      gap: 'not counted',
       shownWhen: byRate,
       marks: [
         referenceLine('opens at {failureRateToOpen} failed', (values) =>
@@ -93,4 +96,10 @@ export const charts: readonly Chart<typeof params>[] = [
 function limitOf(values: BreakerParams, operator: 'atLeast' | 'above'): number | undefined {
   const config = breakerConfigOf(values)
   return config.trip !== 'rate' && config.operator === operator ? config.failuresToOpen : undefined
+}
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: ['failures', { key: 'rates', title: 'Share of calls counted' }],
+  response: [stateRow('Breaker')],
+  result: [{ key: 'outcomes', aside: '(those in flight still fail after it opens)', isMain: true }],
 }

@@ -1,11 +1,12 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { BreakerWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, BreakerWorld> = {
-  timeline: { signal: ['outcomes', 'failures'], response: [], result: ['rates'] },
+  timeline,
   metrics: ['answered', 'failed'],
   sendOne: { act: 'sendOne', noun: 'call', stops: ({ tracking }) => tracking.stops },
   off: (_, state) =>

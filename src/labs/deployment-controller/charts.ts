@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { stateRow, type TimelineRows } from '../../contract/timeline.ts'
 import { waldBounds } from '../../engines/canary-analysis/judge.ts'
 import { resolvePodLimits } from '../../engines/rollout/deployment.ts'
 import * as exact from '../../sim/exact.ts'
@@ -81,3 +82,12 @@ export const charts: readonly Chart<typeof params>[] = [
     shownWhen: hasCanaryAnalysis,
   }),
 ]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: [
+    { key: 'errors', series: [series('errors2', 'version 2'), series('errors1', 'version 1', 'wide')] },
+    { key: 'pods', shownWhen: (set) => !hasCanaryAnalysis(set) },
+  ],
+  response: [{ key: 'share', isMain: true }, stateRow('Release')],
+  result: [{ key: 'hurt', series: hurt.slice(0, 1) }],
+}

@@ -1,12 +1,13 @@
 import type { Playground } from '../../contract/play.ts'
 import { isDeployment } from '../../engines/rollout/rollout.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { ReleaseWorld } from './model/world.ts'
 import { hasCanaryAnalysis, type params } from './params/index.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, ReleaseWorld> = {
-  timeline: { signal: ['share'], response: [], result: ['answers'] },
+  timeline,
   metrics: ['hurt', 'good'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off(values) {

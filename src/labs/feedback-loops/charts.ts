@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { type TimelineRows } from '../../contract/timeline.ts'
 import { NOMINAL_CAPACITY } from './model/index.ts'
 import type { params } from './params.ts'
 
@@ -41,3 +42,19 @@ export const charts: readonly Chart<typeof params>[] = [
     shownWhen: ({ waiting }) => waiting !== 'fixed',
   }),
 ]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: ['work'],
+  response: [
+    {
+      key: 'calls',
+      isMain: true,
+      series: [
+        series('calls', 'with retries'),
+        series('users', 'first', 'wide'),
+        series('capacity', 'capacity', 'dashed'),
+      ],
+    },
+  ],
+  result: ['users'],
+}

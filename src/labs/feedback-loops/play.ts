@@ -1,11 +1,12 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { FeedbackWorld } from './model/index.ts'
 import { isThrottled, type params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, FeedbackWorld> = {
-  timeline: { signal: ['calls'], response: [], result: ['users'] },
+  timeline,
   metrics: ['late', 'repeated'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off({ late, tries, waiting }) {

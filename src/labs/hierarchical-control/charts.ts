@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { type TimelineRows } from '../../contract/timeline.ts'
 import type { BudgetParams, params, QuotaStrategy } from './params.ts'
 
 const isLeased = ({ way }: BudgetParams): boolean => way === 'handed'
@@ -32,6 +33,9 @@ const databaseChart = (key: string, strategy: QuotaStrategy): Chart<typeof param
     ],
     { floor: 100, marks: [referenceLine('budget', ({ budget }) => budget)], shownWhen: ({ way }) => way === strategy },
   )
+
+const byCell = (probe: string) =>
+  [1, 2, 3, 4].map((cell) => series(`${probe}${cell}`, `cell ${cell}:`, cell === 4 ? 'idle' : 'plain'))
 
 export const charts: readonly Chart<typeof params>[] = [
   lines(
@@ -90,4 +94,20 @@ export const charts: readonly Chart<typeof params>[] = [
     floor: 1,
     shownWhen: isLeased,
   }),
+  bars('demand', 'Demand', 'per second', none, byCell('demand')),
+  bars('quotas', 'Quota leased to each cell', 'per second', none, byCell('limit'), { shownWhen: isLeased }),
+  lines(
+    'messages',
+    'Control messages',
+    'per second',
+    none,
+    [series('leaseMessages', 'leased', 'fine'), series('centralMessages', 'centralized', 'dotted')],
+    { showsAllOf: 'way' },
+  ),
 ]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: ['demand'],
+  response: [{ key: 'quotas', title: 'Leased quotas', isMain: true }],
+  result: [{ key: 'served', title: 'Served', marks: [] }, 'messages'],
+}

@@ -1,11 +1,12 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { BudgetWorld } from './model/index.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, BudgetWorld> = {
-  timeline: { signal: ['limits', 'leasedLoad', 'staticLoad', 'centralLoad'], response: [], result: ['served'] },
+  timeline,
   metrics: ['missed', 'messages'],
   sendOne: { act: 'sendOne', noun: 'message', stops: ({ stops }) => stops },
   off: ({ way }) =>

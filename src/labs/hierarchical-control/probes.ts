@@ -2,6 +2,7 @@ import { oldest } from '../../base/circular-log.ts'
 import type { Probe } from '../../contract/chart.ts'
 import { counter, gauge, selectedBy, timeUntil } from '../../contract/declare.ts'
 import type { BudgetWorld } from './model/index.ts'
+import { cellArrivalRate } from './model/index.ts'
 import type { params, QuotaStrategy } from './params.ts'
 
 /** Requests served as a fraction of those that an ideal global limiter would admit. */
@@ -16,6 +17,10 @@ export function messageRate({ calls, reports }: BudgetWorld, way: QuotaStrategy,
 
 const limitOf = (cell: number) =>
   gauge<typeof params, BudgetWorld>(`Limit of cell ${cell}`, '/s', ({ leases }) => leases[cell - 1]!.limit)
+const demandOf = (cell: number) =>
+  gauge<typeof params, BudgetWorld>(`Demand at cell ${cell}`, '/s', ({ hotspotCell }, values) =>
+    cellArrivalRate(cell - 1, hotspotCell, values),
+  )
 const share = (way: QuotaStrategy, label: string) =>
   gauge<typeof params, BudgetWorld>(label, 'share', (world) => servedRatio(world, way))
 const admitted = (way: QuotaStrategy, label: string) =>
@@ -57,4 +62,10 @@ export const probes = {
   limit2: limitOf(2),
   limit3: limitOf(3),
   limit4: limitOf(4),
+  demand1: demandOf(1),
+  demand2: demandOf(2),
+  demand3: demandOf(3),
+  demand4: demandOf(4),
+  leaseMessages: counter('Reports and replies with leased quotas', 'messages', ({ reports }) => 2 * reports),
+  centralMessages: counter('Checks and replies with a centralized limit', 'messages', ({ calls }) => 2 * calls),
 } as const satisfies Readonly<Record<string, Probe<typeof params, BudgetWorld>>>

@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { type TimelineRows } from '../../contract/timeline.ts'
 import type { LoopParams, params } from './params.ts'
 
 /** Headline metrics for a run. */
@@ -63,3 +64,19 @@ export const charts: readonly Chart<typeof params>[] = [
     { floor: 20, shownWhen: open },
   ),
 ]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: [
+    {
+      key: 'instances',
+      series: [
+        series('ready', 'actual'),
+        series('seen', 'observed', 'dashed'),
+        { ...series('needed', 'needed', 'idle'), dash: 'wide' },
+      ],
+    },
+    'picture',
+  ],
+  response: [{ key: 'orders', title: 'Scaling: instances' }],
+  result: ['requests'],
+}

@@ -1,11 +1,12 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { LoopWorld } from './model/index.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, LoopWorld> = {
-  timeline: { signal: ['instances', 'picture'], response: [], result: ['requests'] },
+  timeline,
   metrics: ['good', 'waste'],
   off: ({ rule }) =>
     rule === 'hand'

@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { lines, metric, series } from '../../contract/declare.ts'
+import { type TimelineRows } from '../../contract/timeline.ts'
 import type { params } from './params.ts'
 
 /** The headline metrics of a run. */
@@ -11,7 +12,7 @@ export const metrics: readonly Metric<typeof params>[] = [
 ]
 
 const seriesByStrategy = (probe: string) => [
-  series(`${probe}Push`, 'push', 'failed'),
+  { ...series(`${probe}Push`, 'push', 'failed'), dash: 'wide' as const },
   series(`${probe}Ack`, 'push + ack', 'caution'),
   series(`${probe}Pull`, 'pull', 'dotted'),
   series(`${probe}Watch`, 'watch', 'fine'),
@@ -42,4 +43,14 @@ export const charts: readonly Chart<typeof params>[] = [
     series('drifted', 'with a dead worker', 'failed'),
     series('repaired', 'repaired', 'fine'),
   ]),
+  lines('revision', 'Changes of the desired state', '', 'No changes yet.', [series('revision', 'so far')], {
+    stepped: true,
+    floor: 4,
+  }),
 ]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: ['revision'],
+  response: ['messages'],
+  result: [{ key: 'wrong', isMain: true }],
+}

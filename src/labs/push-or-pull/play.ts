@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { FleetWorld } from './model/world.ts'
 import type { params } from './params.ts'
@@ -6,7 +7,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, FleetWorld> = {
   buttons: [['away']],
-  timeline: { signal: ['wrong'], response: [], result: ['messages'] },
+  timeline,
   metrics: ['wrong', 'messageRate'],
   off: ({ resyncEvery, way }) =>
     way === 'watch' && resyncEvery === 0

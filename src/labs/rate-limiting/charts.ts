@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
-import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { bars, lines, metric, referenceLine, series, when } from '../../contract/declare.ts'
+import { type TimelineRows } from '../../contract/timeline.ts'
 import type { LimiterParams, params } from './params/index.ts'
 import { showsOnlySelected } from './params/limits.ts'
 import { hasRejectionFormula } from './theory/expected.ts'
@@ -165,4 +166,36 @@ export const charts: readonly Chart<typeof params>[] = [
       marks: [referenceLine('equal share', ({ users }) => (users > 1 ? 1 / users : undefined))],
     },
   ),
+  lines(
+    'allowedInWindow',
+    'Calls allowed in the last window',
+    '',
+    'No calls yet.',
+    [series('allowedInWindow', 'allowed')],
+    {
+      stepped: true,
+      floor: 4,
+      marks: [
+        referenceLine('limit {limit} per {window}', (settings) =>
+          isWindowLimiter(settings) ? settings.limit : undefined,
+        ),
+      ],
+    },
+  ),
 ]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: [
+    { key: 'tokens', isMain: true, shownWhen: when('focus', 'tokenBucket') },
+    { key: 'userTokens', isMain: true, shownWhen: when('focus', 'tokenBucket') },
+    // A sliding log's count is the calls allowed in the last window, which the next row shows.
+    { key: 'count', shownWhen: ({ focus }) => focus !== 'slidingLog' },
+    { key: 'window', shownWhen: isWindowLimiter },
+    { key: 'queue', shownWhen: when('focus', 'leakyQueue') },
+    'meter',
+    'ahead',
+    'reasons',
+  ],
+  response: ['allowedInWindow'],
+  result: ['outcomes', 'users'],
+}

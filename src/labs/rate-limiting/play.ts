@@ -1,4 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { LimiterWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
@@ -7,11 +8,7 @@ import { isUnlimited } from './view/traffic.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, LimiterWorld> = {
-  timeline: {
-    signal: ['count', 'meter', 'ahead', 'reasons', 'tokens', 'window', 'queue', 'outcomes'],
-    response: [],
-    result: ['users'],
-  },
+  timeline,
   metrics: ['admitted', 'refused'],
   sendOne: { act: 'sendOne', noun: 'call', stops: ({ tracking }) => tracking.stops },
   off: (values) =>

@@ -5,6 +5,7 @@ import type { LimiterConfig, LimiterState } from '../../engines/rate-limit/limit
 import { nominalLimit } from './model/bounds.ts'
 import { type LaneKey, limiterIndex } from './model/lanes.ts'
 import { distributedLevel, levelNow, limiterLevel } from './model/levels.ts'
+import { countAllowedAfter } from './model/metrics.ts'
 import { keyOf, type LimiterTotals, type LimiterWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 import { expectedRejectionRate } from './theory/expected.ts'
@@ -236,5 +237,16 @@ export const probes = {
     selectedBy: 'focus',
     read: (world, { focus, limiting }, now) =>
       !limiting || focus === 'hybrid' || focus === 'gates' ? NaN : levelNow(world, limiterIndex[focus], now),
+  },
+  allowedInWindow: {
+    label: 'Allowed by the charted limiter in the last window',
+    unit: 'calls',
+    kind: 'level',
+    selectedBy: 'focus',
+    read: ({ earlierStats, stats }, { focus, window }, now) =>
+      [...earlierStats, stats].reduce(
+        (sum, each) => sum + countAllowedAfter(each, limiterIndex[focus], now - window),
+        0,
+      ),
   },
 } as const satisfies Readonly<Record<string, LimiterProbe>>

@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { type TimelineRows } from '../../contract/timeline.ts'
 import { type params, resolveCacheSettings } from './params.ts'
 
 export const metrics: readonly Metric<typeof params>[] = [
@@ -39,4 +40,13 @@ export const charts: readonly Chart<typeof params>[] = [
   bars('outdated', 'Outdated reads', 'per second', 'No read returned an outdated value.', [
     series('outdated', 'outdated', 'failed'),
   ]),
+  lines('ttlLeft', 'Cached value', 's', 'The entry is empty.', [series('ttlLeft', 'TTL left')], {
+    marks: [referenceLine('expired', () => 0)],
+  }),
 ]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: ['ttlLeft'],
+  response: [{ key: 'running', title: 'Database queries', isMain: true }],
+  result: ['reads'],
+}

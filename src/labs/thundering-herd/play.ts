@@ -1,11 +1,12 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { HerdWorld } from './model/world.ts'
 import { type params, resolveCacheSettings } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, HerdWorld> = {
-  timeline: { signal: ['running'], response: [], result: ['reads'] },
+  timeline,
   metrics: ['queries', 'slow'],
   sendOne: { act: 'sendOne', noun: 'read', stops: ({ tracking }) => tracking.stops },
   off: (values) =>

@@ -48,4 +48,7 @@ export const probes = {
     ({ stats }) => stats.recovery || NaN,
     ({ readers, failing }) => readers.used > 0 || failing,
   ),
+  ttlLeft: herdGauge('TTL left of the selected entry', 'ms', ({ cache, watched }, _, now) =>
+    Math.max(0, cache.expiresAt[watched]! - now),
+  ),
 }

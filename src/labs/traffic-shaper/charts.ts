@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { above, bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { type TimelineRows } from '../../contract/timeline.ts'
 import { BAD_MOS, GOOD_MOS } from '../../engines/call-quality.ts'
 import { linkSpeed, MBIT, trafficNames } from './model/world.ts'
 import { classLabels, type params } from './params.ts'
@@ -48,3 +49,9 @@ export const metrics: readonly Metric<typeof params>[] = [
   metric('Recovery time', 'recovery', 'to good call quality', { none: 'never degraded' }),
   metric('Voice delay, p99', 'callP99', 'last 1 s', { none: 'no voice packets' }),
 ]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: ['queued'],
+  response: ['rates'],
+  result: [{ key: 'waits', title: 'Voice delay', series: [series('callP99', 'p99')] }],
+}

@@ -1,11 +1,12 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { ShaperWorld } from './model/world.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, ShaperWorld> = {
-  timeline: { signal: ['rates'], response: [], result: ['waits'] },
+  timeline,
   metrics: ['callP99', 'dropped'],
   off: (values) =>
     values.scheduler === 'fifo' && values.calls > 0

@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { type TimelineRows } from '../../contract/timeline.ts'
 import type { params, ShopParams } from './params.ts'
 
 type Shown = (params: ShopParams) => boolean
@@ -93,4 +94,37 @@ export const charts: readonly Chart<typeof params>[] = [
       shownWhen: only('tickets', 'likes', 'basket'),
     },
   ),
+  lines(
+    'runHarm',
+    'Results',
+    '',
+    nobody,
+    [series('badInRun', 'incorrect', 'failed'), series('refusedInRun', 'rejected', 'wide')],
+    { stepped: true, floor: 4 },
+  ),
 ]
+
+const extremes = [series('least', 'lowest'), series('most', 'highest', 'wide')]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: [
+    { key: 'beliefs', title: 'Tickets that each shop sees left', series: extremes, shownWhen: only('tickets') },
+    { key: 'beliefs', series: extremes, shownWhen: only('likes', 'basket', 'price') },
+  ],
+  response: [
+    { key: 'sold', isMain: true, series: [series('count', 'sold')] },
+    { key: 'counted', isMain: true },
+    { key: 'things', isMain: true },
+    { key: 'stale', isMain: true },
+  ],
+  result: [
+    {
+      key: 'runHarm',
+      title: 'Buyers',
+      unit: '',
+      series: [series('badInRun', 'oversold', 'failed'), series('refusedInRun', 'rejected', 'wide')],
+      shownWhen: only('tickets'),
+    },
+    { key: 'runHarm', shownWhen: only('likes', 'basket', 'price') },
+  ],
+}

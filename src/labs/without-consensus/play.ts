@@ -1,11 +1,12 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { ShopWorld } from './model/world.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, ShopWorld> = {
-  timeline: { signal: ['sold', 'counted', 'things', 'stale'], response: [], result: ['beliefs'] },
+  timeline,
   metrics: ['bad', 'refused'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracked }) => tracked.stops },
   experiment,

@@ -1,6 +1,7 @@
 import type { Probe } from '../../contract/chart.ts'
 import { gauge, selectedBy, timeUntil } from '../../contract/declare.ts'
 import {
+  evaluateRun,
   evaluateStrategy,
   localValue,
   type ReplicationStrategy,
@@ -22,15 +23,15 @@ const sortedLocalValues = (world: ShopWorld, params: ShopParams): readonly numbe
     .filter((value) => !Number.isNaN(value))
     .sort((a, b) => a - b)
 
+/** What a strategy has counted, or NaN if it does not apply. Tickets count even if they were oversold. */
+function countOf(world: ShopWorld, way: ReplicationStrategy, values: ShopParams): number {
+  if (!strategiesByDataType[values.shared].includes(way)) return NaN
+  const { incorrect, correct } = evaluateStrategy(world, way, values)
+  return values.shared === 'tickets' ? correct + incorrect : correct
+}
+
 const sold = (way: ReplicationStrategy, label: string) =>
-  gauge<typeof params, ShopWorld>(label, '', (world, values) => {
-    const { incorrect, correct } = evaluateStrategy(world, way, values)
-    return !strategiesByDataType[values.shared].includes(way)
-      ? NaN
-      : values.shared === 'tickets'
-        ? correct + incorrect
-        : correct
-  })
+  gauge<typeof params, ShopWorld>(label, '', (world, values) => countOf(world, way, values))
 
 /** Creates a probe for the stale read rate of the strict (0) or sloppy (1) quorum. */
 const stale = (kind: 0 | 1, label: string) =>
@@ -85,5 +86,25 @@ export const probes = {
     'Write latency',
     'ms',
     ({ registers: [register] }) => register!.writeTime / (register!.writes || NaN),
+  ),
+  count: selectedBy(
+    'way',
+    gauge('Count with the selected strategy', '', (world, values) => countOf(world, selectedStrategy(values), values)),
+  ),
+  badInRun: selectedBy(
+    'way',
+    gauge(
+      'Incorrect results, whole run',
+      '',
+      (world, values) => evaluateRun(world, selectedStrategy(values), values).incorrect,
+    ),
+  ),
+  refusedInRun: selectedBy(
+    'way',
+    gauge(
+      'Avoidable rejections, whole run',
+      '',
+      (world, values) => evaluateRun(world, selectedStrategy(values), values).rejected,
+    ),
   ),
 } as const satisfies Readonly<Record<string, Probe<typeof params, ShopWorld>>>

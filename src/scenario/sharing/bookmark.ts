@@ -40,6 +40,8 @@ export interface DisplayOptions {
   readonly lesson?: number | undefined
   /** The run plays from its position, where it would otherwise be paused. */
   readonly playing?: boolean | undefined
+  /** The timeline has the stage's width and all of its charts. */
+  readonly expanded?: boolean | undefined
   /** What the open Why panel explains: `WHY_SENTENCE`, a part's name, or that name and an event number as `name~12`. */
   readonly why?: string | undefined
 }
@@ -67,6 +69,7 @@ export function parseDisplayOptions(link: string): DisplayOptions {
     speed: Number(query.get('speed')) || undefined,
     course: query.get('course') || undefined,
     playing: query.get('playing') === 'true' || undefined,
+    expanded: query.get('expanded') === 'true' || undefined,
     why: query.get('why') || undefined,
   }
 }

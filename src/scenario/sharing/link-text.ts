@@ -32,6 +32,7 @@ export const RESERVED_LINK_KEYS: readonly string[] = [
   'course',
   'lesson',
   'playing',
+  'expanded',
   'why',
   'end',
 ]

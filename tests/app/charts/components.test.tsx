@@ -85,7 +85,7 @@ test('each chart describes its values at the cursor for screen readers', () => {
   charts()
   expect(summaries()).toEqual([
     'Calls per second at 00:00.450: answered 10, refused 0',
-    'Load calls at 00:00.450: load 3',
+    'Load calls at 00:00.450: load 3; threshold 5 (opens at 5)',
     'Waits ms at 00:00.450: Nothing waits.',
   ])
   charts({ cursor: 250 })
@@ -103,7 +103,7 @@ test('the menu toggles a series, and the legend says that it is off', () => {
   const button = page.querySelector<HTMLButtonElement>('.chart-menu fieldset button')
   act(() => button?.click())
   expect(button?.getAttribute('aria-pressed')).toBe('false')
-  expect(page.querySelector('.chart-series')?.textContent).toContain('off')
+  expect(page.querySelector('[data-chart] .chart-series')?.textContent).toContain('off')
   act(() => button?.click())
   expect(button?.getAttribute('aria-pressed')).toBe('true')
 })
@@ -118,7 +118,7 @@ test('arrow keys move the cursor, Enter seeks to it, and Escape clears it', () =
 test('buttons zoom in, zoom out and reset', () => {
   const calls = charts({ zoomed: true, position: 500, view: { from: 0, to: 8000 } })
   for (const label of ['Zoom in', 'Zoom out', 'Reset zoom']) {
-    act(() => page.querySelector<HTMLButtonElement>(`[aria-label="${label}"]`)?.click())
+    act(() => [...page.querySelectorAll('button')].find(({ textContent }) => textContent === label)?.click())
   }
   expect(calls.views).toEqual([{ from: 250, to: 4250 }, { from: 0, to: 16_000 }, undefined])
 })
@@ -159,14 +159,14 @@ test('legend values do not depend on the width', () => {
 })
 
 test('during playback a legend shows the current gauge values, unless the user points at another time', () => {
-  const legend = () => page.querySelector('.chart-heading > .chart-series')?.textContent
-  charts({ playing: true, gauges: { load: 7 } })
-  charts({ playing: true, gauges: { load: 8 } })
-  expect(legend()).toBe('load:8')
-  charts({ playing: true, gauges: { load: 8 }, cursor: 450 })
-  expect(legend()).toBe('load:3')
-  charts({ playing: true, gauges: { load: NaN } })
-  expect(legend()).toBe('load:n/a')
+  const legend = () => page.querySelector('[data-chart=load] .chart-value')?.textContent
+  charts({ playing: true, readings: { levels: { load: 7 }, totals: {} } })
+  charts({ playing: true, readings: { levels: { load: 8 }, totals: {} } })
+  expect(legend()).toBe('8')
+  charts({ playing: true, readings: { levels: { load: 8 }, totals: {} }, cursor: 450 })
+  expect(legend()).toBe('3')
+  charts({ playing: true, readings: { levels: { load: NaN }, totals: {} } })
+  expect(legend()).toBe('n/a')
 })
 
 test('a compared chart’s y-axis follows the other run’s data, whatever it showed before', () => {
@@ -181,4 +181,18 @@ test('a compared chart’s y-axis follows the other run’s data, whatever it sh
   charts({ beside: beside(40) })
   expect(axis()).toContain('40')
   expect(axis()).not.toContain('120')
+})
+
+test('a hand that slips while it clicks seeks, and only a longer drag zooms', () => {
+  const calls = charts()
+  const dragTo = (x: number) => {
+    for (const [type, clientX] of [
+      ['pointerdown', 100],
+      ['pointerup', x],
+    ] as const)
+      act(() => void slider().dispatchEvent(new PointerEvent(type, { bubbles: true, clientX })))
+    return [calls.sought.length, calls.views.length]
+  }
+  expect(dragTo(110)).toEqual([1, 0])
+  expect(dragTo(140)).toEqual([1, 1])
 })

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest'
-import { layoutChartColumn, listVisibleCharts } from '../../../src/app/charts/column-layout.ts'
 import { chartsToCsv } from '../../../src/app/charts/csv.ts'
-import { spreadApart, spreadLines } from '../../../src/app/charts/line-spacing.ts'
 import { RedrawScheduler } from '../../../src/app/charts/redraw-scheduler.ts'
 import { prepareRowData } from '../../../src/app/charts/row-data.ts'
-import { hasAreaFill, seriesStyles, sortSeriesForStacking } from '../../../src/app/charts/series-style.ts'
+import { listVisibleCharts } from '../../../src/app/charts/rows.ts'
+import { seriesStyles, sortSeriesForStacking } from '../../../src/app/charts/series-style.ts'
 import { selectSeries } from '../../../src/app/charts/shown-series.ts'
 import { emptiestCorner, formatTheoryCitation } from '../../../src/app/charts/theory-note.ts'
 import { placeThresholdLabels } from '../../../src/app/charts/threshold-labels.ts'
@@ -50,34 +49,11 @@ const partRegistry = { diagrams: { machine: { kind: 'machine' } } }
 const lab = (main: string | undefined) =>
   ({ partRegistry, charts: [calls, latency], main, params: {} }) as unknown as AnyLab
 
-test('charts share one time axis, and the first gets the most height', () => {
-  const { strip, rows, axis, total } = layoutChartColumn(lab('machine'), [calls, calls], { width: 340, height: 500 })
-  const [first, second] = rows
-  expect(first.top - first.header).toBeGreaterThan(strip.top + strip.height)
-  expect(second.top - second.header).toBeGreaterThan(first.top + first.height)
-  expect(rows.map(({ hasAxis }) => hasAxis)).toEqual([false, true])
-  expect(first.height).toBeGreaterThan(1.3 * second.height)
-  expect([axis, total]).toEqual([480, 500])
-})
-
-test('lines are named at their ends where the names fit, and a single line beside its title', () => {
-  const long = { ...latency, series: ['acting as holder', 'waiting'].map((label) => ({ probe: label, label })) }
-  const single = { ...latency, series: latency.series.slice(1) }
-  const names = (width) =>
-    layoutChartColumn(lab(), [latency, long, single, calls], { width }).rows.map((row) => row.names)
-  expect(names(330)).toEqual(['ends', 'legend', 'title', 'legend'])
-  expect(names(520)).toEqual(['ends', 'ends', 'title', 'legend'])
-})
-
 const sampled = (values) => ({ time: Float64Array.of(1, 2), values, here: { levels: {}, totals: {} } })
 
-test('a series that is zero throughout is left out, and its plot takes the space', () => {
+test('a series that is zero throughout is left out', () => {
   const shown = selectSeries(calls, sampled({ refused: [0, 0], answered: [0, 4], failed: [Number.NaN, 0] }))
   expect(shown.own.map(({ probe }) => probe)).toEqual(['answered'])
-  const all = layoutChartColumn(lab(), [calls], { width: 280 })
-  const few = layoutChartColumn(lab(), [calls], { width: 280, shown: [shown] })
-  expect(few.rows[0].height).toBeGreaterThan(all.rows[0].height)
-  expect(few.total).toBe(all.total)
   expect(selectSeries(calls, undefined).own).toHaveLength(1)
 })
 
@@ -107,28 +83,6 @@ test('another run’s line reads that run’s strategy, and is left out where th
   expect(otherOf('limits', 'handed')?.probe).toBe('limit1')
 })
 
-test('noise of less than a pixel does not make two lines zigzag, but a real crossing swaps them', () => {
-  const samples = [49.6, 50.4, 49.6, 50.4, 52].map((noisy) => [noisy, 50])
-  const isAbove = spreadLines(samples, 100).map(([noisy, steady]) => noisy! < steady!)
-  expect(isAbove).toEqual([true, true, true, true, false])
-})
-
-test('lines on one value are drawn side by side within the plot, and others stay where they are', () => {
-  expect(spreadApart([50, 50, null, 50, 80], 4, 100)).toEqual([46, 50, null, 54, 80])
-  expect(spreadApart([100, 100, 0, 1], 4, 100)).toEqual([96, 100, 0, 4])
-})
-
-test('the header grows by a line for each wrapped line of the legend', () => {
-  const many = { ...latency, series: Array.from({ length: 6 }, (_, i) => ({ probe: `p${i}`, label: `p${i}` })) }
-  const header = (width: number) => layoutChartColumn(lab(undefined), [many], { width }).rows[0]!.header
-  expect(header(340) - header(800)).toBe(18)
-})
-
-test('a fitted chart fills its height, and only a lab with a main machine has a state strip', () => {
-  expect(layoutChartColumn(lab('machine'), [calls], { width: 600, height: 300 }).total).toBe(300)
-  expect(layoutChartColumn(lab(undefined), [calls], { width: 340 }).strip).toBeUndefined()
-})
-
 test('charts that do not apply to the current parameters are hidden', () => {
   const params = { on: { kind: 'switch', default: false } }
   const some = {
@@ -145,9 +99,9 @@ test('bars are stacked by increasing severity', () => {
   expect(sortSeriesForStacking(calls.series).map(({ probe }) => probe)).toEqual(['answered', 'failed', 'refused'])
 })
 
-test('percentiles share one hue and differ by their pattern', () => {
+test('a dotted line is wider than a solid one, so that both show where they coincide', () => {
   const [p50, p99] = seriesStyles(latency)
-  expect(p50?.stroke).toBe(p99?.stroke)
+  expect(p99?.width).toBeGreaterThan(p50!.width)
   expect(p50?.dash).toBeUndefined()
   expect(p99?.dash).toBeDefined()
 })
@@ -163,14 +117,6 @@ test('rejected and failed series share a colour and differ in pattern', () => {
   expect(refused?.stroke).toBe(failed?.stroke)
   expect(refused?.fill).toBe('url(#hatch-refused)')
   expect(failed?.fill).toBe('var(--failed)')
-})
-
-test('a single measured curve is filled, with or without a theoretical curve', () => {
-  const measured = { ...latency, series: [{ probe: 'a', label: 'measured' }] }
-  const law = { probe: 'b', label: 'expected', theory: 'Demers et al. 1987' }
-  expect(hasAreaFill(measured)).toBe(true)
-  expect(hasAreaFill({ ...measured, series: [...measured.series, law] })).toBe(true)
-  expect(hasAreaFill(latency)).toBe(false)
 })
 
 test('a theoretical curve is cited only while it has data', () => {
@@ -243,8 +189,8 @@ test('a threshold label avoids the curve and other labels, and stays where it is
       before,
     )
   }
-  expect(place([0, 0, 0, 0])).toMatchObject([{ x: 6, isBelow: false }])
-  expect(place([58, 58, 58, 58])).toMatchObject([{ x: 6, isBelow: true }])
+  expect(place([0, 0, 0, 0])).toMatchObject([{ x: 3, isBelow: false }])
+  expect(place([58, 58, 58, 58])).toMatchObject([{ x: 3, isBelow: true }])
   expect(place([0, 0, 0, 0], ['limit', 'goal']).map(({ isBelow }) => isBelow)).toEqual([false, true])
   const moved = place([100, 0, 0, 0])
   expect(moved[0]?.x).toBeGreaterThan(200)

@@ -1,12 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import {
-  layoutFlags,
-  layoutStateSegments,
-  overlapsFlag,
-  transientSegments,
-  transitionPositions,
-} from '../../../src/app/charts/segments.ts'
+import { layoutStateSegments, transientSegments } from '../../../src/app/charts/segments.ts'
 import { stateAt } from '../../../src/app/state/page/spans.ts'
 import type { Tone } from '../../../src/machine/part.ts'
 import type { StateSpan } from '../../../src/worker/protocol.ts'
@@ -78,48 +72,4 @@ test('the state at a time comes from the latest span that has started', () => {
   expect(stateAt(spans, 399)).toBe('closed')
   expect(stateAt(spans, 400)).toBe('open')
   expect(stateAt([], 400)).toBeUndefined()
-})
-
-test('transition ticks stay within the played range and do not overlap', () => {
-  expect(transitionPositions(spans, 500, all, 100)).toEqual([40])
-  const dense = Array.from({ length: 50 }, (_, i) => ({ from: 1 + i, event: i, state: 'open' }))
-  expect(transitionPositions(dense, 100, { from: 0, to: 100 }, 100).length).toBe(17)
-})
-
-test('a flag label goes left, goes right or is omitted', () => {
-  const flags = [
-    { at: 10, text: 'backend down' },
-    { at: 900, text: 'heal' },
-    { at: 910, text: 'reset' },
-  ]
-  expect(layoutFlags(flags, all, 500).map(({ side }) => side)).toEqual(['right', 'left', 'none'])
-})
-
-test('a pause point’s bold label needs more room than an action’s', () => {
-  const side = (isPausePoint: boolean) =>
-    layoutFlags([{ at: 150, text: 'key moment', isPausePoint }], all, 500)[0]?.side
-  expect([side(false), side(true)]).toEqual(['left', 'right'])
-})
-
-test('flag labels avoid the timeline handle', () => {
-  const side = (handle: number) => layoutFlags([{ at: 500, text: 'backend down' }], all, 500, handle)[0]?.side
-  expect(side(400)).toBe('left')
-  expect(side(220)).toBe('right')
-  expect(side(250)).toBe('right')
-})
-
-test('flags outside the time range are omitted', () => {
-  expect(layoutFlags([{ at: 10, text: 'burst' }], { from: 20, to: 40 }, 500)).toEqual([])
-})
-
-test('the extent of a flag includes its label', () => {
-  const [flag] = layoutFlags([{ at: 500, text: 'backend down' }], all, 500)
-  if (!flag) throw new Error('the flag is in the view')
-  expect(overlapsFlag(flag, 200, 230)).toBe(true)
-  expect(overlapsFlag(flag, 270, 300)).toBe(false)
-})
-
-test('flags are laid out in time order', () => {
-  const flags = [100, 200, 900].map((at) => ({ at, text: 'backend down' }))
-  expect(layoutFlags(flags.toReversed(), all, 500)).toEqual(layoutFlags(flags, all, 500))
 })

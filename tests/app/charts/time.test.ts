@@ -13,19 +13,7 @@ import {
 
 test('ticks fall on round times', () => {
   const labels = timeTicks({ from: 14_000, to: 34_000 }, 588).map(({ label }) => label)
-  expect(labels).toEqual([
-    '00:14',
-    '00:16',
-    '00:18',
-    '00:20',
-    '00:22',
-    '00:24',
-    '00:26',
-    '00:28',
-    '00:30',
-    '00:32',
-    '00:34',
-  ])
+  expect(labels).toEqual(['14 s', '16 s', '18 s', '20 s', '22 s', '24 s', '26 s', '28 s', '30 s', '32 s', '34 s'])
 })
 
 test('sub-second ticks have as many decimals as needed', () => {

@@ -1,14 +1,12 @@
-import { formatScope } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
 import { RunDetails } from '../../features/play/inspect/RunDetails.tsx'
 import { ChartArea } from '../../features/play/stage/ChartArea.tsx'
 import { ComparedCharts } from '../../features/play/stage/ComparedCharts.tsx'
-import { Metrics } from '../../features/play/stage/Metrics.tsx'
-import { MainChart, PlayResults, TuningResults } from '../../features/play/stage/PlayResults.tsx'
+import { MainChart, PlayResults } from '../../features/play/stage/PlayResults.tsx'
+import { TimelineButtons } from '../../features/play/stage/TimelineButtons.tsx'
 import { useResultsTabs } from '../../features/play/stage/use-results-tabs.ts'
 import { showResultsTab, usePanels } from '../../state/page/panels.ts'
-import { useSelectedScope } from '../../state/page/scope.ts'
 import { useIsComparing } from '../../state/run/compare.ts'
 import { getTuning, useSession } from '../../state/session/session.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
@@ -36,41 +34,29 @@ export default function ResultsColumn({ lab, hasTabs, hasNotices }: ResultsColum
   const { tab, tabs } = useResultsTabs()
   const tuned = useSession((session) => (tab === 'charts' ? getTuning(session)?.setting : undefined))
   const hasCourseItem = usePanels(({ course }) => course !== undefined)
+  const isExpanded = usePanels((state) => state.isExpanded)
   const comparing = useIsComparing()
-  const Results = isSystem(lab) ? SystemResults : PlayResults
   return (
     <section id="results-column" className="column" aria-label="Run results">
       <header className="column-head">
         <h2 className="unseen">Results</h2>
         {hasTabs && <Tabs label="Results" panel="results" tabs={tabs} selected={tab} onSelect={showResultsTab} />}
+        {(tab === 'charts' || isExpanded) && <TimelineButtons />}
       </header>
       {comparing && tab !== 'charts' && <p className="run-label">Run A</p>}
-      {(tab === 'why' || tab === 'details' || tuned) && <MainChart lab={lab} />}
+      {(tab === 'why' || tab === 'details') && <MainChart lab={lab} />}
       <ScrollPane key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
         {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
-        {tab === 'charts' && !comparing && !tuned && <Results lab={lab} />}
-        {tuned && (
-          <TuningResults lab={lab}>
-            <TradeOff lab={lab} setting={tuned} />
-          </TuningResults>
+        {tab === 'charts' && !comparing && !tuned && (
+          <PlayResults lab={lab}>{isSystem(lab) && <ServiceTable />}</PlayResults>
         )}
+        {tuned && <TradeOff lab={lab} setting={tuned} />}
+        {tuned && <ChartArea lab={lab} rows={isExpanded ? 'all' : 'story'} />}
         {tab === 'why' && <WhyPanel lab={lab} offersRecipe={!hasCourseItem} />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}
       </ScrollPane>
       {hasNotices && <NoticeDock />}
     </section>
-  )
-}
-
-function SystemResults({ lab }: { readonly lab: AnyLab }) {
-  const scope = useSelectedScope()
-  return (
-    <>
-      <Metrics lab={lab} />
-      <ServiceTable />
-      {scope !== undefined && <h3 className="run-label">{formatScope(lab, scope)}</h3>}
-      <ChartArea lab={lab} />
-    </>
   )
 }

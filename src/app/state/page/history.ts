@@ -152,7 +152,10 @@ export function persistCurrentRun(): void {
     if (activeEntry !== undefined) timer ??= setTimeout(write, URL_INTERVAL)
   }
   useViewEdits.subscribe(writeSoon)
-  usePanels.subscribe(({ isWhyOpen }, before) => isWhyOpen !== before.isWhyOpen && writeSoon())
+  usePanels.subscribe(
+    ({ isExpanded, isWhyOpen }, before) =>
+      (isWhyOpen !== before.isWhyOpen || isExpanded !== before.isExpanded) && writeSoon(),
+  )
   usePreferences.subscribe(({ diagram }, before) => diagram !== before.diagram && writeSoon())
 }
 

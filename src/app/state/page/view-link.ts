@@ -45,6 +45,7 @@ export function describeView({ lab, preset, speed, pinned, pinnedEvent }: Sessio
     picture,
     edits: getViewEdits(lab.id, picture),
     speed: isUsualSpeed ? undefined : speed,
+    expanded: usePanels.getState().isExpanded || undefined,
     why: usePanels.getState().isWhyOpen ? (part ?? WHY_SENTENCE) : undefined,
   }
 }

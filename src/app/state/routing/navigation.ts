@@ -201,10 +201,18 @@ const loadLessonOpener = async (id: string): Promise<LessonOpener | undefined> =
   (await loadModule(() => import('../lesson/lesson-route.ts'))).loadLessonOpener(id)
 
 /** Applies the display options of a shared link. Unsupported speeds are ignored. */
-export function applyDisplayOptions({ say, picture: viewKey, edits, speed, course }: DisplayOptions): void {
+export function applyDisplayOptions({
+  say,
+  picture: viewKey,
+  edits,
+  speed,
+  course,
+  expanded = false,
+}: DisplayOptions): void {
   const { lab } = useSession.getState()
   const known = PLAYBACK_SPEEDS.find((item) => item === speed)
   useSession.setState({ sentence: say })
+  usePanels.setState({ isExpanded: expanded })
   showCourseItem(course)
   if (lab && viewKey !== undefined) {
     selectView(lab.id, viewKey)

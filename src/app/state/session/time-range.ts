@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import type { ChartWindow } from '../../../worker/protocol.ts'
+import type { ChartWindow, TimelineMarker } from '../../../worker/protocol.ts'
 
 /** A range of simulated time, with `from` < `to`. */
 export interface TimeRange {
@@ -53,6 +53,12 @@ export function zoomRange(view: TimeRange, factor: number, center: Millis, every
 export function rangeBetween(a: Millis, b: Millis, every: Millis): TimeRange {
   const from = Math.max(0, Math.min(a, b))
   return { from, to: Math.max(Math.max(a, b), from + MIN_SAMPLES * every) }
+}
+
+/** A range that frames an action, with half its length before it and its whole length after it for the recovery. */
+export function rangeAround({ at, end = at }: TimelineMarker, view: TimeRange): TimeRange {
+  const length = Math.max(end === Infinity ? 0 : end - at, (view.to - view.from) / 12)
+  return { from: Math.max(0, at - length / 2), to: at + 2 * length }
 }
 
 /** The data to request for a range. The margins let curves reach both edges of the plot. */

@@ -8,8 +8,6 @@ interface Workbench {
   readonly name: string
   /** What acts on both runs of a comparison. */
   readonly sharedByRuns: string
-  /** Title of the state strip. */
-  readonly stripTitle: string
   /** The field of a preset that introduces its run. */
   readonly presetText: 'watch' | 'title'
   /** The lab has a number and production notes. */
@@ -28,7 +26,6 @@ const PLAY: Workbench = {
   tab: 'Play',
   name: 'Play',
   sharedByRuns: 'Action buttons',
-  stripTitle: 'State',
   presetText: 'watch',
   isCourseLab: true,
   hasGraph: false,
@@ -41,7 +38,6 @@ const BUILDER: Workbench = {
   tab: 'Build',
   name: 'the builder',
   sharedByRuns: 'Faults, services and calls',
-  stripTitle: 'System',
   presetText: 'title',
   isCourseLab: false,
   hasGraph: true,

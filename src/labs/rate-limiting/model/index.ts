@@ -1,3 +1,4 @@
+import { back } from '../../../base/ring-buffer.ts'
 import { createKeyedStore, getOrCreateState, type KeyedStore } from '../../../engines/rate-limit/keyed-store.ts'
 import { algorithmOf, type LimiterConfig, type LimiterState } from '../../../engines/rate-limit/limiter.ts'
 import type { TokenBucket } from '../../../engines/rate-limit/token-bucket.ts'
@@ -140,6 +141,9 @@ function resetStats(world: LimiterWorld, ctx: LimiterContext): void {
   const { designStats, stats, totals } = world
   totals.earlierPeak.set(stats.peak.map((peak, lane) => Math.max(peak, totals.earlierPeak[lane]!)))
   totals.earlierDesignPeak = Math.max(totals.earlierDesignPeak, designStats?.peak[0] ?? 0)
+  world.earlierStats = [...world.earlierStats, stats].filter(({ recent }) =>
+    recent.some((times) => back(times) > ctx.now - ctx.params.window),
+  )
   world.stats = createLimiterStats(ctx.now)
   world.designStats &&= createLimiterStats(ctx.now)
   world.statsGeneration += 1
@@ -178,6 +182,7 @@ function changed(world: LimiterWorld, before: LimiterParams, ctx: LimiterContext
   if (differs('inequality')) computeUserWeights(world.weights, params.inequality)
   if (otherKeys) resetLimiters(world, ctx)
   else if (statsResetParams.some(differs)) resetStats(world, ctx)
+  if (world.key !== keyOf(before, selectedUser(before))) world.earlierStats = []
   if (differs('background') || differs('gaps')) restartBackground(world, ctx)
   const moved = differs('window') && params.pattern === 'straddler'
   if (moved || patternNames.some(differs)) restartPattern(world, ctx)

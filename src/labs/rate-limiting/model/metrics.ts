@@ -1,4 +1,4 @@
-import { dropFront, enqueue, floatRingBuffer, front, type RingBuffer } from '../../../base/ring-buffer.ts'
+import { dropFront, enqueue, floatRingBuffer, front, type RingBuffer, valueAt } from '../../../base/ring-buffer.ts'
 import type { Millis } from '../../../base/units.ts'
 import { LIMITER_COUNT } from './lanes.ts'
 
@@ -57,6 +57,14 @@ export function recordAllowedUnits(
   if (count < (stats.peak[lane] as number)) return
   stats.peak[lane] = count
   stats.peakAt[lane] = now
+}
+
+/** Counts the units that a limiter allowed after a time within the last window. With downsampling, it is a lower bound. */
+export function countAllowedAfter(stats: LimiterStats, lane: number, time: Millis): number {
+  const recent = stats.recent[lane] as RingBuffer
+  let expired = 0
+  while (expired < recent.size && valueAt(recent, expired) <= time + GRAIN) expired += 1
+  return expired === recent.size ? 0 : (recent.size - expired - 1) * (stats.stride[lane] as number) + 1
 }
 
 function remember(stats: LimiterStats, lane: number, recent: RingBuffer, now: Millis): void {

@@ -78,6 +78,8 @@ export interface LimiterWorld extends HasDesignSlot {
   /** When each limiter last rejected a call, or NaN. */
   readonly rejectedAt: Float64Array
   stats: LimiterStats
+  /** Statistics from before a restart whose calls can still be in the last window, oldest first. */
+  earlierStats: readonly LimiterStats[]
   readonly audit: LimiterAudit
   readonly totals: LimiterTotals
   /** The key that the views show. */
@@ -163,6 +165,7 @@ export function createWorld(params: LimiterParams, now: Millis): LimiterWorld {
     trackedLane: 0,
     rejectedAt: new Float64Array(LIMITER_COUNT).fill(NaN),
     stats: createLimiterStats(now),
+    earlierStats: [],
     audit: createAudit(params.users + 1),
     totals: totals(),
     key: keyOf(params, selectedUser(params)),

@@ -58,7 +58,6 @@ function Strip({ lab, compact, editable, until, width }: TimelineProps & { reado
     <StateStrip
       lab={lab}
       spans={detail?.spans ?? none}
-      harms={detail?.harms}
       flags={flags}
       position={position.time}
       end={end.time}

@@ -1,15 +1,15 @@
-import { useMemo, useRef } from 'react'
-import type { Chart } from '../../../../contract/chart.ts'
+import { useRef } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { useSameValue } from '../../../../view/memo-by-value.ts'
 import { useSize, useWidth } from '../../../../view/use-width.ts'
 import type { ChartsProps } from '../../../charts/chart-props.ts'
-import { layoutChartColumn, listVisibleCharts } from '../../../charts/column-layout.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { setTimeCursor } from '../../../state/run/inspection.ts'
 import { seek, zoomTo } from '../../../state/run/playback.ts'
 import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
 import { useWatchedScope } from '../../../state/run/watched-scopes.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { selectExperiment } from '../../../state/session/experiment.ts'
 import { afterFirstPicture } from '../../../ui/first-picture.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { useComparedRun, useReferenceStateHistory } from './use-compared-run.ts'
@@ -18,61 +18,37 @@ const Charts = lazyComponent('The charts', () => afterFirstPicture(() => import(
   fallback: <div className="diagram-wait" />,
 })
 
-interface ChartAreaProps {
-  readonly lab: AnyLab
-  /** Keys of the charts to show. Defaults to those of a system's selected part, or else to all without a scope. */
-  readonly only?: readonly string[] | undefined
-}
-
-/** A column of charts. Its height is reserved before the chart code loads. */
-export function ChartArea({ lab, only }: ChartAreaProps) {
+/** A timeline that is as high as its rows need, in a column that scrolls. */
+export function ChartArea(props: Pick<LiveChartsProps, 'lab' | 'rows'>) {
   const area = useRef<HTMLElement>(null)
   const width = useWidth(area)
-  const hasReference = useReferenceStateHistory() !== undefined
-  const scope = useSelectedScope()
-  // Selected as a string, so that the column is laid out again only when the set of charts changes.
-  const keys = useDisplayedRun(({ frame }) =>
-    listVisibleCharts(lab, frame?.params, only)
-      .filter((chart) => only !== undefined || chart.scope === scope || (scope === 'traffic' && !chart.scope))
-      .map(({ key }) => key)
-      .join(),
-  )
-  const shown = useMemo(() => keys.split(','), [keys])
-  const charts = shown.flatMap((name) => (lab.charts as readonly Chart[]).filter(({ key }) => key === name))
-  const { total } = layoutChartColumn(lab, charts, { width, hasReference })
   return (
-    <section ref={area} className="chart-area" aria-label="Charts" style={{ minHeight: total }}>
-      {width > 0 && <LiveCharts lab={lab} only={shown} width={width} />}
+    <section ref={area} className="chart-area chart-scrolling" aria-label="Charts">
+      {width > 0 && <LiveCharts {...props} width={width} />}
     </section>
   )
 }
 
-interface FittedChartsProps extends Pick<LiveChartsProps, 'lab' | 'flags'> {
-  readonly charts: readonly Chart[]
-}
-
-/** Charts that share the height of their parent. */
-export function FittedCharts({ charts, ...rest }: FittedChartsProps) {
+/** A timeline that fills its parent. It leaves out the least important rows if not all of them fit. */
+export function FittedCharts(props: Pick<LiveChartsProps, 'lab' | 'flags' | 'rows'>) {
   const area = useRef<HTMLElement>(null)
   const [width, height] = useSize(area)
-  const keys = charts.map(({ key }) => key).join()
-  const only = useMemo(() => keys.split(','), [keys])
-  const gauges = useDisplayedRun(({ frame }) => frame?.readings.levels)
+  const readings = useDisplayedRun(({ frame }) => frame?.readings)
   return (
-    <section ref={area} className="chart-area chart-fitted" aria-label={charts.length > 1 ? 'Charts' : 'Main chart'}>
-      {width > 0 && <LiveCharts {...rest} only={only} width={width} height={height} gauges={gauges} />}
+    <section
+      ref={area}
+      className="chart-area chart-fitted"
+      aria-label={props.rows === 'main' ? 'Main chart' : 'Charts'}
+    >
+      {width > 0 && <LiveCharts {...props} width={width} height={height} readings={readings} />}
     </section>
   )
 }
 
-interface LiveChartsProps
-  extends ChartAreaProps,
-    Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'gauges' | 'keepsZeros' | 'playing' | 'selectedBy'>> {
-  readonly width: number
-  readonly height?: number
-}
+type LiveChartsProps = Pick<ChartsProps, 'height' | 'lab' | 'rows' | 'width'> &
+  Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'keepsZeros' | 'playing' | 'readings' | 'selectedBy'>>
 
-/** Charts of the displayed run. The optional props replace that run's own data. */
+/** The timeline of the displayed run. The optional props replace that run's own data. */
 export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
   const frame = useDisplayedRun((state) => state.frame)
   const detail = useDisplayedRun((state) => state.detail)
@@ -85,7 +61,10 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
   const followed = useDisplayedRun((state) => state.followed)
   const cursor = useDisplayedRun((state) => state.cursor)
   const playing = useDisplayedRun((state) => state.playing)
-  useWatchedScope(...lab.charts.filter(({ key }) => rest.only?.includes(key) ?? true).map(({ scope }) => scope))
+  const notes = useSameValue(useDisplayedRun((state) => selectExperiment(state)?.notes))
+  const scope = useSelectedScope()
+  const keys = typeof rest.rows === 'object' ? rest.rows : undefined
+  useWatchedScope(...(keys ? lab.charts.filter(({ key }) => keys.includes(key)).map((chart) => chart.scope) : [scope]))
   // Charts are slow to mount, so wait until the simulation has visibly started.
   if (!frame || ((rest.playing ?? playing) && frame.position.event === 0)) return null
   return (
@@ -98,6 +77,8 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
       reference={reference}
       goals={goals}
       flags={flags}
+      notes={notes}
+      scope={scope}
       position={frame.position.time}
       end={frame.end.time}
       view={view}

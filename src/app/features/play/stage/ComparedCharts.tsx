@@ -2,7 +2,7 @@ import './compared-charts.css'
 import { type ReactNode, useState } from 'react'
 import { qualifiedLabel } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { listVisibleCharts } from '../../../charts/column-layout.ts'
+import { listVisibleCharts } from '../../../charts/rows.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { useSecondRun } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
@@ -28,7 +28,7 @@ export function ComparedCharts({ lab }: ComparedChartsProps) {
     <section className="run-results" aria-label={`Results of run ${name}`}>
       <h3 className="run-label">Run {name}</h3>
       <Metrics lab={runLab} />
-      {chart && <FittedCharts lab={runLab} charts={[chart]} />}
+      {chart && <FittedCharts lab={runLab} rows={[chart.key]} />}
     </section>
   )
   return (

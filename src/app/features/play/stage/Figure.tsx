@@ -1,12 +1,10 @@
 import './figure.css'
 import type { ReactNode } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { listVisibleCharts } from '../../../charts/column-layout.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
-import { useSession } from '../../../state/session/session.ts'
 import { useMediaQuery } from '../../../ui/use-media.ts'
 import { ComparedRuns } from '../compare/Comparison.tsx'
 import { Headline } from '../summary/Headline.tsx'
@@ -17,10 +15,9 @@ import { PairedViews } from './lazy-views.tsx'
 import { Metrics } from './Metrics.tsx'
 import { TabView } from './Views.tsx'
 
-/** A run on a slide or in an embed: headline, view, caption, metrics and one chart. Children go in the header. */
+/** A run on a slide or in an embed: headline, view, caption, metrics and timeline. Children go in the header. */
 export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly children: ReactNode }) {
   const tab = useSelectedTab(lab)
-  const chart = useSession((state) => listVisibleCharts(lab, state.frame?.params)[0])
   const comparing = useIsComparing()
   const pairing = usePairing()
   const narrow = useMediaQuery('(max-width: 479px)')
@@ -59,7 +56,7 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
             </div>
             <div className="figure-results">
               <Metrics lab={lab} />
-              {chart && <FittedCharts lab={lab} charts={[chart]} />}
+              <FittedCharts lab={lab} rows="story" />
             </div>
           </div>
         )}

@@ -1,67 +1,57 @@
-import { ChevronRight } from 'lucide-react'
-import { useMemo, useState } from 'react'
-import { listFirstCharts, listFirstMetrics } from '../../../../contract/display/first-screen.ts'
+import './play-results.css'
+import { type ReactNode, useMemo } from 'react'
+import { listFirstMetrics } from '../../../../contract/display/first-screen.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import type { ParamValues } from '../../../../contract/param.ts'
 import { PLAY } from '../../../../contract/play.ts'
-import { listVisibleCharts } from '../../../charts/column-layout.ts'
+import { isSystem } from '../../../../contract/system/lab.ts'
+import { findSelector } from '../../../../contract/timeline.ts'
+import { listTimelineRows, showsTotals } from '../../../charts/rows.ts'
 import { usePanels } from '../../../state/page/panels.ts'
 import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
 import { useDisplayedParams } from '../../../state/session/displayed-run.ts'
+import { useReferenceRun } from '../../../state/session/reference.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { ChartArea, FittedCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
 
-/** Up to this many charts share the column's height. More of them scroll. */
-const MAX_FITTED = 2
+/** The first metrics, without those that the result row gives as totals. */
+function listHeadlines(lab: AnyLab, params: ParamValues): AnyLab['metrics'] {
+  // Where algorithms run side by side, the result rows name each, and a metric would describe one without naming it.
+  if (findSelector(lab) !== undefined) return []
+  const totals = listTimelineRows(lab, 'story', { params }).flatMap((row) =>
+    row.kind === 'chart' && showsTotals(lab, row) ? row.chart.series.map(({ probe }) => probe) : [],
+  )
+  return listFirstMetrics(lab, params).filter(({ probe }) => !totals.includes(probe))
+}
 
-/** Two metrics and two large charts, or all of them. A guided scenario starts with all, because its text may cite any. */
-export function PlayResults({ lab }: { readonly lab: AnyLab }) {
+interface PlayResultsProps {
+  readonly lab: AnyLab
+  /** Shown below the timeline. */
+  readonly children?: ReactNode
+}
+
+/** The headline metrics above the timeline. Expand adds all others, and so does a guided scenario, whose text may cite any. */
+export function PlayResults({ lab, children }: PlayResultsProps) {
   const params = useDisplayedParams()
-  const isGuided = useSession(({ preset }) => preset !== undefined && preset !== PLAY)
-  const [choice, setChoice] = useState<boolean>()
+  const isGuided = useSession(({ preset }) => preset !== undefined && preset !== PLAY) && !isSystem(lab)
+  const showsAll = usePanels((state) => state.isExpanded) || isGuided
+  // The totals have no counterpart for a design's reference run.
+  const hasReference = useReferenceRun((state) => state.lab !== undefined)
   if (!params) return null
-  const showsAll = choice ?? isGuided
-  const charts = showsAll ? listVisibleCharts(lab, params) : listFirstCharts(lab, params)
+  const metrics =
+    showsAll || isSystem(lab) ? lab.metrics : (hasReference ? listFirstMetrics : listHeadlines)(lab, params)
   return (
-    <div className="play-results">
-      <Metrics lab={showsAll ? lab : { ...lab, metrics: listFirstMetrics(lab, params) }} />
-      {charts.length > MAX_FITTED ? <ChartArea lab={lab} /> : <FittedCharts lab={lab} charts={charts} />}
-      <AllChartsButton isOpen={showsAll} onChange={setChoice} />
-    </div>
-  )
-}
-
-/** A tuning's trade-off, with the metrics and the other charts folded below it. */
-export function TuningResults({ lab, children }: { readonly lab: AnyLab; readonly children: React.ReactNode }) {
-  const [showsAll, setShowsAll] = useState(false)
-  return (
-    <div className="play-results">
+    <div className="play-results" data-compact={!showsAll || undefined}>
+      <Metrics lab={{ ...lab, metrics }} />
+      {showsAll ? <ChartArea lab={lab} /> : <FittedCharts lab={lab} rows="story" />}
       {children}
-      <AllChartsButton isOpen={showsAll} onChange={setShowsAll} />
-      {showsAll && <Metrics lab={lab} />}
-      {showsAll && <ChartArea lab={lab} />}
     </div>
   )
 }
 
-function AllChartsButton({
-  isOpen,
-  onChange,
-}: {
-  readonly isOpen: boolean
-  readonly onChange: (isOpen: boolean) => void
-}) {
-  return (
-    <button type="button" className="disclosure" aria-expanded={isOpen} onClick={() => onChange(!isOpen)}>
-      <ChevronRight size={15} strokeWidth={1.75} aria-hidden />
-      All charts and metrics
-    </button>
-  )
-}
-
-/** The lab's main chart, which stays above an answer or a trade-off. It marks the instant that Why explains. */
+/** The actions and the lab's main row, which stay above an answer. They mark the instant that Why explains. */
 export function MainChart({ lab }: { readonly lab: AnyLab }) {
-  const params = useDisplayedParams()
   const markers = useTimelineMarkers()
   const isWhyOpen = usePanels((state) => state.isWhyOpen)
   const explained = useSession(({ why }) => why?.subject?.time ?? why?.taken?.position.time)
@@ -71,7 +61,7 @@ export function MainChart({ lab }: { readonly lab: AnyLab }) {
   }, [markers, isWhyOpen, explained])
   return (
     <div className="main-chart">
-      {params && <FittedCharts lab={lab} charts={listFirstCharts(lab, params).slice(0, 1)} flags={flags} />}
+      <FittedCharts lab={lab} rows="main" flags={flags} />
     </div>
   )
 }

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react'
 import { formatTimestamp, type Millis } from '../../../../base/units.ts'
 import { findViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { listVisibleCharts } from '../../../charts/column-layout.ts'
+import { listVisibleCharts } from '../../../charts/rows.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { getClipStart, openClip, type RunClip } from '../../../state/routing/clip.ts'
 import { seek } from '../../../state/run/playback.ts'
@@ -98,7 +98,7 @@ function Run({ lab, view, charts, showMetrics, captionFirst }: RunProps) {
       <TabView lab={lab} tab={tab} natural compact />
       {!captionFirst && <CaptionBar tab={tab} />}
       {showMetrics && <Metrics lab={lab} />}
-      {charts?.length !== 0 && <ChartArea lab={lab} only={charts ?? [firstChart]} />}
+      {charts?.length !== 0 && <ChartArea lab={lab} rows={charts ?? [firstChart]} />}
     </ReadOnlyContext>
   )
 }

@@ -47,7 +47,7 @@ interface ChartProps {
   readonly hasStrip: boolean
 }
 
-type StepChartProps = ChartProps & Omit<React.ComponentProps<typeof LiveCharts>, 'only' | 'width' | 'height'>
+type StepChartProps = ChartProps & Omit<React.ComponentProps<typeof LiveCharts>, 'rows' | 'width' | 'height'>
 
 const selectGauges = ({ frame }: Session) => frame?.readings.levels
 
@@ -56,7 +56,7 @@ function StepChart({ lab, chart, hasStrip, ...rest }: StepChartProps) {
     const { main: _, ...withoutStrip } = lab
     return { ...(hasStrip ? lab : withoutStrip), charts: [chart] }
   }, [lab, chart, hasStrip])
-  const gauges = useDisplayedRun(selectGauges)
+  const readings = useDisplayedRun(({ frame }) => frame?.readings)
   const box = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(box)
   return (
@@ -65,7 +65,8 @@ function StepChart({ lab, chart, hasStrip, ...rest }: StepChartProps) {
         <LiveCharts
           key={chart.key}
           lab={withChart}
-          gauges={gauges}
+          rows={[chart.key]}
+          readings={readings}
           keepsZeros
           {...rest}
           width={width}
@@ -91,7 +92,7 @@ function Overlay({ chart, own, other, ...rest }: ComparedProps) {
     [chart, detail, baseline],
   )
   const gauges = overlayGauges(chart, useSession(selectGauges), useBaselineRun(selectGauges))
-  return <StepChart {...rest} chart={both} detail={merged} gauges={gauges} />
+  return <StepChart {...rest} chart={both} detail={merged} readings={{ levels: gauges, totals: {} }} />
 }
 
 function useRunSamples(useRun: typeof useSession): ComparedRun | undefined {

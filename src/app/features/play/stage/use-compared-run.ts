@@ -15,7 +15,11 @@ export function useComparedRun(): ComparedRun | undefined {
   const useOther = useContext(DisplayedRunContext) === useSession ? second : useSession
   const params = useOther((state) => state.frame?.params)
   const samples = useOther((state) => state.detail?.samples)
-  return useMemo(() => ((on || name) && params ? { params, samples, name } : undefined), [on, name, params, samples])
+  const tracks = useOther((state) => state.detail?.tracks)
+  return useMemo(
+    () => ((on || name) && params ? { params, samples, tracks, name } : undefined),
+    [on, name, params, samples, tracks],
+  )
 }
 
 /** Returns the reference run's state history while a design replaces the lab's main machine. */
@@ -23,7 +27,6 @@ export function useReferenceStateHistory(): StateHistory | undefined {
   const replaced = useSession((state) => state.lab?.designSlot?.replaces)
   const machine = useReferenceRun(({ lab }) => (lab && lab.main === replaced ? getMainStateMachine(lab) : undefined))
   const spans = useReferenceRun((state) => machine && state.detail?.spans)
-  const harms = useReferenceRun((state) => machine && state.detail?.harms)
   const end = useReferenceRun((state) => (machine && state.frame?.end.time) ?? 0)
-  return machine && { title: 'Reference', machine, spans: spans ?? [], harms, end }
+  return machine && { title: 'Reference', machine, spans: spans ?? [], end }
 }

@@ -2,7 +2,6 @@ import './sheet.css'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { formatEventTime } from '../../../../base/units.ts'
-import { listFirstCharts } from '../../../../contract/display/first-screen.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { ChartsProps } from '../../../charts/chart-props.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -10,7 +9,7 @@ import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { LiveCharts } from '../../play/stage/ChartArea.tsx'
 import type { ClipCaption } from './clip-plan.ts'
 
-const CHART_HEIGHT = 220
+const CHART_HEIGHT = 300
 /** Below this width, the captions go under the chart instead of beside it. */
 export const NARROW_WIDTH = 600
 
@@ -39,15 +38,11 @@ function Captions({ captions, frame }: { readonly captions: readonly ClipCaption
   )
 }
 
-/** Lays out the title and the lab's main chart for a view, unless that already shows a chart. */
+/** Lays out the title and the lab's timeline for a view, unless that already shows it. */
 export function createSheet(view: HTMLElement, selectedBy?: ChartsProps['selectedBy']): Sheet {
   const { frame: start, lab, sentence } = useSession.getState()
   if (!lab || !start) throw new Error('the run has not started')
-  const only = view.querySelector('.charts')
-    ? []
-    : listFirstCharts(lab, start.params)
-        .slice(0, 1)
-        .map(({ key }) => key)
+  const needsTimeline = !view.querySelector('.charts')
   const width = view.clientWidth
   const element = Object.assign(document.createElement('div'), { className: 'sheet', inert: true })
   element.style.width = `${width}px`
@@ -60,12 +55,12 @@ export function createSheet(view: HTMLElement, selectedBy?: ChartsProps['selecte
         <>
           <p className="sheet-title">{sentence || lab.question}</p>
           <div className="sheet-results">
-            {only.length > 0 && (
+            {needsTimeline && (
               <div style={{ width: chartWidth, minHeight: CHART_HEIGHT }}>
                 {/* A paused chart is redrawn for every frame, however fast the frames follow each other. */}
                 <LiveCharts
                   lab={lab}
-                  only={only}
+                  rows="story"
                   width={chartWidth}
                   height={CHART_HEIGHT}
                   playing={false}

@@ -1,0 +1,39 @@
+import { memo } from 'react'
+import type { Millis } from '../../base/units.ts'
+import type { Track } from '../../contract/track.ts'
+import type { RowLayout } from './column-layout.ts'
+import { RowHeader } from './RowHeader.tsx'
+import { TimeAxis } from './TimeAxis.tsx'
+import { describeTrack } from './tracks/describe.ts'
+import type { TrackPlotProps } from './tracks/parts.tsx'
+import { TrackLegend } from './tracks/TrackLegend.tsx'
+import { TrackPlot } from './tracks/TrackPlot.tsx'
+
+interface TrackRowProps extends Omit<TrackPlotProps<Track>, 'height'> {
+  readonly layout: RowLayout
+  readonly left: number
+  /** The time that a screen reader is told about. */
+  readonly at: Millis
+}
+
+/** A row of lanes, dots or curves with its legend. */
+export const TrackRow = memo(function TrackRow({ layout, left, at, ...plot }: TrackRowProps) {
+  const { data, track, width } = plot
+  const { top, height } = layout
+  return (
+    <div className="chart-row" data-chart={layout.row.id} style={{ top, height }}>
+      <RowHeader layout={layout}>
+        <TrackLegend track={track} data={data} />
+      </RowHeader>
+      <div
+        className="chart-plot"
+        role="img"
+        aria-label={describeTrack(track, data, at)}
+        style={{ left, width, height }}
+      >
+        <TrackPlot {...plot} height={height} />
+        {layout.hasAxis && <TimeAxis width={width} />}
+      </div>
+    </div>
+  )
+})

@@ -1,0 +1,104 @@
+import { formatEventTime } from '../../base/units.ts'
+import type { TimelineMarker } from '../../worker/protocol.ts'
+import type { TimeRange } from '../state/session/time-range.ts'
+import { pixelsPerMillisecond } from './segments.ts'
+import { fitText, textWidth } from './text-width.ts'
+
+/** A period or an instant with its label, in pixels from the left of the plots. */
+export interface LabelledSpan {
+  readonly left: number
+  readonly right: number
+  readonly label: string
+  readonly labelLeft: number
+  readonly labelRight: number
+}
+
+export interface Band extends LabelledSpan {
+  readonly marker: TimelineMarker
+  readonly lane: number
+}
+
+/** The space between a label and an end of its span. */
+const LABEL_GAP = 8
+/** Half the width of the mark of an instant. */
+export const MARK_RADIUS = 5
+/** More never fit, so older ones are folded without being tried. */
+const MAX_BANDS = 24
+
+export const hasLength = ({ at, end = at }: TimelineMarker): boolean => end > at
+
+export const isInView = ({ at, end = at }: TimelineMarker, view: TimeRange): boolean =>
+  at <= view.to && end >= view.from
+
+/** The part of a marker that is in view, in pixels. */
+export function toPixels({ at, end = at }: TimelineMarker, view: TimeRange, width: number) {
+  const scale = pixelsPerMillisecond(view, width)
+  return { left: Math.max(0, (at - view.from) * scale), right: Math.min(width, (end - view.from) * scale) }
+}
+
+/** The places for a marker's label, best first: inside its span, after it, before it, or else across it. */
+export function listLabelPlaces(marker: TimelineMarker, view: TimeRange, width: number): readonly LabelledSpan[] {
+  const { left, right } = toPixels(marker, view, width)
+  const label = fitText(marker.text, width)
+  const size = textWidth(label)
+  const place = (labelLeft: number) => ({ left, right, label, labelLeft, labelRight: labelLeft + size })
+  const centred = (left + right - size) / 2
+  if (size + LABEL_GAP <= right - left) return [place(centred)]
+  const beside = [right + LABEL_GAP, left - LABEL_GAP - size].filter((x) => x >= 0 && x + size <= width)
+  return beside.length > 0 ? beside.map(place) : [place(Math.max(0, Math.min(centred, width - size)))]
+}
+
+function extentOf({ left, right, labelLeft, labelRight }: LabelledSpan): readonly [number, number] {
+  const radius = right > left ? 0 : MARK_RADIUS
+  return [Math.min(left - radius, labelLeft - LABEL_GAP / 2), Math.max(right + radius, labelRight + LABEL_GAP / 2)]
+}
+
+function collide(a: LabelledSpan, b: LabelledSpan): boolean {
+  const [[aFrom, aTo], [bFrom, bTo]] = [extentOf(a), extentOf(b)]
+  return aFrom < bTo && bFrom < aTo
+}
+
+interface BandArea {
+  readonly view: TimeRange
+  readonly width: number
+  readonly lanes: number
+  /** How far the row's title reaches into the first lane. */
+  readonly titleWidth: number
+}
+
+/** Puts each marker in the first lane that has room for it and its name. Returns undefined if one finds none. */
+function pack(markers: readonly TimelineMarker[], { lanes, titleWidth, view, width }: BandArea): Band[] | undefined {
+  const bands: Band[] = []
+  const isFree = (band: Band): boolean =>
+    (band.lane > 0 || titleWidth <= 0 || extentOf(band)[0] >= titleWidth) &&
+    !bands.some((other) => other.lane === band.lane && collide(band, other))
+  for (const marker of markers) {
+    const places = listLabelPlaces(marker, view, width)
+    const band = Array.from({ length: lanes }, (_, lane) => places.map((place) => ({ ...place, marker, lane })))
+      .flat()
+      .find(isFree)
+    if (!band) return undefined
+    bands.push(band)
+  }
+  return bands
+}
+
+/**
+ * Lays out the markers, which are sorted by time, each with its name. The oldest are folded until the rest fit, and so are
+ * those that ended before the view.
+ */
+export function layoutBands(markers: readonly TimelineMarker[], area: BandArea) {
+  let shown = markers.filter((marker) => isInView(marker, area.view)).slice(-MAX_BANDS)
+  let bands = pack(shown, area)
+  while (!bands) {
+    shown = shown.slice(1)
+    bands = pack(shown, area)
+  }
+  return { bands, folded: markers.filter((marker) => marker.at <= area.view.to && !shown.includes(marker)) }
+}
+
+/** "Backend down, from 00:05.1 to 00:11.4". */
+export function describeMarker({ at, end = at, text }: TimelineMarker): string {
+  if (end === at) return `${text}, at ${formatEventTime(at)}`
+  return `${text}, from ${formatEventTime(at)}${end === Infinity ? '' : ` to ${formatEventTime(end)}`}`
+}

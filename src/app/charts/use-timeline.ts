@@ -1,0 +1,80 @@
+import { useMemo } from 'react'
+import { parseGoals } from '../../scenario/sweep/trial.ts'
+import { useSameValue } from '../../view/memo-by-value.ts'
+import { useHighlightedSettings } from '../ui/highlighted-settings.ts'
+import type { ChartsProps } from './chart-props.ts'
+import { layoutChartColumn } from './column-layout.ts'
+import { measureRows, samplesBySource, selectRowSeries } from './row-needs.ts'
+import { listTimelineRows, type QuantityRow, type TimelineRow } from './rows.ts'
+import { chartThresholds, goalThresholds, listSettingsPeriods, plottedGauges, type Threshold } from './thresholds.ts'
+
+const byChartRow = <Value>(
+  rows: readonly TimelineRow[],
+  read: (row: QuantityRow) => Value,
+): Readonly<Record<string, Value>> =>
+  Object.fromEntries(rows.flatMap((row) => (row.kind === 'chart' ? [[row.id, read(row)]] : [])))
+
+/**
+ * What a timeline draws, and where. Each part keeps its identity until its content changes, so that neither playback nor a
+ * drag renders the rows between their scheduled redraws.
+ */
+export function useTimeline(props: ChartsProps) {
+  const { beside, detail, height, notes, width } = props
+  const rows = useRows(props)
+  const samples = useMemo(() => samplesBySource(detail, beside?.samples), [detail, beside?.samples])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the other props that these read change with the rows or the samples
+  const measured = useMemo(() => {
+    const shown = byChartRow(rows, (row) => selectRowSeries(props, row, samples))
+    return { shown, needs: measureRows(props, rows, shown, samples) }
+  }, [rows, samples, notes])
+  const { shown, needs } = useSameValue(measured)
+  const layout = useMemo(() => layoutChartColumn(needs, width, height), [needs, width, height])
+  return { layout, samples, shown, thresholds: useThresholds(props, rows) }
+}
+
+export type Timeline = ReturnType<typeof useTimeline>
+
+function useRows({
+  lab,
+  rows = 'all',
+  params,
+  scenario,
+  beside,
+  scope,
+  reference,
+  followed = -1,
+}: ChartsProps): readonly TimelineRow[] {
+  const asked = useSameValue({
+    rows,
+    params,
+    opening: scenario?.params,
+    other: beside && { params: beside.params, name: beside.name },
+    scope,
+    hasReference: reference !== undefined,
+    followsNode: followed >= 0 && lab.perNode !== undefined,
+  })
+  return useSameValue(useMemo(() => listTimelineRows(lab, asked.rows, asked), [lab, asked]))
+}
+
+export interface RowThresholds {
+  readonly marks: readonly Threshold[]
+  /** The values that the axis includes. Past thresholds are not among them, because a drag can overshoot by far. */
+  readonly levels: readonly number[]
+}
+
+function useThresholds({ beside, end, goals, lab, params, scenario, view }: ChartsProps, rows: readonly TimelineRow[]) {
+  const { names } = useHighlightedSettings()
+  const played = scenario?.acts.findLastIndex(({ at }) => at <= end) ?? -1
+  const otherParams = beside?.params
+  const thresholds = useMemo(() => {
+    const periods =
+      scenario && listSettingsPeriods(lab, { ...scenario, acts: scenario.acts.slice(0, played + 1) }, params, view)
+    return byChartRow(rows, ({ chart, peer, source }): RowThresholds => {
+      const ofGoals = goalThresholds(lab, parseGoals(lab, goals), plottedGauges(lab, chart))
+      const own = [...chartThresholds(chart, lab.params, params, periods, names), ...ofGoals]
+      const other = otherParams && peer ? [...chartThresholds(chart, lab.params, otherParams), ...ofGoals] : []
+      return { marks: source === 'other' ? other : own, levels: [...own, ...other].map(({ value }) => value) }
+    })
+  }, [lab, goals, names, otherParams, params, played, rows, scenario, view])
+  return useSameValue(thresholds)
+}

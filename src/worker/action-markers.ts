@@ -1,0 +1,46 @@
+import { formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { Param } from '../contract/param.ts'
+import { findSelector } from '../contract/timeline.ts'
+import { nameEpisode } from '../scenario/episode-text.ts'
+import { type Episode, listEpisodes } from '../scenario/episodes.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import type { TimelineMarker } from './protocol.ts'
+
+type Actions = Pick<Scenario, 'acts' | 'params'>
+
+/** A run's acts change far less often than its frames are built. */
+const known = new WeakMap<
+  Actions['acts'],
+  { readonly params: Actions['params']; readonly markers: readonly TimelineMarker[] }
+>()
+
+/** A slider that rested at several values is named by its first, its extreme and its last, because no one of them held throughout. */
+function describe(lab: AnyLab, scenario: Actions, episode: Episode): Pick<TimelineMarker, 'steps' | 'text'> {
+  const { control, end, kind, moves, peak } = episode
+  const param: Param | undefined = lab.params[control]
+  const held = end !== undefined && moves.at(-1)?.isBack ? moves.slice(0, -1) : moves
+  if (kind !== 'setting' || param?.kind !== 'number' || held.length < 2)
+    return { text: nameEpisode(lab, scenario, episode) }
+  const named = held.filter(({ acts }, index) => index === 0 || index === held.length - 1 || acts.includes(peak))
+  const values = named.flatMap(
+    ({ acts }) => scenario.acts[acts.includes(peak) ? peak : acts.at(-1)!]!.set?.[control] ?? [],
+  )
+  return {
+    text: `${qualifiedLabel(param)} ${values.map((value) => formatParamValue(param, value)).join(' → ')}`,
+    steps: named.slice(1).map(({ acts }) => scenario.acts[acts[0]!]!.at),
+  }
+}
+
+/** Returns a marker for each episode, including future ones. Selecting an algorithm changes only what is shown, so it has none. */
+export function listActionMarkers(lab: AnyLab, scenario: Actions): readonly TimelineMarker[] {
+  const cached = known.get(scenario.acts)
+  if (cached?.params === scenario.params) return cached.markers
+  const selector = findSelector(lab)
+  const markers = listEpisodes(lab, scenario).flatMap((episode, index) => {
+    const { control, end = Infinity, isFault, start } = episode
+    return control === selector ? [] : { at: start, end, ...describe(lab, scenario, episode), isFault, episode: index }
+  })
+  known.set(scenario.acts, { params: scenario.params, markers })
+  return markers
+}

@@ -1,0 +1,82 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { layoutBands } from '../../../src/app/charts/bands.ts'
+import { layoutChartColumn, type RowNeeds } from '../../../src/app/charts/column-layout.ts'
+import type { RowRole } from '../../../src/contract/timeline.ts'
+
+const area = { view: { from: 1000, to: 4000 }, width: 300, lanes: 2, titleWidth: 15 }
+
+test('every action has a name that covers no other, or is folded before any later one', () => {
+  const action = fc.record({
+    at: fc.integer({ min: 1000, max: 4000 }),
+    length: fc.nat(2000),
+    letters: fc.integer({ min: 1, max: 70 }),
+  })
+  fc.assert(
+    fc.property(fc.array(action, { minLength: 1, maxLength: 30 }), (actions) => {
+      const markers = actions
+        .map(({ at, length, letters }) => ({ at, end: at + length, text: 'a'.repeat(letters) }))
+        .sort((a, b) => a.at - b.at)
+      const { bands, folded } = layoutBands(markers, area)
+      expect([...folded, ...bands.map(({ marker }) => marker)]).toEqual(markers)
+      expect(bands.length).toBeGreaterThanOrEqual(1)
+      for (const band of bands) {
+        expect(band.labelLeft >= 0 && band.labelRight <= area.width).toBe(true)
+        expect(
+          bands.filter(
+            (other) =>
+              other.lane === band.lane && other.labelLeft < band.labelRight && band.labelLeft < other.labelRight,
+          ),
+        ).toEqual([band])
+      }
+    }),
+    { seed: 1 },
+  )
+})
+
+test('an action that began before the view keeps its name', () => {
+  expect(layoutBands([{ at: 0, end: 1100, text: 'Backend down' }], area).bands).toMatchObject([
+    { left: 0, right: 10, label: 'Backend down' },
+  ])
+})
+
+const needsOf = (key: string, role: RowRole, more: Partial<RowNeeds> = {}) =>
+  ({
+    row: { kind: 'chart', key, role, isMain: key === 'main' },
+    min: 30,
+    max: 400,
+    gutter: 0,
+    titleWidth: 100,
+    entries: [],
+    notes: [],
+    isApart: false,
+    ...more,
+  }) as RowNeeds
+
+const needs = [
+  needsOf('main', 'signal'),
+  needsOf('extra', 'signal'),
+  needsOf('strip', 'response', { max: 30 }),
+  needsOf('calls', 'result'),
+]
+
+test('rows fill the height above one axis, and the main row gets the most', () => {
+  const { rows, total } = layoutChartColumn(needs, 350, 500)
+  expect(rows.map(({ hasAxis }) => hasAxis)).toEqual([false, false, false, true])
+  expect(rows[0]!.height).toBeGreaterThan(rows[3]!.height)
+  expect(total).toBeLessThanOrEqual(500)
+  expect(total).toBeGreaterThan(500 - rows.length)
+})
+
+test('when space is short, the main row and the result stay longest', () => {
+  const keysAt = (height: number) => layoutChartColumn(needs, 350, height).rows.map(({ row }) => row.key)
+  expect([250, 190, 120].map(keysAt)).toEqual([['main', 'strip', 'calls'], ['main', 'calls'], ['main']])
+})
+
+test('a legend that does not fit beside its title gets a line of its own', () => {
+  const [narrow, wide] = [340, 800].map(
+    (width) => layoutChartColumn([needsOf('main', 'signal', { entries: [100, 100, 100] })], width).rows[0]!,
+  )
+  expect([narrow!.isLegendBelow, wide!.isLegendBelow]).toEqual([true, false])
+  expect(narrow!.header).toBeGreaterThan(wide!.header)
+})

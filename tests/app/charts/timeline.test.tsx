@@ -1,0 +1,161 @@
+// @vitest-environment happy-dom
+import { renderToStaticMarkup } from 'react-dom/server'
+import { describe, expect, test } from 'vitest'
+import Charts from '../../../src/app/charts/Charts.tsx'
+import type { ChartsProps } from '../../../src/app/charts/chart-props.ts'
+import { listTimelineRows, listVisibleCharts } from '../../../src/app/charts/rows.ts'
+import { elapsedRange, toChartWindow } from '../../../src/app/state/session/time-range.ts'
+import type { AnyLab } from '../../../src/contract/lab.ts'
+import { defaults } from '../../../src/contract/param.ts'
+import { loadLab, loadLabs } from '../../../src/labs/catalog.ts'
+import { readLink } from '../../../src/scenario/sharing/codec.ts'
+import type { Frame } from '../../../src/worker/protocol.ts'
+import { Session } from '../../../src/worker/session.ts'
+import { HintFollower } from '../../conclusions/hint-follower.ts'
+import { playParams } from '../../contract/play-session.ts'
+
+const labs = await loadLabs()
+/** What a laptop's results column leaves below the metrics. */
+const LAPTOP = { width: 350, height: 430 }
+
+function draw(
+  lab: AnyLab,
+  { detail, experiment, params, position: { time }, scenario }: Frame,
+  more: Partial<ChartsProps> = {},
+) {
+  const page = document.createElement('main')
+  const run = {
+    lab,
+    detail,
+    params,
+    scenario,
+    notes: experiment?.notes,
+    flags: detail!.flags,
+    position: time,
+    end: time,
+  }
+  const props = {
+    ...LAPTOP,
+    ...run,
+    view: elapsedRange(time, lab.sampleInterval),
+    rows: 'story',
+    playing: false,
+    ...more,
+  }
+  page.innerHTML = renderToStaticMarkup(<Charts {...(props as ChartsProps)} />)
+  const texts = (selector: string) => [...page.querySelectorAll(selector)].map(({ textContent }) => textContent)
+  return { page, texts, detail: detail!, params }
+}
+
+function open(id: string, query: string, at: number, more?: Partial<ChartsProps>) {
+  const lab = labs.find((each) => each.id === id)!
+  const link = readLink(`#/${id}/play?${query}&at=${at}`, [lab])
+  if (link.kind !== 'lab') throw new Error('the link is not valid')
+  const detail = toChartWindow(elapsedRange(at, lab.sampleInterval))
+  return draw(lab, new Session([lab], () => 0).handle({ ...link.shared, id: 1, kind: 'open', detail }), more)
+}
+
+describe.each(labs)('$id', (lab) => {
+  test('a laptop shows every action, row and note at the end of the experiment', () => {
+    const user = new HintFollower(lab).followAll()
+    const { frame } = user.send({
+      kind: 'inspect',
+      detail: toChartWindow(elapsedRange(user.frame.end.time, lab.sampleInterval)),
+    })
+    const { page, texts } = draw(lab, frame)
+    const rows = listTimelineRows(lab, 'story', { params: frame.params, opening: frame.scenario.params })
+    expect([...new Set(rows.map(({ role }) => role))]).toEqual(['signal', 'response', 'result'])
+    expect(texts('.chart-row')).toHaveLength(rows.length)
+    expect(texts('.chart-band text')).toEqual(frame.detail!.flags.map(({ text }) => text))
+    expect(texts('.chart-conclusion').sort()).toEqual(frame.experiment!.notes!.map(({ text }) => text).sort())
+    expect(Number.parseFloat(page.querySelector('figure')!.style.height)).toBeLessThanOrEqual(LAPTOP.height)
+  })
+
+  test('Expand has every series of every chart', () => {
+    const params = playParams(lab)
+    const listSeries = ({ key, series }: AnyLab['charts'][number]) => series.map(({ probe }) => `${key} ${probe}`)
+    const shown = listTimelineRows(lab, 'all', { params }).flatMap((row) =>
+      row.kind === 'chart' ? listSeries(row.chart) : [],
+    )
+    expect(shown).toEqual(expect.arrayContaining(listVisibleCharts(lab, params).flatMap(listSeries)))
+  })
+})
+
+describe('the breaker’s outage', () => {
+  const outage = 'acts=5100:kill;11450:heal'
+
+  test('has totals in the result’s legend, and rates while the user points at a time', () => {
+    const legend = (cursor?: number) =>
+      open('circuit-breaker', outage, 14_950, { cursor }).texts('[data-chart=outcomes] :is(.chart-lead, .chart-value)')
+    expect(legend()).toEqual(['total', '26', '22', '10'])
+    expect(legend(10_500)).toEqual(['per s', '0', '4', '0'])
+  })
+
+  test('is announced with the state and the values at the cursor', () => {
+    const { page } = open('circuit-breaker', outage, 14_950, { cursor: 10_500 })
+    expect(page.querySelector('[role=slider]')!.getAttribute('aria-valuetext')).toMatch(
+      /^00:10.500. Backend down. .*Breaker: Open. Calls.s: succeeded 0, rejected 4, failed 0$/,
+    )
+  })
+
+  test('stays reachable after it has left the view', () => {
+    const { texts } = open('circuit-breaker', outage, 30_000, { view: { from: 15_000, to: 30_000 } })
+    expect(texts('.chart-actions summary')).toEqual(['+1'])
+    expect(texts('.chart-actions button')).toEqual([expect.stringContaining('Backend down')])
+  })
+
+  test('has its result drawn twice on one scale beside another run', () => {
+    const { detail, params } = open('circuit-breaker', 'acts=1000:burst', 14_950)
+    const { texts } = open('circuit-breaker', outage, 14_950, {
+      beside: { name: 'without', params, samples: detail.samples },
+    })
+    expect(texts('[data-chart=outcomes-other] .chart-title')).toEqual(['Calls/s, without'])
+    const top = (id: string) => texts(`[data-chart=${id}] .chart-tick`).at(-1)
+    expect(top('outcomes')).toBe(top('outcomes-other'))
+  })
+})
+
+describe('rate limiting', () => {
+  test('selecting another limiter keeps the first one’s past, and is no action', () => {
+    const bucket = open('rate-limiting', 'acts=5100:background=20', 18_200)
+    const { detail, texts } = open('rate-limiting', 'acts=5100:background=20;12450:focus=slidingLog', 18_200)
+    expect(texts('.chart-band text')).toEqual(['Request rate 20/s'])
+    expect(texts('[data-chart=tokens] .chart-value')).toEqual(bucket.texts('[data-chart=tokens] .chart-value'))
+    expect(texts('[data-chart=outcomes-first] .chart-value')).toEqual(
+      bucket.texts('[data-chart=outcomes] .chart-value'),
+    )
+    expect([detail.firstSamples!, detail.samples].map(({ values }) => Math.max(...values['allowedInWindow']!))).toEqual(
+      [23, 12],
+    )
+  })
+
+  test('the calls in the last window do not restart with a change of the limits', () => {
+    const { values } = open('rate-limiting', 'focus=slidingLog&acts=2000:background=20;6000:limit=14', 12_000).detail
+      .samples
+    expect(values['allowedInWindow']).toEqual(values['inLog'])
+  })
+
+  test('a threshold that a drag overshot does not set the axis', () => {
+    const { texts } = open('rate-limiting', 'acts=3000:background=20;8000:capacity=3000;8500:capacity=14', 30_000)
+    expect(texts('[data-chart=tokens] .chart-tick').at(-1)).toBe('16')
+  })
+
+  test('a band names each value at which its slider rested', () => {
+    const { flags } = open('rate-limiting', 'acts=2000:background=10;9000:background=20', 12_000).detail
+    expect(flags).toMatchObject([{ at: 2000, text: 'Request rate 10/s → 20/s', steps: [9000] }])
+  })
+})
+
+test('lines with equal values are drawn at the same height', () => {
+  const { page } = open('push-or-pull', 'seed=1', 1000, { rows: ['wrong'], keepsZeros: true })
+  const paths = [...page.querySelectorAll('[data-chart=wrong] .recharts-curve')].map((line) => line.getAttribute('d'))
+  expect(paths).toEqual(Array(4).fill(paths[0]))
+})
+
+test('a system keeps its clients’ row below the charts of the selected service', async () => {
+  const lab = (await loadLab('system'))!.derive!(
+    'traffic: [{ to: a, rate: 1 }]\nservices: { a: { calls: [b] }, b: {} }',
+  ).lab!
+  const rows = listTimelineRows(lab, 'story', { params: defaults(lab.params), scope: 'b' })
+  expect([rows[0], rows.at(-1)]).toMatchObject([{ title: 'b: Incoming attempts' }, { key: 'requests', role: 'result' }])
+})
