@@ -2,7 +2,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import { type AnyRun, startRun } from '../experiment/condition.ts'
 import { MomentLog } from '../explain/moment-log.ts'
 import { listMoments } from '../explain/moments.ts'
-import { findRoutineParts } from '../explain/routine.ts'
+import { observeRoutine, type Routine } from '../explain/routine.ts'
 import type { Moment } from '../explain/types.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Position } from '../sim/model.ts'
@@ -30,7 +30,7 @@ export class MomentRecorder {
   finish(violations: ReadonlyMap<string, Position>): readonly Moment[] {
     const lab = this.#lab
     const { acts, params } = this.#scenario
-    let routine: ReadonlySet<number> | undefined
+    let routine: Routine | undefined
     return listMoments({
       lab,
       log: this.log,
@@ -39,7 +39,7 @@ export class MomentRecorder {
       end: this.#run.position,
       violations,
       findRoutine: () => {
-        routine ??= findRoutineParts(lab, startRun(lab, { ...this.#scenario, acts: [] }))
+        routine ??= observeRoutine(lab, startRun(lab, { ...this.#scenario, acts: [] }))
         return routine
       },
     })

@@ -12,6 +12,7 @@ import type { AnyRun } from '../experiment/condition.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import { SettlingMonitor } from '../experiment/settling.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { listSchedule } from '../scenario/schedule.ts'
 import { isTrigger, testCauses } from '../system/analysis/judge/causes.ts'
 import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
@@ -54,8 +55,8 @@ const DIAGNOSIS_SPACING = 0.02
 const MIN_PEAK = 10
 
 /** Lists the faults and changes between two times, without the acts that end a fault. */
-const listTriggers = ({ lab, shared }: RunRequest, from: Millis, to: Millis): Scenario['acts'] =>
-  shared.scenario.acts.filter((act) => act.at >= from && act.at < to && isTrigger(lab, act))
+const listTriggers = (lab: RunRequest['lab'], acts: Scenario['acts'], from: Millis, to: Millis): Scenario['acts'] =>
+  acts.filter((act) => act.at >= from && act.at < to && isTrigger(lab, act))
 
 const addLosses = (all: readonly Losses[]): Losses => mapLosses((kind) => sum(all.map((losses) => losses[kind])))
 
@@ -136,6 +137,7 @@ export class StoryRecorder {
     const { scenario } = shared
     const windows = this.#periods.map(({ after, before }) => ({ from: before.at, to: after.at }))
     const replayOf = createReplays(this.#request, execution, windows, run.number)
+    const moves = listSchedule(lab, scenario).map(({ act }) => act)
     const told: Omit<UnhealthyPeriod, 'weaknesses'>[] = []
     for (const [
       index,
@@ -154,7 +156,7 @@ export class StoryRecorder {
         stuck: own,
         ...losses,
         waiting: losses.waiting + own,
-        actions: listTriggers(this.#request, this.#periods[index - 1]?.to ?? 0, to ?? run.now).map((act) => ({
+        actions: listTriggers(lab, moves, this.#periods[index - 1]?.to ?? 0, to ?? run.now).map((act) => ({
           at: act.at,
           text: describeAct(lab, act, scenario.params),
         })),
@@ -219,7 +221,10 @@ export class StoryRecorder {
 
   #continues({ to }: Period, second: Millis): boolean {
     if (to === undefined) return true
-    return second - to < MIN_RECOVERY && listTriggers(this.#request, to, second + SECOND).length === 0
+    return (
+      second - to < MIN_RECOVERY &&
+      listTriggers(this.#request.lab, this.#request.shared.scenario.acts, to, second + SECOND).length === 0
+    )
   }
 
   #begin(from: Millis): Period {

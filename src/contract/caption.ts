@@ -26,6 +26,8 @@ export interface Caption {
   readonly text: string
   /** The text without its note on guessed values, for a page that has a notice of its own. */
   readonly unqualified?: string
+  /** How far lasting trouble has gone, if no total shows that. What happened tells the clause of the largest size. */
+  readonly extent?: { readonly size: number; readonly clause: string } | undefined
 }
 
 /** Makes the captions of one kind. */

@@ -1,12 +1,10 @@
 import { groupBy } from '../base/group-by.ts'
-import type { Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
-
-/** Changes of one setting that follow each other within this much playback are one drag. */
-export const DRAG_GAP: Millis = 1000
+import { trackDistance } from '../scenario/controls.ts'
+import { type Episode, listEpisodes, REST, TURN } from '../scenario/episodes.ts'
 
 /** A run's acts, with the event in which each was applied. */
 export interface ActHistory {
@@ -19,30 +17,48 @@ export interface ActHistory {
 /** The indices of uses of one slider or button, in order. */
 export type ControlUses = readonly number[]
 
-/** Identifies the slider or button that made an act. */
-export const controlOf = (act: PlannedAct): string => act.do ?? Object.keys(act.set ?? {}).join()
-
 /** Counts the acts that were applied up to an event. */
 export const countActs = ({ events }: ActHistory, event: number): number =>
   events.filter((each) => each <= event).length
 
-/** Groups the acts up to an event by their slider or button, most recently used last. */
-export function groupByControl(history: ActHistory, event: number): readonly ControlUses[] {
-  const controls = history.acts.slice(0, countActs(history, event)).map(controlOf)
-  const groups = groupBy([...controls.keys()], (index) => controls[index])
-  return [...groups.values()].sort((a, b) => Math.max(...a) - Math.max(...b))
+/** Lists the episodes as they stood after the first `count` acts. */
+export const listEpisodesUpTo = (lab: AnyLab, { acts, params }: ActHistory, count: number): readonly Episode[] =>
+  listEpisodes(lab, { acts: acts.slice(0, count), params })
+
+/**
+ * Joins the episodes of each control, most recently used last. A button that ends faults is a control of its own,
+ * because a recovery can do harm too, as when a healed partition discards writes.
+ */
+export function listControls({ acts }: Pick<ActHistory, 'acts'>, episodes: readonly Episode[]): readonly ControlUses[] {
+  const owners = new Map<number, string>()
+  for (const way of ['back', 'out'] as const)
+    for (const { control, kind, [way]: indices } of episodes)
+      for (const index of indices) owners.set(index, acts[index]!.do ?? (kind === 'button' ? control : `=${control}`))
+  const inOrder = [...owners.keys()].sort((a, b) => a - b)
+  return [...groupBy(inOrder, (index) => owners.get(index)).values()].sort((a, b) => a.at(-1)! - b.at(-1)!)
 }
 
-/** Groups acts into presses and drags, in order. */
-export function listGestures(lab: AnyLab, acts: readonly PlannedAct[]): readonly ControlUses[] {
-  const gestures: number[][] = []
-  for (const [index, act] of acts.entries()) {
-    const previous = acts[index - 1]
-    const isSameSlider = previous && !act.do && controlOf(previous) === controlOf(act)
-    if (isSameSlider && act.at - previous.at < DRAG_GAP * playSpeedOf(lab)) gestures.at(-1)?.push(index)
-    else gestures.push([index])
+/**
+ * Returns the acts of the latest decision: a press, a clear retreat after a rest, or else a whole episode. An overshoot,
+ * a nudge and a drag straight out and back are no decisions of their own.
+ */
+export function findLatestAction(lab: AnyLab, history: ActHistory, episodes: readonly Episode[]): ControlUses {
+  const { acts } = history
+  const last = Math.max(...episodes.map((each) => each.acts.at(-1)!))
+  const episode = episodes.findLast((each) => each.acts.at(-1) === last)
+  if (!episode) return []
+  if (acts[last]!.do !== undefined || !episode.values) return [last]
+  const { extreme, from, last: value, setting } = episode.values
+  const param = lab.params[setting]
+  const all = episode.moves.flatMap((move) => move.acts)
+  const isSeparate = (previous: PlannedAct, act: PlannedAct): boolean =>
+    previous.do !== undefined || param.kind !== 'number' || act.at - previous.at >= REST * playSpeedOf(lab)
+  const beginsRetreat = (index: number, at: number): boolean => {
+    const previous = acts[all[at - 1] ?? -1]
+    if (!previous || !episode.back.includes(index) || !isSeparate(previous, acts[index]!)) return false
+    return trackDistance(param, value, previous.set?.[setting] ?? extreme) / trackDistance(param, from, extreme) >= TURN
   }
-  return gestures
+  return all.slice(Math.max(0, all.findLastIndex(beginsRetreat)))
 }
 
 /** Returns the settings after the first `count` acts. */

@@ -1,83 +1,146 @@
-import { capitalize } from '../base/units.ts'
+import { capitalize, formatEventTime, formatRoundedDuration } from '../base/units.ts'
 import { describeAct, findButtonLabel, formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
 import { describeHit, describeInterception, type Interception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param, ParamValue } from '../contract/param.ts'
-import { playSpeedOf } from '../contract/play.ts'
+import { PLAY } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { asSystem } from '../contract/system/lab.ts'
-import { isSameAct } from '../scenario/scenario.ts'
-import { type ActHistory, type ControlUses, DRAG_GAP, paramsAfter } from './act-history.ts'
+import { listSwings, type Swing } from '../scenario/episode-text.ts'
+import type { Episode } from '../scenario/episodes.ts'
+import { isSameAct, presetScenario } from '../scenario/scenario.ts'
+import { type ActHistory, type ControlUses, paramsAfter } from './act-history.ts'
 
-/** Of several settings that one act changes, this many are named. */
-const MAX_SETTINGS = 2
+/** Of several settings that one act changes, or several episodes of one slider, this many are told one by one. */
+const MAX_TOLD = 2
+
+/** The acts that a lesson or task scheduled. `unknown` names no actor, for a reader who did not act. */
+export type Scheduled = readonly PlannedAct[] | 'unknown'
 
 /** What is needed to tell a run's actions. */
 export interface ActionSource {
   readonly lab: AnyLab
   readonly history: ActHistory
   readonly interceptions: readonly Interception[]
-  /** The acts that a lesson or task scheduled. */
-  readonly scheduled?: readonly PlannedAct[] | undefined
+  readonly scheduled?: Scheduled | undefined
 }
 
-/** Says in one sentence what was done with some controls, by the user or by the scenario. */
-export function describeActions(source: ActionSource, controls: readonly ControlUses[]): string {
-  const { history, interceptions, lab, scheduled = [] } = source
+/** An action, which can be told in the active or the passive voice: raised, “Load”, from 1/s to 2/s. */
+type Clause = readonly [verb: string, object: string, rest: string]
+
+/** Lists the acts that the user did not make. A click in Play can coincide with an act of another preset. */
+function listPlanned({ history, lab }: ActionSource): readonly PlannedAct[] {
+  // Reading the acts of the builder's presets would compile them all.
+  const system = asSystem(lab)
+  if (system) return system.plannedActs
+  const play = presetScenario(lab, PLAY)
+  const isPlay = Object.entries(play.params).every(([name, value]) => history.params[name] === value)
+  return isPlay ? play.acts : lab.presets.flatMap(({ acts }) => acts)
+}
+
+/**
+ * Says in one sentence what was done with some controls, by the user or by the scenario. Given the run's episodes, it
+ * also says how long each lasted, and which of several is meant.
+ */
+export function describeActions(
+  source: ActionSource,
+  controls: readonly ControlUses[],
+  episodes: readonly Episode[] = [],
+): string {
+  const { history, interceptions, scheduled = [] } = source
   const miss = interceptions.find(({ event }) => event === history.events[controls[0]![0]!])
   if (miss && miss.message === undefined && controls.flat().length === 1) return describeInterception(miss)
-  // Reading the acts of the builder's presets would compile them all.
-  const planned = [...scheduled, ...(asSystem(lab)?.plannedActs ?? lab.presets.flatMap(({ acts }) => acts))]
+  const isPassive = scheduled === 'unknown'
+  const planned = isPassive ? [] : [...scheduled, ...listPlanned(source)]
   const actors = controls.map((uses) =>
     planned.some((act) => isSameAct(act, history.acts[uses.at(-1)!]!)) ? 'the scenario' : 'you',
   )
-  const clauses = controls.map(
-    (uses, index) =>
-      `${actors[index] === actors[index - 1] ? '' : `${actors[index]} `}${describeUses(source, uses, actors[index] === 'you')}`,
-  )
-  const text = clauses.length > 1 ? `${clauses.slice(0, -1).join(', ')}, and ${clauses.at(-1)}` : clauses[0]!
-  return `${capitalize(text)}.`
+  const parts = controls.map((uses, index) => {
+    const actor = actors[index] === actors[index - 1] ? '' : `${actors[index]} `
+    const hits = describeHits(source, uses)
+    if (hits) return `${isPassive ? 'a user ' : actor}${hits}`
+    const clauses = listClauses(source, uses, episodes, actors[index] === 'you' ? 'pressed' : 'triggered')
+    if (isPassive) return clauses.map(([verb, object, rest]) => `${object} was ${verb}${rest}`).join(' and ')
+    return actor + clauses.map(([verb, object, rest]) => `${verb} ${object}${rest}`).join(' and ')
+  })
+  return `${capitalize(parts.length > 1 ? `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}` : parts[0]!)}.`
 }
 
-function describeUses(source: ActionSource, uses: ControlUses, isOwn: boolean): string {
-  const { history, interceptions, lab } = source
+function describeHits({ history, interceptions }: ActionSource, uses: ControlUses): string | undefined {
   const hits = interceptions.filter(
     ({ event, message }) => message !== undefined && uses.some((index) => history.events[index] === event),
   )
-  if (hits.length > 0) return describeHit(hits.at(-1)!) + (hits.length > 1 ? ` (the last of ${hits.length})` : '')
-  const last = history.acts[uses.at(-1)!]!
-  const act = lab.acts[last.do ?? '']
-  if (!act) return describeSettings(source, uses)
-  const params = paramsAfter(lab, history, uses.at(-1)!)
-  const name = findButtonLabel(lab, last, act.targetArgs?.(params as never)) ?? describeAct(lab, last, params)
-  return `${isOwn ? 'pressed' : 'triggered'} “${name}”${uses.length > 1 ? ` ${uses.length} times` : ''}`
+  const last = hits.at(-1)
+  return last && describeHit(last) + (hits.length > 1 ? ` (the last of ${hits.length})` : '')
 }
 
-function describeSettings({ history, lab }: ActionSource, uses: ControlUses): string {
-  const { acts } = history
-  const before = paramsAfter(lab, history, uses[0]!)
-  const gap = DRAG_GAP * playSpeedOf(lab)
-  const ends = uses.filter((index, at) => (acts[uses[at + 1] ?? -1]?.at ?? Infinity) - acts[index]!.at >= gap)
-  const valuesOf = (name: string): readonly ParamValue[] => [
-    before[name] ?? lab.params[name].default,
-    ...ends.map((index) => acts[index]!.set![name]!),
-  ]
-  const all = Object.keys(acts[uses[0]!]!.set ?? {})
-  const changed = all.filter((name) => new Set(valuesOf(name)).size > 1)
-  // A choice can imply other settings, which the user did not touch.
-  const choice = changed.find((name) => lab.params[name].kind === 'choice')
-  const candidates = changed.length > 0 ? changed : all
-  const names = choice ? [choice] : candidates.slice(0, MAX_SETTINGS)
-  return names.map((name) => describeChanges(lab.params[name], valuesOf(name))).join(' and ') || 'changed nothing'
+function listClauses(
+  source: ActionSource,
+  uses: ControlUses,
+  episodes: readonly Episode[],
+  pressed: string,
+): readonly Clause[] {
+  const { history, lab } = source
+  const told = episodes.filter(({ acts }) => uses.includes(acts[0]!))
+  const [first] = told
+  const hasOthers = episodes.some((each) => each !== first && each.control === first?.control)
+  const when = first && told.length === 1 && hasOthers ? ` at ${formatEventTime(first.start)}` : ''
+  const presses = uses.filter((index) => history.acts[index]!.do !== undefined)
+  if (presses.length > 0)
+    return [
+      [pressed, `“${nameButton(source, presses.at(-1)!)}”`, presses.length > 1 ? ` ${presses.length} times` : when],
+    ]
+  if (!first)
+    return listSwings(lab, history, uses)
+      .slice(0, MAX_TOLD)
+      .map((swing) => tellSwing(lab, swing))
+  if (told.length > MAX_TOLD) return [tellRange(lab, told)]
+  return told.flatMap((episode, index) => {
+    const clauses = tellEpisode(source, episode, uses)
+    return index === 0
+      ? clauses.map(([verb, object, rest]): Clause => [verb, object, rest + when])
+      : clauses.slice(0, 1).map(([verb, , rest]): Clause => [`later ${verb}`, 'it', rest])
+  })
 }
 
-/** Tells the last two changes of a setting. */
-function describeChanges(param: Param, values: readonly ParamValue[]): string {
-  const [from, to, later] = values.slice(-3) as [ParamValue, ParamValue, ParamValue?]
+function nameButton({ history, lab }: ActionSource, index: number): string {
+  const act = history.acts[index]!
+  const params = paramsAfter(lab, history, index)
+  return findButtonLabel(lab, act, lab.acts[act.do!]?.targetArgs?.(params as never)) ?? describeAct(lab, act, params)
+}
+
+/** Tells an episode as far as `uses` go. One that is over is told by its extreme and its length. */
+function tellEpisode({ history, lab }: ActionSource, episode: Episode, uses: ControlUses): readonly Clause[] {
+  const { acts, end = episode.start, moves, out, start } = episode
+  const isOver = end > start && uses.includes(acts.at(-1)!)
+  const moved = moves.flatMap((move) => move.acts).filter((act) => act <= (isOver ? out : uses).at(-1)!)
+  const swings = listSwings(lab, history, moved).slice(0, MAX_TOLD)
+  return swings.map((swing) => {
+    const [verb, object, rest] = tellSwing(lab, swing)
+    const extreme = formatParamValue(lab.params[swing.setting], swing.extreme)
+    const hasLength = isOver && swing.setting === episode.control
+    return [verb, object, hasLength ? ` to ${extreme} for ${formatRoundedDuration(end - start)}` : rest]
+  })
+}
+
+function tellSwing(lab: AnyLab, { extreme, from, last, setting }: Swing): Clause {
+  const param: Param = lab.params[setting]
   const show = (value: ParamValue): string => formatParamValue(param, value)
-  const isOrdered = param.kind === 'number' && !param.valueNames && from !== to
-  const then = later === undefined ? '' : `, then set it to ${show(later)}`
   const label = `“${qualifiedLabel(param)}”`
-  if (!isOrdered) return `set ${label} to ${show(to)}${then}`
-  return `${to > from ? 'raised' : 'lowered'} ${label} from ${show(from)} to ${show(to)}${then}`
+  const way = ` to ${show(extreme)}${last === extreme ? '' : `, then back to ${show(last)}`}`
+  // A named value, such as “Never”, need not be where its number is.
+  const isOrdered = param.kind === 'number' && !param.valueNames && from !== extreme
+  return isOrdered ? [extreme > from ? 'raised' : 'lowered', label, ` from ${show(from)}${way}`] : ['set', label, way]
+}
+
+function tellRange(lab: AnyLab, episodes: readonly Episode[]): Clause {
+  const { last, setting } = episodes.at(-1)!.values!
+  const param: Param = lab.params[setting]
+  const show = (value: ParamValue): string => formatParamValue(param, value)
+  const reached = episodes.flatMap(({ values }) => [Number(values!.from), Number(values!.extreme)])
+  const range =
+    param.kind === 'number'
+      ? `between ${show(Math.min(...reached))} and ${show(Math.max(...reached))}`
+      : `last to ${show(last)}`
+  return ['changed', `“${qualifiedLabel(param)}”`, ` several times, ${range}`]
 }

@@ -58,6 +58,10 @@ export const readFigures = (lab: AnyLab, world: unknown, params: unknown, now: n
 /** Whether callers suffer what a figure counts. A count of successes also falls with the load, which harms nobody. */
 export const isHarm = ({ isBenefit, isInternal }: Figure): boolean => !isBenefit && !isInternal
 
+/** Lists the figures whose totals What happened tells. */
+export const listToldFigures = (lab: AnyLab): readonly Figure[] =>
+  listFigures(lab).flatMap(([, figure]) => (isHarm(figure) || figure.isSymptom ? (figure.failures ?? figure) : []))
+
 /**
  * Lists what can weigh an effect, in order: harm so far, a harmful event, harm to come, any event, other figures. Beside
  * a calm caption any harm is over, so the whole run is weighed.
@@ -79,6 +83,10 @@ export function listMeasures(lab: AnyLab, { caption, part = -1 }: Effect, actual
   if (caption?.event?.isStandIn) return [...new Set([...shown, ...harms, ...figures])]
   return [...new Set([...shown, ...harmfulEvent, ...harms, event, ...figures])]
 }
+
+/** Keeps the items that pass a test, unless none does. */
+export const prefer = <Item>(items: readonly Item[], test: (item: Item) => boolean): readonly Item[] =>
+  items.some(test) ? items.filter(test) : items
 
 /** Lists the figures in which two runs differ by more than chance. */
 export const compare = (figures: readonly NamedFigure[], own: Numbers, other: Numbers): readonly Difference[] =>

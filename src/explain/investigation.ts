@@ -6,8 +6,10 @@ import type { Params } from '../contract/param.ts'
 import type { Occurrence } from '../contract/run-state.ts'
 import type { Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
-import { countActs, paramsAfter } from './act-history.ts'
-import { type Causes, testCauses } from './counterfactual.ts'
+import type { Episode } from '../scenario/episodes.ts'
+import { countActs, listEpisodesUpTo, paramsAfter } from './act-history.ts'
+import { type Causes, NO_CULPRITS } from './counterfactual/causes.ts'
+import { testCauses } from './counterfactual/index.ts'
 import { Journal } from './journal.ts'
 import type { Inspected } from './replays.ts'
 import { type Replayed, replayThrough, type Taken } from './step.ts'
@@ -37,6 +39,8 @@ export interface Finding {
   readonly explanations: readonly Explanation<Params, unknown, unknown>[]
   readonly account: Account | undefined
   readonly causes: Causes
+  /** The actions up to the effect. */
+  readonly episodes: readonly Episode[]
 }
 
 /** Replays an effect's event, and tests its causes. Returns undefined if there is nothing to explain. */
@@ -72,11 +76,12 @@ export function* investigate(
   const ownEvent = taken && !caption?.event?.isStandIn ? event : undefined
   const reported = hasKind(caption, 'intercepted') ? lab.interceptions?.(run.simulation.world).at(-1)?.event : ownEvent
   const direct = history.events.flatMap((each, act) => (each === reported ? [[act]] : []))
-  const causes =
-    tested.controls.length > 0 || tested.fix || direct.length === 0
+  const causes: Causes =
+    tested.controls.length > 0 || tested.kind === 'fix' || direct.length === 0
       ? tested
-      : { controls: direct, cause: tested.cause, figure: tested.figure }
-  return { journal, replayed, taken, occurrence, explanations, account, causes }
+      : { ...NO_CULPRITS, kind: 'plain', controls: direct, cause: tested.cause, figure: tested.figure }
+  const episodes = listEpisodesUpTo(lab, history, countActs(history, effect.position.event))
+  return { journal, replayed, taken, occurrence, explanations, account, causes, episodes }
 }
 
 const toOccurrence = (lab: AnyLab, { part, event, numbers }: Taken, time: number): Occurrence => ({

@@ -6,7 +6,7 @@ import type { Figure } from '../contract/without.ts'
 import type { Position } from '../sim/model.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
 import { readCaption } from './caption.ts'
-import { isHarm, listFigures } from './effect.ts'
+import { listToldFigures } from './effect.ts'
 import { outerTargets } from './outer-targets.ts'
 import { isUnlogged } from './unlogged.ts'
 
@@ -27,6 +27,7 @@ export interface Condition {
 export interface Reading {
   readonly position: Position
   readonly values: readonly number[]
+  readonly extent: Caption['extent']
   readonly params: unknown
 }
 
@@ -58,13 +59,11 @@ export class MomentLog {
     this.#lab = lab
     this.#simulation = simulation
     this.#period = READING_PERIOD * playSpeedOf(lab)
-    this.figures = listFigures(lab).flatMap(([, figure]) =>
-      isHarm(figure) || figure.isSymptom ? (figure.failures ?? figure) : [],
-    )
+    this.figures = listToldFigures(lab)
     const targets = outerTargets(lab, lab.main)
     this.#isNotable = lab.partRegistry.texts.map(
-      ({ isResponse, quiet, tone = 'plain' }, part) =>
-        isResponse ?? (!quiet && (targets[part] !== undefined || tone !== 'plain')),
+      ({ isFault, isResponse, quiet, tone = 'plain' }, part) =>
+        isFault ?? isResponse ?? (!quiet && (targets[part] !== undefined || tone !== 'plain')),
     )
   }
 
@@ -91,7 +90,7 @@ export class MomentLog {
     const { number: event, params, world } = this.#simulation
     const position = { time, event }
     const values = this.figures.map(({ read }) => read(world, params as never, time) || 0)
-    this.readings.push({ position, values, params })
+    this.readings.push({ position, values, extent: caption.extent, params })
     const previous = this.conditions.at(-1)?.caption
     if (previous && severityOf(previous) === severity && (severity === 0 || previous.kind === caption.kind)) return
     this.conditions.push({ position, caption })

@@ -1,11 +1,10 @@
 import { playSpeedOf } from '../contract/play.ts'
-import type { PlannedAct } from '../contract/preset.ts'
 import type { Position } from '../sim/model.ts'
-import type { ActionSource } from './action-text.ts'
+import type { ActionSource, Scheduled } from './action-text.ts'
 import type { MomentLog } from './moment-log.ts'
 import { comparePositions, listMoments, MIN_CALM, type MomentSource } from './moments.ts'
 import type { Inspected } from './replays.ts'
-import { findRoutineParts } from './routine.ts'
+import { observeRoutine, type Routine } from './routine.ts'
 import { copyAt } from './transition-search.ts'
 import type { Moment } from './types.ts'
 
@@ -18,33 +17,30 @@ export interface RecordedRun extends Inspected, Pick<MomentSource, 'violations'>
   readonly log: MomentLog | undefined
 }
 
-const routineParts = new WeakMap<RecordedRun['run'], ReadonlySet<number>>()
+const routines = new WeakMap<RecordedRun['run'], Routine>()
 
-export const toActionSource = (
-  { history, lab, run }: RecordedRun,
-  scheduled?: readonly PlannedAct[],
-): ActionSource => ({
+export const toActionSource = ({ history, lab, run }: RecordedRun, scheduled?: Scheduled): ActionSource => ({
   lab,
   history,
   scheduled,
   interceptions: lab.interceptions?.(run.simulation.world) ?? [],
 })
 
-function toMomentSource(recorded: RecordedRun, log: MomentLog, scheduled?: readonly PlannedAct[]): MomentSource {
+function toMomentSource(recorded: RecordedRun, log: MomentLog, scheduled?: Scheduled): MomentSource {
   const { lab, run, violations } = recorded
-  function findRoutine(): ReadonlySet<number> {
-    if (!routineParts.has(run)) {
+  function findRoutine(): Routine {
+    if (!routines.has(run)) {
       const undisturbed = run.replayFrom(() => false)
       undisturbed.plan([])
-      routineParts.set(run, findRoutineParts(lab, undisturbed))
+      routines.set(run, observeRoutine(lab, undisturbed))
     }
-    return routineParts.get(run)!
+    return routines.get(run)!
   }
   return { ...toActionSource(recorded, scheduled), log, end: run.end, violations, findRoutine }
 }
 
 /** Lists the moments up to the furthest position played. */
-export const listRunMoments = (recorded: RecordedRun, scheduled?: readonly PlannedAct[]): readonly Moment[] =>
+export const listRunMoments = (recorded: RecordedRun, scheduled?: Scheduled): readonly Moment[] =>
   recorded.log ? listMoments(toMomentSource(recorded, recorded.log, scheduled)) : []
 
 /** Returns the latest moment before the current position, unless it precedes `limit`. */

@@ -2,15 +2,19 @@ import { type Group, groupBy } from '../base/group-by.ts'
 import { capitalize, formatEventTime, formatNumber, type Millis } from '../base/units.ts'
 import { isCalm } from '../contract/caption.ts'
 import { DESIGN } from '../contract/design/design-slot.ts'
-import { fillComparison, parseValueDeclaration, partTextFor } from '../contract/display/text.ts'
+import { fillComparison, partTextFor } from '../contract/display/text.ts'
 import { describeAmount } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
+import type { Figure } from '../contract/without.ts'
+import { listSwings } from '../scenario/episode-text.ts'
+import { type EpisodeMove, listMoves } from '../scenario/episodes.ts'
 import type { Position } from '../sim/model.ts'
-import { type ControlUses, listGestures } from './act-history.ts'
+import { listEpisodesUpTo } from './act-history.ts'
 import { type ActionSource, describeActions } from './action-text.ts'
 import { type Condition, type LoggedEvent, MAX_REPEATS, type MomentLog, type Reading } from './moment-log.ts'
+import type { Routine } from './routine.ts'
 import type { Moment } from './types.ts'
 
 /** Harm that lasts for less playback is left out. */
@@ -30,8 +34,8 @@ export interface MomentSource extends ActionSource {
   readonly end: Position
   /** The first violation of each broken invariant, by key. */
   readonly violations: ReadonlyMap<string, Position>
-  /** Returns the parts that occur in normal operation. It can be slow. */
-  readonly findRoutine: () => ReadonlySet<number>
+  /** Returns what occurs in normal operation. It can be slow. */
+  readonly findRoutine: () => Routine
 }
 
 /** A stretch of harm, with the calm periods in it that are too short to count as a recovery. */
@@ -44,18 +48,21 @@ interface Incident {
 
 export const comparePositions = (a: Position, b: Position): number => a.time - b.time || a.event - b.event
 
-/** Lists the actions, with each drag as one. Frequent repeats of an action are folded into its first. */
+/** Lists the moves of each episode. Frequent repeats of an action are folded into its first. */
 function listActions(source: MomentSource): readonly Moment[] {
-  const { acts, events } = source.history
-  const gestures = listGestures(source.lab, acts.slice(0, events.length))
-  const keyOf = (uses: ControlUses): string => JSON.stringify({ ...acts[uses.at(-1)!], at: 0 })
-  return listGroups(gestures, keyOf).flatMap((repeats) => {
+  const { history, lab } = source
+  const { acts, events } = history
+  const moves = listMoves(listEpisodesUpTo(lab, history, events.length))
+  const keyOf = ({ acts: uses }: EpisodeMove): string =>
+    JSON.stringify([{ ...acts[uses.at(-1)!], at: 0 }, listSwings(lab, history, uses)])
+  return listGroups(moves, keyOf).flatMap((repeats) => {
     const isFolded = repeats.length >= FOLDED_ACTIONS
-    const last = formatEventTime(acts[repeats.at(-1)![0]!]!.at)
-    return (isFolded ? repeats.slice(0, 1) : repeats).map((uses): Moment => {
+    const last = formatEventTime(acts[repeats.at(-1)!.acts[0]!]!.at)
+    return (isFolded ? repeats.slice(0, 1) : repeats).map(({ acts: uses, isBack }): Moment => {
       const text = describeActions(source, [uses])
       return {
         kind: 'action',
+        isBack,
         position: { time: acts[uses[0]!]!.at, event: events[uses[0]!]! },
         tone: 'plain',
         text: isFolded ? withNote(text, `${repeats.length} times, last at ${last}`) : text,
@@ -93,31 +100,13 @@ function describeEvent(lab: AnyLab, { numbers, params, part }: LoggedEvent): str
   return sentence.endsWith('.') ? sentence : `${sentence}.`
 }
 
-/** Selects the repeat with the longest duration or the largest error that its message gives, or else the last. */
-function selectExtreme(lab: AnyLab, repeats: Group<LoggedEvent>): LoggedEvent {
-  const { message = '', numbers = [] } = lab.partRegistry.texts[repeats[0].part] ?? {}
-  const index = numbers
-    .map(parseValueDeclaration)
-    .findIndex(({ name, unit }) => (unit === 'ms' || unit === 'instances') && message.includes(`{${name}}`))
-  const sizeOf = (event: LoggedEvent): number => event.numbers[index] ?? 0
-  return repeats.reduce((extreme, each) => (sizeOf(each) >= sizeOf(extreme) ? each : extreme))
-}
-
+/** Tells the first of some repeats, whose time the line has, and counts them. */
 function describeRepeats(lab: AnyLab, repeats: Group<LoggedEvent>): Pick<Moment, 'text' | 'firstText'> {
   const firstText = describeEvent(lab, repeats[0])
   if (repeats.length === 1) return { text: firstText }
   const isCapped = repeats.some(({ repeat }) => repeat === MAX_REPEATS)
   const count = `${isCapped ? 'at least ' : ''}${formatNumber(repeats.length)}`
-  const extreme = selectExtreme(lab, repeats)
-  const text = describeEvent(lab, extreme)
-  // The last or largest repeat may be among those that were not logged.
-  if (text === firstText || isCapped) return { text: withNote(firstText, `one of ${count}`), firstText }
-  // The line has the first repeat's time, so the time of these values comes before them.
-  const which = extreme === repeats.at(-1) ? 'last' : 'largest'
-  return {
-    text: `${count} events, the ${which} at ${formatEventTime(extreme.position.time)}: ${text}`,
-    firstText,
-  }
+  return { text: withNote(firstText, `first of ${count}`), firstText }
 }
 
 /** Lists each notable part where it first occurred between two actions. Those that a caption reported come first. */
@@ -130,10 +119,11 @@ function listEvents(
   const { main, partRegistry } = source.lab
   const toneOf = (part: number) => partRegistry.texts[part]?.tone ?? 'plain'
   const nameOf = (part: number): string => partRegistry.names[part] ?? ''
-  const rank = ([{ part }]: Group<LoggedEvent>): number => (reported.has(part) ? 0 : (RANKS[toneOf(part)] ?? 3))
+  const rank = ([{ part }]: Group<LoggedEvent>): number =>
+    reported.has(part) || partRegistry.texts[part]?.isFault ? 0 : (RANKS[toneOf(part)] ?? 3)
   const isMain = ([{ part }]: Group<LoggedEvent>): boolean => nameOf(part).startsWith(`${main}.`)
   const isNews = (part: number): boolean =>
-    partRegistry.texts[part]?.isResponse ? followsHarm : !source.findRoutine().has(part)
+    partRegistry.texts[part]?.isResponse ? followsHarm : !source.findRoutine().parts.has(part)
   const parts = listGroups(events, ({ part }) => part)
     .filter(([{ part }]) => reported.has(part) || isNews(part))
     .sort((a, b) => rank(a) - rank(b) || Number(isMain(b)) - Number(isMain(a)))
@@ -152,14 +142,21 @@ function listEvents(
     })
 }
 
+type FigureTest = (figure: Figure) => boolean
+
 /** Tells the totals of the first figure that rose between two readings, and of the other that rose most. */
-function describeHarm({ lab, log }: MomentSource, before: Reading, reading: Reading): string | undefined {
+function describeHarm(
+  { lab, log }: MomentSource,
+  before: Reading,
+  reading: Reading,
+  isTold: FigureTest,
+): string | undefined {
   const [first, ...others] = log.figures.flatMap((figure, index) => {
     const earlier = before.values[index]!
     const value = reading.values[index]!
     const margin = figure.margin ?? 1
     const rise = (value - earlier) / margin
-    return rise >= 1 ? { figure, rise, value, hasEarlierHarm: earlier >= margin } : []
+    return rise >= 1 && isTold(figure) ? { figure, rise, value, hasEarlierHarm: earlier >= margin } : []
   })
   if (!first) return undefined
   const told = [first, ...others.sort((a, b) => b.rise - a.rise).slice(0, 1)]
@@ -169,13 +166,29 @@ function describeHarm({ lab, log }: MomentSource, before: Reading, reading: Read
   return `${span} ${formatEventTime(reading.position.time)}, ${clauses.join(', and ')}.`
 }
 
-/** Tells the harm of a period where it first showed, with the amount at the last of its `troubled` readings. */
-function listHarm(source: MomentSource, before: Reading, troubled: readonly Reading[]): readonly Moment[] {
-  const text = describeHarm(source, before, troubled.at(-1) ?? before)
+/** Tells the harm of a period where it first showed, with the amount at the last of its readings. */
+function listHarm(
+  source: MomentSource,
+  before: Reading | undefined,
+  readings: readonly Reading[],
+  isTold: FigureTest,
+): readonly Moment[] {
+  const describe = (reading: Reading | undefined) => before && reading && describeHarm(source, before, reading, isTold)
+  const text = describe(readings.at(-1))
   if (!text) return []
-  const onset = troubled.find((reading) => describeHarm(source, before, reading))!
+  const onset = readings.find(describe)!
+  return [{ kind: 'harm', position: onset.position, tone: 'caution', text, firstText: describe(onset)! }]
+}
+
+/** Tells how far the trouble of a period went, if the captions measure that and it grew. */
+function listExtent(before: Reading | undefined, readings: readonly Reading[]): readonly Moment[] {
+  const sizeOf = (reading: Reading | undefined): number => reading?.extent?.size ?? 0
+  const onset = readings.find((reading) => sizeOf(reading) > sizeOf(before))
+  if (!onset) return []
+  const widest = readings.reduce((most, each) => (sizeOf(each) > sizeOf(most) ? each : most))
+  const describe = ({ extent, position }: Reading): string => `By ${formatEventTime(position.time)}, ${extent?.clause}.`
   return [
-    { kind: 'harm', position: onset.position, tone: 'caution', text, firstText: describeHarm(source, before, onset)! },
+    { kind: 'harm', position: onset.position, tone: 'caution', text: describe(widest), firstText: describe(onset) },
   ]
 }
 
@@ -202,9 +215,13 @@ function listPeriod(
       incidents.some(({ start, recovery = to }) => start <= time && time <= recovery.time),
     )
   const latest = incidents.findLast(({ start }) => start < to.time)
+  const harm = listHarm(source, before, troubled, () => true)
+  // While a mechanism copes, the caption stays calm, and only the totals show what an action did.
+  const isUnusual: FigureTest = (figure) => from.event > 0 && !source.findRoutine().figures.has(figure)
   const told = [
     ...listEvents(source, events.filter(isWithin), reported, latest !== undefined),
-    ...(before ? listHarm(source, before, troubled) : []),
+    ...(troubled.length > 0 ? harm : listHarm(source, before, readings.filter(isWithin), isUnusual)),
+    ...listExtent(before, troubled),
   ]
   // Harm that comes and goes has ended only after its last return.
   const position = latest?.recovery

@@ -32,6 +32,8 @@ export interface Inspected {
 export interface Removal {
   readonly acts: readonly number[]
   readonly held?: ParamValues | undefined
+  /** Settings that apply in place of the first act, which may also have ended an earlier episode. */
+  readonly restored?: ParamValues | undefined
 }
 
 /** The amounts of a run as it was, and without each removal. A replay that needed too many events has none. */
@@ -41,7 +43,7 @@ export interface Replays {
   readonly firstAct: number
 }
 
-const keyOf = ({ acts, held }: Removal): string => JSON.stringify([acts.toSorted(), held])
+const keyOf = ({ acts, held, restored }: Removal): string => JSON.stringify([acts.toSorted(), held, restored])
 
 /** Replays a run once for each removal. Acts after the effect are left out of every replay. */
 export function* replayWithout(
@@ -85,12 +87,16 @@ export function* replayWithout(
 }
 
 /** A setting that was changed too early to be replayed returns to its first value where the replay begins. */
-function planWithout({ history, run }: Inspected, { acts, held }: Removal, copy: AnySimulation, end: Position): Plan {
+function planWithout({ history, run }: Inspected, removal: Removal, copy: AnySimulation, end: Position): Plan {
+  const { acts, held, restored } = removal
   const changed = acts.filter((index) => index < copy.acted).flatMap((index) => Object.keys(run.acts[index]?.set ?? {}))
   const set = { ...Object.fromEntries(changed.map((name) => [name, history.params[name]])), ...held }
   const later = run.acts
     .slice(copy.acted, countActs(history, end.event))
-    .filter((_, index) => !acts.includes(index + copy.acted))
+    .flatMap((act, index): Plan => {
+      if (restored && index + copy.acted === acts[0]) return [{ at: act.at, set: restored }]
+      return acts.includes(index + copy.acted) ? [] : [act]
+    })
     .map((act) => (act.set && held ? { ...act, set: { ...act.set, ...held } } : act))
   return [...run.acts.slice(0, copy.acted), ...(Object.keys(set).length > 0 ? [{ at: copy.now, set }] : []), ...later]
 }

@@ -1,18 +1,28 @@
 import { isCalm } from '../contract/caption.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { playSpeedOf } from '../contract/play.ts'
+import type { Figure } from '../contract/without.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
 import { readCaption } from './caption.ts'
+import { listToldFigures } from './effect.ts'
 
 /** The undisturbed run lasts this many seconds of playback, or this many events. */
 const SECONDS = 30
 const MAX_EVENTS = 5000
 
+/** What belongs to normal operation. */
+export interface Routine {
+  /** The parts that occur in it, such as a lock being granted. */
+  readonly parts: ReadonlySet<number>
+  /** The figures that rise in it, such as the time for which agents are out of sync. */
+  readonly figures: ReadonlySet<Figure>
+}
+
 /**
- * Returns the parts that belong to normal operation, such as a lock being granted. `run` is at its start and has no
- * acts. A part is routine if it occurs in two different seconds of playback that are calm at both ends.
+ * Plays a run that is at its start and has no acts.
+ * A part is routine if it occurs in two different seconds of playback that are calm at both ends.
  */
-export function findRoutineParts(lab: AnyLab, run: AnySimulation): ReadonlySet<number> {
+export function observeRoutine(lab: AnyLab, run: AnySimulation): Routine {
   const seen = new Set<number>()
   const routine = new Set<number>()
   let before = run.tally.counts.slice()
@@ -26,5 +36,6 @@ export function findRoutineParts(lab: AnyLab, run: AnySimulation): ReadonlySet<n
     before = counts
     wasCalm = isCalmNow
   }
-  return routine
+  const rising = listToldFigures(lab).filter(({ read }) => read(run.world, run.params as never, run.now) > 0)
+  return { parts: routine, figures: new Set(rising) }
 }

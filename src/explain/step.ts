@@ -115,8 +115,13 @@ export function tellMove(lab: AnyLab, taken: Taken, replayed: Replayed): ToldMov
 
 /** Names a flowchart's subject, and the node that its last edge leads to. */
 function titlePath(flow: Flow, key: string, actor: string | undefined, subject: number) {
-  const { label, outcome } = flow.nodes[flow.edges[key]!.to]!
-  return { actor: actor ?? `${flow.subject} ${formatNumber(subject)}`, states: [plain(label)], outcome }
+  const edge = flow.edges[key]!
+  const { label, outcome } = flow.nodes[edge.to]!
+  return {
+    actor: actor ?? `${flow.subject} ${formatNumber(subject)}`,
+    states: [plain(label)],
+    outcome: edge.outcome ?? outcome,
+  }
 }
 
 function toStep(lab: AnyLab, move: DescribedMove, { simulation: { position } }: Replayed) {

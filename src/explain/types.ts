@@ -16,6 +16,8 @@ export interface Moment {
   readonly text: string
   /** What was true at its position, if `text` also covers later repeats or harm. */
   readonly firstText?: string
+  /** Whether an action is on its episode's way back. */
+  readonly isBack?: boolean
   /** The name of an event's part. */
   readonly part?: string
 }
@@ -30,7 +32,7 @@ export interface WhyExplanation {
   readonly part: string | undefined
   /** At most three sentences, from the user's actions to the present. */
   readonly account?: readonly string[]
-  /** The indices of the acts that it names: the last use of each control that is necessary or sufficient. */
+  /** The indices of the acts that it names: the press or the extreme of each episode that is necessary or sufficient. */
   readonly causalActs?: readonly number[]
   /** What the cause that it names blames. A replay without these has lost most of the effect. */
   readonly blames?: readonly Blame[]

@@ -9,10 +9,10 @@ import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { formatStepTitle, type Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
+import type { ControlUses } from './act-history.ts'
 import { type ActionSource, describeActions } from './action-text.ts'
 import { readCaption } from './caption.ts'
 import { chainOf } from './causal-chain.ts'
-import type { Causes } from './counterfactual.ts'
 import { findDecisiveArrow } from './design-arrow.ts'
 import { type Finding, investigate, type Question } from './investigation.ts'
 import { listRunMoments, type RecordedRun, toActionSource } from './moment-search.ts'
@@ -59,10 +59,13 @@ function toQuestion(recorded: RecordedRun, { event, moment, part, step }: WhyQue
   ]
 }
 
+type ToldActions = Partial<Readonly<Record<'harmful' | 'second' | 'helpful' | 'harmless', string | undefined>>>
+
 /** Tells the actions that did harm and the one that helped, each with the difference that its replay measured. */
-function tellActions(source: ActionSource, { controls, fix, harm, harmless, second }: Causes, params: ParamValues) {
-  function tell(named: Causes['controls'], differences: readonly Difference[], link = 'as a result'): string {
-    const sentence = describeActions(source, named)
+function tellActions(source: ActionSource, { causes, episodes }: Finding, params: ParamValues): ToldActions {
+  const { controls, harm } = causes
+  function tell(named: readonly ControlUses[], differences: readonly Difference[], link = 'as a result'): string {
+    const sentence = describeActions(source, named, episodes)
     const clauses = differences.map((each) => describeDifference(source.lab, each, params))
     return clauses.length > 0 ? `${sentence.slice(0, -1)}, and ${link} ${clauses.join(', but ')}.` : sentence
   }
@@ -70,12 +73,17 @@ function tellActions(source: ActionSource, { controls, fix, harm, harmless, seco
   const harmful = controls.length > 0 ? tell(controls, amounts) : undefined
   const follow = (link: string, sentence: string): string =>
     harmful ? sentence.replace(/^./, (first) => `${link}, ${first.toLowerCase()}`) : sentence
-  const alone = second?.isAlone ? 'in a replay of that alone' : undefined
-  return {
-    harmful,
-    second: second && follow('Also', tell([second.uses], [second.harm], alone)),
-    helpful: fix && follow('Later', tell([fix.uses], fix.differences)),
-    harmless: harmless && `${tell(harmless, []).slice(0, -1)}, which has done no clear harm so far.`,
+  switch (causes.kind) {
+    case 'second': {
+      const link = causes.isAlone ? 'in a replay of that alone' : undefined
+      return { harmful, second: follow('Also', tell([causes.uses], [causes.added], link)) }
+    }
+    case 'fix':
+      return { harmful, helpful: follow('Later', tell([causes.uses], causes.differences)) }
+    case 'harmless':
+      return { harmless: `${tell(causes.cleared, []).slice(0, -1)}, which has done no clear harm so far.` }
+    default:
+      return { harmful }
   }
 }
 
@@ -96,6 +104,13 @@ function tellRecovery(lab: AnyLab, moments: readonly Moment[], fixedAt: Millis, 
   return end && `${end.text.slice(0, -1)}, at ${formatEventTime(end.position.time)}.`
 }
 
+/** Returns the first act of the fix, or else the act with which a named episode began to end, or −1. */
+function findTurnToCalm({ causes, episodes }: Finding): number {
+  if (causes.kind === 'fix') return causes.uses[0]!
+  const named = causes.controls.flat()
+  return episodes.findLast(({ back, end }) => end !== undefined && named.includes(back[0]!))?.back[0] ?? -1
+}
+
 type Sentences = readonly (string | undefined)[]
 
 /** Leaves out the optional sentences, in their order, until the rest is short enough. */
@@ -108,18 +123,20 @@ function shorten(sentences: Sentences, optional: Sentences): readonly string[] {
 
 /** Tells the way from the user's actions to the present. */
 function tellAccount(
-  { account, causes: { blamesLoad, cause, fix, isTooFarBack } }: Finding,
-  { harmful, harmless, helpful, second }: ReturnType<typeof tellActions>,
+  { account, causes }: Finding,
+  { harmful, harmless, helpful, second }: ToldActions,
   move: ToldMove | undefined,
   { followsFix, isStep }: Readonly<Record<'followsFix' | 'isStep', boolean>>,
   recovery: string | undefined,
 ): readonly string[] {
+  const { blamesLoad, cause } = causes
   // A reason can call the actor “it”, so it needs its title, unless that is the line above.
   const needsTitle = !account?.causes && (harmful !== undefined || !isStep)
   const rule = account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
   const link = cause?.text ?? (account?.present ? undefined : recovery)
-  const ending = fix?.differences.length === 0 ? (account?.present ?? helpful) : (helpful ?? account?.present)
-  const notice = isTooFarBack ? TOO_FAR_BACK : undefined
+  const hasNoGain = causes.kind === 'fix' && causes.differences.length === 0
+  const ending = hasNoGain ? (account?.present ?? helpful) : (helpful ?? account?.present)
+  const notice = causes.kind === 'tooFarBack' ? TOO_FAR_BACK : undefined
   if (!harmful && !cause)
     return shorten([helpful ?? second ?? harmless, link, rule, account?.present, notice], [notice, link, harmless])
   // A fault's name and the lab's rule imply the cause. A rise in load does not say which limit it exceeded.
@@ -131,17 +148,21 @@ function tellAccount(
   )
 }
 
+/** Returns the act that stands for a control: the press or the extreme of its last episode that is named. */
+const findPeak = (episodes: Finding['episodes'], uses: ControlUses): number =>
+  episodes.findLast(({ peak }) => uses.includes(peak))?.peak ?? uses.at(-1)!
+
 /** Returns the guard, evidence and recorded causes of the finding's event. */
 function describeOccurrence(
   { history, lab, run }: RecordedRun,
-  { causes, explanations, journal, replayed: { simulation: copy } }: Finding,
+  { causes, episodes, explanations, journal, replayed: { simulation: copy } }: Finding,
   occurrence: NonNullable<Finding['occurrence']>,
   move: ToldMove,
   isStandIn: boolean,
 ): NonNullable<WhyExplanation['taken']> {
   const params = copy.params as ParamValues
   const event = { position: copy.position, numbers: occurrence.values }
-  const actEvents = causes.controls.map((uses) => history.events[uses.at(-1)!]!)
+  const actEvents = causes.controls.map((uses) => history.events[findPeak(episodes, uses)]!)
   if (isStandIn)
     return { ...event, chain: chainOf(lab, journal, undefined, history, actEvents, params), followUpStats: [] }
   const [evidence] = explanations.flatMap((each) => each.evidence?.(occurrence, createRunState(lab, copy)) ?? [])
@@ -173,16 +194,16 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const { causes, occurrence, replayed, taken } = finding
   const move = taken && (step ? { title: formatStepTitle(step), reason: step.reason } : tellMove(lab, taken, replayed))
   const params = recorded.run.simulation.params as ParamValues
-  const actions = tellActions(toActionSource(recorded, query.scheduled), causes, params)
+  const actions = tellActions(toActionSource(recorded, query.scheduled), finding, params)
   // A caption whose event is a moment reports the recovery itself.
   const isRoutine =
     caption &&
     isCalm(caption) &&
     question.event === caption.event?.event &&
     context?.moments.every((moment) => !part || moment.part !== part)
-  const fixedAt = recorded.history.acts[causes.fix?.uses[0] ?? -1]?.at ?? 0
+  const fixedAt = recorded.history.acts[findTurnToCalm(finding)]?.at ?? 0
   const recovery = context && isRoutine ? tellRecovery(lab, context.moments, fixedAt, context.subject.time) : undefined
-  const followsFix = Boolean(causes.fix && caption && isCalm(caption) && replayed.simulation.now >= fixedAt)
+  const followsFix = Boolean(causes.kind === 'fix' && caption && isCalm(caption) && replayed.simulation.now >= fixedAt)
   // After a recovery, the latest routine step adds nothing.
   const sentences = tellAccount(
     finding,
@@ -194,10 +215,10 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const answer = {
     ...context,
     account: sentences,
-    causalActs: causes.controls.map((uses) => uses.at(-1)!),
+    causalActs: causes.controls.map((uses) => findPeak(finding.episodes, uses)),
     blames: causes.cause && sentences.includes(causes.cause.text) ? causes.cause.blames : [],
     figure: causes.figure,
-    second: causes.second && { act: causes.second.uses.at(-1)!, figure: causes.second.harm.key },
+    second: causes.kind === 'second' ? { act: causes.uses.at(-1)!, figure: causes.added.key } : undefined,
   }
   if (!occurrence || !move) return { ...answer, part: undefined }
   const isStandIn = caption?.event?.isStandIn === true

@@ -28,6 +28,8 @@ export interface FlowNode {
 export interface FlowEdge<Node extends string> extends PartText {
   readonly from: Node
   readonly to: Node
+  /** Replaces its node's `outcome` in the title of a step that ends with it. */
+  readonly outcome?: string
   /** Gives the reason of any path that takes it. By default, the answer to the path's last question does. */
   readonly decides?: true
 }

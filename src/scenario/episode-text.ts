@@ -1,12 +1,15 @@
 import { capitalize } from '../base/units.ts'
 import { formatParamValue, markerLabel, qualifiedLabel } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { Param } from '../contract/param.ts'
+import type { Param, ParamValue, ParamValues } from '../contract/param.ts'
+import { findMovedSetting, trackDistance } from './controls.ts'
 import type { Episode } from './episodes.ts'
 import type { Scenario } from './scenario.ts'
 
+type Played = Pick<Scenario, 'acts' | 'params'>
+
 /** Returns the short name of an episode's band: "Backend down", or "Connection errors 100%" with a slider's extreme. */
-export function nameEpisode(lab: AnyLab, scenario: Pick<Scenario, 'acts' | 'params'>, episode: Episode): string {
+export function nameEpisode(lab: AnyLab, scenario: Played, episode: Episode): string {
   const { control, kind, peak, start, values } = episode
   if (kind === 'button' || !values) {
     const marker = markerLabel(lab, scenario.acts[peak]!, scenario.params)
@@ -18,4 +21,31 @@ export function nameEpisode(lab: AnyLab, scenario: Pick<Scenario, 'acts' | 'para
   if (selectsStrategy || (param.kind === 'switch' && param.markers))
     return capitalize(markerLabel(lab, { at: start, set: { [control]: values.extreme } }, scenario.params))
   return `${qualifiedLabel(param)}${param.kind === 'choice' ? ':' : ''} ${formatParamValue(param, values.extreme)}`
+}
+
+/** How far some acts took a setting, and where they left it. */
+export interface Swing {
+  readonly setting: string
+  readonly from: ParamValue
+  readonly extreme: ParamValue
+  readonly last: ParamValue
+}
+
+/** Lists what some acts of one control did: first to its own setting, and then to others that did not just follow from it. */
+export function listSwings(lab: AnyLab, { acts, params }: Played, indices: readonly number[]): readonly Swing[] {
+  const earlier = acts.slice(0, indices[0]).flatMap((act) => [lab.acts[act.do ?? '']?.sets, act.set])
+  const before: ParamValues = Object.assign({}, params, ...earlier)
+  const { set = {} } = acts[indices[0]!]!
+  const moved = findMovedSetting(lab, set, before)
+  if (moved === undefined) return []
+  const isDeliberate = (name: string): boolean =>
+    lab.params[moved].kind !== 'choice' && set[name] !== before[name] && !lab.params[name].within
+  return [...new Set([moved, ...Object.keys(set).filter(isDeliberate)])].map((setting) => {
+    const param: Param = lab.params[setting]
+    const from = before[setting] ?? param.default
+    const values = indices.flatMap((index) => acts[index]!.set?.[setting] ?? [])
+    const reach = (value: ParamValue): number => Math.abs(trackDistance(param, from, value))
+    const extreme = values.reduce((farthest, value) => (reach(value) >= reach(farthest) ? value : farthest))
+    return { setting, from, extreme, last: values.at(-1)! }
+  })
 }

@@ -16,9 +16,9 @@ import { endOf } from './play-faults.ts'
 import type { Scenario } from './scenario.ts'
 
 /** A control that is left alone for this much playback has come to rest. */
-const REST: Millis = 3000
+export const REST: Millis = 3000
 /** A retreat by this share of the way out is a turn. Anything less corrects an overshoot. */
-const TURN = 0.25
+export const TURN = 0.25
 /** A hand misses its aim by about this share of the way. */
 const SLACK = 0.05
 

@@ -93,7 +93,7 @@ export class Session {
     const step = this.#currentStep
     const moment = this.#currentMoment
     const isShareable = request.detail && (request.kind === 'act' || request.kind === 'cancel')
-    const moments = isShareable && listRunMoments(this.#recorded, this.#acts)
+    const moments = isShareable && listRunMoments(this.#recorded, 'unknown')
     const frame = buildFrame(
       this.#current,
       this.#acts,

@@ -28,7 +28,7 @@ test('an outage is told from the action to the recovery, with its repeats folded
   expect(moments[0]).toMatchObject({ kind: 'action', text: 'You pressed “Take backend down”.' })
   expect(moments.filter(({ part }) => part === 'machine.opens')).toHaveLength(1)
   expect(moments.filter(({ part }) => part === 'machine.reopens').map(({ text }) => text)).toEqual([
-    expect.stringMatching(/\(one of \d\)\.$/),
+    expect.stringMatching(/\(first of \d\)\.$/),
     ...moments
       .filter(({ part, position }) => part === 'machine.reopens' && position.time > 30_000)
       .map(({ text }) => text),
@@ -68,7 +68,7 @@ test('a promotion is routine, unless it is the outcome of a failed release', () 
 
 test('of more repeats than are logged, none is called the last', () => {
   const text = textOf(openPlay(rateLimiting, [{ at: 2000, set: { background: 200 } }], 12_000))
-  expect(text).toContain('(one of at least 1,000)')
+  expect(text).toContain('(first of at least 1,000)')
   expect(text).not.toContain('the last at')
 })
 

@@ -37,6 +37,7 @@ test.each<readonly [string, ParamValues, string, RegExp]>([
     'machine.exceeds',
     /^Stable → Scaling up\. CPU is \d+%, above 80%, so the autoscaler adds 2 instances/,
   ],
+  ['thundering-herd', { recomputeTime: 120 }, 'read.stores', /^Read \d+: Value stored\./],
   ['autoscaling', { rate: 730 }, 'machine.expires', /^Cooldown → Stable\./],
 ])('in %s with %o, the step of %s has its actor, drawn states and deciding value', async (id, set, part, line) => {
   const { lab, scenario } = await changePlay(id, set)
@@ -179,10 +180,11 @@ test('Why credits the end of flapping to the fix, despite its cost, and not to a
 
 test('the first of several pods to return is not told as the recovery', async () => {
   const acts = [
-    { at: 4000, set: { hungShare: 0.5 } },
-    { at: 26_000, set: { hungShare: 0 } },
+    { at: 5160, do: 'hang' },
+    { at: 23_960, set: { hungShare: 0.5 } },
+    { at: 46_550, set: { hungShare: 0 } },
   ]
-  const { account, moments } = askWhy(openPlay((await loadLab('health-checks'))!, acts, 70_000))
+  const { account, moments } = askWhy(openPlay((await loadLab('health-checks'))!, acts, 76_000))
   expect(moments!.findLast(({ part }) => part === 'container.readies')!.firstText).toContain('became ready')
   expect(account![1]).toMatch(/^Operation returned to normal/)
 })

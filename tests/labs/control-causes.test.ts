@@ -112,7 +112,7 @@ test.each([
   [
     'oscillation',
     'acts=15500:delay=2000&at=60000',
-    /5 events, .* undershot demand, at first by 67.4 instances/,
+    /undershot demand.*first of 5.*swung between 0 and 200 instances/,
     /5\.06/,
   ],
 ])('%s tells the harm and the extremes of the selected strategy only', async (id, query, told, never) => {

@@ -103,7 +103,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'cascading-timeouts',
     'play?acts=7100:arrivalRate=100;9200:arrivalRate=2&at=17700',
-    { why: /^You lowered.*not served was \d+ instead of/, never: /more requests/ },
+    { why: /^You raised “Arrival rate” to 100\/s for 2\.1 s.*not served was \d+ instead of/, never: /more requests/ },
   ],
   // The load multiplies the harm, but the caption's event needs the stop.
   ['cascading-timeouts', 'play?acts=7200:stop;10400:arrivalRate=224&at=11900', { why: /Arrival rate.*Stop C/ }],

@@ -163,6 +163,8 @@ export interface RemedyRules {
     settings: ParamValues,
     isUsed: (key: string) => boolean,
     acts: readonly PlannedAct[],
+    /** The changes to keep if the format cannot hold them all. */
+    turningPoints?: readonly PlannedAct[],
   ) => { readonly spec: string; readonly notices: readonly string[] }
   /** Lists suspects in groups that may act together, the most specific first. `lastResort` is for when all of them fail. */
   readonly listSuspects: (

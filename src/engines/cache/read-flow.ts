@@ -150,6 +150,8 @@ export const readFlow = defineFlow({
       from: 'query',
       to: 'value',
       label: 'stored',
+      // A reader that refreshes in the background has had its response already.
+      outcome: 'Value stored',
       description: 'The result goes into the cache.',
       numbers: ['read', 'took:ms'],
       reason: 'Its query took {took}, and the result is now cached.',

@@ -38,6 +38,11 @@ const swinging = defineCaption(
     describeRange(range, 'swung') + (range.isDelayed ? ' Old metrics made the controller repeat its corrections.' : ''),
 )
 
+const measureSwing = ({ lowest, highest }: Range) => ({
+  size: Math.round(highest) - Math.round(lowest),
+  clause: `the count had swung between ${Math.round(lowest)} and ${instances(highest)}`,
+})
+
 const jittering = defineCaption('jittering', 'caution', (range: Range) => describeRange(range, 'varied'))
 
 const adjusting = defineCaption(
@@ -80,7 +85,7 @@ export function caption({ latest, now, params, world }: LoopRunState): Caption {
     return jittering(range, miss)
   if (state !== 'enough')
     return isSwinging(world)
-      ? swinging({ ...range, isDelayed: hasRepeated({ now, world }) }, miss)
+      ? { ...swinging({ ...range, isDelayed: hasRepeated({ now, world }) }, miss), extent: measureSwing(range) }
       : adjusting({ needed, ready }, miss)
   if (Math.abs(needed - ready) > SETTLING_TOLERANCE) return adjusting({ needed, ready })
   return settled({ needed }, latest(loopEdges.lacks, loopEdges.exceeds, loopEdges.fits, loopEdges.waits))

@@ -6,11 +6,16 @@ import { parseSystem } from './parse.ts'
 import { listSettings } from './settings.ts'
 import { toYamlValue } from './write.ts'
 
-/** Joins the changes that are closest in time, such as those of a dragged slider, until `room` are left. */
-function condense(changes: readonly PlannedAct[], room: number): readonly PlannedAct[] {
+/** Joins changes to the next until `room` are left. Turning points are kept first, and then the values that lasted longest. */
+function condense(
+  changes: readonly PlannedAct[],
+  room: number,
+  turningPoints: ReadonlySet<PlannedAct>,
+): readonly PlannedAct[] {
   const gapAfter = (index: number): number => (changes[index + 1]?.at ?? Infinity) - changes[index]!.at
+  const rankOf = (index: number): number => Number(turningPoints.has(changes[index]!))
   const ends = [...changes.keys()]
-    .sort((a, b) => gapAfter(b) - gapAfter(a))
+    .sort((a, b) => rankOf(b) - rankOf(a) || gapAfter(b) - gapAfter(a))
     .slice(0, Math.max(1, room))
     .sort((a, b) => a - b)
   return ends.map((end, i) => ({
@@ -23,16 +28,17 @@ const keyOf = ({ at, set }: Pick<PlannedAct, 'at' | 'set'>): string => JSON.stri
 
 /**
  * Rewrites the `set` faults of a valid system to make the changes among `acts`. Entries that already match keep their
- * position and comments. `notices` says what the format cannot express.
+ * position and comments. `notices` says what the format cannot express. If there are too many changes, the
+ * `turningPoints` of their episodes stay.
  */
-export function writeChanges(text: string, acts: readonly PlannedAct[]) {
+export function writeChanges(text: string, acts: readonly PlannedAct[], turningPoints: readonly PlannedAct[] = []) {
   const system = parseSystem(text).spec!
   const given = acts.filter(({ set }) => set !== undefined)
   const isStale = system.faults.map((fault) => fault.set && !given.some((act) => keyOf(act) === keyOf(fault)))
   const added = given.filter((act) => !system.faults.some((fault) => keyOf(act) === keyOf(fault)))
   if (added.length === 0 && !isStale.some(Boolean)) return { spec: text, notices: [] }
   const settings = new Map(listSettings(system).map((setting) => [setting.key, setting]))
-  const changes = condense(added, MAX_FAULTS - isStale.filter((stale) => !stale).length)
+  const changes = condense(added, MAX_FAULTS - isStale.filter((stale) => !stale).length, new Set(turningPoints))
   const notices = new Set<string>()
   if (changes.length < added.length) notices.add('Changes that followed each other closely are made at once.')
   const entries = changes.flatMap(({ at, set = {} }) => {

@@ -3,7 +3,7 @@ import type { Blame } from '../../../src/contract/account.ts'
 import { type Caption, isCalm } from '../../../src/contract/caption.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { playSpeedOf } from '../../../src/contract/play.ts'
-import { controlOf } from '../../../src/explain/act-history.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { isHarm, listFigures, OCCURRENCES, readFigures } from '../../../src/explain/effect.ts'
 import type { WhyExplanation } from '../../../src/explain/types.ts'
 import { simulationSetup, toIntervention } from '../../../src/scenario/run.ts'
@@ -13,13 +13,14 @@ import { SEED, sampleSize } from '../../sample.ts'
 import { findTextFaults } from '../captions/figures.ts'
 import type { ContractRule } from '../rule.ts'
 import { thorough } from '../thorough.ts'
-import { drawPairs, listPresetVisits, type Visit } from './pairs.ts'
+import { drawDrags, drawPairs, listPresetVisits, type Visit } from './pairs.ts'
 import { linkTo } from './stories.ts'
 
 // Why replays from a checkpoint, on the run's seed. The oracle replays from the start, and on further seeds.
 
 const SEEDS = [0, 1, 2]
 const PAIRS = thorough ? 60 : sampleSize(3, 6)
+const DRAGS = thorough ? 20 : sampleSize(1, 2)
 const MAX_EVENTS = 60_000
 /** The effect is measured from this many seconds of playback before its event, to this many after the question. */
 const PERIOD = { before: 3, after: 6 }
@@ -34,6 +35,8 @@ const MIN_MARGINS = 3
 const MAX_WORDS = 65
 
 type Blamed = Pick<WhyExplanation, 'blames' | 'causalActs' | 'figure' | 'second'>
+
+const controlOf = (act: PlannedAct): string => act.do ?? Object.keys(act.set ?? {}).join()
 
 interface Removal {
   readonly controls?: readonly string[]
@@ -163,7 +166,7 @@ export function ask(lab: AnyLab, { scenario, time }: Visit) {
 export const oracleRule: ContractRule = {
   name: 'Why is short, and a replay without what it blames loses most of the effect',
   *violations({ lab }) {
-    for (const visit of [...listPresetVisits(lab), ...drawPairs(lab, PAIRS, SEED)]) {
+    for (const visit of [...listPresetVisits(lab), ...drawPairs(lab, PAIRS, SEED), ...drawDrags(lab, DRAGS, SEED)]) {
       const { caption, link, why } = ask(lab, visit)
       const text = (why.account ?? []).join(' ')
       const faults = [...testBlames(lab, visit, caption, why), ...findTextFaults(text)]

@@ -4,6 +4,7 @@ import type { AnyLab } from '../../../src/contract/lab.ts'
 import { playSpeedOf } from '../../../src/contract/play.ts'
 import { readCaption } from '../../../src/explain/caption.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
+import { drawSequence } from '../../gestures.ts'
 import { listSliders, listStresses, listVariants, undo } from '../play.ts'
 import { drag, playParams, playScenario, virtualTime } from '../play-session.ts'
 import { presetsOf, startRun } from '../running.ts'
@@ -45,6 +46,13 @@ export const listPresetVisits = (lab: AnyLab): readonly Visit[] =>
   presetsOf(lab).map(({ name, scenario }) =>
     askBy(lab, name, scenario, 500 * playSpeedOf(lab), PRESET_SECONDS * 1000 * playSpeedOf(lab), true),
   )
+
+/** Draws what a hand does in Play. Every other sequence, from the first, goes out and back, overshoots or nudges. */
+export const drawDrags = (lab: AnyLab, count: number, seed: number): readonly Visit[] =>
+  Array.from({ length: count }, (_, index) => {
+    const { scenario, time } = drawSequence(lab, seed + index, index % 2 === 0)
+    return askBy(lab, `the gestures of seed ${seed + index}`, scenario, time, time, false)
+  })
 
 /**
  * Draws pairs of actions in Play, in turn: two faults, a setting changed during a fault, and a recovery. Every other

@@ -1,8 +1,8 @@
 import { capitalize, type Millis } from '../../../base/units.ts'
 import { describeChange } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { PlannedAct } from '../../../contract/preset.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import { listSchedule } from '../../../scenario/schedule.ts'
 import type { Moment } from '../../../worker/protocol.ts'
 import type { TimeRange } from '../session/time-range.ts'
 
@@ -15,7 +15,7 @@ const TAIL: Millis = 3000
 const COMPARISON_LENGTH: Millis = 30_000
 /** An outcome that comes later than this after the response is left out. */
 const MAX_OUTCOME_DELAY: Millis = 15_000
-/** Moments that follow each other within this time are one: a drag, or an event and its direct consequences. */
+/** Moments that follow each other within this time are one: an event and its direct consequences. */
 const TOGETHER: Millis = 1000
 
 const timeOf = ({ position }: Moment): Millis => position.time
@@ -31,23 +31,15 @@ function roundDown(time: Millis, speed: number): Millis {
 
 export const toLeadInStart = (time: Millis, speed: number): Millis => roundDown(time - LEAD_IN * speed, speed)
 
-/** Whether an act continues the drag of the one before it. */
-export const continuesDrag = (before: PlannedAct, act: PlannedAct | undefined, speed: number): boolean =>
-  act?.set !== undefined &&
-  act.at - before.at < TOGETHER * speed &&
-  Object.keys(act.set).join() === Object.keys(before.set ?? {}).join()
-
 /** The actions as moments, for a system, which has no others, and for a run whose moments have not arrived. */
-export function listActionMoments(lab: AnyLab, { acts, params }: Scenario, speed: number): readonly Moment[] {
-  let start: Millis | undefined
-  return acts.flatMap((act, index): readonly Moment[] => {
-    const time = start ?? act.at
-    start = continuesDrag(act, acts[index + 1], speed) ? time : undefined
-    if (start !== undefined) return []
-    const text = `${capitalize(describeChange(lab, act, params))}.`
-    return [{ kind: 'action', position: { time, event: 0 }, tone: 'plain', text }]
-  })
-}
+export const listActionMoments = (lab: AnyLab, scenario: Scenario): readonly Moment[] =>
+  listSchedule(lab, scenario).map(({ act, isBack }) => ({
+    kind: 'action',
+    position: { time: act.at, event: 0 },
+    tone: 'plain',
+    text: `${capitalize(describeChange(lab, act, scenario.params))}.`,
+    isBack,
+  }))
 
 /** Returns the moments of the latest incident. The next one begins with the first action after a recovery. */
 function findIncident(moments: readonly Moment[], now: Millis, speed: number): readonly Moment[] {
@@ -92,7 +84,9 @@ export function chooseExcerpt(all: readonly Moment[], now: Millis, speed: number
   const past = all.filter((moment) => timeOf(moment) <= now)
   const incident = findIncident(past, now, speed)
   const onset = incident.find(isTrouble)
-  const cause = incident.findLast((moment) => moment.kind === 'action' && (!onset || timeOf(moment) <= timeOf(onset)))
+  const actions = incident.filter((moment) => moment.kind === 'action' && (!onset || timeOf(moment) <= timeOf(onset)))
+  // Harm can show after a slider is already on its way back.
+  const cause = actions.findLast(({ isBack }) => !isBack) ?? actions.at(-1)
   const effects = incident.filter(
     (moment) => moment.kind !== 'action' && timeOf(moment) >= timeOf(onset ?? cause ?? moment),
   )

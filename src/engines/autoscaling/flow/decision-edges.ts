@@ -128,6 +128,8 @@ export const decisionEdges = {
     from: 'metrics',
     to: 'evaluate',
     label: 'crash',
+    message: 'One or more instances crashed',
+    isFault: true,
     description: 'Instances crashed. The policy notices only through the metrics of its next evaluation.',
     numbers: ['evaluation'],
     quiet: true,

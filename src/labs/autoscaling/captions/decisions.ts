@@ -72,6 +72,28 @@ export function describeLimit({ current, desired, wanted, why }: DecisionRecord)
   return `, with ${formatNumber(wanted)} recommended but limited by ${limit}`
 }
 
+/** Gives the HPA's calculation in an evaluation that changed nothing, and the setting that overruled it, if any. */
+export function describeHpaRule(last: Evaluation): string {
+  const { assumed, bound, current, measure, measured, wanted, why } = last
+  if (why === 'ScalingDisabled') return 'The HPA does not scale a workload that has no replicas.'
+  if (why === 'MetricsFailed' || measure === 'nothing')
+    return 'The HPA never scales down while one of its metrics cannot be read.'
+  const ratio = `${formatMetricValue(measure, measured)} ÷ ${formatMetricValue(measure, bound)}`
+  if (assumed)
+    return `The HPA counts pods without a usable metric as ${assumed}, which cancels the change that ${ratio} asks for.`
+  if (why === 'WithinTolerance') {
+    const side = measured > bound ? 'scale-up' : 'scale-down'
+    return `The ratio of the metric to its target is ${ratio} = ${formatNumber(measured / bound)}, which is within the ${side} tolerance.`
+  }
+  const exact = (current * measured) / bound
+  // Unready and unmeasured pods change the formula, so it is given only where it yields the recommendation.
+  const formula = `${current} × ${ratio} = ${formatApart(exact, Math.floor(exact), '')}${exact < wanted ? `, rounded up to ${wanted}` : ''}`
+  const recommendation =
+    Math.ceil(exact) === wanted ? formula : `${formatCount(wanted, 'pods')} from a ratio of ${ratio}`
+  const limit = limitExplanations[why]
+  return `The HPA recommends ${recommendation}${limit ? `, but is held at ${current} by ${limit}` : ''}.`
+}
+
 /** Explains what is blocking a recommended change, or returns undefined if nothing is. */
 export function explainBlockedScaling(last: Evaluation): string | undefined {
   const recommendation =

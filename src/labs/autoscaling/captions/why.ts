@@ -23,7 +23,7 @@ import { describeMetric } from '../model/metric-units.ts'
 import { offeredLoad } from '../model/service.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import type { params, ScalingParams } from '../params/index.ts'
-import { describeCause, describeIdleMemory } from './decisions.ts'
+import { describeCause, describeHpaRule, describeIdleMemory } from './decisions.ts'
 import type { Evaluation } from './evaluation.ts'
 import type { ScalingRunState } from './index.ts'
 import * as captions from './index.ts'
@@ -36,11 +36,10 @@ const { defineEvent, explainCaption } = createExplainers<typeof params, ScalingW
 /** Maximum number of evaluations listed as evidence. */
 const MAX_BADGES = 8
 
-const POLICY_RULES: Readonly<Record<Exclude<ScalingParams['policy'], 'thresholds'>, string>> = {
+const POLICY_RULES: Readonly<Record<Exclude<ScalingParams['policy'], 'thresholds' | 'hpa'>, string>> = {
   matrix: 'The matrix scales only when CPU, memory and request rate together match one of its rows.',
   steps: 'Step scaling acts only after an alarm has been breached for enough periods in a row.',
   tracking: 'Target tracking acts only after CPU has stayed away from the target for enough periods in a row.',
-  hpa: 'The HPA scales by the ratio of the metric to its target, within its tolerance, stabilization windows and limits.',
   predictive: 'The predictive policy sets the count from its forecast of the load.',
   scheduled: 'The schedule sets the count by the time of day.',
 }
@@ -115,17 +114,15 @@ function describeReversal({ world }: ScalingRunState): string {
 }
 
 /** Gives the rule behind an evaluation that changed nothing. The caption already has its reading and outcome. */
-function describeRule(
-  { cooldownLeft, outcome, policy: applied }: Evaluation,
-  { params: { lower, upper }, world }: ScalingRunState,
-): string {
-  if (applied !== 'hpa' && (outcome === 'skipped' || outcome === 'ignored'))
+function describeRule(evaluation: Evaluation, { params: { lower, upper }, world }: ScalingRunState): string {
+  const { cooldownLeft, outcome, policy: applied } = evaluation
+  if (applied === 'hpa') return describeHpaRule(evaluation)
+  if (outcome === 'skipped' || outcome === 'ignored')
     return cooldownLeft === undefined
       ? 'After an action, the autoscaler waits for its effect to show in the metrics before it acts again.'
       : 'After an action, the autoscaler waits for a cooldown of ' +
           `${formatDuration(world.autoscaler.scaler.cooldown)} before it acts again.`
-  if (applied !== 'hpa' && outcome === 'bounded')
-    return 'The count stays within its limits, whatever the policy recommends.'
+  if (outcome === 'bounded') return 'The count stays within its limits, whatever the policy recommends.'
   if (applied !== 'thresholds') return POLICY_RULES[applied]
   return (
     `The last evaluation had CPU thresholds of ${formatPercent(upper)} ` +

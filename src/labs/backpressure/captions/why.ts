@@ -62,11 +62,14 @@ function listBottlenecks({ params: values, world }: PressureRunState): readonly 
 function explainBacklog(inquiry: PressureInquiry, rule: string) {
   const { caption, findEvent, present } = inquiry
   const lasting = caption ? listBottlenecks(present) : []
+  // A slider that has since come part of the way back must not lend its value to the event.
+  const hasEased = present.params.offered < inquiry.params.offered || present.params.slowdown < inquiry.params.slowdown
   const burst = findEvent(({ type }) => type === 'burst') && {
     clause: 'a burst arrived at once',
     blames: [{ act: 'burst' }],
   }
-  const bottlenecks = lasting.length > 0 ? lasting : listBottlenecks(inquiry)
+  const past = listBottlenecks(inquiry)
+  const bottlenecks = lasting.length === 0 || (hasEased && past.length >= lasting.length) ? past : lasting
   return { ...blameReasons('Items piled up', [...bottlenecks, burst], present.params), rule }
 }
 

@@ -10,6 +10,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import type { BreakerEvent } from '../model/events.ts'
 import { FAILED, recentResultSlots, SLOW } from '../model/history.ts'
 import { DOWN, findObstacle, LATE, QUEUED, rankObstacles, SLOWED } from '../model/obstacles.ts'
+import { findCountingSwitch } from '../model/results.ts'
 import { type BreakerWorld, RECENT_CALLS } from '../model/world.ts'
 import { type BreakerParams, params } from '../params/index.ts'
 import { type BreakerRunState, closed, tolerating, unanswered } from './closed.ts'
@@ -124,10 +125,13 @@ export const explanations = [
   explainCaption(tolerating, ({ among, bad, isSlow, lacking, tripCount }, inquiry) => {
     const rest =
       lacking > 0 ? `needs ${formatCount(lacking, 'more results')} before it may open` : `opens at ${tripCount}`
+    const count = `counts ${formatCount(bad, isSlow ? 'slow calls' : 'failures')}, and ${rest}`
+    const counting = findCountingSwitch(inquiry.present.world.failedWith)
+    const isIgnored = !isSlow && !inquiry.params[counting] && !inquiry.present.params[counting]
     const obstacles = rankObstacles(inquiry.present.world, bad > 0 ? among : RECENT_CALLS)
     return {
       ...blame(isSlow ? 'Calls were slow' : 'Calls failed', obstacles, inquiry),
-      rule: `The breaker counts ${formatCount(bad, isSlow ? 'slow calls' : 'failures')}, and ${rest}.`,
+      rule: isIgnored ? `“${params[counting].label}” is off, so the breaker ${count}.` : `The breaker ${count}.`,
     }
   }),
   explainCaption(unprotected, ({ backend }, inquiry) => {

@@ -21,6 +21,7 @@ const countEnded = ({ requests, totals }: BreakerWorld): number => requests.serv
 /** Records the obstacle of a call that has just been counted as ended. A timely success has none. */
 export function recordObstacle(world: BreakerWorld, row: number, outcome: Outcome): void {
   const { config, obstacles, requests } = world
+  if (outcome !== OK) world.failedWith = outcome
   const isBad = outcome !== OK || (config.slow && requests.calls.took[row]! > config.slowAfter)
   obstacles[countEnded(world) % RECENT_CALLS] = isBad ? findObstacle(world, row, outcome) : OK
 }

@@ -11,21 +11,17 @@ import { type BreakerContext, type BreakerWorld, drawJitter } from './world.ts'
 
 const { flow } = partRegistry.parts
 
+/** Returns the switch that decides whether a bad outcome counts as a failure. */
+export function findCountingSwitch(end: number) {
+  if (end === CONNECTION_ERROR) return 'countsConnectionErrors'
+  if (end === TIMEOUT) return 'countsTimeouts'
+  return end === SERVER_ERROR || end === REFUSED ? 'countsServerErrors' : 'countsClientErrors'
+}
+
 /** Classifies a call outcome as a success, a failure or ignored. */
 function classifyOutcome(params: BreakerParams, end: number): BreakerOutcome {
-  switch (end) {
-    case OK:
-      return 'success'
-    case CONNECTION_ERROR:
-      return params.countsConnectionErrors ? 'failure' : 'ignored'
-    case TIMEOUT:
-      return params.countsTimeouts ? 'failure' : 'ignored'
-    case SERVER_ERROR:
-    case REFUSED:
-      return params.countsServerErrors ? 'failure' : 'ignored'
-    default:
-      return params.countsClientErrors ? 'failure' : 'ignored'
-  }
+  if (end === OK) return 'success'
+  return params[findCountingSwitch(end)] ? 'failure' : 'ignored'
 }
 
 const halfOpen = (breaker: Breaker): boolean =>

@@ -132,6 +132,8 @@ export interface BreakerWorld extends HasDesignSlot {
   readonly totals: BreakerTotals
   /** When a call last failed, or NaN if none has. */
   failedAt: Millis
+  /** The outcome of the latest call that failed, or 0 before the first. */
+  failedWith: number
   /** A ring of why the latest calls failed or were slow. */
   readonly obstacles: Uint8Array
   readonly audit: BreakerAudit
@@ -199,6 +201,7 @@ export function createWorld(params: BreakerParams, now: Millis): BreakerWorld {
     tracking: createTracking(),
     totals: createTotals(),
     failedAt: NaN,
+    failedWith: 0,
     obstacles: new Uint8Array(RECENT_CALLS),
     audit: createAudit(!params.lock),
     milestones: createMilestones(),

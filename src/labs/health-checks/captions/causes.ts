@@ -5,7 +5,7 @@ import type { Failure } from '../model/failure.ts'
 import { dependencies, hostName } from '../model/topology.ts'
 import type { params } from '../params/index.ts'
 
-const dependencyNames = ['database', 'external API', 'cache', 'queue'] as const
+export const dependencyNames = ['database', 'external API', 'cache', 'queue'] as const
 
 /** Returns what happened, as a clause, and every way in which that can arise. */
 function describeFailure(failure: Failure, pods: string): readonly [string, ...Blame<typeof params>[]] {

@@ -1,4 +1,4 @@
-import { formatCount, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
+import { formatCount, formatNumber, formatQuantity, formatTimestamp, pluralize } from '../../../base/units.ts'
 import { type Account, createExplainers, type DecisionEvidence, type FollowUpStats } from '../../../contract/account.ts'
 import { hasKind, selectTone } from '../../../contract/caption.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -18,7 +18,7 @@ import {
 } from '../model/topology.ts'
 import { getCheckState, type HealthWorld, hasBooted, type Replica, sourceIndex } from '../model/world.ts'
 import type { params } from '../params/index.ts'
-import { listCauses } from './causes.ts'
+import { dependencyNames, listCauses } from './causes.ts'
 import { churn, ejectionLimit, empty, failures, hanging, overloaded, panic, restartStorm, slowProbes } from './index.ts'
 import { checksFail, countAvailable, faulty, type HealthRunState, status } from './status.ts'
 
@@ -77,20 +77,38 @@ const noteReturn = ({ world }: HealthRunState, host: number): string | undefined
 const isRestarting = (replica: Replica, { now }: HealthRunState): boolean =>
   replica.container.state === 'stopping' || !hasBooted(replica, now)
 
+/** Names the liveness scope, if it has made a dependency's failure restart some of these pods. */
+function describeLivenessScope(run: HealthRunState, replicas: readonly Replica[]): string | undefined {
+  const dependencies = replicas.flatMap((replica) => {
+    const { restartCause, wasKilledByLiveness } = replica
+    const isForDependency = wasKilledByLiveness && restartCause && 'dependency' in restartCause
+    return isForDependency && isRestarting(replica, run) ? restartCause.dependency : []
+  })
+  const [first] = dependencies
+  if (first === undefined) return undefined
+  const count = dependencies.filter((each) => each === first).length
+  return (
+    `“Liveness scope” included the ${dependencyNames[first]}, so Kubernetes killed ` +
+    `${formatCount(count, 'pods')}, which ${pluralize(count, 'is', 'are')} still restarting.`
+  )
+}
+
 /** Explains a lasting shortage from what was recorded for each pod that is restarting or out of rotation. */
 function explainShortage(run: HealthRunState, rule: string, service?: number): HealthAccount {
   const { replicas, rotations } = run.world
   const source = routingProbe(run)
-  const recorded = replicas
-    .filter(({ host }) => service === undefined || getServiceIndex(host) === service)
-    .flatMap((replica) => {
-      if (isRestarting(replica, run)) return [replica.restartCause]
-      if (isAvailable(run.world, replica.host) && !rotations[getServiceIndex(replica.host)]!.panic) return []
-      const { verdict, last } = getCheckState(replica, source)
-      if (verdict === 'fail' || last !== 'pass') return [replica.failures[source] ?? replica.restartCause]
-      return isAvailable(run.world, replica.host) ? [] : [replica.requestFailure]
-    })
-  return { causes: listCauses(recorded, 'fewer pods could serve requests'), rule }
+  const own = replicas.filter(({ host }) => service === undefined || getServiceIndex(host) === service)
+  const recorded = own.flatMap((replica) => {
+    if (isRestarting(replica, run)) return [replica.restartCause]
+    if (isAvailable(run.world, replica.host) && !rotations[getServiceIndex(replica.host)]!.panic) return []
+    const { verdict, last } = getCheckState(replica, source)
+    if (verdict === 'fail' || last !== 'pass') return [replica.failures[source] ?? replica.restartCause]
+    return isAvailable(run.world, replica.host) ? [] : [replica.requestFailure]
+  })
+  return {
+    causes: listCauses(recorded, 'fewer pods could serve requests'),
+    rule: describeLivenessScope(run, own) ?? rule,
+  }
 }
 
 const ROTATION_RULE = 'A pod gets traffic only once it has started and passes its probes.'
@@ -133,7 +151,9 @@ export const explanations = [
         .map(({ restartCause }) => restartCause),
       'Kubernetes began to restart pods',
     ),
-    rule: 'Kubernetes restarts a pod that exits or keeps failing its liveness or startup probe, after a growing backoff.',
+    rule:
+      describeLivenessScope(present, present.world.replicas) ??
+      'Kubernetes restarts a pod that exits or keeps failing its liveness or startup probe, after a growing backoff.',
   })),
   explainCaption(panic, ({ panicThreshold }, { present }) =>
     explainShortage(

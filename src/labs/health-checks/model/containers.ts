@@ -95,6 +95,7 @@ function onKilled(
   ctx.recordPart(flow.kills, subject, host, inRow, needed)
   recordResultCauses(world, ctx, host, source, inRow)
   replica.restartCause = replica.failures[source]
+  replica.wasKilledByLiveness = source === LIVENESS_PROBE
   world.totals.kills += 1
   if (replica.fault === NOT_FAULTY) world.totals.falseRestarts += 1
   if (ctx.now < replica.bootedAt) world.totals.killsDuringStartup += 1

@@ -117,6 +117,7 @@ function replicaOf(host: number, rules: HealthConfig, ctx: HealthContext): Repli
     pendingFailures: Array(CHECK_AND_PROBE_COUNT).fill(undefined),
     failures: Array(CHECK_AND_PROBE_COUNT).fill(undefined),
     restartCause: undefined,
+    wasKilledByLiveness: false,
     grace: { from: 0, until: 0 },
     requestFailure: undefined,
   }

@@ -61,6 +61,8 @@ export interface Replica {
   readonly failures: (Failure | undefined)[]
   /** Why its process was last killed or exited. */
   restartCause: Failure | undefined
+  /** Whether its latest kill came from the liveness probe, and not from the startup probe. */
+  wasKilledByLiveness: boolean
   /** Why it last failed a request. */
   requestFailure: Failure | undefined
   /** The grace period of its latest termination. */

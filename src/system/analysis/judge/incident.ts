@@ -8,6 +8,7 @@ import { requireSystem } from '../../../contract/system/lab.ts'
 import type { RemedyRules } from '../../../contract/system/remedies.ts'
 import { timeToReact } from '../../../contract/system/settling.ts'
 import { isSameAct, type Scenario } from '../../../scenario/scenario.ts'
+import { listTurningPoints } from '../../../scenario/schedule.ts'
 import { MAX_RUN_DURATION } from '../../../scenario/valid-values.ts'
 import { describeGuesses } from '../../../scenario/warnings.ts'
 import type { Yardstick } from './measure.ts'
@@ -55,7 +56,8 @@ export async function describeIncident(
   const declared = current.params as Params
   const changes = Object.entries(params).filter(([key, value]) => declared[key]?.default !== value)
   const isUsed = (key: string): boolean => declared[key]?.shownWhen?.(params) !== false
-  const { notices, spec } = rules.write(specOfLab(current), Object.fromEntries(changes), isUsed, acts)
+  const turningPoints = listTurningPoints(current, scenario)
+  const { notices, spec } = rules.write(specOfLab(current), Object.fromEntries(changes), isUsed, acts, turningPoints)
   const { diagnostics, lab } = current.derive(spec)
   if (!lab) throw new Error(`The settings and faults cannot be written as YAML: ${diagnostics[0]?.message}`)
   const values = defaults(lab.params)

@@ -63,10 +63,10 @@ function inspect(text: string): Inspection {
 }
 
 export const remedyRules: RemedyRules = {
-  write(text, settings, isUsed, acts) {
+  write(text, settings, isUsed, acts, turningPoints) {
     const written = writeParams(text, settings, isUsed)
     const injected = writeActs(written, planOf(written), acts)
-    const { notices, spec } = writeChanges(injected.spec, acts)
+    const { notices, spec } = writeChanges(injected.spec, acts, turningPoints)
     return { spec, notices: [...injected.notices, ...notices] }
   },
   listSuspects,

@@ -6,6 +6,7 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { defaults, type Params, type ParamValues } from '../../../../contract/param.ts'
 import { asSystem } from '../../../../contract/system/lab.ts'
 import { isSameAct, type Scenario } from '../../../../scenario/scenario.ts'
+import { listTurningPoints } from '../../../../scenario/schedule.ts'
 import { writeParams } from '../../../../system/format/write.ts'
 import { writeChanges } from '../../../../system/format/write-changes.ts'
 import { getPendingOpenCommand } from '../../../state/run/simulation-connection.ts'
@@ -53,7 +54,7 @@ export const toSystemText = (lab: AnyLab, run: CurrentRun | undefined): string =
 export function toIncidentText(lab: AnyLab, { scenario }: CurrentRun): string {
   const planned = asSystem(lab)?.plannedActs ?? []
   const timed = scenario.acts.filter((act) => act.at > 0 || planned.some((other) => isSameAct(act, other)))
-  return writeChanges(toSystemText(lab, { scenario, time: 0 }), timed).spec
+  return writeChanges(toSystemText(lab, { scenario, time: 0 }), timed, listTurningPoints(lab, scenario)).spec
 }
 
 /** Returns the running system's text, which follows the sliders. */

@@ -6,6 +6,7 @@ import { describeAct, markerLabel, qualifiedLabel } from '../../../../contract/d
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Params } from '../../../../contract/param.ts'
 import type { PlannedAct } from '../../../../contract/preset.ts'
+import { listSchedule } from '../../../../scenario/schedule.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { pauseAndWait, play } from '../../../state/run/playback.ts'
@@ -153,7 +154,7 @@ interface ActListProps {
 }
 
 function ActList({ lab, frame: { scenario, position, params }, onEdit, onRemove }: ActListProps) {
-  const { acts } = scenario
+  const acts = listSchedule(lab, scenario).map(({ act }) => act)
   const passed = acts.findLastIndex(({ at }) => at <= position.time) + 1
   const from = Math.max(0, Math.min(passed - MAX_LISTED / 2, acts.length - MAX_LISTED))
   return (

@@ -1,9 +1,10 @@
 import './plan-timeline.css'
-import { memo, useRef, useState } from 'react'
+import { memo, useMemo, useRef, useState } from 'react'
 import { formatTimestamp, type Millis } from '../../../../base/units.ts'
 import { describeAct } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { PlannedAct } from '../../../../contract/preset.ts'
+import { listSchedule } from '../../../../scenario/schedule.ts'
 import { TIMELINE_PADDING } from '../../../charts/StateStrip.tsx'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { createTargetedAction } from '../../../state/session/scenario-edits.ts'
@@ -11,7 +12,7 @@ import { useSession } from '../../../state/session/session.ts'
 import { addActs, removeAct, replaceAct } from './actions.ts'
 import { ACTION_DRAG_TYPE } from './drag-type.ts'
 
-/** Handle width in pixels. Of markers closer than this, only the last gets a handle. The dialog lists them all. */
+/** Handle width in pixels. A move that follows another more closely has no room for one. The dialog lists them all. */
 const HANDLE = 24
 /** Pointer movement below this many pixels counts as a click. */
 const DRAG_THRESHOLD = 4
@@ -72,8 +73,11 @@ interface HandlesProps extends Scale {
 
 const Handles = memo(function Handles(props: HandlesProps) {
   const scenario = useSession((state) => state.frame?.scenario)
-  return scenario?.acts
-    .filter(({ at }, index, all) => timeToX(all[index + 1]?.at ?? Infinity, props) - timeToX(at, props) >= HANDLE)
+  const lines = useMemo(() => (scenario ? listSchedule(props.lab, scenario) : []), [props.lab, scenario])
+  if (!scenario) return null
+  return lines
+    .map(({ act }) => act)
+    .filter(({ at }, index, all) => timeToX(at, props) - timeToX(all[index - 1]?.at ?? -Infinity, props) >= HANDLE)
     .map((act, index) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: a moved marker must keep focus
       <Handle key={index} {...props} act={act} text={describeAct(props.lab, act, scenario.params)} />

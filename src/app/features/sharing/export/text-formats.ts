@@ -5,6 +5,7 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { topLevelState } from '../../../../machine/machine.ts'
 import { toMermaid } from '../../../../machine/mermaid.ts'
 import { formatCsv } from '../../../../scenario/csv.ts'
+import { listSchedule } from '../../../../scenario/schedule.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
 import { listHiddenEdgesAt } from '../../../diagram/hidden-edges.ts'
 import { formatEdgeLabels, getDiagramDefinition, type LabDiagram } from '../../../diagram/source.ts'
@@ -12,7 +13,7 @@ import { formatEdgeLabels, getDiagramDefinition, type LabDiagram } from '../../.
 /** Maximum number of recent actions listed in Markdown. The link contains all of them. */
 const MAX_LISTED = 20
 
-/** Describes the actions up to the frame's position. */
+/** Describes every act up to the frame's position, for the log. */
 const pastActions = (lab: AnyLab, { scenario, position, params }: Frame) =>
   scenario.acts
     .filter(({ at }) => at <= position.time)
@@ -41,7 +42,10 @@ export function frameToMermaid(lab: AnyLab, diagram: LabDiagram, frame: Frame): 
 export function frameToMarkdown(lab: AnyLab, mermaid: string | undefined, frame: Frame, address: string): string {
   const { levels, totals, pending } = frame.detail?.samples.here ?? {}
   const metrics = formatMetrics(lab, frame.params, { ...levels, ...totals, ...pending }, frame.detail?.overdue)
-  const acts = pastActions(lab, frame).map(({ time, text }) => `- ${formatTimestamp(time)} ${escapeText(text)}`)
+  const past = { ...frame.scenario, acts: frame.scenario.acts.filter(({ at }) => at <= frame.position.time) }
+  const acts = listSchedule(lab, past).map(
+    ({ act }) => `- ${formatTimestamp(act.at)} ${escapeText(describeAct(lab, act, frame.params))}`,
+  )
   const heading =
     acts.length > MAX_LISTED ? `Timeline, the last ${MAX_LISTED} of ${formatNumber(acts.length)}:` : 'Timeline:'
   const blocks = [

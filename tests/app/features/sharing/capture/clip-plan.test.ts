@@ -26,16 +26,17 @@ async function share(id: string, acts: string, now: number) {
 
 describe('a clip and a playing link', () => {
   test.each([
-    ['a later nudge', '3000:connectionErrors=0.8;9000:connectionErrors=0.9'],
+    ['a later nudge', '3000:connectionErrors=0.8;9000:connectionErrors=0.9', '80%'],
     [
       'a slow drag',
       '3000:connectionErrors=0.8;4500:connectionErrors=0.85;6000:connectionErrors=0.9;7500:connectionErrors=1',
+      '100%',
     ],
-  ])('start while the breaker is closed and show it open, despite %s', async (_, acts) => {
+  ])('start while the breaker is closed and show it open, despite %s', async (_, acts, value) => {
     const { from, lab, link, told } = await share('circuit-breaker', acts, 20_000)
     expect([from, link.position?.time]).toEqual([1000, 1000])
     expect(told).toEqual(['action', 'machine.opens', 'machine.reopens'])
-    expect(describeLeadIn(lab, link, 1)).toBe('from 00:01.0, shortly before connection errors = 80% at 00:03.0')
+    expect(describeLeadIn(lab, link, 1)).toBe(`from 00:01.0, shortly before connection errors = ${value} at 00:03.0`)
   })
 
   test.each([
@@ -87,7 +88,7 @@ describe('a clip and a playing link', () => {
   test('start before the last drag, if only the actions are known', async () => {
     const acts = '3000:kill;20000:arrivalRate=5;20400:arrivalRate=6;20900:arrivalRate=7;50000:heal'
     const { lab, link } = await share('circuit-breaker', acts, 100)
-    const { from, moments, to } = chooseExcerpt(listActionMoments(lab, link.scenario, 1), 40_000, 1)
+    const { from, moments, to } = chooseExcerpt(listActionMoments(lab, link.scenario), 40_000, 1)
     expect([from, to, moments.length]).toEqual([18_000, 28_000, 1])
     expect(moments[0]?.text).toContain('7/s')
   })

@@ -1,0 +1,54 @@
+import type { Cause } from '../../contract/account.ts'
+import type { Difference } from '../../contract/display/differences.ts'
+import type { ControlUses } from '../act-history.ts'
+
+/** The actions and the recorded cause that replays hold responsible for an effect. */
+export interface Culprits {
+  /** Each is necessary or sufficient, and the largest comes first. */
+  readonly controls: readonly ControlUses[]
+  readonly cause: Cause | undefined
+  /** The key of the measure by which these were weighed. */
+  readonly figure: string | undefined
+  /** How much worse the run has done so far than without the controls. */
+  readonly harm: Difference | undefined
+  /** Whether the load is the only one of the controls. */
+  readonly blamesLoad: boolean
+}
+
+export const NO_CULPRITS: Culprits = {
+  controls: [],
+  cause: undefined,
+  figure: undefined,
+  harm: undefined,
+  blamesLoad: false,
+}
+
+/** A further control with harm of its own, in this run or in a replay that has it alone. */
+export interface SecondCause {
+  readonly kind: 'second'
+  readonly uses: ControlUses
+  readonly added: Difference
+  readonly isAlone: boolean
+}
+
+/** The latest action, which helped or took back a cause. */
+interface Fix {
+  readonly kind: 'fix'
+  readonly uses: ControlUses
+  /** What it has saved so far, and then its price, if any. */
+  readonly differences: readonly Difference[]
+}
+
+/** What replays have confirmed about an effect: its culprits, and at most one more finding. */
+export type Causes = Culprits &
+  (
+    | { readonly kind: 'plain' }
+    | SecondCause
+    | Fix
+    /** Together, all controls have done no clear harm. */
+    | { readonly kind: 'harmless'; readonly cleared: readonly ControlUses[] }
+    /** Nothing is named, and some actions could not be tested. */
+    | { readonly kind: 'tooFarBack' }
+  )
+
+export const namesNothing = ({ cause, controls }: Culprits): boolean => !cause && controls.length === 0

@@ -1,0 +1,61 @@
+// Tests whether the latest action helped, by the replay that lacks it.
+import type { Difference } from '../../contract/display/differences.ts'
+import type { ControlUses } from '../act-history.ts'
+import { type Amounts, compare, isHarm, type NamedFigure, prefer } from '../effect.ts'
+import type { Causes, Culprits } from './causes.ts'
+import { roleOf, type Trial } from './trial.ts'
+
+/** A fix must save this share of the harm around the question, and this share of all harm so far. */
+const MIN_SAVED = 0.25
+const MIN_SAVED_SO_FAR = 0.05
+
+/** Returns the run without the latest action, if that can be a fix. A new fault never is, although it can hide another's harm. */
+export function findUnfixed(trial: Trial): Amounts | undefined {
+  const { episodes, firstAct, latest, without } = trial
+  const [first = -1] = latest
+  const role = roleOf(trial, latest)
+  const raisesFault = role === 'dial' && episodes.some(({ isFault, out }) => isFault && out.includes(first))
+  return first < firstAct || role === 'fault' || raisesFault ? undefined : without({ acts: latest })
+}
+
+/** Returns what an action has saved so far and its price, if it clearly improves the first figure that it changes. */
+export function measureGain(
+  figures: readonly NamedFigure[],
+  { around, total }: Amounts,
+  unfixed: Amounts,
+): readonly Difference[] {
+  const saves = (share: number) => (each: Difference) => each.isBetter && each.gap >= share * each.other
+  const changes = compare(figures, around, unfixed.around)
+  // The longer period has ruled out chance, so a small start counts.
+  const improved = changes
+    .filter(saves(MIN_SAVED))
+    .map(({ key, figure: { isNoisy: _, ...exact } }) => [key, exact] as const)
+  const gains = compare(improved, total, unfixed.total).filter(saves(MIN_SAVED_SO_FAR))
+  const harms = prefer(gains, ({ figure }) => isHarm(figure))
+  const [gain] = prefer(harms, saves(MIN_SAVED))
+  const prices = compare(figures, total, unfixed.total).filter(({ figure, isBetter }) => !isBetter && isHarm(figure))
+  const [lead] = prefer(changes, ({ figure }) => isHarm(figure) || figure.isSymptom === true)
+  return gain && lead?.isBetter ? [gain, ...prices.slice(0, 1)] : []
+}
+
+/** Returns what was done with the culprits' controls before the latest action. */
+export const listEarlier = ({ latest: [first = -1] }: Trial, { controls }: Culprits): readonly ControlUses[] =>
+  controls.map((uses) => uses.filter((act) => act < first)).filter((uses) => uses.length > 0)
+
+/** Tells the latest action apart from the culprits. If it has a gain, that is the only amount. */
+export const withFix = (trial: Trial, found: Culprits, differences: readonly Difference[]): Causes => ({
+  ...found,
+  controls: listEarlier(trial, found),
+  harm: differences.length > 0 ? undefined : found.harm,
+  kind: 'fix',
+  uses: trial.latest,
+  differences,
+})
+
+/** Whether the latest action, which has no gain to show, took a culprit back without adding to its harm, or ended a fault. */
+export function endsCulprit(trial: Trial, found: Culprits, unfixed: Amounts): boolean {
+  const { cause, controls, harm } = found
+  const addsNoHarm = harm && !cause && isHarm(harm.figure) && (unfixed.total[harm.key] ?? 0) >= harm.own
+  if (addsNoHarm && controls.some((uses) => uses.indexOf(trial.latest[0]!) > 0)) return true
+  return roleOf(trial, trial.latest) === 'end' && listEarlier(trial, found).length > 0
+}

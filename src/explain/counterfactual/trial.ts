@@ -1,0 +1,111 @@
+import type { Blame, Cause } from '../../contract/account.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import type { Episode } from '../../scenario/episodes.ts'
+import { listButtons } from '../../scenario/play-faults.ts'
+import { type ControlUses, countActs, findLatestAction, listControls, listEpisodesUpTo } from '../act-history.ts'
+import type { Amounts, Effect } from '../effect.ts'
+import { type Inspected, type Removal, type Replays, replayWithout } from '../replays.ts'
+
+/** Each costs replays, so only this many are tested: the latest controls and episodes, and an account's first causes. */
+const MAX_CONTROLS = 5
+const MAX_EPISODES = 6
+const MAX_CAUSES = 3
+
+/** The replays for one question, and what they test. */
+export interface Trial extends Inspected, Replays {
+  readonly actual: Amounts
+  readonly episodes: readonly Episode[]
+  /** Each was replayed alone, and left out. */
+  readonly controls: readonly ControlUses[]
+  /** The single episodes of the controls that have several. Each was left out. */
+  readonly repeats: readonly Removal[]
+  /** The latest action, which may be a fix. */
+  readonly latest: ControlUses
+  /** The causes that the lab offers. */
+  readonly suspects: readonly (Cause & Removal)[]
+  /** A recorded cause that no replay can remove. */
+  readonly untested: Cause | undefined
+  /** Whether the replays cover every action. */
+  readonly isComplete: boolean
+}
+
+export const allBut = (controls: readonly ControlUses[], kept?: ControlUses): Removal => ({
+  acts: controls.filter((uses) => uses !== kept).flat(),
+})
+
+/** Says which of Play's controls an act used. Any other setting or button is `other`. */
+export function roleOf(
+  { history, lab }: Inspected,
+  [act = -1]: ControlUses,
+): 'load' | 'dial' | 'fault' | 'end' | 'other' {
+  const { do: button = '', set = {} } = history.acts[act] ?? {}
+  if (lab.dials[0] in set) return 'load'
+  if (lab.dials[1] in set) return 'dial'
+  if (listButtons(lab).some(([fault]) => fault === button)) return 'fault'
+  return listButtons(lab).some(([, end]) => end === button) ? 'end' : 'other'
+}
+
+/** Whether some acts have changed any figure so far. */
+export const hasActed = ({ actual, without }: Trial, acts: ControlUses): boolean =>
+  JSON.stringify(without({ acts })?.total) !== JSON.stringify(actual.total)
+
+function isBlamed({ history, run }: Inspected, blame: Blame, act: number): boolean {
+  if ('act' in blame) return blame.act === history.acts[act]?.do
+  const set = run.acts[act]?.set as ParamValues | undefined
+  return (set?.[blame.setting] ?? blame.harmless) !== blame.harmless
+}
+
+export const blamesControl = (inspected: Inspected, cause: Cause, uses: ControlUses): boolean =>
+  cause.blames.some((blame) => uses.some((act) => isBlamed(inspected, blame, act)))
+
+/** Tests whether one of the lab's recorded causes blames a control. */
+export const isRecorded = (trial: Trial) => (uses: ControlUses) =>
+  trial.suspects.some((cause) => blamesControl(trial, cause, uses))
+
+/** Adds what a replay must leave out to remove a cause. Returns undefined if the run has nothing that it blames. */
+function toSuspect(inspected: Inspected, cause: Cause, applied: readonly number[]): (Cause & Removal) | undefined {
+  const acts: number[] = []
+  let held: ParamValues | undefined
+  for (const blame of cause.blames) {
+    const blamed = applied.filter((act) => isBlamed(inspected, blame, act))
+    if ('act' in blame) acts.push(...blamed)
+    else if (blamed.length > 0 || inspected.history.params[blame.setting] !== blame.harmless)
+      held = { ...held, [blame.setting]: blame.harmless }
+  }
+  return held || acts.length > 0 ? { ...cause, acts, held } : undefined
+}
+
+/** Lists the removal of each episode of a control, if it has several. An act that ends one and begins the next still does the other job. */
+function listRepeats(episodes: readonly Episode[], uses: ControlUses): readonly Removal[] {
+  const own = episodes.filter(({ peak }) => uses.includes(peak))
+  if (own.length < 2) return []
+  return own.map(({ acts, values }, index) => ({
+    acts: acts.filter((act) => uses.includes(act) && act !== own[index + 1]?.acts[0]),
+    restored: values && { [values.setting]: values.from },
+  }))
+}
+
+export const findUntested = (candidates: readonly Cause[]): Cause | undefined =>
+  candidates.find(({ blames }) => blames.length === 0)
+
+/** Runs the replays for a question. Returns undefined if there is nothing to test, or if the run is too costly to replay. */
+export function* runTrial(
+  inspected: Inspected,
+  effect: Effect,
+  candidates: readonly Cause[],
+): Generator<number, Trial | undefined> {
+  const { history, lab } = inspected
+  const episodes = listEpisodesUpTo(lab, history, countActs(history, effect.position.event))
+  const all = listControls(history, episodes)
+  const controls = all.slice(-MAX_CONTROLS)
+  const suspects = candidates.flatMap((cause) => toSuspect(inspected, cause, all.flat()) ?? []).slice(0, MAX_CAUSES)
+  if (controls.length + suspects.length === 0) return undefined
+  const latest = effect.caption ? findLatestAction(lab, history, episodes) : []
+  const repeats = controls.flatMap((uses) => listRepeats(episodes, uses)).slice(-MAX_EPISODES)
+  const removals = [[], ...controls].flatMap((acts) => [{ acts }, allBut(controls, acts)])
+  const replays = yield* replayWithout(inspected, effect, [...removals, { acts: latest }, ...repeats, ...suspects])
+  const actual = replays.without({ acts: [] })
+  const isComplete = all.length === controls.length && replays.firstAct === 0
+  const tested = { episodes, controls, repeats, latest, suspects, untested: findUntested(candidates), isComplete }
+  return actual && { ...inspected, ...replays, ...tested, actual }
+}

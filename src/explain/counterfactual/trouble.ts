@@ -1,0 +1,54 @@
+// Answers “what causes this trouble?”, for a caption that reports harm and for a single event.
+import type { ControlUses } from '../act-history.ts'
+import { isHarm, listFigures, type Measure, OCCURRENCES } from '../effect.ts'
+import { type Causes, type Culprits, namesNothing } from './causes.ts'
+import { endsCulprit, findUnfixed, listEarlier, measureGain, withFix } from './fix.ts'
+import type { Trial } from './trial.ts'
+import {
+  blame,
+  blameTriggers,
+  breakTie,
+  findDeciding,
+  findSecondCause,
+  findTriggers,
+  listNecessary,
+  listSufficient,
+} from './weighing.ts'
+
+function weighControls(trial: Trial, measure: Measure): readonly ControlUses[] {
+  const necessary = listNecessary(trial, measure)
+  return necessary.length > 0 ? necessary : breakTie(trial, measure, listSufficient(trial, measure))
+}
+
+/** What did the harm comes before what triggered the event. */
+function findCulprits(trial: Trial, measures: readonly Measure[]): Culprits {
+  const triggers = findTriggers(trial)
+  const deciding = findDeciding(trial, measures, weighControls)
+  if (!deciding) return blameTriggers(trial, triggers)
+  const isAboutEvent = triggers.length > 0 && deciding.measure.key === OCCURRENCES
+  const found = blame(trial, deciding, isAboutEvent ? triggers : deciding.weighed, triggers)
+  // The caption gives its own amount. Two controls need theirs, or both would seem to have caused its event.
+  return found.cause && found.controls.length < 2 ? { ...found, harm: undefined } : found
+}
+
+/** While the trouble lasts, a fix must lessen the harm that is explained, or a more important one. */
+function findFix(trial: Trial, found: Culprits): Causes | undefined {
+  const unfixed = findUnfixed(trial)
+  const isCulprit = listEarlier(trial, found).length < found.controls.length
+  if (!unfixed || isCulprit) return undefined
+  const harms = listFigures(trial.lab).filter(([, figure]) => isHarm(figure))
+  const differences = measureGain(harms, trial.actual, unfixed)
+  const [gain] = differences
+  const [leading] = harms.find(([key]) => key === gain?.key || key === found.figure) ?? []
+  if (gain && leading === gain.key) return withFix(trial, found, differences)
+  return endsCulprit(trial, found, unfixed) ? withFix(trial, found, []) : undefined
+}
+
+export function explainTrouble(trial: Trial, measures: readonly Measure[]): Causes {
+  const tested = findCulprits(trial, measures)
+  const found = { ...tested, cause: tested.cause ?? trial.untested }
+  const fixed = findFix(trial, found)
+  if (fixed) return fixed
+  if (!trial.isComplete) return { ...found, kind: namesNothing(found) ? 'tooFarBack' : 'plain' }
+  return { ...found, ...(findSecondCause(trial, found, measures, 'around') ?? { kind: 'plain' }) }
+}

@@ -1,0 +1,190 @@
+// The measurements that both of Why's questions make on a trial.
+import type { Cause } from '../../contract/account.ts'
+import type { Difference } from '../../contract/display/differences.ts'
+import type { ControlUses } from '../act-history.ts'
+import {
+  type Amounts,
+  compare,
+  findRemovedShare,
+  isHarm,
+  listFigures,
+  MAJORITY,
+  type Measure,
+  type NamedFigure,
+  OCCURRENCES,
+  prefer,
+} from '../effect.ts'
+import type { Removal } from '../replays.ts'
+import { type Culprits, NO_CULPRITS, type SecondCause } from './causes.ts'
+import { allBut, blamesControl, hasActed, isRecorded, roleOf, type Trial } from './trial.ts'
+
+/** Two causes weigh about the same if the lighter removes this share of what the heavier does. */
+const COMPARABLE = 0.75
+/** A second cause must have added this share of the amount that is told, and harmless actions less. */
+export const MIN_ADDED = 0.25
+
+/** The controls that explain one measure. */
+export interface Weighing {
+  readonly measure: Measure
+  readonly weighed: readonly ControlUses[]
+}
+
+/** Returns the share of an effect that a removal takes away. */
+export const weigh = ({ actual, without }: Trial, measure: Measure, removal: Removal): number =>
+  findRemovedShare(measure, actual, without(removal))
+
+const rankControls = (trial: Trial, measure: Measure): readonly ControlUses[] =>
+  trial.controls.toSorted((a, b) => weigh(trial, measure, { acts: b }) - weigh(trial, measure, { acts: a }))
+
+/** Lists the controls without which most of an effect goes, the heaviest first. */
+export const listNecessary = (trial: Trial, measure: Measure): readonly ControlUses[] =>
+  rankControls(trial, measure).filter((acts) => weigh(trial, measure, { acts }) >= measure.needed)
+
+/** Lists the controls that each bring about most of an effect alone. Those that have changed a figure are preferred. */
+export function listSufficient(trial: Trial, measure: Measure): readonly ControlUses[] {
+  const { controls, without } = trial
+  if (weigh(trial, measure, allBut(controls)) < measure.needed) return []
+  const sufficient = rankControls(trial, measure).filter((uses) => {
+    const others = allBut(controls, uses)
+    const keepsEffect = weigh(trial, measure, others) <= MAJORITY
+    return keepsEffect && findRemovedShare(measure, without(others), without(allBut(controls))) >= MAJORITY
+  })
+  return prefer(sufficient, (uses) => hasActed(trial, uses))
+}
+
+/**
+ * Chooses between controls that each suffice: first a fault that has done most of the harm so far, and then those that
+ * the recorded reasons blame. Load multiplies any harm, so its share of the total proves nothing.
+ */
+export function breakTie(trial: Trial, measure: Measure, sufficient: readonly ControlUses[]): readonly ControlUses[] {
+  const faults = sufficient.filter((uses) => roleOf(trial, uses) !== 'load')
+  const larger = faults.filter((acts) => weigh(trial, { ...measure, periods: ['total'] }, { acts }) >= MAJORITY)
+  return [...new Set([...larger, ...prefer(sufficient, isRecorded(trial))])]
+}
+
+export const lacksEventSoFar = ({ without }: Trial, removal: Removal): boolean =>
+  without(removal)?.total[OCCURRENCES] === 0
+
+const neverHasEvent = (trial: Trial, removal: Removal): boolean =>
+  lacksEventSoFar(trial, removal) && trial.without(removal)?.around[OCCURRENCES] === 0
+
+/** Whether the effect has an event that does not occur without the actions. */
+export const hasUnusualEvent = (trial: Trial): boolean =>
+  Boolean(trial.actual.recent[OCCURRENCES]) && neverHasEvent(trial, allBut(trial.controls))
+
+/** Lists the controls that brought about an unusual event, whatever then multiplied its harm. */
+export function findTriggers(trial: Trial): readonly ControlUses[] {
+  if (!hasUnusualEvent(trial)) return []
+  const necessary = trial.controls.filter((acts) => lacksEventSoFar(trial, { acts }))
+  const sufficient = necessary.filter((uses) => !neverHasEvent(trial, allBut(trial.controls, uses)))
+  const joint = necessary.filter((acts) => neverHasEvent(trial, { acts }))
+  return sufficient.length > 0 ? sufficient : prefer(joint, isRecorded(trial))
+}
+
+/** Selects the first recorded cause that blames one of these controls, or else weighs about as much as any. */
+function selectCause(trial: Trial, measure: Measure, controls: readonly ControlUses[]): Cause | undefined {
+  const weights = trial.suspects.map((cause) => weigh(trial, measure, cause))
+  const needed = Math.max(measure.needed, COMPARABLE * Math.max(...weights))
+  return trial.suspects.find((cause, at) => weights[at]! >= needed || blamesControl(trial, cause, controls.flat()))
+}
+
+/** Returns the first measure that a control or a recorded cause explains. */
+export function findDeciding(
+  trial: Trial,
+  measures: readonly Measure[],
+  weighControls: (trial: Trial, measure: Measure) => readonly ControlUses[],
+): Weighing | undefined {
+  return measures
+    .map((measure) => ({ measure, weighed: weighControls(trial, measure) }))
+    .find(({ measure, weighed }) => weighed.length > 0 || selectCause(trial, measure, []))
+}
+
+/** Of a control's episodes, returns the only one that weighs about as much as all of them, or else the whole control. */
+function narrowToEpisode(trial: Trial, measure: Measure, uses: ControlUses): Removal {
+  const needed = Math.max(measure.needed, COMPARABLE * weigh(trial, measure, { acts: uses }))
+  const replayed = trial.repeats.filter(({ acts: [first = -1] }) => uses.includes(first) && first >= trial.firstAct)
+  const heavy = replayed.filter((each) => weigh(trial, measure, each) >= needed)
+  return heavy.length === 1 ? heavy[0]! : { acts: uses }
+}
+
+/** Compares the run so far with a replay. What callers suffered says more than an internal figure that decided. */
+function measureHarm(trial: Trial, measure: Measure, removal: Removal): Difference | undefined {
+  const other = trial.without(removal)
+  if (!other || Math.min(...removal.acts) < trial.firstAct) return undefined
+  const differences = compare(listFigures(trial.lab), trial.actual.total, other.total)
+  const suffered = differences.find((each) => isHarm(each.figure) && !each.isBetter && !isHarm(measure.figure))
+  return suffered ?? differences.find(({ key }) => key === measure.key)
+}
+
+const isOnlyLoad = (trial: Trial, controls: readonly ControlUses[]): boolean =>
+  controls.length === 1 && roleOf(trial, controls.flat()) === 'load'
+
+/** Names an event's triggers, if no measure has an explanation. */
+export function blameTriggers(trial: Trial, controls: readonly ControlUses[]): Culprits {
+  const cause = trial.suspects.find((each) => blamesControl(trial, each, controls.flat()))
+  return { ...NO_CULPRITS, controls, cause, figure: OCCURRENCES, blamesLoad: isOnlyLoad(trial, controls) }
+}
+
+/** Names the main controls and the recorded cause. The event's triggers follow, unless that cause blames something else. */
+export function blame(
+  trial: Trial,
+  { measure, weighed }: Weighing,
+  main: readonly ControlUses[],
+  triggers: readonly ControlUses[],
+): Culprits {
+  const cause = selectCause(trial, measure, [...main, ...triggers])
+  const controls = [...new Set([...main, ...triggers.filter((uses) => !cause || blamesControl(trial, cause, uses))])]
+  const named = { controls, cause, blamesLoad: isOnlyLoad(trial, controls) }
+  if (!main.every((uses) => weighed.includes(uses))) return { ...named, figure: OCCURRENCES, harm: undefined }
+  // The amount that several controls share was measured with all of their episodes.
+  const episode = controls.length === 1 ? narrowToEpisode(trial, measure, controls.flat()) : undefined
+  const removal = episode ?? { acts: controls.flat() }
+  const harm = measure.key === OCCURRENCES ? undefined : measureHarm(trial, measure, removal)
+  return { ...named, controls: episode ? [episode.acts] : controls, figure: measure.key, harm }
+}
+
+/**
+ * Tests whether a control is necessary or sufficient for most of what the actions added to a harm in a period. Load
+ * multiplies any harm, so it must suffice, and a control beside it counts however small its share.
+ */
+function weighSecondCause(
+  trial: Trial,
+  { blamesLoad }: Culprits,
+  figure: NamedFigure,
+  period: keyof Amounts,
+  uses: ControlUses,
+): SecondCause | undefined {
+  const { actual, controls, without } = trial
+  const role = roleOf(trial, uses)
+  const isMaskedFault = blamesLoad && role !== 'other'
+  if (role === 'end' || !(isMaskedFault || hasActed(trial, uses))) return undefined
+  const findHarm = (during: keyof Amounts, run?: Amounts, other?: Amounts): Difference | undefined =>
+    run && other && compare([figure], run[during], other[during]).find(({ isBetter }) => !isBetter)
+  const findAdded = (run?: Amounts, other?: Amounts) => findHarm(period, run, other)?.gap ?? NaN
+  const undisturbed = without(allBut(controls))
+  for (const isAlone of role === 'load' ? [true] : [false, true]) {
+    const runs = isAlone ? [without(allBut(controls, uses)), undisturbed] : [actual, without({ acts: uses })]
+    const harm = findHarm('total', ...runs)
+    const share = findAdded(...runs) / findAdded(actual, undisturbed)
+    // A replay with far more harm than this run does not explain it.
+    const explainsRun = (share > MAJORITY || (isAlone && blamesLoad)) && share <= 1 / MAJORITY
+    if (harm && explainsRun && harm.gap >= MIN_ADDED * harm.own)
+      return { kind: 'second', uses, added: harm, isAlone: isAlone && controls.length > 1 }
+  }
+  return undefined
+}
+
+/** Finds the unnamed control with the most important harm in a period. */
+export function findSecondCause(
+  trial: Trial,
+  found: Culprits,
+  measures: readonly Measure[],
+  period: keyof Amounts,
+): SecondCause | undefined {
+  const named = new Set(found.controls.flat())
+  const unnamed = trial.controls.filter((uses) => !uses.some((act) => named.has(act))).reverse()
+  return measures
+    .filter(({ figure, key }) => key !== OCCURRENCES && isHarm(figure))
+    .flatMap(({ figure, key }) => unnamed.map((uses) => weighSecondCause(trial, found, [key, figure], period, uses)))
+    .find((second) => second !== undefined)
+}
