@@ -98,10 +98,10 @@ export interface Prediction {
 export interface LessonScreen<P extends Params = Params> {
   /** Key of a custom view, map or curve, or false for none. Defaults to the lab's system view. */
   readonly picture?: string | false
-  /** The least height of one picture in pixels, and its height on a phone. Defaults to the lab's `systemHeight`. */
+  /** The usual height of one picture in pixels. A tall one shrinks in a low window. Defaults to the lab's `systemHeight`. */
   readonly pictureHeight?: number
   /**
-   * A heading for this run, such as "With the breaker". If set, the baseline's picture is drawn above this run's.
+   * A heading for this run, such as "With the breaker". If set, the baseline's picture is drawn above or beside this run's.
    * Placeholders name parameters and follow the step's controls: "With a TTL of {ttl}".
    */
   readonly compare?: string

@@ -1,6 +1,6 @@
 import { withoutTermMarks } from '../../src/course/model/step-text.ts'
 
-/** Maximum lengths in characters. With these, a step and its controls fit the left column at 1366 x 768. */
+/** Maximum lengths in characters. With these, a step and its controls fit the left column at 1280 x 620. */
 const MAX_LENGTH = {
   title: 44,
   text: 280,

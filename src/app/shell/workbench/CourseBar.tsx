@@ -10,7 +10,6 @@ import { listOutline, type OutlineItem } from '../../features/course/outline/out
 import { useTaskSystem } from '../../features/course/practice/task/use-task-system.ts'
 import { WithoutSwitch } from '../../features/play/parameters/WithoutSwitch.tsx'
 import { FaultButton } from '../../features/play/playback/FaultButton.tsx'
-import { PHONE_WIDTH } from '../../features/play/stage/Views.tsx'
 import { describeDesignHint } from '../../features/play/summary/design-hint.ts'
 import { EVENING_LINK } from '../../state/page/evening.ts'
 import { useSession } from '../../state/session/session.ts'
@@ -57,7 +56,7 @@ function SolvedTask({ lab, item }: { readonly lab: AnyLab; readonly item: Outlin
   const { label, link } = useNextStep(lab.id, item)
   useTaskSystem(lab, item.key)
   const hint = useSession((session) => describeDesignHint(lab, session))
-  const isPhone = useMediaQuery(`(max-width: ${PHONE_WIDTH - 1}px) and (min-height: 480px)`)
+  const isPhone = useMediaQuery('(max-width: 699px) and (min-height: 480px)')
   if (isPhone) {
     return (
       <div className="break-controls" onClickCapture={revealStage}>

@@ -8,7 +8,7 @@ import { PlaybackBar } from '../../features/play/playback/PlaybackBar.tsx'
 import { setPageShortcuts } from '../../state/page/shortcuts.ts'
 import { togglePlayback } from '../../state/run/playback.ts'
 import { useSession } from '../../state/session/session.ts'
-import { STACKED_LAYOUT_QUERY, useLayout } from '../../ui/layout.ts'
+import { useLayout } from '../../ui/layout.ts'
 import { DrillColumns } from './DrillColumns.tsx'
 
 /** An open drill: top bar, columns and playback. */

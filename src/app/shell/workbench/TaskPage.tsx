@@ -20,7 +20,7 @@ import { getLoadedLab } from '../../state/session/loaded-labs.ts'
 import { useSession } from '../../state/session/session.ts'
 import { selectView } from '../../state/storage/preferences.ts'
 import { useProgress } from '../../state/storage/progress.ts'
-import { STACKED_LAYOUT_QUERY, useLayout } from '../../ui/layout.ts'
+import { useLayout } from '../../ui/layout.ts'
 import { LabBar, openInPlayItem } from './LabBar.tsx'
 import { TaskColumns } from './TaskColumns.tsx'
 
