@@ -244,12 +244,17 @@ export function withDependentBounds(param: NumberParam, params: ParamValues): Nu
   }
 }
 
+/** Rounding a bound is slow, and cannot matter to a value on the slider that is a whole step away from it. */
+const isClearOfBounds = (param: NumberParam, value: number, { min = -Infinity, max = Infinity }): boolean =>
+  value >= Math.max(param.min, min + param.step) && value <= Math.min(param.max, max - param.step)
+
 /** Moves each number into the bounds that other parameters impose. Returns the same object if nothing changes. */
 export function applyDependentBounds<V extends ParamValues>(params: Params, values: V): V {
   let settled: ParamValues = values
   for (const [name, param] of Object.entries(params)) {
     if (param.kind !== 'number' || param.within === undefined) continue
     const value = settled[name] as number
+    if (isClearOfBounds(param, value, param.within(settled))) continue
     const narrowed = withDependentBounds(param, settled)
     const { min, max } = validRange(narrowed)
     if (!(value < min || value > max)) continue

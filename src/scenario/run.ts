@@ -45,9 +45,15 @@ export function paramsAt(lab: AnyLab, { params, acts }: Scenario, time: Millis):
  * Adds to a change the settings that it frees. Lowering the high watermark pushes the low one along, so raising it asks
  * for the low one's last chosen value again. It is written into the act, because links replay without this rule.
  */
-export function withFreedSettings(lab: AnyLab, scenario: Scenario, change: ParamValues): ParamValues {
+export function withFreedSettings(
+  lab: AnyLab,
+  scenario: Scenario,
+  present: ParamValues,
+  change: ParamValues,
+): ParamValues {
   const changes = scenario.acts.map((act) => toIntervention(lab, act).set)
   const chosen: ParamValues = Object.assign({}, scenario.params, ...changes, change)
+  if (Object.keys(chosen).every((name) => name in change || chosen[name] === present[name])) return change
   const wanted = applyDependentBounds(lab.params, chosen)
   const pushed = applyAct(lab, paramsAt(lab, scenario, Infinity), { set: change })
   const freed = Object.entries(chosen).filter(([name]) => wanted[name] !== pushed[name])

@@ -39,7 +39,7 @@ export function deviate(lab: AnyLab, seed: number): { user: HintFollower; story:
         hand.drag(gesture.set, hand.pick(['ramp', 'overshoot']), gesture.to)
       else user.make(gesture)
       for (const { at, ...act } of hand.strokes.splice(0).flat()) {
-        if (act.set) act.set = withFreedSettings(lab, user.frame.scenario, act.set)
+        if (act.set) act.set = withFreedSettings(lab, user.frame.scenario, user.frame.params, act.set)
         user.send({ kind: 'go', to: { time: at, event: Infinity }, budget: Infinity }).send({ kind: 'act', act })
       }
       const last = user.frame.scenario.acts.at(-1)

@@ -5,7 +5,7 @@ import { dragParam, listenForRelease } from '../../../src/app/state/run/drag.ts'
 import { pause } from '../../../src/app/state/run/playback.ts'
 import { openPreset, undo } from '../../../src/app/state/run/run.ts'
 import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
-import { selectShownParams } from '../../../src/app/state/session/displayed-run.ts'
+import { useDrag } from '../../../src/app/state/session/dragged.ts'
 import { fetchLab } from '../../../src/app/state/session/loaded-labs.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
 import { sliderStops } from '../../../src/contract/display/slider-stops.ts'
@@ -51,7 +51,7 @@ test.each(['circuit-breaker', 'autoscaling', 'health-checks'])(
         value = stops.valueAt(Math.round((stops.last * (0.2 + 0.05 * drag) * frame) / FRAMES_PER_SECOND))
         dragParam(name, value)
         await showFrame()
-        expect(selectShownParams(useSession.getState())[name]).toBe(value)
+        expect(useDrag.getState().dragged?.value ?? useSession.getState().frame.params[name]).toBe(value)
       }
       // The last drag ends with a pause, before its value is due.
       if (drag === 9) pause()
@@ -112,4 +112,11 @@ test.each([false, true])('a drag out and back restores the setting that it pushe
   expect(useSession.getState().frame.params).toMatchObject({ high: 0.5, low: 0.2 })
   // A link that does not ask for it keeps the pushed value.
   expect(paramsAt(lab, hand.scenario, Infinity)).toMatchObject({ high: 0.5, low: 0.02 })
+})
+
+test('a slider that returns before the next frame leaves its setting as it was', async () => {
+  const lab = await fetchLab('circuit-breaker')
+  const showFrame = await perform(lab, new Hand(lab, 1).drag('connectionErrors', 'outAndBack'), 0, true)
+  await showFrame()
+  expect(useSession.getState().frame.params.connectionErrors).toBe(0)
 })

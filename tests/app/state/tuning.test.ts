@@ -26,6 +26,7 @@ import {
 import { SecondaryRun } from '../../../src/app/state/run/secondary-run.ts'
 import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
 import { canTune, keepTuning, startTuning } from '../../../src/app/state/run/tuning.ts'
+import { useDrag } from '../../../src/app/state/session/dragged.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
 import { backpressure as lab } from '../../../src/labs/backpressure/lab.ts'
 import { encodeShortLink, readLink } from '../../../src/scenario/sharing/codec.ts'
@@ -138,7 +139,7 @@ test('a quick drag replays its first and last values, and restores a setting tha
   expect(opens).toBe(2)
   expect(frame().params).toMatchObject({ high, low })
   expect(toSharedScenario(session())?.versus).toEqual({})
-  expect(session().dragged).toBeUndefined()
+  expect(useDrag.getState().dragged).toBeUndefined()
 })
 
 test('a fault during a long replay happens at the instant that was on screen', async () => {

@@ -10,6 +10,7 @@ import { type FileReadResult, parseScenarioFile, serializeScenarioFile } from '.
 import { MAX_LINK_LENGTH } from '../../../scenario/sharing/link-text.ts'
 import { type NoticeAction, onBeforeReload, recoveryActions } from '../../ui/recovery.ts'
 import { toLinkFields } from '../session/comparison.ts'
+import { useDrag } from '../session/dragged.ts'
 import { isStepUnchanged, useLesson } from '../session/lesson.ts'
 import { getLoadedLab } from '../session/loaded-labs.ts'
 import { pendingOpen } from '../session/pending-open.ts'
@@ -135,8 +136,9 @@ export function persistCurrentRun(): void {
   addEventListener('pagehide', saveCurrentRun)
   document.addEventListener('visibilitychange', () => document.hidden && saveCurrentRun())
   const write = (): void => {
-    // Until a run has opened, the frame is that of the previous one.
-    timer = pendingOpen.current || useSession.getState().isReplaying ? setTimeout(write, URL_INTERVAL) : undefined
+    // Until a run has opened, the frame is that of the previous one. A drag is written once, after its release.
+    const isUnsettled = pendingOpen.current || useSession.getState().isReplaying || useDrag.getState().isHeld
+    timer = isUnsettled ? setTimeout(write, URL_INTERVAL) : undefined
     if (timer === undefined) updateUrl()
   }
   useSession.subscribe((session, before) => {

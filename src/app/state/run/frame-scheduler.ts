@@ -145,14 +145,16 @@ export class FrameScheduler {
       this.wake()
       return
     }
+    const due = wall - this.#detailed >= DETAIL_INTERVAL
     const queued = this.#queue.shift()
     if (queued) {
       // An act between two steps must not discard the time since the first.
       if (queued.command.kind !== 'act') this.#played = undefined
-      this.#send(queued, this.#host.window())
+      // A drag during playback must not redraw the charts more often than playback does.
+      const isDragged = queued.command.kind === 'act' && queued.command.grid !== undefined && !queued.command.act.do
+      this.#send(queued, isDragged && !due ? undefined : this.#host.window())
       return
     }
-    const due = wall - this.#detailed >= DETAIL_INTERVAL
     if (this.#underway) {
       this.#played = undefined
       this.#send({ command: { kind: 'resume' } }, due ? this.#host.window() : undefined)

@@ -54,6 +54,9 @@ const ACT_DELAY: Millis = 20
 /** A replay that takes less wall-clock time than this shows only its end, so that the picture holds still in a drag. */
 const TUNING_BUDGET: Millis = 400
 
+/** The latest change of a setting, until a frame has it. A slider can return to its old value before then. */
+let unconfirmed: ParamValues | undefined
+
 /** The undo step that further changes of the same kind join, until `closeUndoStep`. */
 let openStep: UndoStep | undefined
 
@@ -91,6 +94,7 @@ export function openSession({
   view,
   speed,
 }: OpenOptions): Promise<Frame> {
+  unconfirmed = undefined
   const before = useSession.getState()
   const lab = labOf(named, requested.params)
   const scenario = isSystem(lab) ? { ...requested, params: completeParams(lab, requested.params) } : requested
@@ -232,13 +236,20 @@ export function setParam(name: string, value: ParamValue): void {
   // The controls appear before the run's first frame, so an early change waits for it.
   if (!frame && getPendingOpenCommand())
     void sendCommand({ kind: 'inspect' }).then(() => useSession.getState().lab === lab && setParam(name, value))
-  if (tune({ [name]: value }) || !lab || !param || !frame || frame.params[name] === value) return
+  if (tune({ [name]: value }) || !lab || !param || !frame) return
+  if ((unconfirmed?.[name] ?? frame.params[name]) === value) return
   const change = withImpliedChanges(lab.params, name, value, frame.params)
   const scenario = withSettings((getPendingOpenCommand() ?? frame).scenario, change)
   pushUndoStep(param.label)
   if (param.replays || drill) replay(scenario)
   else if (param.restarts) varyRun(param.label, () => ({ scenario, position: undefined }), false)
-  else void intervene({ set: withFreedSettings(lab, getRunBeforeChange(frame, name), change) })
+  else void sendChange(withFreedSettings(lab, getRunBeforeChange(frame, name), frame.params, change))
+}
+
+async function sendChange(set: ParamValues): Promise<void> {
+  unconfirmed = set
+  await intervene({ set })
+  if (unconfirmed === set) unconfirmed = undefined
 }
 
 /** Returns the run so far. While it is paused, a slider's next value replaces its last one, which is then left out. */

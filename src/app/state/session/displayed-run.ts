@@ -11,9 +11,7 @@ export function useDisplayedRun<Value>(selector: (state: Session) => Value): Val
   return useContext(DisplayedRunContext)(selector)
 }
 
-/** A run's settings as its controls show them. */
-export const selectShownParams = ({ frame, dragged }: Session): ParamValues | undefined =>
-  frame && dragged ? { ...frame.params, [dragged.name]: dragged.value } : frame?.params
+const selectShownParams = ({ frame }: Session): ParamValues | undefined => frame?.params
 
 /** The first run's settings, whichever run this subtree displays. */
 export const useShownParams = (): ParamValues | undefined => useSession(useShallow(selectShownParams))

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { ParamValue, ParamValues } from '../../../contract/param.ts'
+import type { ParamValues } from '../../../contract/param.ts'
 import type { Scenario, Study } from '../../../scenario/scenario.ts'
 import type { Tuning } from '../../../scenario/tune/tuning.ts'
 import type { Frame, FrameDetail, Moment, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
@@ -89,8 +89,6 @@ export interface Session {
     | undefined
   /** The settings that the user changed last, before the simulation has confirmed them. */
   readonly requested?: ParamValues
-  /** The value of a setting that is being dragged, which its control shows until a frame has it. */
-  readonly dragged: { readonly name: string; readonly value: ParamValue; readonly isSent: boolean } | undefined
   /** The time range of the charts. */
   readonly view: TimeRange
   /** Charts show the whole run rather than its newest part. */
@@ -139,7 +137,6 @@ export const initialRunState = {
   opened: { guided: false },
   view: { from: 0, to: 20_000 },
   zoomed: false,
-  dragged: undefined,
   cursor: undefined,
   pinned: undefined,
   followed: undefined,

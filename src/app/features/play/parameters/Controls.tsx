@@ -4,6 +4,7 @@ import { type Param, type ParamValue, type ParamValues, withDependentBounds } fr
 import { setSecondRunParam, useEditedRun } from '../../../state/run/compare.ts'
 import { dragParam } from '../../../state/run/drag.ts'
 import { setParams } from '../../../state/run/run.ts'
+import { useDrag } from '../../../state/session/dragged.ts'
 import { useMarkedControl } from '../../../state/session/experiment.ts'
 import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { ImpliedParamsChoice } from '../../../ui/controls/ImpliedParamsChoice.tsx'
@@ -98,9 +99,10 @@ interface ControlProps {
 }
 
 function Control({ name, param, values, baseline }: ControlProps) {
-  const value = values[name] ?? param.default
   const original = baseline[name] ?? param.default
   const editsRunB = useEditedRun() === 'second'
+  const ahead = useDrag(({ dragged }) => (dragged?.name === name && !editsRunB ? dragged.value : undefined))
+  const value = ahead ?? values[name] ?? param.default
   const change = (next: ParamValue): void => (editsRunB ? setSecondRunParam : dragParam)(name, next)
   const changeAll = (next: ParamValues): void => {
     if (editsRunB) for (const entry of Object.entries(next)) setSecondRunParam(...entry)

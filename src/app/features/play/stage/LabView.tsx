@@ -10,11 +10,12 @@ import { showResultsTab } from '../../../state/page/panels.ts'
 import { createPictureControls } from '../../../state/page/picture-controls.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { setSecondRunParam, useSecondRun } from '../../../state/run/compare.ts'
-import { dragParam } from '../../../state/run/drag.ts'
+import { dragHandle } from '../../../state/run/drag.ts'
 import { explainTransitionAt, followNode } from '../../../state/run/inspection.ts'
 import { seek } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
 import { DisplayedRunContext, useDisplayedParams, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { useDrag } from '../../../state/session/dragged.ts'
 import { getPresetParams } from '../../../state/session/scenario-edits.ts'
 import { selectPlayingSpeed, useSession } from '../../../state/session/session.ts'
 import { getViewEdits, setViewEdits, useViewEdits } from '../../../state/session/view-edits.ts'
@@ -69,8 +70,13 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const mainView = useSession((state) => (run === useBaselineRun ? state.frame?.view : undefined))
   const other = paired ? (baselineView ?? mainView) : undefined
   const readOnly = useContext(ReadOnlyContext)
-  const onSet = run === useSecondRun ? setSecondRunParam : dragParam
-  const values = useDisplayedParams()
+  const onSet = run === useSecondRun ? setSecondRunParam : dragHandle
+  const params = useDisplayedParams()
+  const handle = useDrag(({ dragged }) => (first && dragged?.isInPicture ? dragged : undefined))
+  const values = useMemo(
+    () => (params && handle ? { ...params, [handle.name]: handle.value } : params),
+    [params, handle],
+  )
   const preset = useSession((state) => state.preset)
   const initial = useMemo(() => getPresetParams(lab, preset), [lab, preset])
   const live = useMemo(

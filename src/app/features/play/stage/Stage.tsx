@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import { hasOwnTab, isTabInactive, listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { useIsCapturing } from '../../../state/page/dialogs.ts'
@@ -36,7 +37,11 @@ interface StageProps {
 export function Stage({ lab, layout, results, children }: StageProps) {
   const { explainsSteps, hasGraph, listsAllViews } = workbenchOf(lab)
   const tab = useSelectedTab(lab)
-  const params = useSession((state) => state.frame?.params)
+  const inactive = useSession(
+    useShallow(({ frame }) =>
+      listViewTabs(lab).flatMap(({ key }) => (isTabInactive(lab, key, frame?.params) ? key : [])),
+    ),
+  )
   const comparing = useIsComparing()
   const pairing = usePairing()
   const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !pairing
@@ -51,7 +56,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   const natural = layout !== 'laptop' && figure !== 'results' && !fits
   const root = useRef<HTMLElement>(null)
   const pinned = usePinned(root, figure && !natural ? MAX_PINNED_SHARE : 0)
-  const tabs = listViewTabs(lab).filter(({ key }) => key === tab.key || !isTabInactive(lab, key, params))
+  const tabs = listViewTabs(lab).filter(({ key }) => key === tab.key || !inactive.includes(key))
   const ownTabs = listViewTabs(lab).filter((view) => hasOwnTab(lab, view))
   const shown = listsAllViews ? tabs : [...ownTabs, ...(ownTabs.some(({ key }) => key === tab.key) ? [] : [tab])]
   const caption = (
