@@ -149,14 +149,17 @@ test('the reference shows the same metrics beside a design as it does alone', as
   // Closed, Open and Half-open each have their own fill.
   await expect.poll(async () => new Set(await fills()).size).toBeGreaterThanOrEqual(3)
   const statesAlone = await fills()
-  const alone = await page.locator('.metric strong').allTextContents()
+  const alone = await page
+    .locator('[data-chart="outcomes"] .chart-series', { hasText: /succeeded|failed/ })
+    .locator('.chart-value')
+    .allTextContents()
   await openAt(page, withDesign(tasks[0]!.solution), 45_000)
-  await expect(page.locator('.chart-strip-title')).toHaveText(['Yours', 'Reference'])
+  await expect(page.locator('.chart-states .chart-title')).toHaveText(['Yours', 'Reference'])
   await expect.poll(fills).toEqual(statesAlone)
   await expect(page.locator('.metric small b')).toHaveText(alone)
   await expect(page.locator('.metric strong')).not.toHaveText(alone)
   await button(page, 'Back to the reference').click()
-  await expect(page.locator('.chart-strip-title')).toHaveText(['State'])
+  await expect(page.locator('.chart-states .chart-title')).toHaveText(['Breaker'])
 })
 
 test('a link that contains only a design is compared with its slot’s reference', async ({ page }) => {

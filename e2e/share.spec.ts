@@ -29,7 +29,7 @@ test('a run is shared as a short link and exported as images, Markdown and CSV',
   const markdown = await copyAs('Summary as Markdown')
   expect(markdown).toContain(`[Circuit breaker, 8 s](${address})`)
   expect(markdown).toContain(mermaid)
-  expect(markdown).toContain(`**${await page.locator('.metric strong').first().textContent()}**`)
+  expect(markdown).toContain(`**${await page.locator('[data-chart="outcomes"] .chart-value').first().textContent()}**`)
   expect(await copyAs('Charts as CSV')).toMatch(/^time \(ms\),state,.*\n7000,closed,/s)
   const svg = await copyAs('Diagram as SVG')
   expect(svg).toMatch(/^<svg .*>Half-open</is)

@@ -41,15 +41,15 @@ test('the fault button heals an active partition', async ({ page }) => {
   await expect(page.locator('.fault-button').first()).toHaveText('Partition the network')
 })
 
-test('the state strip above the charts follows the selected node', async ({ page }) => {
+test('the state strip follows the selected node', async ({ page }) => {
   await openAt(page, '/split-brain', 8000)
   const cursor = page.getByRole('slider', { name: 'Chart cursor' })
   await node(page, 'A').click()
   await page.getByLabel('Follow in the charts').check()
-  await expect(page.locator('.chart-strip-title')).toHaveText('Node A')
-  await expect(cursor).toHaveAttribute('aria-valuetext', /Pre-vote/)
+  await expect(page.locator('.chart-states .chart-title')).toHaveText('Node A')
+  await expect(cursor).toHaveAttribute('aria-valuetext', /Node A: Pre-vote/)
   await page.getByLabel('Follow in the charts').uncheck()
-  await expect(cursor).toHaveAttribute('aria-valuetext', /One leader/)
+  await expect(page.locator('.chart-states')).toHaveCount(0)
 })
 
 test('on a phone a node’s menu moves it to the other side', async ({ page }) => {

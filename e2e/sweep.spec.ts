@@ -26,7 +26,9 @@ test('a sweep matches the CLI results, and a cell opens its run', async ({ page 
   expect(rows).toEqual((await simulate([...options, '--csv'], catalog)).stdout.split('\r\n'))
   await page.locator('.band-cell').first().click()
   await expect.poll(() => clockOf(page)).toBe(50_000)
-  await expect(page.locator('.metric strong').nth(1)).toHaveText(rows[1]?.split(',')[3] ?? '')
+  await expect(
+    page.locator('[data-chart="outcomes"] .chart-series', { hasText: 'failed' }).locator('.chart-value'),
+  ).toHaveText(rows[1]?.split(',')[3] ?? '')
   await openTool(page, 'Sweep')
   await expect(page.getByText('24 runs done')).toBeVisible()
   expect(errors).toEqual([])
@@ -105,7 +107,7 @@ test('a logarithmic theory chart has curves, measured error bars and a keyboard 
 
 test('a breaker that has not closed is unfinished in the metrics and in a sweep', async ({ page }) => {
   await openAt(page, '/circuit-breaker?openWait=54000&trial=seeds=3;until=50000', 50_000)
-  await button(page, 'All charts and metrics').click()
+  await button(page, 'Expand').click()
   await expect(page.locator('.metrics')).toContainText('unfinished')
   await openTool(page, 'Sweep')
   await page.getByLabel('Vary', { exact: true }).selectOption('openWait')

@@ -1,19 +1,11 @@
 import { memo } from 'react'
-import type { TimeRange } from '../state/session/time-range.ts'
-import { describeMarker, hasLength, isInView, listLabelPlaces } from './bands.ts'
+import { describeMarker, hasLength } from './bands.ts'
 import { type ChartColumnLayout, NOTE_HEIGHT } from './column-layout.ts'
 
-interface ConclusionNotesProps {
-  readonly layout: ChartColumnLayout
-  readonly view: TimeRange
-}
-
-/** Marks the conclusion where it happened. Each note has a line of its own above its plot, so it covers no data. */
-export const ConclusionNotes = memo(function ConclusionNotes({ layout, view }: ConclusionNotesProps) {
-  return layout.rows.flatMap(({ notes, row, top }) =>
-    notes.map((note, line) => {
-      if (!isInView(note, view)) return null
-      const { label, labelLeft, labelRight, left, right } = listLabelPlaces(note, view, layout.width)[0]!
+/** Marks the conclusion where it happened. Notes stand above their plot, so they cover no data. */
+export const ConclusionNotes = memo(function ConclusionNotes({ layout }: { readonly layout: ChartColumnLayout }) {
+  return layout.rows.flatMap(({ placedNotes, row, top }) =>
+    placedNotes.map(({ label, labelLeft, labelRight, lane, left, marker: note, right }) => {
       // The bracket leaves a gap for a label that lies on it.
       const clamp = (x: number): number => Math.max(left, Math.min(x, right))
       const bracket = `M${left} 13V7H${clamp(labelLeft - 2)}M${clamp(labelRight + 2)} 7H${right}V13`
@@ -21,7 +13,7 @@ export const ConclusionNotes = memo(function ConclusionNotes({ layout, view }: C
         <svg
           key={`${row.id} ${note.text}`}
           className="chart-conclusion"
-          style={{ left: layout.left, top: top - (notes.length - line) * NOTE_HEIGHT - 1 }}
+          style={{ left: layout.left, top: top - (lane + 1) * NOTE_HEIGHT - 2 }}
           width={layout.width}
           height={NOTE_HEIGHT}
           role="img"

@@ -5,7 +5,7 @@ import { pixelsPerMillisecond } from './segments.ts'
 import { fitText, textWidth } from './text-width.ts'
 
 /** A period or an instant with its label, in pixels from the left of the plots. */
-export interface LabelledSpan {
+interface LabelledSpan {
   readonly left: number
   readonly right: number
   readonly label: string
@@ -37,7 +37,7 @@ export function toPixels({ at, end = at }: TimelineMarker, view: TimeRange, widt
 }
 
 /** The places for a marker's label, best first: inside its span, after it, before it, or else across it. */
-export function listLabelPlaces(marker: TimelineMarker, view: TimeRange, width: number): readonly LabelledSpan[] {
+function listLabelPlaces(marker: TimelineMarker, view: TimeRange, width: number): readonly LabelledSpan[] {
   const { left, right } = toPixels(marker, view, width)
   const label = fitText(marker.text, width)
   const size = textWidth(label)

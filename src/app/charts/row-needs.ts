@@ -85,7 +85,7 @@ function listNotes(
   rows: readonly TimelineRow[],
 ): readonly TimelineMarker[] {
   return notes
-    .filter((note) => row === (rows.find(({ key }) => key === note.key) ?? rows.find(({ role }) => role === note.row)))
+    .filter((note) => row === (rows.find(({ id }) => id === note.key) ?? rows.find(({ role }) => role === note.row)))
     .map(({ start, end = start, text }) => ({ at: start, end, text }))
 }
 

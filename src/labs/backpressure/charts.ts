@@ -146,6 +146,6 @@ export const charts: readonly Chart<typeof params>[] = [
 
 export const timeline: TimelineRows<typeof params> = {
   signal: ['depth', 'depthByLaw'],
-  response: [stateRow('Flow control'), 'limit'],
+  response: [stateRow('Signal to producers'), 'limit'],
   result: [{ key: 'items', title: 'Items from producers' }],
 }

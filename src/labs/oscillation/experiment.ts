@@ -19,7 +19,7 @@ export const experiment: Experiment<typeof params> = {
     'With old metrics, the controller corrects one error repeatedly: ' +
     `the count swung from ${range.map(formatRounded).join(' to ')}, until a cooldown settled it.`,
   notes: (delayed, { end, range, start }) => [
-    { row: 'response', text: range.map(formatRounded).join(' to '), start: delayed.start, end: start },
-    { row: 'response', text: 'settled', start: end },
+    { row: 'signal', text: range.map(formatRounded).join(' to '), start: delayed.start, end: start },
+    { row: 'signal', text: 'settled', start: end },
   ],
 }

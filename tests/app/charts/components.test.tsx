@@ -60,6 +60,7 @@ function charts(more: Partial<ChartsProps> = {}): RecordedCalls {
   const calls: RecordedCalls = { cursors: [], sought: [], views: [] }
   const props: ChartsProps = {
     lab: toy,
+    rows: toy.charts.map(({ key }) => key),
     params: { limit: 5 },
     detail: shown,
     flags: shown.flags,
