@@ -16,7 +16,7 @@ const known = new WeakMap<
 >()
 
 /** A slider that rested at several values is named by its first, its extreme and its last, because no one of them held throughout. */
-function describe(lab: AnyLab, scenario: Actions, episode: Episode): Pick<TimelineMarker, 'steps' | 'text'> {
+function nameBand(lab: AnyLab, scenario: Actions, episode: Episode): Pick<TimelineMarker, 'steps' | 'text'> {
   const { control, end, kind, moves, peak } = episode
   const param: Param | undefined = lab.params[control]
   const held = end !== undefined && moves.at(-1)?.isBack ? moves.slice(0, -1) : moves
@@ -39,7 +39,7 @@ export function listActionMarkers(lab: AnyLab, scenario: Actions): readonly Time
   const selector = findSelector(lab)
   const markers = listEpisodes(lab, scenario).flatMap((episode, index) => {
     const { control, end = Infinity, isFault, start } = episode
-    return control === selector ? [] : { at: start, end, ...describe(lab, scenario, episode), isFault, episode: index }
+    return control === selector ? [] : { at: start, end, ...nameBand(lab, scenario, episode), isFault, episode: index }
   })
   known.set(scenario.acts, { params: scenario.params, markers })
   return markers

@@ -47,7 +47,7 @@ export const StateRow = memo(function StateRow({
       </RowHeader>
       <div className="chart-plot" style={{ left, width, height }}>
         <svg className="chart-strip" width={width} height={height} aria-hidden="true" focusable="false">
-          <StateSegments machine={machine} segments={segments} y={0} height={height} named />
+          <StateSegments machine={machine} segments={segments} y={0} height={height} named={named} />
           <StateSegments machine={machine} segments={transient} y={0} height={height} />
         </svg>
         {layout.hasAxis && <TimeAxis width={width} />}

@@ -9,8 +9,8 @@ interface StateSegmentsProps {
   readonly segments: readonly StateSegment[]
   readonly y: number
   readonly height: number
-  /** Shows state names in segments that are wide enough. */
-  readonly named?: boolean
+  /** The states whose name is written where it fits. They need no hatching. */
+  readonly named?: ReadonlySet<string>
 }
 
 /** A wider segment is set off from the next, which may have the same colour. */
@@ -22,7 +22,7 @@ export const fitsName = (machine: Machine | undefined, { state, width }: StateSe
   width >= nameWidth(machine, state)
 
 /** A machine's states over time, as coloured and hatched segments. */
-export function StateSegments({ machine, segments, y, height, named = false }: StateSegmentsProps) {
+export function StateSegments({ machine, segments, y, height, named }: StateSegmentsProps) {
   return segments.map((segment) => {
     const { x, width, state } = segment
     const tone = stateTone(machine, state)
@@ -30,7 +30,13 @@ export function StateSegments({ machine, segments, y, height, named = false }: S
     const gap = named && width >= MIN_WIDTH_FOR_GAP ? 0.75 : 0
     return (
       <g key={x}>
-        <rect x={x} y={y} width={width - gap} height={height} fill={isNamed ? toneColour(tone) : toneFill(tone)} />
+        <rect
+          x={x}
+          y={y}
+          width={width - gap}
+          height={height}
+          fill={named?.has(state) ? toneColour(tone) : toneFill(tone)}
+        />
         {isNamed && (
           <text
             className="chart-state"

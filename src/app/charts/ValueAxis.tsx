@@ -18,6 +18,9 @@ interface ValueAxisProps {
 
 const MIN_HEIGHT_FOR_MIDDLE = 44
 
+/** A tick at 2.5 would be odd on an axis of nodes or calls. */
+const isHalfCount = (value: number): boolean => value > 1 && value % 1 === 0.5
+
 /** The y coordinate of a value, in pixels from the top of the plot. */
 const valueToY = (value: number, { bottom, top }: AxisRange, height: number): number =>
   ((top - value) / (top - bottom)) * height
@@ -27,7 +30,7 @@ export const ValueAxis = memoByValue(function ValueAxis({ range, factor, suffix,
   return (
     <svg className="chart-scale" width={width} height={height} aria-hidden="true" focusable="false">
       {rangeTicks(range)
-        .filter((_, index) => index !== 1 || height >= MIN_HEIGHT_FOR_MIDDLE)
+        .filter((value, index) => index !== 1 || (height >= MIN_HEIGHT_FOR_MIDDLE && !isHalfCount(value * factor)))
         .map((value) => {
           const y = valueToY(value, range, height)
           return (

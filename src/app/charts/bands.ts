@@ -97,6 +97,24 @@ export function layoutBands(markers: readonly TimelineMarker[], area: BandArea) 
   return { bands, folded: markers.filter((marker) => marker.at <= area.view.to && !shown.includes(marker)) }
 }
 
+/** Centres each note's label on its period. Labels keep their order on one line, and move aside only as far as they must. */
+export function layoutNotes(notes: readonly TimelineMarker[], view: TimeRange, width: number): readonly Band[] {
+  const shown = notes.filter((note) => isInView(note, view)).sort((a, b) => a.at - b.at)
+  const widthOf = (labels: readonly string[]): number =>
+    labels.reduce((sum, label) => sum + textWidth(label) + LABEL_GAP, -LABEL_GAP)
+  const texts = shown.map(({ text }) => text)
+  const labels = widthOf(texts) <= width ? texts : texts.map((text) => fitText(text, width / texts.length - LABEL_GAP))
+  let free = 0
+  return shown.map((marker, index) => {
+    const { left, right } = toPixels(marker, view, width)
+    const label = labels[index]!
+    const size = textWidth(label)
+    const labelLeft = Math.max(free, Math.min((left + right - size) / 2, width - widthOf(labels.slice(index))))
+    free = labelLeft + size + LABEL_GAP
+    return { marker, lane: 0, left, right, label, labelLeft, labelRight: labelLeft + size }
+  })
+}
+
 /** "Backend down, from 00:05.1 to 00:11.4". */
 export function describeMarker({ at, end = at, text }: TimelineMarker): string {
   if (end === at) return `${text}, at ${formatEventTime(at)}`

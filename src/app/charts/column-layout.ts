@@ -40,7 +40,7 @@ export interface ChartColumnLayout {
 }
 
 export const LANE_HEIGHT = 19
-export const NOTE_HEIGHT = 15
+export const NOTE_HEIGHT = 21
 export const AXIS_HEIGHT = 24
 export const PADDING = 12
 const LINE_HEIGHT = 16
@@ -60,7 +60,7 @@ const ROWS_PER_AXIS = 3
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
 /** The action row's height depends only on the column's, so that no action moves the plots. */
-const countLanes = (height = Infinity): number => (height >= 340 ? 3 : height >= 170 ? 2 : 1)
+const countLanes = (height: number): number => (height >= 340 ? 3 : height >= 170 ? 2 : 1)
 
 function countLines(widths: readonly number[], available: number): number {
   let lines = 0
@@ -80,7 +80,7 @@ function layoutHeader({ entries, notes, titleWidth }: RowNeeds, width: number) {
   const available = width - 2 * PADDING
   const lines = countLines([titleWidth, ...entries], available)
   return {
-    header: lines * LINE_HEIGHT + (notes.length > 0 ? notes.length * NOTE_HEIGHT + 1 : HEADER_GAP),
+    header: lines * LINE_HEIGHT + (notes.length > 0 ? NOTE_HEIGHT : HEADER_GAP),
     isLegendBelow: lines > 1 && 1 + countLines(entries, available) === lines,
   }
 }
@@ -110,7 +110,7 @@ function shareOf(spare: number, rows: readonly RowNeeds[]): number {
 
 /** Stacks the actions and the rows above one time axis. With a `height`, they fill it exactly. */
 export function layoutChartColumn(needs: readonly RowNeeds[], width: number, height?: number): ChartColumnLayout {
-  const lanes = countLanes(height)
+  const lanes = countLanes((height ?? Infinity) - sum(needs.map(({ isApart, min }) => (isApart ? min : 0))))
   let shown = needs
     .map((row) => ({ ...row, ...layoutHeader(row, width) }))
     .sort((a, b) => Number(b.isApart) - Number(a.isApart))

@@ -17,7 +17,7 @@ const CHART_HEIGHT = { min: 28, max: 420 }
 const HEIGHT_PER_THRESHOLD = 8
 const STRIP_HEIGHT = { min: 16, max: 22 }
 /** A legend entry's swatch and gaps. */
-const ENTRY_FRAME = 23
+const ENTRY_FRAME = 22
 /** The room for a value below a thousand, and for a larger one. */
 const VALUE_WIDTH = { short: 26, long: 38 }
 /** Text that is not bold is as wide as bold text of this size. */
@@ -130,7 +130,7 @@ export function measureRows(
       ...common,
       ...trackHeight(row.track, data),
       gutter: trackGutter(row.track, data),
-      entries: listTrackSigns(row.track, data).map(([, label]) => ENTRY_FRAME + textWidth(label)),
+      entries: listTrackSigns(row.track, data).map(([, label]) => ENTRY_FRAME + textWidth(label, PLAIN_SIZE)),
       isApart: row.track.kind === 'curves',
     }
   })

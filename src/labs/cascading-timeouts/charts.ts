@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
 import { runsCode } from '../../contract/design/code-slot.ts'
-import { type TimelineRows } from '../../contract/timeline.ts'
+import type { TimelineRows } from '../../contract/timeline.ts'
 import { latencyChart, outcomesChart } from '../../kits/requests/probes.ts'
 import { resolveCallSettings } from '../../kits/requests/settings.ts'
 import { computeWorstCaseDurations } from '../../kits/requests/worst-case.ts'
@@ -109,7 +109,7 @@ export const charts: readonly Chart<typeof params>[] = [
     referenceLine('user timeout', ({ patience }) => patience),
   ]),
   ...callerCharts,
-  bars('workers', 'Busy workers at C', '', 'C has finished no calls.', [
+  bars('workers', 'Work finished at C', 'worker-seconds per second', 'C has finished no calls.', [
     series('usefulWork', 'useful', 'fine'),
     series('wastedWork', 'wasted: caller gave up', 'caution'),
   ]),

@@ -85,7 +85,7 @@ export const charts: readonly Chart<typeof params>[] = [
 
 export const timeline: TimelineRows<typeof params> = {
   signal: [
-    { key: 'errors', series: [series('errors2', 'version 2'), series('errors1', 'version 1', 'wide')] },
+    { key: 'errors', series: [series('errors2', 'version 2', 'wide'), series('errors1', 'version 1', 'dashed')] },
     { key: 'pods', shownWhen: (set) => !hasCanaryAnalysis(set) },
   ],
   response: [{ key: 'share', isMain: true }, stateRow('Release')],

@@ -1,6 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
-import { type TimelineRows } from '../../contract/timeline.ts'
+import type { TimelineRows } from '../../contract/timeline.ts'
 import type { BudgetParams, params, QuotaStrategy } from './params.ts'
 
 const isLeased = ({ way }: BudgetParams): boolean => way === 'handed'
@@ -101,7 +101,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'Control messages',
     'per second',
     none,
-    [series('leaseMessages', 'leased', 'fine'), series('centralMessages', 'centralized', 'dotted')],
+    [series('leaseMessages', 'leased', 'fine'), series('centralMessages', 'centralized', 'idle')],
     { showsAllOf: 'way' },
   ),
 ]

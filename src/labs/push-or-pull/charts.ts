@@ -1,6 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { lines, metric, series } from '../../contract/declare.ts'
-import { type TimelineRows } from '../../contract/timeline.ts'
+import type { TimelineRows } from '../../contract/timeline.ts'
 import type { params } from './params.ts'
 
 /** The headline metrics of a run. */

@@ -1,6 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series, when } from '../../contract/declare.ts'
-import { type TimelineRows } from '../../contract/timeline.ts'
+import type { TimelineRows } from '../../contract/timeline.ts'
 import type { LimiterParams, params } from './params/index.ts'
 import { showsOnlySelected } from './params/limits.ts'
 import { hasRejectionFormula } from './theory/expected.ts'

@@ -1,6 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { above, bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
-import { type TimelineRows } from '../../contract/timeline.ts'
+import type { TimelineRows } from '../../contract/timeline.ts'
 import { BAD_MOS, GOOD_MOS } from '../../engines/call-quality.ts'
 import { linkSpeed, MBIT, trafficNames } from './model/world.ts'
 import { classLabels, type params } from './params.ts'

@@ -1,6 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { lines, metric, referenceLine, series } from '../../contract/declare.ts'
-import { type TimelineRows } from '../../contract/timeline.ts'
+import type { TimelineRows } from '../../contract/timeline.ts'
 import type { params, ShopParams } from './params.ts'
 
 type Shown = (params: ShopParams) => boolean

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { layoutBands } from '../../../src/app/charts/bands.ts'
+import { layoutBands, layoutNotes } from '../../../src/app/charts/bands.ts'
 import { layoutChartColumn, type RowNeeds } from '../../../src/app/charts/column-layout.ts'
 import type { RowRole } from '../../../src/contract/timeline.ts'
 
@@ -38,6 +38,19 @@ test('an action that began before the view keeps its name', () => {
   expect(layoutBands([{ at: 0, end: 1100, text: 'Backend down' }], area).bands).toMatchObject([
     { left: 0, right: 10, label: 'Backend down' },
   ])
+})
+
+test('two notes on nearly the same instant keep their order and stay within the plot', () => {
+  const [first, second] = layoutNotes(
+    [
+      { at: 3950, text: 'promoted' },
+      { at: 3900, text: 'rolled back' },
+    ],
+    area.view,
+    area.width,
+  )
+  expect([first!.label, second!.labelRight]).toEqual(['rolled back', area.width])
+  expect(first!.labelRight).toBeLessThan(second!.labelLeft)
 })
 
 const needsOf = (key: string, role: RowRole, more: Partial<RowNeeds> = {}) =>

@@ -1,5 +1,4 @@
 import { useRef } from 'react'
-import type { AnyLab } from '../../../../contract/lab.ts'
 import { useSameValue } from '../../../../view/memo-by-value.ts'
 import { useSize, useWidth } from '../../../../view/use-width.ts'
 import type { ChartsProps } from '../../../charts/chart-props.ts'

@@ -1,6 +1,8 @@
 import { useShallow } from 'zustand/react/shallow'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { showResultsTab } from '../../../state/page/panels.ts'
 import { setWithout } from '../../../state/run/compare.ts'
+import { pause, zoomTo } from '../../../state/run/playback.ts'
 import { setParam, triggerAction } from '../../../state/run/run.ts'
 import { startTuning } from '../../../state/run/tuning.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
@@ -15,6 +17,16 @@ function makeGesture(): void {
   if (!gesture) return
   if ('press' in gesture) void triggerAction(gesture.press)
   else setParam(gesture.set, gesture.to)
+}
+
+/** Pauses, and zooms the charts to the period of the conclusion, with a tenth of it on each side. */
+function frameConclusion(): void {
+  const period = selectExperiment(useSession.getState())?.period
+  if (!period) return
+  const margin = (period.end - period.start) / 10
+  pause()
+  zoomTo({ from: Math.max(0, period.start - margin), to: period.end + margin })
+  showResultsTab('charts')
 }
 
 function follow(suggestion: Suggestion): void {
@@ -40,12 +52,24 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
   const hasSteps = useSession((session) => stage === 'experiment' && selectExperiment(session) !== undefined)
   const isWaiting = useSession((session) => selectExperiment(session)?.gesture === undefined)
   const isRestoring = useSession((session) => selectExperiment(session)?.isRestoring)
+  const showsConclusion = useSession((session) => selectExperiment(session)?.period !== undefined) && next !== undefined
   const stepLabel = isRestoring ? 'Restore' : 'Do it'
   return (
     <div className="play-hint" data-steps={hasSteps || undefined}>
       <h3 className={next || isRestoring ? 'unseen' : 'headline'}>{lab.question}</h3>
       <p id="play-hint-text" className={next && 'play-conclusion'} aria-live="polite">
-        <Emphasis text={text ?? ''} />
+        {showsConclusion ? (
+          <button
+            type="button"
+            className="play-hint-frame"
+            title="Show this period in the charts"
+            onClick={frameConclusion}
+          >
+            <Emphasis text={text ?? ''} />
+          </button>
+        ) : (
+          <Emphasis text={text ?? ''} />
+        )}
       </p>
       {(next || hasSteps) && (
         <button
