@@ -94,7 +94,7 @@ describe('How does an autoscaler follow the load without flapping?', () => {
 
 describe('How does gossip spread an update and detect a failure?', () => {
   concludes('gossip', 'redundant messages reach nodes that a single broadcast misses', (open) => {
-    expect(open().followHint().wait(26).verdict.kind).toBe('helps')
+    expect(open().followHint(2).wait(26).verdict.kind).toBe('helps')
   })
 
   concludes(

@@ -1,26 +1,50 @@
-import { formatCount, formatRoundedDuration } from '../../base/units.ts'
-import type { Experiment } from '../../contract/experiment.ts'
+import { formatCount, formatNumber, formatRoundedDuration } from '../../base/units.ts'
+import type { Experiment, Observation } from '../../contract/experiment.ts'
+import { OPENING_NODES, simulateReference } from './model/reference-run.ts'
 import type { params } from './params/index.ts'
+
+/** Compares the median convergence time with that of the opening size, if rumors converge there. */
+function describeScaling({ params: values, value }: Observation<typeof params>): string {
+  const time = value('medianTimeToAll')
+  const reached = `${formatNumber(values.nodes)} in ${formatRoundedDuration(time)}`
+  const small = simulateReference(values)?.age
+  if (small === undefined) return `A rumor reached all ${reached}`
+  return (
+    `${formatNumber(Math.round(values.nodes / OPENING_NODES))} times the nodes took ${(time / small).toFixed(1)} times as long: ` +
+    `a rumor reached ${OPENING_NODES} in ${formatRoundedDuration(small)} and ${reached}`
+  )
+}
 
 export const experiment: Experiment<typeof params> = {
   steps: [
+    // This comes first because it restarts the run, which would replay the other steps.
+    {
+      set: 'nodes',
+      to: 200,
+      within: [100, 1000],
+      watch: 'how long three rumors take',
+      until: ({ growth, value }) => growth('endedRumors') >= 3 && value('medianTimeToAll') > 0,
+    },
     {
       set: 'loss',
       to: 0.7,
       within: [0.6, 0.75],
-      watch: 'for a rumor that misses a node',
-      until: ({ growth }) => growth('without.missed') > 0,
+      or: ['faults'],
+      watch: 'for a rumor that misses nodes',
+      until: ({ growth, value }) => growth('endedRumors') > 0 && value('lastMissed') > 0,
     },
     {
       set: 'loss',
       to: 0,
       within: [0, 0.2],
+      ends: 1,
       watch: 'a rumor reach every node',
-      until: ({ growth, value }) => growth('rumor.begins') > 0 && value('informed') === 1,
+      until: ({ growth, value }) => growth('endedRumors') > 0 && value('lastMissed') === 0,
     },
   ],
-  conclude: (lossy, healed) =>
-    'Each node repeats an update to random peers, which is fast but not certain: ' +
-    `a rumor reached all in ${formatRoundedDuration(healed.value('timeToAll'))}, ` +
-    `but under heavy loss one missed ${formatCount(lossy.growth('without.missed'), 'nodes')}.`,
+  conclude: (grown, lossy) =>
+    `${describeScaling(grown)}. It is not certain: one missed ${formatCount(lossy.value('lastMissed'), 'nodes')}.`,
+  notes: ({ end, start, value }) => [
+    { text: `median ${formatRoundedDuration(value('medianTimeToAll'))}`, row: 'response', start, end },
+  ],
 }

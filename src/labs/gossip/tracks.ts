@@ -9,13 +9,13 @@ import type { GossipParams, params } from './params/index.ts'
 const markLooks = {
   clean: { label: 'no loss', shape: 'dot', tone: 'fine' },
   lossy: { label: 'with loss', shape: 'diamond', tone: 'plain' },
-  missed: { label: 'missed nodes', shape: 'cross', tone: 'failed' },
+  missed: { label: 'missed', shape: 'cross', tone: 'failed' },
 } as const
 
 const kindSoFar = ({ hasLoss }: RumorOutcome): string => (hasLoss ? 'lossy' : 'clean')
 const kindOf = (outcome: RumorOutcome): string => (outcome.missed > 0 ? 'missed' : kindSoFar(outcome))
 
-function describe({ age, missed }: RumorOutcome): string {
+function formatOutcome({ age, missed }: RumorOutcome): string {
   if (missed > 0) return `missed ${formatCount(missed, 'nodes')}`
   return age < 1000 ? formatDuration(Math.round(age)) : formatRoundedDuration(age)
 }
@@ -31,13 +31,13 @@ function readCurves(world: GossipWorld, values: GossipParams, now: Millis): read
   const { concurrent, outcomes } = world
   const reference = values.nodes === OPENING_NODES ? undefined : simulateReference(values)
   const withSize = (nodes: number, outcome: RumorOutcome): string =>
-    `${formatCount(nodes, 'nodes')}: ${describe(outcome)}`
+    `${formatCount(nodes, 'nodes')}: ${formatOutcome(outcome)}`
   const clean = findMedian(outcomes.filter(({ hasLoss }) => !hasLoss))
   const lossy = findMedian(outcomes.filter(({ hasLoss }) => hasLoss))
   const miss = outcomes.findLast(({ missed }) => missed > 0)
   const textOf = (outcome: RumorOutcome): string | undefined => {
-    if (outcome === clean) return reference ? withSize(values.nodes, outcome) : `median ${describe(outcome)}`
-    return outcome === lossy || outcome === miss ? describe(outcome) : undefined
+    if (outcome === clean) return reference ? withSize(values.nodes, outcome) : `median ${formatOutcome(outcome)}`
+    return outcome === lossy || outcome === miss ? formatOutcome(outcome) : undefined
   }
   const onTheirWay = [world, ...concurrent]
     .filter(({ hasOutcome, number }) => number !== 0 && !hasOutcome)
@@ -74,7 +74,7 @@ const times: DotsTrack<typeof params, GossipWorld> = {
       outcome && {
         kind: kindOf(outcome),
         value: outcome.missed > 0 ? UNFINISHED : outcome.age,
-        text: describe(outcome),
+        text: formatOutcome(outcome),
       }
     )
   },

@@ -89,7 +89,7 @@ export const charts: readonly Chart<typeof params>[] = [
     [series('livenessFailures', 'liveness'), series('readinessFailures', 'readiness', 'caution')],
     {
       stepped: true,
-      floor: 2,
+      floor: 6,
       marks: [
         referenceLine('restart at {liveFall}', ({ liveFall, liveReads }) =>
           liveReads === 'none' ? undefined : liveFall,

@@ -11,9 +11,9 @@ export const tracks: readonly Track<typeof params, HealthWorld>[] = [
     title: 'Pods',
     looks: {
       serving: { label: 'serving', fill: 'tint', tone: 'fine' },
-      out: { label: 'out of rotation', fill: 'dashed', tone: 'caution' },
-      faulty: { label: 'failing, gets traffic', fill: 'hatched', tone: 'failed' },
-      hung: { label: 'hung, gets traffic', fill: 'solid', tone: 'failed' },
+      out: { label: 'removed', fill: 'dashed', tone: 'caution' },
+      faulty: { label: 'failing', fill: 'hatched', tone: 'failed' },
+      hung: { label: 'hung', fill: 'solid', tone: 'failed' },
     },
     markLooks: { restart: { label: 'restart', shape: 'restart', tone: 'plain' } },
     count: ({ replicas }) => replicas.length,

@@ -25,7 +25,8 @@ export const charts: readonly Chart<typeof params>[] = [
   lines('time', 'Commit latency', 'ms', EMPTY, [series('p50', 'p50', 'solid'), series('p95', 'p95', 'dashed')]),
   bars('messages', 'Messages', 'per second', EMPTY, [series('messages', 'sent', 'idle')]),
   lines('reach', 'Nodes in reach', '', 'There is no leader.', reach, {
-    ...steps,
+    stepped: true,
+    floor: 6,
     marks: [referenceLine('quorum {copiesNeeded}', ({ copiesNeeded }) => copiesNeeded)],
   }),
 ]

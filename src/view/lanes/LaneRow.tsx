@@ -3,14 +3,21 @@ import type { TimeScale } from '../time-scale.ts'
 import { Marks } from './Marks.tsx'
 import './lanes.css'
 
-/** The approximate width of a label's character, in pixels. */
-export const CHAR_WIDTH = 6.2
+/** The approximate widths of a label's characters, in pixels. */
+const CHAR_WIDTH = 6.5
+const NARROW_WIDTH = 3.7
+const NARROW = /[1fijlrt,.: ]/g
+/** A triangle points at a period's end from below, where it covers no label. */
+const POINTER_HEIGHT = 9
 /** A lower bar has no room for text. */
 const MIN_LABELLED_HEIGHT = 11
 
+export const estimateLabelWidth = (text: string): number =>
+  text.length * CHAR_WIDTH - (text.match(NARROW)?.length ?? 0) * (CHAR_WIDTH - NARROW_WIDTH)
+
 /** Returns the first label that fits in a bar of this width. */
 export const findFittingLabel = (labels: readonly string[] | undefined, width: number): string | undefined =>
-  labels?.find(({ length }) => length * CHAR_WIDTH + 1 < width)
+  labels?.find((text) => estimateLabelWidth(text) < width)
 
 interface Placement {
   readonly x: TimeScale
@@ -29,7 +36,13 @@ interface LaneRowProps extends Placement, LaneLooks {
 /** Draws one lane, for the timeline and for every lab's views. Its name starts at the left edge of the drawing. */
 export function LaneRow({ cursor, lane, looks, markLooks = {}, object, ...placement }: LaneRowProps) {
   const { endText, marks = [], name, periods } = lane
-  const { height, x, y } = placement
+  const { x, y } = placement
+  const hasPointers = Object.values(markLooks).some(({ shape }) => shape === 'triangle')
+  const height = Math.min(
+    placement.height,
+    Math.max(MIN_LABELLED_HEIGHT + 2, placement.height - (hasPointers ? POINTER_HEIGHT : 0)),
+  )
+  const pointerY = y + placement.height - POINTER_HEIGHT / 2 + 1
   const middle = y + height / 2
   return (
     <g className="lane" data-object={object}>
@@ -40,14 +53,24 @@ export function LaneRow({ cursor, lane, looks, markLooks = {}, object, ...placem
       )}
       {Object.entries(looks).flatMap(([state, look]) =>
         groupPeriods(periods.filter((period) => period.state === state)).map((group) => (
-          <Bars key={`${state} ${group[0]!.item}`} periods={group} look={look} cursor={cursor} {...placement} />
+          <Bars
+            key={`${state} ${group[0]!.item}`}
+            periods={group}
+            look={look}
+            cursor={cursor}
+            x={x}
+            y={y}
+            height={height}
+          />
         )),
       )}
       {Object.entries(markLooks).map(([kind, look]) => (
         <Marks
           key={kind}
           look={look}
-          points={marks.flatMap((mark) => (mark.kind === kind ? [[x(mark.at), middle] as const] : []))}
+          points={marks.flatMap((mark) =>
+            mark.kind === kind ? [[x(mark.at), look.shape === 'triangle' ? pointerY : middle] as const] : [],
+          )}
         />
       ))}
       {endText !== undefined && (

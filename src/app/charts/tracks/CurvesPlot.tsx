@@ -11,13 +11,18 @@ import { Gutter, Labels, type TrackPlotProps } from './parts.tsx'
 /** Pixels for the labels above the curves, and for the axis below them. */
 const TOP = 20
 const AXIS_HEIGHT = 18
+/** How far a label above the curves may extend over the gutter. */
+const OVERHANG = 32
 const MIN_AGE: Millis = 1000
 /** With more curves than this, those without a text are fainter. */
 const CROWD = 12
 const SIDES = ['aboveLeft', 'above', 'aboveRight', 'belowRight', 'right', 'below', 'belowLeft'] as const
 
-/** The axis doubles, so that it rarely moves while a curve grows. */
-const fitAge = (age: Millis): Millis => MIN_AGE * 2 ** Math.ceil(Math.log2(Math.max(1, (1.05 * age) / MIN_AGE)))
+/** The axis grows in large steps, so that it rarely moves while a curve grows: 1, 2, 4, 8, 12, 16, 24, 32 s. */
+function fitAge(age: Millis): Millis {
+  const doubled = MIN_AGE * 2 ** Math.ceil(Math.log2(Math.max(1, age / MIN_AGE)))
+  return doubled > 8 * MIN_AGE && age <= 0.75 * doubled ? 0.75 * doubled : doubled
+}
 
 export function CurvesPlot({ data, height, track, width }: TrackPlotProps<CurvesTrack>) {
   const curves = data?.curves ?? []
@@ -30,7 +35,9 @@ export function CurvesPlot({ data, height, track, width }: TrackPlotProps<Curves
   const join = (some: readonly AgeCurve[]) =>
     some.flatMap(({ points }) => [...points.map(place).map(([x, y]) => ({ x, y })), { x: null, y: null }])
   const labels = curves
-    .flatMap((curve) => (curve.text === undefined ? [] : { text: curve.text, at: endOf(curve) }))
+    .flatMap((curve) =>
+      curve.text === undefined ? [] : { text: curve.text, at: endOf(curve), tone: track.markLooks[curve.kind]!.tone },
+    )
     .sort((a, b) => a.at[0] - b.at[0])
   return (
     <>
@@ -72,7 +79,7 @@ export function CurvesPlot({ data, height, track, width }: TrackPlotProps<Curves
             labels,
             SIDES,
             labels.map(({ at }) => at),
-            [width, bottom],
+            { start: -OVERHANG, width, height: bottom },
           )}
         />
       </svg>

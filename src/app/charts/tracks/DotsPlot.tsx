@@ -54,7 +54,9 @@ export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
     .filter(({ own }) => own.length > 0)
   const labels = (dots.length > CROWD ? groups.slice(-1) : groups)
     .flatMap(({ own }) => (own.length > CROWD ? own.slice(-1) : own))
-    .flatMap((dot) => (dot.text === undefined ? [] : { text: dot.text, at: place(dot) }))
+    .flatMap((dot) =>
+      dot.text === undefined ? [] : { text: dot.text, at: place(dot), tone: track.markLooks[dot.kind]!.tone },
+    )
     .slice(-MAX_LABELS)
     .reverse()
   return (
@@ -75,7 +77,9 @@ export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
             radius={dots.length > CROWD && look.shape !== 'cross' ? 2 : 3.5}
           />
         ))}
-        <Labels labels={placeLabels(labels, ['right', 'below', 'left'], dots.map(place), [width, height])} />
+        <Labels
+          labels={placeLabels(labels, ['right', 'left', 'below'], dots.map(place), { start: 0, width, height })}
+        />
       </OnTimeAxis>
       {dots.length + guide.length === 0 && (
         <p className="chart-empty">

@@ -14,7 +14,7 @@ const guideSign = (
 export const listTrackSigns = (track: Track, data: TrackData | undefined): ReturnType<typeof listSigns> => [
   ...listSigns(track, listOccurring(data)),
   ...(track.kind === 'dots' && track.guide ? [[guideSign, track.guide.label] as const] : []),
-  ...(data?.omitted ? [[null, `${formatNumber(data.omitted)} more not shown`] as const] : []),
+  ...(data?.omitted ? [[null, `${formatNumber(data.omitted)} more`] as const] : []),
 ]
 
 export const TrackLegend = memo(function TrackLegend({

@@ -11,7 +11,7 @@ export function trackHeight(track: Track, data: TrackData | undefined): { readon
   if (track.kind === 'curves') return { min: 120, max: 280 }
   if (track.kind === 'dots') return { min: 56, max: 200 }
   const count = Math.max(1, data?.lanes?.length ?? 0)
-  return { min: Math.max(20, count * LANE.min), max: count * LANE.max }
+  return { min: Math.max(track.markLooks ? LANE.max : 20, count * LANE.min), max: count * LANE.max }
 }
 
 /** The width that a track needs to the left of its plot, in pixels. */

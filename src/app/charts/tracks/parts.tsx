@@ -73,8 +73,8 @@ export const Gutter = memoByValue(function Gutter({ hasGrid, height, ticks, widt
 })
 
 export const Labels = ({ labels }: { readonly labels: readonly PointLabel[] }) =>
-  [...labels.entries()].map(([position, { at, text }]) => (
-    <text key={position} className="chart-mark-text" x={at[0]} y={at[1]} dy="0.35em">
+  [...labels.entries()].map(([position, { at, text, tone }]) => (
+    <text key={position} className="chart-mark-text event-label" data-tone={tone} x={at[0]} y={at[1]} dy="0.35em">
       {text}
     </text>
   ))

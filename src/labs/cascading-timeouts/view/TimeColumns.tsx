@@ -8,7 +8,7 @@ const LEFT_MARGIN = 36
 export const RIGHT_MARGIN = 20
 const LINE_HEIGHT = 14
 /** The text is larger than a lane's, so less of it fits. */
-const TEXT_SCALE = 0.9
+const TEXT_SCALE = 0.8
 
 interface TimeColumnsProps {
   readonly lanes: readonly TimeLane[]

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { Legend } from '../../../view/Legend.tsx'
-import { CHAR_WIDTH, LaneRow, PeriodSign } from '../../../view/lanes/LaneRow.tsx'
+import { LaneRow, PeriodSign } from '../../../view/lanes/LaneRow.tsx'
 import { TimeAxis } from '../../../view/TimeAxis.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { createTimeScale } from '../../../view/time-scale.ts'
@@ -14,6 +14,8 @@ const MIN_ROW_HEIGHT = 18
 const MAX_ROW_HEIGHT = 92
 export const TEXT_HEIGHT = 17
 const NAME_WIDTH = 62
+/** The approximate width of a character of the note. */
+const CHAR_WIDTH = 6.2
 
 const countRows = ({ clients, locks }: LockTimeline): number => locks.length + clients.length + 1
 
