@@ -21,8 +21,7 @@ const requestFlow = defineFlow({
       '. result . probe',
       'success failure ignored probeResult . . reopened',
       '. threshold . probeSuccess',
-      'error opened . enough . . stays',
-      '. . . closed',
+      'error opened closed enough . . stays',
     ],
     narrow: [
       '. call',

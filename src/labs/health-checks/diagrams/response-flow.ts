@@ -41,7 +41,7 @@ const readingEdges = {
   degrades: {
     from: 'evaluate',
     to: 'degraded',
-    label: 'only non-critical<br/>checks fail',
+    label: 'non-critical fails',
     description: 'All critical checks pass, but a non-critical check is failing.',
     numbers: counted,
     rule: 'failing critical checks {critical} = 0; non-critical {others} ≥ 1',
