@@ -20,8 +20,18 @@ function afterEachCall(target: object, method: string, listener: (result: never)
   })
 }
 
+/** A phone's scrollbars take no space, so neither do those of a window that a test has narrowed to a phone's width. */
+async function overlayPhoneScrollbars(context: BrowserContext): Promise<void> {
+  await context.addInitScript(() => {
+    const sheet = new CSSStyleSheet()
+    sheet.replaceSync('@media (max-width: 479px) { * { scrollbar-width: none !important } }')
+    document.adoptedStyleSheets.push(sheet)
+  })
+}
+
 async function openSharedPage(context: BrowserContext): Promise<SharedPage> {
   await installClock(context)
+  await overlayPhoneScrollbars(context)
   const page = await context.newPage()
   const shared: SharedPage = { page, scripts: [], isSpent: false }
   const spend = (): void => {
@@ -66,6 +76,7 @@ export const testInRealTime = base.extend<object, { pool: Map<string, SharedPage
 export const testUncached = testInRealTime.extend({
   async context({ context }, use) {
     await installClock(context)
+    await overlayPhoneScrollbars(context)
     await use(context)
   },
 })

@@ -106,7 +106,7 @@ test('an inactive view changes the setting that it needs, and says so', async ({
 })
 
 test('the system view collapses before the diagram and can be reopened', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 480 })
+  await page.setViewportSize({ width: 1280, height: 480 })
   await openAt(page, '/health-checks', 1000)
   await expect(page.getByRole('button', { name: 'System view' })).toHaveAttribute('aria-expanded', 'false')
   await showSystemView(page)
@@ -129,10 +129,10 @@ test('Compare marks the edited run, and Export uses its settings', async ({ page
   expect((await download).suggestedFilename()).toBe('circuit-breaker-charts.csv')
 })
 
-test('a phone shows the picture first and pins playback while the page scrolls', async ({ page }) => {
+test('a phone shows the diagram first and pins playback while the page scrolls', async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 700 })
   await openAt(page, '/circuit-breaker', 9000)
-  await expect(page.locator('.overview-system')).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('.d-drawing')).toBeInViewport({ ratio: 0.99 })
   await openTool(page, 'Run details')
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeInViewport({ ratio: 1 })
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320)
@@ -144,7 +144,7 @@ test('the speed menu is wide enough for its longest option', async ({ page }) =>
   await unfoldPlayback(page)
   const menu = page.getByLabel('Speed')
   await menu.selectOption('3600')
-  for (const width of [1366, 390, 320]) {
+  for (const width of [1280, 390, 320]) {
     await page.setViewportSize({ width, height: 768 })
     await expect(menu).toBeInViewport({ ratio: 1 })
     const spare = await menu.evaluate((select: HTMLSelectElement) => {

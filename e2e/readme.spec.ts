@@ -18,6 +18,12 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
 }) => {
   const errors = collectErrors(page)
   await page.goto('./')
+  // Playwright scrolls to a control that is out of view, which none of these steps may need.
+  const scrolled = await page.evaluateHandle(() => {
+    const panes: string[] = []
+    addEventListener('scroll', ({ target }) => panes.push((target as Element).className ?? 'page'), true)
+    return panes
+  })
   await page.getByRole('link', { name: /^1 Circuit breaker/ }).click()
   await runPast(page, 0)
   await expect(page.locator('.overview-diagram .d-current')).toContainText('Closed')
@@ -73,6 +79,8 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
     /Too low: Timed-out.*Too high: (Drop in successful|Rejected) calls/,
   )
   const sentence = await verdict.textContent()
+
+  expect(await scrolled.jsonValue()).toEqual([])
 
   const digest = await shownDigest(page)
   const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()

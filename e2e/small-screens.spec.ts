@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { findCutParts } from './in-view.ts'
 import { runUntil } from './lockstep.ts'
 import { button, collectErrors, openAt, openLab, showFigure } from './page.ts'
 import { TOUCH_PHONE } from './windows.ts'
@@ -29,18 +30,21 @@ test.describe('on a phone', () => {
     await page.getByRole('tab', { name: 'Log' }).tap()
     await expect(page.getByRole('searchbox', { name: 'Filter the log' })).toBeVisible()
     const sizes = await page
-      .locator('.playback button, .playback select, .top-bar .icon-button, .column-head button')
+      .locator(
+        '.playback button, .playback select, .top-bar .icon-button, .column-head button:visible, .main-group :is(.button, .slider, .number-field), .comparison-row input',
+      )
       .evaluateAll((elements) => elements.map((element) => element.getBoundingClientRect().height))
     expect(sizes.length).toBeGreaterThan(8)
     expect(sizes.filter((height) => height < 43)).toEqual([])
     expect(errors).toEqual([])
   })
 
-  test('a menu opens the other views, and the page scrolls to the last chart', async ({ page }) => {
+  test('a menu opens the other views, and the charts are one tap away', async ({ page }) => {
     await openLab(page, '/gossip')
     await page.getByRole('button', { name: 'More views' }).tap()
     await page.getByRole('menuitemradio', { name: 'Membership merge' }).tap()
     await expect(page.getByRole('tabpanel', { name: 'Membership merge' })).toBeVisible()
+    await showFigure(page, 'Charts')
     const lastChart = page.locator('.chart-row[data-chart]').last()
     await lastChart.scrollIntoViewIfNeeded()
     await expect(lastChart).toBeInViewport()
@@ -64,17 +68,36 @@ test.describe('on a phone', () => {
     await expect.poll(async () => (await drawing.boundingBox())?.width).toBeGreaterThan(before.width * 1.5)
   })
 
-  test('the picture and the live diagram are in view with the fault slider, and stay with the others', async ({
-    page,
-  }) => {
-    await openAt(page, '/circuit-breaker/play', 3000)
-    const figures = [page.locator('.overview-system'), page.locator('.d-drawing')]
-    const fault = page.getByRole('slider', { name: 'Connection errors' })
-    for (const part of [...figures, fault]) await expect(part).toBeInViewport({ ratio: 0.99 })
-    const { y, height } = (await fault.boundingBox())!
-    expect(y + height / 2).toBeLessThan((await page.locator('.playback').boundingBox())!.y)
-    await page.getByRole('slider', { name: 'Probes to close' }).tap()
-    for (const part of figures) await expect(part).toBeInViewport({ ratio: 0.99 })
+  test('the README’s steps work by touch, with the figure in view', async ({ page }) => {
+    const expectWhole = (...parts: string[]) => expect.poll(() => findCutParts(page, parts)).toEqual([])
+    const diagram = '.overview-diagram .d-drawing'
+    await page.goto('./')
+    await page.getByRole('link', { name: /^1 Circuit breaker/ }).tap()
+    await expectWhole(diagram, '.caption-text', '.play-hint', '[data-param="arrivalRate"] .slider', '.fault-button')
+    await button(page, 'Take backend down').tap()
+    await runUntil(page, page.locator('.overview-diagram .d-current[data-state="open"]'))
+    await button(page, 'Why?').tap()
+    await expect(page.getByTestId('account')).toBeInViewport()
+
+    await page.getByRole('switch', { name: 'Without the breaker' }).tap()
+    await button(page, 'Play').tap()
+    await runUntil(page, page.locator('.without-account[data-kind="helps"]'))
+    await expectWhole(diagram, '.without-account')
+    await page.locator('.overview-diagram .d-label', { hasText: 'succeeded' }).tap()
+    await expect(button(page, 'Make it happen')).toBeInViewport({ ratio: 1 })
+    await button(page, 'Make it happen').tap()
+    await runUntil(page, page.getByTestId('guard').filter({ hasText: 'Half-open → Closed' }))
+
+    await page.getByRole('slider', { name: 'Recovery timeout' }).tap({ position: { x: 2, y: 22 } })
+    await page.getByRole('switch', { name: 'Replay with these settings' }).tap()
+    await page.locator('.tuning-catch[data-found="true"]').waitFor({ timeout: 120_000 })
+    await expectWhole('.tuning-catch', '[data-param="openWait"] .slider')
+    await showFigure(page, 'Charts')
+    await expect(page.locator('.trade-off')).toBeInViewport()
+
+    // A clip is taken from the stage, so Share uncovers it.
+    await button(page, 'Share').tap()
+    await expect(page.locator('.without-picture').last()).toBeVisible()
   })
 
   test('the hint’s own button is in view, and leads the experiment to its conclusion', async ({ page }) => {
@@ -90,10 +113,10 @@ test.describe('on a phone', () => {
     await runUntil(page, page.locator('.play-conclusion'))
   })
 
-  test('a tall diagram shows that it scrolls, and leaves the fault slider in view', async ({ page }) => {
+  test('a tall diagram shows that it scrolls, and leaves a slider in view', async ({ page }) => {
     await openAt(page, '/circuit-breaker/play?picture=flow', 3000)
     await expect(page.locator('.view-pane[data-scrolls] .d-drawing')).toBeInViewport()
-    const { y, height } = (await page.getByRole('slider', { name: 'Connection errors' }).boundingBox())!
+    const { y, height } = (await page.getByRole('slider', { name: 'Arrival rate' }).boundingBox())!
     expect(y + height / 2).toBeLessThan((await page.locator('.playback').boundingBox())!.y)
   })
 
@@ -125,6 +148,7 @@ test('at 200% zoom, the picture is whole beside the controls in Play, a lesson a
   for (const address of ['push-or-pull/play?at=1000', 'circuit-breaker?lesson=1', 'rate-limiting?task=2.3']) {
     await page.goto('about:blank')
     await page.goto(`./#/${address}`)
+    if (address.includes('/play')) await showFigure(page, 'Picture')
     const picture = page.locator('#main :is(.overview-system, .step-pictures)')
     await expect(picture, address).toBeInViewport({ ratio: 0.99 })
     const { x, width } = (await picture.boundingBox())!

@@ -27,7 +27,7 @@ import { sampleTexts, type TextSample } from './diagram-samples.ts'
 // reused, and the browser starts only if there is something to render.
 
 const FOLDER = 'public/drawings'
-/** The diagram area in windows of 1366 x 768, 1366 x 650 and 390 x 844. */
+/** The diagram area in windows of 1366 x 768 and 1366 x 650, and on a phone. */
 const LAPTOP: Size = { width: 720, height: 550 }
 const SHORT_LAPTOP: Size = { width: 720, height: 400 }
 const PHONE: Size = { width: 390, height: Number.POSITIVE_INFINITY }

@@ -25,6 +25,8 @@ import { PHONE_WIDTH, TabView } from './Views.tsx'
 /** The heights in pixels of a view other than the system's picture, and of a picture's title. */
 const VIEW_HEIGHT = 380
 const TITLE_HEIGHT = 22
+/** The least width, in pixels, of two pictures side by side. */
+const TWO_PICTURES_WIDTH = 621
 /** In a lower stage, in pixels, the verdict takes the caption's place. */
 const MIN_CAPTION_HEIGHT = 570
 
@@ -62,7 +64,12 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
   const arrangement =
     natural || !diagram ? 'column' : arrangeFigures({ width, height, needed: 2 * least + needed.min, figure })
   const isStack = arrangement === 'row' || natural || height >= 2 * least + (arrangement === 'column' ? needed.min : 0)
-  const style = { '--least-height': `${least}px`, '--usual-height': `${usual + TITLE_HEIGHT}px` } as React.CSSProperties
+  const rows = isStack && width < TWO_PICTURES_WIDTH ? 2 : 1
+  const style = {
+    '--diagram-height': `${needed.min}px`,
+    '--least-height': `${least}px`,
+    '--usual-height': `${rows * (usual + TITLE_HEIGHT)}px`,
+  } as React.CSSProperties
   const isTuning = pairing === 'before'
   const ownTitle = isOff ? 'Your run' : `With ${name}`
   const own = (
@@ -112,11 +119,7 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
             <Account lab={lab} waiting={`Replaying your run without ${name}`} />
           )}
         </div>
-        {caption && (
-          <div className="paired-caption" data-picture="out">
-            {caption}
-          </div>
-        )}
+        {caption && <div className="paired-caption">{caption}</div>}
       </div>
     </div>
   )

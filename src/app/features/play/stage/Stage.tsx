@@ -75,6 +75,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
       className="stage"
       data-pinned={pinned}
       data-figure={figure}
+      data-view={tab.kind}
       data-fitted={!natural}
       tabIndex={-1}
       aria-label="Simulation"
