@@ -52,6 +52,18 @@ test('a slider change applies immediately and can be undone, redone and reset', 
   await expect(page.getByTestId('changed')).toHaveText('1 changed')
   await page.getByRole('button', { name: 'Reset Arrival rate' }).click()
   await expect(field).toHaveValue('10')
+
+  // Space presses a button only if the keyboard has focused it.
+  const fault = page.locator('.fault-button').first()
+  await fault.click()
+  await expect(fault).toHaveAccessibleName('Restore backend')
+  for (const name of ['Pause', 'Play']) {
+    await page.keyboard.press('Space')
+    await expect(page.getByRole('button', { name, exact: true })).toBeVisible()
+    await expect(fault).toHaveAccessibleName('Restore backend')
+  }
+  for (const key of ['Tab', 'Shift+Tab', 'Space']) await page.keyboard.press(key)
+  await expect(fault).toHaveAccessibleName('Take backend down')
   expect(errors).toEqual([])
 })
 

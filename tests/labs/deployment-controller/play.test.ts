@@ -16,7 +16,9 @@ test('a faulty version that is promoted keeps failing until a healthy release re
   expect(at(160).caption.tone).toBe('failed')
   expect(at(160).view('system')).toHaveProperty('versions.0.name', 'Promoted v2')
   expect(at(300).probe('true1')).toBe(0)
-  expect(at(300).view('system')).toMatchObject({ versions: [{ name: 'Promoted v2', isFaulty: false }, {}] })
+  expect(at(300).view('system')).toMatchObject({
+    versions: [{ name: 'Promoted v2', isFaulty: false }, { name: 'Next release' }],
+  })
 })
 
 test.each([true, false])('overload rolls back a healthy version only if rejections count (%s)', (countsRejections) => {

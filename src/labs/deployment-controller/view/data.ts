@@ -84,12 +84,15 @@ function describeDuration({ release: { at, promoted, undone } }: ReleaseWorld, n
 }
 
 /** A promoted release takes version 1's place. It keeps its name until the next release, or for as long as it is faulty. */
-const isPromotedInPlace = ({ inheritedErrors, release, rollout }: ReleaseWorld): boolean =>
-  inheritedErrors !== undefined || (release.promoted >= 0 && rollout.state === 'stable' && rollout.stable.version === 1)
+function nameVersion({ inheritedErrors, release, rollout }: ReleaseWorld, version: Version): string {
+  const isBetweenReleases = release.promoted >= 0 && rollout.state === 'stable' && rollout.stable.version === 1
+  if (version === 2) return isBetweenReleases ? 'Next release' : 'Version 2'
+  return isBetweenReleases || inheritedErrors !== undefined ? 'Promoted v2' : 'Version 1'
+}
 
 const readVersion = (world: ReleaseWorld, set: ReleaseParams, version: Version, now: Millis) => ({
   ...getReplicaSet(world, version),
-  name: version === 1 && isPromotedInPlace(world) ? 'Promoted v2' : `Version ${version}`,
+  name: nameVersion(world, version),
   share: getTrafficShare(world, version),
   errors: trueErrorRate(world, set, version, now),
   isFaulty: trueErrorRate(world, set, version, now) > set.oldErrors,
