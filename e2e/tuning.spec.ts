@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, expectAccessible, openAt } from './page.ts'
+import { button, clockOf, collectErrors, expectAccessible, openAt, showFigure } from './page.ts'
 import { PHONE } from './windows.ts'
 
-test('on a phone, the trade-off is under the slider, follows the keyboard, and returns when Keep is undone', async ({
+test('on a phone, the trade-off is in Charts, follows the keyboard, and returns when Keep is undone', async ({
   page,
 }) => {
   const errors = collectErrors(page)
@@ -11,20 +11,31 @@ test('on a phone, the trade-off is under the slider, follows the keyboard, and r
   await openAt(page, '/circuit-breaker/play?acts=3000:kill;12000:heal;25000:openWait=2000', 25_000)
   await page.getByRole('switch', { name: 'Replay with these settings' }).click()
   const setting = page.locator('[data-param="openWait"]')
-  const curve = setting.getByRole('figure', { name: 'Trade-off of Recovery timeout' })
+  const band = page.locator('.tuning-catch')
+  await showFigure(page, 'Charts')
+  const curve = page.getByRole('figure', { name: 'Trade-off of Recovery timeout' })
   await expect(curve).toHaveAttribute('aria-busy', 'false')
   await expect(curve).toBeInViewport()
   await expect(curve).toContainText(/at 100\sms, .* at 10\smin/)
-  await expect(curve).toContainText(/Too low: Timed-out calls.*Too high: Drop in successful calls/)
+  await expect(curve).toContainText(/Too low: Timed-out calls.*Too high: (Drop in successful|Rejected) calls/)
   await expectAccessible(page)
 
+  const height = await band.evaluate((box) => box.clientHeight)
+  // The first change after a move is the removal of the earlier verdict.
+  const next = await band.evaluateHandle((box) => ({
+    seen: new Promise((resolve) => {
+      const read = () => resolve([box.clientHeight, box.querySelector('p')?.textContent?.trim()])
+      new MutationObserver(read).observe(box, { attributeFilter: ['aria-busy'] })
+    }),
+  }))
   await setting.getByRole('slider').press('Home')
-  await expect(page.locator('.without-account')).toContainText(/recovery timeout at 100\sms \(was 5\ss\)/)
+  expect(await next.evaluate(({ seen }) => seen)).toEqual([height, 'Simulating whole incidents…'])
+  await expect(band).toContainText(/^Gain: .*Catch: .*waited for a timeout/)
   expect(await clockOf(page)).toBe(25_000)
 
   await setting.getByRole('slider').press('End')
   await expect(page.locator('.without-picture > figcaption')).toHaveText([/^Before: .* 5\ss$/, /^After: .* 10\smin$/])
-  await expect(page.locator('.tuning-catch')).toContainText(/fewer\scalls succeeded/)
+  await expect(band).toContainText(/fewer\scalls succeeded/)
   await button(page, 'Show me').press('Enter')
   await expect(button(page, 'Shown')).toBeFocused()
   expect(await clockOf(page)).toBeGreaterThan(600_000)
@@ -33,12 +44,20 @@ test('on a phone, the trade-off is under the slider, follows the keyboard, and r
 
   await button(page, 'Keep').press('Enter')
   await expect(setting.getByRole('slider')).toBeFocused()
-  await expect(page.locator('.without-account')).toBeHidden()
+  await expect(band).toBeHidden()
   await page.keyboard.press('ControlOrMeta+z')
   await expect(curve).toBeVisible()
   const replay = page.getByRole('switch', { name: 'Replay with these settings' })
   await replay.press('Space')
-  await expect(page.locator('.without-account')).toBeHidden()
+  await expect(band).toBeHidden()
   await expect(replay).toBeFocused()
+
+  // Tune rewrites the run, so the step at which it is paused must be told again.
+  await page.goto(
+    './#/rate-limiting/play?capacity=501&acts=2016:burst;2016:burst&at=2016~18&versus=capacity=12&tuning=capacity',
+  )
+  await expect(page.getByTestId('guard')).toContainText(/held 4\d\d\stokens/)
+  await page.locator('[data-param="capacity"]').getByRole('slider').press('End')
+  await expect(page.getByTestId('guard')).toContainText(/held 9,9\d\d\stokens/)
   expect(errors).toEqual([])
 })

@@ -1,10 +1,14 @@
 import { describe, expect, test } from 'vitest'
+import { describeLimit, describeVerdict } from '../../src/app/features/play/tuning/trade-off-text.ts'
 import { sum } from '../../src/base/math.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { readOutcome } from '../../src/contract/without.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { type Scenario, withSettings } from '../../src/scenario/scenario.ts'
+import { isTunable, type Scenario, withSettings } from '../../src/scenario/scenario.ts'
+import { severityOf } from '../../src/scenario/tune/prices.ts'
+import type { TradeOffChart } from '../../src/scenario/tune/trade-off.ts'
+import type { Verdict } from '../../src/scenario/tune/verdict.ts'
 import { listShown, listSliders } from '../contract/play.ts'
 import { changeOf, drag, playParams, playPreset, playScenario, press } from '../contract/play-session.ts'
 import { startRun } from '../contract/running.ts'
@@ -29,12 +33,12 @@ function figuresAt(lab: AnyLab, scenario: Scenario, time: number) {
 const ENDS_WITHOUT_CATCH: readonly string[] = [
   'circuit-breaker probesToClose=1',
   'backpressure low=0',
-  'deployment-controller pause=0',
   'traffic-shaper shaperBurst=1600',
   'hierarchical-control lease=15',
 ]
 
-const slidersOf = (lab: AnyLab) => listSliders(lab, playParams(lab)).map((setting) => [lab.id, setting, lab] as const)
+const listTunable = (lab: AnyLab) => listSliders(lab, playParams(lab)).filter((name) => isTunable(lab, name))
+const slidersOf = (lab: AnyLab) => listTunable(lab).map((setting) => [lab.id, setting, lab] as const)
 
 test.each([...exercises.flatMap(slidersOf), ...sampleOf(labs.slice(exercises.length).flatMap(slidersOf), 4)])(
   '%s: neither end of %s wins by doing nothing',
@@ -48,16 +52,33 @@ test.each([...exercises.flatMap(slidersOf), ...sampleOf(labs.slice(exercises.len
   },
 )
 
+/** With Play's faults, a low watermark of 0 serves as many items as any other. */
+const UNTESTED_END = 'backpressure low low'
+
+function expectVerdictDrawn({ gain, price }: Verdict, charts: readonly TradeOffChart[]): void {
+  for (const told of [gain, price].flatMap((each) => each ?? [])) {
+    const drawn = charts.filter(
+      (chart) => chart.price?.key === told.key && chart.price.incident.runs === told.incident.runs,
+    )
+    const rise = told === price ? told.gap : -told.gap
+    expect(drawn.map(({ after, before }) => after - before)).toEqual([expect.closeTo(rise)])
+  }
+}
+
 describe.each(exercises.map((lab) => [lab.id, lab] as const))('the charts of %s', (_, lab) => {
   const params = playParams(lab)
-  const sliders = listSliders(lab, params)
+  const sliders = listTunable(lab)
 
-  test.each(sliders)('show a price at both ends of %s', async (setting) => {
-    const [low, high] = await tuneAfterFault(lab, drag(lab, setting, 1).set!).drawCharts()
-    const lowest = ({ points }) => Math.min(...points.map(({ mean }) => mean).filter(Number.isFinite))
-    const isOff = ({ value }) => lab.params[setting].valueNames?.[value] !== undefined
-    expect(low!.points.find((point) => !isOff(point))?.mean).toBeGreaterThan(lowest(low!))
-    expect(high!.points.at(-1)?.mean).toBeGreaterThan(lowest(high!))
+  test.each(sliders)('draw the verdict, and show a price or a warning at both ends of %s', async (setting) => {
+    const { drawCharts, findVerdict } = tuneAfterFault(lab, drag(lab, setting, 1).set!)
+    const charts = await drawCharts()
+    expectVerdictDrawn(await findVerdict(), charts)
+    for (const { end, points, side } of charts) {
+      const curve = points.filter(({ value }) => lab.params[setting].valueNames?.[Number(value)] === undefined)
+      const lowest = Math.min(...points.map(({ mean }) => mean).filter(Number.isFinite))
+      const hasPrice = Number(curve.at(side === 'low' ? 0 : -1)?.mean) > lowest || end?.price !== undefined
+      expect(hasPrice, side).toBe(`${lab.id} ${setting} ${side}` !== UNTESTED_END)
+    }
   })
 
   const choices = listShown(lab, params).flatMap((setting) => {
@@ -68,7 +89,9 @@ describe.each(exercises.map((lab) => [lab.id, lab] as const))('the charts of %s'
   test.each(choices)(
     'show the price of turning $setting off, also while another option is tried',
     async ({ setting, off, other }) => {
-      const charts = await tuneAfterFault(lab, changeOf(lab, setting, other, params)).drawCharts()
+      const { drawCharts, findVerdict } = tuneAfterFault(lab, changeOf(lab, setting, other, params))
+      const charts = await drawCharts()
+      expectVerdictDrawn(await findVerdict(), charts)
       expect(
         charts.some(({ points, before }) => points.some(({ value, mean }) => value === off && mean > before)),
       ).toBe(true)
@@ -82,7 +105,11 @@ test.each([
   ['distributed-lock', '3000:pauseRate=0.3;8000:ttl=600000', 'crashWait'],
   ['distributed-lock', '3000:pauseRate=0.3;8000:ttl=100', 'writes'],
   ['distributed-lock', '3000:pause;8000:fencing=none', 'stale'],
-  ['backpressure', '3000:slowdown=4;8000:capacity=2000', 'meanLatency'],
+  ['backpressure', '3000:slowdown=4;8000:capacity=200', 'meanLatency'],
+  ['backpressure', '3000:slowdown=4;8000:capacity=2000', 'lost'],
+  ['backpressure', '3100:slowdown=6;16450:slowdown=1;20200:high=1', 'lost'],
+  ['backpressure', '3000:stop;8000:high=1;8000:low=1', 'lost'],
+  ['deployment-controller', '51000:breakVersion;120000:pause=0', 'hurt'],
   ['cascading-timeouts', '7000:arrivalRate=15;22000:callTimeout=3600000', 'wasted'],
   ['gossip', '3000:loss=0.8;18000:k=1', 'missed'],
   ['health-checks', '6000:hang;9000:liveReads=none', 'hung'],
@@ -103,7 +130,7 @@ test.each([
 })
 
 test.each([
-  ['traffic-shaper', '1500:mislabel;4000:shapedTo=0.7', 'uploads', 'degraded'],
+  ['traffic-shaper', '1500:mislabel;4000:shapedTo=1', 'video', 'degraded'],
   ['split-brain', '3000:part;8000:electionTimeout=9540', 'leaderless', 'succeeded'],
   ['deployment-controller', '30000:newErrors=0.2;80000:failureLimit=14', 'rolledBack', 'hurt'],
 ])('%s, %s: too low a value costs %s, and too high a value %s', async (id, acts, ...keys) => {
@@ -120,6 +147,59 @@ test.each([
   expect(after - before).toBeCloseTo((await findVerdict()).price!.gap)
   expect(keepsRising).toBe(true)
   expect(points.at(-1)!.mean).toBeGreaterThan(points.at(-2)!.mean)
+})
+
+test.each([
+  ['circuit-breaker', '5100:kill;11450:heal;14950:openWait=1000', /^Gain: .*more calls succeeded\. Catch: .*timeout/],
+  [
+    'deployment-controller',
+    '51000:breakVersion;120000:pause=0',
+    /Catch: in one of three runs .* 945 users .* of 62\.$/,
+  ],
+  ['backpressure', '3100:slowdown=6;16450:slowdown=1;20200:high=1', /^Gain: none .* items were lost/],
+  [
+    'distributed-lock',
+    '3100:pause;9950:crash;12700:ttl=10000',
+    /^Gain: 0 locks were lost while in use instead of 1\. Catch: a crashed/,
+  ],
+])('%s, %s: the band and the charts give one verdict', async (id, acts, text) => {
+  const { change, drawCharts, findVerdict } = tune(labNamed(id), acts)
+  const verdict = await findVerdict()
+  expect(describeVerdict(labNamed(id), verdict, change).flat().join(' ')).toMatch(text)
+  expectVerdictDrawn(verdict, await drawCharts())
+})
+
+test.each([
+  ['health-checks', '6200:hang;29900:liveTimeout=100', 0, /^These faults do not test this end/],
+  ['backpressure', '3000:stop;8000:low=0', 0, /^These faults do not test this end/],
+  ['cascading-timeouts', '7000:stop;12000:callTimeout=3600000', 1, /^These faults do not test values above/],
+  ['cascading-timeouts', '7000:stop;12000:callTimeout=3600000', 0, /^Further harm at 10 ms: .*requests/],
+  ['traffic-shaper', '1500:mislabel;4000:shapedTo=0.7', 1, /^Further harm at 100%/],
+  ['health-checks', '0:liveDelay=30000;6200:hang;29900:liveDelay=0', 0, /^These faults do not test this end/],
+  ['thundering-herd', '3000:stampede;8000:ttl=600000', 1, /^These faults do not test values above/],
+  ['distributed-lock', '3100:pause;9950:crash;12700:ttl=10000', 0, /^Further harm at 100 ms: drop in valid writes/],
+])('%s, %s: chart %i says what it does not show', async (id, acts, index, text) => {
+  const { change, drawCharts } = tune(labNamed(id), acts)
+  expect(describeLimit(labNamed(id), change.setting, (await drawCharts())[index]!)).toMatch(text)
+})
+
+test.each([
+  ['autoscaling', '61000:surge;100000:cooldownUp=0', 'cooldownFrom=decision'],
+  ['cascading-timeouts', '7000:stop;12000:callTimeout=60000', 'passesDeadline=false;0:cancels=false'],
+  ['thundering-herd', '3000:stampede;8000:ttl=30000', 'early=never'],
+])('%s, %s: a note says what hides the harm, which %s reveals', async (id, acts, revealing) => {
+  const lab = labNamed(id)
+  const runs = [tune(lab, acts), tune(lab, `0:${revealing};${acts}`)]
+  const notes = runs.map(({ change }) => lab.play!.without.hiddenHarm!(change.setting, change.after as never))
+  expect(notes.map(Boolean)).toEqual([true, false])
+  const [hidden, revealed] = await Promise.all(runs.map(async (run) => (await run.findVerdict()).price!))
+  if (revealed!.key === hidden!.key) expect(revealed!.gap).toBeGreaterThan(2 * hidden!.gap)
+  else expect(severityOf(revealed!)).toBeGreaterThan(severityOf(hidden!))
+})
+
+test('a choice shows the items that Ignore loses, and not only its latency', async () => {
+  const charts = await tuneAfterFault(labNamed('backpressure'), { reaction: 'credit' }).drawCharts()
+  expect(charts.map(({ price }) => price?.key)).toContain('lost')
 })
 
 test('no mitigation does not win because the user tried a worse one', async () => {

@@ -16,11 +16,11 @@ export const without = defineWithout<typeof params, ChainWorld>({
   hint: ({ service, slowShare }) =>
     service === 'running' && slowShare === 0 ? 'Stop C for a few seconds, and then start it.' : '',
   noGainReason: ({ service }) => (service === 'stopped' ? 'Start C again.' : ''),
-  hiddenHarm(setting, { passesDeadline, rules }) {
-    if (rules !== 'own' || !passesDeadline) return ''
-    if (setting === 'callTimeout')
-      return 'Deadline propagation caps this timeout at the user’s, which hides the harm of a longer one.'
-    return setting === 'timeouts'
+  hiddenHarm(setting, { cancels, passesDeadline, rules }) {
+    if (rules !== 'own') return ''
+    if (setting === 'callTimeout' && (cancels || passesDeadline))
+      return 'A deadline or a cancellation ends each call when its user gives up, which hides the harm of a long timeout.'
+    return setting === 'timeouts' && passesDeadline
       ? 'Deadline propagation caps every downstream timeout here. Without it, Longer lets a call outlast its caller.'
       : ''
   },

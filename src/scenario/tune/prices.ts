@@ -105,6 +105,12 @@ export function severityOf({ figure }: Difference): number {
   return figure.isInternal ? 0 : 1
 }
 
+const topicOf = ({ figure, key }: Difference): string => figure.topic ?? key
+
+/** Whether two prices measure the same thing, in any incidents. */
+export const hasSameFigure = (price: Price, other: Price | undefined): boolean =>
+  other !== undefined && topicOf(price) === topicOf(other)
+
 export const isOwn = ({ incident }: Price): boolean => incident.fault === undefined
 
 /** The loss as a part of the larger value. The margins keep one event against none from counting as the largest. */

@@ -8,7 +8,7 @@ import {
   withDependentBounds,
 } from '../../contract/param.ts'
 import type { Incident } from './incidents.ts'
-import { findLoss, type Judge, listPrices, measurePrice, type Price, severityOf } from './prices.ts'
+import { findLoss, hasSameFigure, type Judge, listPrices, measurePrice, type Price, severityOf } from './prices.ts'
 import { listOwnChanges, withoutMove, withSettingAt } from './tuning.ts'
 import { isCutShort, type Verdict } from './verdict.ts'
 
@@ -117,13 +117,16 @@ async function findPriceOfEnd(
   start: number,
   values: readonly number[],
   settingsAt: SettingsAt,
+  otherChart?: Price,
 ): Promise<Finding> {
   const end = settingsAt(values[0]!)
   const opposite = settingsAt(values.at(-1)!)
   // Before's value can be as bad as the end itself, so values further inward follow.
   const references = [settingsAt(start), settingsAt(values[Math.floor(values.length / 2)]!), opposite]
   // A figure that rises at both ends belongs to the worse one, so that the two charts differ.
-  const finding = await findFirstPrice(judge, end, references, (price) => isWorseAt(judge, price, end, opposite))
+  const isWanted = async (price: Price): Promise<boolean> =>
+    !hasSameFigure(price, otherChart) && (await isWorseAt(judge, price, end, opposite))
+  const finding = await findFirstPrice(judge, end, references, isWanted)
   if (finding.price || values.indexOf(start) < 2) return finding
   // An end can be too large to simulate, while the values on the way to it do harm.
   const nearer = await findFirstPrice(judge, settingsAt(values[1]!), [settingsAt(start)])
@@ -203,7 +206,7 @@ async function* chartSlider(
     const told = side === towards ? verdict.price : verdict.gain
     const finding = told
       ? { price: told, tried: verdict.tried }
-      : await findPriceOfEnd(judge, start, inward, settingsAt)
+      : await findPriceOfEnd(judge, start, inward, settingsAt, verdict.price ?? verdict.gain)
     const chart =
       finding.price && side === 'high' && param.unit === 'ms'
         ? await drawTimer(finding, finding.price)
@@ -223,19 +226,25 @@ async function* chartChoice(
   const chosen = [change.before, change.after].flatMap((params) => params[change.setting] ?? [])
   const drawn = [gain, caught].flatMap((price) => price ?? [])
   for (const price of drawn) yield await drawChart(judge, change, { price, tried }, values, settingsAt)
-  async function isShownWorse(params: ParamValues, reference: ParamValues): Promise<boolean> {
-    for (const price of drawn) if (await findLoss(judge, price, params, reference)) return true
+  async function isShownWorse(
+    params: ParamValues,
+    references: readonly ParamValues[],
+    prices: readonly Price[],
+  ): Promise<boolean> {
+    for (const price of prices)
+      for (const reference of references) if (await findLoss(judge, price, params, reference)) return true
     return false
   }
   for (const value of new Set([...chosen, ...values])) {
-    const other = [...chosen, ...values].find((each) => each !== value)
-    if (other === undefined || (await isShownWorse(settingsAt(value), settingsAt(other)))) continue
+    const others = [...new Set([...chosen, ...values])].filter((each) => each !== value).map(settingsAt)
     // Before's option can beat After's, and still lose to a third.
-    const references = value === change.before[change.setting] ? [other, ...values] : [other]
-    const finding = await findFirstPrice(judge, settingsAt(value), references.map(settingsAt))
+    const references = value === change.before[change.setting] ? others : others.slice(0, 1)
+    // The first two charts give an option's worst price. A third is only for one that would otherwise look harmless.
+    if (drawn.length >= 2 && (await isShownWorse(settingsAt(value), references, drawn))) continue
+    const finding = await findFirstPrice(judge, settingsAt(value), references)
     const { price } = finding
-    if (!price || drawn.some(({ incident, key }) => key === price.key && incident.runs === price.incident.runs))
-      continue
+    const ofSameFigure = drawn.filter((each) => hasSameFigure(each, price))
+    if (!price || (await isShownWorse(settingsAt(value), references, ofSameFigure))) continue
     drawn.push(price)
     yield await drawChart(judge, change, finding, values, settingsAt)
     if (drawn.length === MAX_CHOICE_CHARTS) return

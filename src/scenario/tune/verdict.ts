@@ -2,7 +2,16 @@ import type { Millis } from '../../base/units.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Scenario } from '../scenario.ts'
 import { findLongestTimer, type Incident } from './incidents.ts'
-import { findLoss, isOwn, type Judge, listPrices, measurePrice, type Price, severityOf } from './prices.ts'
+import {
+  findLoss,
+  hasSameFigure,
+  isOwn,
+  type Judge,
+  listPrices,
+  measurePrice,
+  type Price,
+  severityOf,
+} from './prices.ts'
 
 /** What a change of settings gains and costs over whole incidents. */
 export interface Verdict {
@@ -60,16 +69,20 @@ async function followToEnd(judge: Judge, price: Price, after: ParamValues, befor
   return (await findLoss(judge, { ...price, incident: { ...price.incident, until } }, after, before)) ?? price
 }
 
-/** One lucky run is no gain. Of equally severe gains, the one in the user's own incident is what the change was for. */
-function selectGain(prices: readonly Price[]): Price | undefined {
+/**
+ * One lucky run is no gain. Of equally severe gains, the one in the user's own incident is what the change was for.
+ * Otherwise one in another figure than the catch is preferred, so that the two do not seem to contradict each other.
+ */
+function selectGain(prices: readonly Price[], caught: Price | undefined): Price | undefined {
   const gains = prices.filter(({ isOutlier }) => !isOutlier)
-  return gains.find((gain) => isOwn(gain) && severityOf(gain) === severityOf(gains[0]!)) ?? gains[0]
+  const own = gains.find((gain) => isOwn(gain) && severityOf(gain) === severityOf(gains[0]!))
+  return own ?? gains.find((gain) => !hasSameFigure(gain, caught)) ?? gains[0]
 }
 
 /** Finds the gain and the catch of a change. Both come from the same runs. */
 export async function findVerdict(judge: Judge, after: ParamValues, before: ParamValues): Promise<Verdict> {
   const { prices, tried } = await listPrices(judge, after, before)
-  const gain = selectGain((await listPrices({ ...judge, incidents: tried }, before, after)).prices)
+  const gain = selectGain((await listPrices({ ...judge, incidents: tried }, before, after)).prices, prices[0])
   if (!prices[0]) return { gain, price: undefined, tried }
 
   const price = await followToEnd(judge, prices[0], after, before)

@@ -78,6 +78,11 @@ describe('the catch', () => {
 })
 
 describe('the gain', () => {
+  test('is in another figure than the catch, if there is one', async () => {
+    const { gain } = await judge({ harm: {}, cost: {} }, { harm: [90, 10] }, { harm: [10, 90], cost: [10, 20] })
+    expect(gain?.key).toBe('cost')
+  })
+
   test('is not one lucky run', async () => {
     expect((await judge({ harm: {} }, { harm: [60, [60, 900, 60]] })).gain).toBeUndefined()
   })

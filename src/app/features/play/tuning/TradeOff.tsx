@@ -10,11 +10,6 @@ import { describeLimit, describeRuns, namePrice } from './trade-off-text.ts'
 
 const SIDES = { low: 'Too low', high: 'Too high' } as const
 
-/** On a page that scrolls, brings the setting and its charts into view once the two runs above have their height. */
-const reveal = (figure: HTMLElement | null): void => {
-  if (figure?.closest('.stacked')) figure.scrollIntoView({ block: 'nearest' })
-}
-
 /** What goes wrong at each end of a setting, or with each of its options. `Catch` has it measured. */
 export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; readonly setting: string }) {
   const { change, charts, failure, isDone } = useTradeOff()
@@ -23,12 +18,7 @@ export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; reado
   const hidden = isCurrent && lab.play?.without.hiddenHarm?.(setting, change.after as never)
   const note = isDone ? 'Means of three whole incidents' : 'Simulating whole incidents…'
   return (
-    <figure
-      ref={isCurrent && charts.length > 0 ? reveal : null}
-      className="trade-off"
-      aria-label={title}
-      aria-busy={!isDone || !isCurrent}
-    >
+    <figure className="trade-off" aria-label={title} aria-busy={!isDone || !isCurrent}>
       <figcaption>{title}</figcaption>
       {hidden && <p className="trade-off-chart trade-off-title">{hidden}</p>}
       {isCurrent &&
@@ -48,6 +38,7 @@ interface ChartProps {
 
 function Chart({ lab, change, chart }: ChartProps) {
   const { price, side } = chart
+  const charts = useTradeOff((state) => state.charts)
   const param: Param = lab.params[change.setting]
   const figure = price?.figure
   const lowest = Math.min(...chart.points.map(({ mean }) => mean))
@@ -58,7 +49,12 @@ function Chart({ lab, change, chart }: ChartProps) {
           {side && <b>{SIDES[side]}: </b>}
           {price ? namePrice(price) : side && 'Untested'}
         </span>{' '}
-        {price && describeRuns(lab, price)}
+        {price &&
+          describeRuns(
+            lab,
+            price,
+            charts.map((each) => each.price),
+          )}
       </p>
       {figure && param.kind === 'number' && (
         <TradeOffLine param={param} change={change} chart={chart} figure={figure} />

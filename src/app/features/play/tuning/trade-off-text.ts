@@ -6,7 +6,7 @@ import { describeMeans } from '../../../../contract/display/without-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValue } from '../../../../contract/param.ts'
 import type { Incident } from '../../../../scenario/tune/incidents.ts'
-import type { Price } from '../../../../scenario/tune/prices.ts'
+import { hasSameFigure, type Price } from '../../../../scenario/tune/prices.ts'
 import type { SettingChange, TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
 import { listOwnChanges } from '../../../../scenario/tune/tuning.ts'
 import type { Verdict } from '../../../../scenario/tune/verdict.ts'
@@ -20,13 +20,15 @@ function nameFault(lab: AnyLab, { fault, name }: Incident): string {
 }
 
 /**
- * Says where a price was measured, or nothing for the mean of the user's own incident. It states a load that is not the
- * user's, because the same button can then have the opposite result.
+ * Says where a price was measured. The user's own incident is named only if another of the `shown` prices has the same
+ * figure. A load that is not the user's is stated, because the same button can then have the opposite result.
  */
-export function describeRuns(lab: AnyLab, { incident, isOutlier }: Price): string {
+export function describeRuns(lab: AnyLab, price: Price, shown: readonly (Price | undefined)[]): string {
+  const { incident, isOutlier } = price
+  const isAmbiguous = shown.some((other) => hasSameFigure(price, other) && other?.incident.fault)
   const phrases = [
     isOutlier && 'in one of three runs',
-    incident.fault && `with ${nameFault(lab, incident)}`,
+    (isAmbiguous || incident.fault) && `with ${nameFault(lab, incident)}`,
     incident.load && `and ${describeSetting(lab, ...incident.load)}`,
   ]
   return phrases.filter(Boolean).join(' ')
@@ -62,15 +64,13 @@ export function describeVerdict(
 ): readonly VerdictLine[] {
   if (listOwnChanges(lab, after, before).length === 0) return [['', 'Both runs have the same settings.']]
   if (tried.length === 0) return [['Untested.', TOO_LARGE]]
-  // A figure can fall in one incident and rise in another, and then both need their names.
-  const ownName = gain?.figure.text === price?.figure.text ? 'in your incident' : ''
   function tell(told: Price): string {
-    const clauses = [describeRuns(lab, told) || ownName, describeMeans(lab, told, after)]
+    const clauses = [describeRuns(lab, told, [gain, price]), describeMeans(lab, told, after)]
     return `${clauses.filter(Boolean).join(', ')}.`
   }
   return [
     ['Gain:', gain ? tell({ ...gain, own: gain.other, other: gain.own }) : 'none is clear with these faults.'],
-    ['Catch:', price ? tell(price) : 'none with these faults, which may not test this setting.'],
+    ['Catch:', price ? tell(price) : 'none is clear, but these faults may not test this setting.'],
   ]
 }
 
