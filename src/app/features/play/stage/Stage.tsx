@@ -2,6 +2,7 @@ import { useRef } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { hasOwnTab, isTabInactive, listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { PLAY } from '../../../../contract/play.ts'
 import { useIsCapturing } from '../../../state/page/dialogs.ts'
 import { usePanels } from '../../../state/page/panels.ts'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
@@ -42,6 +43,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
       listViewTabs(lab).flatMap(({ key }) => (isTabInactive(lab, key, frame?.params) ? key : [])),
     ),
   )
+  const isGuided = useSession(({ preset }) => preset !== undefined && preset !== PLAY)
   const comparing = useIsComparing()
   const pairing = usePairing()
   const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !pairing
@@ -76,6 +78,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
       data-pinned={pinned}
       data-figure={figure}
       data-view={tab.kind}
+      data-guided={isGuided || undefined}
       data-fitted={!natural}
       tabIndex={-1}
       aria-label="Simulation"
