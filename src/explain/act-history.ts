@@ -60,9 +60,3 @@ export function findLatestAction(lab: AnyLab, history: ActHistory, episodes: rea
   }
   return all.slice(Math.max(0, all.findLastIndex(beginsRetreat)))
 }
-
-/** Returns the settings after the first `count` acts. */
-export function paramsAfter(lab: AnyLab, { acts, params }: ActHistory, count: number): ParamValues {
-  const changes = acts.slice(0, count).flatMap((act) => [lab.acts[act.do ?? '']?.sets, act.set])
-  return Object.assign({}, params, ...changes)
-}

@@ -6,10 +6,10 @@ import type { Param, ParamValue } from '../contract/param.ts'
 import { PLAY } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { asSystem } from '../contract/system/lab.ts'
-import { listSwings, type Swing } from '../scenario/episode-text.ts'
+import { listSwings, readSettingsBefore, type Swing } from '../scenario/episode-text.ts'
 import type { Episode } from '../scenario/episodes.ts'
 import { isSameAct, presetScenario } from '../scenario/scenario.ts'
-import { type ActHistory, type ControlUses, paramsAfter } from './act-history.ts'
+import type { ActHistory, ControlUses } from './act-history.ts'
 
 /** Of several settings that one act changes, or several episodes of one slider, this many are told one by one. */
 const MAX_TOLD = 2
@@ -84,7 +84,10 @@ function listClauses(
   const told = episodes.filter(({ acts }) => uses.includes(acts[0]!))
   const [first] = told
   const hasOthers = episodes.some((each) => each !== first && each.control === first?.control)
-  const when = first && told.length === 1 && hasOthers ? ` at ${formatEventTime(first.start)}` : ''
+  const when =
+    first && told.length === 1 && hasOthers
+      ? ` (${first.kind === 'button' ? 'at' : 'starting at'} ${formatEventTime(first.start)})`
+      : ''
   const presses = uses.filter((index) => history.acts[index]!.do !== undefined)
   if (presses.length > 0)
     return [
@@ -105,7 +108,7 @@ function listClauses(
 
 function nameButton({ history, lab }: ActionSource, index: number): string {
   const act = history.acts[index]!
-  const params = paramsAfter(lab, history, index)
+  const params = readSettingsBefore(lab, history, index)
   return findButtonLabel(lab, act, lab.acts[act.do!]?.targetArgs?.(params as never)) ?? describeAct(lab, act, params)
 }
 
@@ -115,19 +118,26 @@ function tellEpisode({ history, lab }: ActionSource, episode: Episode, uses: Con
   const isOver = end > start && uses.includes(acts.at(-1)!)
   const moved = moves.flatMap((move) => move.acts).filter((act) => act <= (isOver ? out : uses).at(-1)!)
   const swings = listSwings(lab, history, moved).slice(0, MAX_TOLD)
+  const [firstMove] = listSwings(lab, history, moves[0]!.acts)
   return swings.map((swing) => {
-    const [verb, object, rest] = tellSwing(lab, swing)
+    const [verb, object, rest] = tellSwing(
+      lab,
+      swing,
+      swing.setting === firstMove?.setting ? firstMove.extreme : undefined,
+    )
     const extreme = formatParamValue(lab.params[swing.setting], swing.extreme)
     const hasLength = isOver && swing.setting === episode.control
     return [verb, object, hasLength ? ` to ${extreme} for ${formatRoundedDuration(end - start)}` : rest]
   })
 }
 
-function tellSwing(lab: AnyLab, { extreme, from, last, setting }: Swing): Clause {
+/** `stopover` is a value at which it rested on the way out, and which may have done the harm. */
+function tellSwing(lab: AnyLab, { extreme, from, last, setting }: Swing, stopover = extreme): Clause {
   const param: Param = lab.params[setting]
   const show = (value: ParamValue): string => formatParamValue(param, value)
   const label = `“${qualifiedLabel(param)}”`
-  const way = ` to ${show(extreme)}${last === extreme ? '' : `, then back to ${show(last)}`}`
+  const out = [...new Set([stopover, extreme])].map(show).join(' and on to ')
+  const way = ` to ${out}${last === extreme ? '' : `, then back to ${show(last)}`}`
   // A named value, such as “Never”, need not be where its number is.
   const isOrdered = param.kind === 'number' && !param.valueNames && from !== extreme
   return isOrdered ? [extreme > from ? 'raised' : 'lowered', label, ` from ${show(from)}${way}`] : ['set', label, way]

@@ -7,7 +7,8 @@ import type { Occurrence } from '../contract/run-state.ts'
 import type { Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { Episode } from '../scenario/episodes.ts'
-import { countActs, listEpisodesUpTo, paramsAfter } from './act-history.ts'
+import { applyAct } from '../scenario/run.ts'
+import { countActs, listEpisodesUpTo } from './act-history.ts'
 import { type Causes, NO_CULPRITS } from './counterfactual/causes.ts'
 import { testCauses } from './counterfactual/index.ts'
 import { Journal } from './journal.ts'
@@ -99,13 +100,16 @@ function createInquiry(
   occurrence: Occurrence | undefined,
   caption: Caption | undefined,
 ): Inquiry<never, unknown, unknown> {
+  const paramsBefore = (event: number) =>
+    history.acts
+      .slice(0, countActs(history, event - 1))
+      .reduce((values, act) => applyAct(lab, values, act), history.params)
   return {
     ...createRunState(lab, simulation),
     present: createRunState(lab, run.simulation),
     caption,
     occurrence,
-    paramsAt: ({ event }) =>
-      (journal.events.get(event)?.params ?? paramsAfter(lab, history, countActs(history, event - 1))) as never,
+    paramsAt: ({ event }) => (journal.events.get(event)?.params ?? paramsBefore(event)) as never,
     findEarlier: (parts, accepts = () => true) =>
       journal.findLast(({ number, time, parts: recorded }) =>
         recorded

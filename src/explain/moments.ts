@@ -173,11 +173,11 @@ function listHarm(
   readings: readonly Reading[],
   isTold: FigureTest,
 ): readonly Moment[] {
-  const describe = (reading: Reading | undefined) => before && reading && describeHarm(source, before, reading, isTold)
-  const text = describe(readings.at(-1))
+  const tell = (reading: Reading | undefined) => before && reading && describeHarm(source, before, reading, isTold)
+  const text = tell(readings.at(-1))
   if (!text) return []
-  const onset = readings.find(describe)!
-  return [{ kind: 'harm', position: onset.position, tone: 'caution', text, firstText: describe(onset)! }]
+  const onset = readings.find(tell)!
+  return [{ kind: 'harm', position: onset.position, tone: 'caution', text, firstText: tell(onset)! }]
 }
 
 /** Tells how far the trouble of a period went, if the captions measure that and it grew. */
@@ -186,10 +186,8 @@ function listExtent(before: Reading | undefined, readings: readonly Reading[]): 
   const onset = readings.find((reading) => sizeOf(reading) > sizeOf(before))
   if (!onset) return []
   const widest = readings.reduce((most, each) => (sizeOf(each) > sizeOf(most) ? each : most))
-  const describe = ({ extent, position }: Reading): string => `By ${formatEventTime(position.time)}, ${extent?.clause}.`
-  return [
-    { kind: 'harm', position: onset.position, tone: 'caution', text: describe(widest), firstText: describe(onset) },
-  ]
+  const tell = ({ extent, position }: Reading): string => `By ${formatEventTime(position.time)}, ${extent?.clause}.`
+  return [{ kind: 'harm', position: onset.position, tone: 'caution', text: tell(widest), firstText: tell(onset) }]
 }
 
 /** Lists what happened from one action to the next. */

@@ -1,7 +1,7 @@
 import { capitalize } from '../base/units.ts'
 import { formatParamValue, markerLabel, qualifiedLabel } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { Param, ParamValue, ParamValues } from '../contract/param.ts'
+import { applyDependentBounds, type Param, type ParamValue, type ParamValues } from '../contract/param.ts'
 import { findMovedSetting, trackDistance } from './controls.ts'
 import type { Episode } from './episodes.ts'
 import type { Scenario } from './scenario.ts'
@@ -23,6 +23,13 @@ export function nameEpisode(lab: AnyLab, scenario: Played, episode: Episode): st
   return `${qualifiedLabel(param)}${param.kind === 'choice' ? ':' : ''} ${formatParamValue(param, values.extreme)}`
 }
 
+/** Returns the settings that the controls showed before an act. Unlike `paramsAt`, it is cheap enough for each line of a list. */
+export function readSettingsBefore(lab: AnyLab, { acts, params }: Played, index: number): ParamValues {
+  const chosen = { ...params }
+  for (const act of acts.slice(0, index)) Object.assign(chosen, act.do && lab.acts[act.do]?.sets, act.set)
+  return applyDependentBounds(lab.params, chosen)
+}
+
 /** How far some acts took a setting, and where they left it. */
 export interface Swing {
   readonly setting: string
@@ -32,9 +39,9 @@ export interface Swing {
 }
 
 /** Lists what some acts of one control did: first to its own setting, and then to others that did not just follow from it. */
-export function listSwings(lab: AnyLab, { acts, params }: Played, indices: readonly number[]): readonly Swing[] {
-  const earlier = acts.slice(0, indices[0]).flatMap((act) => [lab.acts[act.do ?? '']?.sets, act.set])
-  const before: ParamValues = Object.assign({}, params, ...earlier)
+export function listSwings(lab: AnyLab, played: Played, indices: readonly number[]): readonly Swing[] {
+  const { acts } = played
+  const before = readSettingsBefore(lab, played, indices[0]!)
   const { set = {} } = acts[indices[0]!]!
   const moved = findMovedSetting(lab, set, before)
   if (moved === undefined) return []

@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { Group, Param, ParamValue, ParamValues } from '../contract/param.ts'
+import { applyDependentBounds, type Group, type Param, type ParamValue, type ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import {
@@ -209,7 +209,10 @@ class EpisodeReader {
   }
 
   #leave(setting: string, value: ParamValue): Excursion {
-    const from = this.#findOpen(setting)?.values.from ?? this.#params[setting] ?? this.#lab.params[setting].default
+    const { params } = this.#lab
+    // Another slider may have pushed this one along.
+    const shown = params[setting].within ? applyDependentBounds(params, this.#params) : this.#params
+    const from = this.#findOpen(setting)?.values.from ?? shown[setting] ?? params[setting].default
     return { setting, from, extreme: value, last: value }
   }
 

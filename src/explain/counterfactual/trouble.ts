@@ -31,11 +31,17 @@ function findCulprits(trial: Trial, measures: readonly Measure[]): Culprits {
   return found.cause && found.controls.length < 2 ? { ...found, harm: undefined } : found
 }
 
+/** More load can only move harm from one figure to another, as when an open breaker rejects calls that would have failed. */
+const raisesLoad = ({ episodes, lab, latest }: Trial): boolean =>
+  episodes.some(
+    ({ peak, values }) => latest.includes(peak) && values?.setting === lab.dials[0] && values.extreme > values.from,
+  )
+
 /** While the trouble lasts, a fix must lessen the harm that is explained, or a more important one. */
 function findFix(trial: Trial, found: Culprits): Causes | undefined {
   const unfixed = findUnfixed(trial)
   const isCulprit = listEarlier(trial, found).length < found.controls.length
-  if (!unfixed || isCulprit) return undefined
+  if (!unfixed || isCulprit || raisesLoad(trial)) return undefined
   const harms = listFigures(trial.lab).filter(([, figure]) => isHarm(figure))
   const differences = measureGain(harms, trial.actual, unfixed)
   const [gain] = differences
