@@ -33,7 +33,7 @@ test.each([
   ['gives the extreme and length of a drag out and back', 'autoscaling', '64000:rate=1500;71000:rate=2250;78000:rate=1500;85000:rate=480', 100_100, /^You raised “Request rate” to 2,250\/s for 21 s, and as a result 15,809/],
   ['does not take nudges for the action', 'health-checks', '7000:hungShare=0.7;13000:hungShare=0.65;16500:hungShare=0.6', 20_510, /^You raised “Hung pods” from 0% to 70%, then back to 60%/],
   ['quotes the value that did the harm', 'backpressure', '3400:offered=40;4000:offered=11', 4500, /producers offered 40\/s/],
-  ['names an earlier episode that did the harm', 'rate-limiting', '3000:background=50;5000:background=2;12000:background=3;13000:background=2', 16_000, /^You raised “Request rate” to 50\/s for 2 s \(starting at 00:03\.0\), and as/],
+  ['names an earlier episode that did the harm', 'rate-limiting', '3000:background=50;5000:background=2;12000:background=3;13000:background=2', 16_000, /^You raised “Request rate” to 50\/s for 2 s \(starting at 00:03\.0\), and as(?!.*to 3\/s)/],
   ['tells both sides of a drag across the start', 'circuit-breaker', '2000:arrivalRate=1;6000:arrivalRate=3;6300:arrivalRate=400', 9000, /raised (it|“Arrival rate”) from 1\/s to 400\/s/],
   ['does not credit a fault for hiding another', 'distributed-lock', '3000:pauseRate=0.5;6000:crash', 12_000, /^You raised “Pause rate”/],
   ['puts what callers suffered before saved instances', 'autoscaling', '73700:rate=1530;170000:rate=480', 245_400, /1,530\/s.* requests failed/],
