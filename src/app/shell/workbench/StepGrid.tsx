@@ -1,7 +1,9 @@
 import { useRef, useState } from 'react'
+import { findStepDiagram } from '../../../course/model/step-screen.ts'
 import { useSize } from '../../../view/use-width.ts'
 import { getPictureHeight, HEADING_HEIGHT, StepDiagram, StepPictures } from '../../features/play/stage/StepStage.tsx'
 import { SharedCaption } from '../../features/play/summary/Headline.tsx'
+import { useSession } from '../../state/session/session.ts'
 import { useLayout } from '../../ui/layout.ts'
 import { useScrollCue } from '../../ui/use-scroll-cue.ts'
 import type { StepFrameProps } from './StepStack.tsx'
@@ -21,8 +23,11 @@ export function StepGrid({ lab, step, tab, compared, controls, text, caption, ch
   useScrollCue(view)
   const isPair = tab !== undefined && compared && step.screen.compare !== undefined
   const pictureHeight = tab ? getPictureHeight(lab, step, tab) + HEADING_HEIGHT : 0
-  const diagramHeight = step.screen.diagram === false ? 0 : measured || USUAL_DIAGRAM_HEIGHT
-  const isRow = isLaptop && isPair && diagramHeight > 0 && room > 0 && 2 * pictureHeight + diagramHeight > room
+  const hasDiagram = useSession(
+    ({ frame }) => frame !== undefined && findStepDiagram(lab, step.screen, frame.params) !== undefined,
+  )
+  const columnHeight = 2 * pictureHeight + (measured || USUAL_DIAGRAM_HEIGHT)
+  const isRow = isLaptop && isPair && hasDiagram && room > 0 && columnHeight > room
   return (
     <div
       className="step-columns"

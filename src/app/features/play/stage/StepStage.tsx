@@ -123,8 +123,7 @@ interface StepDiagramProps {
 export function StepDiagram({ lab, step: { screen, stepThrough }, natural, onMinHeight }: StepDiagramProps) {
   const name = useSession(({ frame }) => frame && findStepDiagram(lab, screen, frame.params))
   const [needed, setNeeded] = useState({ min: 0, preferred: 0 })
-  const minHeight = name === undefined ? 0 : needed.min
-  useEffect(() => onMinHeight?.(minHeight), [minHeight, onMinHeight])
+  useEffect(() => onMinHeight?.(needed.min), [needed.min, onMinHeight])
   if (name === undefined) return null
   const isAlone = screen.picture === false
   const isSubject = screen.aboutDiagram ?? stepThrough !== undefined
