@@ -1,6 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { encodeAnswerLink } from '../src/course/answers/task-link.ts'
 import { labIds } from '../src/labs/catalog.ts'
+import { drag } from './drawing.ts'
 import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, eventOf, expectAccessible, release } from './page.ts'
 import { LAPTOP, PHONE } from './windows.ts'
@@ -77,7 +78,9 @@ for (const viewport of [LAPTOP, PHONE]) {
   )
 }
 
-test('a verdict keeps the last of several goals in view, and calls no final value “so far”', async ({ page }) => {
+test('a verdict keeps the last of several goals and the editor in view, and calls no final value “so far”', async ({
+  page,
+}) => {
   await page.setViewportSize(LAPTOP)
   const arrows = [
     'Free --> Held : acquire',
@@ -90,6 +93,10 @@ test('a verdict keeps the last of several goals in view, and calls no final valu
   await button(page, 'Check').click()
   await expect(page.locator('.task-requirements > [data-tone="failed"]')).toBeInViewport({ ratio: 0.9 })
   await expect(page.locator('.metric').first()).toContainText(/^Valid writes\d+ +at the end/)
+  await drag(page, 'Held', 'Held')
+  for (const shown of [button(page, 'Done'), page.locator('.design-workspace'), page.locator('.step-plot')])
+    await expect(shown).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('.design-popover')).toHaveAttribute('data-place', 'beside')
 })
 
 test('a link with course=1.1 shows its run and leads to the task', async ({ page }) => {

@@ -36,6 +36,8 @@ export async function fillIn(page: Page, fields: Readonly<Record<string, string>
 }
 
 export async function finish(page: Page): Promise<void> {
-  await popoverOf(page).getByRole('button', { name: 'Done' }).click()
+  const done = popoverOf(page).getByRole('button', { name: 'Done' })
+  await expect(done).toBeInViewport({ ratio: 0.99 })
+  await done.click()
   await expect(popoverOf(page)).toHaveCount(0)
 }

@@ -47,6 +47,8 @@ test('a learner completes a generated drill with the keyboard, and only evidence
   await node(page, 'Clients').waitFor()
   expect(drillId(decodeDrill(page.url().split('d=')[1]!).exercise!)).toBe(drillId(exercise))
   expect(await page.locator('main').innerHTML()).not.toMatch(/\bcause\b|victim|waiting for|injected|× slower/i)
+  await expect(page.locator('.drill-latencies')).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('.drill-latencies path').first()).toHaveAttribute('d', /L/)
   await expectAccessible(page)
 
   for (const scope of [exercise.origins[0]!, exercise.culprits[0]!]) {
@@ -56,6 +58,9 @@ test('a learner completes a generated drill with the keyboard, and only evidence
     await expect(verdict(page)).toContainText('Right')
     await press(/^Next: /)
   }
+  await press('Add mechanism')
+  await expect(page.getByRole('menu')).toBeInViewport({ ratio: 0.99 })
+  await page.keyboard.press('Escape')
   await press('Check fix')
   await expect(verdict(page)).toContainText('Not yet')
   await tabTo(page, page.locator(`[data-param="${key}"]`).getByRole('textbox'))

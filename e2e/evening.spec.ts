@@ -12,6 +12,10 @@ const TASKS = { 'circuit-breaker': '1.1', 'rate-limiting': '2.2', 'distributed-l
 
 const listRequiredSteps = async (lab: string) => (await loadLesson(lab)).steps.filter(({ isOptional }) => !isOptional)
 
+async function expectInView(page: Page, ...selectors: readonly string[]): Promise<void> {
+  for (const selector of selectors) await expect(page.locator(selector)).toBeInViewport({ ratio: 0.99 })
+}
+
 const position = (page: Page) => page.getByRole('link', { name: /^Evening, / })
 
 /**
@@ -62,6 +66,7 @@ test('the main button leads from the home page through the evening to a link tha
     await main.filter({ hasText: 'Check' }).click()
     await main.filter({ hasText: 'Break it' }).click()
     await page.getByRole('tabpanel', { name: 'Overview' }).locator('[data-diagram="design"]').waitFor()
+    await expectInView(page, '.overview-system .view-pane', '.overview .d-drawing', '.course-bar .primary')
     if (index === 0) {
       // A solved task needs no second check.
       await page.goBack()
@@ -140,6 +145,7 @@ test('Without draws the backend of a learner’s limiter like the one beside it'
   await breakDesign(page, 'rate-limiting')
   await page.getByRole('switch', { name: 'Without the limiter' }).click()
   await expect(page.locator('.limiter-backend')).toContainText([/Last 3.s/, /Last 3.s/])
+  await expectInView(page, '.without-account', '.without-pictures', '.without-diagram .d-drawing')
 })
 
 test.describe('on a phone', () => {

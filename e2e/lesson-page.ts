@@ -63,6 +63,14 @@ export function findLayoutFaults(page: Page): Promise<readonly string[]> {
       .filter((target) => !target.includes('.') && !document.querySelector(`[data-object~="${target}"]`))
       .map((target) => `the picture has no object ${target}`)
     const isTooWide = document.documentElement.scrollWidth > innerWidth
-    return [...overflows, ...missing, ...(isTooWide ? ['the page scrolls sideways'] : [])]
+    const next = document.querySelector('.step-action')!
+    const { x, y, width, height } = next.getBoundingClientRect()
+    const isNextInView = next.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+    return [
+      ...overflows,
+      ...missing,
+      ...(isTooWide ? ['the page scrolls sideways'] : []),
+      ...(isNextInView ? [] : ['the main button is out of view']),
+    ]
   })
 }

@@ -34,7 +34,7 @@ import {
   solveWithPointer,
   stepHandleTo,
 } from './picture-moves.ts'
-import { LAPTOP, TOUCH_PHONE } from './windows.ts'
+import { HALF_SCREEN, LAPTOP, PHONE, TOUCH_PHONE } from './windows.ts'
 
 const steps: readonly LessonStep[] = breakerLesson.steps
 const stepOf = (name: string): LessonStep => steps.find(({ key }) => key === name) as LessonStep
@@ -238,7 +238,6 @@ test.describe('on a phone', () => {
   })
 
   test('a result that arrives below Next has a button that brings it into view', async ({ page }) => {
-    await page.setViewportSize({ width: 390, height: 700 })
     await page.goto(addressOf('parts'))
     await waitForResult(page)
     // Playwright's own tap would scroll first, which already shows the result.
@@ -355,9 +354,13 @@ async function openLesson(page: Page, lab: AnyLab): Promise<readonly LessonStep[
 
 async function expectResultToFit(page: Page, lab: AnyLab, step: LessonStep): Promise<void> {
   await expectResult(page, lab, step, step.turn?.solution)
+  await expectToFit(page, step)
+}
+
+async function expectToFit(page: Page, step: LessonStep): Promise<void> {
   await expect
     .configure({ soft: true })
-    .poll(() => findLayoutFaults(page), { message: step.key, timeout: 3000 })
+    .poll(() => findLayoutFaults(page), { message: `${step.key} at ${page.viewportSize()?.width} px`, timeout: 3000 })
     .toEqual([])
 }
 
@@ -390,7 +393,7 @@ for (const lab of catalog) {
   })
 
   testUncached(
-    `${lab.id}: every step fits a laptop and shows the headless runner’s result`,
+    `${lab.id}: every step fits each layout and shows the headless runner’s result`,
     release,
     async ({ page }) => {
       const errors = collectErrors(page)
@@ -400,6 +403,13 @@ for (const lab of catalog) {
         await (step.turn ? showSolution(page) : skipToResult(page, step))
         await expectResultToFit(page, lab, step)
         await expectEachControlOnce(page, lab, step)
+        for (const size of [HALF_SCREEN, PHONE]) {
+          await page.setViewportSize(size)
+          await page.locator(`[data-layout="${size === PHONE ? 'phone' : 'tablet'}"]`).waitFor()
+          await waitForResult(page)
+          await expectToFit(page, step)
+        }
+        await page.setViewportSize(LAPTOP)
         if (step !== all.at(-1)) await button(page, 'Next').click()
       }
       expect(errors).toEqual([])

@@ -11,6 +11,8 @@ export interface DiagramHeights {
   readonly min: number
   /** The height at which labels are 13 px tall, or as large as the width allows. */
   readonly preferred: number
+  /** The least width at which any layout has labels of 11 px. */
+  readonly minWidth?: number
 }
 
 export const MIN_SCALE = 11 / FONT_SIZE
@@ -54,6 +56,7 @@ function heightFor(layouts: readonly Size[], width: number, scale: number): numb
 export const requiredHeights = (layouts: readonly Size[], width: number): DiagramHeights => ({
   min: heightFor(layouts, width, MIN_SCALE),
   preferred: heightFor(layouts, width, PREFERRED_SCALE),
+  minWidth: Math.ceil(MIN_SCALE * Math.min(...layouts.map((layout) => layout.width))) + 2 * VIEWPORT_MARGIN,
 })
 
 /** The folded layout bends the usual path, so it is offered only where the wide one is illegible. */

@@ -37,8 +37,8 @@ test('a sequence diagram scrolls at 13 px only if it does not fit at 11 px', () 
 })
 
 test('required heights come from the shortest layout that reaches the text size at that width', () => {
-  expect(requiredHeights([wide, tall], 715)).toEqual({ min: 118, preferred: 528 })
-  expect(requiredHeights([wide, tall], 390)).toEqual({ min: 448, preferred: 528 })
+  expect(requiredHeights([wide, tall], 715)).toMatchObject({ min: 118, preferred: 528 })
+  expect(requiredHeights([wide, tall], 390)).toMatchObject({ min: 448, preferred: 528 })
 })
 
 test('labels wrap into balanced lines and keep units with their numbers', () => {

@@ -11,7 +11,7 @@ import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/dis
 import { useSession } from '../../../state/session/session.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
-import { arrangeFigures, COMPACT_HEIGHT } from './arrangement.ts'
+import { arrangeFigures, COMPACT_HEIGHT, findDesignColumns } from './arrangement.ts'
 import { LabView } from './LabView.tsx'
 
 export const DEFAULT_SYSTEM_HEIGHT = 200
@@ -50,8 +50,8 @@ export function Overview({ lab, tab, natural, figure, maps, caption }: OverviewP
   const isRunB = useContext(DisplayedRunContext) !== useSession
   const usual = lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT
   const hasSystemView = lab.views?.some(({ key }) => key === tab.key)
-  const arrangement =
-    natural || !hasSystemView ? 'column' : arrangeFigures({ width, height, needed: usual + needed.min, figure })
+  const space = { width, height, needed: usual + needed.min, figure, design: diagram === DESIGN ? needed : undefined }
+  const arrangement = natural || !hasSystemView ? 'column' : arrangeFigures(space)
   const isColumn = arrangement === 'column'
   const room = natural ? Math.max(usual, NATURAL_SCENE_HEIGHT) : height - (isColumn ? needed.min : 0)
   // The effect of a user's design shows only in the picture, so that one stays.
@@ -69,7 +69,7 @@ export function Overview({ lab, tab, natural, figure, maps, caption }: OverviewP
   const slack = Math.max(0, room - pictureHeight)
   const marginBottom = lab.play?.sendOne && !natural ? Math.min(TRACKED_LABEL_HEIGHT, slack) : undefined
   const Chevron = open ? ChevronUp : ChevronRight
-  const heights = { '--diagram-height': `${needed.min}px` }
+  const heights = { '--diagram-height': `${needed.min}px`, '--row-columns': findDesignColumns(space) }
   return (
     <div
       ref={root}

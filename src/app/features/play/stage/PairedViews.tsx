@@ -1,5 +1,6 @@
 import './without.css'
 import { useContext, useRef, useState } from 'react'
+import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
@@ -17,14 +18,13 @@ import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { Catch } from '../tuning/Catch.tsx'
 import { RunTitle } from '../tuning/RunTitle.tsx'
 import { KeepButton } from '../tuning/TuningSwitch.tsx'
-import { arrangeFigures, COMPACT_HEIGHT } from './arrangement.ts'
+import { arrangeFigures, COMPACT_HEIGHT, findDesignColumns, TITLE_HEIGHT } from './arrangement.ts'
 import { LabView } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT, USUAL_DIAGRAM } from './Overview.tsx'
 import { PHONE_WIDTH, TabView } from './Views.tsx'
 
-/** The heights in pixels of a view other than the system's picture, and of a picture's title. */
+/** The height in pixels of a view other than the system's picture. */
 const VIEW_HEIGHT = 380
-const TITLE_HEIGHT = 22
 /** The least width, in pixels, of two pictures side by side. */
 const TWO_PICTURES_WIDTH = 621
 /** In a lower stage, in pixels, the verdict takes the caption's place. */
@@ -61,12 +61,19 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
   const hasPictures = tab.kind === 'overview' || tab.kind === 'custom'
   const usual = tab.kind === 'custom' ? VIEW_HEIGHT : (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT)
   const least = TITLE_HEIGHT + (natural || tab.kind === 'custom' ? usual : COMPACT_HEIGHT)
-  const arrangement =
-    natural || !diagram ? 'column' : arrangeFigures({ width, height, needed: 2 * least + needed.min, figure })
+  const space = {
+    width,
+    height,
+    needed: 2 * least + needed.min,
+    figure,
+    design: diagram === DESIGN ? needed : undefined,
+  }
+  const arrangement = natural || !diagram ? 'column' : arrangeFigures(space)
   const isStack = arrangement === 'row' || natural || height >= 2 * least + (arrangement === 'column' ? needed.min : 0)
   const rows = isStack && width < TWO_PICTURES_WIDTH ? 2 : 1
   const style = {
     '--diagram-height': `${needed.min}px`,
+    '--row-columns': findDesignColumns(space),
     '--least-height': `${least}px`,
     '--usual-height': `${rows * (usual + TITLE_HEIGHT)}px`,
   } as React.CSSProperties

@@ -1,3 +1,4 @@
+import type { DiagramHeights } from '../../../diagram/fit.ts'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
 
 /** The least height, in pixels, at which a picture is complete in the compact form that lessons use. */
@@ -17,14 +18,33 @@ interface Space {
   /** The height of the whole picture above the whole diagram. */
   readonly needed: number
   readonly figure: PhoneFigure | undefined
+  /** Set for a user's design, which often has only a top-down layout that is legible. */
+  readonly design?: DiagramHeights | undefined
+}
+
+/** In pixels: the least width of a picture, its title, and the space around a diagram beside it. */
+const MIN_PICTURE_WIDTH = 300
+export const TITLE_HEIGHT = 22
+const DIAGRAM_PADDING = 16
+
+/**
+ * Returns the grid columns for a design that is too tall to stand below the picture, if it fits beside it. A legible
+ * diagram only gets taller as it gets narrower, so this cannot undo itself.
+ */
+export function findDesignColumns({ width, height, design }: Space): string | undefined {
+  if (!design?.minWidth || design.min + COMPACT_HEIGHT + TITLE_HEIGHT <= height) return undefined
+  const column = design.minWidth + DIAGRAM_PADDING
+  return column + MIN_PICTURE_WIDTH <= width ? `minmax(0, 3fr) minmax(${column}px, 2fr)` : undefined
 }
 
 /**
  * Arranges the picture and the diagram in a box of fixed size. A row does not depend on `needed`, because it changes
  * the diagram's width and so its height.
  */
-export function arrangeFigures({ width, height, needed, figure }: Space): Arrangement {
+export function arrangeFigures(space: Space): Arrangement {
+  const { width, height, needed, figure } = space
   if (figure === 'picture') return 'picture'
   if (figure) return height >= needed ? 'column' : 'diagram'
+  if (findDesignColumns(space)) return 'row'
   return width >= MIN_ROW_WIDTH && height < MIN_COLUMN_HEIGHT ? 'row' : 'column'
 }

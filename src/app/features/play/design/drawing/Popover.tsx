@@ -34,6 +34,12 @@ const OVERHANG = 26
 
 const NOUNS = { transition: 'arrow', edge: 'arrow', label: 'arrow', state: 'state', box: 'box' } as const
 
+/** In a task, a popover would rather cover the picture above the canvas than shrink the diagram by standing below it. */
+function measureRoomAbove(popover: HTMLElement): number {
+  const pane = popover.closest('.task-main')
+  return pane ? popover.parentElement!.getBoundingClientRect().top - pane.getBoundingClientRect().top : 0
+}
+
 /** Places the popover beside its subject. If it would have to cover that, it stays below the canvas from then on. */
 function usePlace(root: Root, scene: Scene | undefined, subject: Subject | undefined): Point | 'below' | undefined {
   const [place, setPlace] = useState<Point | 'below'>()
@@ -41,10 +47,13 @@ function usePlace(root: Root, scene: Scene | undefined, subject: Subject | undef
   useLayoutEffect(() => {
     const size = root.current?.getBoundingClientRect()
     if (!size || !scene || !subject || height === 0) return
+    const roomAbove = measureRoomAbove(root.current!)
     setPlace((current) =>
       current === 'below' || scene.bounds.width < FLOATING_WIDTH
         ? 'below'
-        : (placePopover(scene, subject, size, current, OVERHANG) ?? 'below'),
+        : (placePopover(scene, subject, size, current, OVERHANG) ??
+          placePopover(scene, subject, size, current, OVERHANG, roomAbove) ??
+          'below'),
     )
   }, [root, scene, subject, height])
   useEffect(() => {

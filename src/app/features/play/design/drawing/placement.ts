@@ -45,7 +45,7 @@ const boxesOf = (arrow: SceneArrow | undefined): readonly Box[] =>
 
 /**
  * Returns the position for a popover that covers the least of the diagram and none of its subject, and is close to that.
- * It lies inside the canvas, or up to `overhang` above or below it. It stays at `current` unless it would hide a state
+ * It lies inside the canvas, or up to `overhang` below and `above` over it. It stays at `current` unless it would hide a state
  * or label there that it need not. Undefined if there is no such position.
  */
 export function placePopover(
@@ -54,6 +54,7 @@ export function placePopover(
   { width, height }: Pick<Box, 'width' | 'height'>,
   current?: Point,
   overhang = 0,
+  above = overhang,
 ): Point | undefined {
   const kept = [...boxes, ...boxesOf(arrow), ...(sketch ?? []).map(boxAt)]
   const nodes = scene.nodes.map(({ box }) => box)
@@ -72,7 +73,7 @@ export function placePopover(
   const hidingCost = (point: Point): number =>
     COVER_COST.node * countCovered(nodes, point) + COVER_COST.label * countCovered(labels, point)
   let best: { readonly point: Point; readonly cost: number } | undefined
-  for (let y = bottom; y >= MARGIN - overhang; y -= STEP)
+  for (let y = bottom; y >= MARGIN - above; y -= STEP)
     for (let x = MARGIN; x <= right; x += STEP) {
       const point = { x, y }
       const offCenter = Math.abs(x + width / 2 - anchor.x) + Math.abs(y + height / 2 - anchor.y)
