@@ -5,6 +5,7 @@ import { rangeAround, type TimeRange } from '../state/session/time-range.ts'
 import { type Band, describeMarker, hasLength, layoutBands, MARK_RADIUS } from './bands.ts'
 import { ChartMenu } from './ChartMenu.tsx'
 import { type ChartColumnLayout, LANE_HEIGHT, PADDING } from './column-layout.ts'
+import { Shading } from './Shading.tsx'
 import { textWidth } from './text-width.ts'
 
 const TITLE = 'Actions'
@@ -28,28 +29,46 @@ export const ActionRow = memo(function ActionRow({ markers, layout, view, onView
   const { bands, folded } = layoutBands(markers, { view, width, lanes, titleWidth })
   const height = lanes * LANE_HEIGHT
   return (
-    <div className="chart-actions" data-set-apart={layout.rows[0]?.isApart || undefined} style={{ top, height }}>
-      {hasTitle && <p className="chart-title">{TITLE}</p>}
-      <svg className="chart-bands" style={{ left }} width={width} height={height} aria-hidden="true" focusable="false">
-        {bands.map((band) => (
-          <BandShape key={band.marker.episode ?? band.marker.text} band={band} view={view} />
-        ))}
-      </svg>
-      {bands.length > 0 && (
-        <p className="unseen" data-picture="out">
-          {bands.map(({ marker }) => `${describeMarker(marker)}.`).join(' ')}
-        </p>
-      )}
-      {folded.length > 0 && (
-        <ChartMenu label={`+${folded.length} earlier`} icon={`+${folded.length}`}>
-          {folded.toReversed().map((marker) => (
-            <button key={marker.episode ?? marker.text} type="button" onClick={() => onView(rangeAround(marker, view))}>
-              {describeMarker(marker)}
-            </button>
+    <>
+      <Shading
+        markers={[...folded.filter(({ isFault }) => isFault), ...bands.map(({ marker }) => marker)]}
+        layout={layout}
+        view={view}
+      />
+      <div className="chart-actions" data-set-apart={layout.rows[0]?.isApart || undefined} style={{ top, height }}>
+        {hasTitle && <p className="chart-title">{TITLE}</p>}
+        <svg
+          className="chart-bands"
+          style={{ left }}
+          width={width}
+          height={height}
+          aria-hidden="true"
+          focusable="false"
+        >
+          {bands.map((band) => (
+            <BandShape key={band.marker.episode ?? band.marker.text} band={band} view={view} />
           ))}
-        </ChartMenu>
-      )}
-    </div>
+        </svg>
+        {bands.length > 0 && (
+          <p className="unseen" data-picture="out">
+            {bands.map(({ marker }) => `${describeMarker(marker)}.`).join(' ')}
+          </p>
+        )}
+        {folded.length > 0 && (
+          <ChartMenu label={`+${folded.length} earlier`} icon={`+${folded.length}`}>
+            {folded.toReversed().map((marker) => (
+              <button
+                key={marker.episode ?? marker.text}
+                type="button"
+                onClick={() => onView(rangeAround(marker, view))}
+              >
+                {describeMarker(marker)}
+              </button>
+            ))}
+          </ChartMenu>
+        )}
+      </div>
+    </>
   )
 })
 

@@ -13,7 +13,6 @@ import { LANE_HEIGHT, type RowLayout } from './column-layout.ts'
 import { describeCursor, stateHistoryOf } from './describe-cursor.ts'
 import { RedrawScheduler } from './redraw-scheduler.ts'
 import { trackDataOf } from './row-needs.ts'
-import { Shading } from './Shading.tsx'
 import { StateRow } from './StateRow.tsx'
 import { TimeRangeContext } from './TimeShift.tsx'
 import { TrackRow } from './TrackRow.tsx'
@@ -83,7 +82,6 @@ export default function Charts(props: ChartsProps) {
   }
   return (
     <figure ref={figure} className="charts" style={{ width: props.width, height: layout.total }} aria-label="Charts">
-      <Shading markers={markers} layout={layout} view={view} />
       <ActionRow markers={markers} layout={layout} view={view} onView={props.onView} />
       <TimeRangeContext value={view}>{layout.rows.map(renderRow)}</TimeRangeContext>
       <ConclusionNotes layout={layout} view={view} />

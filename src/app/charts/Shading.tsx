@@ -1,4 +1,3 @@
-import { memo } from 'react'
 import type { TimelineMarker } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
 import { hasLength, isInView, toPixels } from './bands.ts'
@@ -17,7 +16,7 @@ const MAX_LINES = 6
 const isShaded = (marker: TimelineMarker): boolean => hasLength(marker) && (marker.isFault || marker.end !== Infinity)
 
 /** Carries the actions into the rows below: periods are shaded, and other actions have a dotted line. */
-export const Shading = memo(function Shading({ markers, layout: { left, rows, total, width }, view }: ShadingProps) {
+export function Shading({ markers, layout: { left, rows, total, width }, view }: ShadingProps) {
   const shown = markers.filter((marker) => isInView(marker, view))
   const periods = shown.filter(isShaded)
   const faults = periods.filter(({ isFault }) => isFault)
@@ -45,4 +44,4 @@ export const Shading = memo(function Shading({ markers, layout: { left, rows, to
       <path className="chart-act" d={dotted.map(pathOf).join('')} />
     </svg>
   )
-})
+}

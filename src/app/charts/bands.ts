@@ -85,13 +85,15 @@ function pack(markers: readonly TimelineMarker[], { lanes, titleWidth, view, wid
 
 /**
  * Lays out the markers, which are sorted by time, each with its name. The oldest are folded until the rest fit, and so are
- * those that ended before the view.
+ * those that ended before the view. The latest fault and a key moment stay longest, because they explain the rows.
  */
 export function layoutBands(markers: readonly TimelineMarker[], area: BandArea) {
   let shown = markers.filter((marker) => isInView(marker, area.view)).slice(-MAX_BANDS)
   let bands = pack(shown, area)
   while (!bands) {
-    shown = shown.slice(1)
+    const fault = shown.findLast(({ isFault }) => isFault)
+    const oldest = shown.slice(0, -1).find((marker) => marker !== fault && !marker.isPausePoint) ?? shown[0]
+    shown = shown.filter((marker) => marker !== oldest)
     bands = pack(shown, area)
   }
   return { bands, folded: markers.filter((marker) => marker.at <= area.view.to && !shown.includes(marker)) }

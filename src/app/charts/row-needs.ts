@@ -116,10 +116,12 @@ export function measureRows(
   shown: Readonly<Record<string, ShownSeries>>,
   samples: SourceSamples,
 ): readonly RowNeeds[] {
+  // A comparison has a verdict of its own, and replaces rows that the notes may be about.
+  const notes = props.beside ? [] : (props.notes ?? [])
   return rows.map((row) => {
     const { name, unit } = formatRowTitle(row)
     const titleWidth = textWidth(`${name} ${unit}`, 12) + 4
-    const common = { row, titleWidth, notes: listNotes(props.notes ?? [], row, rows), gutter: 0, isApart: false }
+    const common = { row, titleWidth, notes: listNotes(notes, row, rows), gutter: 0, isApart: false }
     if (row.kind === 'state') return { ...common, ...STRIP_HEIGHT, entries: [] }
     if (row.kind === 'chart') {
       const min = CHART_HEIGHT.min + HEIGHT_PER_THRESHOLD * (row.chart.marks?.length ?? 0)

@@ -110,10 +110,10 @@ function deriveRows(lab: AnyLab, scope: string | undefined): TimelineRows {
   }
 }
 
-/** The settings under which the algorithm that the run began with is selected. */
-function selectFirst(lab: AnyLab, { opening, params }: RowContext): ParamValues {
+/** The settings under which the algorithm that the run began with is selected. Another run takes its place. */
+function selectFirst(lab: AnyLab, { opening, other, params }: RowContext): ParamValues {
   const selector = findSelector(lab)
-  return selector === undefined || !opening ? params : { ...params, [selector]: opening[selector]! }
+  return selector === undefined || !opening || other ? params : { ...params, [selector]: opening[selector]! }
 }
 
 function listStoryRows(lab: AnyLab, context: RowContext): readonly TimelineRow[] {

@@ -21,12 +21,14 @@ type BothParams = readonly [own: ParamValues, other: ParamValues]
 const HARMFUL: ReadonlySet<Tone | undefined> = new Set(['caution', 'suspect', 'failed', 'refused'])
 
 /** Whether a series has been anything but zero. A gauge may have been before the samples begin, unless the run does too. */
-function hasValue(samples: Samples | undefined, { probe }: Series): boolean {
+function hasValue(samples: Samples | undefined, { isStacked, probe }: Series): boolean {
   if (!samples) return false
   const { here, time, values } = samples
   const isPartial = time.length > 1 && (time[0] as number) > 2 * getSampleInterval(samples)
   const level = here.levels[probe]
-  return Boolean(here.totals[probe] || level || values[probe]?.some(Boolean) || (isPartial && level === 0))
+  return Boolean(
+    here.totals[probe] || level || values[probe]?.some(Boolean) || (isPartial && !isStacked && level === 0),
+  )
 }
 
 /** How far the other run's values exceed this run's, summed over the samples that both have. */

@@ -40,6 +40,16 @@ test('an action that began before the view keeps its name', () => {
   ])
 })
 
+test('a fault keeps its name while later settings fold', () => {
+  const markers = ['fault', 'first', 'second'].map((text, i) => ({
+    at: 2000 + i,
+    end: Infinity,
+    text,
+    isFault: i === 0,
+  }))
+  expect(layoutBands(markers, area).folded).toMatchObject([{ text: 'first' }])
+})
+
 test('two notes on nearly the same instant keep their order and stay within the plot', () => {
   const [first, second] = layoutNotes(
     [

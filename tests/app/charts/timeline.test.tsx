@@ -129,6 +129,16 @@ describe('rate limiting', () => {
     )
   })
 
+  test('beside another run, only the selected limiter is drawn, without the notes about both', () => {
+    const query = 'acts=5100:background=20;12450:focus=slidingLog'
+    const { detail, params, texts } = open('rate-limiting', query, 18_200)
+    const paired = open('rate-limiting', query, 18_200, {
+      beside: { name: 'without', params, samples: detail.samples },
+    })
+    expect(texts('[data-chart=tokens], .chart-conclusion')).toHaveLength(3)
+    expect(paired.texts('[data-chart=tokens], .chart-conclusion')).toEqual([])
+  })
+
   test('the calls in the last window do not restart with a change of the limits', () => {
     const { values } = open('rate-limiting', 'focus=slidingLog&acts=2000:background=20;6000:limit=14', 12_000).detail
       .samples
