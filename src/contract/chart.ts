@@ -69,8 +69,6 @@ interface CommonChart<P extends Params> extends Scoped {
   readonly unit: string
   readonly series: readonly Series[]
   readonly marks?: readonly ReferenceLine<P>[]
-  /** Gives the lab's main chart extra height. */
-  readonly tall?: boolean
   /** Message shown while the chart has no data. */
   readonly empty: string
   /** Written where the first series has no value: "not counted". */

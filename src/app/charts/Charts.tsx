@@ -142,6 +142,7 @@ function Pointer(props: ChartsProps & { readonly timeline: Timeline }) {
   return (
     <div
       className="chart-pointer"
+      data-picture={position < end ? undefined : 'out'}
       role="slider"
       tabIndex={0}
       aria-label="Chart cursor"

@@ -12,8 +12,9 @@ interface ShadingProps {
 /** More dotted lines than this would read as a grid. */
 const MAX_LINES = 6
 
-/** A setting that stays changed is the new normal, so only its start is marked. */
-const isShaded = (marker: TimelineMarker): boolean => hasLength(marker) && (marker.isFault || marker.end !== Infinity)
+/** A setting that stays changed is the new normal, and so is a fault of the whole run, so only its start is marked. */
+const isShaded = (marker: TimelineMarker): boolean =>
+  hasLength(marker) && ((marker.isFault && marker.at > 0) || marker.end !== Infinity)
 
 /** Carries the actions into the rows below: periods are shaded, and other actions have a dotted line. */
 export function Shading({ markers, layout: { left, rows, total, width }, view }: ShadingProps) {
@@ -22,9 +23,11 @@ export function Shading({ markers, layout: { left, rows, total, width }, view }:
   const faults = periods.filter(({ isFault }) => isFault)
   // Other periods would hide where a fault begins and ends.
   const shaded = faults.length > 0 ? faults : periods
+  const startsShade = (marker: TimelineMarker): boolean =>
+    shaded.includes(marker) && !shaded.some(({ at, end = at }) => at < marker.at && marker.at <= end)
   const dotted = shown
     .flatMap((marker) =>
-      [...(shaded.includes(marker) ? [] : [marker.at]), ...(marker.steps ?? [])].map((at) => ({
+      [...(startsShade(marker) ? [] : [marker.at]), ...(marker.steps ?? [])].map((at) => ({
         at,
         text: marker.text,
       })),

@@ -60,6 +60,8 @@ export interface ChartsProps {
   readonly width: number
   /** Stretches the plots to fill this height. */
   readonly height?: number | undefined
+  /** Without a `height`: how much of the column is in view before it is scrolled. */
+  readonly firstScreen?: number | undefined
   /** Defaults to all. */
   readonly rows?: RowSelection | undefined
   /** The selected part of a system. */

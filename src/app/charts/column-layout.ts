@@ -55,7 +55,10 @@ const MIN_WIDTH = 80
 const MAIN_WEIGHT = 1.6
 /** In a column that scrolls: the spare height per share, and the number of rows after which the axis is repeated. */
 const SCROLLING_SHARE = 56
+const MIN_SCROLLING_SHARE = 8
 const ROWS_PER_AXIS = 3
+/** The share of its least height that a plot keeps when a row would otherwise be left out. */
+const SQUEEZE = 0.7
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
@@ -86,11 +89,14 @@ function layoutHeader({ entries, notes, titleWidth }: RowNeeds, width: number) {
 }
 
 /** Where not all rows fit, those of the lowest rank are left out, starting at the bottom. */
+const RANKS = { main: 6, result: 5, response: 4, signal: 3, further: 2, strip: 1 }
+
 function rankOf({ row }: RowNeeds, all: readonly RowNeeds[]): number {
-  if (row.isMain) return 5
+  if (row.isMain) return RANKS.main
   const leadsRole = row.role !== undefined && all.find((other) => other.row.role === row.role)?.row.key === row.key
-  if (leadsRole) return row.role === 'result' ? 4 : 3
-  return row.kind === 'state' ? 1 : 2
+  const isSecondResult = row.role === 'result' && row.source === 'first'
+  if (leadsRole && !isSecondResult) return RANKS[row.role]
+  return row.kind === 'state' ? RANKS.strip : RANKS.further
 }
 
 const weightOf = ({ row }: RowNeeds): number => (row.isMain ? MAIN_WEIGHT : 1)
@@ -108,28 +114,66 @@ function shareOf(spare: number, rows: readonly RowNeeds[]): number {
     : share
 }
 
-/** Stacks the actions and the rows above one time axis. With a `height`, they fill it exactly. */
-export function layoutChartColumn(needs: readonly RowNeeds[], width: number, height?: number): ChartColumnLayout {
-  const lanes = countLanes((height ?? Infinity) - sum(needs.map(({ isApart, min }) => (isApart ? min : 0))))
-  let shown = needs
-    .map((row) => ({ ...row, ...layoutHeader(row, width) }))
-    .sort((a, b) => Number(b.isApart) - Number(a.isApart))
-  const spare = (): number =>
-    (height ?? Infinity) -
-    (TOP_MARGIN + lanes * LANE_HEIGHT + AXIS_HEIGHT - ROW_GAP) -
-    sum(shown.map(({ header, isApart, min }) => header + min + (isApart ? APART_GAP : ROW_GAP)))
-  while (shown.length > 1 && spare() < 0) {
-    const least = shown.reduce((a, b) => (rankOf(b, needs) <= rankOf(a, needs) ? b : a))
-    shown = shown.filter((row) => row !== least)
-  }
-  const share = height === undefined ? SCROLLING_SHARE : shareOf(spare(), shown)
+type SizedRow = RowNeeds & ReturnType<typeof layoutHeader>
+
+const leastHeightOf = (rows: readonly SizedRow[]): number =>
+  sum(rows.map(({ header, isApart, min }) => header + min + (isApart ? APART_GAP : ROW_GAP)))
+
+/** Lanes and strips hold text, so only plots of values can be lower than they ask. */
+function squeeze(needs: RowNeeds): RowNeeds {
+  const { row, min } = needs
+  const plotsValues = row.kind === 'chart' || (row.kind === 'track' && row.track.kind === 'dots')
+  return plotsValues ? { ...needs, min: Math.round(min * SQUEEZE) } : needs
+}
+
+/** Makes rows fit a height: first with lower plots, then without notes, and then without the least important row. */
+function fitRows(needs: readonly RowNeeds[], width: number, room: number, all = needs): readonly SizedRow[] {
+  const squeezed = needs.map(squeeze)
+  const attempts = [needs, squeezed, squeezed.map((row) => ({ ...row, notes: [] }))].map((rows) =>
+    rows.map((row) => ({ ...row, ...layoutHeader(row, width) })),
+  )
+  const fitting = attempts.find((rows) => leastHeightOf(rows) <= room)
+  if (fitting || needs.length <= 1) return fitting ?? attempts.at(-1)!
+  const least = needs.reduce((a, b) => (rankOf(b, all) <= rankOf(a, all) ? b : a))
+  return fitRows(
+    needs.filter((row) => row !== least),
+    width,
+    room,
+    all,
+  )
+}
+
+/**
+ * Stacks the actions and the rows above one time axis. With a `height`, they fill it. Otherwise the column scrolls, and the
+ * signal, response and result fill its `firstScreen` if they can.
+ */
+export function layoutChartColumn(
+  needs: readonly RowNeeds[],
+  width: number,
+  height?: number,
+  firstScreen?: number,
+): ChartColumnLayout {
+  const visible = height ?? firstScreen ?? Infinity
+  const lanes = countLanes(visible - sum(needs.map(({ isApart, min }) => (isApart ? min : 0))))
+  const room = visible - (TOP_MARGIN + lanes * LANE_HEIGHT + AXIS_HEIGHT - ROW_GAP)
+  const shown = fitRows(needs, width, height === undefined ? Infinity : room).toSorted(
+    (a, b) => Number(b.isApart) - Number(a.isApart),
+  )
+  const filling = shown.filter(
+    ({ row }) => height !== undefined || (firstScreen !== undefined && row.role !== undefined),
+  )
+  const fillingShare = Math.max(
+    height === undefined ? MIN_SCROLLING_SHARE : -Infinity,
+    shareOf(room - leastHeightOf(filling), filling),
+  )
   const lastOfStory = shown.findLastIndex(({ row }) => row.role !== undefined)
   const repeatsAxis = (index: number): boolean =>
-    height === undefined && index > 0 && (index - lastOfStory) % ROWS_PER_AXIS === 0
+    height === undefined && index >= lastOfStory && (index - lastOfStory) % ROWS_PER_AXIS === 0
   let bottom = TOP_MARGIN
-  const place = (row: (typeof shown)[number]): RowLayout => {
+  const place = (row: SizedRow): RowLayout => {
     const index = shown.indexOf(row)
     const hasAxis = !row.isApart && (index === shown.length - 1 || repeatsAxis(index))
+    const share = filling.includes(row) ? fillingShare : SCROLLING_SHARE
     const top = bottom + row.header
     const plot = Math.floor(Math.max(LINE_HEIGHT, Math.min(row.max, row.min + share * weightOf(row))))
     bottom = top + plot + (row.isApart ? APART_GAP : hasAxis ? AXIS_HEIGHT : ROW_GAP)

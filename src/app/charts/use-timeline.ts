@@ -19,7 +19,7 @@ const byChartRow = <Value>(
  * drag renders the rows between their scheduled redraws.
  */
 export function useTimeline(props: ChartsProps) {
-  const { beside, detail, height, notes, width } = props
+  const { beside, detail, firstScreen, height, notes, width } = props
   const rows = useRows(props)
   const samples = useMemo(() => samplesBySource(detail, beside?.samples), [detail, beside?.samples])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the other props that these read change with the rows or the samples
@@ -28,7 +28,10 @@ export function useTimeline(props: ChartsProps) {
     return { shown, needs: measureRows(props, rows, shown, samples) }
   }, [rows, samples, notes])
   const { shown, needs } = useSameValue(measured)
-  const layout = useMemo(() => layoutChartColumn(needs, width, height), [needs, width, height])
+  const layout = useMemo(
+    () => layoutChartColumn(needs, width, height, firstScreen),
+    [needs, width, height, firstScreen],
+  )
   return { layout, samples, shown, thresholds: useThresholds(props, rows) }
 }
 

@@ -63,7 +63,7 @@ export const outcomesChart = <P extends Params>(marks: Chart<P>['marks'] = []): 
       series('refused', 'rejected', 'refused'),
       series('failed', 'failed', 'failed'),
     ],
-    { tall: true, floor: 4, marks },
+    { floor: 4, marks },
   )
 
 /** Charts latency percentiles, with optional reference lines such as timeouts. */

@@ -18,7 +18,7 @@ const responses = [
 const bound = { ...series('shareBound', 'fast-fail bound'), theory: 'Upper bound: probability of being sampled' }
 
 export const charts: readonly Chart<typeof params>[] = [
-  bars('answers', 'Responses', 'per second', idle, responses, { tall: true, floor: 4 }),
+  bars('answers', 'Responses', 'per second', idle, responses, { floor: 4 }),
   lines('shares', 'Traffic share', '%', idle, [...spread('Share'), bound]),
   lines('hurt', 'Legitimate requests', '%', idle, [series('hurtNow', 'failed', 'failed')], { floor: 0.1 }),
   latencyChart(),

@@ -49,7 +49,7 @@ export const charts: readonly Chart<typeof params>[] = [
       { probe: 'warming', label: 'warming up', tone: 'suspect', dash: 'dotted' },
       { probe: 'pending', label: 'pending', tone: 'failed', dash: 'dotted' },
     ],
-    { stepped: true, tall: true, floor: 4 },
+    { stepped: true, floor: 4 },
   ),
   lines(
     'cpu',

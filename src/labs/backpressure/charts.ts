@@ -37,7 +37,6 @@ const depth: Chart<typeof params> = lines(
   [series('depth', 'depth')],
   {
     stepped: true,
-    tall: true,
     floor: 10,
     shownWhen: (values) => !matchesMm1k(values),
     marks: depthMarks,
@@ -65,7 +64,6 @@ export const charts: readonly Chart<typeof params>[] = [
     ],
     {
       stepped: true,
-      tall: true,
       floor: 10,
       shownWhen: matchesMm1k,
       marks: depthMarks,
@@ -142,10 +140,18 @@ export const charts: readonly Chart<typeof params>[] = [
     [series('lossShare', 'lost'), { probe: 'expectedLoss', label: 'expected', theory: 'M/M/1/K, Erlang 1917' }],
     { floor: 0.02, shownWhen: matchesMm1k },
   ),
+  lines('credit', 'Credit of the producers', 'items', 'No credit yet.', [series('credit', 'left')], {
+    stepped: true,
+    shownWhen: ({ reaction }) => reaction === 'credit',
+  }),
 ]
 
 export const timeline: TimelineRows<typeof params> = {
   signal: ['depth', 'depthByLaw'],
-  response: [stateRow('Signal to producers'), 'limit'],
+  response: [
+    { ...stateRow('Signal to producers'), shownWhen: ({ reaction }) => reaction !== 'credit' },
+    'credit',
+    'limit',
+  ],
   result: [{ key: 'items', title: 'Items from producers' }],
 }

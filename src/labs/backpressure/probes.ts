@@ -110,4 +110,7 @@ export const probes = {
   applicationFill: fill('application', 'Application buffer'),
   tcpFill: fill('tcp', 'TCP buffer'),
   osFill: fill('os', 'OS buffer'),
+  credit: level('Unused credit of all producers', ({ producers }, { reaction }) =>
+    reaction === 'credit' ? producers.reduce((sum, { demand }) => sum + demand, 0) : NaN,
+  ),
 } as const satisfies Readonly<Record<string, PressureProbe>>

@@ -34,7 +34,7 @@ export const charts: readonly Chart<typeof params>[] = [
       series('failed', 'failed', 'failed'),
       series('rejected', 'rejected, no fallback', 'refused'),
     ],
-    { tall: true, floor: 4 },
+    { floor: 4 },
   ),
   lines(
     'failures',

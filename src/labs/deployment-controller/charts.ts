@@ -43,7 +43,7 @@ const checks = [
 export const charts: readonly Chart<typeof params>[] = [
   lines('share', 'Traffic to version 2', '%', 'None yet.', [series('share', 'traffic')], { stepped: true, floor: 0.1 }),
   lines('hurt', 'Affected users', 'so far', 'No users affected yet.', hurt, { floor: 10 }),
-  bars('answers', 'Responses', 'per second', 'No requests yet.', [...responses, ...failures], { tall: true }),
+  bars('answers', 'Responses', 'per second', 'No requests yet.', [...responses, ...failures]),
   lines<typeof params>('pods', 'Available pods', '', 'No pods yet.', pods, {
     stepped: true,
     marks: [

@@ -19,7 +19,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'per second',
     'No requests have completed yet.',
     [series('answered', 'succeeded', 'fine'), series('lost', 'failed', 'failed')],
-    { tall: true, floor: 300 },
+    { floor: 300 },
   ),
   lines(
     'calls',

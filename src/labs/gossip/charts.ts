@@ -53,7 +53,7 @@ export const charts: readonly Chart<typeof params>[] = [
       series('informed', 'measured', 'fine'),
       { probe: 'expected', label: 'expected', theory: 'epidemic model, Demers et al. 1987' },
     ],
-    { stepped: true, tall: true, floor: 1, shownWhen: hasRumors, marks: [referenceLine('all nodes', () => 1)] },
+    { stepped: true, floor: 1, shownWhen: hasRumors, marks: [referenceLine('all nodes', () => 1)] },
   ),
   bars(
     'tellings',

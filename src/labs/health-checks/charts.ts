@@ -36,7 +36,7 @@ export const charts: readonly Chart<typeof params>[] = [
       series('replicaErrors', 'failed at a pod', 'failed'),
       series('refused', 'no pod in rotation', 'refused'),
     ],
-    { tall: true, floor: 4 },
+    { floor: 4 },
   ),
   lines(
     'restarts',

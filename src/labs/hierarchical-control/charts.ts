@@ -49,7 +49,7 @@ export const charts: readonly Chart<typeof params>[] = [
       series('limit3', 'cell 3', 'dashed'),
       series('limit4', 'cell 4', 'dotted'),
     ],
-    { stepped: true, tall: true, floor: 100, shownWhen: isLeased },
+    { stepped: true, floor: 100, shownWhen: isLeased },
   ),
   databaseChart('leasedLoad', 'handed'),
   databaseChart('staticLoad', 'own'),

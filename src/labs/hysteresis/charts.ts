@@ -18,7 +18,6 @@ export const charts: readonly Chart<typeof params>[] = [
     'No samples yet.',
     [series('reading', 'reading'), series('level', 'actual', 'dashed')],
     {
-      tall: true,
       floor: 1,
       marks: [
         referenceLine('one threshold', ({ threshold }) => threshold),

@@ -20,7 +20,7 @@ export const charts: readonly Chart<typeof params>[] = [
     '',
     'Nothing has been measured yet.',
     [series('seen', 'observed'), series('neededThen', 'needed', 'dashed')],
-    { tall: true, floor: 200, shownWhen: ({ blind }) => blind },
+    { floor: 200, shownWhen: ({ blind }) => blind },
   ),
   lines(
     'instances',
@@ -29,7 +29,6 @@ export const charts: readonly Chart<typeof params>[] = [
     'Nothing has been measured yet.',
     [series('ready', 'actual'), series('seen', 'observed', 'dotted'), series('needed', 'needed', 'dashed')],
     {
-      tall: true,
       floor: 200,
       shownWhen: open,
       marks: [referenceLine('maximum', ({ most: max }) => (max < 200 ? max : undefined))],

@@ -22,7 +22,6 @@ const seriesByStrategy = (probe: string) => [
 export const charts: readonly Chart<typeof params>[] = [
   lines('wrong', 'Out of sync', 'agents', 'All agents are in sync.', seriesByStrategy('wrong'), {
     stepped: true,
-    tall: true,
     floor: 10,
     showsAllOf: 'way',
   }),

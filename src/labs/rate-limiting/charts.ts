@@ -48,7 +48,6 @@ export const metrics: readonly Metric<typeof params>[] = [
 
 export const charts: readonly Chart<typeof params>[] = [
   lines('tokens', 'Tokens', 'in the bucket', 'The bucket is full.', [series('tokensFirst', 'available')], {
-    tall: true,
     floor: 10,
     shownWhen: (settings) => alone(settings) && hasBucket(settings),
     marks: [referenceLine('capacity {capacity}', ({ capacity }) => capacity)],
@@ -79,20 +78,17 @@ export const charts: readonly Chart<typeof params>[] = [
     { stepped: true, floor: 10, shownWhen: windowed, marks: [referenceLine('limit', ({ limit }) => limit)] },
   ),
   lines('count', 'Window count', 'calls', 'The window is empty.', [series('selectedLevel', 'counted')], {
-    tall: true,
     stepped: true,
     floor: 10,
     shownWhen: (settings) => isWindowLimiter(settings) && showsOnlySelected(settings),
     marks: [referenceLine('limit', ({ limit }) => limit)],
   }),
   lines('meter', 'Bucket level', 'calls', 'The bucket is empty.', [series('selectedLevel', 'level')], {
-    tall: true,
     floor: 10,
     shownWhen: ({ focus }) => focus === 'leakyMeter',
     marks: [referenceLine('capacity', ({ capacity }) => capacity)],
   }),
   lines('ahead', 'Theoretical arrival time', 'intervals ahead', 'No calls yet.', [series('selectedLevel', 'ahead')], {
-    tall: true,
     floor: 10,
     shownWhen: ({ focus }) => focus === 'gcra',
     marks: [referenceLine('tolerance', ({ capacity }) => capacity)],
@@ -103,7 +99,7 @@ export const charts: readonly Chart<typeof params>[] = [
     'per second',
     'No calls yet.',
     [series('allowedFirst', 'allowed', 'fine'), series('rejectedFirst', 'rejected', 'refused')],
-    { tall: true, floor: 10, shownWhen: alone },
+    { floor: 10, shownWhen: alone },
   ),
   bars(
     'users',
@@ -116,7 +112,7 @@ export const charts: readonly Chart<typeof params>[] = [
       series('rejectedFirst', 'user 1 rejected', 'refused'),
       series('rejectedOthers', 'others rejected', 'failed'),
     ],
-    { tall: true, floor: 10, shownWhen: several },
+    { floor: 10, shownWhen: several },
   ),
   bars(
     'reasons',

@@ -16,7 +16,7 @@ const steps = { stepped: true, floor: 2 }
 
 /** The lab's time series charts, in display order. */
 export const charts: readonly Chart<typeof params>[] = [
-  bars('decisions', 'Writes', 'per second', EMPTY, decisions, { tall: true }),
+  bars('decisions', 'Writes', 'per second', EMPTY, decisions),
   lines('leaders', 'Concurrent leaders', '', EMPTY, [series('leaders', 'acting as leader')], steps),
   lines('term', 'Highest term', '', EMPTY, [series('term', 'term')], steps),
   bars('reads', 'Reads', 'per second', EMPTY, [series('fresh', 'fresh', 'fine'), series('stale', 'stale', 'failed')]),

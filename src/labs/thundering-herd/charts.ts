@@ -25,7 +25,7 @@ export const charts: readonly Chart<typeof params>[] = [
   lines('running', 'Database load', 'queries', NO_QUERY, [series('running', 'running')], {
     marks: [referenceLine('cores', ({ cores }) => cores)],
   }),
-  bars('reads', 'Reads', 'per second', NO_READ, outcomes, { tall: true, floor: 10 }),
+  bars('reads', 'Reads', 'per second', NO_READ, outcomes, { floor: 10 }),
   bars('queries', 'Queries', 'per second', NO_QUERY, kinds, { floor: 5 }),
   lines('waits', 'Read latency', 'ms', NO_READ, waits, { floor: 100 }),
   lines('ages', 'Age of values', 'ms', NO_READ, [series('age', 'mean'), series('oldestNow', 'oldest', 'dotted')], {

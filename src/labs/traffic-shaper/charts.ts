@@ -20,7 +20,7 @@ export const charts: readonly Chart<typeof params>[] = [
     series('drainTime', 'router'),
     series('inModem', 'modem'),
   ]),
-  bars('rates', 'Throughput', 'Mbit/s', 'No traffic.', byType, { tall: true, marks: [lineMark] }),
+  bars('rates', 'Throughput', 'Mbit/s', 'No traffic.', byType, { marks: [lineMark] }),
   lines<typeof params>('homes', 'Households', 'Mbit/s', 'No traffic.', byHome, { shownWhen: above('uploadsB') }),
   lines('waits', 'Queue delay', 'ms', 'No voice or video traffic.', [
     series('callP50', 'voice p50', 'solid'),

@@ -39,7 +39,6 @@ export const charts: readonly Chart<typeof params>[] = [
   lines('sold', 'Tickets sold', 'in each sale', nobody, [...byWay, series('rights', 'quotas', 'fine'), majority], {
     showsAllOf: 'way',
     stepped: true,
-    tall: true,
     floor: 4,
     marks: [referenceLine('total stock', ({ stock }) => stock)],
     shownWhen: only('tickets'),
@@ -47,14 +46,12 @@ export const charts: readonly Chart<typeof params>[] = [
   lines('counted', 'Likes counted', 'likes', nobody, [...byWay, majority], {
     showsAllOf: 'way',
     stepped: true,
-    tall: true,
     floor: 20,
     shownWhen: only('likes'),
   }),
   lines('things', 'Correct items', 'of 12', nobody, [...byWay, series('union', 'union', 'dotted')], {
     showsAllOf: 'way',
     stepped: true,
-    tall: true,
     floor: 12,
     shownWhen: only('basket'),
   }),
@@ -64,7 +61,7 @@ export const charts: readonly Chart<typeof params>[] = [
     '% of reads',
     'No reads yet.',
     [series('staleHomes', 'strict quorum'), series('staleStandIns', 'sloppy quorum', 'dashed')],
-    { tall: true, floor: 0.1, shownWhen: only('price') },
+    { floor: 0.1, shownWhen: only('price') },
   ),
   lines('beliefs', 'Replica values', '', nobody, [series('least', 'minimum'), series('most', 'maximum', 'dashed')], {
     stepped: true,

@@ -142,7 +142,7 @@ const clientCharts: readonly Chart[] = [
     'per second',
     NO_RESPONSE,
     [series('succeeded', 'succeeded', 'fine'), series('failed', 'failed', 'failed')],
-    { tall: true, floor: 4 },
+    { floor: 4 },
   ),
   latencyChart(),
 ]

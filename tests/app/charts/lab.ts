@@ -37,7 +37,6 @@ const charts: readonly Chart<typeof params>[] = [
     key: 'calls',
     title: 'Calls',
     unit: 'per second',
-    tall: true,
     empty: 'No call yet.',
     series: [
       { probe: 'answered', label: 'answered', tone: 'fine' },

@@ -63,7 +63,7 @@ test('two notes on nearly the same instant keep their order and stay within the 
   expect(first!.labelRight).toBeLessThan(second!.labelLeft)
 })
 
-const needsOf = (key: string, role: RowRole, more: Partial<RowNeeds> = {}) =>
+const needsOf = (key: string, role: RowRole | undefined, more: Partial<RowNeeds> = {}) =>
   ({
     row: { kind: 'chart', key, role, isMain: key === 'main' },
     min: 30,
@@ -93,7 +93,18 @@ test('rows fill the height above one axis, and the main row gets the most', () =
 
 test('when space is short, the main row and the result stay longest', () => {
   const keysAt = (height: number) => layoutChartColumn(needs, 350, height).rows.map(({ row }) => row.key)
-  expect([250, 190, 120].map(keysAt)).toEqual([['main', 'strip', 'calls'], ['main', 'calls'], ['main']])
+  expect([240, 190, 120].map(keysAt)).toEqual([['main', 'strip', 'calls'], ['main', 'calls'], ['main']])
+})
+
+test('notes give way before a row does', () => {
+  const noted = needs.map((row) => ({ ...row, notes: [{ at: 0, text: 'settled' }] }))
+  expect(layoutChartColumn(noted, 350, 300).rows.map(({ notes }) => notes.length)).toEqual([0, 0, 0, 0])
+})
+
+test('a column that scrolls has the story and an axis on its first screen', () => {
+  const { rows } = layoutChartColumn([...needs, needsOf('further', undefined)], 350, undefined, 400)
+  const [result, further] = rows.slice(-2)
+  expect([result!.hasAxis, result!.top + result!.height < 380, further!.top > 400]).toEqual([true, true, true])
 })
 
 test('a legend that does not fit beside its title gets a line of its own', () => {

@@ -23,7 +23,6 @@ const calls: Chart = {
   key: 'calls',
   title: 'Calls',
   unit: 'per second',
-  tall: true,
   empty: 'No call yet.',
   floor: 10,
   series: [

@@ -36,12 +36,14 @@ export default function ResultsColumn({ lab, hasTabs, hasNotices }: ResultsColum
   const hasCourseItem = usePanels(({ course }) => course !== undefined)
   const isExpanded = usePanels((state) => state.isExpanded)
   const comparing = useIsComparing()
+  // Without tabs, the buttons lie over the line of the metrics, which a comparison does not have.
+  const hasButtons = hasTabs ? tab === 'charts' || isExpanded : tab === 'charts' && !tuned && !comparing
   return (
     <section id="results-column" className="column" aria-label="Run results">
       <header className="column-head">
         <h2 className="unseen">Results</h2>
         {hasTabs && <Tabs label="Results" panel="results" tabs={tabs} selected={tab} onSelect={showResultsTab} />}
-        {(tab === 'charts' || isExpanded) && <TimelineButtons />}
+        {hasButtons && <TimelineButtons />}
       </header>
       {comparing && tab !== 'charts' && <p className="run-label">Run A</p>}
       {(tab === 'why' || tab === 'details') && <MainChart lab={lab} />}

@@ -18,7 +18,7 @@ const Charts = lazyComponent('The charts', () => afterFirstPicture(() => import(
 })
 
 /** A timeline that is as high as its rows need, in a column that scrolls. */
-export function ChartArea(props: Pick<LiveChartsProps, 'lab' | 'rows'>) {
+export function ChartArea(props: Pick<LiveChartsProps, 'firstScreen' | 'lab' | 'rows'>) {
   const area = useRef<HTMLElement>(null)
   const width = useWidth(area)
   return (
@@ -44,7 +44,7 @@ export function FittedCharts(props: Pick<LiveChartsProps, 'lab' | 'flags' | 'row
   )
 }
 
-type LiveChartsProps = Pick<ChartsProps, 'height' | 'lab' | 'rows' | 'width'> &
+type LiveChartsProps = Pick<ChartsProps, 'firstScreen' | 'height' | 'lab' | 'rows' | 'width'> &
   Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'keepsZeros' | 'playing' | 'readings' | 'selectedBy'>>
 
 /** The timeline of the displayed run. The optional props replace that run's own data. */

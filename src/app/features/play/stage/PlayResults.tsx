@@ -1,5 +1,5 @@
 import './play-results.css'
-import { type ReactNode, useMemo } from 'react'
+import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { listFirstMetrics } from '../../../../contract/display/first-screen.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
@@ -22,7 +22,23 @@ function listHeadlines(lab: AnyLab, params: ParamValues): AnyLab['metrics'] {
   const totals = listTimelineRows(lab, 'story', { params }).flatMap((row) =>
     row.kind === 'chart' && showsTotals(lab, row) ? row.chart.series.map(({ probe }) => probe) : [],
   )
-  return listFirstMetrics(lab, params).filter(({ probe }) => !totals.includes(probe))
+  return (isSystem(lab) ? lab.metrics : listFirstMetrics(lab, params)).filter(({ probe }) => !totals.includes(probe))
+}
+
+/** The height that the scrolling pane around the results leaves below their metrics. */
+function useRoomBelowMetrics(results: RefObject<HTMLElement | null>, isNeeded: boolean): number | undefined {
+  const [room, setRoom] = useState<number>()
+  useLayoutEffect(() => {
+    const pane = results.current?.parentElement
+    const metrics = results.current?.firstElementChild
+    if (!isNeeded || !pane || !metrics) return undefined
+    // A pane that grows with its content has no first screen but the window's.
+    const observer = new ResizeObserver(() => setRoom(Math.min(pane.clientHeight, innerHeight) - metrics.clientHeight))
+    observer.observe(pane)
+    observer.observe(metrics)
+    return () => observer.disconnect()
+  }, [results, isNeeded])
+  return room
 }
 
 interface PlayResultsProps {
@@ -38,13 +54,14 @@ export function PlayResults({ lab, children }: PlayResultsProps) {
   const showsAll = usePanels((state) => state.isExpanded) || isGuided
   // The totals have no counterpart for a design's reference run.
   const hasReference = useReferenceRun((state) => state.lab !== undefined)
+  const results = useRef<HTMLDivElement>(null)
+  const firstScreen = useRoomBelowMetrics(results, showsAll && params !== undefined)
   if (!params) return null
-  const metrics =
-    showsAll || isSystem(lab) ? lab.metrics : (hasReference ? listFirstMetrics : listHeadlines)(lab, params)
+  const metrics = showsAll ? lab.metrics : (hasReference ? listFirstMetrics : listHeadlines)(lab, params)
   return (
-    <div className="play-results" data-compact={!showsAll || undefined}>
+    <div ref={results} className="play-results" data-compact={!showsAll || undefined}>
       <Metrics lab={{ ...lab, metrics }} />
-      {showsAll ? <ChartArea lab={lab} /> : <FittedCharts lab={lab} rows="story" />}
+      {showsAll ? <ChartArea lab={lab} firstScreen={firstScreen} /> : <FittedCharts lab={lab} rows="story" />}
       {children}
     </div>
   )
