@@ -183,6 +183,7 @@ const featureImports = {
     'play/compare',
     'play/design',
     'play/inspect',
+    'play/plan',
     'play/playback',
     'play/summary',
     'play/sweep',

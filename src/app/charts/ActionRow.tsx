@@ -4,6 +4,7 @@ import type { TimelineMarker } from '../../worker/protocol.ts'
 import { rangeAround, type TimeRange } from '../state/session/time-range.ts'
 import { type Band, describeMarker, hasLength, layoutBands, MARK_RADIUS } from './bands.ts'
 import { ChartMenu } from './ChartMenu.tsx'
+import type { ChartsProps } from './chart-props.ts'
 import { type ChartColumnLayout, LANE_HEIGHT, PADDING } from './column-layout.ts'
 import { Shading } from './Shading.tsx'
 import { textWidth } from './text-width.ts'
@@ -13,7 +14,7 @@ const BAND_HEIGHT = LANE_HEIGHT - 3
 /** Keeps a short action visible in a long run. */
 const MIN_BAND_WIDTH = 3
 
-interface ActionRowProps {
+interface ActionRowProps extends Pick<ChartsProps, 'Handles'> {
   readonly markers: readonly TimelineMarker[]
   readonly layout: ChartColumnLayout
   readonly view: TimeRange
@@ -21,7 +22,7 @@ interface ActionRowProps {
 }
 
 /** Each action as a named band, or as a named mark if it has no length. A count opens the list of those that are folded. */
-export const ActionRow = memo(function ActionRow({ markers, layout, view, onView }: ActionRowProps) {
+export const ActionRow = memo(function ActionRow({ markers, layout, view, onView, Handles }: ActionRowProps) {
   const { actions, left, width } = layout
   const { lanes, top } = actions
   const hasTitle = lanes > 1
@@ -49,6 +50,7 @@ export const ActionRow = memo(function ActionRow({ markers, layout, view, onView
             <BandShape key={band.marker.episode ?? band.marker.text} band={band} view={view} />
           ))}
         </svg>
+        {Handles && markers.length > 0 && <Handles bands={bands} view={view} left={left} width={width} />}
         {bands.length > 0 && (
           <p className="unseen" data-picture="out">
             {bands.map(({ marker }) => `${describeMarker(marker)}.`).join(' ')}

@@ -4,6 +4,7 @@ import type { Chart } from '../../contract/chart.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { memoByValue, useSameValue } from '../../view/memo-by-value.ts'
 import type { Samples } from '../../worker/protocol.ts'
+import { useBandDrag } from '../state/run/band-drag.ts'
 import { hasSameSpan, type TimeRange } from '../state/session/time-range.ts'
 import type { RowLayout } from './column-layout.ts'
 import { LegendEntry } from './Legend.tsx'
@@ -19,6 +20,7 @@ import { TimeAxis } from './TimeAxis.tsx'
 import { TimeShift } from './TimeShift.tsx'
 import { emptiestCorner, formatTheoryCitation } from './theory-note.ts'
 import { describeThreshold } from './thresholds.ts'
+import { useBeforeDrag } from './use-before-drag.ts'
 import { useScheduledValue } from './use-redraw.ts'
 import type { RowThresholds } from './use-timeline.ts'
 import { ThresholdLines, ValueAxis } from './ValueAxis.tsx'
@@ -55,6 +57,12 @@ export const ChartRow = memoByValue(function ChartRow(props: ChartRowProps) {
   const { top, height } = layout
   const element = useRef<HTMLDivElement>(null)
   const data = useRowData(props, element)
+  const earlier = useBeforeDrag({ data, shown })
+  const { bottom: low, top: high } = data.range
+  const earlierData = useMemo(
+    () => earlier && { ...earlier.data, range: { ...earlier.data.range, bottom: low, top: high } },
+    [earlier, low, high],
+  )
   const factor = getChartUnitMultiplier(chart, lab.probes)
   const readout = useMemo(() => readValues(chart, shown, data, at), [chart, shown, data, at])
   const description = useMemo(() => {
@@ -77,6 +85,20 @@ export const ChartRow = memoByValue(function ChartRow(props: ChartRowProps) {
           width={width}
           height={height}
         />
+        {earlier && earlierData && (
+          <div className="chart-clip chart-earlier">
+            <TimeShift drawn={earlierData.view} width={width}>
+              <Curves
+                chart={chart}
+                shown={earlier.shown}
+                data={earlierData}
+                width={width}
+                height={height}
+                hidden={hidden}
+              />
+            </TimeShift>
+          </div>
+        )}
         <div className="chart-clip">
           <TimeShift drawn={data.view} width={width}>
             <Curves chart={chart} shown={shown} data={data} width={width} height={height} hidden={hidden} />
@@ -175,7 +197,9 @@ function useRowData(props: ChartRowProps, element: RefObject<HTMLDivElement | nu
   const last = useRef<ChartRowData>(undefined)
   return useMemo(() => {
     const before = last.current && hasSameSpan(last.current.view, view) ? last.current.range : undefined
-    const data = prepareRowData({ samples, beside, view, chart, levels, hidden, overlaid }, before, performance.now())
+    // An axis shrinks only as time passes, so it holds still under a dragged band.
+    const now = useBandDrag.getState().isDragging ? 0 : performance.now()
+    const data = prepareRowData({ samples, beside, view, chart, levels, hidden, overlaid }, before, now)
     last.current = data
     return { ...data, samples, besideSamples: beside }
   }, [samples, beside, view, chart, levels, hidden, overlaid])

@@ -82,9 +82,9 @@ export default function Charts(props: ChartsProps) {
   }
   return (
     <figure ref={figure} className="charts" style={{ width: props.width, height: layout.total }} aria-label="Charts">
-      <ActionRow markers={markers} layout={layout} view={view} onView={props.onView} />
+      <ActionRow Handles={props.Handles} markers={markers} layout={layout} view={view} onView={props.onView} />
       <TimeRangeContext value={view}>{layout.rows.map(renderRow)}</TimeRangeContext>
-      <ConclusionNotes layout={layout} view={view} />
+      {!timeline.isHeld && <ConclusionNotes layout={layout} view={view} />}
       {layout.rows.some(({ isApart }) => !isApart) && <Pointer {...props} timeline={timeline} />}
       <ChartTools
         lab={lab}

@@ -6,6 +6,7 @@ import type { Machine } from '../../machine/machine.ts'
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { FrameDetail, Readings, Samples, StateSpan, TimelineMarker } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
+import type { Band } from './bands.ts'
 import type { RowSelection } from './rows.ts'
 
 /** The other run in a comparison. Its values are included in the y-axis ranges, so that both runs share a scale. */
@@ -24,6 +25,14 @@ export interface StateHistory {
   readonly spans: readonly StateSpan[]
   /** The furthest time played. */
   readonly end: Millis
+}
+
+/** The bands as they are drawn, and the place of the plots in pixels. */
+export interface BandHandlesProps {
+  readonly bands: readonly Band[]
+  readonly view: TimeRange
+  readonly left: number
+  readonly width: number
 }
 
 /** Props of the chart column. All times are in simulated milliseconds. */
@@ -71,6 +80,8 @@ export interface ChartsProps {
   readonly keepsZeros?: boolean | undefined
   /** The samples of both runs that select the series, so that a replay draws the same ones throughout. */
   readonly selectedBy?: readonly [own: Samples | undefined, other: Samples | undefined] | undefined
+  /** Lies over the bands, where the user may edit them. */
+  readonly Handles?: React.ComponentType<BandHandlesProps> | undefined
   readonly onCursor: (time: Millis | undefined) => void
   readonly onSeek: (time: Millis) => void
   /** Reports a selected time range, or undefined to follow playback again. */

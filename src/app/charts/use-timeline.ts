@@ -7,6 +7,7 @@ import { layoutChartColumn } from './column-layout.ts'
 import { measureRows, samplesBySource, selectRowSeries } from './row-needs.ts'
 import { listTimelineRows, type QuantityRow, type TimelineRow } from './rows.ts'
 import { chartThresholds, goalThresholds, listSettingsPeriods, plottedGauges, type Threshold } from './thresholds.ts'
+import { useBeforeDrag } from './use-before-drag.ts'
 
 const byChartRow = <Value>(
   rows: readonly TimelineRow[],
@@ -20,7 +21,8 @@ const byChartRow = <Value>(
  */
 export function useTimeline(props: ChartsProps) {
   const { beside, detail, firstScreen, height, notes, width } = props
-  const rows = useRows(props)
+  const currentRows = useRows(props)
+  const rows = useBeforeDrag(currentRows) ?? currentRows
   const samples = useMemo(() => samplesBySource(detail, beside?.samples), [detail, beside?.samples])
   // biome-ignore lint/correctness/useExhaustiveDependencies: the other props that these read change with the rows or the samples
   const measured = useMemo(() => {
@@ -32,7 +34,9 @@ export function useTimeline(props: ChartsProps) {
     () => layoutChartColumn(needs, width, height, firstScreen),
     [needs, width, height, firstScreen],
   )
-  return { layout, samples, shown, thresholds: useThresholds(props, rows) }
+  const held = useBeforeDrag(layout)
+  const thresholds = useThresholds(props, rows)
+  return { layout: held ?? layout, isHeld: held !== undefined, samples, shown, thresholds }
 }
 
 export type Timeline = ReturnType<typeof useTimeline>

@@ -21,6 +21,7 @@ async function showFrames(count: number): Promise<void> {
 
 const load = async () => ({
   ...(await page((call) => void frameCallbacks.push(call))),
+  ...(await import('../../../src/app/features/play/plan/episode-drag.ts')),
   ...(await import('../../../src/app/features/play/plan/actions.ts')),
   ...(await import('../../../src/app/features/play/stage/open-view.ts')),
   ...(await import('../../../src/app/state/page/panels.ts')),
@@ -79,7 +80,7 @@ const edits = {
   setting: ({ setting }: Start) => drag(setting),
   load: (start: Start) => drag(start.load),
   fault: ({ fault }: Start) => app.triggerAction(fault),
-  'delete an act': () => frame().scenario.acts.slice(-1).map(app.removeAct),
+  'delete an act': () => frame().scenario.acts.length > 0 && app.removeAction(0),
   Replay: () => (readScreen().tuning ? app.stopComparing() : app.startTuning()),
   Keep: () => readScreen().tuning && app.keepTuning(),
   Without: () => app.setWithout(!readScreen().without),
@@ -170,6 +171,7 @@ test.each<[Gesture[], Start]>([
   [['setting', 'Replay', 'Without', 'Without', 'Undo', 'Undo'], BREAKER],
   [['setting', 'Without', 'Replay', 'Undo'], BREAKER],
   [['setting', 'Lesson and Play', 'Undo'], BREAKER],
+  [['Compare', 'setting of B', 'Keep B', 'Lesson and Play'], BREAKER],
   [['setting', 'view', 'Lesson and Back'], BREAKER],
   [['setting', 'speed', 'Start over', 'Undo'], BREAKER],
   [['setting', 'Replay', 'view', 'Undo'], BACKPRESSURE],
@@ -242,3 +244,22 @@ test.each<[Gesture[], boolean]>([
   await perform({ ...BREAKER, link: `${BREAKER.link}&why=caption` }, gestures)
   expect(app.usePanels.getState().isWhyOpen).toBe(isOpen)
 })
+
+test.each([
+  ['finish', 6000, 1],
+  ['cancel', 12_000, 0],
+] as const)(
+  'the drag of a band shows its newest position, and %s ends the outage at %i ms',
+  async (how, end, steps) => {
+    await perform(BREAKER, ['go to 9 s'])
+    const drag = app.startEpisodeDrag(0, 'end')!
+    for (const time of [10_000, 8000, 6000]) drag.moveTo(time)
+    expect(drag.moveTo(2000)).toBeTypeOf('string')
+    await showFrames(4)
+    expect([frame().scenario.acts[1]!.at, frame().position.time]).toEqual([6000, 25_000])
+    drag[how]()
+    await showFrames(8)
+    expect([frame().scenario.acts[1]!.at, frame().position.time, frame().end.time]).toEqual([end, 9000, 25_000])
+    expect(app.state().past).toHaveLength(steps)
+  },
+)

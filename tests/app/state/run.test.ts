@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest'
-import { addActs, removeAct, replaceAct } from '../../../src/app/features/play/plan/actions.ts'
+import { addActs, changeAction, removeAction } from '../../../src/app/features/play/plan/actions.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import {
   goToEnd,
@@ -362,9 +362,9 @@ test('a scheduled action fires on time and survives earlier actions, and each ed
     [() => seek(2000), [], params?.['rate']],
     [() => addActs([planned]), [5000], params?.['rate']],
     [() => triggerAction('oil'), [2000, 5000], params?.['rate']],
-    [() => replaceAct(planned, { ...planned, at: 1000 }), [1000, 2000], 40],
-    [() => removeAct({ at: 2000, do: 'oil' }), [1000], 40],
-    [() => removeAct({ ...planned, at: 1000 }), [], params?.['rate']],
+    [() => changeAction(1, { start: 1000, end: undefined }), [1000, 2000], 40],
+    [() => removeAction(1), [1000], 40],
+    [() => removeAction(0), [], params?.['rate']],
     [undo, [1000], 40],
   ]
   for (const [step, acts, rate] of steps) {

@@ -209,7 +209,9 @@ test('the hint leads through the experiment, Without and the replay, and starts 
     restartRun,
   ]) {
     await act(gesture)
-    seen.push(suggestNext(stage, lab, session())?.label ?? describeHint(stage, lab, session())?.split('**')[1])
+    seen.push(
+      suggestNext(stage, lab, session(), seen.length > 4)?.label ?? describeHint(stage, lab, session())?.split('**')[1],
+    )
   }
   unsubscribe()
   expect(seen).toEqual([
@@ -217,7 +219,7 @@ test('the hint leads through the experiment, Without and the replay, and starts 
     'Consumer slowdown',
     'Play',
     'See it without backpressure',
-    'Tune Capacity',
+    'Drag an action in the charts',
     'Tune Capacity',
     'Replay your change',
     'Keep',

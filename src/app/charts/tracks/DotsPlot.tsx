@@ -4,6 +4,7 @@ import { type Point, UNFINISHED } from '../../../contract/chart.ts'
 import type { DotsTrack, TimedDot } from '../../../contract/track.ts'
 import { Marks } from '../../../view/lanes/Marks.tsx'
 import { roundUpAxisMax } from '../range.ts'
+import { useBeforeDrag } from '../use-before-drag.ts'
 import { placeLabels } from './labels.ts'
 import { Gutter, Labels, OnTimeAxis, scaleTime, type TrackPlotProps } from './parts.tsx'
 
@@ -41,11 +42,12 @@ function readGuide({ samples, track, view }: TrackPlotProps<DotsTrack>): readonl
 export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
   const { data, height, track, view, width } = props
   const dots = data?.dots ?? []
+  const earlier = useBeforeDrag(dots) ?? []
   const guide = readGuide(props)
   const x = scaleTime(view, width)
   const { ticks, y } = createScale(
     track,
-    [...dots.map(({ value }) => value), ...guide.map(([, value]) => value)],
+    [...[...dots, ...earlier].map(({ value }) => value), ...guide.map(([, value]) => value)],
     height,
   )
   const place = ({ at, value }: TimedDot): Point => [x(at), y(value)]
@@ -69,6 +71,18 @@ export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
           fill="none"
           points={guide.map(([time, value]) => ({ x: x(time), y: y(value) }))}
         />
+        {earlier.length > 0 && (
+          <g className="chart-earlier">
+            {Object.entries(track.markLooks).map(([kind, look]) => (
+              <Marks
+                key={kind}
+                look={look}
+                points={earlier.filter((dot) => dot.kind === kind).map(place)}
+                radius={3.5}
+              />
+            ))}
+          </g>
+        )}
         {groups.map(({ kind, look, own }) => (
           <Marks
             key={kind}

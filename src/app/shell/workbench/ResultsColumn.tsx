@@ -1,6 +1,7 @@
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
 import { RunDetails } from '../../features/play/inspect/RunDetails.tsx'
+import { BandHandles } from '../../features/play/plan/lazy-handles.ts'
 import { ChartArea } from '../../features/play/stage/ChartArea.tsx'
 import { ComparedCharts } from '../../features/play/stage/ComparedCharts.tsx'
 import { MainChart, PlayResults } from '../../features/play/stage/PlayResults.tsx'
@@ -53,7 +54,7 @@ export default function ResultsColumn({ lab, hasTabs, hasNotices }: ResultsColum
           <PlayResults lab={lab}>{isSystem(lab) && <ServiceTable />}</PlayResults>
         )}
         {tuned && <TradeOff lab={lab} setting={tuned} />}
-        {tuned && <ChartArea lab={lab} rows={isExpanded ? 'all' : 'story'} />}
+        {tuned && <ChartArea lab={lab} Handles={BandHandles} rows={isExpanded ? 'all' : 'story'} />}
         {tab === 'why' && <WhyPanel lab={lab} offersRecipe={!hasCourseItem} />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}

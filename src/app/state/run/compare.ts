@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 import type { Millis } from '../../../base/units.ts'
 import { type ParamValue, type ParamValues, withImpliedChanges } from '../../../contract/param.ts'
+import { PLAY } from '../../../contract/play.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { withVersus } from '../../../scenario/variation.ts'
@@ -110,8 +111,13 @@ export function setSecondRunParam(name: string, value: ParamValue): void {
 export function promoteSecondRun(): void {
   const { frame } = useSecondRun.getState()
   if (!frame) return
-  const { playing, system } = useSession.getState()
-  openScenario(frame.scenario, playing, { position: frame.position, system, comparison: NO_COMPARISON })
+  const { playing, preset, system } = useSession.getState()
+  openScenario(frame.scenario, playing, {
+    position: frame.position,
+    preset: preset === PLAY ? preset : undefined,
+    system,
+    comparison: NO_COMPARISON,
+  })
 }
 
 function ended(failure?: string): void {

@@ -1,6 +1,8 @@
 import { useId, useState } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { PlannedAct } from '../../../../contract/preset.ts'
+import { endsByItself } from '../../../../scenario/episode-edits.ts'
+import type { Episode } from '../../../../scenario/episodes.ts'
 import { paramsAt } from '../../../../scenario/run.ts'
 import { MAX_RUN_DURATION } from '../../../../scenario/valid-values.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
@@ -13,8 +15,8 @@ interface ActFormProps {
   readonly frame: Frame
   /** The form's initial values. */
   readonly act: PlannedAct
-  /** True when editing an action that is already in the run. */
-  readonly planned: boolean
+  /** The episode that is being edited, if the action is already in the run. */
+  readonly planned: Episode | undefined
   /** Receives the action and, if a duration was entered, the action that ends it. */
   readonly onDone: (act: PlannedAct, end: PlannedAct | undefined) => void
   /** Additional buttons. */
@@ -27,7 +29,9 @@ export function ActForm({ lab, frame, act, planned, onDone, children }: ActFormP
   // Store the exact time separately, because the input field rounds it to whole milliseconds.
   const [at, setAt] = useState(act.at)
   const before = paramsAt(lab, frame.scenario, at)
-  const end = planned ? undefined : getRevertAction(lab, act, before)
+  const end = getRevertAction(lab, act, before)
+  const hasDuration = planned ? !endsByItself(planned) : end !== undefined
+  const duration = planned?.end === undefined ? '' : Math.round(planned.end - planned.start) / 1000 || ''
   const now = frame.position.time
   const submit = (event: React.SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
@@ -69,10 +73,17 @@ export function ActForm({ lab, frame, act, planned, onDone, children }: ActFormP
           />
         )}
       </Row>
-      {end && (
+      {hasDuration && (
         <Row label="Duration" help={`After this time ${then}.`}>
           {(attributes) => (
-            <QuantityField {...attributes} {...secondsFieldProps} min={0.001} name="lasts" placeholder="no end" />
+            <QuantityField
+              {...attributes}
+              {...secondsFieldProps}
+              min={0.001}
+              name="lasts"
+              defaultValue={duration}
+              placeholder="no end"
+            />
           )}
         </Row>
       )}

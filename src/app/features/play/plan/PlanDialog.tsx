@@ -1,12 +1,14 @@
 import './plan.css'
 import { Pencil, X } from 'lucide-react'
 import { useEffect, useRef, useState } from 'react'
-import { formatNumber, formatTimestamp } from '../../../../base/units.ts'
-import { describeAct, markerLabel, qualifiedLabel } from '../../../../contract/display/text.ts'
+import { formatDuration, formatNumber, formatTimestamp } from '../../../../base/units.ts'
+import { describeAct, qualifiedLabel } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Params } from '../../../../contract/param.ts'
 import type { PlannedAct } from '../../../../contract/preset.ts'
-import { listSchedule } from '../../../../scenario/schedule.ts'
+import { nameEpisode } from '../../../../scenario/episode-text.ts'
+import { listEpisodes } from '../../../../scenario/episodes.ts'
+import { isSameAct } from '../../../../scenario/scenario.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { pauseAndWait, play } from '../../../state/run/playback.ts'
@@ -15,7 +17,7 @@ import { createTargetedAction } from '../../../state/session/scenario-edits.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { ActForm } from './ActForm.tsx'
-import { addActs, removeAct, replaceAct } from './actions.ts'
+import { addActs, changeAction, removeAction } from './actions.ts'
 
 /** Maximum number of actions listed around the current position. */
 const MAX_LISTED = 100
@@ -24,8 +26,8 @@ const SETTING = '='
 
 interface PlanDialogProps {
   readonly lab: AnyLab
-  /** An existing action to edit, or the name of one to add. */
-  readonly act: PlannedAct | string | undefined
+  /** The index of an episode to edit, or the name of an action to add. */
+  readonly act: number | string | undefined
   readonly onClose: () => void
 }
 
@@ -56,37 +58,45 @@ function findFirstAct({ acts, presets }: AnyLab, scope: string | undefined): str
 }
 
 function Plan({ lab, frame, act, onClose }: PlanDialogProps & { readonly frame: Frame }) {
-  const [edited, setEdited] = useState(typeof act === 'object' ? act : undefined)
+  const [index, setIndex] = useState(typeof act === 'number' ? act : -1)
+  const [refusal, setRefusal] = useState<string>()
+  const episode = listEpisodes(lab, frame.scenario)[index]
+  const edited = episode && { ...frame.scenario.acts[episode.peak]!, at: episode.start }
   const scope = useSelectedScope()
   const [chosen, choose] = useState(typeof act === 'string' ? act : findFirstAct(lab, scope))
   const form = useRef<HTMLElement>(null)
   const focus = (): void =>
-    form.current?.querySelector<HTMLElement>(act || edited ? 'form :is(input, select)' : 'select')?.focus()
-  useEffect(focus, [act, edited])
+    form.current?.querySelector<HTMLElement>(act || index >= 0 ? 'form :is(input, select)' : 'select')?.focus()
+  useEffect(focus, [act, index])
   const now = frame.position.time
   const setting = chosen.slice(SETTING.length)
   const action = chosen.startsWith(SETTING)
     ? { set: { [setting]: frame.params[setting]! } }
     : createTargetedAction(lab, chosen)
-  const done = (submitted: PlannedAct, end: PlannedAct | undefined): void => {
+  const add = (submitted: PlannedAct, end: PlannedAct | undefined): void => {
     const last = frame.scenario.acts.every(({ at }) => at <= now)
-    if (edited) replaceAct(edited, submitted)
     // A plain action at the current time needs no replay, unless later actions must be preserved.
-    else if (submitted.at === now && last && submitted.do && !submitted.set && !end)
+    if (submitted.at === now && last && submitted.do && !submitted.set && !end)
       void triggerAction(submitted.do, submitted.with ?? {})
     else addActs(end ? [submitted, end] : [submitted])
     onClose()
   }
-  const remove = (removed: PlannedAct): void => {
-    removeAct(removed)
-    setEdited(undefined)
+  const closeUnless = (reason: string | undefined): void => (reason ? setRefusal(reason) : onClose())
+  const save = (submitted: PlannedAct, end: PlannedAct | undefined): void => {
+    // A drag keeps its shape unless its value is changed.
+    const keepsShape = !episode!.duration && isSameAct({ ...edited!, at: submitted.at }, submitted)
+    closeUnless(changeAction(index, { start: submitted.at, end: end?.at, gesture: keepsShape ? undefined : submitted }))
+  }
+  const remove = (removed: number): void => {
+    setRefusal(removeAction(removed))
+    setIndex(-1)
     focus()
   }
   return (
     <>
       <section ref={form} className="plan-part">
-        {edited ? (
-          <h3>Change “{markerLabel(lab, edited, frame.params)}”</h3>
+        {episode ? (
+          <h3>Change “{nameEpisode(lab, frame.scenario, episode)}”</h3>
         ) : (
           <ActMenu lab={lab} frame={frame} chosen={chosen} choose={choose} />
         )}
@@ -95,17 +105,27 @@ function Plan({ lab, frame, act, onClose }: PlanDialogProps & { readonly frame: 
           lab={lab}
           frame={frame}
           act={edited ?? { at: now, ...action }}
-          planned={edited !== undefined}
-          onDone={done}
+          planned={episode}
+          onDone={episode ? save : add}
         >
           {edited && (
-            <button type="button" className="button" onClick={() => setEdited(undefined)}>
-              Add another instead
-            </button>
+            <>
+              <button type="button" className="button" onClick={() => closeUnless(removeAction(index))}>
+                Remove
+              </button>
+              <button type="button" className="button" onClick={() => setIndex(-1)}>
+                Add another instead
+              </button>
+            </>
           )}
         </ActForm>
+        {refusal && (
+          <p className="plan-refusal" role="alert">
+            {refusal}
+          </p>
+        )}
       </section>
-      <ActList lab={lab} frame={frame} onEdit={setEdited} onRemove={remove} />
+      <ActList lab={lab} frame={frame} onEdit={setIndex} onRemove={remove} />
     </>
   )
 }
@@ -149,41 +169,51 @@ function ActMenu({ lab, frame, chosen, choose }: ActMenuProps) {
 interface ActListProps {
   readonly lab: AnyLab
   readonly frame: Frame
-  readonly onEdit: (act: PlannedAct) => void
-  readonly onRemove: (act: PlannedAct) => void
+  readonly onEdit: (index: number) => void
+  readonly onRemove: (index: number) => void
 }
 
 function ActList({ lab, frame: { scenario, position, params }, onEdit, onRemove }: ActListProps) {
-  const acts = listSchedule(lab, scenario).map(({ act }) => act)
-  const passed = acts.findLastIndex(({ at }) => at <= position.time) + 1
-  const from = Math.max(0, Math.min(passed - MAX_LISTED / 2, acts.length - MAX_LISTED))
+  const episodes = listEpisodes(lab, scenario)
+  const passed = episodes.findLastIndex(({ start }) => start <= position.time) + 1
+  const from = Math.max(0, Math.min(passed - MAX_LISTED / 2, episodes.length - MAX_LISTED))
   return (
     <section className="plan-part">
       <h3>In this run</h3>
       <ol className="act-list">
-        {acts.slice(from, from + MAX_LISTED).map((act, index) => {
-          const text = describeAct(lab, act, params)
-          const name = `${text} at ${formatTimestamp(act.at)}`
+        {episodes.slice(from, from + MAX_LISTED).map(({ back, end, peak, start }, index) => {
+          const length = end !== undefined && back.length > 0 ? ` for ${formatDuration(end - start)}` : ''
+          const text = describeAct(lab, scenario.acts[peak]!, params) + length
+          const name = `${text} at ${formatTimestamp(start)}`
           return (
-            // biome-ignore lint/suspicious/noArrayIndexKey: actions can be identical
-            <li key={index}>
-              <span className="mono">{formatTimestamp(act.at)}</span>
+            <li key={peak}>
+              <span className="mono">{formatTimestamp(start)}</span>
               <span>{text}</span>
               <small>{from + index < passed ? 'done' : 'scheduled'}</small>
-              <button type="button" className="icon-button" aria-label={`Change ${name}`} onClick={() => onEdit(act)}>
+              <button
+                type="button"
+                className="icon-button"
+                aria-label={`Change ${name}`}
+                onClick={() => onEdit(from + index)}
+              >
                 <Pencil size={14} strokeWidth={1.75} aria-hidden />
               </button>
-              <button type="button" className="icon-button" aria-label={`Remove ${name}`} onClick={() => onRemove(act)}>
+              <button
+                type="button"
+                className="icon-button"
+                aria-label={`Remove ${name}`}
+                onClick={() => onRemove(from + index)}
+              >
                 <X size={16} strokeWidth={1.75} aria-hidden />
               </button>
             </li>
           )
         })}
       </ol>
-      {acts.length === 0 && <p className="note">This run has no actions yet.</p>}
-      {acts.length > MAX_LISTED && (
+      {episodes.length === 0 && <p className="note">This run has no actions yet.</p>}
+      {episodes.length > MAX_LISTED && (
         <p className="note">
-          Showing {MAX_LISTED} of {formatNumber(acts.length)} actions around the current time.
+          Showing {MAX_LISTED} of {formatNumber(episodes.length)} actions around the current time.
         </p>
       )}
     </section>

@@ -1,21 +1,11 @@
 import './plan-timeline.css'
-import { memo, useMemo, useRef, useState } from 'react'
+import { useState } from 'react'
 import { formatTimestamp, type Millis } from '../../../../base/units.ts'
-import { describeAct } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import type { PlannedAct } from '../../../../contract/preset.ts'
-import { listSchedule } from '../../../../scenario/schedule.ts'
 import { TIMELINE_PADDING } from '../../../charts/StateStrip.tsx'
-import { openDialog } from '../../../state/page/dialogs.ts'
 import { createTargetedAction } from '../../../state/session/scenario-edits.ts'
-import { useSession } from '../../../state/session/session.ts'
-import { addActs, removeAct, replaceAct } from './actions.ts'
+import { addActs } from './actions.ts'
 import { ACTION_DRAG_TYPE } from './drag-type.ts'
-
-/** Handle width in pixels. A move that follows another more closely has no room for one. The dialog lists them all. */
-const HANDLE = 24
-/** Pointer movement below this many pixels counts as a click. */
-const DRAG_THRESHOLD = 4
 
 interface Scale {
   /** The time at the right end of the timeline. */
@@ -33,7 +23,7 @@ function timeAt(x: number, { total, width }: Scale): Millis {
   return Math.round((share * total) / step) * step
 }
 
-/** Wraps the timeline so that action buttons can be dropped on it and markers can be dragged. */
+/** Wraps the timeline so that action buttons can be dropped on it. */
 export function PlanTimeline({ lab, children, ...scale }: React.PropsWithChildren<Scale & { readonly lab: AnyLab }>) {
   const [target, setTarget] = useState<Millis>()
   const under = (event: React.DragEvent): Millis =>
@@ -55,71 +45,11 @@ export function PlanTimeline({ lab, children, ...scale }: React.PropsWithChildre
       }}
     >
       {children}
-      <Handles lab={lab} {...scale} onTarget={setTarget} />
       {target !== undefined && (
         <span className="plan-target" style={{ left: timeToX(target, scale) }}>
           <span className="mono">{formatTimestamp(target)}</span>
         </span>
       )}
     </div>
-  )
-}
-
-interface HandlesProps extends Scale {
-  readonly lab: AnyLab
-  /** Called with the target time during a drag, and with undefined when it ends. */
-  readonly onTarget: (at: Millis | undefined) => void
-}
-
-const Handles = memo(function Handles(props: HandlesProps) {
-  const scenario = useSession((state) => state.frame?.scenario)
-  const lines = useMemo(() => (scenario ? listSchedule(props.lab, scenario) : []), [props.lab, scenario])
-  if (!scenario) return null
-  return lines
-    .map(({ act }) => act)
-    .filter(({ at }, index, all) => timeToX(at, props) - timeToX(all[index - 1]?.at ?? -Infinity, props) >= HANDLE)
-    .map((act, index) => (
-      // biome-ignore lint/suspicious/noArrayIndexKey: a moved marker must keep focus
-      <Handle key={index} {...props} act={act} text={describeAct(props.lab, act, scenario.params)} />
-    ))
-})
-
-function Handle({ act, text, onTarget, ...scale }: HandlesProps & { readonly act: PlannedAct; readonly text: string }) {
-  const drag = useRef<{ readonly from: number; to?: Millis }>(undefined)
-  const left = timeToX(act.at, scale)
-  return (
-    <button
-      type="button"
-      className="plan-handle"
-      style={{ left }}
-      aria-label={`Action at ${formatTimestamp(act.at)}`}
-      aria-description={text}
-      aria-keyshortcuts="Delete"
-      data-hint={`“${text}”: drag to move, click to change, Delete to remove`}
-      onPointerDown={(event) => {
-        if (event.button !== 0) return
-        event.currentTarget.setPointerCapture(event.pointerId)
-        drag.current = { from: event.clientX }
-      }}
-      onPointerMove={(event) => {
-        if (!drag.current || !event.currentTarget.hasPointerCapture(event.pointerId)) return
-        const moved = event.clientX - drag.current.from
-        if (drag.current.to === undefined && Math.abs(moved) < DRAG_THRESHOLD) return
-        drag.current.to = timeAt(left + moved, scale)
-        onTarget(drag.current.to)
-      }}
-      onPointerUp={() => {
-        const at = drag.current?.to ?? act.at
-        if (at !== act.at) replaceAct(act, { ...act, at })
-      }}
-      onLostPointerCapture={() => onTarget(undefined)}
-      onClick={() => drag.current?.to === undefined && openDialog({ shown: 'plan', act })}
-      onKeyDown={(event) => {
-        drag.current = undefined
-        if (event.key !== 'Delete' && event.key !== 'Backspace') return
-        event.currentTarget.parentElement?.querySelector<HTMLElement>('[role="slider"]')?.focus()
-        removeAct(act)
-      }}
-    />
   )
 }

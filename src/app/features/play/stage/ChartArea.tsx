@@ -18,7 +18,7 @@ const Charts = lazyComponent('The charts', () => afterFirstPicture(() => import(
 })
 
 /** A timeline that is as high as its rows need, in a column that scrolls. */
-export function ChartArea(props: Pick<LiveChartsProps, 'firstScreen' | 'lab' | 'rows'>) {
+export function ChartArea(props: Pick<LiveChartsProps, 'Handles' | 'firstScreen' | 'lab' | 'rows'>) {
   const area = useRef<HTMLElement>(null)
   const width = useWidth(area)
   return (
@@ -29,7 +29,7 @@ export function ChartArea(props: Pick<LiveChartsProps, 'firstScreen' | 'lab' | '
 }
 
 /** A timeline that fills its parent. It leaves out the least important rows if not all of them fit. */
-export function FittedCharts(props: Pick<LiveChartsProps, 'lab' | 'flags' | 'rows'>) {
+export function FittedCharts(props: Pick<LiveChartsProps, 'Handles' | 'lab' | 'flags' | 'rows'>) {
   const area = useRef<HTMLElement>(null)
   const [width, height] = useSize(area)
   const readings = useDisplayedRun(({ frame }) => frame?.readings)
@@ -44,7 +44,7 @@ export function FittedCharts(props: Pick<LiveChartsProps, 'lab' | 'flags' | 'row
   )
 }
 
-type LiveChartsProps = Pick<ChartsProps, 'firstScreen' | 'height' | 'lab' | 'rows' | 'width'> &
+type LiveChartsProps = Pick<ChartsProps, 'Handles' | 'firstScreen' | 'height' | 'lab' | 'rows' | 'width'> &
   Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'keepsZeros' | 'playing' | 'readings' | 'selectedBy'>>
 
 /** The timeline of the displayed run. The optional props replace that run's own data. */

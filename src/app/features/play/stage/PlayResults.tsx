@@ -12,6 +12,7 @@ import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
 import { useDisplayedParams } from '../../../state/session/displayed-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { BandHandles } from '../plan/lazy-handles.ts'
 import { ChartArea, FittedCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
 
@@ -61,7 +62,11 @@ export function PlayResults({ lab, children }: PlayResultsProps) {
   return (
     <div ref={results} className="play-results" data-compact={!showsAll || undefined}>
       <Metrics lab={{ ...lab, metrics }} />
-      {showsAll ? <ChartArea lab={lab} firstScreen={firstScreen} /> : <FittedCharts lab={lab} rows="story" />}
+      {showsAll ? (
+        <ChartArea lab={lab} Handles={BandHandles} firstScreen={firstScreen} />
+      ) : (
+        <FittedCharts lab={lab} rows="story" Handles={BandHandles} />
+      )}
       {children}
     </div>
   )

@@ -1,6 +1,7 @@
 import { useShallow } from 'zustand/react/shallow'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { showResultsTab } from '../../../state/page/panels.ts'
+import { useBandDrag } from '../../../state/run/band-drag.ts'
 import { setWithout } from '../../../state/run/compare.ts'
 import { pause, zoomTo } from '../../../state/run/playback.ts'
 import { setParam, triggerAction } from '../../../state/run/run.ts'
@@ -29,6 +30,11 @@ function frameConclusion(): void {
   showResultsTab('charts')
 }
 
+function pointAtBands(): void {
+  frameConclusion()
+  useBandDrag.setState({ isKnown: true, isPointedAt: true })
+}
+
 function follow(suggestion: Suggestion): void {
   if (suggestion.kind === 'tune')
     document
@@ -37,6 +43,7 @@ function follow(suggestion: Suggestion): void {
       )
       ?.focus()
   else if (suggestion.kind === 'without') setWithout(true)
+  else if (suggestion.kind === 'edit') pointAtBands()
   else startTuning()
 }
 
@@ -46,9 +53,10 @@ function follow(suggestion: Suggestion): void {
  */
 export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fallback: string | undefined }) {
   const stage = useHintStage()
+  const knowsEditing = useBandDrag(({ isKnown }) => isKnown)
   const text =
     useSession((session) => describeHint(stage, lab, session) ?? describeDesignHint(lab, session)) ?? fallback
-  const next = useSession(useShallow((session) => suggestNext(stage, lab, session)))
+  const next = useSession(useShallow((session) => suggestNext(stage, lab, session, knowsEditing)))
   const hasSteps = useSession((session) => stage === 'experiment' && selectExperiment(session) !== undefined)
   const isWaiting = useSession((session) => selectExperiment(session)?.gesture === undefined)
   const isRestoring = useSession((session) => selectExperiment(session)?.isRestoring)

@@ -72,17 +72,23 @@ export function describeHint(stage: HintStage, lab: AnyLab, session: Session): s
 
 /** The one thing that the hint's button offers after the conclusion. */
 export type Suggestion = { readonly label: string } & (
-  | { readonly kind: 'without' | 'replay' }
+  | { readonly kind: 'without' | 'edit' | 'replay' }
   | { readonly kind: 'tune'; readonly setting: string }
 )
 
-/** Leads from the conclusion to the run without the mechanism, then to a setting, and then to its replay. */
-export function suggestNext(stage: HintStage, lab: AnyLab, session: Session): Suggestion | undefined {
+/** Leads from the conclusion to the run without the mechanism, once to editing the incident, and then to a setting and its replay. */
+export function suggestNext(
+  stage: HintStage,
+  lab: AnyLab,
+  session: Session,
+  knowsEditing: boolean,
+): Suggestion | undefined {
   if (stage === 'done' || session.comparison.kind === 'tuning' || !selectExperiment(session)?.conclusion)
     return undefined
   const { params } = session.frame!
   if (stage !== 'tune') return { kind: 'without', label: `See it without ${lab.play!.without.name(params as never)}` }
   if (canTune(session)) return { kind: 'replay', label: 'Replay your change' }
+  if (!knowsEditing) return { kind: 'edit', label: 'Drag an action in the charts' }
   const setting = settingToTune(lab, params)
   return setting === undefined ? undefined : { kind: 'tune', setting, label: `Tune ${lab.params[setting].label}` }
 }
