@@ -139,10 +139,9 @@ export class ExperimentLog {
     const now = this.#read(time)
     const { from, start } = attempt
     if (step.steady && now.value(step.steady) !== from.value(step.steady)) return this.#observeAgain(entry, time)
-    if (step.until(this.#observe(entry, start, from, now))) return this.#finishStep(entry, attempt, time)
-    // A long wait with other settings would dilute the figures of what follows.
-    const hasChangedLate = this.#isLong(this.controls.findLastChange(step) - from.time)
-    return hasChangedLate ? this.#observeAgain(entry, time) : entry
+    // A long wait with other settings says nothing about the present ones.
+    if (this.#isLong(this.controls.findLastChange(step) - from.time)) return this.#observeAgain(entry, time)
+    return step.until(this.#observe(entry, start, from, now)) ? this.#finishStep(entry, attempt, time) : entry
   }
 
   #startAttempt(entry: Entry, standing: Pick<Attempt, 'cause' | 'pressedAt'>, time: Millis): Entry {

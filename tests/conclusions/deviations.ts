@@ -8,7 +8,7 @@ import { HintFollower } from './hint-follower.ts'
 
 /** A user who has made this many gestures, or watched one step for this many seconds, gives up. */
 const MAX_GESTURES = 14
-const MAX_WAIT = 60
+const MAX_WAIT = 240
 
 /** Uses a control that the hint has not asked for, or drags the right slider to the wrong value. */
 function stray(lab: AnyLab, hand: Hand, asked: ExperimentGesture): void {
@@ -42,7 +42,7 @@ export function deviate(lab: AnyLab, seed: number): { user: HintFollower; story:
         if (act.set) act.set = withFreedSettings(lab, user.frame.scenario, user.frame.params, act.set)
         user.send({ kind: 'go', to: { time: at, event: Infinity }, budget: Infinity }).send({ kind: 'act', act })
       }
-      const last = user.frame.scenario.acts.at(-1)
+      const last = user.frame.scenario.acts.at(-1) ?? user.gestures.at(-1)?.[1]
       const told = `${Math.round(user.second)}:${last?.do ?? Object.entries(last?.set ?? {})[0]?.join('=')}`
       story.push(strays ? `[${told}]` : `${told}${isBlocked ? ' (obstacle)' : ''}`)
     }

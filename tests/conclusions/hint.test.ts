@@ -143,7 +143,7 @@ test.each([
     'hysteresis',
     '12000:band=0;16200:noise=0.07;32900:level=0.65',
     56_000,
-    /^A gap helps only if/,
+    /^The gap must be wider/,
   ],
   ['gives the range that the chart shows', 'oscillation', '35500:delay=2000;72250:cure=waits', 97_250, /from 0 to 200/],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
@@ -163,6 +163,23 @@ test.each([
   ],
 ])('the conclusion %s', (_, id, acts, at, expected) => {
   expect(openLink(id, acts, at).progress.conclusion).toMatch(expected)
+})
+
+test.each([
+  ['times the cure of the pod that was hung last', 'health-checks', 105, /one hang in 1\d/],
+  ['does not call frequent changes rare', 'hysteresis', 103, /^The gap must be wider/],
+  ['does not charge the release for an overload', 'deployment-controller', 104, /Overload hit/],
+])('the conclusion %s', (_, id, seed, expected) => {
+  expect(deviate(labs.find((lab) => lab.id === id)!, seed).user.progress.conclusion).toMatch(expected)
+})
+
+test('a step does not end on what it saw before an obstacle was removed', () => {
+  const user = openLink(
+    'cascading-timeouts',
+    '5000:stop;6000:passesDeadline=false;9000:arrivalRate=15;30000:start',
+    31_000,
+  )
+  expect(user.progress.done).toBe(1)
 })
 
 test('a note marks the period that its sentence measures', () => {

@@ -4,7 +4,13 @@ import type { params } from './params/index.ts'
 
 export const experiment: Experiment<typeof params> = {
   steps: [
-    { press: 'kill', or: ['faults'], watch: 'the breaker open', until: ({ growth }) => growth('without.rejected') > 0 },
+    // A shorter outage would cost more than the breaker saves.
+    {
+      press: 'kill',
+      or: ['faults'],
+      watch: 'the breaker open',
+      until: ({ growth }) => growth('without.rejected') >= 5,
+    },
     {
       press: 'heal',
       ends: 0,

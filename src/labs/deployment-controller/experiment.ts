@@ -19,7 +19,9 @@ export const experiment: Experiment<typeof params> = {
   ],
   conclude: (_broken, _fixed, whole) =>
     'Test a release on a share of the traffic: the bad one was rolled back, and the fixed one promoted. ' +
-    `Failures affected ${formatCount(whole.growth('hurt'), 'users')}.`,
+    (whole.growth('overCapacity') > 0
+      ? `Overload hit ${formatCount(whole.growth('overCapacity'), 'users')}.`
+      : `Errors affected ${formatCount(whole.growth('hurt'), 'users')}.`),
   notes: (broken, fixed) => [
     { row: 'response', text: 'rolled back', start: broken.end },
     { row: 'response', text: 'promoted', start: fixed.end },

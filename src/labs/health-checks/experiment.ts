@@ -10,8 +10,13 @@ export const experiment: Experiment<typeof params> = {
       press: 'hang',
       repeatAfter: 60_000,
       watch: 'a restart cure the pod',
-      until: ({ growth, params: { hungShare } }) =>
-        hungShare === 0 && growth('restarts') > 0 && growth('container.readies') > 0,
+      // A pod that hung earlier can return first.
+      until: ({ growth, params: { hungShare }, value }) =>
+        hungShare === 0 &&
+        growth('removals') > 0 &&
+        value('available') >= PODS &&
+        growth('restarts') > 0 &&
+        growth('container.readies') > 0,
     },
     {
       set: 'hungShare',

@@ -2,12 +2,12 @@ import { formatCount } from '../../base/units.ts'
 import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
-/** Credits the gap only if it has at least halved the changes, without the help of another filter. */
+/** Credits the gap only if it has prevented two in three changes, without the help of another filter. */
 function describeGap({ growth, params: { averaged, hold, inARow } }: Observation<typeof params>): string {
   if (averaged > 1 || hold > 0 || inARow > 1) return 'With your settings,'
-  return 2 * growth('changes') <= growth('singleChanges')
+  return 3 * growth('changes') <= growth('singleChanges')
     ? 'Noise rarely crosses the gap between two thresholds:'
-    : 'A gap helps only if it is wider than the noise:'
+    : 'The gap must be wider than the noise:'
 }
 
 export const experiment: Experiment<typeof params> = {
