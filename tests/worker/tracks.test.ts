@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { describeTrack } from '../../src/app/charts/tracks/describe.ts'
+import { listOccurring } from '../../src/app/charts/tracks/layout.ts'
 import { UNFINISHED } from '../../src/contract/chart.ts'
 import type { Track } from '../../src/contract/track.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { readLink } from '../../src/scenario/sharing/codec.ts'
 import type { Command } from '../../src/worker/protocol.ts'
 import { Session } from '../../src/worker/session.ts'
+import { playScenario } from '../contract/play-session.ts'
 
 const POINTS = 150
 
@@ -114,4 +116,19 @@ describe('gossip', () => {
     expect(frame.readings.levels['medianTimeToAll']! / reference.points.at(-1)![0]).toBeCloseTo(2, 0)
     expect(tracks['rumorDots']!.dots!.at(-1)!.value).toBe(frame.readings.levels['timeToAll'])
   })
+})
+
+test.each([
+  ['distributed-lock', {}],
+  ['health-checks', {}],
+  ['gossip', { nodes: 24, rumors: true }],
+])('the tracks of %s have data under a user’s design', async (id, set) => {
+  const lab = (await loadLab(id))!
+  const { needs, reference } = lab.designSlot!
+  const scenario = playScenario(lab, { ...needs, ...set, design: reference })
+  const detail = { from: 0, to: 8000, points: POINTS }
+  const position = { time: 8000, event: Infinity }
+  const { tracks } = new Session([lab], () => 0).handle({ id: 0, kind: 'open', scenario, position, detail }).detail!
+  const isEmpty = ({ key }: Track): boolean => listOccurring(tracks![key]).size === 0
+  expect(lab.tracks!.filter(isEmpty)).toEqual([])
 })

@@ -43,7 +43,7 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (grown, lossy) =>
-    `${describeScaling(grown)}. It is not certain: one missed ${formatCount(lossy.value('lastMissed'), 'nodes')}.`,
+    `${describeScaling(grown)}. During the fault, one missed ${formatCount(lossy.value('lastMissed'), 'nodes')}.`,
   notes: ({ end, start, value }) => [
     { text: `median ${formatRoundedDuration(value('medianTimeToAll'))}`, row: 'response', start, end },
   ],

@@ -4,8 +4,8 @@ import { Marks } from './Marks.tsx'
 import './lanes.css'
 
 /** The approximate widths of a label's characters, in pixels. */
-const CHAR_WIDTH = 6.5
-const NARROW_WIDTH = 3.7
+const CHAR_WIDTH = 6.9
+const NARROW_WIDTH = 4.2
 const NARROW = /[1fijlrt,.: ]/g
 /** A triangle points at a period's end from below, where it covers no label. */
 const POINTER_HEIGHT = 9

@@ -12,7 +12,7 @@ import { Gutter, Labels, type TrackPlotProps } from './parts.tsx'
 const TOP = 20
 const AXIS_HEIGHT = 18
 /** How far a label above the curves may extend over the gutter. */
-const OVERHANG = 32
+const OVERHANG = 36
 const MIN_AGE: Millis = 1000
 /** With more curves than this, those without a text are fainter. */
 const CROWD = 12
