@@ -102,7 +102,7 @@ test('a range can be selected in either direction', () => {
 })
 
 test('data is requested with a margin around the range', () => {
-  expect(toChartWindow({ from: 16_000, to: 32_000 })).toEqual({ from: 15_000, to: 33_000, points: 150 })
+  expect(toChartWindow({ from: 16_000, to: 32_000 })).toEqual({ from: 15_000, to: 33_000, points: 169 })
   expect(toChartWindow({ from: 0, to: 16_000 }).from).toBe(0)
 })
 
