@@ -89,7 +89,7 @@ export async function run(input: Input, options: RunOptions = {}): Promise<RunRe
   const exceeded = describeExceededLimit(request, finished)
   if (exceeded) throw new SetpointError(exceeded, 'LIMIT_EXCEEDED')
   const repeated = withSettledLength(request, finished)
-  const goals = await checkGoals(repeated, execution)
+  const goals = await checkGoals(repeated, execution, finished.simulation.now)
   const comparison = await compareRuns(repeated, execution).catch((error: unknown) => {
     throw error instanceof ResourceLimitError ? new SetpointError(error.message, 'LIMIT_EXCEEDED') : error
   })
@@ -105,12 +105,12 @@ export async function sweep(input: Input, options: SweepOptions): Promise<SweepR
   const execution = new Execution(checked)
   const request = await prepare(input, checked, execution)
   const axes = Object.entries(checked.vary).map(([name, values]) => ({ name, values }))
-  const { table, analysis } = await runParameterSweep(request, { ...checked, axes }, execution)
+  const { table, analysis, caveats } = await runParameterSweep(request, { ...checked, axes }, execution)
   const best = analysis.best?.settings ?? null
   return asJson<SweepResult>({
     rows: toRecords(table),
     best,
-    summary: [...analysis.messages, ...listGuessNotes(request)],
+    summary: [...analysis.messages, ...caveats, ...listGuessNotes(request)],
   })
 }
 
@@ -276,6 +276,7 @@ const notation: Notation = {
     site: 'options.site',
     system: 'a { system } input, or a scenario’s own params and versus,',
   },
+  writeTime: String,
   readValue: (input) => input,
 }
 

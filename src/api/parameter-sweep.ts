@@ -9,12 +9,13 @@ import {
   spreadAxisValues,
   sweepableParams,
 } from '../scenario/sweep/question.ts'
-import type { SweepAxis } from '../scenario/sweep/sweep.ts'
+import { getSweepRunScenario, type SweepAxis } from '../scenario/sweep/sweep.ts'
 import { analyzeSweep, sweepToTable } from '../scenario/sweep/sweep-analysis.ts'
 import { createTrialSweep, trialScenario, visibleMetrics } from '../scenario/sweep/trial.ts'
 import { runBatch } from './batch.ts'
 import { SetpointError } from './error.ts'
 import type { Execution } from './execution.ts'
+import { describeGoalGap, findGoalGaps } from './goal-gaps.ts'
 import { type Notation, suggestionSuffix } from './notation.ts'
 import { type RunRequest, readParamValue, requireProbe } from './request.ts'
 import { countRuns } from './worker-protocol.ts'
@@ -39,7 +40,15 @@ export async function runParameterSweep(request: RunRequest, input: SweepInput, 
   execution.plan(countRuns(sweep))
   const results = await runBatch(lab, sweep, execution)
   const analysis = analyzeSweep(lab, question, sweep, results)
-  return { sweep, results, analysis, table: sweepToTable(question, analysis) }
+  const { best } = analysis
+  const scenario = best && sweep.goals.length > 0 && best.passed === best.played && getSweepRunScenario(sweep, best.run)
+  const gaps = scenario
+    ? await execution.drive(findGoalGaps(request, scenario, sweep.goals, shared.position.time, execution.budget))
+    : []
+  const caveats = gaps.flatMap((own, i) =>
+    own.map((gap) => `With the best setting, ${describeGoalGap(request, sweep.goals[i]!, gap)}`),
+  )
+  return { sweep, results, analysis, caveats, table: sweepToTable(question, analysis) }
 }
 
 /** Converts a header row and data rows to one object per row. */

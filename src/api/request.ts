@@ -72,6 +72,10 @@ export interface RunRequest {
     readonly position: NonNullable<SharedScenario['position']>
     readonly trial: TrialConfig
   }
+  /** The preset that the scenario was based on before the client's changes. */
+  readonly preset: string | undefined
+  /** Whether the client or the scenario chose the end time. */
+  readonly hasChosenEnd: boolean
   /** Whether `position` is only the default end, which a system's story may exceed. */
   readonly isOpenEnded: boolean
   /** Whether a system's run continues beyond `position` until it has settled. */
@@ -124,13 +128,8 @@ export function* resolveRequest(
     : yield* fitRunLength(lab, checked.shared.scenario, DEFAULT_END_TIME, notation.options.until, budget)
   const end = position ?? { time: endsAtStart ? 0 : fitted.until, event: LAST_EVENT }
   const isFitted = !position && !shared.trial && !endsAtStart
-  const defaultValues = defaultTrial(
-    lab,
-    checked.shared.scenario,
-    findMatchingPreset(lab, scenario),
-    false,
-    fitted.needed,
-  )
+  const preset = findMatchingPreset(lab, scenario)
+  const defaultValues = defaultTrial(lab, checked.shared.scenario, preset, false, fitted.needed)
   const { seeds, until, fromStart } = shared.trial ?? defaultValues
   const typed = [...overrides.set, ...overrides.versus]
   const trial = {
@@ -147,8 +146,10 @@ export function* resolveRequest(
       ...(shared.without && lab.play?.without && { without: true }),
       ...(shared.tuning && { tuning: shared.tuning }),
     },
+    preset,
+    hasChosenEnd: position !== undefined,
     untilSettled: overrides.untilSettled ?? false,
-    isOpenEnded: !position && !endsAtStart && findMatchingPreset(lab, scenario) === undefined,
+    isOpenEnded: !position && !endsAtStart && preset === undefined,
     notices: [
       ...notices,
       ...checked.adjustments,

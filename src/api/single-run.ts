@@ -23,13 +23,14 @@ import { isSameAct, presetScenario } from '../scenario/scenario.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { AdvanceResult } from '../sim/budget.ts'
 import type { Observer, Position } from '../sim/model.ts'
+import { describeEarlyEnd, findEarlyEnd } from './early-end.ts'
 import type { Execution } from './execution.ts'
 import { MomentRecorder } from './moments.ts'
 import type { RunRequest } from './request.ts'
 import { extendToDefaultEnd, extendUntilSettled, SETTLING_LIMITS } from './run-length.ts'
 import { StoryRecorder } from './story.ts'
 import type { Story } from './story-types.ts'
-import type { RunResult } from './types.ts'
+import type { EarlyEnd, RunResult } from './types.ts'
 
 /** The first violation of an invariant and the event that caused it. */
 export interface InvariantViolation {
@@ -48,6 +49,7 @@ export interface FinishedRun {
   readonly story: Story | undefined
   /** Only a lab other than a system has them, and only without a `Recording`. */
   readonly moments: readonly Moment[] | undefined
+  readonly endedEarly: EarlyEnd | undefined
 }
 
 /** Additional output of a run. */
@@ -121,6 +123,10 @@ export async function executeRun(
   }
   const ended = await execution.drive(advance(), () => Math.min(1, simulation.now / position.time) || 0)
   const story = await recorder?.finish(simulation, execution)
+  const isWholeLabRun = ended === 'arrived' && !isSystem(lab)
+  const endedEarly = isWholeLabRun
+    ? await execution.drive(findEarlyEnd(request, simulation, execution.budget))
+    : undefined
   execution.completeRun()
   return {
     simulation,
@@ -128,6 +134,7 @@ export async function executeRun(
     violations: [...broken.values()],
     checked,
     story,
+    endedEarly,
     moments: moments?.finish(new Map([...broken].map(([key, { at }]) => [key, at]))),
   }
 }
@@ -135,7 +142,7 @@ export async function executeRun(
 /** Reads the final state of a run. The field names are public. */
 export function summarizeRun(
   { lab, shared: { scenario } }: RunRequest,
-  { simulation, violations, checked, story, moments }: FinishedRun,
+  { simulation, violations, checked, story, moments, endedEarly }: FinishedRun,
 ): RunResult {
   const { world, params, now } = simulation
   const probes = Object.entries(lab.probes as Readonly<Record<string, Probe<Params, unknown>>>)
@@ -157,6 +164,7 @@ export function summarizeRun(
     ...(status && { status: status.key }),
     ...(story && { story }),
     ...(moments && { moments: moments.map(({ position, text }) => ({ at: position.time, text })) }),
+    ...(endedEarly && { endedEarly }),
     probes: Object.fromEntries(probes.map(([name, probe]) => [name, finite(probe.read(world, params as never, now))])),
     unfinished: Object.keys(lab.probes).filter(
       (name) => isProbeUnfinished(lab, simulation, name) || omitsOverdue(name),
@@ -204,11 +212,10 @@ function listSkippedActWarnings(
   ]
 }
 
-/** Says why a system's run has no outcome yet, and how to get one. */
-export function describeUnsettled(
-  { notation, untilSettled }: RunRequest,
-  story: Story | undefined,
-): string | undefined {
+/** Says why a run has no outcome yet, and how to get one. */
+export function describeUnsettled(request: RunRequest, { endedEarly, story }: FinishedRun): string | undefined {
+  if (endedEarly) return describeEarlyEnd(request, endedEarly)
+  const { notation, untilSettled } = request
   if (!story || story.settled) return undefined
   const { until } = notation.options
   const advice = untilSettled
@@ -225,10 +232,10 @@ export function withSettledLength(request: RunRequest, { simulation }: FinishedR
   return { ...request, shared: { ...shared, position, trial: { ...shared.trial, until: simulation.now } } }
 }
 
-/** Says that a run was extended beyond its default end, or that it skips acts. */
+/** Says that a run was extended beyond its default end, that this end is too early, or that it skips acts. */
 export function listRunLengthWarnings(
   request: RunRequest,
-  { simulation, story }: FinishedRun,
+  { endedEarly, simulation, story }: FinishedRun,
   trialEnd?: Millis,
 ): readonly string[] {
   const { time } = request.shared.position
@@ -238,6 +245,7 @@ export function listRunLengthWarnings(
     `Use ${request.notation.options.until} to change it.`
   return [
     ...(simulation.now > time && !request.untilSettled ? [extension] : []),
+    ...(endedEarly && !request.hasChosenEnd ? [describeEarlyEnd(request, endedEarly)] : []),
     ...listSkippedActWarnings(request, Math.max(time, simulation.now), trialEnd),
   ]
 }

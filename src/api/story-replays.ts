@@ -7,6 +7,7 @@ import { requireSystem } from '../contract/system/lab.ts'
 import { type AnyRun, readProbe, startRun } from '../experiment/condition.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import type { Budget } from '../sim/budget.ts'
+import type { Position } from '../sim/model.ts'
 import type { Replay, Variant } from '../system/analysis/judge/causes.ts'
 import type { Execution } from './execution.ts'
 import type { RunRequest } from './request.ts'
@@ -25,6 +26,15 @@ export interface Window {
 /** The most events for the replay of a run that had `events` events. */
 export const limitReplay = (events: number): number => MAX_GROWTH.factor * events + MAX_GROWTH.events
 
+/** Advances a run to the target's time. Returns false if the target's event or another limit stopped it before. */
+export function* reachWithin(run: AnyRun, target: Position, budget: Budget): Resumable<boolean> {
+  for (;;) {
+    const ended = run.advance(target, budget)
+    if (ended !== 'behind') return ended === 'arrived' && run.number < target.event
+    if (yield) return false
+  }
+}
+
 /** The run of one variant, which stops after `maxEvents` events. */
 export class VariantRun {
   readonly lab: AnyLab
@@ -41,13 +51,8 @@ export class VariantRun {
     this.#maxEvents = maxEvents
   }
 
-  /** Returns false if a limit stopped the run before `time`. */
-  *reach(time: Millis, budget: Budget): Resumable<boolean> {
-    for (;;) {
-      const ended = this.run.advance({ time, event: this.#maxEvents }, budget)
-      if (ended !== 'behind') return ended === 'arrived' && this.run.number < this.#maxEvents
-      if (yield) return false
-    }
+  reach(time: Millis, budget: Budget): Resumable<boolean> {
+    return reachWithin(this.run, { time, event: this.#maxEvents }, budget)
   }
 
   get accruedHarm(): number {

@@ -1,3 +1,4 @@
+import type { Millis } from '../base/units.ts'
 import { serializeCondition } from '../contract/condition.ts'
 import { asSystem } from '../contract/system/lab.ts'
 import { findDifferencesResumably } from '../experiment/difference.ts'
@@ -5,6 +6,7 @@ import { summarizeCells } from '../scenario/sweep/sweep-analysis.ts'
 import { createComparisonSweep, createTrialSweep, shortRunWarnings } from '../scenario/sweep/trial.ts'
 import { runBatch } from './batch.ts'
 import type { Execution } from './execution.ts'
+import { describeGoalGap, findGoalGaps } from './goal-gaps.ts'
 import { linkToRun } from './link.ts'
 import type { RunRequest } from './request.ts'
 
@@ -13,7 +15,7 @@ export const countPlannedRuns = ({ shared: { goals, versus, trial } }: RunReques
   1 + (goals ? trial.seeds : 0) + (versus ? 2 * trial.seeds : 0)
 
 /** Checks the goals on every seed of the trial. Returns undefined if there are none. The fields of `json` are public. */
-export async function checkGoals(request: RunRequest, execution: Execution) {
+export async function checkGoals(request: RunRequest, execution: Execution, printedEnd: Millis) {
   const { lab, shared } = request
   const { goals, scenario, trial } = shared
   if (!goals) return undefined
@@ -22,6 +24,12 @@ export async function checkGoals(request: RunRequest, execution: Execution) {
   const restsOnGuesses = asSystem(lab)?.guesses(sweep.scenarios[0]!.params as never).length
     ? (true as const)
     : undefined
+  const passes = sweep.goals.map(
+    (_, i) => results.length === trial.seeds && results.every(({ goals }) => goals[i]!.passed),
+  )
+  const gaps = passes.includes(true)
+    ? await execution.drive(findGoalGaps(request, sweep.scenarios[0]!, sweep.goals, printedEnd, execution.budget))
+    : []
   const verdicts = sweep.goals.map((goal, i) => {
     const seeds = results.map(({ run, goals }) => ({
       seed: sweep.scenarios[run]!.seed,
@@ -33,15 +41,19 @@ export async function checkGoals(request: RunRequest, execution: Execution) {
     const firstMiss = seeds.findIndex(({ passed }) => !passed)
     return {
       goal: serializeCondition(goal),
-      passed: firstMiss < 0 && results.length === trial.seeds,
+      passed: passes[i]!,
+      uncovered: passes[i] && gaps[i]?.length ? gaps[i] : undefined,
       restsOnGuesses,
       restsOnMismatch: asSystem(lab)?.mismatches?.length ? (true as const) : undefined,
       seeds,
       link: firstMiss < 0 ? undefined : linkToRun(request, sweep, firstMiss),
     }
   })
-  const notices = [...new Set(results.flatMap(({ failed }) => failed ?? [])), ...shortRunWarnings(sweep)]
-  return { sweep, results, notices, json: { trial, goals: verdicts } }
+  const caveats = verdicts.flatMap(({ uncovered = [] }, i) =>
+    uncovered.map((gap) => describeGoalGap(request, sweep.goals[i]!, gap)),
+  )
+  const notices = [...new Set(results.flatMap(({ failed }) => failed ?? [])), ...shortRunWarnings(sweep), ...caveats]
+  return { sweep, results, caveats, notices, json: { trial, goals: verdicts } }
 }
 
 /** Finds the first difference and the metrics of a comparison, if there is one. The fields of `json` are public. */

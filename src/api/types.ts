@@ -133,6 +133,8 @@ export interface RunResult {
   readonly story?: Story
   /** For any other lab, what happened during the run, in order. `at` is in milliseconds. */
   readonly moments?: readonly { readonly at: number; readonly text: string }[]
+  /** For such a lab, present if the outcome was still to come. A system has `story.settled`. */
+  readonly endedEarly?: EarlyEnd
   /** Null for a probe that has no value. */
   readonly probes: Readonly<Record<string, number | null>>
   /**
@@ -155,10 +157,33 @@ export interface RunResult {
   readonly comparison?: Comparison
 }
 
+/** A lab's run ended before its preset's `effect`, or before the first `harm`. */
+export interface EarlyEnd {
+  readonly before: 'effect' | 'harm'
+  /** The end time that includes it. */
+  readonly until: number
+}
+
+/** What a passed goal did not cover, on the trial's first seed. */
+export interface GoalGap {
+  /**
+   * `later`: a run of length `at` misses the goal. `earlier`: the probe describes only the end of the run, and missed
+   * the goal at `at`. `omitted`: the probe leaves out `value` outcomes, which the probe `omits` counts.
+   */
+  readonly kind: 'later' | 'earlier' | 'omitted'
+  readonly at: number
+  readonly value: number | null
+  readonly omits?: string
+  /** The probe or goal that covers it. */
+  readonly use?: string
+}
+
 export interface GoalResult {
   readonly goal: string
   /** Whether every seed met the goal. */
   readonly passed: boolean
+  /** Present if the goal passed, but a longer run or a fuller probe misses it. */
+  readonly uncovered?: readonly GoalGap[]
   /** Present while the system has guessed values, so that `passed` may not hold for the real system. */
   readonly restsOnGuesses?: true
   /** Present if an entry operation did not match its traces when imported. */

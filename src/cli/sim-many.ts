@@ -6,7 +6,7 @@ import { type AxisInput, runParameterSweep } from '../api/parameter-sweep.ts'
 import { listGuessNotes, type RunRequest } from '../api/request.ts'
 import { checkGoals, compareRuns } from '../api/trials.ts'
 import { countRuns } from '../api/worker-protocol.ts'
-import { formatCount, formatDuration, formatTimestamp } from '../base/units.ts'
+import { formatCount, formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import { describeGoal, formatMeasurement } from '../contract/condition.ts'
 import { formatMean, listDifferences } from '../contract/display/differences.ts'
 import type { AnyLab } from '../contract/lab.ts'
@@ -43,14 +43,15 @@ export async function reportGoals(
   request: RunRequest,
   execution: Execution,
   isShort: boolean,
+  printedEnd: Millis,
 ): Promise<readonly Section[]> {
-  const checked = await checkGoals(request, execution)
+  const checked = await checkGoals(request, execution, printedEnd)
   if (!checked) return []
   const {
     lab,
     shared: { goals = [], trial },
   } = request
-  const { sweep, results, notices, json } = checked
+  const { sweep, results, caveats, notices, json } = checked
   const passed = json.goals[0]?.restsOnGuesses
     ? 'passed with guesses'
     : json.goals[0]?.restsOnMismatch
@@ -79,7 +80,8 @@ export async function reportGoals(
     return `  ${goal}: ${verdict} of ${formatCount(sweep.scenarios.length, 'seeds')} (${value})`
   })
   const table = isShort ? verdicts.join('\n') : formatTable([['seed', ...goals], ...rows])
-  const text = `Goals after ${formatDuration(trial.until)}\n${table}\n`
+  const lines = [`Goals after ${formatDuration(trial.until)}`, table, ...caveats.map((caveat) => `  ${caveat}`)]
+  const text = `${lines.join('\n')}\n`
   return [{ text, json, notices, stopped: describeShortfall(sweep, results), missed }]
 }
 
@@ -128,7 +130,7 @@ function describeFigures(lab: AnyLab, cells: readonly (readonly SweepRunResult[]
 /** Runs `--sweep` and reports the best setting. */
 export async function reportSweep(request: RunRequest, args: CliArguments, execution: Execution): Promise<CliReport> {
   const input = { ...args, axes: args.sweep.map(parseAxis) }
-  const { sweep, results, analysis, table } = await runParameterSweep(request, input, execution)
+  const { sweep, results, analysis, caveats, table } = await runParameterSweep(request, input, execution)
   const { cells, messages } = analysis
   const notes = args.format ? [] : listGuessNotes(request).map((note) => `${note}\n`)
   const report = {
@@ -136,7 +138,7 @@ export async function reportSweep(request: RunRequest, args: CliArguments, execu
     stopped: describeShortfall(sweep, results),
   }
   if (sweep.goals.length === 0 || cells.some(({ passed, played }) => passed === played))
-    return { ...report, notices: messages }
+    return { ...report, notices: [...messages, ...caveats] }
   const closest = cells.reduce((best, cell) => (cell.passed > best.passed ? cell : best))
   const run = `seed ${getSweepRunScenario(sweep, closest.run).seed} with ${createCellLabeler(request.lab, sweep)(closest)}`
   return { ...report, missed: [...messages, linkLine(run, linkToRun(request, sweep, closest.run))] }

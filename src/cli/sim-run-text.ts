@@ -183,7 +183,7 @@ export function formatRunText(request: RunRequest, outcome: FinishedRun, isShort
   const blocks = isShort
     ? [history, ending.join('\n'), ...tables, '  Add --counters for every counter.']
     : [...ending, history, probeTable, partTable, invariantTable]
-  const unsettled = describeUnsettled(request, story)
+  const unsettled = describeUnsettled(request, outcome)
   return [`${title}, digest ${digest}`, unsettled ? `  ${unsettled}` : '', ...blocks]
     .filter((text) => text !== '')
     .map((text) => `${text}\n`)

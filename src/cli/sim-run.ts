@@ -104,7 +104,7 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
   const outcome = await executeRun(request, execution)
   const repeated = withSettledLength(request, outcome)
   const sections = [
-    ...(await reportGoals(repeated, execution, isShort)),
+    ...(await reportGoals(repeated, execution, isShort, outcome.simulation.now)),
     ...(await reportComparison(repeated, execution)),
   ]
   const more = Object.assign({}, ...sections.map(({ json }) => json))

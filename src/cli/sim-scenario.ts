@@ -40,6 +40,7 @@ export const notation: Notation = {
     system: '--system or --versus-system',
   },
   readValue: (input, unit) => convertUnit(parseValue(String(input)), unit),
+  writeTime: (time) => (time % 60_000 === 0 ? `${time / 60_000}m` : `${time / 1000}s`),
   describeUnitError: (input, unit) => describeUnitError(String(input), unit),
 }
 

@@ -194,6 +194,12 @@ export function marginOf({ margin = 1, isNoisy }: Pick<Figure, 'margin' | 'isNoi
 /** A healthy run has a few requests in flight, which a figure can count as not served. This many margins are harm. */
 const HARM_MARGINS = 3
 
+/** Whether the value of a gain's figure shows that callers were harmed. */
+export const isHarm = (
+  { isBenefit, isInternal, margin = 1 }: Pick<Figure, 'isBenefit' | 'isInternal' | 'margin'>,
+  value: number,
+): boolean => !isBenefit && !isInternal && value > HARM_MARGINS * margin
+
 /** Reads the outcome of a run at its current position. With its `caption`, no fault is suggested while the run is failing. */
 export function readOutcome<P extends Params, World>(
   without: Without<P, World>,
@@ -207,11 +213,7 @@ export function readOutcome<P extends Params, World>(
     figures[key] = read(world, params, now)
   const off = isOff?.(params, world) ?? Object.entries(set(params)).every(([key, value]) => params[key] === value)
   const isHarmed =
-    caption?.tone === 'failed' ||
-    Object.entries(gains).some(
-      ([key, { isBenefit, isInternal, margin = 1 }]) =>
-        !isBenefit && !isInternal && figures[key]! > HARM_MARGINS * margin,
-    )
+    caption?.tone === 'failed' || Object.entries(gains).some(([key, figure]) => isHarm(figure, figures[key]!))
   const awaited = awaits?.(world, now)
   return {
     name: name(params),

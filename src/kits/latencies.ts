@@ -1,4 +1,5 @@
 import type { Millis } from '../base/units.ts'
+import { addToLogHistogram, createLogHistogram, type LogHistogram, logQuantile } from './log-histogram.ts'
 
 /** A ring buffer of recent latency samples. */
 export interface Latencies {
@@ -6,6 +7,8 @@ export interface Latencies {
   readonly values: Float64Array
   /** Number of samples recorded, including overwritten ones. */
   total: number
+  /** Every sample of the run, if the buffer comes from `withWholeRun`. */
+  readonly wholeRun: LogHistogram | undefined
 }
 
 const scratch = new Float64Array(4096)
@@ -17,7 +20,15 @@ export const createLatencies = (capacity: 512 | 4096 = 512): Latencies => ({
   times: new Float64Array(capacity),
   values: new Float64Array(capacity),
   total: 0,
+  wholeRun: undefined,
 })
+
+/** Makes an empty buffer also keep a histogram of the whole run, which takes 10 kB. */
+export const withWholeRun = (samples: Latencies): Latencies => ({ ...samples, wholeRun: createLogHistogram() })
+
+/** Returns a percentile of every sample so far, or NaN if none were kept. */
+export const runPercentile = ({ wholeRun }: Latencies, fraction: number): Millis =>
+  wholeRun ? logQuantile(wholeRun, fraction) : NaN
 
 /** Records the latency of a request that completed at `now`. */
 export function recordLatency(samples: Latencies, now: Millis, value: Millis): void {
@@ -25,6 +36,7 @@ export function recordLatency(samples: Latencies, now: Millis, value: Millis): v
   samples.times[at] = now
   samples.values[at] = value
   samples.total += 1
+  if (samples.wholeRun) addToLogHistogram(samples.wholeRun, value)
 }
 
 /**

@@ -120,6 +120,7 @@ export interface Requests<Extra = unknown> {
 export function createRequests<const Extra extends Readonly<Record<string, Column>>>(
   services: number,
   extraColumns: Extra,
+  latencies = createLatencies(),
 ): Requests<Extra> {
   return {
     calls: table({ ...columns, ...extraColumns }) as Calls<Extra>,
@@ -132,7 +133,7 @@ export function createRequests<const Extra extends Readonly<Record<string, Colum
       limit: new Int32Array(services),
     },
     served: { offered: 0, succeeded: 0, rejected: 0, failed: 0, waiting: 0, late: 0 },
-    latencies: createLatencies(),
+    latencies,
     pendingRetries: 0,
     lastNumber: 0,
     reservedNumber: 0,

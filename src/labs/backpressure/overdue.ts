@@ -24,5 +24,6 @@ export const overdue: Overdue<typeof params, PressureWorld> = {
       Math.min(1, (value || 0) + count / (audit.offered - averages.offered)),
     p50: asLatency,
     p99: asLatency,
+    runP99: asLatency,
   },
 }

@@ -5,7 +5,7 @@ import type { BufferLayer } from '../../engines/backpressure/chain/config.ts'
 import { jainIndex } from '../../engines/backpressure/fairness.ts'
 import { currentLimit } from '../../engines/backpressure/limit/limiter.ts'
 import { recentAmounts, total } from '../../kits/flows/counter.ts'
-import { percentile } from '../../kits/latencies.ts'
+import { percentile, runPercentile } from '../../kits/latencies.ts'
 import { meanDepth } from './model/averages.ts'
 import { rateAt } from './model/producers.ts'
 import { type PressureWorld, totalLost } from './model/world.ts'
@@ -113,4 +113,5 @@ export const probes = {
   credit: level('Unused credit of all producers', ({ producers }, { reaction }) =>
     reaction === 'credit' ? producers.reduce((sum, { demand }) => sum + demand, 0) : NaN,
   ),
+  runP99: level('Latency p99, whole run', ({ latencies }) => runPercentile(latencies, 0.99), 'ms'),
 } as const satisfies Readonly<Record<string, PressureProbe>>

@@ -13,5 +13,7 @@ export const overdue: Overdue<typeof params, BreakerWorld> = {
     p50: asLatency,
     p95: asLatency,
     p99: asLatency,
+    unserved: asFailures,
+    runP99: asLatency,
   },
 }

@@ -1,7 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
 import { measureTripProgress } from '../../engines/circuit-breaker/statistics.ts'
-import { percentile } from '../../kits/latencies.ts'
+import { percentile, runPercentile } from '../../kits/latencies.ts'
 import { type BreakerTotals, type BreakerWorld, NEVER } from './model/world.ts'
 import type { params } from './params/index.ts'
 
@@ -124,5 +124,13 @@ export const probes = {
     unit: 'ms',
     kind: 'level',
     read: ({ milestones, totals }) => (totals.opens > 0 ? milestones.longestWait : NaN),
+  },
+  notPermitted: counted('Rejected with or without fallback', ({ totals }) => totals.rejected + totals.fallback),
+  unserved: counted('Failed or rejected', ({ totals }) => totals.failed + totals.rejected + totals.fallback),
+  runP99: {
+    label: 'Latency p99, whole run',
+    unit: 'ms',
+    kind: 'level',
+    read: ({ requests }) => runPercentile(requests.latencies, 0.99),
   },
 } as const satisfies Readonly<Record<string, BreakerProbe>>

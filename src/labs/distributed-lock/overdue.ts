@@ -16,5 +16,6 @@ export const overdue: Overdue<typeof params, LockWorld> = {
     gaveUpShare: (value, { count, world }) => value + count / world.totals.started,
     p50: asLatency,
     p95: asLatency,
+    runP95: asLatency,
   },
 }

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { percentile } from '../../kits/latencies.ts'
+import { percentile, runPercentile } from '../../kits/latencies.ts'
 import { hasTokens } from './model/config.ts'
 import type { LockTotals } from './model/counters.ts'
 import { maxOrphanedLockTime } from './model/faults.ts'
@@ -118,6 +118,7 @@ export const probes = {
     kind: 'level',
     read: ({ totals }) => ratio(totals.gaveUp, totals.started),
   },
+  runP95: { label: 'Wait p95, whole run', unit: 'ms', kind: 'level', read: ({ waits }) => runPercentile(waits, 0.95) },
 } as const satisfies Readonly<Record<string, LockProbe>>
 
 /** Sampling period of all probes. */

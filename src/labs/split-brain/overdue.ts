@@ -34,5 +34,6 @@ export const overdue: Overdue<typeof params, ClusterWorld> = {
     p50: forKind(1, asLatency),
     p95: forKind(1, asLatency),
     readP95: forKind(0, asLatency),
+    runP95: forKind(1, asLatency),
   },
 }

@@ -2,7 +2,7 @@ import type { Probe } from '../../contract/chart.ts'
 import { counter, gauge, timeUntil } from '../../contract/declare.ts'
 import { isLeader } from '../../engines/raft/node.ts'
 import { hasSafeQuorums } from '../../engines/raft/quorums.ts'
-import { percentile } from '../../kits/latencies.ts'
+import { percentile, runPercentile } from '../../kits/latencies.ts'
 import { canConnect } from '../../kits/network.ts'
 import { replicaProbes } from '../../kits/replicas/observability.ts'
 import type { ClusterWorld } from './model/world.ts'
@@ -55,4 +55,5 @@ export const probes: Readonly<Record<string, Probe<typeof params, ClusterWorld>>
   traffic: gauge('Mean message rate', '/s', ({ replicas }, _, now) => (1000 * replicas.network.sent) / (now || NaN)),
   leaderReach: gauge('Nodes that the newest leader reaches', 'nodes', (world) => countReached(world, 0)),
   oldLeaderReach: gauge('Nodes that an older leader reaches', 'nodes', (world) => countReached(world, 1)),
+  runP95: gauge('Commit latency p95, whole run', 'ms', ({ writeTimes }) => runPercentile(writeTimes, 0.95)),
 }

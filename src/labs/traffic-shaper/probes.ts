@@ -6,7 +6,7 @@ import { jainIndex } from '../../engines/backpressure/fairness.ts'
 import { fairShares } from '../../engines/leasing-budget.ts'
 import { rateOf } from '../../kits/flows/counter.ts'
 import { inFlight } from '../../kits/flows/kit.ts'
-import { percentile } from '../../kits/latencies.ts'
+import { percentile, runPercentile } from '../../kits/latencies.ts'
 import {
   CALLS,
   drainSpeed,
@@ -124,4 +124,5 @@ export const probes: Readonly<Record<string, ShaperProbe>> = {
     const windows = transfers.flatMap((transfer) => (transfer?.remaining === Infinity ? [transfer.window] : []))
     return sum(windows) / windows.length
   }),
+  runCallP99: gauge('Voice delay p99, whole run', 'ms', ({ waits }) => runPercentile(waits[CALLS]!, 0.99)),
 }

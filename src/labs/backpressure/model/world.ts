@@ -9,7 +9,7 @@ import { createProducer, type Producer, type ProducerConfig } from '../../../eng
 import { type BoundedQueue, createQueue, type QueueConfig } from '../../../engines/backpressure/queue.ts'
 import { type ActivityLog, createActivityLog } from '../../../kits/activity-log.ts'
 import { createFlows, type Flows } from '../../../kits/flows/kit.ts'
-import { createLatencies, type Latencies } from '../../../kits/latencies.ts'
+import { createLatencies, type Latencies, withWholeRun } from '../../../kits/latencies.ts'
 import { createTracking, type Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
 import type { PressureParams } from '../params/index.ts'
@@ -161,7 +161,7 @@ export function createWorld(params: PressureParams, now: Millis, draw: number): 
     subscriptions: indices.map(createSubscription),
     senders: { blocked: new Int32Array(params.producers), pending: new Int32Array(params.producers) },
     blockedWrites: [],
-    latencies: createLatencies(),
+    latencies: withWholeRun(createLatencies()),
     flows: createFlows(params.producers, params.producers, { span: 500, spans: 20 }),
     recent: createRecentArrivals(),
     signalLog: createSignalLog(),

@@ -3,6 +3,7 @@ import type { HasDesignSlot } from '../../../design/driver.ts'
 import { type Breaker, createBreaker } from '../../../engines/circuit-breaker/breaker.ts'
 import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
 import { type ActivityLog, createActivityLog } from '../../../kits/activity-log.ts'
+import { createLatencies, withWholeRun } from '../../../kits/latencies.ts'
 import { createRequests } from '../../../kits/requests/calls.ts'
 import { createTracking, type Tracking } from '../../../kits/tracking.ts'
 import type { SimContext } from '../../../sim/model.ts'
@@ -193,7 +194,7 @@ export function createWorld(params: BreakerParams, now: Millis): BreakerWorld {
   return {
     config,
     breaker: createBreaker(config, now),
-    requests: createRequests(1, columns),
+    requests: createRequests(1, columns, withWholeRun(createLatencies())),
     threads: createThreadPool(),
     snapshots: [],
     history: createResultHistory(),

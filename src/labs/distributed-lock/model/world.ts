@@ -10,7 +10,7 @@ import { createLockSafetyChecker, type LockSafetyChecker } from '../../../engine
 import { createService, type LockConfig, type LockService } from '../../../engines/lock/service.ts'
 import { createStorageRecord, type StorageRecord } from '../../../engines/lock/storage.ts'
 import { type Clocks, createClocks } from '../../../kits/clocks.ts'
-import { createLatencies, type Latencies } from '../../../kits/latencies.ts'
+import { createLatencies, type Latencies, withWholeRun } from '../../../kits/latencies.ts'
 import { createNetwork, type Network } from '../../../kits/network.ts'
 import { createMessageTraceLog, type MessageTraceLog } from '../../../kits/tracing.ts'
 import { createTracking, type Tracking } from '../../../kits/tracking.ts'
@@ -188,7 +188,7 @@ export function createWorld(params: LockParams): LockWorld {
     interceptions: [],
     spans: createSpanLog(),
     writes: createWriteLog(),
-    waits: createLatencies(),
+    waits: withWholeRun(createLatencies()),
     totals: createTotals(),
     tracked: createTracking(),
     groundTruth: createGroundTruth(count > 0 ? count : 1, resources, params),

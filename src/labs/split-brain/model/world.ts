@@ -7,7 +7,7 @@ import { createCluster } from '../../../engines/raft/raft.ts'
 import { createSafetyChecker } from '../../../engines/raft/safety.ts'
 import { createActivityLog } from '../../../kits/activity-log.ts'
 import type { InterceptEvent } from '../../../kits/interception.ts'
-import { createLatencies } from '../../../kits/latencies.ts'
+import { createLatencies, withWholeRun } from '../../../kits/latencies.ts'
 import type { ReplicaEvent } from '../../../kits/replicas/hooks.ts'
 import { createReplicas } from '../../../kits/replicas/nodes.ts'
 import { createTracking } from '../../../kits/tracking.ts'
@@ -106,7 +106,7 @@ export function createWorld({ params, random }: ClusterContext) {
     writes: { asked: 0, ...createOutcomeCounts() },
     reads: { asked: 0, ...createOutcomeCounts() },
     counts: { minority: 0, changed: 0, staleConfirmed: 0, needless: 0 },
-    writeTimes: createLatencies(),
+    writeTimes: withWholeRun(createLatencies()),
     readTimes: createLatencies(),
     passing: createActivityLog(),
     /** The write that the user sent, identified by its row in `requests`. */

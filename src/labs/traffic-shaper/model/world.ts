@@ -8,7 +8,7 @@ import type { WindowSender } from '../../../engines/window-sender.ts'
 import { createActivityLog } from '../../../kits/activity-log.ts'
 import { createFlowCounter } from '../../../kits/flows/counter.ts'
 import { createFlows } from '../../../kits/flows/kit.ts'
-import { createLatencies } from '../../../kits/latencies.ts'
+import { createLatencies, withWholeRun } from '../../../kits/latencies.ts'
 import { createTracking } from '../../../kits/tracking.ts'
 import {
   classLabels,
@@ -189,7 +189,7 @@ export const createWorld = (values: ShaperParams) => ({
   /** Why a voice packet was last dropped. */
   voiceDrop: 'lost' as keyof typeof DROP_SITES,
   lastDelivered: [] as number[],
-  waits: [createLatencies(4096), createLatencies()],
+  waits: [withWholeRun(createLatencies(4096)), createLatencies()],
   pageTimes: createLatencies(),
   tracked: createTracking(),
   /** Latest call quality measurement. `recovery` is the length of the last degraded period, and `degradedTime` of all. */
