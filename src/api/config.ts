@@ -1,10 +1,12 @@
+import { formatList } from '../base/word-list.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { applyDependentBounds, type ParamValues } from '../contract/param.ts'
 import { asSystem, requireSystem } from '../contract/system/lab.ts'
 import type { SpecFile, SpecImportOptions } from '../contract/system/spec-import.ts'
-import { groupFiles, joinFiles, locateInFiles, type ProjectFile } from '../formats/syntax/project.ts'
+import { joinFiles, locateInFiles, type ProjectFile } from '../formats/syntax/project.ts'
 import { type RenderedExport, renderExport } from '../scenario/config/export.ts'
 import { findImporters, importText, loadImporters, mayBelongElsewhere } from '../scenario/config/import.ts'
+import { describeSkipped, selectFiles } from '../scenario/config/project-files.ts'
 import { applyDependentLimits } from '../scenario/dependent-limits.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
 import { toIntervention } from '../scenario/run.ts'
@@ -51,7 +53,19 @@ export async function readConfig(
 type ConfigFile = ProjectFile & Pick<ConfigText, 'wanted'>
 type ConfigResult = Awaited<ReturnType<typeof readConfig>>
 
-/** Reads files in order, and those of one format together. Each notice starts with the names of its files. */
+/** Says so if a group of files changes settings that earlier files gave. */
+function describeOverrides(
+  group: readonly ConfigFile[],
+  own: readonly ConfigResult[],
+  earlier: readonly ConfigResult[],
+): readonly ConfigResult[] {
+  const before: ParamValues = Object.assign({}, ...earlier.map(({ set }) => set))
+  const changed = own.flatMap(({ set }) => Object.keys(set).filter((key) => key in before && before[key] !== set[key]))
+  const notice = `${group.map(({ name }) => name).join(', ')}: This overrides ${formatList(changed, 5)} from an earlier file.`
+  return changed.length > 0 ? [{ set: {}, name: undefined, notices: [notice] }] : []
+}
+
+/** Reads the files that apply in order, and those of one format together. Each notice starts with the names of its files. */
 export async function readConfigFiles(
   request: RunRequest,
   files: readonly ConfigFile[],
@@ -72,9 +86,13 @@ export async function readConfigFiles(
     return results
   }
   const results: ConfigResult[] = []
-  for (const group of groupFiles(files)) {
+  const { groups, skipped } = await selectFiles(files, files.length > 1 ? await loadImporters(request.lab) : [])
+  if (skipped.length > 0)
+    results.push({ set: {}, name: undefined, notices: [describeSkipped(skipped.map(({ name }) => name))] })
+  for (const group of groups) {
     try {
-      results.push(...(await readGroup(group)))
+      const read = await readGroup(group)
+      results.push(...describeOverrides(group, read, results), ...read)
     } catch (error) {
       if (group.length === 1 || !(error instanceof SetpointError)) throw error
       // Files that are each complete remain valid, even if they contradict each other.

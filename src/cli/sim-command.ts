@@ -1,5 +1,5 @@
 import manifest from '../../package.json' with { type: 'json' }
-import { fitImportedSettings, readConfigFiles, writeConfig } from '../api/config.ts'
+import { readConfigFiles, writeConfig } from '../api/config.ts'
 import { linkTo } from '../api/link.ts'
 import { listActiveWarnings, type RunRequest } from '../api/request.ts'
 import { specOfLab } from '../contract/derive.ts'
@@ -7,12 +7,11 @@ import type { AnyLab } from '../contract/lab.ts'
 import { asSystem } from '../contract/system/lab.ts'
 import { loadAllLabs } from '../labs/catalog.ts'
 import { LIMITATIONS_WARNING } from '../scenario/config/export.ts'
-import { loadImporters, maxImportLength } from '../scenario/config/import.ts'
+import { loadImporters } from '../scenario/config/import.ts'
 import { serializeScenarioFile } from '../scenario/sharing/file.ts'
 import { scenarioSchema } from '../scenario/sharing/schema.ts'
 import { type CliArguments, parseArguments, UsageError, usage } from './sim-arguments.ts'
-import { readTextFile } from './sim-files.ts'
-import { type Imported, importSystem, splitImport } from './sim-import.ts'
+import { type Imported, importSystem, readLabFiles } from './sim-import.ts'
 import { loadLabsOfCommand } from './sim-labs.ts'
 import { listLabKeys, listLabs } from './sim-list.ts'
 import type { FindingListener, ProgressListener } from './sim-progress.ts'
@@ -113,13 +112,10 @@ async function importAll(args: CliArguments, labs: readonly AnyLab[], given?: re
   if (idle) throw new UsageError(`--${idle} needs --import with a system, such as --lab system --import traces.json.`)
   const request = requestOf(unset, labs)
   const loadOthers = async (): Promise<readonly AnyLab[]> => given ?? (await loadAllLabs())
-  const maxLength = inputs.length > 0 ? maxImportLength(await loadImporters(request.lab)) : 0
-  const files = inputs
-    .map(splitImport)
-    .map(({ path, wanted }) => ({ name: path, text: readTextFile(path, maxLength), wanted }))
+  const files = inputs.length > 0 ? readLabFiles(inputs, await loadImporters(request.lab)) : []
   const results = await readConfigFiles(request, files, loadOthers)
   const resourceName = results.findLast(({ name }) => name !== undefined)?.name
-  const messages = results.flatMap(({ notices }) => notices)
-  const { settings, adjustments } = fitImportedSettings(request, Object.assign({}, ...results.map(({ set }) => set)))
-  return { settings, resourceName, importNotices: [...messages, ...adjustments] }
+  // The request clamps dependent settings once, after --set has had its turn.
+  const settings = Object.assign({}, ...results.map(({ set }) => set))
+  return { settings, resourceName, importNotices: results.flatMap(({ notices }) => notices) }
 }

@@ -1,10 +1,12 @@
 import { existsSync, readdirSync, statSync } from 'node:fs'
-import { basename, join, resolve } from 'node:path'
+import { basename, extname, join, resolve } from 'node:path'
 import { readSystem } from '../api/config.ts'
 import { SPEC, specOfLab } from '../contract/derive.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { ParamValues } from '../contract/param.ts'
+import type { Params, ParamValues } from '../contract/param.ts'
 import { isFolderSource, isSearchedFolder, MAX_SOURCE_LENGTH, type SpecFile } from '../contract/system/spec-import.ts'
+import type { Importer } from '../contract/tools.ts'
+import { maxImportLength } from '../scenario/config/import.ts'
 import { quoteUntrusted, sizeLimitNotice } from '../scenario/notice.ts'
 import { type CliArguments, UsageError } from './sim-arguments.ts'
 import { readTextFile } from './sim-files.ts'
@@ -17,7 +19,7 @@ export interface Imported {
 }
 
 /** Splits `file#name`, unless a file has that whole name. */
-export function splitImport(input: string): { readonly path: string; readonly wanted: string | undefined } {
+function splitImport(input: string): { readonly path: string; readonly wanted: string | undefined } {
   const [, path = input, wanted] = existsSync(input) ? [] : (/^(.+)#(.+)$/.exec(input) ?? [])
   return { path, wanted }
 }
@@ -25,13 +27,14 @@ export function splitImport(input: string): { readonly path: string; readonly wa
 const parseRatio = (text: string): number => (text.endsWith('%') ? Number(text.slice(0, -1)) / 100 : Number(text))
 
 const isFile = (path: string): boolean => existsSync(path) && statSync(path).isFile()
+const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory()
 
 /** Lists the files in a folder and its subfolders that an import looks at. Links to folders are not followed. */
-function listFolder(folder: string): readonly string[] {
+function listFolder(folder: string, isSource = isFolderSource): readonly string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name)
-    if (!entry.isDirectory()) return isFolderSource(entry.name) && isFile(path) ? path : []
-    return isSearchedFolder(entry.name) ? (tryReading(() => listFolder(path)) ?? []) : []
+    if (!entry.isDirectory()) return isSource(entry.name) && isFile(path) ? path : []
+    return isSearchedFolder(entry.name) ? (tryReading(() => listFolder(path, isSource)) ?? []) : []
   })
 }
 
@@ -44,9 +47,43 @@ function tryReading<T>(read: () => T): T | undefined {
   }
 }
 
+/** Every importer of the lab parses each file, so this keeps an import within seconds. */
+const MAX_LAB_FILES = 1000
+
+/** Reads each `file` and `file#name`, and the files of each folder that have a type which an importer accepts. */
+export function readLabFiles(inputs: readonly string[], importers: readonly Importer<Params>[]) {
+  const maxLength = maxImportLength(importers)
+  const types = importers.flatMap(({ accept }) => accept.split(','))
+  // NGINX includes files of any name, such as proxy_params and sites-enabled/example.org. Spring reads properties like YAML.
+  const isSource = (name: string): boolean =>
+    !name.startsWith('.') &&
+    (types.includes('.conf') || [...types, '.properties'].includes(extname(name).toLowerCase()))
+  const files = inputs.map(splitImport).flatMap(({ path, wanted }) => {
+    if (!isFolder(path)) return [{ name: path, text: readTextFile(path, maxLength), wanted }]
+    const folder = `The folder ${quoteUntrusted(path)}`
+    if (wanted !== undefined)
+      throw new UsageError(
+        `${folder} has no named entries. Import it, and add --import file#name for the entry’s file.`,
+      )
+    const names = tryReading(() => listFolder(path, isSource))?.toSorted() ?? []
+    if (names.length > MAX_LAB_FILES)
+      throw new UsageError(
+        `${folder} has more than ${MAX_LAB_FILES} files. Import the subfolder with the configuration.`,
+      )
+    // A file that is unreadable, too large or binary counts as empty, and so is named and skipped.
+    return names.map((name) => {
+      const text = tryReading(() => readTextFile(name, maxLength)) ?? ''
+      return { name, text: text.includes('\0') ? '' : text, wanted }
+    })
+  })
+  if (files.length === 0)
+    throw new UsageError(`The folder ${quoteUntrusted(inputs[0])} has no file that this lab can import.`)
+  return files
+}
+
 function readSources(input: string): readonly SpecFile[] {
   const { path, wanted } = splitImport(input)
-  if (wanted !== undefined || !existsSync(path) || !statSync(path).isDirectory())
+  if (wanted !== undefined || !isFolder(path))
     return [{ name: path, text: readTextFile(path, MAX_SOURCE_LENGTH), target: wanted }]
   const names = tryReading(() => listFolder(path))?.toSorted() ?? []
   if (names.length === 0)

@@ -48,14 +48,22 @@ const exceptions = {
 }
 
 /**
+ * Without a time limiter, a timeout is the HTTP client's. `SocketTimeoutException` is an `IOException` but no
+ * `SocketException`, and clients wrap it as they wrap a connection error.
+ */
+const CLIENT_TIMEOUT =
+  /TimeoutException$|\.((ResourceAccess|\w*IO|WebClientRequest|Retryable|RestClient|Feign|Runtime|)Exception|Throwable)$/
+
+/**
  * Determines which failure types count. All do unless `recordExceptions` is set; `ignoreExceptions` takes precedence.
  */
-function counted(source: FieldReader): Optional<BreakerSettings> {
+function counted(source: FieldReader, hasTimeLimiter: boolean): Optional<BreakerSettings> {
+  const kinds = hasTimeLimiter ? exceptions : { ...exceptions, countsTimeouts: CLIENT_TIMEOUT }
   const list = (key: string) =>
     itemsOf(source.take(key)).flatMap((item) => (typeof item === 'string' ? item.split(/, */) : []))
   const recorded = list('recordExceptions')
   const ignored = list('ignoreExceptions')
-  const unknown = [...recorded, ...ignored].filter((name) => !Object.values(exceptions).some((kind) => kind.test(name)))
+  const unknown = [...recorded, ...ignored].filter((name) => !Object.values(kinds).some((kind) => kind.test(name)))
   source.notices.push(
     ...noticeIf(
       unknown[0],
@@ -64,7 +72,15 @@ function counted(source: FieldReader): Optional<BreakerSettings> {
   )
   const counts = (kind: RegExp): boolean =>
     !ignored.some((name) => kind.test(name)) && (recorded.length === 0 || recorded.some((name) => kind.test(name)))
-  return Object.fromEntries(Object.entries(exceptions).map(([key, kind]) => [key, counts(kind)]))
+  const missing = hasTimeLimiter ? 'the time limiter’s TimeoutException' : 'SocketTimeoutException'
+  source.notices.push(
+    ...noticeIf(
+      !counts(kinds.countsTimeouts),
+      `Timeouts do not count as failures, because the exception lists exclude ${missing}. ` +
+        'The breaker can stay closed while the backend hangs.',
+    ),
+  )
+  return Object.fromEntries(Object.entries(kinds).map(([key, kind]) => [key, counts(kind)]))
 }
 
 /**
@@ -102,7 +118,7 @@ function resilience4j({ documents }: Config): readonly ImportedBreaker[] {
       halfOpenLongest: source.time('maxWaitDurationInHalfOpenState', 1),
       recovery: source.flagOr('automaticTransitionFromOpenToHalfOpenEnabled', false) ? 'timer' : 'onAdmit',
       callTimeout: limited && (limiter.time('timeoutDuration', 1) ?? limiter.fallback('timeoutDuration', 1000, 'ms')),
-      ...counted(source),
+      ...counted(source, limited !== undefined),
     }
     const endless = noticeIf(
       grows && !settings.openWaitLongest,

@@ -74,16 +74,12 @@ async function parseSpringFiles(
   const parsed = await Promise.all(files.map((file) => parse('\n'.repeat(file.linesBefore) + file.text)))
   const [error] = parsed.flatMap(({ errors }) => errors)
   if (error) return { failed: error.failed }
-  const profiles = files.flatMap((file) => springProfileOf(file) ?? [])
-  return {
-    text,
-    documents: layerSpringFiles(
-      parsed.map(({ documents }) => documents),
-      profiles,
-    ),
-    errors: [],
-    notices: [`Each file overrides those before it: ${files.map(baseNameOf).join(', ')}.`],
-  }
+  const layers = files.map((file, index) => ({
+    name: baseNameOf(file),
+    profile: springProfileOf(file, files),
+    documents: parsed[index]!.documents,
+  }))
+  return { text, errors: [], ...layerSpringFiles(layers) }
 }
 
 /** Parses YAML, JSON, HCL or properties, including files embedded in ConfigMaps. Never throws. */

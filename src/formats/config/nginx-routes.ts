@@ -1,10 +1,10 @@
 import { type Fields, isFields } from '../syntax/fields.ts'
 import { findDirectiveOwner, type NginxBlock, type NginxScope, parseNginxBlocks } from '../syntax/nginx.ts'
+import { inlineIncludes } from '../syntax/nginx-includes.ts'
 import { formatOf, splitFiles } from '../syntax/project.ts'
 import { collectNested, fieldOf, findObjectsWith, itemsOf, scalarText } from '../syntax/source.ts'
 import type { Named } from './choose.ts'
 import type { Config } from './config.ts'
-import { inlineIncludes } from './nginx-includes.ts'
 import { NginxLocations } from './nginx-locations.ts'
 
 /** A block that passes requests to a backend, or an Ingress that ingress-nginx turns into one. */

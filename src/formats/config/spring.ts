@@ -1,3 +1,4 @@
+import { formatList } from '../../base/word-list.ts'
 import { camelCase } from '../syntax/accounting.ts'
 import { type Fields, isFields } from '../syntax/fields.ts'
 import { DEFAULTS_NOTICE } from '../syntax/placeholders.ts'
@@ -34,20 +35,82 @@ function treeOf(documents: readonly unknown[]): Fields {
   return tree
 }
 
+/** Returns the profile expression of a document. In a list, any one item suffices. */
 function profileOf(document: unknown): string | undefined {
   const spring = fieldOf(treeOf([document]), 'spring')
-  return scalarText(fieldOf(spring, 'config', 'activate', 'onProfile') ?? fieldOf(spring, 'profiles'))
+  const written = fieldOf(spring, 'config', 'activate', 'onProfile') ?? fieldOf(spring, 'profiles')
+  return (
+    itemsOf(written)
+      .flatMap((item) => scalarText(item) ?? [])
+      .join(', ') || undefined
+  )
 }
 
-/** Lists the documents of several files, of which later ones win. The `profiles` of their names become the active ones. */
-export function layerSpringFiles(
-  files: readonly (readonly unknown[])[],
-  profiles: readonly string[],
-): readonly unknown[] {
+/** Lists the active profiles as Spring Boot's `Profiles` does: each group is followed by its members, and the last wins. */
+function listActiveProfiles(documents: readonly unknown[], notices = new Set<string>()): readonly string[] {
+  const common = treeOf(documents.filter((document) => isFields(document) && profileOf(document) === undefined))
+  const profiles = fieldOf(common, 'spring', 'profiles')
+  const toNames = (value: unknown): readonly string[] =>
+    itemsOf(resolvePlaceholders(value, common, notices))
+      .flatMap((names) => scalarText(names)?.split(',') ?? [])
+      .flatMap((name) => name.trim() || [])
+  const groups = fieldOf(profiles, 'group')
+  const named = [...toNames(fieldOf(profiles, 'include')), ...toNames(fieldOf(profiles, 'active'))]
+  const pending = (named.length > 0 ? named : toNames(fieldOf(profiles, 'default') ?? 'default')).toReversed()
+  const active = new Set<string>()
+  for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
+    if (!active.has(name) && isFields(groups))
+      for (const member of toNames(groups[name]).toReversed()) pending.push(member)
+    active.add(name)
+  }
+  return [...active]
+}
+
+interface SpringFile {
+  readonly name: string
+  /** The profile in its name. */
+  readonly profile: string | undefined
+  readonly documents: readonly unknown[]
+}
+
+/** Makes the documents of a profile's file depend on that profile. */
+const toConditional = ({ documents, profile }: SpringFile): readonly unknown[] =>
+  documents
+    .filter(isFields)
+    .flatMap((own) => (profileOf(own) ? [] : { ...own, 'spring.config.activate.on-profile': profile }))
+
+/**
+ * Lists the documents of several files, of which later ones win. Of several profiles, those that the base files activate
+ * apply. A single profile, or any that come without a base, are the user's choice and become the active ones.
+ */
+export function layerSpringFiles(files: readonly SpringFile[]): {
+  readonly documents: readonly unknown[]
+  readonly notices: readonly string[]
+} {
+  const documentsOf = (some: readonly SpringFile[]): readonly unknown[] => some.flatMap(({ documents }) => documents)
+  const namesOf = (some: readonly SpringFile[]): readonly string[] => some.map(({ name }) => name)
+  const bases = files.filter(({ profile }) => profile === undefined)
+  const given = [...new Set(files.flatMap(({ profile }) => profile ?? []))]
+  const activated = listActiveProfiles(documentsOf(bases))
+  const isChosen = bases.length === 0 || (given.length === 1 && !activated.includes(given[0]!))
+  const active = isChosen ? given : activated
+  const applied = [...bases, ...active.flatMap((name) => files.filter(({ profile }) => profile === name))]
+  const inactive = files.filter((file) => !applied.includes(file))
   // Entries keep the order of their first mention. This copy, which changes no value, makes one of the last file the default.
-  const leading = structuredClone(files.at(-1) ?? []).filter((document) => profileOf(document) === undefined)
-  const activation = profiles.length > 0 ? [{ 'spring.profiles.active': profiles.join() }] : []
-  return [...leading, ...files.flat(), ...activation]
+  const leading = structuredClone(applied.at(-1)?.documents ?? []).filter(
+    (document) => profileOf(document) === undefined,
+  )
+  const activation = isChosen ? [{ 'spring.profiles.active': given.join() }] : []
+  const notices = [
+    applied.length > 1 && `Each file overrides those before it: ${namesOf(applied).join(', ')}.`,
+    isChosen && bases.length > 0 && `The profile ${given[0]} was applied, although the base file does not activate it.`,
+    inactive.length > 0 &&
+      `The base file does not activate ${formatList(namesOf(inactive), 8)}. To use a profile, import only its file and the base.`,
+  ]
+  return {
+    documents: [...leading, ...documentsOf(applied), ...inactive.flatMap(toConditional), ...activation],
+    notices: notices.filter((notice) => notice !== false),
+  }
 }
 
 const documentsWith = (documents: readonly unknown[], root: string): readonly Fields[] =>
@@ -106,12 +169,7 @@ export function readSpringSettings(documents: readonly unknown[], root: string):
   const all = documentsWith(documents, root)
   if (all.length === 0) return { settings: undefined, notices: [] }
   const notices = new Set<string>()
-  const common = treeOf(documents.filter((document) => isFields(document) && profileOf(document) === undefined))
-  const active = itemsOf(
-    resolvePlaceholders(fieldOf(common, 'spring', 'profiles', 'active') ?? 'default', common, notices),
-  )
-    .flatMap((names) => scalarText(names)?.split(',') ?? [])
-    .map((name) => name.trim())
+  const active = listActiveProfiles(documents, notices)
   const applies = (document: unknown) => {
     const profile = profileOf(document)
     return profile === undefined || isActive(profile, active)

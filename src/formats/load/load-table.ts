@@ -3,7 +3,7 @@ import { parseNumberColumn } from '../syntax/numbers.ts'
 import type { Row } from '../syntax/table.ts'
 import { parseTimeColumn, type TimeColumn } from '../syntax/times.ts'
 import { parseRequestTable } from './load-log.ts'
-import { inferQuantity, statedTimeUnit } from './quantity-name.ts'
+import { inferQuantity, isDerivedRate, parseCloudWatchLabel, statedTimeUnit } from './quantity-name.ts'
 import { type Column, quoteNames, type RecordedSeries, type Series } from './series.ts'
 
 /** Rows and column names. `names` is empty if there is no header. */
@@ -38,11 +38,24 @@ const isHeader = ({ cells }: Row): boolean =>
   filled(cells).length > 1 &&
   (cells.some(namesTime) || !cells.some((cell) => looksNumeric(cell) && !namesWithDigits.test(cell)))
 
+/** CloudWatch's console puts several rows above the data. Only `Full label` has the statistic and the period. */
+function readCloudWatchTable(rows: readonly Row[]): Table | undefined {
+  const start = rows.findIndex(({ cells }) => looksNumeric(filled(cells)[0] ?? ''))
+  const labels = (start < 0 ? rows : rows.slice(0, start)).find(({ cells }) =>
+    /^full[ _]label$/i.test(filled(cells)[0] ?? ''),
+  )
+  if (!labels) return undefined
+  const names = labels.cells.with(labels.cells.findIndex(Boolean), 'time')
+  return { names, rows: start < 0 ? [] : rows.slice(start), header: labels.location }
+}
+
 /**
  * Splits rows into tables. Consecutive header rows are merged, a title row is skipped, and a later header starts a new
  * table, as in multi-panel exports.
  */
 export function splitTables(rows: readonly Row[]): readonly Table[] {
+  const download = readCloudWatchTable(rows)
+  if (download) return [download]
   const tables: { names: readonly string[]; readonly rows: Row[]; readonly header?: string }[] = []
   for (const row of rows) {
     const table = tables.at(-1)
@@ -119,13 +132,21 @@ function describeMissingTimes([named]: readonly Column[]): string {
 const DESCRIPTIVE =
   /^(is|has)[ _]|flag$|holiday|week(day|end)|^(hour|day)[ _]?of[ _]?\w+$|^(id|index|day|week|month|quarter|year|unnamed: \d+)$/i
 
-/** Selects the request columns by name. Several columns of the same kind are summed later. */
-function requestsOf(columns: readonly Column[]): readonly Column[] | ImportFailure {
+/** Whether a column is named as the load, and not after a service or a path such as `query-service`. */
+const isNamedAsLoad = ({ name, quantity }: Column): boolean =>
+  quantity.kind === 'rate' || (quantity.kind === 'requests' && !/[-/]|service/i.test(name))
+
+/** Selects the request columns by the unit in their cells, or else by name. Several columns of the same kind are summed later. */
+function requestsOf(columns: readonly Column[], separator: string): readonly Column[] | ImportFailure {
   const numeric = columns.filter(
     ({ name, quantity, cells }) =>
       !(quantity.kind === 'unknown' && DESCRIPTIVE.test(name)) &&
       mostly(cells, (cell) => looksNumeric(cell) && !DATED.test(cell)),
   )
+  const rates = numeric.some(isNamedAsLoad)
+    ? []
+    : numeric.filter(({ cells, name }) => !isDerivedRate(name) && parseNumberColumn(cells, separator).perSecond)
+  if (rates.length > 0) return rates
   for (const kind of ['rate', 'requests', 'count', 'counter'] as const) {
     const found = numeric.filter(({ quantity }) => quantity.kind === kind)
     if (found.length > 0) return found
@@ -138,6 +159,11 @@ function requestsOf(columns: readonly Column[]): readonly Column[] | ImportFailu
   if (!named)
     return {
       failed: `The table has ${numeric.length + 1} unnamed columns. Add a header such as “time,requests/s”.`,
+    }
+  const [label] = numeric.flatMap(({ name }) => parseCloudWatchLabel(name) ?? [])
+  if (label)
+    return {
+      failed: `The ${label.statistic} of ${label.metric} is no request count. Download the Sum of a metric such as RequestCount.`,
     }
   const names = numeric.map(({ name }) => name.slice(0, 40)).slice(0, 6)
   return { failed: `The request column could not be identified among: ${names.join(', ')}. Name it “requests/s”.` }
@@ -186,7 +212,7 @@ function seriesIn(table: Table, separator: string): RecordedSeries | ImportFailu
   const times = timesOf(columns, separator)
   if ('failed' in times) return times
   const rest = columns.filter((column) => !times.columns.includes(column))
-  const requests = requestsOf(rest)
+  const requests = requestsOf(rest, separator)
   if ('failed' in requests) return requests
   const names = seriesNames(rest, times.seconds)
   const series = new Map<string, Series & { readonly points: Series['points'][number][] }>()

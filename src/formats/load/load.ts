@@ -1,4 +1,4 @@
-import { formatDuration, formatNumber, type Millis } from '../../base/units.ts'
+import { formatDuration, formatNumber, formatSignificant, type Millis } from '../../base/units.ts'
 import type { ImportFailure } from '../../contract/tools.ts'
 import { MAX_TRACE_LENGTH, MAX_TRACE_RATE, type Trace } from '../../contract/trace.ts'
 import { isFields } from '../syntax/fields.ts'
@@ -178,7 +178,12 @@ function downsample(trace: Trace, notices: readonly string[]): LoadResult {
     rates.push(meanRate(trace, from, to))
   }
   const notice = `${formatNumber(count)} points do not fit in a link, so groups of ${together} points were averaged.`
-  return { trace: { times, rates }, notices: [...notices, notice] }
+  const [before, after] = [trace.rates, rates].map((all) =>
+    formatSignificant(all.reduce((max, rate) => Math.max(max, rate))),
+  )
+  const peaks =
+    before === after ? '' : ` That lowers the peak from ${before}/s to ${after}/s. Import a shorter period to keep it.`
+  return { trace: { times, rates }, notices: [...notices, notice + peaks] }
 }
 
 function meanRate({ times, rates }: Trace, from: number, to: number): number {

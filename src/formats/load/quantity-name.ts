@@ -9,8 +9,8 @@ export type Quantity =
   | { readonly kind: 'requests' }
   /** A cumulative request counter. */
   | { readonly kind: 'counter' }
-  /** Requests per row interval. */
-  | { readonly kind: 'count' }
+  /** Requests per row interval, which is `period` seconds if the name says so. */
+  | { readonly kind: 'count'; readonly period?: number }
   /** Not a request metric: users, errors, latency, bytes or CPU. */
   | { readonly kind: 'other' }
   | { readonly kind: 'unknown' }
@@ -152,8 +152,26 @@ function multiplierOf(query: string): number {
   return product > 0 && Number.isFinite(product) ? Number(product.toPrecision(12)) : 1
 }
 
+/** Whether a series in requests per second is a part or a statistic of the load, and so must not be added to it. */
+export const isDerivedRate = (name: string): boolean =>
+  FAILED.test(name) || /\b(mean|min|max|avg|average|median|peak|limit|capacity|p\d\d)\b/i.test(wordsOf(name))
+
+/** CloudWatch's full label ends in the metric, the statistic and the period in seconds. The rest names the resource. */
+export function parseCloudWatchLabel(name: string) {
+  const [, metric = '', statistic, period] =
+    /(\S+) (Sum|SampleCount|Average|Minimum|Maximum|p[\d.]+) ([1-9]\d*)$/.exec(name.slice(-MAX_NAME_LENGTH)) ?? []
+  if (statistic === undefined) return undefined
+  const isLoad = inferQuantity(metric).kind !== 'other' && !/throttle|connection|host|consumed|[1-5]xx/i.test(metric)
+  return { metric, statistic, period: Number(period), isLoad }
+}
+
 /** Infers what a column or metric measures from its name. */
 export function inferQuantity(name: string): Quantity {
+  const label = parseCloudWatchLabel(name)
+  if (label)
+    return label.isLoad && ['Sum', 'SampleCount'].includes(label.statistic)
+      ? { kind: 'count', period: label.period }
+      : { kind: 'other' }
   const bare = withoutLabels(name)
   if (isOtherRate(bare)) return { kind: 'other' }
   const [, length, span = 's'] = /\bincrease\(.*\[(\d+)([smhd])\]/i.exec(bare) ?? []

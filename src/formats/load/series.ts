@@ -95,8 +95,7 @@ function stepOf(points: readonly Point[]): number {
 }
 
 /** Converts per-interval counts to rates. A missing interval has no requests. */
-function perInterval(points: readonly Point[]): readonly Point[] {
-  const step = stepOf(points)
+function perInterval(points: readonly Point[], step: number): readonly Point[] {
   return points.flatMap((point, i) => {
     const gap = (points[i + 1]?.seconds ?? point.seconds + step) - point.seconds
     const missing = gap > 1.5 * step
@@ -120,15 +119,15 @@ function fromCounter(points: readonly Point[]): Converted {
   }
 }
 
-function fromCounts(points: readonly Point[], reason = ''): Converted {
-  const step = stepOf(points)
+function fromCounts(points: readonly Point[], reason = '', step = stepOf(points)): Converted {
   const length = Number.isFinite(step) ? ` of ${formatDuration(step * 1000)}` : ''
-  return { points: perInterval(points), reading: `treated as a request count per interval${length}${reason}.` }
+  return { points: perInterval(points, step), reading: `treated as a request count per interval${length}${reason}.` }
 }
 
 /** Converts a series to requests per second and describes any conversion or assumption. */
 function toRates(series: Series): Converted {
   const { name, points, quantity, raw = false } = series
+  if (quantity.kind === 'count' && quantity.period) return fromCounts(points, '', quantity.period)
   const interval =
     quantity.kind === 'rate' ? quantity.in : quantity.kind === 'counter' ? undefined : statedInterval(name)
   if (interval === 1) return { points }

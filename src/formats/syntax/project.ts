@@ -16,8 +16,17 @@ const SAMPLE_LENGTH = 100_000
 
 export const baseNameOf = ({ name }: ProjectFile): string => name.split(/[\\/]/).at(-1) ?? name
 
-/** The profile of a file such as `application-prod.yml`. */
-export const springProfileOf = (file: ProjectFile): string | undefined => SPRING_FILE.exec(baseNameOf(file))?.[1]
+const stemOf = (file: ProjectFile): string => baseNameOf(file).replace(/\.\w+$/, '')
+
+/** The profile of a file such as `application-prod.yml`, or of `orders-prod.yml` if `orders.yml` is among the others. */
+export function springProfileOf(file: ProjectFile, others: readonly ProjectFile[] = []): string | undefined {
+  const stem = stemOf(file)
+  const [base] = others
+    .map(stemOf)
+    .filter((other) => stem.startsWith(`${other}-`))
+    .sort()
+  return SPRING_FILE.exec(baseNameOf(file))?.[1] ?? (base && stem.slice(base.length + 1))
+}
 
 /** Whether a text has a directive that ends as those of NGINX do. */
 export const isNginxText = (text: string): boolean => /\S;[ \t]*(?:$|[#}])/m.test(text)
@@ -26,7 +35,11 @@ export const isNginxText = (text: string): boolean => /\S;[ \t]*(?:$|[#}])/m.tes
 export function formatOf(file: ProjectFile): Format | undefined {
   const name = baseNameOf(file)
   const text = file.text.slice(0, SAMPLE_LENGTH)
-  if (text.trim() === '' || /\.(?:java|[cm]?[jt]s|go|cs|py|scala|sh|csv|log)$/i.test(name)) return undefined
+  if (
+    text.trim() === '' ||
+    /\.(?:java|[cm]?[jt]s|go|cs|py|scala|sh|csv|log|[jt]sx|s?css|sql|php|rs|c|h|cpp)$/i.test(name)
+  )
+    return undefined
   if (/\bkind["']?: *["']?[A-Z]/.test(text)) return 'kubernetes'
   if (SPRING_FILE.test(name) || /^(?:resilience4j|management|spring|bucket4j)[.:]/m.test(text)) return 'spring'
   if (name.endsWith('.tf')) return 'terraform'
@@ -41,10 +54,15 @@ const definitions: Partial<Record<Format, RegExp>> = {
   envoy: /\b(static_resources)"?:/g,
 }
 
-function hasAlternatives(files: readonly ProjectFile[], format: Format): boolean {
+export function listDefinitions({ text }: ProjectFile, format: Format): readonly string[] {
   const pattern = definitions[format]
-  if (!pattern) return false
-  const names = files.flatMap(({ text }) => [...new Set([...text.matchAll(pattern)].map(([, a, b]) => a ?? b))])
+  return pattern ? [...new Set([...text.matchAll(pattern)].map(([, a, b]) => a ?? b!))] : []
+}
+
+function hasAlternatives(files: readonly ProjectFile[], format: Format): boolean {
+  // The same file can be given twice, the second time to select an entry.
+  const distinct = new Map(files.map((file) => [`${file.name}\n${file.text}`, file]))
+  const names = [...distinct.values()].flatMap((file) => listDefinitions(file, format))
   return new Set(names).size < names.length
 }
 

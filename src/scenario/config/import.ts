@@ -81,11 +81,15 @@ export const mayBelongElsewhere = ({ cause }: ImportError): boolean => cause ===
  */
 export async function importText(
   importers: readonly AnyImporter[],
-  text: string,
+  input: string,
   wanted?: string,
 ): Promise<readonly ImportSuccess[] | ImportError> {
-  const damage = await findDamagedFile(text)
+  const damage = await findDamagedFile(input)
   if (damage) return { failed: damage, cause: 'content' }
+  const hasManifests = input.length <= DEFAULT_MAX_LENGTH && /^kind:/m.test(input)
+  const { text, notices } = hasManifests
+    ? await (await import('../../formats/syntax/patches.ts')).withoutPatches(input)
+    : { text: input, notices: [] }
   const exceeded = importers.map(limitOf).filter((limit) => text.length > limit)
   const results = await Promise.all(
     importers
@@ -95,7 +99,10 @@ export async function importText(
   const imported = results.filter((result) => 'set' in result)
   const isPastLimit = results.some((result) => 'failed' in result && result.value !== undefined)
   if (imported.length > 0 && !isPastLimit)
-    return imported.map((result) => ({ ...result, notices: capNotices(result.notices.map(shortened), NOTICE_LIMIT) }))
+    return imported.map((result) => ({
+      ...result,
+      notices: capNotices([...notices, ...result.notices].map(shortened), NOTICE_LIMIT),
+    }))
   const failures = results.filter((result) => 'failed' in result)
   const rejection =
     failures.find(({ value }) => value !== undefined) ?? failures.find(({ unrecognized }) => !unrecognized)

@@ -1,6 +1,5 @@
 import { FileUp } from 'lucide-react'
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
-import { formatList } from '../../../../base/word-list.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import {
@@ -20,6 +19,7 @@ import {
   maxImportLength,
   mayBelongElsewhere,
 } from '../../../../scenario/config/import.ts'
+import { describeSkipped } from '../../../../scenario/config/project-files.ts'
 import { sizeLimitNotice } from '../../../../scenario/notice.ts'
 import { neededRunLength } from '../../../../scenario/run-length.ts'
 import { MAX_FILE_LENGTH } from '../../../../scenario/sharing/file.ts'
@@ -115,9 +115,7 @@ export default function ImportDialog({ lab, source, initialText = '', skipped = 
         )}
         <TypedTextButton dialog={dialog} text={text} onText={edit} />
       </Sources>
-      {project.text === text && project.skipped.length > 0 && (
-        <p>Not part of this configuration, and not imported: {formatList(project.skipped, 5)}.</p>
-      )}
+      {project.text === text && project.skipped.length > 0 && <p>{describeSkipped(project.skipped)}</p>}
       <Choice read={first} wanted={wanted} onChoose={(name) => setChoice({ text, name })} />
       <p role="alert" className="failed-text">
         {fileError && `${fileError} Nothing was changed.`}

@@ -1,7 +1,7 @@
 import type { Params } from '../../../../contract/param.ts'
 import type { Importer } from '../../../../contract/tools.ts'
-import { formatOf, groupFiles, joinFiles, splitFiles } from '../../../../formats/syntax/project.ts'
-import { importText } from '../../../../scenario/config/import.ts'
+import { formatOf, joinFiles, splitFiles } from '../../../../formats/syntax/project.ts'
+import { selectFiles } from '../../../../scenario/config/project-files.ts'
 import { readFileText } from '../../../ui/file-text.ts'
 
 /** The text of one configuration, and the names of the chosen files that are not part of it. */
@@ -12,19 +12,15 @@ export interface Project {
   readonly skipped: readonly string[]
 }
 
-/** Joins the files of one format. Among several formats, it takes the first that an importer recognises. */
+/** Joins the files of one configuration. Among several that apply, it takes the one that has precedence. */
 export async function readProject(chosen: readonly File[], importers: readonly Importer<Params>[]): Promise<Project> {
   const files = await Promise.all(chosen.map(async (file) => ({ name: file.name, text: await readFileText(file) })))
-  const projects = groupFiles(files).map((group) => ({
+  const group = (await selectFiles(files, importers)).groups.at(-1) ?? []
+  return {
     text: joinFiles(group),
     name: group[0]?.name,
     skipped: files.flatMap((file) => (group.includes(file) ? [] : file.name)),
-  }))
-  for (const project of projects.length > 1 ? projects : []) {
-    const read = await importText(importers, project.text)
-    if (!('failed' in read) || read.cause === 'content') return project
   }
-  return projects[0] ?? { text: '', skipped: [] }
 }
 
 /** Returns the files of a text, with the user's edits, followed by more. A file replaces one of the same name. */

@@ -1,0 +1,61 @@
+import { groupBy } from '../../base/group-by.ts'
+import { formatList } from '../../base/word-list.ts'
+import { type Fields, isFields } from './fields.ts'
+import { fieldOf, scalarText } from './source.ts'
+import { readYaml } from './yaml.ts'
+
+// A Kustomize patch looks like the object that it changes. Read as one, it would replace the base's values with defaults.
+
+/** The API server requires one of these in a workload, an autoscaler or a Canary. */
+const TARGET_KEYS = ['selector', 'scaleTargetRef', 'targetRef']
+
+const isComplete = (object: Fields): boolean => TARGET_KEYS.some((key) => fieldOf(object, 'spec', key) !== undefined)
+const metadataOf = (object: Fields, key: string): string | undefined => scalarText(fieldOf(object, 'metadata', key))
+const titleOf = (object: Fields): string => `${scalarText(object['kind'])} ${metadataOf(object, 'name')}`
+/** Istio and the Gateway API both define a Gateway, so a group that is a domain name is part of an identity. */
+export const apiGroupOf = (object: Fields): string | undefined =>
+  /^\w+\.[^/]+/.exec(scalarText(object['apiVersion']) ?? '')?.[0]
+
+/** Finds the objects that lack the target which another of their kind and name has. Either may omit the namespace. */
+export function findPatches(objects: readonly Fields[]): readonly Fields[] {
+  const named = objects.filter((object) => metadataOf(object, 'name') !== undefined)
+  return [...groupBy(named, (object) => `${apiGroupOf(object)} ${titleOf(object)}`).values()].flatMap((group) => {
+    const namespaces = new Set(group.filter(isComplete).map((base) => metadataOf(base, 'namespace')))
+    const hasBase = (own: string | undefined): boolean =>
+      own === undefined ? namespaces.size > 0 : namespaces.has(own) || namespaces.has(undefined)
+    return group.filter((object) => !isComplete(object) && hasBase(metadataOf(object, 'namespace')))
+  })
+}
+
+export function describePatches(patches: readonly Fields[]): readonly string[] {
+  const titles = formatList([...new Set(patches.map(titleOf))], 8)
+  return patches.length > 0
+    ? [`Patches were not applied to ${titles}. Import the output of \`kubectl kustomize\`.`]
+    : []
+}
+
+const PATCHED_KIND =
+  /^kind: *["']?(?:Deployment|StatefulSet|DaemonSet|Rollout|Canary|HorizontalPodAutoscaler|ScaledObject)\b/m
+
+/** Blanks the patches among YAML documents. Comments and line numbers stay. */
+export async function withoutPatches(
+  text: string,
+): Promise<{ readonly text: string; readonly notices: readonly string[] }> {
+  const parts = text.split(/^(?=---(?:\s|$))/m)
+  const candidates = parts.filter((part) => PATCHED_KIND.test(part))
+  const withTarget = candidates.filter((part) => TARGET_KEYS.some((key) => part.includes(`${key}:`)))
+  // This spares most texts a second parse.
+  if (withTarget.length === 0 || withTarget.length === candidates.length) return { text, notices: [] }
+  const partOf = new Map<Fields, string>()
+  for (const part of candidates) {
+    const read = await readYaml(part)
+    const [object] = 'failed' in read ? [] : read.documents
+    if (isFields(object)) partOf.set(object, part)
+  }
+  const patches = findPatches([...partOf.keys()])
+  const blanked = new Set(patches.map((patch) => partOf.get(patch)))
+  return {
+    text: parts.map((part) => (blanked.has(part) ? part.replace(/^(?!---|#).+/gm, '') : part)).join(''),
+    notices: describePatches(patches),
+  }
+}

@@ -1,0 +1,67 @@
+import { formatList } from '../../base/word-list.ts'
+import type { Params } from '../../contract/param.ts'
+import type { Importer } from '../../contract/tools.ts'
+import { findUnincluded } from '../../formats/syntax/nginx-includes.ts'
+import { formatOf, groupFiles, joinFiles, type ProjectFile } from '../../formats/syntax/project.ts'
+import { HELM_TEMPLATE } from '../../formats/syntax/yaml.ts'
+import { importText } from './import.ts'
+
+// Which of a project's files apply to a lab. The page and the CLI both use this rule.
+
+interface ChosenFile extends ProjectFile {
+  /** The entry that the user selected in it. Such a file is never skipped. */
+  readonly wanted?: string | undefined
+}
+
+interface Selection<File> {
+  /** The files of each configuration. A later one takes precedence. */
+  readonly groups: readonly (readonly File[])[]
+  readonly skipped: readonly File[]
+}
+
+const BACKUP = /(?:~|\.(?:bak|old|orig|default|dist|example|sample))$/
+const DOCUMENTATION = /\.(?:md|rst|adoc|html?)$/i
+/** Where Maven and Gradle keep the deployed resources, and where those of tests and their own copies. */
+const MAIN_RESOURCES = /\bsrc[\\/]main[\\/]/
+const OTHER_RESOURCES = /\b(?:src[\\/]test|target[\\/](?:test-)?classes|build[\\/]resources)[\\/]/
+const STRUCTURED = /\.(?:ya?ml|json)$/i
+
+/** Leaves out the files that the real program would not read. */
+function listDeployed<File extends ChosenFile>(files: readonly File[]): readonly File[] {
+  const names = new Set(files.map(({ name }) => name))
+  const hasMain = files.some(({ name }) => MAIN_RESOURCES.test(name))
+  const isCopy = (name: string): boolean =>
+    (BACKUP.test(name) && names.has(name.replace(BACKUP, ''))) || (hasMain && OTHER_RESOURCES.test(name))
+  const sources = files.filter(
+    ({ name, text }) => !isCopy(name) && !DOCUMENTATION.test(name) && text.trim() !== '' && !HELM_TEMPLATE.test(text),
+  )
+  const spare = findUnincluded(sources.filter((file) => formatOf(file) === 'nginx'))
+  return files.filter((file) => file.wanted !== undefined || (sources.includes(file) && !spare.includes(file)))
+}
+
+/** A damaged configuration counts too, so that it fails the import instead of being skipped. */
+async function applies(group: readonly ChosenFile[], importers: readonly Importer<Params>[]): Promise<boolean> {
+  if (group.some(({ wanted }) => wanted !== undefined)) return true
+  const read = await importText(importers, joinFiles(group))
+  if (!('failed' in read)) return true
+  if (read.cause === 'syntax') return group.some((file) => STRUCTURED.test(file.name) && formatOf(file) !== undefined)
+  return read.cause !== 'format'
+}
+
+/** Skips the files that have nothing for these importers, if another has. Otherwise reading them gives the error. */
+export async function selectFiles<File extends ChosenFile>(
+  files: readonly File[],
+  importers: readonly Importer<Params>[],
+): Promise<Selection<File>> {
+  const deployed = files.length > 1 ? listDeployed(files) : files
+  const all = groupFiles(deployed)
+  if (all.length <= 1 && deployed.length === files.length) return { groups: all, skipped: [] }
+  const applying: (readonly File[])[] = []
+  for (const group of all) if (await applies(group, importers)) applying.push(group)
+  const groups = applying.length > 0 ? applying : groupFiles(files)
+  const used = new Set(groups.flat())
+  return { groups, skipped: files.filter((file) => !used.has(file)) }
+}
+
+export const describeSkipped = (names: readonly string[]): string =>
+  `Not part of this configuration, and not imported: ${formatList(names, 12)}.`
