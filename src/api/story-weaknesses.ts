@@ -34,7 +34,7 @@ interface Trouble extends Window, PeriodRecord {
 }
 
 /** Of an incident that never ends, a replay covers about this many events, and at least this time. */
-const LASTING = { screening: 150_000, whole: 2_000_000, time: 180_000 }
+const LASTING = { screening: 150_000, whole: 1_000_000, time: 180_000 }
 
 /** Returns the end of an incident's replays. Of a lasting period, they cover `share` of the run's length. */
 function findEnd({ from, hasEnded, next, to }: Incident, last: Trouble, share: number): Millis {

@@ -383,6 +383,8 @@ export interface Fix {
   /** The change alone: values as they are written in the YAML, by parameter key. Null removes a mechanism. */
   readonly set: Readonly<Record<string, unknown>>
   readonly verdict: 'resolves' | 'improves'
+  /** With `improves`, why it does not resolve the incident: "a backlog remains". */
+  readonly shortfall?: string
   readonly outcome: IncidentOutcome
   readonly addedReplicas: number
   /** The capacity that it needs: "3× the workers of api". */

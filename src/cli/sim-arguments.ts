@@ -26,7 +26,7 @@ Single run:
   --preset key      Run another preset of the lab.
   --system file     Run a system described in YAML; - reads standard input. With a link or
                     scenario file, it replaces that scenario's system.
-  --import file     Import settings from a configuration file or load trace. Repeatable:
+  --import file     Import settings from a configuration file, folder or load trace. Repeatable:
                     a project's files, such as a Spring profile and its base, are read together.
                     Use file#name to select one breaker, limit, route or autoscaler.
                     With --lab system: build a system from traces, Kubernetes manifests, Compose
@@ -50,7 +50,7 @@ Single run:
   --within time     Wall-clock time limit. Default: 1m.
 
 Multiple runs (times without a unit are milliseconds; ratios range from 0 to 1):
-  --goal goal       Add a bound on the final value of a probe (a metric): p99:atMost:300,
+  --goal goal       Add a bound on the final value of a probe (a metric): runP99:atMost:300,
                     or p99:atMost:300:for:5000 to require it for the last 5 s. Repeatable.
   --seeds number    Number of consecutive seeds, starting at the scenario's seed.
                     Default: the saved number, or 10.

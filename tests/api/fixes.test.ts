@@ -58,8 +58,8 @@ faults: [{ at: 5s, service: ads, errors: 100% }]`,
     fixes: [],
     fallback: { set: { 'web.calls.ads.optional': true }, summary: expect.stringContaining(warning) },
   })
-  expect((await cli(down, '--suggest-fixes', '--until=20s')).stdout).toContain(
-    `To confirm: Add a fallback for calls from web to ads\n   ${warning}`,
+  expect((await cli(down, '--suggest-fixes', '--until=20s')).stdout).toMatch(
+    new RegExp(`To confirm: Add a fallback and a timeout of \\d+ ms for calls from web to ads\n   ${warning}`),
   )
 })
 

@@ -2,7 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, sep } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
+import { readProject } from '../../src/app/features/sharing/import/read-project.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
+import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
+import { loadImporters } from '../../src/scenario/config/import.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'setpoint-project-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -35,6 +38,10 @@ async function expectLike(lab: string, files: Files, whole: string): Promise<voi
   expect(await read(lab, Object.fromEntries(Object.entries(files).reverse()))).toMatchObject({ params })
 }
 
+const destinationRule = `kind: DestinationRule
+metadata: { name: orders }
+spec: { host: orders, trafficPolicy: { outlierDetection: { consecutive5xxErrors: 3 } } }`
+
 describe('Spring Boot files', () => {
   const key = 'resilience4j.circuitbreaker.instances.payments'
   const base = (wait: string) => `${key}:
@@ -64,10 +71,73 @@ describe('Spring Boot files', () => {
     )
   })
 
-  test('an empty profile is an error', async () => {
-    expect((await read('circuit-breaker', { 'application.yml': base('5s'), 'application-prod.yml': '' })).status).toBe(
-      2,
-    )
+  test.each([
+    ['application-prod.yml', ''],
+    ['orders-prod.yml', 'logging.level.root: warn'],
+    ['pom.xml', '<project>\n</project>'],
+    ['README.md', base('1s')],
+    ['src/main/application.yml.bak', base('1s')],
+    ['src/test/application.yml', base('1s')],
+  ])('%s is named and skipped', async (name, text) => {
+    expect(await read('circuit-breaker', { 'src/main/application.yml': base('20s'), [name]: text })).toMatchObject({
+      params: { openWait: 20_000 },
+      messages: expect.stringContaining(`not imported: ${join(name)}.`),
+    })
+  })
+
+  test('a damaged file is not skipped in favour of another format', async () => {
+    const files = { 'application.yml': `${key}:\n\tslidingWindowSize: 1`, 'rule.yaml': destinationRule }
+    expect((await read('circuit-breaker', files)).status).toBe(2)
+  })
+
+  test.each([
+    ['application', 'active: prod', '45s'],
+    ['application', 'active: [test, prod]', '45s'],
+    ['application', 'active: "prod,test"', '1s'],
+    ['application', 'active: live, group: { live: [prod] }', '45s'],
+    ['application', 'include: prod', '45s'],
+    ['application', 'default: prod', '45s'],
+    ['application', '', '20s'],
+    ['orders', 'active: prod', '45s'],
+  ])('%s.yml with the profiles { %s } gives %s', (name, profiles, wait) => {
+    const files = {
+      [`${name}.yml`]: `spring.profiles: { ${profiles} }\n${base('20s')}`,
+      [`${name}-prod.yml`]: base('45s'),
+      [`${name}-test.yml`]: base('1s'),
+    }
+    return expectLike('circuit-breaker', files, base(wait))
+  })
+
+  test.each([
+    ['prod', 20_000],
+    ['test', 1000],
+  ])('with the profile %s, a document for [dev, test] gives %i ms', async (active, wait) => {
+    const text = `spring.profiles.active: ${active}\n${base('20s')}---\nspring.config.activate.on-profile: [dev, test]\n${base('1s')}`
+    expect((await read('circuit-breaker', { 'application.yml': text })).params.openWait).toBe(wait)
+  })
+
+  test.each([
+    ['java.io.IOException', '', true],
+    ['org.springframework.web.client.ResourceAccessException', '', true],
+    ['feign.RetryableException', '', true],
+    ['java.net.ConnectException, java.net.SocketException', '', false],
+    ['java.io.IOException', 'resilience4j.timelimiter.instances.payments.timeoutDuration: 1s', false],
+  ])('recording %s with %j opens the breaker on timeouts: %s', async (recorded, limiter, opens) => {
+    const files = { 'application.yml': `${base('30s')}  recordExceptions: [${recorded}]\n${limiter}` }
+    const { stderr, stdout } = await runSimCommand(['--lab', 'circuit-breaker', ...toImports(files), '--json'])
+    expect([JSON.parse(stdout).probes.opens > 0, stderr.includes('Timeouts do not count')]).toEqual([opens, !opens])
+  })
+
+  test.each([5, 10])('the minimum of 10 calls is clamped only after --set windowCalls=%i', async (size) => {
+    const files = toImports({ 'application.yml': base('5s').replace('Size: 20', 'Size: 5') })
+    const { stdout } = await runSimCommand([
+      '--lab',
+      'circuit-breaker',
+      ...files,
+      `--set=windowCalls=${size}`,
+      '--save',
+    ])
+    expect(JSON.parse(stdout).params.minimumCalls).toBe(size)
   })
 
   test('the last file gives the default entry, and a name selects another', async () => {
@@ -106,6 +176,44 @@ describe('NGINX files', () => {
     const lab = ['--lab', 'rate-limiting', '--save']
     expect(await runSimCommand([...lab, ...listed])).toEqual(await runSimCommand([...lab, ...repeated]))
     expect(await runSimCommand(listed)).toMatchObject({ status: 2, stderr: expect.stringContaining('name the lab') })
+  })
+
+  const project = {
+    'etc/nginx.conf': `http {\n${zone}\nproxy_read_timeout 30s;\ninclude pool.conf;\ninclude site.conf;\n}`,
+    'etc/pool-green.conf': 'upstream app { server green:8000; }',
+    'etc/pool.conf': 'upstream app { server blue:8000; }',
+    'etc/proxy_params': 'proxy_read_timeout 2s;',
+    'etc/site.conf':
+      'server { location / { limit_req zone=site burst=40 nodelay; include proxy_params; proxy_pass http://app; } }',
+  }
+
+  test('a folder, its files and the page all skip the upstream that nothing includes', async () => {
+    const { params } = await read('rate-limiting', project)
+    expect(params).toMatchObject({ refill: 20, capacity: 41 })
+    const { stderr, stdout } = await runSimCommand([
+      '--lab',
+      'rate-limiting',
+      '--import',
+      join(folder, 'etc'),
+      '--save',
+    ])
+    expect([JSON.parse(stdout).params, stderr]).toEqual([params, expect.stringMatching(/not imported: .*pool-green/)])
+    const chosen = Object.entries(project).map(([name, text]) => new File([text], name.replace('etc/', '')))
+    const { skipped, text } = await readProject(chosen, await loadImporters(rateLimiting))
+    expect([(await read('rate-limiting', { text })).params, skipped]).toEqual([params, ['pool-green.conf']])
+  })
+
+  test('a project’s own proxy_params overrides the enclosing block', async () => {
+    expect((await read('cascading-timeouts', project)).params.callTimeout).toBe(2000)
+  })
+
+  test('a wildcard fills every location that has it', async () => {
+    const locations = ['/a', '/b'].map((path) => `location ${path} { include common/*.inc; proxy_pass http://app; }`)
+    const files = {
+      'site.conf#location /b': `server { ${locations.join('\n')} }`,
+      'wait.inc': 'proxy_read_timeout 2s;',
+    }
+    expect((await read('cascading-timeouts', files)).params.callTimeout).toBe(2000)
   })
 
   test('an internal location is not the default', async () => {
@@ -159,6 +267,42 @@ spec: { replicas: 6, strategy: { canary: { analysis: { templates: [{ templateNam
     const files = { 'rollout.yaml': rollout, 'analysis.json': template }
     await expectLike('deployment-controller', files, `${rollout}\n---\n${template}`)
     expect(Object.values((await read('deployment-controller', files)).params)).toContain(17_000)
+  })
+
+  test('a patch is named, and does not replace its base', async () => {
+    const base = `apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: { name: shop, namespace: sales }
+spec:
+  scaleTargetRef: { apiVersion: apps/v1, kind: Deployment, name: shop }
+  minReplicas: 2
+  maxReplicas: 8
+  metrics:
+    - type: Resource
+      resource: { name: cpu, target: { type: Utilization, averageUtilization: 50 } }`
+    const patch = `apiVersion: autoscaling/v2
+kind: HorizontalPodAutoscaler
+metadata: { name: shop }
+spec:
+  minReplicas: 4
+  maxReplicas: 16`
+    const files = { 'hpa.yaml': base, 'patch.yaml': patch }
+    await expectLike('autoscaling', files, base)
+    expect(await read('autoscaling', files)).toMatchObject({
+      params: { target: 0.5 },
+      messages: expect.stringContaining('kubectl kustomize'),
+    })
+  })
+
+  test('a patch without its base’s namespace is no second service', async () => {
+    const pods = 'template: { spec: { containers: [{ name: shop }] } }'
+    const base = `kind: Deployment\nmetadata: { name: shop, namespace: sales }\nspec: { replicas: 3, selector: {}, ${pods} }`
+    const patch = `kind: Deployment\nmetadata: { name: shop }\nspec: { replicas: 9, ${pods} }`
+    const { messages, params } = await read('system', { 'base.yaml': base, 'patch.yaml': patch })
+    expect([params.spec.match(/replicas: \d/g), messages]).toEqual([
+      ['replicas: 3'],
+      expect.stringContaining('kubectl kustomize'),
+    ])
   })
 
   test('a damaged file is not skipped', async () => {
@@ -223,5 +367,6 @@ test.each(['istio', 'envoy'])('a call’s load balancer returns from its %s expo
   const importCall = (text: string) =>
     runSimCommand(['--system', system, ...toImports({ [`mesh.yaml#${call}`]: text }), '--yaml'])
   expect((await importCall(stdout)).stdout).toContain('balancer: least-request')
+  expect((await importCall(destinationRule)).stdout).toContain('balancer: least-request')
   expect((await importCall(stdout.replaceAll('LEAST_REQUEST', 'MAGLEV'))).stderr).toContain('MAGLEV is not simulated')
 })

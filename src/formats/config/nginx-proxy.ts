@@ -1,9 +1,9 @@
 import type { Millis } from '../../base/units.ts'
 import { describeIgnored } from '../syntax/accounting.ts'
 import { findDirectiveOwner, NginxScope, parseDirectiveOptions } from '../syntax/nginx.ts'
+import { inlineIncludes } from '../syntax/nginx-includes.ts'
 import type { Notice } from '../syntax/notice.ts'
 import type { ProjectFile } from '../syntax/project.ts'
-import { inlineIncludes } from './nginx-includes.ts'
 import type { Reach } from './nginx-locations.ts'
 import { findNginxRoutes, isInStream, type NginxRoute, readNextUpstream } from './nginx-routes.ts'
 

@@ -40,12 +40,12 @@ const isHeader = ({ cells }: Row): boolean =>
 
 /** CloudWatch's console puts several rows above the data. Only `Full label` has the statistic and the period. */
 function readCloudWatchTable(rows: readonly Row[]): Table | undefined {
-  const start = rows.findIndex(({ cells }) => looksNumeric(filled(cells)[0] ?? ''))
-  const labels = (start < 0 ? rows : rows.slice(0, start)).find(({ cells }) =>
-    /^full[ _]label$/i.test(filled(cells)[0] ?? ''),
-  )
+  const isFullLabel = (cell: string): boolean => /^full[ _]label\b/i.test(cell)
+  const labels = rows.find(({ cells }) => cells.some(isFullLabel))
   if (!labels) return undefined
-  const names = labels.cells.with(labels.cells.findIndex(Boolean), 'time')
+  const timeColumn = labels.cells.findIndex(isFullLabel)
+  const start = rows.findIndex(({ cells }) => looksNumeric(cells[timeColumn] ?? ''))
+  const names = labels.cells.with(timeColumn, 'time')
   return { names, rows: start < 0 ? [] : rows.slice(start), header: labels.location }
 }
 

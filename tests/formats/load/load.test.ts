@@ -293,3 +293,15 @@ test('ISO timestamps match the calendar and other text is rejected', () => {
   for (const text of ['2023-02-29', '2024-13-01', '2024-01-01T24:00', '12:00', '2024-01-32'])
     expect(parseIsoTime(text)).toBeNaN()
 })
+
+test('averaging gives the peak before and after', () => {
+  const rows = Array.from({ length: 2 * MAX_TRACE_LENGTH }, (_, second) => `${second},${second === 0 ? 179 : 81}`)
+  expect(readLoad(['seconds,requests/s', ...rows].join('\n'))).toMatchObject({
+    notices: [expect.stringContaining('from 179/s to 130/s')],
+  })
+})
+
+test('CloudWatch’s Average of a request count, which is always 1, is rejected', () => {
+  const text = 'Full label,AWS/ApplicationELB RequestCount Average 60\n2026/03/02 09:00:00,1\n2026/03/02 09:01:00,1'
+  expect(readLoad(text)).toMatchObject({ failed: expect.stringContaining('Download the Sum') })
+})

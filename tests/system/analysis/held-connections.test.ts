@@ -84,6 +84,6 @@ services:
 faults: [{ at: 20s, for: 60s, spike: 3 }]`
   const { fixes } = await findFixes(text, { until: 120_000 })
   expect(fixes.map(({ label, reason }) => `${label}: ${reason}`).join('\n')).toMatch(
-    /Use a pool of \d+ connections from web to api: .*Several connections reach more replicas/,
+    /Use a pool of \d+ connections from web to api, with a wait .*Several connections reach more replicas/,
   )
 })

@@ -99,3 +99,18 @@ services:
     calls: { auth: { timeout: 200ms } }
   auth: { serviceTime: 100ms, distribution: constant }
 faults: [{ at: 20s, for: 1m, service: auth, slow: 2.2 }]`
+
+/** Old replicas stop before their endpoints are removed. Without a startup time, they only do so sooner. */
+export const earlyStop = `traffic: { to: web, rate: 20, timeout: 30s }
+services:
+  web: { replicas: 2, calls: [api] }
+  api: { replicas: 3, serviceTime: 50ms, startupTime: 15s, endpointDelay: 20s, preStop: 5s, readinessProbe: {}, rollingUpdate: {} }
+faults: [{ at: 30s, service: api, deploy: true }]`
+
+/** A burst is throttled, and its messages stay hidden for 15 min before they are dead-lettered. */
+export const throttled = `queues:
+  audits: { consumer: poller, rate: 0.2, visibilityTimeout: 15m, maxDeliveries: 1 }
+services:
+  poller: { workers: 50, calls: [lambda] }
+  lambda: { workers: 10, queue: 0, serviceTime: 10s }
+faults: [{ at: 1m, queue: audits, burst: 30 }]`

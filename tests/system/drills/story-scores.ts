@@ -3,6 +3,7 @@ import { extendUntilSettled } from '../../../src/api/run-length.ts'
 import { formatDuration, formatPercent, formatRounded, type Millis } from '../../../src/base/units.ts'
 import { readAccruedHarm, readPendingHarm } from '../../../src/contract/system/harm.ts'
 import { overlaps } from '../../../src/contract/system/remedies.ts'
+import { startRun } from '../../../src/experiment/condition.ts'
 import { SettlingMonitor } from '../../../src/experiment/settling.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'
 import type { FixReport } from '../../../src/system/analysis/fixes/report.ts'
@@ -10,7 +11,7 @@ import { responseOf } from '../../../src/system/drills/controls.ts'
 import type { Drill } from '../../../src/system/drills/index.ts'
 import { writeValues } from '../../../src/system/format/write.ts'
 import { findFixes } from '../analysis/first-fix.ts'
-import { start } from '../run.ts'
+import { compile, start } from '../run.ts'
 
 // Scores that need the outcome of a planted incident. The builder gets only the system, and not the length of its run.
 
@@ -64,8 +65,9 @@ function followHarm(spec: string, seed: number): (time: Millis) => { accrued: nu
 
 /** Returns when a system has settled, but no time before `earliest`. */
 function findSettledTime(spec: string, seed: number, earliest: Millis): Millis {
-  const { lab, simulation } = start(spec, { seed })
-  const scenario = specScenario(lab)
+  const lab = compile(spec)
+  const scenario = { ...specScenario(lab), seed }
+  const simulation = startRun(lab, scenario)
   const monitor = new SettlingMonitor(lab, scenario.acts, simulation)
   simulation.observer = { sampled: (time) => monitor.sample(time) }
   simulation.advance({ time: earliest, event: Infinity })

@@ -10,6 +10,7 @@ import {
   describeCost,
   describeToll,
   findRegression,
+  findShortfall,
   holdsCalls,
   isNoticeablyWorse,
   NEGLIGIBLE,
@@ -106,13 +107,20 @@ export async function confirm(
   const losesNormally = findRegression('normal', normal.run, normal.before, isNoticeablyWorse) !== undefined
   const relapse = verdict === 'resolves' ? await describeRelapse(judge, spec) : undefined
   const edit = { ...proposed, growth: await judge.measureGrowth(proposed) }
+  const shortfall = [
+    findShortfall(comparison),
+    losesNormally && 'it does harm when there is no fault',
+    relapse && 'the incident returns if the fault varies',
+    isPilingUp && 'work still piles up',
+  ].find(Boolean)
   const fix: Fix = {
     label: remedy.label,
     reason: remedy.reason,
     ...(remedy.assumes && { assumes: remedy.assumes }),
     spec,
     set: remedy.set,
-    verdict: losesNormally || relapse || isPilingUp ? 'improves' : verdict,
+    verdict: shortfall ? 'improves' : 'resolves',
+    ...(shortfall && { shortfall }),
     outcome: toOutcome(comparison.run),
     addedReplicas: Math.round(10 * (comparison.run.replicas - comparison.before.replicas)) / 10 || 0,
     needs: edit.growth.map(({ factor, resource }) => `${formatNumber(Number(factor.toPrecision(2)))}× the ${resource}`),

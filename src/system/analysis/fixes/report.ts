@@ -16,6 +16,8 @@ export interface Fix {
   readonly set: Remedy['set']
   /** With `resolves`, the system recovers and loses far less work, also in a longer fault, and loses none when healthy. */
   readonly verdict: 'resolves' | 'improves'
+  /** With `improves`, why it does not resolve the incident: "a backlog remains". */
+  readonly shortfall?: string
   readonly outcome: IncidentOutcome
   readonly addedReplicas: number
   /** The capacity that it needs: "3× the workers of api". */

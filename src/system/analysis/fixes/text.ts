@@ -12,7 +12,7 @@ import { describeCauses } from '../judge/causes.ts'
 import { MIN_LOSS } from '../judge/measure.ts'
 import type { IncidentOutcome } from '../judge/outcome.ts'
 import { NOTICEABLE } from '../judge/verdict.ts'
-import type { Fix, FixReport } from './report.ts'
+import { type Fix, type FixReport, listToConfirm } from './report.ts'
 
 const seconds = (time: Millis): string => formatDuration(Math.ceil(time / 1000) * 1000)
 const roughly = (time: Millis): string => formatDuration(Number(time.toPrecision(2)))
@@ -75,19 +75,33 @@ function describeSaving(label: string, now: number, then: number): string | fals
 export const describeOpenEnd = ({ unsettled }: Fix): string | undefined =>
   unsettled && `More harm may follow: when the run ends, ${unsettled}.`
 
+/** Leads a fix that loses more work than no change does, so that its verdict is not read as a saving. */
+function describeTrade(outcome: IncidentOutcome, before: IncidentOutcome, work: FixReport['work']): string | false {
+  const [now, then] = [outcome, before].map((own) => Math.round(countLost(own))) as [number, number]
+  const gain =
+    outcome.meanLatency < before.meanLatency || outcome.hung < before.hung ? 'shorter waits' : 'the gains below'
+  return (
+    now > then &&
+    `It trades ${words[work].noun} for ${gain}. ${describeCount(capitalize(words[work].label), now, then)}`
+  )
+}
+
 /** States what a fix achieves: "Recovers in 4 s. 71% fewer lost requests: 290 instead of 1,000." */
-export function describeGain(fix: Fix, { incident, work }: FixReport): string {
-  const { addedReplicas, needs, outcome, protects } = fix
+export function describeGain(fix: Fix, { fallback, incident, work }: FixReport): string {
+  const { addedReplicas, needs, outcome, protects, shortfall } = fix
   const before = incident!
   const isSooner = !outcome.harmedAtEnd && !before.harmedAtEnd && outcome.recoveryTime + 1000 < before.recoveryTime
   const replicas = Math.abs(addedReplicas)
+  const trade = describeTrade(outcome, before, work)
   return [
+    trade,
     describeOpenEnd(fix),
     before.stalledReplicas > 0 && outcome.stalledReplicas === 0 && 'The rollout no longer stalls.',
     `${capitalize(describeRecovery(outcome))}${isSooner ? ` instead of in ${seconds(before.recoveryTime)}` : ''}.`,
     before.restarts >= 1 && outcome.restarts === 0 && `Avoids ${formatCount(Math.round(before.restarts), 'restarts')}.`,
     protects.length > 0 && `Protects ${formatList(protects)}.`,
-    describeSaving(words[work].label, countLost(outcome), countLost(before)),
+    !trade && describeSaving(words[work].label, countLost(outcome), countLost(before)),
+    fix.spec === fallback?.spec && 'The work that is saved gets the fallback, and not a full response.',
     describeSaving('dead-lettered or rejected messages', outcome.destroyedMessages, before.destroyedMessages),
     outcome.lostWork >= 0.5 &&
       formatRounded(outcome.hung) !== formatRounded(before.hung) &&
@@ -98,6 +112,7 @@ export function describeGain(fix: Fix, { incident, work }: FixReport): string {
       2 * outcome.meanLatency < before.meanLatency &&
       `The mean latency falls from ${roughly(before.meanLatency)} to ${roughly(outcome.meanLatency)}.`,
     describeStall(outcome),
+    !trade && shortfall && `The fix is partial, because ${shortfall}.`,
     needs.length > 0 && `Needs ${formatList(needs)}.`,
     needs.length === 0 &&
       replicas >= 0.5 &&
@@ -164,8 +179,11 @@ export function summarizeFixes(report: FixReport): string {
     return `The run ended before the system had settled: ${report.unsettled}. So far, ${loss}. Use a longer run.`
   if (!hasProblem) return `There is nothing to fix: ${loss}. Inject a fault, or look for weak points.`
   const ending = incident.stalledReplicas > 0 ? 'a rollout cannot finish' : `the system ${describeRecovery(incident)}`
+  const scope = listToConfirm(report).length > 0 ? ' without a change to the application' : ''
   const attempt =
-    tried > 0 ? `None of the ${formatCount(tried, 'changes')} tried helps.` : 'No standard remedy applies.'
+    tried > 0
+      ? `None of the ${formatCount(tried, 'changes')} tried helps${scope}.`
+      : `No standard remedy applies${scope}.`
   return [
     `Without a change, ${incident.undoneWork + incident.lateMessages >= 0.5 ? `${loss}, and ` : ''}${ending}.`,
     report.unsettled && `It has not settled: ${report.unsettled}.`,

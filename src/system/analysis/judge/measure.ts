@@ -187,7 +187,8 @@ export function measure(yardstick: Yardstick, run: Curves, healthy: Curves): Mea
     unfinished: isStopped ? usual('requests') : stuck + excess(usual('requests'), final('requests')),
     late: final('late') || 0,
     meanLatency: final('meanLatency'),
-    recoveryTime: recovery,
+    // A backlog that comes and goes without harm is chance, as it is near capacity, and nothing to recover from.
+    recoveryTime: recovery > 0 && harm.lost === 0 && final('late') === 0 ? 0 : recovery,
     replicas: sum(replicasByService),
     usefulWork: harm.useful,
     lostWork: harm.lost,

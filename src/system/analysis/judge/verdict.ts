@@ -1,4 +1,4 @@
-import { capitalize, formatDuration, formatNumber } from '../../../base/units.ts'
+import { capitalize, formatDuration, formatNumber, formatPercent } from '../../../base/units.ts'
 import { HARMED_FROM } from '../../../contract/system/harm.ts'
 import { exceedsNoise } from '../weak-points/recovery.ts'
 import { type Measured, MIN_LOSS } from './measure.ts'
@@ -146,10 +146,15 @@ function keepsUsersWaiting({ before, run }: ChangeEffect): boolean {
   return lateRequests >= MIN_LOSS && lateRequests > PREVENTED * affectedBefore
 }
 
-function resolves(comparison: ChangeEffect): boolean {
-  if (!preventsHarm(comparison) || !savesWork(comparison)) return false
-  if (!hasRecovered(comparison.run) || !clearsBacklog(comparison)) return false
-  return !addsHangs(comparison) && !keepsUsersWaiting(comparison)
+/** Says why a change does not resolve the incident, as a clause. Undefined if it does. */
+export function findShortfall(comparison: ChangeEffect): string | undefined {
+  if (!savesWork(comparison)) return 'most of the lost work is still lost'
+  if (!hasRecovered(comparison.run)) return 'the harm goes on'
+  if (!clearsBacklog(comparison)) return 'a backlog remains'
+  if (addsHangs(comparison)) return 'more requests hang'
+  if (keepsUsersWaiting(comparison)) return 'many requests still wait long'
+  if (preventsHarm(comparison)) return undefined
+  return `${formatPercent(remainingHarm(comparison))} of the harm remains, counting waits as well as losses`
 }
 
 /** A smaller difference is not worth a change. Neither are a few requests, unless they are a fifth of the harm. */
@@ -190,7 +195,7 @@ export function onlyFailsSooner(comparison: ChangeEffect): boolean {
 /** Returns undefined if a change does not help. One that only ends hangs or restarts can help, but resolves nothing. */
 export function verdictOf(comparison: ChangeEffect): Verdict | undefined {
   if (isDisqualified(comparison) || postponesHarm(comparison)) return undefined
-  if (resolves(comparison)) return 'resolves'
+  if (findShortfall(comparison) === undefined) return 'resolves'
   if (lowersHarm(comparison) || endsRestarts(comparison) || failsFast(comparison)) return 'improves'
   return undefined
 }

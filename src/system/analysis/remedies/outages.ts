@@ -1,3 +1,4 @@
+import { formatList } from '../../../base/word-list.ts'
 import type { Outage, Remedy } from '../../../contract/system/remedies.ts'
 import type { FaultSpec } from '../../format/types.ts'
 import { linkName } from '../../mechanisms/names.ts'
@@ -34,12 +35,14 @@ export function proposeFallback(evidence: RemedyEvidence): Remedy | undefined {
   if (calls.length === 0) return undefined
   const listServices = (end: 'from' | 'to'): string =>
     [...new Set(calls.map((edge) => plainTitle(plan.services[edge[end]]!)))].join(' and ')
-  const sets = calls.map((edge) => {
+  const limits = calls.flatMap((edge) => {
     const timeout = safeTimeout(evidence, edge)
-    return { [`${edge.key}.optional`]: true, ...(timeout < edge.timeout && limitTime(plan, edge, timeout).set) }
+    return timeout < edge.timeout ? limitTime(plan, edge, timeout) : []
   })
+  const sets = [...calls.map(({ key }) => ({ [`${key}.optional`]: true })), ...limits.map(({ set }) => set)]
+  const added = formatList(['a fallback', ...new Set(limits.map(({ noun }) => noun))])
   return {
-    label: `Add a fallback for calls ${calls.length === 1 ? linkName(plan, calls[0]!) : `to ${listServices('to')}`}`,
+    label: `Add ${added} for calls ${calls.length === 1 ? linkName(plan, calls[0]!) : `to ${listServices('to')}`}`,
     reason:
       'The caller fails fast and uses a default or cached result. That suits recommendations, but not a payment or a write.',
     assumes: `${listServices('from')} can give a useful response without ${listServices('to')}`,

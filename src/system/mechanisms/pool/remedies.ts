@@ -60,6 +60,8 @@ function sizePool(evidence: RemedyEvidence, edge: EdgePlan): Proposals {
   const wait = tidy(2 * latency)
   const share = Math.floor((SERVER_SHARE * server.workers * server.spec.replicas) / callers)
   const spreadsLoad = edge.balancesConnections && !pool && server.spec.replicas > 1
+  const shortensWait = (pool?.timeout ?? Infinity) > 2 * wait
+  const withWait = shortensWait ? `, with a wait of at most ${formatDuration(wait)}` : ''
   const bulkhead = (first: number, reason: string) =>
     adjustable(
       first,
@@ -68,12 +70,12 @@ function sizePool(evidence: RemedyEvidence, edge: EdgePlan): Proposals {
         size >= Math.max(1, inUse) &&
         size < Math.min(pool?.size ?? Infinity, caller.workers) && {
           label: spreadsLoad
-            ? `Use a pool of ${formatCount(size, 'connections')} ${link}`
-            : `Limit the pool ${link} to ${formatCount(size, 'connections')}`,
+            ? `Use a pool of ${formatCount(size, 'connections')} ${link}${withWait}`
+            : `Limit the pool ${link} to ${formatCount(size, 'connections')}${withWait}`,
           reason,
           set: {
             [`${key}.size`]: size,
-            ...((pool?.timeout ?? Infinity) > 2 * wait && { [`${key}.timeout`]: duration(wait) }),
+            ...(shortensWait && { [`${key}.timeout`]: duration(wait) }),
           },
         },
     )

@@ -28,7 +28,7 @@ function limitOperations({ healthy, incident, plan }: RemedyEvidence, service: S
       incident.peak(`${key}.busy`) > allowed &&
       rate > healthy.rate(`${key}.requests`) &&
       rate < Infinity && {
-        label: `Limit ${operationTitle(operation)} to ${rate} requests per second`,
+        label: `Limit ${operationTitle(operation)} to ${rate} requests per second, with a burst of ${Math.ceil(Math.min(rate, allowed))}`,
         reason: 'At that rate it holds half of the workers, which leaves the rest to the other operations.',
         set: { [`${key}.rateLimit.rate`]: rate, [`${key}.rateLimit.burst`]: Math.ceil(Math.min(rate, allowed)) },
       }
@@ -58,7 +58,7 @@ export const rateLimitRemedies: Remedies = {
       ...(hasWorkerLimit(service) ? limitOperations(evidence, service) : []),
       demand > Math.min(rate, current) &&
         rate > evidence.healthy.rate(`${name}.requests`) && {
-          label: `${verb} ${plainTitle(service)} to ${formatNumber(rate)} requests per second`,
+          label: `${verb} ${plainTitle(service)} to ${formatNumber(rate)} requests per second, with a burst of ${burst}`,
           reason:
             'That is above its usual load and below its capacity, so the requests that it admits are served in time.',
           set: { [`${name}.rateLimit.rate`]: rate, [`${name}.rateLimit.burst`]: burst },

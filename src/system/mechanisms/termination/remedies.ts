@@ -28,11 +28,12 @@ export const terminationRemedies: Remedies = {
       spec.autoscaler !== undefined ||
       plan.spec.faults.some((fault) => fault.service === name || fault.set?.[`${name}.replicas`] !== undefined)
     const longer = grace > terminationGracePeriod && { [`${name}.terminationGracePeriod`]: duration(grace) }
+    const andGrace = longer ? ` and a grace period of ${formatDuration(grace)}` : ''
     if (!isReplaced) return []
     if (sleep > preStop)
       return [
         {
-          label: `Add a preStop sleep of ${formatDuration(sleep)} to ${plainTitle(service)}`,
+          label: `Add a preStop sleep of ${formatDuration(sleep)}${andGrace} to ${plainTitle(service)}`,
           reason: 'A stopping replica then keeps serving until its callers have learnt that it is gone.',
           set: { [`${name}.preStop`]: duration(sleep), ...longer },
         },

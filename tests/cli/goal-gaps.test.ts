@@ -1,0 +1,114 @@
+import { describe, expect, test } from 'vitest'
+import { run, toLink } from '../../src/api/index.ts'
+import { probeScopes } from '../../src/api/probe-scopes.ts'
+import { runSimCommand } from '../../src/cli/sim-command.ts'
+import { loadAllLabs } from '../../src/labs/catalog.ts'
+import { throttled } from '../system/analysis/slow-incidents.ts'
+import { compile } from '../system/run.ts'
+
+const sim = (options: string) => runSimCommand([...options.split(' '), '--jobs=1'])
+const LIMITER = '--lab rate-limiting --preset play --set background=5 --goal refused:atMost:0'
+const SPIKE = '--lab autoscaling --preset spike'
+const QUEUE = await toLink({ system: throttled })
+
+describe('a passed goal', () => {
+  test.each([
+    ['the printed run', LIMITER, { kind: 'later', at: 60_000, value: 49 }, '--until 1m'],
+    [
+      'the rest of a preset',
+      `${SPIKE} --until 30s --goal slowShare:atMost:0.1`,
+      { kind: 'later', at: 300_000 },
+      '--until 5m',
+    ],
+    [
+      'a system’s outcome',
+      `${QUEUE} --until 50s --goal messagesLost:atMost:0`,
+      { kind: 'later', value: 22 },
+      '--until 1180s',
+    ],
+    [
+      'fallbacks',
+      '--lab circuit-breaker --goal rejected:atMost:0',
+      { kind: 'omitted', value: 315, use: 'notPermitted' },
+      '--goal notPermitted:atMost:0',
+    ],
+    [
+      'dead letters',
+      `${QUEUE} --until 20m --goal failed:atMost:0`,
+      { kind: 'omitted', value: 22, use: 'lostWork' },
+      '--goal lostWork:atMost:0',
+    ],
+    [
+      'an earlier p99',
+      `${SPIKE} --until 10m --goal p99:atMost:300`,
+      { kind: 'earlier', use: 'slowShare' },
+      '--goal slowShare:atMost:0.01',
+    ],
+    [
+      'an earlier queue',
+      `${SPIKE} --until 10m --goal waiting:atMost:100`,
+      { kind: 'earlier', use: expect.stringMatching(/^waiting:atMost:100:for:(599|600)000$/) },
+      '--goal waiting:atMost:100:for:599000',
+    ],
+  ])('says that it did not cover %s, and its advice misses', async (_, options, gap, advice) => {
+    const { status, stdout } = await sim(`${options} --seeds 1 --json`)
+    expect([status, JSON.parse(stdout).goals]).toMatchObject([0, [{ passed: true, uncovered: [gap] }]])
+    const kept = advice.startsWith('--until') ? options.replace(/ --until \w+/, '') : options
+    expect((await sim(`${kept} ${advice} --seeds 1`)).status).toBe(5)
+  })
+
+  test('says so below the verdict, on stderr and in a sweep', async () => {
+    const { stderr, stdout } = await sim(`${LIMITER} --seeds 1`)
+    expect(stderr).toContain('passed after 10 s, but is missed after 1 min, with 49 calls. Use --until 1m.')
+    expect(stdout).toContain(stderr)
+    expect((await sim(`${LIMITER} --seeds 1 --sweep background=5,5.25`)).stderr).toContain('Use --until 1m.')
+  })
+
+  test.each(['opens:atLeast:1', 'p99:atMost:300', 'failed:atMost:25 --goal unserved:atMost:400'])(
+    'has no warning if it covers its run: %s',
+    async (goal) => {
+      expect(await sim(`--lab circuit-breaker --seeds 1 --goal ${goal}`)).toMatchObject({ status: 0, stderr: '' })
+    },
+  )
+
+  test('names only probes that exist', async () => {
+    const labs = [compile(throttled), ...(await loadAllLabs())]
+    for (const [id, { momentary, partial = {}, wholeRun = {} }] of Object.entries(probeScopes)) {
+      const keys = Object.keys(labs.find((lab) => lab.id === id)!.probes).map((key) => key.split('.').at(-1))
+      const omissions = Object.entries(partial).flatMap(([key, omission]) => [key, ...Object.values(omission)])
+      const named = [...momentary.split(' '), ...Object.entries(wholeRun).flat(), ...omissions]
+      expect(
+        named.filter((key) => !keys.includes(key)),
+        id,
+      ).toEqual([])
+    }
+  })
+})
+
+test('runP99 keeps the timeouts of an outage that p99 has forgotten', async () => {
+  const { probes } = await run({ lab: 'circuit-breaker' }, { set: { callTimeout: 2000 }, until: 70_000 })
+  expect(probes['runP99']).toBeCloseTo(2000)
+  expect(probes['p99']).toBeLessThan(1000)
+})
+
+test.each([
+  ['backpressure', 'runP99'],
+  ['distributed-lock', 'runP95'],
+  ['split-brain', 'runP95'],
+  ['traffic-shaper', 'runCallP99'],
+])('%s records %s', async (lab, probe) => {
+  expect((await run({ lab }, { until: 5000 })).probes[probe]).toBeGreaterThan(0)
+})
+
+test.each([
+  ['its preset’s spike', SPIKE, '--until 5m'],
+  ['the harm of a late fault', '--lab circuit-breaker --preset play --act 59.9s:kill', '--until 70s'],
+])('a lab’s run that ends before %s says so first', async (_, options, advice) => {
+  const { status, stderr, stdout } = await sim(options)
+  expect([status, stderr, stdout.split('\n')[2]]).toEqual([
+    0,
+    expect.stringContaining(advice),
+    expect.stringContaining(advice),
+  ])
+  expect(JSON.parse((await sim(`${options} ${advice} --json`)).stdout)).not.toHaveProperty('endedEarly')
+})
