@@ -112,7 +112,8 @@ describe('Spring Boot files', () => {
     ['prod', 20_000],
     ['test', 1000],
   ])('with the profile %s, a document for [dev, test] gives %i ms', async (active, wait) => {
-    const text = `spring.profiles.active: ${active}\n${base('20s')}---\nspring.config.activate.on-profile: [dev, test]\n${base('1s')}`
+    const text = `spring.profiles.active: ${active}\n${base('20s')}---
+spring.config.activate.on-profile: [dev, test]\n${base('1s')}`
     expect((await read('circuit-breaker', { 'application.yml': text })).params.openWait).toBe(wait)
   })
 

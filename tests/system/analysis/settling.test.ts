@@ -20,7 +20,8 @@ function watch(system: string): (seconds: number) => SettlingMonitor {
 const api = (settings: string, faults = '') =>
   `traffic: { to: api, rate: 5, timeout: 10s }\nservices: { api: { ${settings} } }\nfaults: [${faults}]`
 const jobs = (queue: string, faults = '') =>
-  `queues: { jobs: { consumer: worker, ${queue} } }\nservices: { worker: { workers: 1, serviceTime: 200ms } }\nfaults: [${faults}]`
+  `queues: { jobs: { consumer: worker, ${queue} } }\nservices: { worker: { workers: 1, serviceTime: 200ms } }
+faults: [${faults}]`
 const cached = `traffic: { to: api, rate: 5 }
 services: { api: { calls: { db: { cache: { ttl: 2m, keys: 5 } } } }, db: {} }
 faults: [{ at: 10s, set: { api.calls.db.cache.ttl: 1s } }]`

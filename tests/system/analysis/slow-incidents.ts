@@ -104,7 +104,8 @@ faults: [{ at: 20s, for: 1m, service: auth, slow: 2.2 }]`
 export const earlyStop = `traffic: { to: web, rate: 20, timeout: 30s }
 services:
   web: { replicas: 2, calls: [api] }
-  api: { replicas: 3, serviceTime: 50ms, startupTime: 15s, endpointDelay: 20s, preStop: 5s, readinessProbe: {}, rollingUpdate: {} }
+  api: { replicas: 3, serviceTime: 50ms, startupTime: 15s, endpointDelay: 20s, preStop: 5s,
+    readinessProbe: {}, rollingUpdate: {} }
 faults: [{ at: 30s, service: api, deploy: true }]`
 
 /** A burst is throttled, and its messages stay hidden for 15 min before they are dead-lettered. */

@@ -28,7 +28,9 @@ function limitOperations({ healthy, incident, plan }: RemedyEvidence, service: S
       incident.peak(`${key}.busy`) > allowed &&
       rate > healthy.rate(`${key}.requests`) &&
       rate < Infinity && {
-        label: `Limit ${operationTitle(operation)} to ${rate} requests per second, with a burst of ${Math.ceil(Math.min(rate, allowed))}`,
+        label:
+          `Limit ${operationTitle(operation)} to ${rate} requests per second, ` +
+          `with a burst of ${Math.ceil(Math.min(rate, allowed))}`,
         reason: 'At that rate it holds half of the workers, which leaves the rest to the other operations.',
         set: { [`${key}.rateLimit.rate`]: rate, [`${key}.rateLimit.burst`]: Math.ceil(Math.min(rate, allowed)) },
       }
