@@ -49,15 +49,15 @@ const incidents = [
     link: '/distributed-lock/play?acts=3100:pause',
     at: 8000,
     end: 3500,
-    before: /TTL expired.*latest 101 rejected/s,
-    after: /^(?!.*(expired|rejected)).*Pause of/s,
+    before: /stale.*latest 101 rejected/s,
+    after: /^(?!.*(expired|stale|rejected)).*Pause of/s,
   },
   {
     name: 'an outage that outlasts a probe keeps the breaker open',
     link: '/circuit-breaker/play?acts=3000:kill;9000:heal',
     at: 14_000,
     end: 11_000,
-    before: /closed [\d.]+ s later/,
+    before: /Calls per second at 00:14.000: succeeded [1-9]/,
     after: /Calls per second at 00:14.000: succeeded 0, rejected [1-9]/,
   },
   {
@@ -91,7 +91,7 @@ for (const [hand, move] of Object.entries(hands))
   })
 
 test('the run without the mechanism follows a drag, and Escape cancels it', async ({ page }) => {
-  await openAt(page, '/circuit-breaker/play?acts=3000:kill;13000:heal&without=1', 20_000)
+  await openAt(page, '/circuit-breaker/play?acts=3000:kill;13000:heal&without=true', 20_000)
   const verdict = page.locator('.without-account')
   await expect(verdict).toContainText(/\d/)
   const before = (await verdict.textContent())!

@@ -48,7 +48,7 @@ test('actions are added to the timeline, moved and removed by mouse and keyboard
   await button(page, /^Remove .* at 00:30/).click()
   await expect(page).not.toHaveURL(/burst/)
   await page.keyboard.press('Escape')
-  await marker('00:07').click()
+  await page.getByRole('slider', { name: 'Start of Backend down' }).click()
   await page.getByRole('dialog').getByLabel('When').fill('30')
   await page.keyboard.press('Enter')
   await expect(page).toHaveURL(/acts=30000:kill;60000:backend=up&/)

@@ -13,6 +13,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --against checkout [lab…]
        npm run bench -- --release checkout [model] [package] [visits] [start] [fixes] [jobs]
        npm run bench -- --playback checkout [route…]
+       npm run bench -- --editing [lab…]
        npm run bench -- --dragging [lab…]
        npm run bench -- --deviations FIRST_SEED
        npm run bench -- --tuning [lab…]
@@ -46,6 +47,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --graph   only the frame rate of a system with 30 services, against the breaker lab
   --sweep   400 runs of the breaker lab on the built page, also cancelled and continued
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
+  --editing the time from a move of a dragged band to the redrawn timeline
   --dragging  the cost of a frame while the load slider is dragged, beside plain playback
   --deviations  how 100 deviations from the labs' experiments end
   --tuning  the time to a trade-off curve and to a slider's replay, and the frame rate with both runs
@@ -111,6 +113,7 @@ const { values, positionals } = parseArgs({
     only: { type: 'string' },
     page: { type: 'boolean', default: false },
     loading: { type: 'boolean', default: false },
+    editing: { type: 'boolean', default: false },
     dragging: { type: 'boolean', default: false },
     deviations: { type: 'string' },
     tuning: { type: 'boolean', default: false },
@@ -160,6 +163,7 @@ if (values.measure !== undefined) {
 } else if (values.playback !== undefined) {
   await (await import('./playback.ts')).reportPlayback(values.playback, Number(values.rounds ?? 3), positionals)
 } else if (values.tuning) await (await import('./tuning.ts')).reportTuning(positionals)
+else if (values.editing) await (await import('./editing.ts')).reportEditing(positionals)
 else if (values.dragging) await (await import('./dragging.ts')).reportDragging(Number(values.rounds ?? 3), positionals)
 else if (values.deviations) await (await import('./deviations.ts')).reportDeviations(Number(values.deviations))
 else if (values.recipes) await (await import('./recipes.ts')).reportRecipes(positionals)
