@@ -20,7 +20,7 @@ const MAX_REHEARSALS = 6
 const toPlain = (gesture: ExperimentGesture): ExperimentGesture =>
   'set' in gesture ? { set: gesture.set, to: gesture.to } : { press: gesture.press }
 
-/** Follows the hint from Play's opening with only one setting changed. Returns whether it stalls by step `last`. */
+/** Follows the hint from Play's opening with only one setting changed. Returns whether it stalls at step `last`. */
 function rehearse({ experiment, lab }: ExperimentLog, last: number, name: string, value: ParamValue): boolean {
   const play = presetScenario(lab, PLAY)
   const acts: PlannedAct[] = []
@@ -38,13 +38,13 @@ function rehearse({ experiment, lab }: ExperimentLog, last: number, name: string
       return false
     const { done, missing, waited = 0 } = log.status
     if (done > last) return false
-    if (waited > SUSPICION_TIME) return true
+    if (waited > SUSPICION_TIME) return done === last
     if (!missing) continue
     const act = 'set' in missing ? { set: { [missing.set]: missing.to } } : pressButton(lab, missing.press, run.params)
     acts.push({ ...act, at: time + 1 })
     run.plan(toInterventions(lab, scenario))
   }
-  return true
+  return false
 }
 
 /** Every frame of a stalled step asks again. */

@@ -20,7 +20,8 @@ export const experiment: Experiment<typeof params> = {
   ],
   conclude: (_, fifo, priority) =>
     `Uploads should wait, because voice cannot: its p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
-    `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority.`,
+    `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority` +
+    (fifo.params.shapedTo === priority.params.shapedTo ? '.' : ' at another rate.'),
   notes: (_, fifo, priority) =>
     [fifo, priority].map(({ end, value }) => ({ row: 'result', text: formatDuration(value('callP99')), start: end })),
 }
