@@ -114,7 +114,7 @@ for (const [index, lab] of catalog.entries()) {
     await page.getByRole('switch', { name: 'Replay with these settings' }).click()
     await page.locator('.tuning-catch[aria-busy="false"]').waitFor({ timeout: 120_000 })
     for (const size of [LAPTOP, HALF_SCREEN, PHONE]) {
-      await expectInView(page, size, 'Tune', [...VERDICT, '.keep-tuning', slider])
+      await expectInView(page, size, 'Tune', [...VERDICT, '.tuning-buttons', slider])
       await expectStill(size, 'with Tune')
     }
     expect(errors).toEqual([])
