@@ -60,7 +60,7 @@ async function centreOf(name: string): Promise<readonly [number, number]> {
   for (let attempt = 0; attempt < 300; attempt += 1) {
     for (const element of document.querySelectorAll<HTMLElement>('button, a, [role="tab"], .switch-row label')) {
       if (
-        element.matches(':disabled, a[aria-current]') ||
+        element.matches(':disabled, a[aria-current], label:has(~ [aria-disabled])') ||
         !(element.ariaLabel ?? element.textContent).trim().startsWith(name)
       )
         continue
@@ -68,7 +68,7 @@ async function centreOf(name: string): Promise<readonly [number, number]> {
       const { left, top, width, height } = element.getBoundingClientRect()
       const x = left + width / 2
       const y = top + height / 2
-      if (element.contains(document.elementFromPoint(x, y))) return [x, y]
+      if ((element.closest('.switch-row') ?? element).contains(document.elementFromPoint(x, y))) return [x, y]
     }
     await new Promise((resolve) => setTimeout(resolve, 50))
   }

@@ -47,7 +47,7 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
   await runFor(page, 10_000 / 5)
   const [waited, waitedWithout] = await readCounts(comparison, /(\d+)\scallers waited for a timeout instead of (\d+)/)
   expect(waitedWithout).toBeGreaterThan(2 * waited)
-  await expect(chart).toContainText('failed, without')
+  await expect(page.locator('[data-chart="outcomes-other"]')).toContainText('without')
   await expect(chart).toBeInViewport({ ratio: 1 })
 
   await expect(page.locator('.play-hint')).toContainText('2 of 2: Press Restore backend')

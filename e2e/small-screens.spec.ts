@@ -87,6 +87,7 @@ test.describe('on a phone', () => {
     await expect(button(page, 'Make it happen')).toBeInViewport({ ratio: 1 })
     await button(page, 'Make it happen').tap()
     await runUntil(page, page.getByTestId('guard').filter({ hasText: 'Half-open → Closed' }))
+    await expectWhole(diagram)
 
     await page.getByRole('slider', { name: 'Recovery timeout' }).tap({ position: { x: 2, y: 22 } })
     await page.getByRole('switch', { name: 'Replay with these settings' }).tap()

@@ -9,7 +9,7 @@ export type SideTool = 'goals' | 'notes' | 'about'
 export type PhoneFigure = 'diagram' | 'picture' | 'results'
 
 interface PanelState {
-  readonly figure?: PhoneFigure
+  readonly figure?: PhoneFigure | undefined
   /** Whether the results take the place of the stage's figures. */
   readonly isExpanded?: boolean
   readonly isWhyOpen?: boolean
@@ -52,6 +52,12 @@ export function showCourseItem(course: string | undefined): void {
   showSettings()
   // The stacked layout starts with the diagram.
   scrollTo(0, 0)
+}
+
+/** A phone opens with the diagram, unless the link has an expanded timeline. */
+export function selectFigure({ isWhyOpen, isExpanded, figure }: PanelState): PhoneFigure {
+  if (isWhyOpen) return 'results'
+  return figure ?? (isExpanded ? 'results' : 'diagram')
 }
 
 export const showFigure = (figure: PhoneFigure): void => usePanels.setState({ figure, isWhyOpen: false })

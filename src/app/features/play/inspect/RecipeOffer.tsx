@@ -1,9 +1,10 @@
 import { useEffect, useMemo, useState } from 'react'
+import { flushSync } from 'react-dom'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Recipe, RecipeTarget } from '../../../../worker/protocol.ts'
 import { nodeInfo } from '../../../diagram/topology.ts'
 import { type DiagramSelection, useDiagramSelection } from '../../../state/page/diagram-selection.ts'
-import { usePanels } from '../../../state/page/panels.ts'
+import { showFigure, usePanels } from '../../../state/page/panels.ts'
 import { explainTransition } from '../../../state/run/inspection.ts'
 import { pause } from '../../../state/run/playback.ts'
 import { type Session, useSession } from '../../../state/session/session.ts'
@@ -106,11 +107,14 @@ function useRecipe(target: RecipeTarget, effort: number): Recipe | undefined {
 /** Moves the view and the focus to the diagram, follows the recipe, and explains the transition that it reached. */
 async function makeItHappen(recipe: Recipe, selection: DiagramSelection | undefined): Promise<void> {
   if (recipe.kind === 'none') return
+  // On a phone, Why would cover the diagram, so it closes and stays one tap away.
+  const coversDiagram = document.querySelector('.stage[data-figure]') !== null
+  if (coversDiagram) flushSync(() => showFigure('diagram'))
   const arrow = selection?.element.isConnected ? selection.element : undefined
   const focused = arrow ?? document.querySelector<SVGElement>('.diagram svg [tabindex="0"]')
   focused?.focus({ preventScroll: true })
   scrollTo(0, 0)
   if (!(await followRecipe(recipe))) return
-  usePanels.setState({ isWhyOpen: true })
+  usePanels.setState({ isWhyOpen: !coversDiagram })
   explainTransition(recipe.arrival.part)
 }

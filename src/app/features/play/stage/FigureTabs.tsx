@@ -27,9 +27,9 @@ export function FigureTabs({ lab, tab, figure }: FigureTabsProps) {
   const overview = listViewTabs(lab).find(({ kind }) => kind === 'overview') ?? tab
   const other = tab.key === overview.key ? undefined : tab.key
   // The next lab opens with its diagram again.
-  useEffect(() => () => usePanels.setState({ figure: 'diagram' }), [])
+  useEffect(() => () => usePanels.setState({ figure: undefined }), [])
   useEffect(() => {
-    if (other !== undefined) showFigure('diagram')
+    if (other !== undefined) usePanels.setState({ figure: undefined })
   }, [other])
   const tabs = [
     ...OVERVIEW_PARTS,
@@ -47,7 +47,7 @@ export function FigureTabs({ lab, tab, figure }: FigureTabsProps) {
   return (
     <>
       <Tabs label="Views" panel="view" tabs={tabs} selected={selected} onSelect={select} />
-      <MoreViewsMenu lab={lab} tabs={[overview]} />
+      <MoreViewsMenu lab={lab} tabs={[overview]} onOpen={() => showFigure('diagram')} />
     </>
   )
 }

@@ -4,7 +4,7 @@ import { hasOwnTab, isTabInactive, listViewTabs, type ViewTab } from '../../../.
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { PLAY } from '../../../../contract/play.ts'
 import { useIsCapturing } from '../../../state/page/dialogs.ts'
-import { usePanels } from '../../../state/page/panels.ts'
+import { selectFigure, usePanels } from '../../../state/page/panels.ts'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -49,7 +49,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !pairing
   const hasColumn = usePreferences((state) => state.controlsOpen || layout === 'tablet')
   const hasSummary = usePanels(({ tool }) => tool === undefined) && hasColumn && layout !== 'phone'
-  const chosen = usePanels(({ isWhyOpen, figure = 'diagram' }) => (isWhyOpen ? 'results' : figure))
+  const chosen = usePanels(selectFigure)
   const isCapturing = useIsCapturing()
   const figure = results && !isCapturing ? chosen : undefined
   const isSingle = !showAll && !comparing

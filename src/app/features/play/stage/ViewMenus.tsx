@@ -13,10 +13,11 @@ interface MoreViewsProps {
   readonly lab: AnyLab
   /** The views that have a tab beside the menu. A slide has no tabs, and its button is only an icon. */
   readonly tabs?: readonly ViewTab[]
+  readonly onOpen?: () => void
 }
 
 /** Lists the views that have no tab. One that only repeats the Overview's diagram is left to links. */
-export function MoreViewsMenu({ lab, tabs }: MoreViewsProps) {
+export function MoreViewsMenu({ lab, tabs, onOpen }: MoreViewsProps) {
   const selected = useSelectedTab(lab)
   const params = useSession((state) => state.frame?.params)
   const isListed = (view: ViewTab): boolean =>
@@ -30,7 +31,10 @@ export function MoreViewsMenu({ lab, tabs }: MoreViewsProps) {
         label,
         ...(change !== '' && { note: `Sets ${change}` }),
         checked: key === selected.key,
-        onSelect: () => openView(lab, key),
+        onSelect: () => {
+          openView(lab, key)
+          onOpen?.()
+        },
       }
     })
   const icon = <ChevronDown size={16} strokeWidth={1.75} aria-hidden />
