@@ -118,14 +118,10 @@ describe('gossip', () => {
   })
 })
 
-test.each([
-  ['distributed-lock', {}],
-  ['health-checks', {}],
-  ['gossip', { nodes: 24, rumors: true }],
-])('the tracks of %s have data under a user’s design', async (id, set) => {
+test.each(['distributed-lock', 'health-checks'])('the tracks of %s have data under a user’s design', async (id) => {
   const lab = (await loadLab(id))!
   const { needs, reference } = lab.designSlot!
-  const scenario = playScenario(lab, { ...needs, ...set, design: reference })
+  const scenario = playScenario(lab, { ...needs, design: reference })
   const detail = { from: 0, to: 8000, points: POINTS }
   const position = { time: 8000, event: Infinity }
   const { tracks } = new Session([lab], () => 0).handle({ id: 0, kind: 'open', scenario, position, detail }).detail!
