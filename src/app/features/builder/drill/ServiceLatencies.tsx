@@ -21,8 +21,8 @@ export function ServiceLatencies({ services }: { readonly services: readonly str
       </ul>
       <p aria-hidden>
         <span>
-          <span>{formatDuration(from)}</span>
-          <span>{formatDuration(to)}</span>
+          <span>{Math.round(from / 1000)} s</span>
+          <span>{Math.round(to / 1000)} s</span>
         </span>
       </p>
     </section>
