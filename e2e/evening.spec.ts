@@ -66,7 +66,13 @@ test('the main button leads from the home page through the evening to a link tha
     await main.filter({ hasText: 'Check' }).click()
     await main.filter({ hasText: 'Break it' }).click()
     await page.getByRole('tabpanel', { name: 'Overview' }).locator('[data-diagram="design"]').waitFor()
-    await expectInView(page, '.overview-system .view-pane', '.overview .d-drawing', '.course-bar .primary')
+    await expectInView(
+      page,
+      '.overview-system .view-pane',
+      '.overview .d-drawing',
+      '.without-switch',
+      '.course-bar .primary',
+    )
     if (index === 0) {
       // A solved task needs no second check.
       await page.goBack()

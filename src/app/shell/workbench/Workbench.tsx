@@ -61,7 +61,9 @@ export default function Workbench({ presented }: { readonly presented: boolean }
       </main>
       <div className="workbench-footer">
         {!isStepScreen && <CourseInPlay lab={lab} />}
-        <PlaybackBar lab={lab} compact={stacked} simple={isStepScreen} />
+        <div className="playback-area">
+          <PlaybackBar lab={lab} compact={stacked} simple={isStepScreen} />
+        </div>
       </div>
     </div>
   )
