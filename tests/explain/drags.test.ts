@@ -40,6 +40,8 @@ test.each([
   ['names the setting whose harm the load multiplied', 'cascading-timeouts', '11400:callTimeout=60;12400:arrivalRate=100', 18_900, /Also, you lowered .* to 60 ms/],
   ['gives a value at which the slider rested', 'thundering-herd', '3000:recomputeTime=1000;5600:recomputeTime=5000', 7700, /to 1 s and on to 5 s/],
   ['does not credit more load as a fix', 'circuit-breaker', '9526:connectionErrors=0.04;9775:connectionErrors=0.14;10007:connectionErrors=0.27;10231:connectionErrors=0.42;10519:connectionErrors=0.55;11084:connectionErrors=0.68;12167:connectionErrors=0.43;18295:arrivalRate=5;19269:arrivalRate=60;21703:arrivalRate=6;23522:arrivalRate=250', 26_259, /Also, you raised “Arrival rate”/],
+  ['names the fault behind this event beside an earlier one with more harm', 'health-checks', '8627:hungShare=0.2;9246:hungShare=0.6;9768:hungShare=0.8;11920:hungShare=0;23110:hang', 28_498, /“Hung pods”.*“Hang a process”/],
+  ['does not blame a rate that the limiter sustains', 'rate-limiting', '1000:refill=60;2000:capacity=8;7000:burst', 7500, /calls arrived within 3 s\./],
   ['does not mistake a click for another preset’s act', 'api-gateway', '3000:noisy', 4000, /^You pressed/],
 ])('Why %s', async (_, id, acts, time, told) => {
   expect(askWhy(await open(id, acts, time)).account!.join(' ')).toMatch(told)

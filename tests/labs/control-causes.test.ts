@@ -113,7 +113,7 @@ test.each([
     'oscillation',
     'acts=15500:delay=2000&at=60000',
     /undershot demand.*first of 5.*swung between 0 and 200 instances/,
-    /5\.06/,
+    /the (last|largest) at/,
   ],
 ])('%s tells the harm and the extremes of the selected strategy only', async (id, query, told, never) => {
   const { moments, taken } = (await open(id, `play?${query}`)).handle({ id: 0, kind: 'why' }).why!

@@ -3,7 +3,7 @@ import type { ControlUses } from '../act-history.ts'
 import { isHarm, listFigures, type Measure, OCCURRENCES } from '../effect.ts'
 import { type Causes, type Culprits, namesNothing } from './causes.ts'
 import { endsCulprit, findUnfixed, listEarlier, measureGain, withFix } from './fix.ts'
-import type { Trial } from './trial.ts'
+import { isRecorded, type Trial } from './trial.ts'
 import {
   blame,
   blameTriggers,
@@ -11,6 +11,7 @@ import {
   findDeciding,
   findSecondCause,
   findTriggers,
+  hasUnusualEvent,
   listNecessary,
   listSufficient,
 } from './weighing.ts'
@@ -20,13 +21,21 @@ function weighControls(trial: Trial, measure: Measure): readonly ControlUses[] {
   return necessary.length > 0 ? necessary : breakTie(trial, measure, listSufficient(trial, measure))
 }
 
+/** An earlier fault can have caused the same kind of event, and more harm. Lists the later ones that this occurrence needs. */
+function findRepeatTriggers(trial: Trial, weighed: readonly ControlUses[]): readonly ControlUses[] {
+  if (weighed.length === 0 || !hasUnusualEvent(trial)) return []
+  const later = trial.controls.filter(([first = -1]) => first > Math.max(...weighed.flat()))
+  return later.filter(isRecorded(trial)).filter((acts) => trial.without({ acts })?.recent[OCCURRENCES] === 0)
+}
+
 /** What did the harm comes before what triggered the event. */
 function findCulprits(trial: Trial, measures: readonly Measure[]): Culprits {
   const triggers = findTriggers(trial)
   const deciding = findDeciding(trial, measures, weighControls)
   if (!deciding) return blameTriggers(trial, triggers)
   const isAboutEvent = triggers.length > 0 && deciding.measure.key === OCCURRENCES
-  const found = blame(trial, deciding, isAboutEvent ? triggers : deciding.weighed, triggers)
+  const further = triggers.length > 0 ? triggers : findRepeatTriggers(trial, deciding.weighed)
+  const found = blame(trial, deciding, isAboutEvent ? triggers : deciding.weighed, further)
   // The caption gives its own amount. Two controls need theirs, or both would seem to have caused its event.
   return found.cause && found.controls.length < 2 ? { ...found, harm: undefined } : found
 }

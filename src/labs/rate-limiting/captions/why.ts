@@ -58,8 +58,12 @@ function blameLoad(run: LimiterRunState, limiter = run.params.focus): Account<ty
   const calls = `${isComplete ? '' : 'At least '}${formatCount(slots.length, 'calls')}`
   const sustained = sustainedRate({ ...run.params, focus: limiter })
   const harmless = Math.min(background, sustained / 2 || 0)
+  // A burst can empty a small bucket although the rate over the window is one that the limiter sustains.
+  const exceedsRate = !isComplete || slots.length > (sustained * window) / 1000
   const limit =
-    users === 1 && Number.isFinite(sustained) ? `, and the limiter sustains ${formatQuantity(sustained, '/s')}` : ''
+    users === 1 && exceedsRate && Number.isFinite(sustained)
+      ? `, and the limiter sustains ${formatQuantity(sustained, '/s')}`
+      : ''
   return [
     {
       blames: [

@@ -129,7 +129,7 @@ export const explanations = [
     if (occurrence?.part === packet.lost)
       return {
         ...blameReasons('Calls suffered', [lossy], present.params),
-        rule: `Call quality is ${formatNumber(score)}, and a good call needs ${GOOD_MOS}.`,
+        rule: `Call quality is ${score < GOOD_MOS ? '' : 'back at '}${formatNumber(score)}, and a good call needs ${GOOD_MOS}.`,
       }
     const account = explainSharing('Calls suffered', present)
     const isRecovering = score >= GOOD_MOS && callP99 > RECOVERED_DELAY && account.present !== undefined
