@@ -52,7 +52,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --deviations  how 100 deviations from the labs' experiments end
   --tuning  the time to a trade-off curve and to a slider's replay, and the frame rate with both runs
   --recipes the time from selecting each Overview arrow to its recipe
-  --why     Why's answers after 100 drawn pairs of actions, each beside its replays, for a reader to label
+  --why     Why's answers after 100 drawn gesture sequences, each beside its replays, for a reader to label
   --soak    the heaps of the page and its workers after a collection, over ten minutes at top speed with both runs and Why
   --symptoms the time to a verdict on the page of each symptom, or of those named
   --answers the time to check 30 complete backups, with one job and one per core, or with these numbers of jobs

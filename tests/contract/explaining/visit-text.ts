@@ -3,16 +3,24 @@ import { formatFigure } from '../../../src/contract/display/differences.ts'
 import { describeChange } from '../../../src/contract/display/text.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { isHarm, listFigures, OCCURRENCES } from '../../../src/explain/effect.ts'
+import { nameEpisode } from '../../../src/scenario/episode-text.ts'
+import { listEpisodes } from '../../../src/scenario/episodes.ts'
+import { listSchedule } from '../../../src/scenario/schedule.ts'
 import { playParams } from '../play-session.ts'
 import { ask, measure } from './oracle.ts'
 import type { Visit } from './pairs.ts'
 
-/** Gives Why's answer after a pair of actions, beside the totals of replays without either and without both. */
+/** Gives Why's answer beside the totals of replays without each episode and without all. */
 export function describeVisit(lab: AnyLab, visit: Visit): string {
   const { caption, link, why } = ask(lab, visit)
   const { scenario, time } = visit
   const { acts, params, seed } = scenario
-  const totals = [acts, acts.slice(1), acts.slice(0, -1), []].map(
+  const episodes = listEpisodes(lab, scenario)
+  // A button that ends a fault stays, because it may end others too.
+  const others = episodes.map(({ back, out }) =>
+    acts.filter((act, index) => !out.includes(index) && (act.do !== undefined || !back.includes(index))),
+  )
+  const totals = [acts, ...others, []].map(
     (kept) => measure(lab, { ...visit, scenario: { ...scenario, acts: kept } }, caption, seed, {}).total,
   )
   const figures = listFigures(lab)
@@ -24,10 +32,12 @@ export function describeVisit(lab: AnyLab, visit: Visit): string {
   const events = why.part ? [`Event ${why.part}: ${totals.map((total) => total[OCCURRENCES]).join(' / ')}`] : []
   return [
     decodeURIComponent(link),
-    `Actions: ${acts.map((act) => describeChange(lab, act, playParams(lab, params))).join('; ')}`,
+    `Actions: ${listSchedule(lab, scenario)
+      .map(({ act }) => describeChange(lab, act, playParams(lab, params)))
+      .join('; ')}`,
     `Caption at ${formatEventTime(time)} (${caption.tone}): ${caption.text}`,
     `Why: ${why.account?.join(' ')}`,
-    'Replays (as played / without the first action / without the second / without both):',
+    `Replays (as played / ${episodes.map((each) => `without “${nameEpisode(lab, scenario, each)}” / `).join('')}without any action):`,
     ...[...figures, ...events].map((line) => `  ${line}`),
     'What happened:',
     ...(why.moments ?? []).map(({ position, text }) => `  ${formatEventTime(position.time)} ${text}`),
