@@ -31,7 +31,9 @@ export const experiment: Experiment<typeof params> = {
       within: [0.6, 0.75],
       or: ['faults'],
       watch: 'for a rumor that misses nodes',
-      until: ({ growth, value }) => growth('endedRumors') > 0 && value('lastMissed') > 0,
+      // About 3% of rumors never leave their source at this loss. They show nothing of how gossip spreads.
+      until: ({ growth, params: { nodes }, value }) =>
+        growth('endedRumors') > 0 && value('lastMissed') > 0 && value('lastMissed') < nodes - 1,
     },
     {
       set: 'loss',
