@@ -33,7 +33,6 @@ function figuresAt(lab: AnyLab, scenario: Scenario, time: number) {
 const ENDS_WITHOUT_CATCH: readonly string[] = [
   'circuit-breaker probesToClose=1',
   'backpressure low=0',
-  'traffic-shaper shaperBurst=1600',
   'hierarchical-control lease=15',
 ]
 
@@ -162,6 +161,7 @@ test.each([
     '3100:pause;9950:crash;12700:ttl=10000',
     /^Gain: 0 locks were lost while in use instead of 1\. Catch: a crashed/,
   ],
+  ['distributed-lock', '0:service=election;3100:pause;12700:leaseDuration=5000', /Catch: .*may not test this setting/],
 ])('%s, %s: the band and the charts give one verdict', async (id, acts, text) => {
   const { change, drawCharts, findVerdict } = tune(labNamed(id), acts)
   const verdict = await findVerdict()

@@ -24,19 +24,19 @@ const cool = 2
 /** Minimum firings per second at which an edge inside a composite state is highlighted. */
 const warm = 0.3
 
-interface LitEdges {
+interface HighlightedEdges {
   readonly wanted: readonly string[]
-  /** Changes whenever other lines are lit. */
+  /** Changes whenever other lines are highlighted. */
   readonly signature: string
 }
 
 /** Updates edge highlights, widths and counts. */
 export interface LiveEdges {
   /** Returns the transitions to light in a frame, and changes nothing. */
-  select(frame: DiagramFrame, settings: LiveDiagramSettings): LitEdges
+  select(frame: DiagramFrame, settings: LiveDiagramSettings): HighlightedEdges
   /** Updates the SVG at wall-clock time `now`. */
-  show(lit: LitEdges, frame: DiagramFrame, settings: LiveDiagramSettings, now: number): void
-  /** Moves the dot along the lit transition, also while the drawing is held. */
+  show(highlighted: HighlightedEdges, frame: DiagramFrame, settings: LiveDiagramSettings, now: number): void
+  /** Moves the dot along the highlighted transition, also while the drawing is held. */
   travel(frame: DiagramFrame, settings: LiveDiagramSettings): void
   /** Returns the key of the visible transition that fired most recently. */
   latest(): string | undefined
@@ -111,7 +111,7 @@ export function createLiveEdges(
         for (const edge of edges) {
           const isLatest = edge.parts.some((part) => justTaken.includes(keys[part] ?? ''))
           count(edge, sumOverParts(edge, frame.counts, offset), frame.highlight[settings.diagram]?.sources)
-          // Only a step's own arrows are lit.
+          // Only a step's own arrows are highlighted.
           showHeat(edge, arrows ? 0 : sumOverParts(edge, heat.rates, 0), isLatest && !arrows)
           relabel(edge, (key) => (frame.counts[offset + keys.indexOf(key)] ?? 0) > 0, labelOf)
         }

@@ -49,17 +49,17 @@ export function createLiveDrawing(
     const now = readDisplayClock()
     const highlight = next.highlight[settings.diagram] ?? { current: [] }
     if (labels.show(next.params)) onLabelsChange(labelWithValue)
-    const lit = edges.select(next, settings)
+    const highlighted = edges.select(next, settings)
     const active = new Set(listActiveStates(highlight).map((state) => toDrawn(graphics, state)))
     clearTimeout(retryTimer)
     // A change that would flash holds back the whole drawing, so that its highlights and text show one instant.
-    if (!limiter.tryShow([...active, lit.signature].join(), now)) {
+    if (!limiter.tryShow([...active, highlighted.signature].join(), now)) {
       edges.travel(next, settings)
       retryTimer = setTimeout(() => show(next), limiter.wait(now) + 1)
       return
     }
     states.show(highlight, next.position.time)
-    edges.show(lit, next, settings, now)
+    edges.show(highlighted, next, settings, now)
     edges.travel(next, settings)
     guards?.show(highlight, settings.playing, now)
     highlightBranches(graphics.branches, edges.latest())

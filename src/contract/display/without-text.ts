@@ -153,8 +153,10 @@ export function describeWithout(
 }
 
 /** Tells a difference of means as a clause with both values, or with their gap if the text counts good things. */
-export function describeMeans(lab: AnyLab, means: Difference, params: ParamValues): string {
-  const clause = isToldAsGap(means.figure) ? tellGap(means, formatMean) : tellValues(means, false, formatMean)
+export function describeMeanDifference(lab: AnyLab, difference: Difference, params: ParamValues): string {
+  const clause = isToldAsGap(difference.figure)
+    ? tellGap(difference, formatMean)
+    : tellValues(difference, false, formatMean)
   return fillTerms(clause, withoutOf(lab).terms?.(params as never))
 }
 

@@ -17,7 +17,7 @@ function drawStates(): DiagramGraphics {
   return { ...empty, svg, width: 0, height: 0, nodes: new Map(nodes), overlay: addGroup() }
 }
 
-test('the lit state has its own note, although states change faster than highlights may', () => {
+test('the highlighted state has its own note, although states change faster than highlights may', () => {
   const graphics = drawStates()
   const summary = document.createElement('p')
   const drawing = createLiveDrawing(
@@ -30,11 +30,11 @@ test('the lit state has its own note, although states change faster than highlig
     drawing.dispose()
     releaseDisplayClock()
   })
-  const lit = ['closed', 'open', 'closed', 'open', 'open'].map((state) => {
+  const highlighted = ['closed', 'open', 'closed', 'open', 'open'].map((state) => {
     stepDisplayClock(100)
     const highlight = { main: { current: [state], notes: { [state]: state } } }
     drawing.show({ highlight, position: { time: 0 }, params: {}, counts: [], lastEvent: [], lastTime: [] } as never)
     return graphics.svg.querySelector('.d-current')?.textContent
   })
-  expect(lit).toEqual(['closed', 'closed', 'closed', 'closed', 'open'])
+  expect(highlighted).toEqual(['closed', 'closed', 'closed', 'closed', 'open'])
 })

@@ -91,7 +91,7 @@ describe('the gain', () => {
     [{}, 'own'],
     [{ isInternal: true }, 'other'],
   ])('is in the user’s incident, unless it is less severe there: %o', async (own, key) => {
-    expect((await judge({ other: {}, own }, { own: [10, 20] }, { other: [10, 900] })).gain?.key).toBe(key)
+    expect((await judge({ other: {}, own }, { own: [10, 12] }, { other: [10, 900] })).gain?.key).toBe(key)
   })
 })
 

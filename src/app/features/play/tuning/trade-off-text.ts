@@ -2,7 +2,7 @@ import { formatRoundedDuration } from '../../../../base/units.ts'
 import { formatList } from '../../../../base/word-list.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import { describeSetting, inSentence } from '../../../../contract/display/tuning-text.ts'
-import { describeMeans } from '../../../../contract/display/without-text.ts'
+import { describeMeanDifference } from '../../../../contract/display/without-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValue } from '../../../../contract/param.ts'
 import type { Incident } from '../../../../scenario/tune/incidents.ts'
@@ -65,7 +65,7 @@ export function describeVerdict(
   if (listOwnChanges(lab, after, before).length === 0) return [['', 'Both runs have the same settings.']]
   if (tried.length === 0) return [['Untested.', TOO_LARGE]]
   function tell(told: Price): string {
-    const clauses = [describeRuns(lab, told, [gain, price]), describeMeans(lab, told, after)]
+    const clauses = [describeRuns(lab, told, [gain, price]), describeMeanDifference(lab, told, after)]
     return `${clauses.filter(Boolean).join(', ')}.`
   }
   return [
