@@ -24,7 +24,7 @@ test('a scale-up appears in the log, the Why panel and the instance timeline', a
 test('on a phone, the instance timeline draws its bars', async ({ page }) => {
   await page.setViewportSize(PHONE)
   await openAt(page, '/autoscaling/morning?picture=instances', 45_000)
-  await expect(page.locator('rect[data-stage="ready"]').first()).toBeVisible()
+  await expect(page.locator('.lanes-view [data-object="ready"]').first()).toBeVisible()
 })
 
 test('the decision table highlights the matching row, and a surge triggered by keyboard is logged', async ({

@@ -41,7 +41,8 @@ export const experiment: Experiment<typeof params> = {
       within: [0, 0.2],
       ends: 1,
       watch: 'a rumor reach every node',
-      until: ({ growth, value }) => growth('endedRumors') > 0 && value('lastMissed') === 0,
+      // By then, the run without gossip has also counted the last rumor that began during the fault.
+      until: ({ growth, lasted, value }) => lasted >= 6000 && growth('endedRumors') > 0 && value('lastMissed') === 0,
     },
   ],
   conclude: (grown, lossy) =>
