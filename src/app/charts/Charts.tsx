@@ -1,7 +1,6 @@
 import './charts.css'
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { formatTimestamp } from '../../base/units.ts'
-import type { Chart } from '../../contract/chart.ts'
 import { useSameValue } from '../../view/memo-by-value.ts'
 import { ActionRow } from './ActionRow.tsx'
 import { ChartRow } from './ChartRow.tsx'
@@ -13,6 +12,7 @@ import { LANE_HEIGHT, type RowLayout } from './column-layout.ts'
 import { describeCursor, stateHistoryOf } from './describe-cursor.ts'
 import { RedrawScheduler } from './redraw-scheduler.ts'
 import { trackDataOf } from './row-needs.ts'
+import { type QuantityRow, showsTotals } from './rows.ts'
 import { StateRow } from './StateRow.tsx'
 import { TimeRangeContext } from './TimeShift.tsx'
 import { TrackRow } from './TrackRow.tsx'
@@ -72,7 +72,7 @@ export default function Charts(props: ChartsProps) {
         row={row}
         shown={timeline.shown[id]!}
         newest={newest}
-        current={cursor === undefined && source === 'own' ? readSeries(row.chart, props.readings) : undefined}
+        current={cursor === undefined && source === 'own' ? readSeries(props, row) : undefined}
         at={at}
         isPointed={cursor !== undefined}
         scheduler={scheduler}
@@ -101,12 +101,11 @@ export default function Charts(props: ChartsProps) {
   )
 }
 
-/** The current level or total of each series. */
-const readSeries = (
-  { series }: Chart,
-  readings: ChartsProps['readings'],
-): readonly (number | undefined)[] | undefined =>
-  readings && series.map(({ probe }) => readings.levels[probe] ?? readings.totals[probe])
+/** The current level of each series, or its total where the legend shows that. A row renders whenever these change. */
+function readSeries({ lab, readings }: ChartsProps, row: QuantityRow): readonly (number | undefined)[] {
+  const values = showsTotals(lab, row) ? readings?.totals : readings?.levels
+  return row.chart.series.map(({ probe }) => values?.[probe])
+}
 
 /** Exposes the latest data through a ref, so that new data does not re-render the tools or the charts that are off screen. */
 function useLatest<Value>(newest: Value): RefObject<Value> {
