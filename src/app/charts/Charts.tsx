@@ -14,6 +14,7 @@ import { RedrawScheduler } from './redraw-scheduler.ts'
 import { trackDataOf } from './row-needs.ts'
 import { type QuantityRow, showsTotals } from './rows.ts'
 import { StateRow } from './StateRow.tsx'
+import { TimeAxis } from './TimeAxis.tsx'
 import { TimeRangeContext } from './TimeShift.tsx'
 import { TrackRow } from './TrackRow.tsx'
 import { useChartPointer } from './use-pointer.ts'
@@ -37,6 +38,7 @@ export default function Charts(props: ChartsProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a strip grows only when new states arrive
   const ends = useMemo(() => ({ own: props.end, other: props.reference?.end ?? 0 }), [detail, props.reference?.spans])
   const at = cursor ?? (playing ? undefined : position)
+  const hasTimedRow = layout.rows.some(({ isApart }) => !isApart)
   const renderRow = (placed: RowLayout) => {
     const { row } = placed
     const { id, source } = row
@@ -83,9 +85,16 @@ export default function Charts(props: ChartsProps) {
   return (
     <figure ref={figure} className="charts" style={{ width: props.width, height: layout.total }} aria-label="Charts">
       <ActionRow Handles={props.Handles} markers={markers} layout={layout} view={view} onView={props.onView} />
-      <TimeRangeContext value={view}>{layout.rows.map(renderRow)}</TimeRangeContext>
+      <TimeRangeContext value={view}>
+        {layout.rows.map(renderRow)}
+        {!hasTimedRow && (
+          <div className="chart-plot" style={{ left: layout.left, top: layout.axis }}>
+            <TimeAxis width={layout.width} />
+          </div>
+        )}
+      </TimeRangeContext>
       {!timeline.isHeld && <ConclusionNotes layout={layout} view={view} />}
-      {layout.rows.some(({ isApart }) => !isApart) && <Pointer {...props} timeline={timeline} />}
+      {hasTimedRow && <Pointer {...props} timeline={timeline} />}
       <ChartTools
         lab={lab}
         zoomed={props.zoomed}

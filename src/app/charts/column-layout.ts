@@ -117,7 +117,8 @@ function shareOf(spare: number, rows: readonly RowNeeds[]): number {
 type SizedRow = RowNeeds & ReturnType<typeof layoutHeader>
 
 const leastHeightOf = (rows: readonly SizedRow[]): number =>
-  sum(rows.map(({ header, isApart, min }) => header + min + (isApart ? APART_GAP : ROW_GAP)))
+  sum(rows.map(({ header, isApart, min }) => header + min + (isApart ? APART_GAP : ROW_GAP))) +
+  (rows.every(({ isApart }) => isApart) ? ROW_GAP : 0)
 
 /** Lanes and strips hold text, so only plots of values can be lower than they ask. */
 function squeeze(needs: RowNeeds): RowNeeds {
@@ -184,6 +185,8 @@ export function layoutChartColumn(
   bottom += lanes * LANE_HEIGHT
   const rows = [...apart, ...shown.slice(apart.length).map(place)]
   const left = Math.max(MIN_GUTTER, ...rows.map(({ gutter }) => gutter))
-  const axis = rows.length > apart.length ? bottom - AXIS_HEIGHT : bottom
+  // The actions need a time axis also if no row is below them.
+  if (rows.length === apart.length) bottom += AXIS_HEIGHT
+  const axis = bottom - AXIS_HEIGHT
   return { left, width: Math.max(MIN_WIDTH, width - left - PADDING), actions, rows, axis, total: bottom }
 }

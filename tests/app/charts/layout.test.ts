@@ -114,3 +114,9 @@ test('a legend that does not fit beside its title gets a line of its own', () =>
   expect([narrow!.isLegendBelow, wide!.isLegendBelow]).toEqual([true, false])
   expect(narrow!.header).toBeGreaterThan(wide!.header)
 })
+
+test('the actions keep a time axis where only a row with its own axis fits', () => {
+  const { actions, axis, total } = layoutChartColumn([needsOf('ages', 'signal', { isApart: true })], 350, 220)
+  expect(axis).toBeGreaterThan(actions.top)
+  expect([axis, total]).toEqual([196, 220])
+})
