@@ -121,6 +121,19 @@ describe('a recipe', () => {
     expect(step?.arrows).toContainEqual({ key: 'breaks', from: 'listing' })
   })
 
+  test('does not end a fault that is not in the way', () => {
+    const session = openPlay(
+      labNamed('gossip'),
+      [
+        { at: 3100, do: 'crash' },
+        { at: 3200, set: { loss: 0.01 } },
+      ],
+      3700,
+    )
+    const { text } = askRecipe(session, { target: { ...arrow('falls', 'rumor'), from: 'telling' } })
+    expect(text).toBe('Press **Restart**, wait 10 s and press **Crash a node**.')
+  })
+
   test('lowers the load', () => {
     const session = openPlay(labNamed('hysteresis'), [{ at: 0, set: { level: 1 } }], 9000)
     expect(askRecipe(session, { target: state('off', 'own') }).text).toMatch(/^Set \*\*Pool utilization\*\* to 54% and/)
