@@ -23,7 +23,7 @@ test('each span of the waterfall is described and opens its explanation in Why',
 
   await page.keyboard.press('Tab')
   await page.keyboard.press('ArrowRight')
-  await expect(page.getByText('A can take 5.54 s, and its caller waits 10 s.')).toBeVisible()
+  await expect(page.getByText('A can take 6 s, and its caller waits 10 s.')).toBeVisible()
   expect(errors).toEqual([])
 })
 

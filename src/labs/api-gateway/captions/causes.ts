@@ -116,10 +116,18 @@ const failedAttempts = defineCaption('failedAttempts', 'fine', ({ stage }: { rea
 export const limit = defineCaption(
   'limit',
   'fine',
-  ({ isCode, stage }: { readonly stage: GatewayStage; readonly isCode: boolean }) => {
+  ({
+    hadNoBackend,
+    isCode,
+    stage,
+  }: {
+    readonly stage: GatewayStage
+    readonly isCode: boolean
+    readonly hadNoBackend: boolean
+  }) => {
     const filter = stage === 'token' || stage === 'scope' ? 'check' : 'limit'
     if (isCode) return `Your code rejected legitimate users at the ${stage} ${filter}.`
-    return `The ${stage} limit rejected legitimate users.`
+    return `The ${stage} limit rejected legitimate users${hadNoBackend ? ', and others found no backend' : ''}.`
   },
 )
 
@@ -198,7 +206,8 @@ export function describeStage(run: GatewayRunState, stage: GatewayStage): Captio
     const event = stage === 'balancer' ? latest(tries.nobody) : latest(tries.givesUp, tries.noBudget, tries.nobody)
     return { ...(describeBackends(run, stage) ?? failedAttempts({ stage })), event }
   }
-  const limited = { stage, isCode: world.code !== undefined }
+  const hadNoBackend = countInLastSecond(world, ({ failedAt }) => failedAt.balancer) > 0
+  const limited = { stage, hadNoBackend, isCode: world.code !== undefined }
   if (stage === 'scope') return limit(limited, latest(gates.noScope))
   if (stage !== 'token') return limit(limited, latest(gates.beforeRefused, gates.afterRefused))
   const { tokenFailure } = world.incident

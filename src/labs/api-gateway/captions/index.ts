@@ -69,7 +69,10 @@ const rank = <Key extends string>(world: GatewayWorld, read: (counts: GatewayWor
 /** Reports the main cause of failures, and as many reasons for not retrying as the caption has room for. */
 function describeFailures(run: GatewayRunState, completed: number): Caption {
   const { params, world } = run
-  const [stage = world.incident.stage] = rank<GatewayStage>(world, ({ failedAt }) => failedAt)
+  const [most = world.incident.stage, next] = rank<GatewayStage>(world, ({ failedAt }) => failedAt)
+  // Once the backends have returned, their absence would lead too briefly to be read. A limit's caption mentions it.
+  const isLimited = !world.code && (next === 'address' || next === 'user' || next === 'global')
+  const stage = most === 'balancer' && isLimited && !describeBackends(run, most) ? next : most
   const cause = describeStage(run, stage)
   const reasons =
     stage === 'backend' && params.tries > 1 ? rank<NoRetryReason>(world, ({ notRetried }) => notRetried) : []
