@@ -154,6 +154,7 @@ test('the reference shows the same metrics beside a design as it does alone', as
     .locator('.chart-value')
     .allTextContents()
   await openAt(page, withDesign(tasks[0]!.solution), 45_000)
+  await page.locator('.chart-states').nth(1).waitFor()
   await expect(page.locator('.chart-states .chart-title')).toHaveText(['Yours', 'Reference'])
   await expect.poll(fills).toEqual(statesAlone)
   await expect(page.locator('.metric small b')).toHaveText(alone)

@@ -108,6 +108,7 @@ test('a logarithmic theory chart has curves, measured error bars and a keyboard 
 test('a breaker that has not closed is unfinished in the metrics and in a sweep', async ({ page }) => {
   await openAt(page, '/circuit-breaker?openWait=54000&trial=seeds=3;until=50000', 50_000)
   await button(page, 'Expand').click()
+  await expect(page).toHaveURL(/expanded=true/)
   await expect(page.locator('.metrics')).toContainText('unfinished')
   await openTool(page, 'Sweep')
   await page.getByLabel('Vary', { exact: true }).selectOption('openWait')

@@ -101,6 +101,13 @@ for (const [index, lab] of catalog.entries()) {
       await expectStill(size, 'at the conclusion')
     }
 
+    if (lab.id === 'circuit-breaker') {
+      await page.locator('.play-conclusion > button').click()
+      await page.getByRole('button', { name: 'Reset zoom' }).waitFor()
+      await page.getByRole('button', { name: 'Whole run' }).click()
+      await expect(page.getByRole('button', { name: 'Reset zoom' })).toHaveCount(0)
+    }
+
     await page.locator('.play-hint > .button').click()
     await page.locator('.without-account[data-kind]').waitFor()
     for (const size of [PHONE, HALF_SCREEN, LAPTOP]) {

@@ -41,7 +41,7 @@ function useBaseline(): BaselineReadings | undefined {
   const stepReadings = isLive ? live : measured
   const pairing = usePairing()
   if (pairing && isLive) return { title: pairing, readings: live, isBehind }
-  if (designing) return { title: 'with the reference design', readings: reference }
+  if (designing) return { title: 'with the reference', readings: reference }
   if (stepTitle !== undefined && stepReadings) return { title: stepTitle, readings: stepReadings, isBehind }
   const { preset, result } = playback
   const against = preset?.baseline
