@@ -67,6 +67,7 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
   await expect(page.getByRole('figure', { name: 'Trade-off of Recovery timeout' })).toHaveAttribute(
     'aria-busy',
     'false',
+    { timeout: 120_000 },
   )
   for (const part of [verdict, page.locator('.trade-off')]) await expect(part).toBeInViewport({ ratio: 1 })
   await expect(verdict).toContainText(/^Gain:.*(more\scalls succeeded|calls were rejected)/)

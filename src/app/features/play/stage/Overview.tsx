@@ -46,6 +46,7 @@ export function Overview({ lab, tab, natural, figure, maps, caption }: OverviewP
   useScrollCue(root)
   const [needed, setNeeded] = useState(USUAL_DIAGRAM)
   const [override, setOverride] = useState<boolean>()
+  const [isUsed, setUsed] = useState(false)
   const diagram = useDisplayedRun(({ frame }) => findTabDiagram(lab, tab, frame?.params))
   const isRunB = useContext(DisplayedRunContext) !== useSession
   const usual = lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT
@@ -54,8 +55,8 @@ export function Overview({ lab, tab, natural, figure, maps, caption }: OverviewP
   const arrangement = natural || !hasSystemView ? 'column' : arrangeFigures(space)
   const isColumn = arrangement === 'column'
   const room = natural ? Math.max(usual, NATURAL_SCENE_HEIGHT) : height - (isColumn ? needed.min : 0)
-  // The effect of a user's design shows only in the picture, so that one stays.
-  const open = hasSystemView && (!isColumn || (override ?? (room >= COMPACT_HEIGHT || diagram === DESIGN)))
+  // The effect of a user's design shows only in the picture, so that one stays. So does a picture that is being used.
+  const open = hasSystemView && (!isColumn || (override ?? (room >= COMPACT_HEIGHT || diagram === DESIGN || isUsed)))
   const systemHeight = override ? usual : Math.max(COMPACT_HEIGHT, Math.min(usual, room))
   const isCompact = systemHeight < usual
   const spare = natural ? 0 : Math.max(0, height - systemHeight - (isColumn ? needed.preferred : 0))
@@ -98,7 +99,7 @@ export function Overview({ lab, tab, natural, figure, maps, caption }: OverviewP
           )}
           {open && (
             // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
-            <div className="view-pane" tabIndex={0} style={pictureStyle}>
+            <div className="view-pane" tabIndex={0} style={pictureStyle} onFocusCapture={() => setUsed(true)}>
               <LabView lab={lab} view={tab.key} maps={maps} compact={isCompact} />
             </div>
           )}
