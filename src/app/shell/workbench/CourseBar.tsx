@@ -1,4 +1,5 @@
 import './course-bar.css'
+import { useEffect } from 'react'
 import { designOf } from '../../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { asCode, isCode } from '../../../contract/param.ts'
@@ -57,6 +58,10 @@ function SolvedTask({ lab, item }: { readonly lab: AnyLab; readonly item: Outlin
   useTaskSystem(lab, item.key)
   const hint = useSession((session) => describeDesignHint(lab, session))
   const isPhone = useMediaQuery('(max-width: 699px) and (min-height: 480px)')
+  const hasRun = hint !== undefined
+  useEffect(() => {
+    if (isPhone && hasRun) revealStage()
+  }, [isPhone, hasRun])
   if (isPhone) {
     return (
       <div className="break-controls" onClickCapture={revealStage}>
