@@ -188,6 +188,7 @@ test('on a phone, a task is found by search and fits the screen', async ({ page 
   await expect(taskHeading(page, '1.3')).toBeInViewport()
   expect((await button(page, 'Check').boundingBox())?.height).toBeGreaterThanOrEqual(44)
   await button(page, 'Check').click()
+  await verdictOf(page).waitFor()
   await expect(verdictOf(page)).toBeInViewport({ ratio: 1 })
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   await expectAccessible(page)
