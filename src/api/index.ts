@@ -38,9 +38,10 @@ import {
   executeRun,
   listRunLengthWarnings,
   summarizeRun,
+  withEarlyEnd,
   withSettledLength,
 } from './single-run.ts'
-import { checkGoals, compareRuns, countPlannedRuns } from './trials.ts'
+import { checkGoals, compareRuns, countPlannedRuns, runGoalTrial } from './trials.ts'
 import type {
   ExportedConfig,
   ExportOptions,
@@ -85,11 +86,12 @@ export async function run(input: Input, options: RunOptions = {}): Promise<RunRe
   if (checked.seeds !== undefined && !request.shared.goals && !request.shared.versus)
     throw new SetpointError('options.seeds has no effect without goals or versus.')
   execution.plan(countPlannedRuns(request))
-  const finished = await executeRun(request, execution)
+  const finished = await withEarlyEnd(request, await executeRun(request, execution), execution)
   const exceeded = describeExceededLimit(request, finished)
   if (exceeded) throw new SetpointError(exceeded, 'LIMIT_EXCEEDED')
   const repeated = withSettledLength(request, finished)
-  const goals = await checkGoals(repeated, execution, finished.simulation.now)
+  const measured = await runGoalTrial(repeated, execution)
+  const goals = await checkGoals(repeated, measured, execution, finished.simulation.now)
   const comparison = await compareRuns(repeated, execution).catch((error: unknown) => {
     throw error instanceof ResourceLimitError ? new SetpointError(error.message, 'LIMIT_EXCEEDED') : error
   })

@@ -49,7 +49,8 @@ export interface FinishedRun {
   readonly story: Story | undefined
   /** Only a lab other than a system has them, and only without a `Recording`. */
   readonly moments: readonly Moment[] | undefined
-  readonly endedEarly: EarlyEnd | undefined
+  /** Set by `withEarlyEnd`. */
+  readonly endedEarly?: EarlyEnd | undefined
 }
 
 /** Additional output of a run. */
@@ -123,10 +124,6 @@ export async function executeRun(
   }
   const ended = await execution.drive(advance(), () => Math.min(1, simulation.now / position.time) || 0)
   const story = await recorder?.finish(simulation, execution)
-  const isWholeLabRun = ended === 'arrived' && !isSystem(lab)
-  const endedEarly = isWholeLabRun
-    ? await execution.drive(findEarlyEnd(request, simulation, execution.budget))
-    : undefined
   execution.completeRun()
   return {
     simulation,
@@ -134,9 +131,14 @@ export async function executeRun(
     violations: [...broken.values()],
     checked,
     story,
-    endedEarly,
     moments: moments?.finish(new Map([...broken].map(([key, { at }]) => [key, at]))),
   }
+}
+
+/** Adds whether a lab's run ended before its outcome. This may replay it, so call it after the runs that decide the result. */
+export async function withEarlyEnd(request: RunRequest, run: FinishedRun, execution: Execution): Promise<FinishedRun> {
+  if (run.ended !== 'arrived' || isSystem(request.lab)) return run
+  return { ...run, endedEarly: await execution.drive(findEarlyEnd(request, run.simulation, execution.budget)) }
 }
 
 /** Reads the final state of a run. The field names are public. */

@@ -14,13 +14,24 @@ import type { RunRequest } from './request.ts'
 export const countPlannedRuns = ({ shared: { goals, versus, trial } }: RunRequest): number =>
   1 + (goals ? trial.seeds : 0) + (versus ? 2 * trial.seeds : 0)
 
-/** Checks the goals on every seed of the trial. Returns undefined if there are none. The fields of `json` are public. */
-export async function checkGoals(request: RunRequest, execution: Execution, printedEnd: Millis) {
-  const { lab, shared } = request
+/** Measures the goals on every seed of the trial. Returns undefined if there are none. */
+export async function runGoalTrial({ lab, shared }: RunRequest, execution: Execution) {
   const { goals, scenario, trial } = shared
   if (!goals) return undefined
   const sweep = createTrialSweep(lab, scenario, trial, goals)
-  const results = await runBatch(lab, sweep, execution)
+  return { sweep, results: await runBatch(lab, sweep, execution) }
+}
+
+export type GoalTrial = Awaited<ReturnType<typeof runGoalTrial>>
+
+/** Gives each goal's verdict, and replays a seed to find what a passed one did not cover. The fields of `json` are public. */
+export async function checkGoals(request: RunRequest, measured: GoalTrial, execution: Execution, printedEnd: Millis) {
+  if (!measured) return undefined
+  const {
+    lab,
+    shared: { trial },
+  } = request
+  const { sweep, results } = measured
   const restsOnGuesses = asSystem(lab)?.guesses(sweep.scenarios[0]!.params as never).length
     ? (true as const)
     : undefined

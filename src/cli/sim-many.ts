@@ -4,7 +4,7 @@ import { linkToRun } from '../api/link.ts'
 import { suggestionSuffix } from '../api/notation.ts'
 import { type AxisInput, runParameterSweep } from '../api/parameter-sweep.ts'
 import { listGuessNotes, type RunRequest } from '../api/request.ts'
-import { checkGoals, compareRuns } from '../api/trials.ts'
+import { checkGoals, compareRuns, type GoalTrial } from '../api/trials.ts'
 import { countRuns } from '../api/worker-protocol.ts'
 import { formatCount, formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import { describeGoal, formatMeasurement } from '../contract/condition.ts'
@@ -41,11 +41,12 @@ type Section = CliReport & { readonly json: object }
 /** Reports the goals on every seed of the trial, or in one line each. Returns no section if there are no goals. */
 export async function reportGoals(
   request: RunRequest,
+  measured: GoalTrial,
   execution: Execution,
   isShort: boolean,
   printedEnd: Millis,
 ): Promise<readonly Section[]> {
-  const checked = await checkGoals(request, execution, printedEnd)
+  const checked = await checkGoals(request, measured, execution, printedEnd)
   if (!checked) return []
   const {
     lab,

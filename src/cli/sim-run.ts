@@ -8,9 +8,10 @@ import {
   executeRun,
   type FinishedRun,
   listRunLengthWarnings,
+  withEarlyEnd,
   withSettledLength,
 } from '../api/single-run.ts'
-import { countPlannedRuns } from '../api/trials.ts'
+import { countPlannedRuns, runGoalTrial } from '../api/trials.ts'
 import { formatDuration, formatTimestamp, type Millis } from '../base/units.ts'
 import { formatParams, partMessage, partTextFor } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
@@ -101,12 +102,18 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
     throw new UsageError('--seeds needs a --goal, --versus or --sweep.')
   execution.plan(countPlannedRuns(request))
   const isShort = !args.counters
-  const outcome = await executeRun(request, execution)
-  const repeated = withSettledLength(request, outcome)
+  const finished = await executeRun(request, execution)
+  const repeated = withSettledLength(request, finished)
+  const measured = await runGoalTrial(repeated, execution)
+  const comparison = await reportComparison(repeated, execution)
+  const wasInTime = !execution.isOverdue()
+  // Replays that only give advice get what is left of --within, so they cannot change the exit status.
+  const outcome = await withEarlyEnd(request, finished, execution)
   const sections = [
-    ...(await reportGoals(repeated, execution, isShort, outcome.simulation.now)),
-    ...(await reportComparison(repeated, execution)),
+    ...(await reportGoals(repeated, measured, execution, isShort, outcome.simulation.now)),
+    ...comparison,
   ]
+  const isAdviceCut = measured !== undefined && wasInTime && execution.isOverdue()
   const more = Object.assign({}, ...sections.map(({ json }) => json))
   return {
     text: args.format
@@ -116,6 +123,7 @@ async function reportRunSummary(request: RunRequest, args: CliArguments, executi
     notices: [
       ...listRunLengthWarnings(request, outcome, request.shared.goals && request.shared.trial.until),
       ...sections.flatMap(({ notices: messages = [] }) => messages),
+      ...(isAdviceCut ? ['--within ran out before the search for what the goals did not cover had ended.'] : []),
     ],
     stopped: [...stoppedText(request, outcome, args.within), ...sections.flatMap(({ stopped }) => stopped)],
     missed: sections.flatMap(({ missed = [] }) => missed),
@@ -157,7 +165,8 @@ async function reportSeriesOrLog(
   })
   const full = (): boolean => rows.length > MAX_ROWS
   execution.plan(1)
-  const outcome = await executeRun(request, execution, { observe: prints === 'log' ? log : series, isFull: full })
+  const finished = await executeRun(request, execution, { observe: prints === 'log' ? log : series, isFull: full })
+  const outcome = await withEarlyEnd(request, finished, execution)
   const { simulation, violations, ended } = outcome
   if (prints === 'series') series(simulation).sampled(simulation.now)
   const tooLong = `The run was stopped at ${formatTimestamp(simulation.now)} because its output exceeds ${MAX_ROWS} rows.`

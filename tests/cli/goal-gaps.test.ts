@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { run, toLink } from '../../src/api/index.ts'
 import { probeScopes } from '../../src/api/probe-scopes.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
+import { simulate } from '../../src/cli/sim-run.ts'
 import { loadAllLabs } from '../../src/labs/catalog.ts'
 import { throttled } from '../system/analysis/slow-incidents.ts'
 import { compile } from '../system/run.ts'
@@ -111,4 +112,16 @@ test.each([
     expect.stringContaining(advice),
   ])
   expect(JSON.parse((await sim(`${options} ${advice} --json`)).stdout)).not.toHaveProperty('endedEarly')
+})
+
+test.each([
+  ['goals', '--until 1s --set connectionErrors=0 --set serviceTime=5'],
+  ['comparison', '--until 10ms --versus openWait=1s'],
+])('replays that only give advice cannot use up the time of the %s', async (_, more) => {
+  const options = '--lab circuit-breaker --preset play --set arrivalRate=200 --act 100s:kill --goal failed:atMost:9'
+  // The clock advances with the work: by a second whenever the budget is checked.
+  let checks = 0
+  const argv = `${options} ${more} --seeds 2 --jobs 1 --within 100s`.split(' ')
+  const { status, stderr } = await simulate(argv, await loadAllLabs(), () => 1000 * checks++)
+  expect([status, stderr]).toEqual([0, expect.stringContaining('--within ran out')])
 })
