@@ -306,6 +306,23 @@ spec:
     ])
   })
 
+  test.each([
+    'patches: [{ target: { kind: HorizontalPodAutoscaler }, path: max.yaml }]',
+    'replicas:\n  - { name: shop, count: 1 }',
+  ])('an overlay is reported as not applied: %s', async (change) => {
+    const overlay = { 'kustomization.yaml': `resources: [hpa.yaml]\n${change}` }
+    const base = { 'hpa.yaml': 'kind: HorizontalPodAutoscaler\nspec: { scaleTargetRef: {}, maxReplicas: 12 }' }
+    expect(await read('autoscaling', { ...base, ...overlay })).toMatchObject({
+      params: { maxInstances: 12 },
+      messages: expect.stringContaining('The changes in kustomization.yaml were not applied'),
+    })
+    expect(await read('autoscaling', overlay)).toMatchObject({
+      status: 2,
+      messages: expect.stringContaining('kubectl kustomize'),
+    })
+    expect((await read('circuit-breaker', { ...overlay, 'rule.yaml': destinationRule })).status).toBe(0)
+  })
+
   test('a damaged file is not skipped', async () => {
     const files = { 'analysis.yaml': 'kind: AnalysisTemplate\nspec: a: b', 'rollout.yaml': rollout }
     expect(await read('deployment-controller', files)).toMatchObject({
@@ -370,4 +387,11 @@ test.each(['istio', 'envoy'])('a call’s load balancer returns from its %s expo
   expect((await importCall(stdout)).stdout).toContain('balancer: least-request')
   expect((await importCall(destinationRule)).stdout).toContain('balancer: least-request')
   expect((await importCall(stdout.replaceAll('LEAST_REQUEST', 'MAGLEV'))).stderr).toContain('MAGLEV is not simulated')
+})
+
+test('a column that is taken as the total of the others is named', async () => {
+  const { messages } = await read('autoscaling', {
+    'load.csv': 'Time,cart,all-products\n0,9 req/s,2 req/s\n60,8 req/s,3 req/s',
+  })
+  expect(messages).toContain('Only “all-products” was imported')
 })

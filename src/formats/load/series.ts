@@ -212,6 +212,8 @@ export function ratesOf({ errors, notices, series }: RecordedSeries): Rates {
     toRates({ ...item, points: [...item.points].sort((a, b) => a.seconds - b.seconds) }),
   )
   const names = quoteNames(taken.map(({ name }) => name))
+  if (taken.length < filled.length)
+    messages.push(`Only ${names} was imported, as the total of the other series. Rename it to add them all up.`)
   if (taken.length > 1) messages.push(`${taken.length} series were added up${names && `: ${names}`}.`)
   const points = rates.length === 1 ? (rates[0]?.points ?? []) : sumSeries(rates.map((item) => item.points))
   return { points, errors, notices: [...messages, ...describeReadings(taken, rates)] }

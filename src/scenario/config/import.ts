@@ -1,10 +1,11 @@
+import { formatList } from '../../base/word-list.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Params } from '../../contract/param.ts'
 import { outOfRange, roundToValid } from '../../contract/range.ts'
 import type { Importer, ImportFailure, ImportResult, LabTools } from '../../contract/tools.ts'
 import { lineAt } from '../../formats/syntax/json-error.ts'
 import { capNotices, type NoticeLimit } from '../../formats/syntax/notice.ts'
-import { formatOf, splitFiles } from '../../formats/syntax/project.ts'
+import { formatOf, isOverlay, splitFiles } from '../../formats/syntax/project.ts'
 import { sizeLimitNotice } from '../notice.ts'
 import { findValueOffset } from './import-line.ts'
 
@@ -90,6 +91,7 @@ export async function importText(
   const { text, notices } = hasManifests
     ? await (await import('../../formats/syntax/patches.ts')).withoutPatches(input)
     : { text: input, notices: [] }
+  const overlays = describeOverlays(input)
   const exceeded = importers.map(limitOf).filter((limit) => text.length > limit)
   const results = await Promise.all(
     importers
@@ -101,7 +103,7 @@ export async function importText(
   if (imported.length > 0 && !isPastLimit)
     return imported.map((result) => ({
       ...result,
-      notices: capNotices([...notices, ...result.notices].map(shortened), NOTICE_LIMIT),
+      notices: capNotices([...overlays, ...notices, ...result.notices].map(shortened), NOTICE_LIMIT),
     }))
   const failures = results.filter((result) => 'failed' in result)
   const rejection =
@@ -110,11 +112,22 @@ export async function importText(
   if (exceeded.length > 0) return { failed: sizeLimitNotice(Math.max(...exceeded)), cause: 'size' }
   const diagnosis = await (await import('../../formats/syntax/diagnosis.ts')).diagnoseText(text)
   if (diagnosis) return { failed: diagnosis, cause: 'syntax' }
+  if (overlays[0]) return { failed: shortened(overlays[0]), cause: 'format' }
   const [only] = failures.length === 1 ? failures : []
   // A YAML reader reports a syntax error for any other language, which the diagnosis has just ruled out as the cause.
   if (only && only.code !== 'invalidYaml') return { failed: shortened(only.failed), cause: 'format' }
   const expected = importers.map(contentOf).join(' or ')
   return { failed: `The format was not recognised. Expected ${expected}.`, cause: 'format' }
+}
+
+/** An overlay's inline patches and replica counts are no manifests, so no reader would mention them. */
+function describeOverlays(text: string): readonly string[] {
+  const files = splitFiles(text)
+  const names = (files.length > 0 ? files : [{ name: 'this kustomization', text }])
+    .filter(isOverlay)
+    .map(({ name }) => name)
+  if (names.length === 0) return []
+  return [`The changes in ${formatList(names, 4)} were not applied. Import the output of \`kubectl kustomize\`.`]
 }
 
 /** Readers skip an invalid YAML document with a notice. A whole file of a project is too much to skip. */
