@@ -13,7 +13,7 @@ export const system = defineDerivedLab({
   number: 20,
   title: 'System builder',
   question: 'How do timeouts, retries, breakers and autoscalers interact in your own architecture?',
-  semantics: 6,
+  semantics: 7,
   corrections,
   digestKeys,
   example,

@@ -89,4 +89,11 @@ export const corrections: readonly Correction<Params>[] = [
     description: 'Searches now follow a run until it has settled, and offer no fix that loses more than it saves.',
     affects: () => false,
   },
+  {
+    semantics: 7,
+    description:
+      'Weaknesses are now measured on the whole incident, a run without lost or late work recovers at once, ' +
+      'and a run has not settled while messages are hidden.',
+    affects: () => false,
+  },
 ]
