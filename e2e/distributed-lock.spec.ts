@@ -26,7 +26,7 @@ test('the search finds and opens a violation without fencing, and finds none wit
   await expect(page.locator('.caption')).toContainText('Conflict')
   await expect(page).toHaveURL(/#\/distributed-lock\/.*at=/)
 
-  await page.getByLabel('Fencing token check').selectOption('published')
+  await page.getByRole('combobox', { name: 'Fencing token check' }).selectOption('published')
   await openTool(page, 'Goals')
   await card.getByLabel('Number of runs').fill('60')
   await card.getByRole('button', { name: 'Search with these settings' }).click()

@@ -116,6 +116,9 @@ for (const [index, lab] of catalog.entries()) {
     }
 
     const setting = mainSettings().find((name) => lab.params[name].kind === 'number' && isTunable(lab, name))
+    expect(errors).toEqual([])
+    // The algorithm that ends an experiment may have no slider to tune.
+    if (setting === undefined) return
     const slider = `[data-param="${setting}"] .slider`
     await page.locator(`${slider} input`).press('ArrowRight')
     await page.getByRole('switch', { name: 'Replay with these settings' }).click()

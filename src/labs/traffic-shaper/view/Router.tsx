@@ -47,7 +47,7 @@ export function Router({ capacity, layout, viewData: { now, router, tokens } }: 
             />
             <PacketQueue
               lane={lane}
-              box={[queues[0], y - height / 2, queues[1] - queues[0], height]}
+              box={[queues[0], y - height / 2, Math.max(0, queues[1] - queues[0]), height]}
               capacity={capacity}
               delaysVoice={delaysVoice}
               now={now}
