@@ -2,10 +2,11 @@
 import fc from 'fast-check'
 import { expect, test, vi } from 'vitest'
 import { findViewTab } from '../../../src/contract/display/layout.ts'
+import { listEpisodes } from '../../../src/scenario/episodes.ts'
 import { sampleSize } from '../../sample.ts'
 import { follow, page, unload } from './page.ts'
 
-// Wall-clock time passes only between gestures, so that no two of them merge into one undo step.
+// Wall-clock time passes only between gestures, so that the machine's speed changes nothing.
 vi.useFakeTimers({ toFake: ['performance'] })
 
 const frameCallbacks: ((wall: number) => void)[] = []
@@ -80,7 +81,8 @@ const edits = {
   setting: ({ setting }: Start) => drag(setting),
   load: (start: Start) => drag(start.load),
   fault: ({ fault }: Start) => app.triggerAction(fault),
-  'delete an act': () => frame().scenario.acts.length > 0 && app.removeAction(0),
+  'delete an act': () =>
+    frame().scenario.acts.length > 0 && app.removeAction(listEpisodes(lab(), frame().scenario).length - 1),
   Replay: () => (readScreen().tuning ? app.stopComparing() : app.startTuning()),
   Keep: () => readScreen().tuning && app.keepTuning(),
   Without: () => app.setWithout(!readScreen().without),
@@ -122,6 +124,8 @@ async function perform(start: Start, gestures: readonly Gesture[]): Promise<Scre
   let expected: Record<'Undo' | 'Redo', Screen[]> = { Undo: [], Redo: [] }
   for (const gesture of gestures) {
     vi.advanceTimersByTime(2000)
+    // Each gesture is a press of the pointer of its own.
+    app.closeUndoStep()
     const before = readScreen()
     const { past, playing } = app.state()
     if (gesture === 'Undo' || gesture === 'Redo') {
