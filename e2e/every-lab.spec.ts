@@ -28,6 +28,7 @@ const toSize = ({ width, height }: typeof windows.LAPTOP): Size => [width, heigh
 const LAPTOP = toSize(windows.LAPTOP)
 const DESKTOP = toSize(windows.DESKTOP)
 const PHONE = toSize(windows.PHONE)
+const LARGE_LAPTOP: Size = [1366, 768]
 const LANDSCAPE_PHONE: Size = [844, 390]
 const NARROW_EMBED_SIZES: readonly Size[] = [
   [700, 600],
@@ -133,7 +134,12 @@ async function checkGeometry(page: Page, view: string, size: Size): Promise<void
 async function checkDiagrams(page: Page, lab: Lab, size: Size): Promise<void> {
   for (const { diagram } of diagrams.filter((entry) => entry.lab === lab)) {
     const root = await show(page, diagram)
-    await checkGeometry(page, diagram.key, size)
+    await page.setViewportSize({ width: size[0], height: size[1] })
+    await waitForStableDiagram(page)
+    // Some diagrams under More are too tall for the smallest laptop, and show that they scroll. An exercise's never is.
+    const scrolls =
+      !lab.layout.exercise?.includes(diagram.key) && (await page.locator('.view-pane[data-scrolls]').count()) > 0
+    await checkGeometry(page, diagram.key, scrolls ? LARGE_LAPTOP : size)
     const drawing = declared(lab, diagram)
     // An initially omitted transition is also drawn once it has been taken.
     const parts = await keysIn(root, 'part')

@@ -3,6 +3,7 @@ import { defineMachine } from '../../machine/machine.ts'
 /** CoDel's states, driven by the sojourn time of the item at the head of the queue. */
 export const codelMachine = defineMachine({
   title: 'CoDel (controlled delay)',
+  rows: { tall: ['below . . above', '.', '.', 'dropping'] },
   initial: 'below',
   states: {
     below: {

@@ -19,7 +19,8 @@ const verdicts: Readonly<Record<ScalingOutcome, string>> = {
 export default function MatrixTable({ data }: { readonly data: unknown }) {
   const { isActive, live, past, rows } = data as DecisionTable
   return (
-    <div className="scaling-matrix">
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
+    <div className="scaling-matrix" tabIndex={0}>
       <table className="scaling-rows">
         <caption>
           {isActive
