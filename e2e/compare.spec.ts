@@ -33,7 +33,7 @@ test('one switch shows the same run without the mechanism, and Start over can be
   await expect(account).toHaveAttribute('data-kind', 'helps')
   await button(page, 'Start over').click()
   await expect(account).toHaveAttribute('data-kind', 'same')
-  await expect(page.getByRole('slider', { name: 'Connection errors' })).toHaveValue('0')
+  await expect(page.getByRole('slider', { name: 'Connection errors', exact: true })).toHaveValue('0')
   await button(page, 'Undo Start over').click()
   await expect(account).toHaveAttribute('data-kind', 'helps')
   expect(errors).toEqual([])

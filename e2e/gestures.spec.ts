@@ -137,7 +137,7 @@ test('a translated page keeps working, and its caption stays current', async ({ 
   const caption = page.locator('.caption-text')
   await expect(caption.locator('font').first()).toBeAttached()
   await page.getByRole('switch', { name: /^Without/ }).click()
-  await page.getByRole('slider', { name: 'Connection errors' }).press('End')
+  await page.getByRole('slider', { name: 'Connection errors', exact: true }).press('End')
   await runUntil(page, caption.filter({ hasText: /opened/ }))
   await button(page, 'Next transition').click()
   await button(page, 'Why?').click()

@@ -39,7 +39,7 @@ test('a user watches the breaker trip, rewinds to it and reads why', async ({ pa
 test('a slider change applies immediately and can be undone, redone and reset', async ({ page }) => {
   const errors = collectErrors(page)
   await openAt(page, '/circuit-breaker', 1000)
-  const slider = page.getByRole('slider', { name: 'Arrival rate' })
+  const slider = page.getByRole('slider', { name: 'Arrival rate', exact: true })
   await slider.focus()
   for (let i = 0; i < 5; i += 1) await page.keyboard.press('ArrowRight')
   await expect(page.getByTestId('changed')).toHaveText('1 changed')
@@ -151,7 +151,7 @@ test('a breakpoint pauses when a metric reaches a threshold', async ({ page }) =
 test('a value beyond the slider is used, and one past the limit is rejected', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 5000)
   const field = page.getByRole('textbox', { name: /^Recovery timeout in/ })
-  const slider = page.getByRole('slider', { name: 'Recovery timeout' })
+  const slider = page.getByRole('slider', { name: 'Recovery timeout', exact: true })
   await field.fill('2 h')
   await field.press('Enter')
   await expect(slider).toHaveAttribute('aria-valuetext', '2 h')
