@@ -26,10 +26,12 @@ function findReaction(lab: AnyLab) {
   throw new Error(`No slider of ${lab.id} lights a new arrow.`)
 }
 
-/** Counts what can be pressed or dragged outside the picture and the diagram, in view or not. */
+/** Counts what can be pressed or dragged outside the picture and the diagram, in view or not. Play opens without bands, so theirs do not count. */
 const countControls = (page: Page): Promise<number> =>
   page
-    .locator('.workbench :is(a[href], button, input, select, summary, [role="slider"]):not(.overview *)')
+    .locator(
+      '.workbench :is(a[href], button, input, select, summary, [role="slider"]):not(.overview *, .chart-actions *)',
+    )
     .evaluateAll((controls) => controls.filter((control) => control.checkVisibility({ opacityProperty: true })).length)
 
 function readAddress(page: Page) {
