@@ -79,12 +79,19 @@ test('the tabs and the address work while the run plays', async ({ page }) => {
   await page.goto('./#/circuit-breaker/play')
   await button(page, 'Take backend down').click()
   await button(page, 'Restore backend').waitFor()
-  for (const name of ['Practice', 'Play', 'Lesson', 'Play']) {
-    const tab = page.locator('.lab-tabs').getByRole('link', { name })
-    await tab.click()
-    await expect(tab).toHaveAttribute('aria-current', 'page')
+  const run = /circuit-breaker\/play\?.*kill/
+  for (const [name, address] of [
+    ['Practice', /task=/],
+    ['Play', run],
+    ['Lesson', /circuit-breaker(\?lesson=1)?$/],
+    ['Play', run],
+  ] as const) {
+    await page.locator('.lab-tabs').getByRole('link', { name }).click()
+    await expect(page).toHaveURL(address)
+    await expect(
+      page.locator('.lab-tabs').getByRole('link', { name: name === 'Play' ? 'Lesson' : 'Play' }),
+    ).not.toHaveAttribute('aria-current')
     if (name !== 'Play') continue
-    await expect(page).toHaveURL(/circuit-breaker\/play\?.*kill/)
     await expect(button(page, 'Pause')).toBeVisible()
   }
 })

@@ -24,7 +24,7 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
     addEventListener('scroll', ({ target }) => panes.push((target as Element).className ?? 'page'), true)
     return panes
   })
-  await page.getByRole('link', { name: /^1 Circuit breaker/ }).click()
+  await page.getByRole('link', { name: 'Open the playground' }).click()
   await runPast(page, 0)
   await expect(page.locator('.overview-diagram .d-current')).toContainText('Closed')
 
