@@ -88,6 +88,7 @@ test('after a drag, Space resumes and pauses, help stays off the picture and axe
     await expect(button(page, next)).toBeVisible()
   }
   await page.locator('[data-param="arrivalRate"]').getByRole('slider').focus()
+  await expect(page.locator('.hint')).toContainText('Requests sent per second')
   const help = (await page.locator('.hint').boundingBox())!
   const setting = (await page.locator('[data-param="arrivalRate"]').boundingBox())!
   expect(help.x - (setting.x + setting.width)).toBeLessThan(60)
