@@ -88,6 +88,6 @@ export const timeline: TimelineRows<typeof params> = {
     { key: 'errors', series: [series('errors2', 'version 2', 'wide'), series('errors1', 'version 1', 'dashed')] },
     { key: 'pods', shownWhen: (set) => !hasCanaryAnalysis(set) },
   ],
-  response: [{ key: 'share', isMain: true }, stateRow('Release')],
+  response: [{ key: 'share', title: 'Traffic to the version on trial', isMain: true }, stateRow('Release')],
   result: [{ key: 'hurt', series: hurt.slice(0, 1) }],
 }

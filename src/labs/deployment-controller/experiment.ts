@@ -24,6 +24,6 @@ export const experiment: Experiment<typeof params> = {
       : `Errors affected ${formatCount(whole.growth('hurt'), 'users')}.`),
   notes: (broken, fixed) => [
     { row: 'response', text: 'rolled back', start: broken.end },
-    { row: 'response', text: 'promoted', start: fixed.end },
+    { row: 'response', text: 'promoted to stable', start: fixed.end },
   ],
 }

@@ -53,6 +53,7 @@ export const timeline: TimelineRows<typeof params> = {
         series('calls', 'with retries'),
         series('users', 'first', 'wide'),
         series('capacity', 'capacity', 'dashed'),
+        series('throttled', 'throttled', 'failed'),
       ],
     },
   ],

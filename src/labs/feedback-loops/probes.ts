@@ -33,6 +33,7 @@ export const probes = {
   back: gauge('Time since the pause ended', 'ms', ({ resumeAt }, _, now) =>
     resumeAt >= 0 && now >= resumeAt ? now - resumeAt : NaN,
   ),
+  throttled: counter('Throttled by the clients', 'requests', ({ held }) => held),
 } as const satisfies Readonly<Record<string, Probe<typeof params, FeedbackWorld>>>
 
 /** Whether most requests fail while the queue is empty, because the clients throttle them. */

@@ -109,5 +109,18 @@ export const charts: readonly Chart<typeof params>[] = [
 export const timeline: TimelineRows<typeof params> = {
   signal: ['demand'],
   response: [{ key: 'quotas', title: 'Leased quotas', isMain: true }],
-  result: [{ key: 'served', title: 'Served', marks: [] }, 'messages'],
+  result: [
+    {
+      key: 'served',
+      title: 'Served',
+      marks: [],
+      series: [
+        series('questions', 'demand', 'wide'),
+        series('byOwn', 'static', 'dashed'),
+        series('byCentral', 'centralized', 'dotted'),
+        series('byHanded', 'leased', 'fine'),
+      ],
+    },
+    'messages',
+  ],
 }

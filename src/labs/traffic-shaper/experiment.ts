@@ -23,5 +23,9 @@ export const experiment: Experiment<typeof params> = {
     `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority` +
     (fifo.params.shapedTo === priority.params.shapedTo ? '.' : ' at another rate.'),
   notes: (_, fifo, priority) =>
-    [fifo, priority].map(({ end, value }) => ({ row: 'result', text: formatDuration(value('callP99')), start: end })),
+    Object.entries({ FIFO: fifo, priority }).map(([name, { end, value }]) => ({
+      row: 'result',
+      text: `${name}: ${formatDuration(value('callP99'))}`,
+      start: end,
+    })),
 }

@@ -117,7 +117,7 @@ export const timeline: TimelineRows<typeof params> = {
   result: [
     {
       key: 'runHarm',
-      title: 'Buyers',
+      title: 'All sales',
       unit: '',
       series: [series('badInRun', 'oversold', 'failed'), series('refusedInRun', 'rejected', 'wide')],
       shownWhen: only('tickets'),

@@ -25,6 +25,6 @@ export const experiment: Experiment<typeof params> = {
     `${formatCount(merged.value('bad'), 'tickets')}, and quotas ${quotas.value('bad')}.`,
   notes: (merged, quotas) => [
     { row: 'result', text: `merging: ${merged.value('bad')} oversold`, start: merged.end },
-    { row: 'result', key: 'runHarm', text: `quotas: ${quotas.value('bad')}`, start: quotas.end },
+    { row: 'result', key: 'runHarm', text: `quotas: ${quotas.value('bad')} oversold`, start: quotas.end },
   ],
 }
