@@ -150,10 +150,7 @@ test('the reference shows the same metrics beside a design as it does alone', as
   // Closed, Open and Half-open each have their own fill.
   await expect.poll(async () => new Set(await fills()).size).toBeGreaterThanOrEqual(3)
   const statesAlone = await fills()
-  const alone = await page
-    .locator('[data-chart="outcomes"] .chart-series', { hasText: /succeeded|failed/ })
-    .locator('.chart-value')
-    .allTextContents()
+  const alone = await page.locator('.metric strong').allTextContents()
   await openAt(page, withDesign(tasks[0]!.solution), 45_000)
   await page.locator('.chart-states').nth(1).waitFor()
   await expect(page.locator('.chart-states .chart-title')).toHaveText(['Yours', 'Reference'])

@@ -49,7 +49,7 @@ test('the state strip follows the selected node', async ({ page }) => {
   await expect(page.locator('.chart-states .chart-title')).toHaveText('Node A')
   await expect(cursor).toHaveAttribute('aria-valuetext', /Node A: Pre-vote/)
   await page.getByLabel('Follow in the charts').uncheck()
-  await expect(page.locator('.chart-states')).toHaveCount(0)
+  await expect(cursor).toHaveAttribute('aria-valuetext', /One leader/)
 })
 
 test('on a phone a node’s menu moves it to the other side', async ({ page }) => {
