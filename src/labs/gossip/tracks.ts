@@ -33,7 +33,8 @@ function readCurves(world: GossipWorld, values: GossipParams, now: Millis): read
   const withSize = (nodes: number, outcome: RumorOutcome): string =>
     `${formatCount(nodes, 'nodes')}: ${formatOutcome(outcome)}`
   const clean = findMedian(outcomes.filter(({ hasLoss }) => !hasLoss))
-  const lossy = findMedian(outcomes.filter(({ hasLoss }) => hasLoss))
+  // The texts of two sizes leave no room for a third median.
+  const lossy = reference ? undefined : findMedian(outcomes.filter(({ hasLoss }) => hasLoss))
   const miss = outcomes.findLast(({ missed }) => missed > 0)
   const textOf = (outcome: RumorOutcome): string | undefined => {
     if (outcome === clean) return reference ? withSize(values.nodes, outcome) : `median ${formatOutcome(outcome)}`
@@ -52,7 +53,7 @@ function readCurves(world: GossipWorld, values: GossipParams, now: Millis): read
 const byAge: CurvesTrack<typeof params, GossipWorld> = {
   kind: 'curves',
   key: 'rumorCurves',
-  title: 'Nodes informed',
+  title: 'Nodes informed, per rumor',
   axisLabel: 'time since the rumor began',
   markLooks: { reference: { shape: 'dot', tone: 'idle' }, ...markLooks, missed: { shape: 'cross', tone: 'failed' } },
   shownWhen: ({ rumors }) => rumors,

@@ -8,7 +8,7 @@ export const play: Playground<typeof params, SwitchingWorld> = {
   timeline: {
     signal: ['reading'],
     response: ['ownLane', 'singleLane'],
-    result: ['changes'],
+    result: ['changes', { key: 'cost', title: 'Cost of a wrong state' }],
   },
   metrics: ['changes', 'wrong'],
   off({ averaged, band, hold, inARow }) {

@@ -37,7 +37,7 @@ interface TrafficProps extends ClusterPartProps {
 /** The links and the messages on them. A leader's links can be cut, and are dotted across a partition. */
 export function Traffic({ cluster, isPaused, layout, speed, writeRate }: TrafficProps) {
   const { nodes, now } = cluster
-  const { hasClients, hasNotes, partitions, points, regions } = layout
+  const { hasClients, hasLinkHandles, partitions, points, regions } = layout
   const findClients = (node: number) => regions.find(({ members }) => members.includes(node))!.outlet
   const contacted = new Set(cluster.messages.filter(({ from, to }) => from === to).map(({ to }) => to))
   const held = isPaused ? cluster.messages.filter(({ arrivesAt }) => arrivesAt > now) : []
@@ -69,7 +69,7 @@ export function Traffic({ cluster, isPaused, layout, speed, writeRate }: Traffic
               from={points[a.id]!}
               to={points[b.id]!}
               state={isCut ? 'cut' : isUsed ? undefined : 'unused'}
-              press={isUsed && hasNotes ? press : undefined}
+              press={isUsed && hasLinkHandles ? press : undefined}
             />
           )
         )

@@ -23,6 +23,7 @@ export function arrangeCluster(
   // Sliders make one of two paired pictures lower, but both must show the same objects.
   const hasClients = height >= 200 && !isPaired
   const hasNotes = hasClients && height >= 250 && nodes.length <= 7
+  const hasLinkHandles = hasNotes || (hasClients && !isNarrow && nodes.length <= 5)
   const size = nodes.length > 9 ? 24 : hasNotes && !isNarrow ? 40 : hasClients ? 32 : 26
   const top = TITLE + size * 0.65 + (hasNotes ? 16 : 0)
   const bottom = height - 6 - size * 0.65 - (hasClients ? CLIENTS : 0) - (hasNotes ? 16 : 0)
@@ -44,7 +45,18 @@ export function arrangeCluster(
       return { ...side, left, width: span, outlet: [left + 20, height - 45] as Point }
     })
   const partitions = regions.filter(({ members }) => members.length > 0).map(({ left }) => left - GAP / 2)
-  return { regions, points, partitions: partitions.slice(1), size, top, height, hasClients, hasNotes, logsLeft }
+  return {
+    regions,
+    points,
+    partitions: partitions.slice(1),
+    size,
+    top,
+    height,
+    hasClients,
+    hasLinkHandles,
+    hasNotes,
+    logsLeft,
+  }
 }
 
 export interface ClusterPartProps {
