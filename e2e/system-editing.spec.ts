@@ -1,7 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { button, collectErrors, expectAccessible, openAt, openTool, playUntil } from './page.ts'
-import { LAPTOP } from './windows.ts'
 
 interface Point {
   readonly x: number
@@ -106,7 +105,8 @@ test('a user builds four services by dragging and by keyboard, breaks them, appl
 
 test('nodes stay where they are moved and dropped, until the graph is arranged again', async ({ page }) => {
   const errors = collectErrors(page)
-  await page.setViewportSize(LAPTOP)
+  // The graph fills a smaller window, where a node that is moved outwards has it fitted again.
+  await page.setViewportSize({ width: 1366, height: 768 })
   await openAt(page, '/system/shop', 3000)
   const at = (name: string): Promise<Point> => centreOf(service(page, name).locator('.graph-frame'))
   const expectAt = (name: string, { x, y }: Point): Promise<void> =>
