@@ -29,9 +29,9 @@ export const without = defineWithout<typeof params, ClusterWorld>({
     succeeded: {
       label: 'Writes lost or not committed',
       text: '{n} {write was|writes were} committed and kept',
-      // Of two conflicting commits, healing will destroy one.
+      // A write in flight counts once it has timed out. Of two conflicting commits, healing will destroy one.
       read: ({ ledger, writes }) =>
-        writes.asked - writes.decided + Math.max(ledger.population.lost, ledger.contradicted),
+        writes.refused + writes.unanswered + writes.queued + Math.max(ledger.population.lost, ledger.contradicted),
       isShortfall: true,
       failures: {
         label: 'Rejected writes',
