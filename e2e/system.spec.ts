@@ -277,6 +277,8 @@ test('the CSV of a system’s charts has values for services that are not select
 })
 
 test('the graph marks the cause, keeps it at a distance, and exports whole as SVG', async ({ page }) => {
+  // A smaller window opens this graph at a distance already.
+  await page.setViewportSize({ width: 1440, height: 900 })
   await openAt(page, '/system/retry-amplification', 25_000)
   const database = part(page, 'Service database')
   await expect(database.locator('.graph-badge')).toContainText('Cause:')
