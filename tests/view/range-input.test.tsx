@@ -2,15 +2,16 @@ import { renderToString } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { useRangeInput } from '../../src/view/touch/use-range-input.ts'
 
+function Slider({ handlers, onValue }) {
+  Object.assign(handlers, useRangeInput(onValue))
+  return null
+}
+
 /** Presses the track at the value 7, moves by an offset, and ends with an event. Returns the values that were set. */
 function touchTrack(pointerType: string, [clientX, clientY]: readonly number[], ending?: string) {
   const values: number[] = []
-  let on = {}
-  function Slider() {
-    on = useRangeInput((value) => values.push(value))
-    return null
-  }
-  renderToString(<Slider />)
+  const on = {}
+  renderToString(<Slider handlers={on} onValue={(value) => values.push(value)} />)
   on.onPointerDown({ pointerType, clientX: 0, clientY: 0 })
   on.onChange({ target: { value: '7' } })
   on.onPointerMove({ clientX, clientY })
