@@ -95,20 +95,11 @@ export const charts: readonly Chart<typeof params>[] = [
     shownWhen: isLeased,
   }),
   bars('demand', 'Demand', 'per second', none, byCell('demand')),
-  bars('quotas', 'Quota leased to each cell', 'per second', none, byCell('limit'), { shownWhen: isLeased }),
-  lines(
-    'messages',
-    'Control messages',
-    'per second',
-    none,
-    [series('leaseMessages', 'leased', 'fine'), series('centralMessages', 'centralized', 'idle')],
-    { showsAllOf: 'way' },
-  ),
 ]
 
 export const timeline: TimelineRows<typeof params> = {
   signal: ['demand'],
-  response: [{ key: 'quotas', title: 'Leased quotas', isMain: true }],
+  response: [{ key: 'leasedLoad', title: 'Leased quotas', series: byCell('limit'), marks: [], isMain: true }],
   result: [
     {
       key: 'served',
@@ -121,6 +112,10 @@ export const timeline: TimelineRows<typeof params> = {
         series('byHanded', 'leased', 'fine'),
       ],
     },
-    'messages',
+    {
+      key: 'questions',
+      title: 'Control messages',
+      series: [series('leaseMessages', 'leased', 'fine'), series('centralMessages', 'centralized', 'idle')],
+    },
   ],
 }
