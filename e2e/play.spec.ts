@@ -90,7 +90,7 @@ test('after a drag, Space resumes and pauses, help stays off the picture and axe
   await page.locator('[data-param="arrivalRate"]').getByRole('slider').focus()
   await expect(page.locator('.hint')).toContainText('Requests sent per second')
   const help = (await page.locator('.hint').boundingBox())!
-  const setting = (await page.locator('[data-param="arrivalRate"]').boundingBox())!
+  const setting = (await page.locator('[data-param="arrivalRate"] > .control').boundingBox())!
   expect(help.x - (setting.x + setting.width)).toBeLessThan(60)
   expect(Math.max(help.y - (setting.y + setting.height), setting.y - (help.y + help.height))).toBeLessThan(60)
   expect(await findViolations(page, '.settings')).toEqual([])
