@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import { useShallow } from 'zustand/react/shallow'
 import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValues } from '../../../contract/param.ts'
@@ -216,3 +217,6 @@ export const createFrameSubscriber =
 
 /** The speed at which the run plays now. */
 export const selectPlayingSpeed = ({ speed, travelSpeed }: Session): number => travelSpeed ?? speed
+
+/** Reads a list or record that is derived from the session, and renders again only when one of its items changes. */
+export const useSessionItems = <Items>(select: (session: Session) => Items): Items => useSession(useShallow(select))

@@ -1,5 +1,4 @@
 import { useRef } from 'react'
-import { useShallow } from 'zustand/react/shallow'
 import { hasOwnTab, isTabInactive, listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { PLAY } from '../../../../contract/play.ts'
@@ -7,7 +6,7 @@ import { useIsCapturing } from '../../../state/page/dialogs.ts'
 import { selectFigure, usePanels } from '../../../state/page/panels.ts'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { useSession, useSessionItems } from '../../../state/session/session.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
 import { selectView, usePreferences } from '../../../state/storage/preferences.ts'
 import type { Layout } from '../../../ui/layout.ts'
@@ -38,8 +37,7 @@ interface StageProps {
 export function Stage({ lab, layout, results, children }: StageProps) {
   const { explainsSteps, hasGraph, listsAllViews } = workbenchOf(lab)
   const tab = useSelectedTab(lab)
-  const inactive = useSession(
-    useShallow(({ frame }) =>
+  const inactive = useSessionItems((({ frame }) =>
       listViewTabs(lab).flatMap(({ key }) => (isTabInactive(lab, key, frame?.params) ? key : [])),
     ),
   )

@@ -1,4 +1,3 @@
-import { useShallow } from 'zustand/react/shallow'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { showResultsTab } from '../../../state/page/panels.ts'
 import { useBandDrag } from '../../../state/run/band-drag.ts'
@@ -7,7 +6,7 @@ import { pause, zoomTo } from '../../../state/run/playback.ts'
 import { setParam, triggerAction } from '../../../state/run/run.ts'
 import { startTuning } from '../../../state/run/tuning.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { useSession, useSessionItems } from '../../../state/session/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { describeDesignHint } from './design-hint.ts'
 import { describeHint, type Suggestion, suggestNext } from './hint.ts'
@@ -31,7 +30,8 @@ function frameConclusion(): void {
 }
 
 function pointAtBands(): void {
-  frameConclusion()
+  pause()
+  showResultsTab('charts')
   useBandDrag.setState({ isKnown: true, isPointedAt: true })
 }
 
@@ -56,14 +56,14 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
   const knowsEditing = useBandDrag(({ isKnown }) => isKnown)
   const text =
     useSession((session) => describeHint(stage, lab, session) ?? describeDesignHint(lab, session)) ?? fallback
-  const next = useSession(useShallow((session) => suggestNext(stage, lab, session, knowsEditing)))
+  const next = useSessionItems((session) => suggestNext(stage, lab, session, knowsEditing))
   const hasSteps = useSession((session) => stage === 'experiment' && selectExperiment(session) !== undefined)
   const isWaiting = useSession((session) => selectExperiment(session)?.gesture === undefined)
   const isRestoring = useSession((session) => selectExperiment(session)?.isRestoring)
   const showsConclusion = useSession((session) => selectExperiment(session)?.period !== undefined) && next !== undefined
   const stepLabel = isRestoring ? 'Restore' : 'Do it'
   return (
-    <div className="play-hint" data-steps={hasSteps || undefined}>
+    <div className="play-hint" data-steps={hasSteps || undefined} data-next={next?.kind}>
       <h3 className={next || isRestoring ? 'unseen' : 'headline'}>{lab.question}</h3>
       <p id="play-hint-text" className={next && 'play-conclusion'} aria-live="polite">
         {showsConclusion ? (
