@@ -79,6 +79,7 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
   await expect(page.locator('.trade-off')).toContainText(
     /Too low: Timed-out.*Too high: (Drop in successful|Rejected) calls/,
   )
+  await expect(page.locator('.chart-lead:visible', { hasText: 'total' })).toHaveCount(0)
   const sentence = await verdict.textContent()
 
   expect(await scrolled.jsonValue()).toEqual([])

@@ -154,7 +154,7 @@ function Legend({ lab, row, shown, layout, current, isPointed, hidden, values, t
   return (
     <>
       {hasTotals && (
-        <p className="chart-lead" style={{ width: LEAD_WIDTH }}>
+        <p className="chart-lead" data-totals={!isPointed} style={{ width: LEAD_WIDTH }}>
           {isPointed ? 'per s' : 'total'}
         </p>
       )}
