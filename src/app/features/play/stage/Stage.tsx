@@ -37,9 +37,8 @@ interface StageProps {
 export function Stage({ lab, layout, results, children }: StageProps) {
   const { explainsSteps, hasGraph, listsAllViews } = workbenchOf(lab)
   const tab = useSelectedTab(lab)
-  const inactive = useSessionItems((({ frame }) =>
-      listViewTabs(lab).flatMap(({ key }) => (isTabInactive(lab, key, frame?.params) ? key : [])),
-    ),
+  const inactive = useSessionItems(({ frame }) =>
+    listViewTabs(lab).flatMap(({ key }) => (isTabInactive(lab, key, frame?.params) ? key : [])),
   )
   const isGuided = useSession(({ preset }) => preset !== undefined && preset !== PLAY)
   const comparing = useIsComparing()

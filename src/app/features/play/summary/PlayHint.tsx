@@ -30,6 +30,7 @@ function frameConclusion(): void {
 }
 
 function pointAtBands(): void {
+  useSession.setState({ whole: true, zoomed: false })
   pause()
   showResultsTab('charts')
   useBandDrag.setState({ isKnown: true, isPointedAt: true })
