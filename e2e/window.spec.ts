@@ -9,7 +9,7 @@ import { SEED, sampleOf } from '../tests/sample.ts'
 import { catalog } from './catalog.ts'
 import { test } from './fixtures.ts'
 import { findCutParts, measureControls } from './in-view.ts'
-import { collectErrors, openLab, release } from './page.ts'
+import { collectErrors, openLab, release, showFigure } from './page.ts'
 import { DESKTOP, HALF_SCREEN, LAPTOP, PHONE, TABLET } from './windows.ts'
 
 type Size = typeof LAPTOP
@@ -106,6 +106,11 @@ for (const [index, lab] of catalog.entries()) {
       await page.getByRole('button', { name: 'Reset zoom' }).waitFor()
       await page.getByRole('button', { name: 'Whole run' }).click()
       await expect(page.getByRole('button', { name: 'Reset zoom' })).toHaveCount(0)
+      // The conclusion has also selected the charts as a phone's figure.
+      await page.setViewportSize(PHONE)
+      await showFigure(page, 'Diagram')
+      await page.setViewportSize(LAPTOP)
+      await page.locator('#left .play-hint').waitFor()
     }
 
     await page.locator('.play-hint > .button').click()
