@@ -72,8 +72,8 @@ export const charts: readonly Chart<typeof params>[] = [
     'No requests yet.',
     [
       series('served', 'served', 'fine'),
-      series('gaveUp', 'timed out', 'failed'),
-      series('refused', 'rejected', 'refused'),
+      series('gaveUp', 'failed: timed out', 'failed'),
+      series('refused', 'failed: rejected', 'refused'),
     ],
     { floor: 10 },
   ),
