@@ -35,7 +35,10 @@ function listCutParts(selectors: readonly string[]): string[] {
   })
 }
 
-/** Describes the parts that cannot be seen whole without scrolling: missing, clipped, behind a bar, or too small for their text. */
+/**
+ * Describes the parts that cannot be seen whole without scrolling: missing, clipped, behind a bar, or too small for
+ * their text.
+ */
 export const findCutParts = (page: Page, selectors: readonly string[]): Promise<string[]> =>
   page.evaluate(listCutParts, selectors)
 

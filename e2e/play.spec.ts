@@ -26,7 +26,10 @@ function findReaction(lab: AnyLab) {
   throw new Error(`No slider of ${lab.id} lights a new arrow.`)
 }
 
-/** Counts what can be pressed or dragged outside the picture and the diagram, in view or not. Play opens without bands, so theirs do not count. */
+/**
+ * Counts what can be pressed or dragged outside the picture and the diagram, in view or not. Play opens without
+ * bands, so theirs do not count.
+ */
 const countControls = (page: Page): Promise<number> =>
   page
     .locator(

@@ -31,7 +31,8 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('searchbox', { name: 'Filter the log' })).toBeVisible()
     const sizes = await page
       .locator(
-        '.playback button, .playback select, .top-bar .icon-button, .column-head button:visible, .main-group :is(.button, .slider, .number-field), .comparison-row input',
+        '.playback button, .playback select, .top-bar .icon-button, .column-head button:visible, ' +
+          '.main-group :is(.button, .slider, .number-field), .comparison-row input',
       )
       .evaluateAll((elements) => elements.map((element) => element.getBoundingClientRect().height))
     expect(sizes.length).toBeGreaterThan(8)

@@ -211,6 +211,8 @@ const runtimeModules = [
   '/contract/system/spec-import.ts',
   '/contract/structure-changes.ts',
   '/contract/display/text.ts',
+  '/contract/chart.ts',
+  '/contract/timeline.ts',
   '/contract/trace.ts',
   '/contract/display/visible-parts.ts',
   '/contract/display/without-text.ts',

@@ -53,7 +53,7 @@ const MAX_ROUNDING = 2.5
 export function countStepsToRound(step: Millis, min: Millis, digits: readonly number[]): number {
   const fewest = Math.max(1, Math.ceil(min / step - 1e-6))
   if (fewest === 1) return 1
-  const power = 10 ** (String(Math.floor(fewest * step)).length - 1)
+  const power = Number(`1e${String(Math.floor(fewest * step)).length - 1}`)
   const counts = [power, 10 * power].flatMap((unit) => digits.map((digit) => (digit * unit) / step))
   return counts.find((count) => Number.isInteger(count) && count >= fewest && count <= MAX_ROUNDING * fewest) ?? fewest
 }

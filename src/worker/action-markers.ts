@@ -15,7 +15,10 @@ const known = new WeakMap<
   { readonly params: Actions['params']; readonly markers: readonly TimelineMarker[] }
 >()
 
-/** A slider that rested at several values is named by its first, its extreme and its last, because no one of them held throughout. */
+/**
+ * A slider that rested at several values is named by its first, its extreme and its last, because no one of them
+ * held throughout.
+ */
 function nameBand(lab: AnyLab, scenario: Actions, episode: Episode): Pick<TimelineMarker, 'steps' | 'text'> {
   const { control, end, kind, moves, peak } = episode
   const param: Param | undefined = lab.params[control]
@@ -32,7 +35,10 @@ function nameBand(lab: AnyLab, scenario: Actions, episode: Episode): Pick<Timeli
   }
 }
 
-/** Returns a marker for each episode, including future ones. Selecting an algorithm changes only what is shown, so it has none. */
+/**
+ * Returns a marker for each episode, including future ones. Selecting an algorithm changes only what is shown, so it
+ * has none.
+ */
 export function listActionMarkers(lab: AnyLab, scenario: Actions): readonly TimelineMarker[] {
   const cached = known.get(scenario.acts)
   if (cached?.params === scenario.params) return cached.markers

@@ -41,7 +41,8 @@ export async function reportEditing(ids: readonly string[]): Promise<void> {
       await page.locator('.play-conclusion').waitFor()
       await page.locator('#view .d-drawing').waitFor()
       const box = (await page.locator('.band-whole').first().boundingBox())!
-      const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
+      const x = box.x + box.width / 2
+      const y = box.y + box.height / 2
       await page.mouse.move(x, y)
       await page.mouse.down()
       const times: number[] = []

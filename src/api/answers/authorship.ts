@@ -9,7 +9,8 @@ import { type CheckedClass, toPlainText } from './check.ts'
 
 function describeReference({ about, candidates }: Submission, row: CheckedAnswer): string | undefined {
   const { lab, task, name, sameAs, referenceShownFirst } = row
-  // Honest work often equals the reference: sliders have few stops, and the editor's menus write the same text. Only code does not.
+  // Honest work often equals the reference: sliders have few stops, and the editor's menus write the same text. Only
+  // code does not.
   if (!referenceShownFirst && about?.task.kind !== 'code') return undefined
   const isKept = referenceShownFirst && isSameJson(candidates[0]?.answer, about?.task.reference)
   if (sameAs !== 'reference' && !(about && isKept)) return undefined
@@ -33,7 +34,10 @@ function describeSignature({ signature, team = [] }: Submission, learner: Learne
   return `The work of ${quoteUntrusted(own)} carries ${whose} name, ${quoteUntrusted(signature)}.`
 }
 
-/** Returns a warning for each answer that may be copied from the reference, and for each file or link that carries somebody else's name. */
+/**
+ * Returns a warning for each answer that may be copied from the reference, and for each file or link that carries
+ * somebody else's name.
+ */
 export function listAuthorshipWarnings({ learners, submissions, rows }: CheckedClass): readonly string[] {
   const findNamed = indexByName([...new Set(learners.values())], (learner) => [accountNameOf(learner)])
   const warnings = submissions.flatMap((submission, index) => {

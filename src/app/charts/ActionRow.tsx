@@ -105,7 +105,8 @@ function outlineOf({ left, marker: { at, end = at }, right }: Band, view: TimeRa
   const width = Math.max(MIN_BAND_WIDTH, right - left)
   const radius = Math.min(4, width / 2)
   const side = (sign: 1 | -1, continues: boolean): string => {
-    const [r, height] = [sign * radius, sign * BAND_HEIGHT]
+    const r = sign * radius
+    const height = sign * BAND_HEIGHT
     const cap = continues
       ? `l${r} ${height / 2}l${-r} ${height / 2}`
       : `q${r} 0 ${r} ${r}v${height - 2 * r}q0 ${r} ${-r} ${r}`

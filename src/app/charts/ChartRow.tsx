@@ -193,7 +193,8 @@ function useRowData(props: ChartRowProps, element: RefObject<HTMLDivElement | nu
   const levels = useSameValue(props.levels)
   const overlaid = props.shown.other?.probe
   const { samples: all, view } = useScheduledValue(props.scheduler, id, element, props.newest)
-  const [samples, beside] = [all[source], peer && all[peer]]
+  const samples = all[source]
+  const beside = peer && all[peer]
   const last = useRef<ChartRowData>(undefined)
   return useMemo(() => {
     const before = last.current && hasSameSpan(last.current.view, view) ? last.current.range : undefined

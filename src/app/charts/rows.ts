@@ -141,7 +141,8 @@ function withFirstAlgorithm(lab: AnyLab, context: RowContext, row: TimelineRow):
   if (!chart.series.some(({ probe }) => lab.probes[probe]?.selectedBy)) return [row]
   const firstParams = selectFirst(lab, context)
   const nameIn = (params: ParamValues): string => lab.params[selector].options[String(params[selector])].label
-  const [first, selected] = [nameIn(firstParams), nameIn(context.params)]
+  const first = nameIn(firstParams)
+  const selected = nameIn(context.params)
   if (firstParams[selector] === context.params[selector]) return [row]
   if (row.source === 'first') return [{ ...row, variant: first }]
   if (row.role === 'result')

@@ -75,7 +75,10 @@ function toSuspect(inspected: Inspected, cause: Cause, applied: readonly number[
   return held || acts.length > 0 ? { ...cause, acts, held } : undefined
 }
 
-/** Lists the removal of each episode of a control, if it has several. An act that ends one and begins the next still does the other job. */
+/**
+ * Lists the removal of each episode of a control, if it has several. An act that ends one and begins the next still
+ * does the other job.
+ */
 function listRepeats(episodes: readonly Episode[], uses: ControlUses): readonly Removal[] {
   const own = episodes.filter(({ peak }) => uses.includes(peak))
   if (own.length < 2) return []

@@ -10,7 +10,8 @@ function describeScaling({ params: values, value }: Observation<typeof params>):
   const small = simulateReference(values)?.age
   if (small === undefined) return `A rumor reached all ${reached}`
   return (
-    `${formatNumber(Math.round(values.nodes / OPENING_NODES))} times the nodes took ${(time / small).toFixed(1)} times as long: ` +
+    `${formatNumber(Math.round(values.nodes / OPENING_NODES))} ` +
+    `times the nodes took ${(time / small).toFixed(1)} times as long: ` +
     `a rumor reached ${OPENING_NODES} in ${formatRoundedDuration(small)} and ${reached}`
   )
 }

@@ -29,7 +29,9 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (hotspot, _central, { growth, lasted, rate }) =>
-    `Admit locally: leases served ${formatCount(gainOf(hotspot), 'more requests')} a second than static quotas, and asked the parent ` +
-    `${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')} a second instead of ${formatNumber(rate('questions'))}.`,
+    `Admit locally: leases served ${formatCount(gainOf(hotspot), 'more requests')}` +
+    ` a second than static quotas, and asked the parent ` +
+    `${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')}` +
+    ` a second instead of ${formatNumber(rate('questions'))}.`,
   notes: (hotspot) => [{ row: 'result', text: `${gainOf(hotspot)}/s more than static`, ...hotspot.span }],
 }

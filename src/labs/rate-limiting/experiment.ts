@@ -23,7 +23,8 @@ export const experiment: Experiment<typeof params> = {
     (bucket.value('most') > log.value('most')
       ? 'Both reject the excess, but a bucket spends saved tokens on a burst: it '
       : 'Both reject the excess. With these settings, the bucket ') +
-    `allowed up to ${formatCount(bucket.value('most'), 'calls')} in a window, and the sliding log ${formatNumber(log.value('most'))}.`,
+    `allowed up to ${formatCount(bucket.value('most'), 'calls')} in ` +
+    `a window, and the sliding log ${formatNumber(log.value('most'))}.`,
   // The peaks are those of the whole run, so the bucket's may precede the experiment.
   notes: ({ end, growth, span, value }, log) => [
     {

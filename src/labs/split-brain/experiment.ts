@@ -18,7 +18,10 @@ export const experiment: Experiment<typeof params> = {
   conclude(_parted, _healed, { growth }) {
     const committed = formatCount(growth('smallSide'), 'writes')
     if (growth('smallSide') > 0 || growth('lost') > 0)
-      return `Writes were not safe in this run: the minority side committed ${committed}, and ${formatCount(growth('lost'), 'committed writes')} got lost.`
+      return (
+        `Writes were not safe in this run: the minority side committed ` +
+        `${committed}, and ${formatCount(growth('lost'), 'committed writes')} got lost.`
+      )
     return (
       'Only a leader with a quorum can commit: the minority side committed nothing, so nothing was lost. ' +
       `${formatCount(growth('unanswered'), 'writes')} timed out.`

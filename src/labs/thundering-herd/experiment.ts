@@ -23,7 +23,8 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (herd, locked) =>
-    `One reader should recompute a key: the servers ran ${formatNumber(herd.growth('duplicates'))} duplicate queries, but with a shared lock, ` +
+    `One reader should recompute a key: the servers ran ` +
+    `${formatNumber(herd.growth('duplicates'))} duplicate queries, but with a shared lock, ` +
     `${formatCount(locked.growth('served'), 'reads')} needed ${describeQueries(locked.growth('queries'))}.`,
   notes: (herd, locked) => [
     { row: 'response', text: `${formatNumber(herd.growth('duplicates'))} duplicates`, ...herd.span },

@@ -133,7 +133,10 @@ async function findPriceOfEnd(
   return nearer.price ? nearer : finding
 }
 
-/** Warns of an end of a slider that a curve would let pass as free, or as harmless to callers. `values` run from that end to the other. */
+/**
+ * Warns of an end of a slider that a curve would let pass as free, or as harmless to callers. `values` run from that
+ * end to the other.
+ */
 async function checkEnd(
   judge: Judge,
   { keepsRising, points, price }: TradeOffChart,

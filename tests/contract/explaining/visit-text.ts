@@ -29,6 +29,7 @@ export function describeVisit(lab: AnyLab, visit: Visit): string {
       const values = totals.map((total) => formatFigure(figure, total[key] || 0))
       return `${figure.label}${isHarm(figure) ? ' (harm)' : ''}: ${values.join(' / ')}`
     })
+  const omitted = episodes.map((each) => `without “${nameEpisode(lab, scenario, each)}” / `)
   const events = why.part ? [`Event ${why.part}: ${totals.map((total) => total[OCCURRENCES]).join(' / ')}`] : []
   return [
     decodeURIComponent(link),
@@ -37,7 +38,7 @@ export function describeVisit(lab: AnyLab, visit: Visit): string {
       .join('; ')}`,
     `Caption at ${formatEventTime(time)} (${caption.tone}): ${caption.text}`,
     `Why: ${why.account?.join(' ')}`,
-    `Replays (as played / ${episodes.map((each) => `without “${nameEpisode(lab, scenario, each)}” / `).join('')}without any action):`,
+    `Replays (as played / ${omitted.join('')}without any action):`,
     ...[...figures, ...events].map((line) => `  ${line}`),
     'What happened:',
     ...(why.moments ?? []).map(({ position, text }) => `  ${formatEventTime(position.time)} ${text}`),

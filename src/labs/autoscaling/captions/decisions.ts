@@ -83,11 +83,16 @@ export function describeHpaRule(last: Evaluation): string {
     return `The HPA counts pods without a usable metric as ${assumed}, which cancels the change that ${ratio} asks for.`
   if (why === 'WithinTolerance') {
     const side = measured > bound ? 'scale-up' : 'scale-down'
-    return `The ratio of the metric to its target is ${ratio} = ${formatNumber(measured / bound)}, which is within the ${side} tolerance.`
+    return (
+      `The ratio of the metric to its target is ${ratio} = ` +
+      `${formatNumber(measured / bound)}, which is within the ${side} tolerance.`
+    )
   }
   const exact = (current * measured) / bound
   // Unready and unmeasured pods change the formula, so it is given only where it yields the recommendation.
-  const formula = `${current} × ${ratio} = ${formatApart(exact, Math.floor(exact), '')}${exact < wanted ? `, rounded up to ${wanted}` : ''}`
+  const formula =
+    `${current} × ${ratio} = ${formatApart(exact, Math.floor(exact), '')}` +
+    `${exact < wanted ? `, rounded up to ${wanted}` : ''}`
   const recommendation =
     Math.ceil(exact) === wanted ? formula : `${formatCount(wanted, 'pods')} from a ratio of ${ratio}`
   const limit = limitExplanations[why]

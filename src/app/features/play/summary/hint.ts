@@ -76,7 +76,10 @@ export type Suggestion = { readonly label: string } & (
   | { readonly kind: 'tune'; readonly setting: string }
 )
 
-/** Leads from the conclusion to the run without the mechanism, once to editing the incident, and then to a setting and its replay. */
+/**
+ * Leads from the conclusion to the run without the mechanism, once to editing the incident, and then to a setting
+ * and its replay.
+ */
 export function suggestNext(
   stage: HintStage,
   lab: AnyLab,
