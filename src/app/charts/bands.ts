@@ -54,7 +54,8 @@ function extentOf({ left, right, labelLeft, labelRight }: LabelledSpan): readonl
 }
 
 function collide(a: LabelledSpan, b: LabelledSpan): boolean {
-  const [[aFrom, aTo], [bFrom, bTo]] = [extentOf(a), extentOf(b)]
+  const [aFrom, aTo] = extentOf(a)
+  const [bFrom, bTo] = extentOf(b)
   return aFrom < bTo && bFrom < aTo
 }
 
