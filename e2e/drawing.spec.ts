@@ -1,5 +1,4 @@
 import { expect } from '@playwright/test'
-import { MIN_SCALE } from '../src/app/diagram/fit.ts'
 import { centerOf, drag, drawn, fillIn, finish, popoverOf, waitForDrawing } from './drawing.ts'
 import { test } from './fixtures.ts'
 import { button, clockOf, collectErrors, findViolations } from './page.ts'
@@ -36,7 +35,8 @@ test('task 1.1 is solved by dragging alone', async ({ page }) => {
   await expect(page.locator('.task-verdict')).toContainText('Solved')
   await expect(page.locator('.step-picture')).toBeInViewport({ ratio: 1 })
   const scale = await drawn(page, 'Closed').evaluate((state: SVGGraphicsElement) => state.getScreenCTM()!.a)
-  expect(scale).toBeGreaterThanOrEqual(MIN_SCALE)
+  // A drawing's text is 16 units high.
+  expect(16 * scale).toBeGreaterThanOrEqual(11)
   await button(page, 'Mermaid source').click()
   await expect(page.locator('.cm-content')).toContainText('Closed --> Open : failure [failures in a row >= 3]')
   await button(page, 'Undo edit').click()
