@@ -58,7 +58,7 @@ const incidents = [
     at: 14_000,
     end: 11_000,
     before: /Calls per second at 00:14.000: succeeded [1-9]/,
-    after: /Calls per second at 00:14.000: succeeded 0, rejected [1-9]/,
+    after: /Calls per second at 00:14.000: succeeded 0, rejected: fallback [1-9]/,
   },
   {
     name: 'after a shorter rise in load, the new instances come too late',

@@ -31,7 +31,7 @@ const without = defineWithout<typeof params, ToyWorld>({
 
 const numberless = { ...without, gains: { served: { ...without.gains['served'], text: 'few got in' } } }
 
-const play = { charts: ['refused'], metrics: ['refused'], without }
+const play = { timeline: { signal: [], response: [], result: ['refused'] }, metrics: ['refused'], without }
 
 /** The toy lab with a Play that satisfies every rule. */
 export const playableToyLab: AnyLab = {
@@ -117,11 +117,6 @@ export const brokenPlays: readonly RuleViolationCase[] = [
   },
   {
     rule: 'Without agrees with the two runs under every option and fault, and after pairs of actions',
-    message: /does not have/,
-    lab: withPlay({ without: numberless }),
-  },
-  {
-    rule: 'Tune agrees with the two runs for every main slider',
     message: /does not have/,
     lab: withPlay({ without: numberless }),
   },

@@ -52,7 +52,7 @@ const exercises: Record<string, Record<string, Expectation>> = {
   gossip: {
     spread: { shows: /"lost":[1-9]/ },
     merge: { shows: /"state":"dead"/, byOffer: true },
-    detection: { shows: /"as":"dead"/, byOffer: true },
+    detection: { shows: /"state":"dead"/, byOffer: true },
   },
   'health-checks': {
     flow: { shows: 'silent' },

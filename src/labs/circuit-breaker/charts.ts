@@ -30,9 +30,9 @@ export const charts: readonly Chart<typeof params>[] = [
     'No calls yet.',
     [
       series('answered', 'succeeded', 'fine'),
-      series('fallback', 'rejected', 'caution'),
+      series('fallback', 'rejected: fallback', 'caution'),
       series('failed', 'failed', 'failed'),
-      series('rejected', 'rejected, no fallback', 'refused'),
+      series('rejected', 'rejected: error', 'refused'),
     ],
     { floor: 4 },
   ),

@@ -94,7 +94,7 @@ describe('the breaker’s outage', () => {
   test('is announced with the state and the values at the cursor', () => {
     const { page } = open('circuit-breaker', outage, 14_950, { cursor: 10_500 })
     expect(page.querySelector('[role=slider]')!.getAttribute('aria-valuetext')).toMatch(
-      /^00:10.500. Backend down. .*Breaker: Open. Calls.s: succeeded 0, rejected 4, failed 0$/,
+      /^00:10.500. Backend down. .*Breaker: Open. Calls.s: succeeded 0, rejected: fallback 4, failed 0$/,
     )
   })
 

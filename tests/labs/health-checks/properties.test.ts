@@ -119,7 +119,9 @@ describe('under random faults', () => {
         const run = begin(set, [{ at, do: 'restartAll' }])
         run.advance({ time: at + 5000, event: Infinity })
         const asked = run.world.replicas.map(({ container }) => container.workers.readiness.check)
-        expect(asked.every((check) => check.last === 'timeout' && !isInFlight(check))).toBe(true)
+        // A pod's periodic probe has a random phase, so the next one may just have begun.
+        const isOverdue = (check: Check) => isInFlight(check) && check.startedAt + run.params.readyTimeout < run.now
+        expect(asked.every((check) => check.last === 'timeout' && !isOverdue(check))).toBe(true)
         expect(invariantStatus(run, 'slot')).toBe(true)
       }),
       { numRuns: 20 },

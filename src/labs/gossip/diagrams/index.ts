@@ -85,7 +85,7 @@ export const diagrams: readonly Diagram<typeof params, GossipWorld>[] = [
   },
   {
     key: 'rumor',
-    governs: { way: ['hears'], fanout: ['hears', 'knew'], roundPeriod: ['hears'], loss: ['lost'] },
+    governs: { nodes: ['hears'], way: ['hears'], fanout: ['hears', 'knew'], roundPeriod: ['hears'], loss: ['lost'] },
     tab: 'Rumor states',
     highlight: (world, values) => ({ ...rumorHighlight(world, values), guards: rumorGuards(world) }),
     labels: rumorLabels,
