@@ -24,7 +24,9 @@ describe.each(profiles)('%s under random operations', (profile) => {
         const driver = new Driver(profile, tuned, chosen)
         play(driver, script, (act) => {
           const { probes } = driver.config
-          if (probes > 0) expect(driver.breaker.probesInFlight).toBeLessThanOrEqual(probes)
+          // In resilience4j, an ignored call from before half-open releases a permit that it never took.
+          const released = profile === 'resilience4j' ? driver.breaker.extraPermits : 0
+          if (probes > 0) expect(driver.breaker.probesInFlight).toBeLessThanOrEqual(probes + released)
           expect(driver.breaker.probesInFlight).toBeGreaterThanOrEqual(0)
           if (act.do === 'start' && driver.state === 'open') expect(driver.edges).not.toContain('probe')
         })
