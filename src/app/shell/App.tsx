@@ -10,10 +10,9 @@ import { isEmbedded } from '../state/session/embedded.ts'
 import { useSession } from '../state/session/session.ts'
 import { Dialog } from '../ui/Dialog.tsx'
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx'
-import { isPicturePending } from '../ui/first-picture.ts'
+import { afterFirstPicture, isPicturePending } from '../ui/first-picture.ts'
 import { LoadError } from '../ui/LoadError.tsx'
 import { lazyComponent } from '../ui/lazy.tsx'
-import { Tooltip } from '../ui/Tooltip.tsx'
 import { listenForKeys } from './keyboard.ts'
 import { Notices } from './Notices.tsx'
 import { Home } from './pages/Home.tsx'
@@ -61,6 +60,9 @@ const dialog = {
     </Dialog>
   ),
 }
+const Tooltip = lazyComponent('The tooltips', () => afterFirstPicture(() => import('../ui/Tooltip.tsx')), {
+  frame: () => null,
+})
 const Palette = lazyComponent('The search', () => import('../features/site/search/CommandPalette.tsx'), dialog)
 const HelpDialog = lazyComponent('The help', () => import('../features/site/help/HelpDialog.tsx'), dialog)
 const ShareDialog = lazyComponent('This dialog', () => import('../features/sharing/share/ShareDialog.tsx'), dialog)

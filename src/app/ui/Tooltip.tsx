@@ -4,7 +4,7 @@ import { placeTooltip } from './tooltip-place.ts'
 const DELAY = 350
 
 /** Shows the `data-hint` text of the hovered or keyboard-focused element. */
-export function Tooltip() {
+export default function Tooltip() {
   const [shown, setShown] = useState<Element>()
   const tooltip = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
