@@ -175,12 +175,13 @@ test('a lock always has a consistent state, owner and next deadline', () => {
 test('a queued client is neither lost nor served twice', () => {
   fc.assert(
     fc.property(configs, operations, (config, script) => {
-      play({ ...config, waiting: 'line' }, script, ({ after }, service) => {
+      play({ ...config, waiting: 'line' }, script, ({ before, settled, after }, service) => {
         const { waiters, state } = lockOf(service, 0)
         expect(new Set(waiters.map(({ owner }) => owner)).size).toBe(waiters.length)
         expect(waiters.some(({ owner }) => owner === after)).toBe(false)
         if (state === 'available') expect(waiters).toEqual([])
-        expect(service.woken.length).toBeLessThanOrEqual(1)
+        // One step can hand the lock over twice: when it expires, and again when its new holder's lock is released.
+        expect(service.woken.length).toBeLessThanOrEqual(before !== settled && settled !== after ? 2 : 1)
       })
     }),
     { numRuns: 200 },
