@@ -65,8 +65,8 @@ const incidents = [
     link: '/autoscaling/play?acts=60000:rate=1500',
     at: 78_000,
     end: 68_000,
-    before: /ready 3.*starting 2.*timed out 0, rejected [1-9]/s,
-    after: /ready 3.*starting 2.*timed out 0, rejected 0/s,
+    before: /ready 3.*starting 2.*timed out 0, failed: rejected [1-9]/s,
+    after: /ready 3.*starting 2.*timed out 0, failed: rejected 0/s,
   },
 ]
 
