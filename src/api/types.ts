@@ -338,7 +338,7 @@ export interface FixOptions extends ScenarioOptions, ExecutionOptions {
   readonly seed?: number | undefined
   /** The number of further seeds on which they are judged. Default: 3. */
   readonly seeds?: number | undefined
-  /** Checks each fix only under the faults of the parts that it changes. This is much faster in a large system. */
+  /** Checks each fix only under the opposite faults of its mechanisms. This is much faster in a large system. */
   readonly screen?: boolean | undefined
   /** Receives the fixes so far, whenever one is added or has been tested under other faults. */
   readonly onFixes?: ((fixes: readonly Fix[]) => void) | undefined

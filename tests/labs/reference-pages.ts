@@ -71,9 +71,11 @@ function ranges(lab: AnyLab): string {
   return `## ${lab.number}. ${lab.title}\n\n${items.join('\n') || 'No exceptions.'}`
 }
 
-const listSources = async (lab: AnyLab): Promise<readonly string[]> => [
-  ...new Set(((await lab.loadTheory?.()) ?? []).map(({ source }) => source)),
-]
+/** Lists the sources of a lab's theory checks, without those that another one quotes in full. */
+async function listSources(lab: AnyLab): Promise<readonly string[]> {
+  const sources = [...new Set(((await lab.loadTheory?.()) ?? []).map(({ source }) => source))]
+  return sources.filter((source) => !sources.some((other) => other !== source && other.includes(source)))
+}
 
 async function section(lab: AnyLab): Promise<string> {
   const formats = lab.exporters.map(
@@ -81,7 +83,7 @@ async function section(lab: AnyLab): Promise<string> {
   )
   return [
     `## ${lab.number}. ${lab.title}`,
-    `\`${lab.id}\`: ${lab.question}`,
+    `**ID:** \`${lab.id}\``,
     `**Exports:** ${formats.join('; ') || 'none'}.`,
     '**Sources**',
     list(await listSources(lab)),
