@@ -58,6 +58,28 @@ test('merges setting changes within one animation frame', async () => {
   await expect(last).resolves.toMatchObject({ position })
 })
 
+test.each([
+  ['shares the frame of the next step', {}, ['act', 'go']],
+  ['is shown at once if it stops the run', { stop: { by: 'violation', what: 'a rule' } }, ['act']],
+  ['does not rewind to a step that it has passed', { position: { time: 200, event: 3 } }, ['act']],
+] as const)('a value dragged during playback %s', async (_, response, kinds) => {
+  const { scheduler, sent, arrived, fireFrame } = bench(
+    { isDragging: () => true, playTo: () => ({ kind: 'go', to: { time: 100, event: Infinity }, budget: 8 }) },
+    () => response,
+  )
+  const applied = scheduler.enqueue({ kind: 'act', act: { set: { rate: 1 } }, grid: 10 })
+  await fireFrame(16)
+  expect(sent.map(({ command }) => command.kind)).toEqual(kinds)
+  expect(arrived).toEqual([await applied])
+})
+
+test('a dragged value does not wait for a step once the run has paused', async () => {
+  const { scheduler, sent, fireFrame } = bench({ isDragging: () => true })
+  void scheduler.enqueue({ kind: 'act', act: { set: { rate: 1 } }, grid: 10 })
+  await fireFrame(16)
+  expect(sent).toMatchObject([{ command: { kind: 'act' } }])
+})
+
 test('never merges named actions', async () => {
   const { scheduler, sent, fireFrame } = bench()
   void scheduler.enqueue({ kind: 'act', act: { do: 'burst' } })

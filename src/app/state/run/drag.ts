@@ -3,7 +3,7 @@ import type { ParamValue } from '../../../contract/param.ts'
 import { useDrag } from '../session/dragged.ts'
 import { useSession } from '../session/session.ts'
 import { closeUndoStep, isTuned, setParam } from './run.ts'
-import { getPendingOpenCommand } from './simulation-connection.ts'
+import { getPendingOpenCommand, wakeScheduler } from './simulation-connection.ts'
 
 /** The least wall-clock time between two recorded values of a drag. Each value makes the link longer. */
 const DRAG_INTERVAL: Millis = 250
@@ -66,6 +66,7 @@ const SLIDER_KEYS = /^(Arrow|Page)/
 
 function release({ type }: Event): void {
   isPointerDown = type === 'pointerdown'
+  if (useDrag.getState().isHeld) wakeScheduler()
   useDrag.setState({ isHeld: false })
   flush()
   closeUndoStep()

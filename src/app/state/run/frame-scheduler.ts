@@ -24,6 +24,8 @@ export interface SchedulerHost {
   readonly playTo: (elapsed: Millis) => Command | undefined
   /** The least wall-clock time between playback steps. Without it, every animation frame has a step. */
   readonly stepInterval?: (() => Millis) | undefined
+  /** Whether the pointer holds a slider. The scheduler needs waking when it is released. */
+  readonly isDragging?: () => boolean
   /** The time window to request chart data for. */
   readonly window: () => ChartWindow
   /** Key of the displayed lab view, if any. */
@@ -37,7 +39,9 @@ export interface SchedulerHost {
 
 interface QueuedCommand {
   readonly command: Command
-  readonly done?: (frame: Frame) => void
+  /** A dragged value that is applied just before this playback step, and shares its frame. */
+  readonly change?: Command | undefined
+  readonly done?: ((frame: Frame) => void) | undefined
   /** The wall-clock time that this playback step covers. */
   readonly elapsed?: Millis
 }
@@ -146,13 +150,12 @@ export class FrameScheduler {
       return
     }
     const due = wall - this.#detailed >= DETAIL_INTERVAL
-    const queued = this.#queue.shift()
+    const queued = this.#canWaitForStep() ? undefined : this.#queue.shift()
     if (queued) {
       // An act between two steps must not discard the time since the first.
       if (queued.command.kind !== 'act') this.#played = undefined
       // A drag during playback must not redraw the charts more often than playback does.
-      const isDragged = queued.command.kind === 'act' && queued.command.grid !== undefined && !queued.command.act.do
-      this.#send(queued, isDragged && !due ? undefined : this.#host.window())
+      this.#send(queued, isChangeInPlayback(queued.command) && !due ? undefined : this.#host.window())
       return
     }
     if (this.#underway) {
@@ -161,6 +164,13 @@ export class FrameScheduler {
       return
     }
     this.#play(wall, due)
+  }
+
+  /** Whether all that is queued is a dragged value, which would cost the page a frame between two playback steps. */
+  #canWaitForStep(): boolean {
+    const [first, second] = this.#queue
+    if (!first || second || !isChangeInPlayback(first.command) || !this.#host.isDragging?.()) return false
+    return !this.#underway && this.#host.playTo(0) !== undefined
   }
 
   #play(wall: Millis, due: boolean): void {
@@ -180,13 +190,18 @@ export class FrameScheduler {
       return
     }
     this.#played = command ? wall : undefined
-    if (command) this.#send({ command, elapsed }, due ? this.#host.window() : undefined)
+    const dragged = command && this.#queue.shift()
+    if (command)
+      this.#send(
+        { command, elapsed, change: dragged?.command, done: dragged?.done },
+        due ? this.#host.window() : undefined,
+      )
     // After a failure there is no run to inspect until one is opened.
     else if (this.#detailDue && this.#client) this.#send({ command: { kind: 'inspect' } }, this.#host.window())
   }
 
   #send(queued: QueuedCommand, detail: ChartWindow | undefined): void {
-    const { command, done } = queued
+    const { command, change, done } = queued
     this.#busy = true
     this.#missed = undefined
     // A spaced step needs only the animation frame that shows its result. A hidden tab has none, so playback stops there.
@@ -196,7 +211,12 @@ export class FrameScheduler {
     this.#detailDue = !detail
     this.#client ??= this.#host.connect()
     const client = this.#client
-    client.send(command, detail, this.#host.view(), this.#host.scopes?.()).then(
+    const send = (sent: Command, window?: ChartWindow): Promise<Frame> =>
+      client.send(sent, window, this.#host.view(), this.#host.scopes?.())
+    const response = change
+      ? send(change).then((frame) => (canContinue(frame, command) ? send(command, detail) : frame))
+      : send(command, detail)
+    response.then(
       (frame) => {
         if (client !== this.#client) return
         this.#busy = false
@@ -239,6 +259,13 @@ export class FrameScheduler {
 }
 
 export const isSameWindow = (a: ChartWindow, b: ChartWindow): boolean => a.from === b.from && a.to === b.to
+
+const isChangeInPlayback = (command: Command): boolean =>
+  command.kind === 'act' && command.grid !== undefined && !command.act.do
+
+/** False if a change left something that the page must show, or has already moved the run past the step's end. */
+const canContinue = ({ error, stop, underway, position }: Frame, step: Command): boolean =>
+  error === undefined && !stop && !underway && step.kind === 'go' && step.to.time > position.time
 
 function merge(before: Command, after: Command): Command | undefined {
   if (before.kind === after.kind && (after.kind === 'go' || after.kind === 'open')) return after

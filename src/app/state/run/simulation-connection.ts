@@ -7,6 +7,7 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import type { Command, Frame, Job, JobProgress } from '../../../worker/protocol.ts'
 import { afterFirstPicture, isPicturePending } from '../../ui/first-picture.ts'
 import { createRetryActions } from '../page/history.ts'
+import { useDrag } from '../session/dragged.ts'
 import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
 import {
   dismissNoticesByTitle,
@@ -61,6 +62,7 @@ export function connectSimulation(
     wall: now,
     playTo,
     stepInterval,
+    isDragging: () => useDrag.getState().isHeld,
     onFrame: (frame) => useSession.getState().isReplaying || showFrame(frame),
     onDisconnect: handleDisconnect,
     view: () => useSession.getState().labView,
