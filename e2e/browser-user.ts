@@ -13,6 +13,8 @@ export interface BrowserUser {
   press(name: string): Promise<void>
   /** Drags from 10% of an element's width to the given fraction. */
   drag(selector: string, fraction: number): Promise<void>
+  /** Drags an element's centre this many pixels to the right. */
+  dragBy(selector: string, distance: number): Promise<void>
   type(key: string): Promise<void>
   /** Selects a file with this name and content in the open dialog. */
   choose(name: string, text: string): Promise<void>
@@ -46,6 +48,11 @@ export async function createUser({ send }: WebDriverSession): Promise<BrowserUse
       const { left, width, middle } = await evaluate(boundsOf, selector)
       const down = [move(left + width / 10, middle), { type: 'pointerDown', button: 0 }]
       await point(...down, move(left + width * fraction, middle), { type: 'pointerUp', button: 0 })
+    },
+    async dragBy(selector, distance) {
+      const { left, width, middle } = await evaluate(boundsOf, selector)
+      const [start, ...path] = [0, 0.5, 1].map((share) => move(left + width / 2 + share * distance, middle))
+      await point(start!, { type: 'pointerDown', button: 0 }, ...path, { type: 'pointerUp', button: 0 })
     },
     async type(key) {
       const actions = ['keyDown', 'keyUp'].map((type) => ({ type, value: key }))

@@ -287,6 +287,18 @@ function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSes
     await expect.poll(() => textOf('.tuning-catch')).toContain('waited for a timeout')
   })
 
+  test(`in ${name} a user shortens an outage on the timeline`, release, async ({ baseURL }) => {
+    const end = '[aria-label="End of Backend down"]'
+    const readRejected = async () => Number(/rejected\D+(\d+)/.exec(await textOf('[data-chart="outcomes"]'))?.[1])
+    await user.open(`${baseURL}#/circuit-breaker/play?acts=3000:kill;12000:heal&at=19000`)
+    await expect.poll(() => user.evaluate((handle) => document.querySelector(handle) !== null, end)).toBe(true)
+    await expect.poll(readRejected).toBeGreaterThan(0)
+    const rejected = await readRejected()
+    await user.dragBy(end, -60)
+    await expect.poll(readRejected).toBeLessThan(rejected)
+    await expect.poll(() => user.evaluate(() => location.hash)).toMatch(/acts=3000:kill;[6-9]\d{3}:heal/)
+  })
+
   test(`in ${name} a user imports probes and opens a run from files`, suiteFor(name, 'WebKit'), async ({ baseURL }) => {
     const period = (): Promise<string | undefined> =>
       user.evaluate(() => document.querySelector<HTMLInputElement>('input[aria-label="Liveness period in s"]')?.value)

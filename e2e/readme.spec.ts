@@ -12,7 +12,7 @@ async function readCounts(sentence: Locator, pattern: RegExp): Promise<readonly 
   return [Number(first.replaceAll(',', '')), Number(second.replaceAll(',', ''))]
 }
 
-test('the README’s steps: break the backend, ask why, compare, make it recover, find the catch, and share it', async ({
+test('the README’s steps: break the backend, step, ask why, compare, recover, edit, find the catch, and share it', async ({
   page,
   browser,
 }) => {
@@ -34,9 +34,11 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
   await runUntil(page, () => page.locator('.overview-diagram .d-current[data-state="open"]').isVisible())
   const chart = page.locator('#results-column [data-chart="outcomes"]')
   await expect(chart).toBeInViewport({ ratio: 1 })
-  await button(page, 'Why?').click()
+  await runFor(page, 500)
+  await button(page, 'Previous transition').click()
   await expect(button(page, 'Play')).toBeVisible()
-  await expect(page.locator('.caption')).toContainText('opened')
+  await expect(page.getByTestId('guard')).toContainText('Closed → Open')
+  await button(page, 'Why?').click()
   await expect(page.getByTestId('account')).toContainText(/Take backend down.*threshold/s)
   await expect(chart).toBeInViewport({ ratio: 1 })
 
@@ -60,6 +62,17 @@ test('the README’s steps: break the backend, ask why, compare, make it recover
   await expect(page.locator('.overview-diagram .d-current')).toContainText('Closed')
   await expect(button(page, 'Take backend down')).toBeVisible()
   await expect(comparison).toHaveAttribute('data-kind', 'helps')
+
+  await page.getByRole('tab', { name: 'Charts' }).click()
+  const readRejected = async () => Number(/rejected\D+(\d+)/.exec((await chart.textContent())!)![1])
+  const rejected = await readRejected()
+  const start = (await page.getByRole('slider', { name: 'Start of Backend down' }).boundingBox())!
+  const end = page.getByRole('slider', { name: 'End of Backend down' })
+  await end.hover()
+  await page.mouse.down()
+  await page.mouse.move((start.x + (await end.boundingBox())!.x + start.width) / 2, start.y + 4, { steps: 2 })
+  await page.mouse.up()
+  await expect.poll(readRejected).toBeLessThan(rejected)
 
   await dragSlider(page, 'openWait', 0)
   await page.getByRole('switch', { name: 'Replay with these settings' }).click()

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { findCutParts } from './in-view.ts'
-import { runUntil } from './lockstep.ts'
+import { runFor, runUntil } from './lockstep.ts'
 import { button, collectErrors, openAt, openLab, showFigure } from './page.ts'
 import { TOUCH_PHONE } from './windows.ts'
 
@@ -77,6 +77,9 @@ test.describe('on a phone', () => {
     await expectWhole(diagram, '.caption-text', '.play-hint', '[data-param="arrivalRate"] .slider', '.fault-button')
     await button(page, 'Take backend down').tap()
     await runUntil(page, page.locator('.overview-diagram .d-current[data-state="open"]'))
+    await runFor(page, 500)
+    await button(page, 'Previous transition').tap()
+    await expect(page.getByTestId('guard')).toContainText('Closed → Open')
     await button(page, 'Why?').tap()
     await expect(page.getByTestId('account')).toBeInViewport()
 
@@ -89,6 +92,10 @@ test.describe('on a phone', () => {
     await button(page, 'Make it happen').tap()
     await runUntil(page, page.getByTestId('guard').filter({ hasText: 'Half-open → Closed' }))
     await expectWhole(diagram)
+
+    // `incident.spec.ts` drags it with a finger.
+    await showFigure(page, 'Charts')
+    await page.getByRole('slider', { name: 'End of Backend down' }).tap({ trial: true })
 
     await page.getByRole('slider', { name: 'Recovery timeout' }).tap({ position: { x: 2, y: 22 } })
     await page.getByRole('switch', { name: 'Replay with these settings' }).tap()
