@@ -75,6 +75,8 @@ interface CommonChart<P extends Params> extends Scoped {
   readonly gap?: string
   /** Minimum upper bound of the y axis, which keeps the scale stable at low values. */
   readonly floor?: number
+  /** The y axis of a line chart covers only its values and thresholds, which would be too close on an axis from 0. */
+  readonly fitsData?: boolean
   /** Hides the chart under settings for which it would have no data. */
   readonly shownWhen?: (params: Values<P>) => boolean
 }

@@ -6,7 +6,7 @@ export const STATE_ROW = 'state'
 
 /** A row with changes that apply only in the timeline. A chart is shown while both its own `shownWhen` and this one hold. */
 export interface RowDeclaration<P extends Params = Params>
-  extends Partial<Pick<Chart<P>, 'title' | 'unit' | 'series' | 'marks' | 'floor' | 'shownWhen'>> {
+  extends Partial<Pick<Chart<P>, 'title' | 'unit' | 'series' | 'marks' | 'floor' | 'fitsData' | 'shownWhen'>> {
   /** The key of a chart or a track, or `STATE_ROW`. */
   readonly key: string
   /** A few words after the title that prevent a misreading. */

@@ -48,6 +48,15 @@ export function updateAxisRange(before: AxisRange | undefined, low: number, high
     : { ...before, oversizedSince }
 }
 
+/** A range that need not contain 0. It ends at round tenths of the values' magnitude, so it rarely changes. */
+export function fitRange(values: readonly number[]): AxisRange {
+  const high = Math.max(0, ...values) || 1
+  const step = 10 ** (Math.ceil(Math.log10(high)) - 1)
+  const top = Math.ceil(high / step)
+  const bottom = Math.min(top - 1, Math.floor(Math.min(...values) / step))
+  return { bottom: bottom * step, top: top * step, oversizedSince: undefined }
+}
+
 /** Three ticks: both ends and the middle. */
 export function rangeTicks({ bottom, top }: AxisRange): readonly number[] {
   return [bottom, (bottom + top) / 2, top]

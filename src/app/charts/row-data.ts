@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
 import type { Samples } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
-import { type AxisRange, updateAxisRange } from './range.ts'
+import { type AxisRange, fitRange, updateAxisRange } from './range.ts'
 import { type BarChartData, barHeightAt, chooseBarSpan, isCounter, samplesToBars } from './rates.ts'
 import { type ChartPoint, getSampleInterval, pointAtEnd, samplesToPoints, samplesUntil } from './samples.ts'
 
@@ -62,12 +62,9 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
     ...levels.map((level) => (level > floor ? level * THRESHOLD_HEADROOM : level)),
   )
   // Two compared charts have different histories, so their common scale must depend on the data alone.
-  const range = updateAxisRange(
-    input.beside && !overlaid ? undefined : before,
-    Math.min(shown.low, ...levels),
-    high,
-    at,
-  )
+  const range = chart.fitsData
+    ? fitRange([...levels, ...[...rows, ...beside.rows].flatMap((row) => visible.flatMap((probe) => row[probe] ?? []))])
+    : updateAxisRange(input.beside && !overlaid ? undefined : before, Math.min(shown.low, ...levels), high, at)
   // A chart of a newly selected part has only the previous selection's samples until its next redraw.
   const known = probes.some((probe) => samples?.values[probe]) ? (samples?.time.at(-1) ?? 0) : 0
   return { rows, known, bars, range, view, beside, empty: stacked ? all.high <= 0 : !all.known }

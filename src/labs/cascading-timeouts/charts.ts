@@ -109,14 +109,15 @@ export const charts: readonly Chart<typeof params>[] = [
     referenceLine('user timeout', ({ patience }) => patience),
   ]),
   ...callerCharts,
-  bars('workers', 'Work finished at C', 'worker-seconds per second', 'C has finished no calls.', [
-    series('usefulWork', 'useful', 'fine'),
-    series('wastedWork', 'wasted: caller gave up', 'caution'),
+  bars('workers', 'Calls handled by C', 'per second', 'C has finished no calls.', [
+    series('usefulCalls', 'in time', 'fine'),
+    series('wastedCalls', 'wasted', 'caution'),
+    series('skippedCalls', 'rejected', 'refused'),
   ]),
 ]
 
 export const timeline: TimelineRows<typeof params> = {
-  signal: ['line'],
-  response: ['workers'],
-  result: ['users'],
+  signal: ['deadlineDots'],
+  response: [{ key: 'workers', isMain: true }],
+  result: [{ key: 'users', title: 'User requests', marks: [] }],
 }

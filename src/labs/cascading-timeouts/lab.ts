@@ -17,6 +17,7 @@ import { params } from './params/index.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
+import { tracks } from './tracks.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
 
@@ -38,6 +39,7 @@ const lab = defineLab({
   probes,
   overdue,
   charts,
+  tracks,
   metrics,
   firstSweep: { param: 'retryAttempts' },
   layout: {

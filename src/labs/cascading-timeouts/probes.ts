@@ -91,10 +91,10 @@ export const probes = {
   extraCalls: gauge('Extra calls at C from retries and hedging', 'share', ({ requests: { served, services } }) =>
     served.offered > 0 ? Math.max(0, services.reached.at(-1)! / served.offered - 1) : NaN,
   ),
-  usefulWork: counter(
-    'Useful work at C, in worker-seconds',
-    '',
-    ({ stats }) => Math.round(stats.worked - stats.wasted) / 1000,
+  usefulCalls: counter('Calls that C finished in time', 'calls', ({ done, stats }) => done.total - stats.wastedCalls),
+  wastedCalls: counter('Abandoned calls on which C worked', 'calls', ({ stats }) => stats.wastedCalls),
+  skippedCalls: counter('Calls that C’s deadline check rejected', 'calls', ({ stats }) => stats.skippedCalls),
+  timeNeeded: gauge('Expected processing time at C', 'ms', ({ dequeued }) =>
+    dequeued.total > 0 ? dequeued.needed[entryRow(dequeued, dequeued.total - 1)]! : NaN,
   ),
-  wastedWork: counter('Wasted work at C, in worker-seconds', '', ({ stats }) => Math.round(stats.wasted) / 1000),
 } as const satisfies Readonly<Record<string, Probe<typeof params, ChainWorld>>>

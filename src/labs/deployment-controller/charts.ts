@@ -1,6 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
-import { stateRow, type TimelineRows } from '../../contract/timeline.ts'
+import type { TimelineRows } from '../../contract/timeline.ts'
 import { waldBounds } from '../../engines/canary-analysis/judge.ts'
 import { resolvePodLimits } from '../../engines/rollout/deployment.ts'
 import * as exact from '../../sim/exact.ts'
@@ -84,10 +84,10 @@ export const charts: readonly Chart<typeof params>[] = [
 ]
 
 export const timeline: TimelineRows<typeof params> = {
-  signal: [
-    { key: 'errors', series: [series('errors2', 'version 2', 'wide'), series('errors1', 'version 1', 'dashed')] },
-    { key: 'pods', shownWhen: (set) => !hasCanaryAnalysis(set) },
+  signal: ['checkDots', { key: 'pods', shownWhen: (set) => !hasCanaryAnalysis(set) }],
+  response: [
+    { key: 'share', title: 'Traffic to the latest release', series: [series('latestShare', 'share')], isMain: true },
+    'releaseLane',
   ],
-  response: [{ key: 'share', title: 'Traffic to the version on trial', isMain: true }, stateRow('Release')],
-  result: [{ key: 'hurt', series: hurt.slice(0, 1) }],
+  result: [{ key: 'answers', title: 'Requests', series: [series('good', 'succeeded', 'fine'), ...failures] }],
 }

@@ -19,6 +19,7 @@ import { hasCanaryAnalysis, params } from './params/index.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
+import { tracks } from './tracks.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
 
@@ -39,6 +40,7 @@ const lab = defineLab({
   main: 'machine',
   probes,
   charts,
+  tracks,
   metrics,
   layout: {
     mainSettings: ({ endpointLag, strategy }) =>

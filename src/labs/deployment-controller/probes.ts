@@ -22,6 +22,10 @@ function measured({ checks, rollout }: ReleaseWorld, version: Version): number {
 const isRollingOut = ({ release }: ReleaseWorld): boolean =>
   release.at >= 0 && Number.isNaN(release.undone) && Number.isNaN(release.promoted)
 
+/** Whether the latest release has become the stable version, and has not been undone since. */
+export const isLatestPromoted = ({ release }: ReleaseWorld): boolean =>
+  release.promoted >= 0 && Number.isNaN(release.undone)
+
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
 export const probes: Readonly<Record<string, Probe<typeof params, ReleaseWorld>>> = {
   calls: counter('Requests', 'requests', ({ calls }) => calls.offered),
@@ -64,4 +68,11 @@ export const probes: Readonly<Record<string, Probe<typeof params, ReleaseWorld>>
     // A rollback before a leak has begun is a false alarm.
     return Number(undone >= 0 ? badAt(undone) : promoted >= 0 && !badAt(Infinity))
   }),
+  errorLimit: gauge('Error rate above which a check fails', 'share', (_, { judge, limit }) =>
+    judge === 'threshold' ? limit : NaN,
+  ),
+  // A pipeline renames a promoted version 2 to version 1, which moves no traffic.
+  latestShare: gauge('Traffic to the latest release', 'share', (world) =>
+    isLatestPromoted(world) ? 1 : getTrafficShare(world, 2),
+  ),
 }

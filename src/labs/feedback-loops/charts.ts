@@ -1,7 +1,7 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
 import type { TimelineRows } from '../../contract/timeline.ts'
-import { NOMINAL_CAPACITY } from './model/index.ts'
+import { limitOf, NOMINAL_CAPACITY } from './model/index.ts'
 import type { params } from './params.ts'
 
 /** Headline metrics for a run. */
@@ -41,21 +41,42 @@ export const charts: readonly Chart<typeof params>[] = [
     marks: [referenceLine('nominal', () => NOMINAL_CAPACITY)],
     shownWhen: ({ waiting }) => waiting !== 'fixed',
   }),
+  bars(
+    'clients',
+    'Attempts by clients',
+    'per second',
+    'No requests yet.',
+    [series('users', 'first'), series('retries', 'retries', 'suspect'), series('throttled', 'throttled', 'idle')],
+    {
+      floor: 400,
+      marks: [referenceLine('capacity', ({ waiting }) => (waiting === 'fixed' ? NOMINAL_CAPACITY : undefined))],
+    },
+  ),
 ]
 
 export const timeline: TimelineRows<typeof params> = {
-  signal: ['work'],
-  response: [
+  signal: [
     {
-      key: 'calls',
-      isMain: true,
-      series: [
-        series('calls', 'with retries'),
-        series('users', 'first', 'wide'),
-        series('capacity', 'capacity', 'dashed'),
-        series('throttled', 'throttled', 'failed'),
+      key: 'work',
+      title: 'Wait in the service’s queue',
+      series: [series('work', 'wait')],
+      floor: 0,
+      marks: [
+        referenceLine('timeout', ({ timeout }) => timeout),
+        referenceLine('throttle above', (values) => (values.late === 'limit' ? limitOf(values).timeout : undefined)),
       ],
     },
   ],
-  result: ['users'],
+  response: [{ key: 'clients', isMain: true }, 'capacity'],
+  result: [
+    {
+      key: 'users',
+      title: 'User requests',
+      series: [
+        series('answered', 'served', 'fine'),
+        series('failedSent', 'failed', 'failed'),
+        series('throttled', 'throttled', 'idle'),
+      ],
+    },
+  ],
 }

@@ -33,6 +33,7 @@ export const experiment: Experiment<typeof params> = {
     `the service at ${overload.rate('answered')} successes per second, of a possible ${overload.value('capacity')}.`,
   notes: (_calm, storm, _cured, overload) => [
     { row: 'response', text: 'retry storm', start: storm.end },
-    { row: 'result', text: `${overload.rate('answered')}/s succeeded`, ...overload.span },
+    { row: 'response', text: 'excess throttled', ...overload.span },
+    { row: 'result', text: `${overload.rate('answered')}/s served`, ...overload.span },
   ],
 }

@@ -34,6 +34,8 @@ export const probes = {
     resumeAt >= 0 && now >= resumeAt ? now - resumeAt : NaN,
   ),
   throttled: counter('Throttled by the clients', 'requests', ({ held }) => held),
+  retries: counter('Retries sent', 'calls', ({ repeated }) => repeated),
+  failedSent: counter('Failed after being sent', 'requests', ({ held, lost }) => lost - held),
 } as const satisfies Readonly<Record<string, Probe<typeof params, FeedbackWorld>>>
 
 /** Whether most requests fail while the queue is empty, because the clients throttle them. */

@@ -1,9 +1,11 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
 import type { TimelineRows } from '../../contract/timeline.ts'
+import { CELL_COUNT } from './model/index.ts'
 import type { BudgetParams, params, QuotaStrategy } from './params.ts'
 
 const isLeased = ({ way }: BudgetParams): boolean => way === 'handed'
+const isCentralized = ({ way }: BudgetParams): boolean => way === 'central'
 
 /** Headline metrics for a run. */
 export const metrics: readonly Metric<typeof params>[] = [
@@ -34,8 +36,16 @@ const databaseChart = (key: string, strategy: QuotaStrategy): Chart<typeof param
     { floor: 100, marks: [referenceLine('budget', ({ budget }) => budget)], shownWhen: ({ way }) => way === strategy },
   )
 
-const byCell = (probe: string) =>
-  [1, 2, 3, 4].map((cell) => series(`${probe}${cell}`, `cell ${cell}:`, cell === 4 ? 'idle' : 'plain'))
+/** What callers got under one strategy. All strategies handle the same requests, so their charts share a scale. */
+const outcomesChart = (strategy: QuotaStrategy, title: string): Chart<typeof params> =>
+  bars(
+    `${strategy}Outcomes`,
+    `${title}: requests`,
+    'per second',
+    none,
+    [series(servedProbes[strategy], 'served', 'fine'), series(`${strategy}Rejected`, 'rejected', 'refused')],
+    { showsAllOf: 'way' },
+  )
 
 export const charts: readonly Chart<typeof params>[] = [
   lines(
@@ -94,28 +104,34 @@ export const charts: readonly Chart<typeof params>[] = [
     floor: 1,
     shownWhen: isLeased,
   }),
-  bars('demand', 'Demand', 'per second', none, byCell('demand')),
+  lines(
+    'hotspot',
+    'Quota of the busiest cell',
+    'requests/s',
+    none,
+    [{ ...series('hotDemand', 'its demand', 'idle'), dash: 'wide' }, series('hotLimit', 'quota leased to it', 'solid')],
+    { stepped: true, showsAllOf: 'way', marks: [referenceLine('static quota', ({ budget }) => budget / CELL_COUNT)] },
+  ),
+  outcomesChart('handed', 'With leased quotas'),
+  outcomesChart('own', 'With static quotas'),
+  outcomesChart('central', 'Centralized'),
 ]
 
 export const timeline: TimelineRows<typeof params> = {
-  signal: ['demand'],
-  response: [{ key: 'leasedLoad', title: 'Leased quotas', series: byCell('limit'), marks: [], isMain: true }],
-  result: [
-    {
-      key: 'served',
-      title: 'Served',
-      marks: [],
-      series: [
-        series('questions', 'demand', 'wide'),
-        series('byOwn', 'static', 'dashed'),
-        series('byCentral', 'centralized', 'dotted'),
-        series('byHanded', 'leased', 'fine'),
-      ],
-    },
+  signal: ['hotspotLane'],
+  response: [
+    { key: 'hotspot', isMain: true, shownWhen: (values) => !isCentralized(values) },
     {
       key: 'questions',
       title: 'Control messages',
+      isMain: true,
+      shownWhen: isCentralized,
       series: [series('leaseMessages', 'leased', 'fine'), series('centralMessages', 'centralized', 'idle')],
     },
+  ],
+  result: [
+    { key: 'centralOutcomes', shownWhen: isCentralized },
+    'handedOutcomes',
+    { key: 'ownOutcomes', shownWhen: (values) => !isCentralized(values) },
   ],
 }

@@ -33,5 +33,7 @@ export const experiment: Experiment<typeof params> = {
     ` a second than static quotas, and asked the parent ` +
     `${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')}` +
     ` a second instead of ${formatNumber(rate('questions'))}.`,
-  notes: (hotspot) => [{ row: 'result', text: `${gainOf(hotspot)}/s more than static`, ...hotspot.span }],
+  notes: (hotspot) => [
+    { row: 'result', key: 'handedOutcomes', text: `${gainOf(hotspot)}/s more than static`, ...hotspot.span },
+  ],
 }

@@ -12,6 +12,7 @@ import { type BudgetParams, params } from './params.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
+import { tracks } from './tracks.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
 
@@ -35,6 +36,7 @@ export const hierarchicalControl = defineLab({
   main: 'budget',
   probes,
   charts,
+  tracks,
   metrics,
   layout: {
     mainSettings({ alone, way }) {

@@ -17,10 +17,8 @@ export function messageRate({ calls, reports }: BudgetWorld, way: QuotaStrategy,
 
 const limitOf = (cell: number) =>
   gauge<typeof params, BudgetWorld>(`Limit of cell ${cell}`, '/s', ({ leases }) => leases[cell - 1]!.limit)
-const demandOf = (cell: number) =>
-  gauge<typeof params, BudgetWorld>(`Demand at cell ${cell}`, '/s', ({ hotspotCell }, values) =>
-    cellArrivalRate(cell - 1, hotspotCell, values),
-  )
+const rejected = (way: QuotaStrategy, label: string) =>
+  counter<typeof params, BudgetWorld>(label, 'requests', ({ calls, served }) => calls - served[way])
 const share = (way: QuotaStrategy, label: string) =>
   gauge<typeof params, BudgetWorld>(label, 'share', (world) => servedRatio(world, way))
 const admitted = (way: QuotaStrategy, label: string) =>
@@ -62,10 +60,13 @@ export const probes = {
   limit2: limitOf(2),
   limit3: limitOf(3),
   limit4: limitOf(4),
-  demand1: demandOf(1),
-  demand2: demandOf(2),
-  demand3: demandOf(3),
-  demand4: demandOf(4),
+  hotDemand: gauge('Demand at the busiest cell', '/s', ({ hotspotCell }, values) =>
+    cellArrivalRate(hotspotCell, hotspotCell, values),
+  ),
+  hotLimit: gauge('Leased quota of the busiest cell', '/s', ({ hotspotCell, leases }) => leases[hotspotCell]!.limit),
+  handedRejected: rejected('handed', 'Rejected with leased quotas'),
+  ownRejected: rejected('own', 'Rejected with static quotas'),
+  centralRejected: rejected('central', 'Rejected with centralized limiting'),
   leaseMessages: counter('Reports and replies with leased quotas', 'messages', ({ reports }) => 2 * reports),
   centralMessages: counter('Checks and replies with a centralized limit', 'messages', ({ calls }) => 2 * calls),
 } as const satisfies Readonly<Record<string, Probe<typeof params, BudgetWorld>>>

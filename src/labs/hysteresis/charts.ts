@@ -1,5 +1,6 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import type { TimelineRows } from '../../contract/timeline.ts'
 import { type params, userSwitchRules } from './params.ts'
 
 /** Headline metrics for the user's switch. */
@@ -20,9 +21,9 @@ export const charts: readonly Chart<typeof params>[] = [
     {
       floor: 1,
       marks: [
-        referenceLine('one threshold', ({ threshold }) => threshold),
-        referenceLine('on above', (values) => (values.band > 0 ? userSwitchRules(values).high : undefined)),
-        referenceLine('off below', (values) => (values.band > 0 ? userSwitchRules(values).low : undefined)),
+        referenceLine('single', ({ threshold }) => threshold),
+        referenceLine('yours: on above', (values) => (values.band > 0 ? userSwitchRules(values).high : undefined)),
+        referenceLine('yours: off below', (values) => (values.band > 0 ? userSwitchRules(values).low : undefined)),
       ],
     },
   ),
@@ -43,3 +44,15 @@ export const charts: readonly Chart<typeof params>[] = [
     { floor: 10 },
   ),
 ]
+
+export const timeline: TimelineRows<typeof params> = {
+  signal: [
+    {
+      key: 'reading',
+      series: [series('reading', 'reading', 'solid'), { ...series('level', 'actual', 'idle'), dash: 'wide' }],
+      fitsData: true,
+    },
+  ],
+  response: ['ownLane', 'singleLane'],
+  result: ['capacityLanes'],
+}

@@ -32,6 +32,7 @@ export const experiment: Experiment<typeof params> = {
     `${describeGap(whole)} your switch changed state ${formatCount(whole.growth('changes'), 'times')}, ` +
     `and a single threshold ${formatCount(whole.growth('singleChanges'), 'times')}.`,
   notes: (_noisy, _raised, { growth, span }) => [
-    { row: 'result', text: `${formatCount(growth('changes'), 'changes')} against ${growth('singleChanges')}`, ...span },
+    { row: 'response', text: `switched ${formatCount(growth('changes'), 'times')}`, ...span },
+    { row: 'response', key: 'singleLane', text: `switched ${formatCount(growth('singleChanges'), 'times')}`, ...span },
   ],
 }

@@ -1,15 +1,12 @@
 import type { Playground } from '../../contract/play.ts'
+import { timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { SwitchingWorld } from './model/index.ts'
 import type { params } from './params.ts'
 import { without } from './without.ts'
 
 export const play: Playground<typeof params, SwitchingWorld> = {
-  timeline: {
-    signal: ['reading'],
-    response: ['ownLane', 'singleLane'],
-    result: ['changes', { key: 'cost', title: 'Cost of a wrong state' }],
-  },
+  timeline,
   metrics: ['changes', 'wrong'],
   off({ averaged, band, hold, inARow }) {
     if (band > 0 || hold > 0 || inARow > 1 || averaged > 1) return undefined

@@ -1,5 +1,5 @@
 import type { LanesTrack, Track } from '../../contract/track.ts'
-import type { SwitchingWorld } from './model/index.ts'
+import { isSparePoolNeeded, type SwitchingWorld } from './model/index.ts'
 import type { params } from './params.ts'
 
 const switchLane = (which: 'own' | 'single', title: string): LanesTrack<typeof params, SwitchingWorld> => ({
@@ -7,8 +7,8 @@ const switchLane = (which: 'own' | 'single', title: string): LanesTrack<typeof p
   key: `${which}Lane`,
   title,
   looks: {
-    off: { label: 'pool off', fill: 'tint', tone: 'idle' },
-    on: { label: 'pool on', fill: 'solid', tone: 'fine' },
+    off: { label: 'off', fill: 'tint', tone: 'idle' },
+    on: { label: 'on', fill: 'solid', tone: 'fine' },
   },
   count: () => 1,
   name: () => '',
@@ -16,6 +16,23 @@ const switchLane = (which: 'own' | 'single', title: string): LanesTrack<typeof p
 })
 
 export const tracks: readonly Track<typeof params, SwitchingWorld>[] = [
-  switchLane('own', 'Your switch'),
-  switchLane('single', 'One threshold'),
+  switchLane('own', 'Spare pool, your switch'),
+  switchLane('single', 'Spare pool, single threshold'),
+  {
+    kind: 'lanes',
+    key: 'capacityLanes',
+    title: 'Capacity that callers had',
+    looks: {
+      enough: { label: 'enough', fill: 'tint', tone: 'fine' },
+      excess: { label: 'too much', fill: 'solid', tone: 'caution' },
+      short: { label: 'too little', fill: 'solid', tone: 'failed' },
+    },
+    count: () => 2,
+    name: (member) => (member === 0 ? 'single' : 'yours'),
+    state({ own, single }, member, values) {
+      const { on } = (member === 0 ? single : own).switch
+      if (on === isSparePoolNeeded(values)) return 'enough'
+      return on ? 'excess' : 'short'
+    },
+  },
 ]

@@ -1,7 +1,8 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { lines, metric, series } from '../../contract/declare.ts'
-import type { TimelineRows } from '../../contract/timeline.ts'
-import type { params } from './params.ts'
+import type { RowDeclaration, TimelineRows } from '../../contract/timeline.ts'
+import { strategies } from './model/world.ts'
+import type { FleetParams, params } from './params.ts'
 
 /** The headline metrics of a run. */
 export const metrics: readonly Metric<typeof params>[] = [
@@ -42,14 +43,35 @@ export const charts: readonly Chart<typeof params>[] = [
     series('drifted', 'with a dead worker', 'failed'),
     series('repaired', 'repaired', 'fine'),
   ]),
-  lines('revision', 'Changes of the desired state', '', 'No changes yet.', [series('revision', 'so far')], {
-    stepped: true,
-    floor: 4,
-  }),
 ]
 
+type Strategy = FleetParams['way']
+
+const resultRows: Readonly<Record<Strategy, readonly [probe: string, title: string]>> = {
+  pull: ['wrongPull', 'Pull: polls on a timer'],
+  push: ['wrongPush', 'Push: acts on changes'],
+  ack: ['wrongAck', 'Push + ack: retries'],
+  watch: ['wrongWatch', 'Watch: also resyncs'],
+}
+
+function resultRow(strategy: Strategy, isSelected: boolean): RowDeclaration<typeof params> {
+  const [probe, title] = resultRows[strategy]
+  return {
+    key: 'wrong',
+    title,
+    unit: '',
+    series: [series(probe, 'agents out of sync', 'caution')],
+    shownWhen: ({ way }) => (way === strategy) === isSelected,
+  }
+}
+
 export const timeline: TimelineRows<typeof params> = {
-  signal: ['revision'],
-  response: ['messages'],
-  result: [{ key: 'wrong', isMain: true }],
+  signal: ['eventLanes'],
+  response: [{ key: 'repairLanes', isMain: true }],
+  // The selected strategy comes first, because a comparison or a small screen keeps that row.
+  result: [
+    ...strategies.map((strategy) => resultRow(strategy, true)),
+    resultRow('pull', false),
+    resultRow('push', false),
+  ],
 }

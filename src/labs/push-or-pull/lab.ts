@@ -12,6 +12,7 @@ import { params } from './params.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
+import { tracks } from './tracks.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
 
@@ -34,6 +35,7 @@ export const pushOrPull = defineLab({
   main: 'controller',
   probes,
   charts,
+  tracks,
   metrics,
   firstSweep: { param: 'loss', probe: 'wrongShare' },
   layout: {

@@ -72,5 +72,4 @@ export const probes = {
   sentWatch: sent(WATCH, 'watch'),
   askedPull: counter('Poll requests', 'requests', ({ requests }) => requests[PULL]!),
   askedWatch: counter('Watch requests', 'requests', ({ requests }) => requests[WATCH]!),
-  revision: gauge('Changes of the desired state', '', ({ desired }) => desired.revision),
 } as const satisfies Readonly<Record<string, Probe<typeof params, FleetWorld>>>

@@ -2,9 +2,9 @@ import type { Chart, Metric } from '../../contract/chart.ts'
 import { above, bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
 import type { TimelineRows } from '../../contract/timeline.ts'
 import { BAD_MOS, GOOD_MOS } from '../../engines/call-quality.ts'
-import { linkSpeed, MBIT, trafficNames } from './model/world.ts'
+import { drainSpeed, linkSpeed, MBIT, trafficNames } from './model/world.ts'
 import { classLabels, type params } from './params.ts'
-import { deliveredProbes } from './probes.ts'
+import { deliveredProbes, TOLERABLE_DELAY } from './probes.ts'
 
 const tones = ['plain', 'plain', 'plain', 'idle', 'suspect'] as const
 const byType = deliveredProbes.map(([probe], type) => series(probe, trafficNames[type]!, tones[type]))
@@ -51,7 +51,28 @@ export const metrics: readonly Metric<typeof params>[] = [
 ]
 
 export const timeline: TimelineRows<typeof params> = {
-  signal: ['queued'],
-  response: ['rates'],
-  result: [{ key: 'waits', title: 'Voice delay', series: [series('callP99', 'p99')] }],
+  signal: [
+    {
+      key: 'rates',
+      title: 'Traffic on the link',
+      marks: [referenceLine('full: packets queue', (values) => drainSpeed(values) / MBIT)],
+    },
+  ],
+  response: [
+    {
+      key: 'queued',
+      title: 'Time queued',
+      isMain: true,
+      series: [{ ...series('uploadWait', 'uploads', 'idle'), dash: 'wide' }, series('callWait', 'voice', 'solid')],
+    },
+    'schedulerLane',
+  ],
+  result: [
+    {
+      key: 'waits',
+      title: 'Delay that callers hear',
+      series: [series('callP99', 'p99 over 1 s')],
+      marks: [referenceLine('hard to talk above', () => TOLERABLE_DELAY)],
+    },
+  ],
 }

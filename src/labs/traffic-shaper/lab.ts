@@ -17,6 +17,7 @@ import { params, usesFqCodel } from './params.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
+import { tracks } from './tracks.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
 
@@ -37,6 +38,7 @@ const lab = defineLab({
   main: 'calls',
   probes,
   charts,
+  tracks,
   metrics,
   layout: {
     mainSettings(values) {

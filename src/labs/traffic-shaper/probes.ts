@@ -10,6 +10,7 @@ import { percentile, runPercentile } from '../../kits/latencies.ts'
 import {
   CALLS,
   drainSpeed,
+  getTrafficType,
   linkSpeed,
   MBIT,
   type ShaperWorld,
@@ -72,6 +73,12 @@ export function getVideoLag({ waits }: ShaperWorld, now: Millis): Millis {
 
 const wait = (label: string, type: number, share: number): ShaperProbe =>
   gauge(label, 'ms', ({ waits }, _, now) => percentile(waits[type]!, share, now, 1000))
+/** How long the latest packet of a type was queued, or NaN if the link has sent none recently. */
+const latestWait = (label: string, type: number): ShaperProbe =>
+  gauge(label, 'ms', ({ transmissions }) => {
+    const latest = transmissions.findLast(({ packet }) => getTrafficType(packet) === type)
+    return latest ? latest.from - latest.packet.arrived : NaN
+  })
 const pageTime = (label: string, share: number): ShaperProbe =>
   gauge(label, 'ms', ({ pageTimes }, _, now) => percentile(pageTimes, share, now, 10_000))
 const typeRate = (label: string, type: number): ShaperProbe =>
@@ -125,4 +132,6 @@ export const probes: Readonly<Record<string, ShaperProbe>> = {
     return sum(windows) / windows.length
   }),
   runCallP99: gauge('Voice delay p99, whole run', 'ms', ({ waits }) => runPercentile(waits[CALLS]!, 0.99)),
+  callWait: latestWait('Queue delay of the latest voice packet', CALLS),
+  uploadWait: latestWait('Queue delay of the latest upload packet', UPLOADS),
 }

@@ -1,5 +1,5 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
-import { lines, metric, referenceLine, series } from '../../contract/declare.ts'
+import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
 import type { TimelineRows } from '../../contract/timeline.ts'
 import type { params, ShopParams } from './params.ts'
 
@@ -99,29 +99,46 @@ export const charts: readonly Chart<typeof params>[] = [
     [series('badInRun', 'incorrect', 'failed'), series('refusedInRun', 'rejected', 'wide')],
     { stepped: true, floor: 4 },
   ),
+  bars(
+    'buyers',
+    'Buyers',
+    'per second',
+    nobody,
+    [
+      series('buyersServed', 'got a ticket', 'fine'),
+      series('buyersOversold', 'oversold', 'failed'),
+      series('buyersRejected', 'turned away', 'idle'),
+    ],
+    { shownWhen: only('tickets') },
+  ),
 ]
+
+/** Quotas are shown beside merging, whose overselling they prevent. */
+const comparesQuotas: Shown = ({ shared, way }) => shared === 'tickets' && (way === 'merge' || way === 'rights')
+const sellsOtherwise: Shown = (values) => values.shared === 'tickets' && !comparesQuotas(values)
 
 const extremes = [series('least', 'lowest'), series('most', 'highest', 'wide')]
 
 export const timeline: TimelineRows<typeof params> = {
   signal: [
-    { key: 'beliefs', title: 'Tickets that each shop sees left', series: extremes, shownWhen: only('tickets') },
+    { key: 'beliefs', title: 'Tickets that each shop sees left', series: extremes, shownWhen: sellsOtherwise },
+    {
+      key: 'sold',
+      title: 'Tickets sold with CRDT merge',
+      unit: 'per sale',
+      isMain: true,
+      shownWhen: comparesQuotas,
+      series: [series('merge', 'actual'), series('leastKnown', 'a shop’s stale count', 'caution')],
+      marks: [referenceLine('stop at {stock}', ({ stock }) => stock)],
+    },
     { key: 'beliefs', series: extremes, shownWhen: only('likes', 'basket', 'price') },
   ],
   response: [
-    { key: 'sold', isMain: true, series: [series('count', 'sold')] },
+    { key: 'sold', isMain: true, series: [series('count', 'sold')], shownWhen: sellsOtherwise },
+    { key: 'shopLanes', shownWhen: comparesQuotas },
     { key: 'counted', isMain: true },
     { key: 'things', isMain: true },
     { key: 'stale', isMain: true },
   ],
-  result: [
-    {
-      key: 'runHarm',
-      title: 'All sales',
-      unit: '',
-      series: [series('badInRun', 'oversold', 'failed'), series('refusedInRun', 'rejected', 'wide')],
-      shownWhen: only('tickets'),
-    },
-    { key: 'runHarm', shownWhen: only('likes', 'basket', 'price') },
-  ],
+  result: ['buyers', { key: 'runHarm', shownWhen: only('likes', 'basket', 'price') }],
 }

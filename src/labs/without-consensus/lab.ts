@@ -12,6 +12,7 @@ import { params } from './params.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
+import { tracks } from './tracks.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
 
@@ -32,6 +33,7 @@ export const withoutConsensus = defineLab({
   main: 'line',
   probes,
   charts,
+  tracks,
   metrics,
   layout: {
     mainSettings: (values) =>

@@ -1,5 +1,6 @@
 import type { Probe } from '../../contract/chart.ts'
-import { gauge, selectedBy, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, selectedBy, timeUntil } from '../../contract/declare.ts'
+import { counterValue } from '../../engines/crdt/counter.ts'
 import {
   evaluateRun,
   evaluateStrategy,
@@ -39,6 +40,15 @@ const stale = (kind: 0 | 1, label: string) =>
     label,
     'share',
     ({ registers }) => registers[kind]!.stale / (registers[kind]!.reads || NaN),
+  )
+
+/** Counts the buyers of all sales who had one result under the selected strategy. */
+const buyers = (result: keyof StrategyResult, label: string): Probe<typeof params, ShopWorld> =>
+  selectedBy(
+    'way',
+    counter<typeof params, ShopWorld>(label, '', (world, values) =>
+      values.shared === 'tickets' ? evaluateRun(world, selectedStrategy(values), values)[result] : 0,
+    ),
   )
 
 /** Values sampled for charts, metrics and goals. */
@@ -107,4 +117,10 @@ export const probes = {
       (world, values) => evaluateRun(world, selectedStrategy(values), values).rejected,
     ),
   ),
+  leastKnown: gauge('Merged count at the shop that knows least', '', ({ states }) =>
+    Math.min(...states.map((state) => counterValue(state.counter))),
+  ),
+  buyersServed: buyers('correct', 'Buyers with a valid ticket'),
+  buyersOversold: buyers('incorrect', 'Buyers with an oversold ticket'),
+  buyersRejected: buyers('rejected', 'Buyers rejected with tickets left'),
 } as const satisfies Readonly<Record<string, Probe<typeof params, ShopWorld>>>

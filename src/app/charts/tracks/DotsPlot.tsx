@@ -1,10 +1,10 @@
 import { Curve } from 'recharts'
-import { formatDuration } from '../../../base/units.ts'
 import { type Point, UNFINISHED } from '../../../contract/chart.ts'
 import type { DotsTrack, TimedDot } from '../../../contract/track.ts'
 import { Marks } from '../../../view/lanes/Marks.tsx'
 import { roundUpAxisMax } from '../range.ts'
 import { useBeforeDrag } from '../use-before-drag.ts'
+import { formatDotValue } from './describe.ts'
 import { placeLabels } from './labels.ts'
 import { Gutter, Labels, OnTimeAxis, scaleTime, type TrackPlotProps } from './parts.tsx'
 
@@ -14,20 +14,22 @@ const NEVER_HEIGHT = 15
 /** With more dots than this, they are smaller, and only those of the most important kind have a text. */
 const CROWD = 16
 const MAX_LABELS = 8
+/** The top of a scale on which every value is zero. */
+const EMPTY_SPAN = { duration: 1000, share: 0.1 }
 
 /** Returns the position of a value, and the ticks. */
 function createScale({ scale }: DotsTrack, values: readonly number[], height: number) {
   const finite = values.filter(Number.isFinite)
-  const isDuration = scale === 'duration'
-  const low = isDuration || finite.length === 0 ? 0 : Math.min(...finite)
+  const isSerial = scale === 'serial'
+  const hasNever = values.includes(UNFINISHED)
+  const low = isSerial && finite.length > 0 ? Math.min(...finite) : 0
   const reach = Math.max(low, ...finite) - low
-  const span = isDuration ? roundUpAxisMax(reach || 1000) : Math.max(4, 2 * Math.ceil(reach / 2))
-  const top = INSET + (isDuration ? NEVER_HEIGHT : 0)
-  const bottom = height - (isDuration ? 0 : INSET)
+  const span = isSerial ? Math.max(4, 2 * Math.ceil(reach / 2)) : roundUpAxisMax(reach || EMPTY_SPAN[scale])
+  const top = INSET + (hasNever ? NEVER_HEIGHT : 0)
+  const bottom = height - INSET
   const y = (value: number): number => (value === UNFINISHED ? INSET : bottom - ((value - low) / span) * (bottom - top))
-  const format = (value: number): string => (isDuration && value > 0 ? formatDuration(value) : String(value))
-  const ticks = [low, low + span / 2, low + span].map((value) => [y(value), format(value)] as const)
-  return { y, ticks: isDuration ? [...ticks, [INSET, 'never'] as const] : ticks }
+  const ticks = [low, low + span / 2, low + span].map((value) => [y(value), formatDotValue(scale, value)] as const)
+  return { y, ticks: hasNever ? [...ticks, [INSET, 'never'] as const] : ticks }
 }
 
 /** The guide's known values in the time range. */

@@ -1,5 +1,9 @@
-import { formatRoundedDuration, type Millis } from '../../../base/units.ts'
-import type { Track, TrackData } from '../../../contract/track.ts'
+import { formatQuantity, formatRoundedDuration, type Millis } from '../../../base/units.ts'
+import type { DotsTrack, Track, TrackData } from '../../../contract/track.ts'
+
+/** Writes a dot's value, or a tick of its scale. */
+export const formatDotValue = (scale: DotsTrack['scale'], value: number): string =>
+  scale === 'serial' || value === 0 ? String(value) : formatQuantity(value, scale === 'share' ? 'share' : 'ms')
 
 function listFacts(track: Track, { curves = [], dots = [], lanes = [] }: TrackData, at: Millis): readonly string[] {
   if (track.kind === 'curves') return curves.flatMap(({ text }) => text ?? [])
@@ -10,7 +14,7 @@ function listFacts(track: Track, { curves = [], dots = [], lanes = [] }: TrackDa
     })
   const dot = dots.findLast((each) => each.at <= at)
   if (!dot) return []
-  const value = track.scale === 'duration' ? formatRoundedDuration(dot.value) : dot.value
+  const value = track.scale === 'duration' ? formatRoundedDuration(dot.value) : formatDotValue(track.scale, dot.value)
   return [`latest ${dot.text ?? `${value} ${track.markLooks[dot.kind]?.label}`}`]
 }
 

@@ -147,6 +147,24 @@ const isWatched = ({ requests }: ChainWorld, row: number, { params }: ChainConte
 const age = ({ requests: { calls } }: ChainWorld, row: number, { now }: ChainContext): Millis =>
   now - calls.sentAt[row]!
 
+/** Records the time left until the earliest deadline up the chain, which C knows only if it is propagated. */
+function recordDequeue(world: ChainWorld, row: number, starts: boolean, needed: Millis, now: Millis): void {
+  const {
+    dequeued,
+    requests: { calls },
+    stats,
+  } = world
+  let deadline = Infinity
+  // The rows above an abandoned call may have been reused, so the walk ends there.
+  for (let link = row, hops = calls.service[row]!; hops >= 0 && deadline > now; link = calls.caller[link]!, hops -= 1)
+    deadline = calls.orphan[link] === 1 ? now : Math.min(deadline, calls.deadline[link]!)
+  const at = push(dequeued)
+  dequeued.left[at] = Math.max(0, deadline - now)
+  dequeued.needed[at] = needed
+  dequeued.started[at] = Number(starts)
+  if (!starts) stats.skippedCalls += 1
+}
+
 function startWork(world: ChainWorld, row: number, ctx: ChainContext): Millis {
   const { params, random, now } = ctx
   const { requests, rules } = world
@@ -157,6 +175,7 @@ function startWork(world: ChainWorld, row: number, ctx: ChainContext): Millis {
   const starts = world.code
     ? decideStart(world, row, ctx)
     : passesDeadlineCheck(rules.begins, calls.deadline[row]!, estimate, now)
+  if (isC(world, row)) recordDequeue(world, row, starts, estimate || params.serviceTime, now)
   if (!starts) {
     world.stats.deadlineRejectedAt = now
     world.stats.rejection.service = service
@@ -207,6 +226,7 @@ function handleLeave(world: ChainWorld, row: number, phase: Phase, outcome: Outc
   done.orphan[at] = orphan ? 1 : 0
   world.stats.worked += now - begunAt
   if (orphan) {
+    world.stats.wastedCalls += 1
     world.stats.wasted += now - begunAt
     recordActivity(world.activity, DISCARDED, now)
   }

@@ -82,6 +82,9 @@ const createStats = () => ({
   /** Total worker time at C for finished calls. `wasted` is the part spent on abandoned calls. */
   worked: 0,
   wasted: 0,
+  /** Calls on which C worked although they were abandoned, and calls that its deadline check rejected. */
+  wastedCalls: 0,
+  skippedCalls: 0,
   /** Failure ratio before C was first stopped or slowed, or −1 until then. */
   failedBefore: -1,
   /** When C was restored, or −1 if no recovery is in progress. */
@@ -120,6 +123,11 @@ export function createWorld(params: ChainParams, now: Millis) {
         orphan: new Uint8Array(),
       },
       512,
+    ),
+    /** The calls that C last took from its queue: the time until a caller would give up, and whether C started them. */
+    dequeued: createCircularLog(
+      { left: new Float64Array(), needed: new Float64Array(), started: new Uint8Array() },
+      32,
     ),
     use: 'users' as 'users' | 'nobody' | 'stopped' | 'failing' | 'unserved',
     /** Whether each of the last user requests was rejected or failed, since the last fault or quiet period ended. */

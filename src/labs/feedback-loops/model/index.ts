@@ -43,7 +43,7 @@ const MIN_REQUESTS = 10
 const throttling: ThrottleConfig = { multiplier: 2, windowTime: 10_000, windowBuckets: 10 }
 const aimd = netflixDefaults('aimd')
 /** The limit can double before a slow response reports it, so it backs off well before requests time out. */
-const limitOf = ({ timeout }: FeedbackParams): LimitConfig => ({ ...aimd, timeout: timeout / 5 })
+export const limitOf = ({ timeout }: FeedbackParams): LimitConfig => ({ ...aimd, timeout: timeout / 5 })
 /** Finagle's retry budget without the minimum retry allowance. */
 const budgetOf = ({ budget }: FeedbackParams): RetryBudgetPolicy => ({
   rule: 'requests',

@@ -358,6 +358,7 @@ export const model: Model<FleetParams, FleetWorld, FleetEvent, (typeof streams)[
       scheduleWorkerFailure(world, ctx)
       const agent = ctx.random.mishaps.below(world.unacked.length)
       world.disturbedAt = ctx.now
+      world.workerFailures += 1
       ctx.recordPart(push.workerDies, agent)
       ctx.recordPart(ack.workerDies, agent)
       ctx.recordPart(watch.workerDies, agent)

@@ -105,6 +105,7 @@ export function createWorld({ agents }: FleetParams) {
     retransmitsUntil: 0,
     /** How often a watching agent has reconciled on its timer. */
     resyncs: 0,
+    workerFailures: 0,
     /** The number of watch events that delivered an older revision than the agent had. */
     revisionRegressions: 0,
     /** Requests to the controller per strategy: in total, in the current second, and in the busiest second. */

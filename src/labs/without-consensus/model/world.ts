@@ -217,16 +217,17 @@ export function evaluateStrategy(
   return { correct: likes, incorrect: done - likes, rejected: refused }
 }
 
-/** A strategy's anomalies and avoidable rejections over all sales. `forgotten` sales are missing from the ticket count. */
-export type RunResult = Readonly<Record<'incorrect' | 'rejected' | 'forgotten', number>>
+/** A strategy's results over all sales. `forgotten` sales are missing from the ticket count. */
+export type RunResult = Readonly<Record<'correct' | 'incorrect' | 'rejected' | 'forgotten', number>>
 
 /** Adds a strategy's results in the current sale to those of the finished ones. */
 export function evaluateRun(world: ShopWorld, strategy: ReplicationStrategy, params: ShopParams): RunResult {
-  const { incorrect, rejected } = evaluateStrategy(world, strategy, params)
-  const earlier = world.earlierSales[strategy] ?? { incorrect: 0, rejected: 0, forgotten: 0 }
+  const { correct, incorrect, rejected } = evaluateStrategy(world, strategy, params)
+  const earlier = world.earlierSales[strategy] ?? { correct: 0, incorrect: 0, rejected: 0, forgotten: 0 }
   const overwrites = params.shared === 'tickets' && strategy === 'overwrite'
   const counted = overwrites ? params.stock - world.states.map(({ lww }) => lww).reduce(mergeRegisters).value : 0
   return {
+    correct: earlier.correct + correct,
     incorrect: earlier.incorrect + incorrect,
     rejected: earlier.rejected + rejected,
     forgotten: earlier.forgotten + (overwrites ? world.accepted.overwrite - counted : 0),
