@@ -9,6 +9,8 @@ export interface RowDeclaration<P extends Params = Params>
   extends Partial<Pick<Chart<P>, 'title' | 'unit' | 'series' | 'marks' | 'floor' | 'fitsData' | 'shownWhen'>> {
   /** The key of a chart or a track, or `STATE_ROW`. */
   readonly key: string
+  /** The name by which a note finds this row, where several share a key. */
+  readonly id?: string
   /** A few words after the title that prevent a misreading. */
   readonly aside?: string
   /** The lab's own quantity. It gets extra height, and stays where only one row fits. Defaults to the first row. */

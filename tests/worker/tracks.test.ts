@@ -128,3 +128,42 @@ test.each(['distributed-lock', 'health-checks'])('the tracks of %s have data und
   const isEmpty = ({ key }: Track): boolean => listOccurring(tracks![key]).size === 0
   expect(lab.tracks!.filter(isEmpty)).toEqual([])
 })
+
+describe('a lab’s rows agree with its run', () => {
+  test('C starts calls too late only without deadline propagation', async () => {
+    const overload = 'acts=4000:arrivalRate=15'
+    const blind = await open('cascading-timeouts', `passesDeadline=false&${overload}`, 15_000)
+    expect(listOccurring(blind.tracks['deadlineDots'])).toContain('late')
+    const { tracks } = await open('cascading-timeouts', overload, 15_000)
+    expect(listOccurring(tracks['deadlineDots'])).toEqual(new Set(['started', 'rejected']))
+  })
+
+  test('every rollback follows a failed check, and a promoted release keeps its traffic', async () => {
+    const { frame, tracks } = await open('deployment-controller', 'acts=51000:breakVersion;92000:fixVersion', 255_000)
+    const { periods } = tracks['releaseLane']!.lanes![0]!
+    const rollbacks = periods.filter(({ state }) => state === 'undone')
+    const checkAt = (time: number) => tracks['checkDots']!.dots!.find(({ at }) => at === time)?.kind
+    expect(rollbacks.map(({ from }) => checkAt(from))).toEqual(['failed', 'failed'])
+    expect(periods.at(-1)!.state).toBe('promoted')
+    expect(frame.readings.levels).toMatchObject({ share: 0, latestShare: 1 })
+  })
+
+  test('without changes, only pull and watch replace dead workers', async () => {
+    const { tracks } = await open('push-or-pull', 'acts=3100:kill', 15_000)
+    const marked = (key: string) =>
+      tracks[key]!.lanes!.filter(({ marks }) => marks!.some(({ at }) => at > 3100)).map(({ name }) => name)
+    expect([marked('eventLanes'), marked('repairLanes')]).toEqual([['deaths'], ['pull', 'watch']])
+  })
+
+  test('only merging oversells, and buyers are counted across sales', async () => {
+    const { frame, tracks } = await open('without-consensus', 'acts=3100:rate=10', 29_000)
+    const overselling = tracks['shopLanes']!.lanes!.filter(({ periods }) =>
+      periods.some(({ state }) => state === 'overselling'),
+    )
+    expect(overselling.map(({ name }) => name)).toEqual(['merge'])
+    expect(frame.readings.totals).toMatchObject({
+      buyersServed: 120,
+      buyersOversold: frame.readings.levels['badInRun'],
+    })
+  })
+})

@@ -79,8 +79,8 @@ function resolveRow(
 ): TimelineRow[] {
   const declaration: RowDeclaration = typeof declared === 'string' ? { key: declared } : declared
   if (!applies(declaration, params)) return []
-  const { key, aside, isMain, shownWhen: _, ...changes } = declaration
-  const common = { id: key, key, aside, role, isMain, source: 'own' } as const
+  const { key, id = key, aside, isMain, shownWhen: _, ...changes } = declaration
+  const common = { id, key, aside, role, isMain, source: 'own' } as const
   if (key === STATE_ROW) {
     const hasStates = getMainStateMachine(lab) !== undefined && !isTabInactive(lab, lab.main!, params)
     return hasStates ? [{ ...common, kind: 'state', title: changes.title ?? (isSystem(lab) ? 'System' : 'State') }] : []
@@ -191,7 +191,7 @@ function selectRows(lab: AnyLab, selection: RowSelection, context: RowContext): 
 /** Lists the rows of a timeline from the top. */
 export function listTimelineRows(lab: AnyLab, selection: RowSelection, context: RowContext): readonly TimelineRow[] {
   const selected = selectRows(lab, selection, context).map((row, index, all) =>
-    all.findIndex(({ key }) => key === row.key) === index ? row : { ...row, id: `${row.key}-${index}` },
+    all.findIndex(({ id }) => id === row.id) === index ? row : { ...row, id: `${row.key}-${index}` },
   )
   const rows = context.other
     ? withOtherRun(selected, context)

@@ -109,7 +109,7 @@ export const charts: readonly Chart<typeof params>[] = [
     referenceLine('user timeout', ({ patience }) => patience),
   ]),
   ...callerCharts,
-  bars('workers', 'Calls handled by C', 'per second', 'C has finished no calls.', [
+  bars('workers', 'Backend C: calls and retries', 'per second', 'C has finished no calls.', [
     series('usefulCalls', 'in time', 'fine'),
     series('wastedCalls', 'wasted', 'caution'),
     series('skippedCalls', 'rejected', 'refused'),

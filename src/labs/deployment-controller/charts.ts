@@ -89,5 +89,8 @@ export const timeline: TimelineRows<typeof params> = {
     { key: 'share', title: 'Traffic to the latest release', series: [series('latestShare', 'share')], isMain: true },
     'releaseLane',
   ],
-  result: [{ key: 'answers', title: 'Requests', series: [series('good', 'succeeded', 'fine'), ...failures] }],
+  result: [
+    { key: 'hurt', series: hurt.slice(0, 1) },
+    { key: 'answers', title: 'Requests', series: [series('good', 'succeeded', 'fine'), ...failures] },
+  ],
 }

@@ -22,9 +22,8 @@ export const experiment: Experiment<typeof params> = {
     (whole.growth('overCapacity') > 0
       ? `Overload hit ${formatCount(whole.growth('overCapacity'), 'users')}.`
       : `Errors affected ${formatCount(whole.growth('hurt'), 'users')}.`),
-  notes: (broken, fixed, { growth }) => [
+  notes: (broken, fixed) => [
     { row: 'response', text: 'rolled back', start: broken.end },
     { row: 'response', text: 'promoted', start: fixed.end },
-    { row: 'result', text: `${formatCount(growth('hurt'), 'users')} affected`, start: broken.start, end: fixed.end },
   ],
 }

@@ -8,7 +8,7 @@ export const tracks: readonly Track<typeof params, ReleaseWorld>[] = [
   {
     kind: 'dots',
     key: 'checkDots',
-    title: 'Recent error rate of the release, at each check',
+    title: 'Release’s error rate, checked over a trailing window',
     scale: 'share',
     shownWhen: hasCanaryAnalysis,
     markLooks: {

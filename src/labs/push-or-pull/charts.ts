@@ -51,13 +51,14 @@ const resultRows: Readonly<Record<Strategy, readonly [probe: string, title: stri
   pull: ['wrongPull', 'Pull: polls on a timer'],
   push: ['wrongPush', 'Push: acts on changes'],
   ack: ['wrongAck', 'Push + ack: retries'],
-  watch: ['wrongWatch', 'Watch: also resyncs'],
+  watch: ['wrongWatch', 'Watch: events + timer'],
 }
 
 function resultRow(strategy: Strategy, isSelected: boolean): RowDeclaration<typeof params> {
   const [probe, title] = resultRows[strategy]
   return {
     key: 'wrong',
+    id: probe,
     title,
     unit: '',
     series: [series(probe, 'agents out of sync', 'caution')],

@@ -22,5 +22,7 @@ export const experiment: Experiment<typeof params> = {
   conclude: ({ value }) =>
     `Let agents reconcile: push left ${formatCount(value('wrongPush'), 'agents')} out of sync until the next change, ` +
     `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
-  notes: ({ end, value }) => [{ row: 'response', text: `push: ${value('wrongPush')} out of sync`, start: end }],
+  notes: ({ end, value }) => [
+    { row: 'result', key: 'wrongPush', text: `${value('wrongPush')} left out of sync`, start: end },
+  ],
 }

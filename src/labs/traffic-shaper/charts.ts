@@ -55,7 +55,7 @@ export const timeline: TimelineRows<typeof params> = {
     {
       key: 'rates',
       title: 'Traffic on the link',
-      marks: [referenceLine('full: packets queue', (values) => drainSpeed(values) / MBIT)],
+      marks: [referenceLine('limit', (values) => drainSpeed(values) / MBIT)],
     },
   ],
   response: [
@@ -71,7 +71,7 @@ export const timeline: TimelineRows<typeof params> = {
     {
       key: 'waits',
       title: 'Delay that callers hear',
-      series: [series('callP99', 'p99 over 1 s')],
+      series: [series('callP99', 'recent p99')],
       marks: [referenceLine('hard to talk above', () => TOLERABLE_DELAY)],
     },
   ],

@@ -124,8 +124,8 @@ export const timeline: TimelineRows<typeof params> = {
     { key: 'beliefs', title: 'Tickets that each shop sees left', series: extremes, shownWhen: sellsOtherwise },
     {
       key: 'sold',
-      title: 'Tickets sold with CRDT merge',
-      unit: 'per sale',
+      title: 'Sold with CRDT merge',
+      unit: 'from 0 in each sale',
       isMain: true,
       shownWhen: comparesQuotas,
       series: [series('merge', 'actual'), series('leastKnown', 'a shop’s stale count', 'caution')],

@@ -24,7 +24,7 @@ export const experiment: Experiment<typeof params> = {
     'Replicas can agree on a count, but cannot keep a limit unless they divide it first: merging oversold ' +
     `${formatCount(merged.value('bad'), 'tickets')}, and quotas ${quotas.value('bad')}.`,
   notes: (merged, quotas) => [
-    { row: 'response', text: `merge: ${merged.value('bad')} oversold`, start: merged.end },
-    { row: 'response', text: `quotas: ${quotas.value('bad')} oversold`, start: quotas.end },
+    { row: 'signal', text: `${merged.value('bad')} over the stock`, start: merged.end },
+    { row: 'result', key: 'buyers', text: `${quotas.value('bad')} oversold`, start: quotas.end },
   ],
 }

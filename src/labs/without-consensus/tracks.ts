@@ -6,11 +6,11 @@ export const tracks: readonly Track<typeof params, ShopWorld>[] = [
   {
     kind: 'lanes',
     key: 'shopLanes',
-    title: 'What the shops do',
+    title: 'Shops, under both strategies at once',
     looks: {
       selling: { label: 'sell', fill: 'tint', tone: 'fine' },
-      stopped: { label: 'stop', fill: 'solid', tone: 'idle' },
-      short: { label: 'some out of quota', fill: 'solid', tone: 'caution' },
+      stopped: { label: 'sold out', fill: 'solid', tone: 'idle' },
+      short: { label: 'a quota is empty', fill: 'solid', tone: 'caution' },
       overselling: { label: 'oversell', fill: 'solid', tone: 'failed' },
     },
     count: () => 2,

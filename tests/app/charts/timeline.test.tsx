@@ -156,6 +156,10 @@ describe('rate limiting', () => {
   })
 })
 
+test('an axis that fits its data contains the thresholds, but not 0', () => {
+  expect(open('hysteresis', 'noise=0', 10_000).texts('[data-chart=reading] .chart-tick')).toEqual(['40%', '60%', '80%'])
+})
+
 test('lines with equal values are drawn at the same height', () => {
   const { page } = open('push-or-pull', 'seed=1', 1000, { rows: ['wrong'], keepsZeros: true })
   const paths = [...page.querySelectorAll('[data-chart=wrong] .recharts-curve')].map((line) => line.getAttribute('d'))
