@@ -5,6 +5,7 @@ import { CELL_COUNT } from './model/index.ts'
 import type { BudgetParams, params, QuotaStrategy } from './params.ts'
 
 const isLeased = ({ way }: BudgetParams): boolean => way === 'handed'
+const isLocal = ({ way }: BudgetParams): boolean => way !== 'central'
 const isCentralized = ({ way }: BudgetParams): boolean => way === 'central'
 
 /** Headline metrics for a run. */
@@ -36,16 +37,10 @@ const databaseChart = (key: string, strategy: QuotaStrategy): Chart<typeof param
     { floor: 100, marks: [referenceLine('budget', ({ budget }) => budget)], shownWhen: ({ way }) => way === strategy },
   )
 
-/** What callers got under one strategy. All strategies handle the same requests, so their charts share a scale. */
-const outcomesChart = (strategy: QuotaStrategy, title: string): Chart<typeof params> =>
-  bars(
-    `${strategy}Outcomes`,
-    `${title}: requests`,
-    'per second',
-    none,
-    [series(servedProbes[strategy], 'served', 'fine'), series(`${strategy}Rejected`, 'rejected', 'refused')],
-    { showsAllOf: 'way' },
-  )
+const outcomesOf = (strategy: QuotaStrategy) => [
+  series(servedProbes[strategy], 'served', 'fine'),
+  series(`${strategy}Rejected`, 'rejected', 'refused'),
+]
 
 export const charts: readonly Chart<typeof params>[] = [
   lines(
@@ -104,23 +99,24 @@ export const charts: readonly Chart<typeof params>[] = [
     floor: 1,
     shownWhen: isLeased,
   }),
-  lines(
-    'hotspot',
-    'Quota of the busiest cell',
-    'requests/s',
-    none,
-    [{ ...series('hotDemand', 'its demand', 'idle'), dash: 'wide' }, series('hotLimit', 'quota leased to it', 'solid')],
-    { stepped: true, showsAllOf: 'way', marks: [referenceLine('static quota', ({ budget }) => budget / CELL_COUNT)] },
-  ),
-  outcomesChart('handed', 'With leased quotas'),
-  outcomesChart('own', 'With static quotas'),
-  outcomesChart('central', 'Centralized'),
+  bars('outcomes', 'With leased quotas: requests', 'per second', none, outcomesOf('handed'), { showsAllOf: 'way' }),
 ]
 
 export const timeline: TimelineRows<typeof params> = {
   signal: ['hotspotLane'],
   response: [
-    { key: 'hotspot', isMain: true, shownWhen: (values) => !isCentralized(values) },
+    {
+      key: 'served',
+      title: 'Quota of the busiest cell',
+      unit: 'requests/s',
+      isMain: true,
+      shownWhen: isLocal,
+      series: [
+        { ...series('hotDemand', 'its demand', 'idle'), dash: 'wide' },
+        series('hotLimit', 'quota leased to it', 'solid'),
+      ],
+      marks: [referenceLine('static quota', ({ budget }) => budget / CELL_COUNT)],
+    },
     {
       key: 'questions',
       title: 'Control messages',
@@ -129,9 +125,22 @@ export const timeline: TimelineRows<typeof params> = {
       series: [series('leaseMessages', 'leased', 'fine'), series('centralMessages', 'centralized', 'idle')],
     },
   ],
+  // All strategies handle the same requests, so these rows have the same scale.
   result: [
-    { key: 'centralOutcomes', shownWhen: isCentralized },
-    'handedOutcomes',
-    { key: 'ownOutcomes', shownWhen: (values) => !isCentralized(values) },
+    {
+      key: 'outcomes',
+      id: 'centralOutcomes',
+      title: 'Centralized: requests',
+      series: outcomesOf('central'),
+      shownWhen: isCentralized,
+    },
+    'outcomes',
+    {
+      key: 'outcomes',
+      id: 'staticOutcomes',
+      title: 'With static quotas: requests',
+      series: outcomesOf('own'),
+      shownWhen: isLocal,
+    },
   ],
 }

@@ -34,6 +34,6 @@ export const experiment: Experiment<typeof params> = {
     `${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')}` +
     ` a second instead of ${formatNumber(rate('questions'))}.`,
   notes: (hotspot) => [
-    { row: 'result', key: 'handedOutcomes', text: `${gainOf(hotspot)}/s more than static`, ...hotspot.span },
+    { row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more than static`, ...hotspot.span },
   ],
 }
