@@ -30,6 +30,8 @@ export interface Dot {
   readonly kind: string
   /** `UNFINISHED` is drawn above the scale, as "never". */
   readonly value: number
+  /** How long the process that it ends took. A line leads to the dot from its start. */
+  readonly lasted?: Millis
   /** Written beside it if there is room. */
   readonly text?: string | undefined
 }
@@ -65,6 +67,8 @@ export interface AgeCurve {
 export interface CurvesTrack<P extends Params = Params, World = unknown> extends CommonTrack<P> {
   readonly kind: 'curves'
   readonly axisLabel: string
+  /** The key of the look of a process that has not ended. Its curve is dashed, and has no mark. */
+  readonly unfinished: string
   /** From least to most important. */
   readonly markLooks: Readonly<Record<string, MarkLook>>
   read(world: World, params: Values<P>, now: Millis): readonly AgeCurve[]

@@ -2,14 +2,12 @@ import './bands.css'
 import { memo } from 'react'
 import type { TimelineMarker } from '../../worker/protocol.ts'
 import { rangeAround, type TimeRange } from '../state/session/time-range.ts'
-import { type Band, describeMarker, hasLength, layoutBands, MARK_RADIUS } from './bands.ts'
+import { type Band, describeMarker, hasLength, isUnderName, layoutBands, MARK_RADIUS } from './bands.ts'
 import { ChartMenu } from './ChartMenu.tsx'
 import type { ChartsProps } from './chart-props.ts'
-import { type ChartColumnLayout, LANE_HEIGHT, PADDING } from './column-layout.ts'
+import { ACTIONS_TITLE_END, type ChartColumnLayout, LANE_HEIGHT } from './column-layout.ts'
 import { Shading } from './Shading.tsx'
-import { textWidth } from './text-width.ts'
 
-const TITLE = 'Actions'
 const BAND_HEIGHT = LANE_HEIGHT - 3
 /** Keeps a short action visible in a long run. */
 const MIN_BAND_WIDTH = 3
@@ -26,8 +24,8 @@ export const ActionRow = memo(function ActionRow({ markers, layout, view, onView
   const { actions, left, width } = layout
   const { lanes, top } = actions
   const hasTitle = lanes > 1
-  const titleWidth = hasTitle ? PADDING + textWidth(TITLE, 12) + 2 - left : 0
-  const { bands, folded } = layoutBands(markers, { view, width, lanes, titleWidth })
+  const titleWidth = hasTitle ? ACTIONS_TITLE_END - left : 0
+  const { bands, folded } = layoutBands(markers, { view, width, lanes, titleWidth, overhang: left - 2 })
   const height = lanes * LANE_HEIGHT
   return (
     <>
@@ -36,8 +34,8 @@ export const ActionRow = memo(function ActionRow({ markers, layout, view, onView
         layout={layout}
         view={view}
       />
-      <div className="chart-actions" data-set-apart={layout.rows[0]?.isApart || undefined} style={{ top, height }}>
-        {hasTitle && <p className="chart-title">{TITLE}</p>}
+      <div className="chart-actions" style={{ top, height }}>
+        {hasTitle && <p className="chart-title">Actions</p>}
         <svg
           className="chart-bands"
           style={{ left }}
@@ -76,8 +74,6 @@ export const ActionRow = memo(function ActionRow({ markers, layout, view, onView
 
 function BandShape({ band, view }: { readonly band: Band; readonly view: TimeRange }) {
   const { label, labelLeft, labelRight, lane, left, marker, right } = band
-  // A name that fits neither inside nor beside its band stands on it, and the band makes room.
-  const isUnderName = labelLeft < right && labelRight > left && (labelLeft < left || labelRight > right)
   return (
     <g
       className="chart-band"
@@ -86,14 +82,14 @@ function BandShape({ band, view }: { readonly band: Band; readonly view: TimeRan
       transform={`translate(0 ${lane * LANE_HEIGHT + LANE_HEIGHT / 2})`}
     >
       <title>{describeMarker(marker)}</title>
-      {isUnderName ? (
+      {isUnderName(band) ? (
         <rect x={left} y={BAND_HEIGHT / 2 - 2} width={Math.max(MIN_BAND_WIDTH, right - left)} height="3.5" rx="1" />
       ) : hasLength(marker) ? (
         <path className="chart-band-period" d={outlineOf(band, view)} />
       ) : (
         <path d={`M${left - MARK_RADIUS} 0L${left} ${-MARK_RADIUS}L${left + MARK_RADIUS} 0L${left} ${MARK_RADIUS}Z`} />
       )}
-      <text y={isUnderName ? -1.5 : 0} x={(labelLeft + labelRight) / 2} dy="0.35em" textAnchor="middle">
+      <text y={isUnderName(band) ? -1.5 : 0} x={(labelLeft + labelRight) / 2} dy="0.35em" textAnchor="middle">
         {label}
       </text>
     </g>

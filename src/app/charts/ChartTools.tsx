@@ -5,7 +5,7 @@ import type { Chart } from '../../contract/chart.ts'
 import { zoomRange } from '../state/session/time-range.ts'
 import { ChartMenu } from './ChartMenu.tsx'
 import type { ChartsProps } from './chart-props.ts'
-import { AXIS_HEIGHT, type ChartColumnLayout } from './column-layout.ts'
+import type { ChartColumnLayout } from './column-layout.ts'
 import type { RedrawScheduler } from './redraw-scheduler.ts'
 import { useChartExports } from './use-exports.ts'
 
@@ -31,7 +31,7 @@ export const ChartTools = memo(function ChartTools(props: ToolsProps) {
   const charts = drawn.flatMap((chart) => (lab.charts as readonly Chart[]).filter(({ key }) => key === chart.key))
   const { status, copyCsv, saveSvg, savePng } = useChartExports({ ...props, charts })
   const above = layout.rows.find(({ hasAxis }) => hasAxis)
-  const top = above ? above.top + above.height : layout.total - AXIS_HEIGHT
+  const top = above ? above.top + above.height : layout.axis
   const zoom = (factor: number): void => {
     const { view, cursor, position } = latest.current
     const at = cursor ?? position

@@ -8,9 +8,10 @@ import { ChartTools } from './ChartTools.tsx'
 import { ConclusionNotes } from './ConclusionNotes.tsx'
 import { Cursor } from './Cursor.tsx'
 import type { ChartsProps } from './chart-props.ts'
-import { LANE_HEIGHT, type RowLayout } from './column-layout.ts'
+import { AXIS_HEIGHT, LANE_HEIGHT, type RowLayout } from './column-layout.ts'
 import { describeCursor, stateHistoryOf } from './describe-cursor.ts'
 import { RedrawScheduler } from './redraw-scheduler.ts'
+import { listRestartMarkers } from './restart-markers.ts'
 import { trackDataOf } from './row-needs.ts'
 import { type QuantityRow, showsTotals } from './rows.ts'
 import { StateRow } from './StateRow.tsx'
@@ -29,7 +30,7 @@ export default function Charts(props: ChartsProps) {
   const figure = useRef<HTMLElement>(null)
   const timeline = useTimeline(props)
   const { layout, samples } = timeline
-  const markers = useSameValue(props.flags)
+  const markers = useMarkers(props)
   const newest = useLatest({ samples, view })
   const latest = useLatest(props)
   const [scheduler] = useState(() => new RedrawScheduler())
@@ -60,6 +61,11 @@ export default function Charts(props: ChartsProps) {
           {...place}
           track={row.track}
           data={trackDataOf(props, row)}
+          peer={
+            row.track.kind === 'dots'
+              ? trackDataOf(props, { ...row, source: source === 'other' ? 'own' : 'other' })
+              : undefined
+          }
           samples={samples[source]}
           view={view}
           at={at ?? ends.own}
@@ -110,6 +116,13 @@ export default function Charts(props: ChartsProps) {
   )
 }
 
+function useMarkers({ flags, isPlay, lab, scenario }: ChartsProps) {
+  const actions = useSameValue(flags)
+  const opening = isPlay ? scenario?.params : undefined
+  const restarts = useSameValue(useMemo(() => (opening ? listRestartMarkers(lab, opening) : []), [lab, opening]))
+  return useMemo(() => [...restarts, ...actions], [restarts, actions])
+}
+
 /** The current level of each series, or its total where the legend shows that. A row renders whenever these change. */
 function readSeries({ lab, readings }: ChartsProps, row: QuantityRow): readonly (number | undefined)[] {
   const values = showsTotals(lab, row) ? readings?.totals : readings?.levels
@@ -143,7 +156,7 @@ function useHidden(): readonly [Hidden, (chart: string, probe: string) => void] 
 /** The input layer over the plots, exposed as a slider that moves the cursor. It leaves the actions free. */
 function Pointer(props: ChartsProps & { readonly timeline: Timeline }) {
   const { lab, view, position, end, cursor, playing, timeline } = props
-  const { actions, axis, left, total, width } = timeline.layout
+  const { actions, axis, left, width } = timeline.layout
   const top = actions.top + actions.lanes * LANE_HEIGHT
   const at = cursor ?? position
   const { drag, handlers } = useChartPointer({ ...props, width, every: lab.sampleInterval, cursor: at })
@@ -159,7 +172,7 @@ function Pointer(props: ChartsProps & { readonly timeline: Timeline }) {
       aria-valuenow={Math.round(at)}
       // The values at a moving position would change faster than they can be spoken.
       aria-valuetext={playing && cursor === undefined ? formatTimestamp(at) : describeCursor(props, timeline, at)}
-      style={{ left, top, width, height: total - top }}
+      style={{ left, top, width, height: axis + AXIS_HEIGHT - top }}
       {...handlers}
     >
       <Cursor width={width} height={axis - top} view={view} position={position} end={end} cursor={cursor} drag={drag} />

@@ -1,7 +1,7 @@
 import { memo } from 'react'
 import type { Millis } from '../../base/units.ts'
 import type { Track } from '../../contract/track.ts'
-import type { RowLayout } from './column-layout.ts'
+import { APART_GAP, type RowLayout } from './column-layout.ts'
 import { RowHeader } from './RowHeader.tsx'
 import { TimeAxis } from './TimeAxis.tsx'
 import { describeTrack } from './tracks/describe.ts'
@@ -21,7 +21,13 @@ export const TrackRow = memo(function TrackRow({ layout, left, at, ...plot }: Tr
   const { data, track, width } = plot
   const { top, height } = layout
   return (
-    <div className="chart-row" data-chart={layout.row.id} style={{ top, height }}>
+    <div
+      className="chart-row"
+      data-chart={layout.row.id}
+      data-apart={layout.isApart || undefined}
+      style={{ top, height }}
+    >
+      {layout.isApart && <div className="chart-panel" style={{ top: -layout.header - APART_GAP }} />}
       <RowHeader layout={layout}>
         <TrackLegend track={track} data={data} />
       </RowHeader>

@@ -36,8 +36,17 @@ export function toPixels({ at, end = at }: TimelineMarker, view: TimeRange, widt
   return { left: Math.max(0, (at - view.from) * scale), right: Math.min(width, (end - view.from) * scale) }
 }
 
+/** A name that fits neither inside nor beside its band stands on it, and the band makes room. */
+export const isUnderName = ({ labelLeft, labelRight, left, right }: LabelledSpan): boolean =>
+  labelLeft < right && labelRight > left && (labelLeft < left || labelRight > right)
+
 /** The places for a marker's label, best first: inside its span, after it, before it, or else across it. */
-function listLabelPlaces(marker: TimelineMarker, view: TimeRange, width: number): readonly LabelledSpan[] {
+function listLabelPlaces(
+  marker: TimelineMarker,
+  view: TimeRange,
+  width: number,
+  overhang: number,
+): readonly LabelledSpan[] {
   const { left, right } = toPixels(marker, view, width)
   const label = fitText(marker.text, width)
   const size = textWidth(label)
@@ -45,7 +54,9 @@ function listLabelPlaces(marker: TimelineMarker, view: TimeRange, width: number)
   const centred = (left + right - size) / 2
   if (size + LABEL_GAP <= right - left) return [place(centred)]
   const beside = [right + LABEL_GAP, left - LABEL_GAP - size].filter((x) => x >= 0 && x + size <= width)
-  return beside.length > 0 ? beside.map(place) : [place(Math.max(0, Math.min(centred, width - size)))]
+  if (beside.length > 0) return beside.map(place)
+  const before = left - LABEL_GAP - size
+  return [place(before >= -overhang ? before : Math.max(0, Math.min(centred, width - size)))]
 }
 
 function extentOf({ left, right, labelLeft, labelRight }: LabelledSpan): readonly [number, number] {
@@ -65,19 +76,30 @@ interface BandArea {
   readonly lanes: number
   /** How far the row's title reaches into the first lane. */
   readonly titleWidth: number
+  /** How far a label may extend to the left of the plots, in the lanes between the title and the count of folded actions. */
+  readonly overhang?: number
 }
 
 /** Puts each marker in the first lane that has room for it and its name. Returns undefined if one finds none. */
-function pack(markers: readonly TimelineMarker[], { lanes, titleWidth, view, width }: BandArea): Band[] | undefined {
+function pack(
+  markers: readonly TimelineMarker[],
+  { lanes, overhang = 0, titleWidth, view, width }: BandArea,
+): Band[] | undefined {
   const bands: Band[] = []
   const isFree = (band: Band): boolean =>
     (band.lane > 0 || titleWidth <= 0 || extentOf(band)[0] >= titleWidth) &&
     !bands.some((other) => other.lane === band.lane && collide(band, other))
   for (const marker of markers) {
-    const places = listLabelPlaces(marker, view, width)
-    const band = Array.from({ length: lanes }, (_, lane) => places.map((place) => ({ ...place, marker, lane })))
+    const free = Array.from({ length: lanes }, (_, lane) =>
+      listLabelPlaces(marker, view, width, lane > 0 && lane < lanes - 1 ? overhang : 0).map((place) => ({
+        ...place,
+        marker,
+        lane,
+      })),
+    )
       .flat()
-      .find(isFree)
+      .filter(isFree)
+    const band = free.find((place) => !isUnderName(place)) ?? free[0]
     if (!band) return undefined
     bands.push(band)
   }

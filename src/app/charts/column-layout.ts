@@ -13,7 +13,7 @@ export interface RowNeeds {
   /** The width of each entry of its legend. */
   readonly entries: readonly number[]
   readonly notes: readonly TimelineMarker[]
-  /** It has an axis of its own, and stands above the actions. */
+  /** It has an axis of its own, and stands below the time axis of the signal, response and result. */
   readonly isApart: boolean
 }
 
@@ -34,7 +34,7 @@ export interface ChartColumnLayout {
   readonly width: number
   readonly actions: { readonly top: number; readonly lanes: number }
   readonly rows: readonly RowLayout[]
-  /** The bottom edge of the last plot. */
+  /** The top of the last time axis. */
   readonly axis: number
   readonly total: number
 }
@@ -48,8 +48,11 @@ const LINE_HEIGHT = 16
 const ROW_GAP = 6
 const HEADER_GAP = 5
 const TOP_MARGIN = 4
-const APART_GAP = 8
+/** Separates a row with its own axis from the time axis above it. */
+export const APART_GAP = 6
 const MIN_GUTTER = 42
+/** The actions' title ends here. Of only two lanes, it must not shorten one. */
+export const ACTIONS_TITLE_END = 58
 const MIN_WIDTH = 80
 /** The main row takes this many shares of the spare height. */
 const MAIN_WEIGHT = 1.6
@@ -63,7 +66,7 @@ const SQUEEZE = 0.7
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
 /** The action row's height depends only on the column's, so that no action moves the plots. */
-const countLanes = (height: number): number => (height >= 340 ? 3 : height >= 170 ? 2 : 1)
+const countLanes = (height: number, apart: number): number => (height - apart >= 340 ? 3 : height >= 170 ? 2 : 1)
 
 function countLines(widths: readonly number[], available: number): number {
   let lines = 0
@@ -89,17 +92,18 @@ function layoutHeader({ entries, notes, titleWidth }: RowNeeds, width: number) {
 }
 
 /** Where not all rows fit, those of the lowest rank are left out, starting at the bottom. */
-const RANKS = { main: 6, result: 5, response: 4, signal: 3, further: 2, strip: 1 }
+const RANKS = { main: 7, result: 6, apart: 5, response: 4, signal: 3, further: 2, strip: 1 }
 
-function rankOf({ row }: RowNeeds, all: readonly RowNeeds[]): number {
+function rankOf({ isApart, row }: RowNeeds, all: readonly RowNeeds[]): number {
   if (row.isMain) return RANKS.main
+  if (isApart) return RANKS.apart
   const leadsRole = row.role !== undefined && all.find((other) => other.row.role === row.role)?.row.key === row.key
   const isSecondResult = row.role === 'result' && row.source === 'first'
   if (leadsRole && !isSecondResult) return RANKS[row.role]
   return row.kind === 'state' ? RANKS.strip : RANKS.further
 }
 
-const weightOf = ({ row }: RowNeeds): number => (row.isMain ? MAIN_WEIGHT : 1)
+const weightOf = ({ isApart, row }: RowNeeds): number => (row.isMain || isApart ? MAIN_WEIGHT : 1)
 
 /** The spare height per unit of weight. What a row cannot use goes to the others. */
 function shareOf(spare: number, rows: readonly RowNeeds[]): number {
@@ -123,24 +127,27 @@ const leastHeightOf = (rows: readonly SizedRow[]): number =>
 /** Lanes and strips hold text, so only plots of values can be lower than they ask. */
 function squeeze(needs: RowNeeds): RowNeeds {
   const { row, min } = needs
-  const plotsValues = row.kind === 'chart' || (row.kind === 'track' && row.track.kind === 'dots')
+  const plotsValues = row.kind === 'chart' || (row.kind === 'track' && row.track.kind !== 'lanes')
   return plotsValues ? { ...needs, min: Math.round(min * SQUEEZE) } : needs
 }
 
-/** Makes rows fit a height: first with lower plots, then without notes, and then without the least important row. */
-function fitRows(needs: readonly RowNeeds[], width: number, room: number, all = needs): readonly SizedRow[] {
-  const squeezed = needs.map(squeeze)
-  const attempts = [needs, squeezed, squeezed.map((row) => ({ ...row, notes: [] }))].map((rows) =>
-    rows.map((row) => ({ ...row, ...layoutHeader(row, width) })),
-  )
-  const fitting = attempts.find((rows) => leastHeightOf(rows) <= room)
-  if (fitting || needs.length <= 1) return fitting ?? attempts.at(-1)!
-  const least = needs.reduce((a, b) => (rankOf(b, all) <= rankOf(a, all) ? b : a))
-  return fitRows(
-    needs.filter((row) => row !== least),
+const sizeRows = (needs: readonly RowNeeds[], width: number): readonly SizedRow[] =>
+  needs.map((row) => ({ ...row, ...layoutHeader(row, width) }))
+
+/** Makes rows fit a height: first with lower plots, then with fewer notes, and then without the least important rows. */
+function fitRows(needs: readonly RowNeeds[], width: number, room: number): readonly SizedRow[] {
+  const fits = (rows: readonly RowNeeds[]): boolean => leastHeightOf(sizeRows(rows, width)) <= room
+  if (fits(needs)) return sizeRows(needs, width)
+  const byRank = needs.toSorted((a, b) => rankOf(b, needs) - rankOf(a, needs))
+  const kept = new Map<RowNeeds, RowNeeds>()
+  const tryAs = (row: RowNeeds, form: RowNeeds): void => {
+    if (kept.size === 0 || fits([...new Map(kept).set(row, form).values()])) kept.set(row, form)
+  }
+  for (const row of byRank) tryAs(row, { ...squeeze(row), notes: [] })
+  for (const row of kept.keys()) tryAs(row, squeeze(row))
+  return sizeRows(
+    needs.flatMap((row) => kept.get(row) ?? []),
     width,
-    room,
-    all,
   )
 }
 
@@ -155,11 +162,9 @@ export function layoutChartColumn(
   firstScreen?: number,
 ): ChartColumnLayout {
   const visible = height ?? firstScreen ?? Infinity
-  const lanes = countLanes(visible - sum(needs.map(({ isApart, min }) => (isApart ? min : 0))))
+  const lanes = countLanes(visible, sum(needs.map(({ isApart, min }) => (isApart ? min : 0))))
   const room = visible - (TOP_MARGIN + lanes * LANE_HEIGHT + AXIS_HEIGHT - ROW_GAP)
-  const shown = fitRows(needs, width, height === undefined ? Infinity : room).toSorted(
-    (a, b) => Number(b.isApart) - Number(a.isApart),
-  )
+  const shown = fitRows(needs, width, height === undefined ? Infinity : room)
   const filling = shown.filter(
     ({ row }) => height !== undefined || (firstScreen !== undefined && row.role !== undefined),
   )
@@ -167,26 +172,26 @@ export function layoutChartColumn(
     height === undefined ? MIN_SCROLLING_SHARE : -Infinity,
     shareOf(room - leastHeightOf(filling), filling),
   )
-  const lastOfStory = shown.findLastIndex(({ row }) => row.role !== undefined)
+  const timed = shown.filter(({ isApart }) => !isApart)
+  const lastOfStory = timed.findLastIndex(({ row }) => row.role !== undefined)
   const repeatsAxis = (index: number): boolean =>
     height === undefined && index >= lastOfStory && (index - lastOfStory) % ROWS_PER_AXIS === 0
-  let bottom = TOP_MARGIN
+  const actions = { top: TOP_MARGIN, lanes }
+  let axis = TOP_MARGIN + lanes * LANE_HEIGHT
+  // The actions need a time axis also if no row is below them.
+  let bottom = timed.length > 0 ? axis : axis + AXIS_HEIGHT
   const place = (row: SizedRow): RowLayout => {
-    const index = shown.indexOf(row)
-    const hasAxis = !row.isApart && (index === shown.length - 1 || repeatsAxis(index))
+    const index = timed.indexOf(row)
+    const hasAxis = !row.isApart && (index === timed.length - 1 || repeatsAxis(index))
     const share = filling.includes(row) ? fillingShare : SCROLLING_SHARE
-    const top = bottom + row.header
+    const top = bottom + (row.isApart ? APART_GAP : 0) + row.header
     const plot = Math.floor(Math.max(LINE_HEIGHT, Math.min(row.max, row.min + share * weightOf(row))))
-    bottom = top + plot + (row.isApart ? APART_GAP : hasAxis ? AXIS_HEIGHT : ROW_GAP)
+    bottom = top + plot + (row.isApart ? 0 : hasAxis ? AXIS_HEIGHT : ROW_GAP)
+    if (hasAxis) axis = top + plot
     return { ...row, top, height: plot, hasAxis }
   }
-  const apart = shown.filter(({ isApart }) => isApart).map(place)
-  const actions = { top: bottom, lanes }
-  bottom += lanes * LANE_HEIGHT
-  const rows = [...apart, ...shown.slice(apart.length).map(place)]
-  const left = Math.max(MIN_GUTTER, ...rows.map(({ gutter }) => gutter))
-  // The actions need a time axis also if no row is below them.
-  if (rows.length === apart.length) bottom += AXIS_HEIGHT
-  const axis = bottom - AXIS_HEIGHT
+  const afterAxis = height === undefined && lastOfStory >= 0 ? lastOfStory + 1 : timed.length
+  const rows = timed.toSpliced(afterAxis, 0, ...shown.filter(({ isApart }) => isApart)).map(place)
+  const left = Math.max(lanes === 2 ? ACTIONS_TITLE_END : MIN_GUTTER, ...rows.map(({ gutter }) => gutter))
   return { left, width: Math.max(MIN_WIDTH, width - left - PADDING), actions, rows, axis, total: bottom }
 }

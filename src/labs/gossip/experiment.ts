@@ -48,8 +48,7 @@ export const experiment: Experiment<typeof params> = {
   ],
   conclude: (grown, lossy) =>
     `${describeScaling(grown)}. During the fault, one missed ${formatCount(lossy.value('lastMissed'), 'nodes')}.`,
-  // The dots carry the times. A change that restarts the run has no band among the actions.
-  notes: ({ end, params: { nodes }, start }) => [
-    { text: `raised to ${formatCount(nodes, 'nodes')}`, row: 'response', start, end },
+  notes: ({ end, start, value }) => [
+    { text: `median ${formatRoundedDuration(value('medianTimeToAll'))}`, row: 'result', start, end },
   ],
 }

@@ -10,9 +10,9 @@ const withoutRumors = (key: string) => ({ key, shownWhen: ({ rumors }: GossipPar
 export const play: Playground<typeof params, GossipWorld> = {
   buttons: [['partition', 'heal']],
   timeline: {
-    signal: ['rumorCurves', withoutRumors('members')],
-    response: ['rumorDots', withoutRumors('agreement')],
-    result: ['tellings', withoutRumors('mistakes'), withoutRumors('traffic')],
+    signal: [{ key: 'rumorCurves', aside: '(one curve per rumor)' }, withoutRumors('members')],
+    response: ['tellings', withoutRumors('agreement')],
+    result: [{ key: 'rumorDots', isMain: true }, withoutRumors('mistakes'), withoutRumors('traffic')],
   },
   metrics: ['informed', 'lastTimeToAll', 'timeToAll'],
   off: ({ rumors, watch }) =>

@@ -9,15 +9,21 @@ import type { GossipParams, params } from './params/index.ts'
 const markLooks = {
   clean: { label: 'no loss', shape: 'dot', tone: 'fine' },
   lossy: { label: 'with loss', shape: 'diamond', tone: 'plain' },
-  missed: { label: 'missed', shape: 'cross', tone: 'failed' },
+  missed: { label: 'died out', shape: 'cross', tone: 'failed' },
 } as const
 
-const kindSoFar = ({ hasLoss }: RumorOutcome): string => (hasLoss ? 'lossy' : 'clean')
-const kindOf = (outcome: RumorOutcome): string => (outcome.missed > 0 ? 'missed' : kindSoFar(outcome))
+const kindOf = ({ hasLoss, missed }: RumorOutcome): string => (missed > 0 ? 'missed' : hasLoss ? 'lossy' : 'clean')
 
 function formatOutcome({ age, missed }: RumorOutcome): string {
   if (missed > 0) return `missed ${formatCount(missed, 'nodes')}`
   return age < 1000 ? formatDuration(Math.round(age)) : formatRoundedDuration(age)
+}
+
+function formatMisses(outcomes: readonly RumorOutcome[]): string {
+  const counts = outcomes.flatMap(({ missed }) => (missed > 0 ? missed : []))
+  const fewest = Math.min(...counts)
+  const most = Math.max(...counts)
+  return `missed ${fewest < most ? `${fewest} to ` : ''}${formatCount(most, 'nodes')}`
 }
 
 const toCurve = ({ ages, shares }: RumorOutcome, kind: string, text?: string): AgeCurve => ({
@@ -38,7 +44,8 @@ function readCurves(world: GossipWorld, values: GossipParams, now: Millis): read
   const miss = outcomes.findLast(({ missed }) => missed > 0)
   const textOf = (outcome: RumorOutcome): string | undefined => {
     if (outcome === clean) return reference ? withSize(values.nodes, outcome) : `median ${formatOutcome(outcome)}`
-    return outcome === lossy || outcome === miss ? formatOutcome(outcome) : undefined
+    if (outcome === lossy) return `median ${formatOutcome(outcome)}`
+    return outcome === miss ? formatMisses(outcomes) : undefined
   }
   const onTheirWay = [world, ...concurrent]
     .filter(({ hasOutcome, number }) => number !== 0 && !hasOutcome)
@@ -46,16 +53,21 @@ function readCurves(world: GossipWorld, values: GossipParams, now: Millis): read
   return [
     ...(reference ? [toCurve(reference, 'reference', withSize(OPENING_NODES, reference))] : []),
     ...outcomes.map((outcome) => toCurve(outcome, kindOf(outcome), textOf(outcome))),
-    ...onTheirWay.map((spread) => toCurve(spread, kindSoFar(spread))),
+    ...onTheirWay.map((spread) => toCurve(spread, 'spreading')),
   ]
 }
 
 const byAge: CurvesTrack<typeof params, GossipWorld> = {
   kind: 'curves',
   key: 'rumorCurves',
-  title: 'Nodes informed, per rumor',
-  axisLabel: 'time since the rumor began',
-  markLooks: { reference: { shape: 'dot', tone: 'idle' }, ...markLooks, missed: { shape: 'cross', tone: 'failed' } },
+  title: 'Nodes informed',
+  axisLabel: 'age of the rumor',
+  markLooks: {
+    reference: { shape: 'dot', tone: 'idle' },
+    spreading: { label: 'spreading', shape: 'dot', tone: 'idle' },
+    ...markLooks,
+  },
+  unfinished: 'spreading',
   shownWhen: ({ rumors }) => rumors,
   read: readCurves,
 }
@@ -63,7 +75,7 @@ const byAge: CurvesTrack<typeof params, GossipWorld> = {
 const times: DotsTrack<typeof params, GossipWorld> = {
   kind: 'dots',
   key: 'rumorDots',
-  title: 'Time to reach all',
+  title: 'Time for a rumor to reach all nodes',
   scale: 'duration',
   markLooks,
   empty: 'No rumor has ended yet.',
@@ -75,6 +87,7 @@ const times: DotsTrack<typeof params, GossipWorld> = {
       outcome && {
         kind: kindOf(outcome),
         value: outcome.missed > 0 ? UNFINISHED : outcome.age,
+        lasted: outcome.age,
         text: formatOutcome(outcome),
       }
     )

@@ -2,7 +2,10 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { layoutBands, layoutNotes } from '../../../src/app/charts/bands.ts'
 import { layoutChartColumn, type RowNeeds } from '../../../src/app/charts/column-layout.ts'
+import { listRestartMarkers } from '../../../src/app/charts/restart-markers.ts'
 import type { RowRole } from '../../../src/contract/timeline.ts'
+import { loadLab } from '../../../src/labs/catalog.ts'
+import { presetScenario } from '../../../src/scenario/scenario.ts'
 
 const area = { view: { from: 1000, to: 4000 }, width: 300, lanes: 2, titleWidth: 15 }
 
@@ -116,7 +119,37 @@ test('a legend that does not fit beside its title gets a line of its own', () =>
 })
 
 test('the actions keep a time axis where only a row with its own axis fits', () => {
-  const { actions, axis, total } = layoutChartColumn([needsOf('ages', 'signal', { isApart: true })], 350, 220)
+  const { actions, axis, rows, total } = layoutChartColumn([needsOf('ages', 'signal', { isApart: true })], 350, 220)
   expect(axis).toBeGreaterThan(actions.top)
-  expect([axis, total]).toEqual([196, 220])
+  expect(rows[0]!.top).toBeGreaterThan(axis)
+  expect(total).toBe(220)
+})
+
+test('a row with its own axis follows the time axis of the story, before any further chart', () => {
+  const all = [needsOf('ages', 'signal', { isApart: true }), needsOf('main', 'result'), needsOf('further', undefined)]
+  expect(layoutChartColumn(all, 350, undefined, 400).rows.map(({ hasAxis, row }) => [row.key, hasAxis])).toEqual([
+    ['main', true],
+    ['ages', false],
+    ['further', true],
+  ])
+})
+
+test('a small row takes the room that a more important one cannot use', () => {
+  const all = [needsOf('probes', 'signal'), needsOf('tall', 'response', { min: 300 }), needsOf('main', 'result')]
+  expect(layoutChartColumn(all, 350, 220).rows.map(({ row }) => row.key)).toEqual(['probes', 'main'])
+})
+
+test('a name reaches into the gutter rather than stand on its band', () => {
+  const marker = { at: 2200, end: 2900, text: 'Scale-down threshold 75%' }
+  const [band] = layoutBands([marker], { ...area, lanes: 3, overhang: 40 }).bands
+  expect(band!.labelRight).toBeLessThan(band!.left)
+})
+
+test('a change that restarts the run is a band over all of it', async () => {
+  const lab = (await loadLab('gossip'))!
+  const { params } = presetScenario(lab, 'play')
+  expect(listRestartMarkers(lab, { ...params, loss: 0.5 })).toEqual([])
+  expect(listRestartMarkers(lab, { ...params, nodes: 200 })).toEqual([
+    { at: 0, end: Infinity, text: 'Nodes raised from 12 to 200' },
+  ])
 })

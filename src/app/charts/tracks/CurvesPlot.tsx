@@ -9,18 +9,19 @@ import { placeLabels } from './labels.ts'
 import { Gutter, Labels, type TrackPlotProps } from './parts.tsx'
 
 /** Pixels for the labels above the curves, and for the axis below them. */
-const TOP = 20
-const AXIS_HEIGHT = 18
+const TOP = 17
+const AXIS_HEIGHT = 31
 /** How far a label above the curves may extend over the gutter. */
-const OVERHANG = 36
+const OVERHANG = 46
 const MIN_AGE: Millis = 1000
-/** With more curves than this, those without a text are fainter. */
+/** With more curves than this, only those with a text are drawn at full strength. */
 const CROWD = 12
-const SIDES = ['aboveLeft', 'above', 'aboveRight', 'belowRight', 'right', 'below', 'belowLeft'] as const
+const SIDES = ['aboveLeft', 'above', 'aboveRight', 'aboveAfter', 'right', 'belowRight', 'below', 'belowLeft'] as const
 
-/** The axis grows in large steps, so that it rarely moves while a curve grows: 1, 2, 4, 8, 12, 16, 24, 32 s. */
+/** The axis grows in large steps, so that it rarely moves while a curve grows: 1, 2, 4, 8, 12, 16, 20, 24, 32 s. */
 function fitAge(age: Millis): Millis {
   const doubled = MIN_AGE * 2 ** Math.ceil(Math.log2(Math.max(1, age / MIN_AGE)))
+  if (doubled > 16 * MIN_AGE && age <= 0.625 * doubled) return 0.625 * doubled
   return doubled > 8 * MIN_AGE && age <= 0.75 * doubled ? 0.75 * doubled : doubled
 }
 
@@ -53,7 +54,7 @@ export function CurvesPlot({ data, height, track, width }: TrackPlotProps<Curves
             key={share}
             className="chart-tick"
             x={share * width}
-            y={height - 4}
+            y={bottom + 13}
             textAnchor={share === 1 ? 'end' : 'middle'}
           >
             {share === 0 ? 0 : formatDuration(share * oldest)}
@@ -61,17 +62,19 @@ export function CurvesPlot({ data, height, track, width }: TrackPlotProps<Curves
         ))}
         {Object.entries(track.markLooks).map(([kind, look]) => {
           const own = curves.filter((curve) => curve.kind === kind)
-          const emphasised = own.filter(({ text }) => text !== undefined)
+          const emphasised = own.filter(({ text }) => curves.length <= CROWD || text !== undefined)
           const line = { fill: 'none', stroke: toneColour(look.tone), strokeLinejoin: 'round' } as const
+          if (kind === track.unfinished)
+            return <Curve key={kind} {...line} points={join(own)} strokeWidth={1.5} strokeDasharray="3 2" />
           return (
             <Fragment key={kind}>
-              <Curve {...line} points={join(own)} strokeOpacity={curves.length > CROWD ? 0.35 : 0.7} />
-              <Curve {...line} points={join(emphasised)} strokeWidth={2.25} />
+              {curves.length > CROWD && <Curve {...line} points={join(own)} strokeOpacity={0.3} />}
+              <Curve {...line} points={join(emphasised)} strokeWidth={1.75} />
               <Marks look={look} points={(look.shape === 'cross' ? own : emphasised).map(endOf)} />
             </Fragment>
           )
         })}
-        <text className="chart-tick" x={width} y={bottom - 4} textAnchor="end">
+        <text className="chart-tick" x={width / 2} y={height - 5} textAnchor="middle">
           {track.axisLabel}
         </text>
         <Labels

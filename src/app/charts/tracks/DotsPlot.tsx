@@ -3,6 +3,7 @@ import { type Point, UNFINISHED } from '../../../contract/chart.ts'
 import type { DotsTrack, TimedDot } from '../../../contract/track.ts'
 import { Marks } from '../../../view/lanes/Marks.tsx'
 import { roundUpAxisMax } from '../range.ts'
+import { toneColour } from '../series-style.ts'
 import { useBeforeDrag } from '../use-before-drag.ts'
 import { formatDotValue } from './describe.ts'
 import { placeLabels } from './labels.ts'
@@ -16,6 +17,10 @@ const CROWD = 16
 const MAX_LABELS = 8
 /** The top of a scale on which every value is zero. */
 const EMPTY_SPAN = { duration: 1000, share: 0.1 }
+const SIDES = ['right', 'left', 'below'] as const
+const SIDES_OF_LINE = ['belowLeft', 'aboveLeft', 'right', 'belowRight'] as const
+/** A lower scale has no room for a middle tick. */
+const MIN_SCALE_HEIGHT = 28
 
 /** Returns the position of a value, and the ticks. */
 function createScale({ scale }: DotsTrack, values: readonly number[], height: number) {
@@ -28,7 +33,9 @@ function createScale({ scale }: DotsTrack, values: readonly number[], height: nu
   const top = INSET + (hasNever ? NEVER_HEIGHT : 0)
   const bottom = height - INSET
   const y = (value: number): number => (value === UNFINISHED ? INSET : bottom - ((value - low) / span) * (bottom - top))
-  const ticks = [low, low + span / 2, low + span].map((value) => [y(value), formatDotValue(scale, value)] as const)
+  const ticks = [low, ...(bottom - top < MIN_SCALE_HEIGHT ? [] : [low + span / 2]), low + span].map(
+    (value) => [y(value), formatDotValue(scale, value)] as const,
+  )
   return { y, ticks: hasNever ? [...ticks, [INSET, 'never'] as const] : ticks }
 }
 
@@ -49,10 +56,22 @@ export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
   const x = scaleTime(view, width)
   const { ticks, y } = createScale(
     track,
-    [...[...dots, ...earlier].map(({ value }) => value), ...guide.map(([, value]) => value)],
+    [
+      ...[...dots, ...earlier, ...(props.peer?.dots ?? [])].map(({ value }) => value),
+      ...guide.map(([, value]) => value),
+    ],
     height,
   )
   const place = ({ at, value }: TimedDot): Point => [x(at), y(value)]
+  const traceWait = ({ at, lasted, value }: TimedDot): string =>
+    lasted ? `M${x(at - lasted)} ${y(value)}H${x(at)}` : ''
+  // A label keeps clear of a line if it does of its middle and its ends.
+  const occupied = dots.flatMap((dot) =>
+    (dot.lasted && dots.length <= CROWD ? [0, dot.lasted / 2, dot.lasted] : [0]).map((back) =>
+      place({ ...dot, at: dot.at - back }),
+    ),
+  )
+  const sides = dots.some(({ lasted }) => lasted) ? SIDES_OF_LINE : SIDES
   const groups = Object.entries(track.markLooks)
     .map(([kind, look]) => ({ kind, look, own: dots.filter((dot) => dot.kind === kind) }))
     .filter(({ own }) => own.length > 0)
@@ -85,6 +104,10 @@ export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
             ))}
           </g>
         )}
+        {dots.length <= CROWD &&
+          groups.map(({ kind, look, own }) => (
+            <path key={kind} d={own.map(traceWait).join('')} stroke={toneColour(look.tone)} strokeWidth={1.5} />
+          ))}
         {groups.map(({ kind, look, own }) => (
           <Marks
             key={kind}
@@ -93,9 +116,7 @@ export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
             radius={dots.length > CROWD && look.shape !== 'cross' ? 2 : 3.5}
           />
         ))}
-        <Labels
-          labels={placeLabels(labels, ['right', 'left', 'below'], dots.map(place), { start: 0, width, height })}
-        />
+        <Labels labels={placeLabels(labels, sides, occupied, { start: 0, width, height })} />
       </OnTimeAxis>
       {dots.length + guide.length === 0 && (
         <p className="chart-empty">

@@ -11,5 +11,5 @@ export function TrackPlot({ track, ...props }: TrackPlotProps<Track>) {
   return useMemo(() => {
     if (track.kind === 'lanes') return <LanesPlot track={track} {...props} />
     return track.kind === 'dots' ? <DotsPlot track={track} {...props} /> : <CurvesPlot track={track} {...props} />
-  }, [track, props.data, props.width, props.height])
+  }, [track, props.data, props.peer, props.width, props.height])
 }

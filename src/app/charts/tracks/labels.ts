@@ -21,7 +21,16 @@ interface Area {
   readonly height: number
 }
 
-type Side = 'right' | 'left' | 'above' | 'aboveLeft' | 'aboveRight' | 'below' | 'belowRight' | 'belowLeft'
+type Side =
+  | 'right'
+  | 'left'
+  | 'above'
+  | 'aboveLeft'
+  | 'aboveRight'
+  | 'aboveAfter'
+  | 'below'
+  | 'belowRight'
+  | 'belowLeft'
 
 function moveTo(side: Side, { at: [x, y], text }: PointLabel, start: number): Point {
   const width = estimateLabelWidth(text)
@@ -31,9 +40,10 @@ function moveTo(side: Side, { at: [x, y], text }: PointLabel, start: number): Po
     above: [x - width / 2, y - LINE_HEIGHT],
     aboveLeft: [Math.max(start, x + OFFSET - width), y - LINE_HEIGHT],
     aboveRight: [x - OFFSET, y - LINE_HEIGHT],
+    aboveAfter: [x + OFFSET, y - LINE_HEIGHT],
     below: [x - width / 2, y + LINE_HEIGHT],
     belowRight: [x, y + LINE_HEIGHT],
-    belowLeft: [x - width, y + LINE_HEIGHT],
+    belowLeft: [Math.max(start, x - width), y + LINE_HEIGHT],
   }
   return places[side]
 }

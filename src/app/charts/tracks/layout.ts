@@ -8,7 +8,7 @@ const NAME_MARGIN = 14
 
 /** The least and the greatest useful height of a track's plot, in pixels. */
 export function trackHeight(track: Track, data: TrackData | undefined): { readonly min: number; readonly max: number } {
-  if (track.kind === 'curves') return { min: 120, max: 280 }
+  if (track.kind === 'curves') return { min: 116, max: 280 }
   if (track.kind === 'dots') return { min: 56, max: 200 }
   const count = Math.max(1, data?.lanes?.length ?? 0)
   return { min: Math.max(track.markLooks ? LANE.max : 20, count * LANE.min), max: count * LANE.max }
@@ -16,7 +16,10 @@ export function trackHeight(track: Track, data: TrackData | undefined): { readon
 
 /** The width that a track needs to the left of its plot, in pixels. */
 export function trackGutter(track: Track, data: TrackData | undefined): number {
-  const names = track.kind === 'lanes' ? (data?.lanes ?? []).map(({ name }) => name) : ['never']
+  const names =
+    track.kind === 'lanes'
+      ? (data?.lanes ?? []).map(({ name }) => name)
+      : [track.kind === 'dots' && track.scale === 'duration' ? '800 ms' : '10000']
   return Math.ceil(Math.max(0, ...names.map(({ length }) => length)) * CHAR_WIDTH) + NAME_MARGIN
 }
 

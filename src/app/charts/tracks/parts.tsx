@@ -10,6 +10,8 @@ import type { PointLabel } from './labels.ts'
 export interface TrackPlotProps<Kind> {
   readonly track: Kind
   readonly data: TrackData | undefined
+  /** The other run's data, with which dots share their scale. */
+  readonly peer?: TrackData | undefined
   /** The source of a dots track's guide. */
   readonly samples?: Samples | undefined
   readonly view: TimeRange

@@ -2,6 +2,7 @@ import './band-handles.css'
 import { useEffect, useMemo, useRef } from 'react'
 import { formatEventTime } from '../../../../base/units.ts'
 import { listEpisodes } from '../../../../scenario/episodes.ts'
+import { isUnderName } from '../../../charts/bands.ts'
 import type { BandHandlesProps } from '../../../charts/chart-props.ts'
 import { useBeforeDrag } from '../../../charts/use-before-drag.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
@@ -124,6 +125,7 @@ function BandHandle({ handle, view }: { readonly handle: Handle; readonly view: 
     <div
       {...shared}
       className="band-end"
+      data-low={isUnderName(band) || undefined}
       role="slider"
       tabIndex={0}
       aria-label={`${part === 'start' ? 'Start' : 'End'} of ${text}`}

@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { PLAY } from '../../../../contract/play.ts'
 import { useSameValue } from '../../../../view/memo-by-value.ts'
 import { useSize, useWidth } from '../../../../view/use-width.ts'
 import type { ChartsProps } from '../../../charts/chart-props.ts'
@@ -9,6 +10,8 @@ import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
 import { useWatchedScope } from '../../../state/run/watched-scopes.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
+import { useRunningStep } from '../../../state/session/lesson.ts'
+import { useSession } from '../../../state/session/session.ts'
 import { afterFirstPicture } from '../../../ui/first-picture.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { useComparedRun, useReferenceStateHistory } from './use-compared-run.ts'
@@ -61,6 +64,8 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
   const cursor = useDisplayedRun((state) => state.cursor)
   const playing = useDisplayedRun((state) => state.playing)
   const notes = useSameValue(useDisplayedRun((state) => selectExperiment(state)?.notes))
+  const isLesson = useRunningStep() !== undefined
+  const isPlay = useSession(({ preset }) => preset === PLAY) && !isLesson
   const scope = useSelectedScope()
   const keys = typeof rest.rows === 'object' ? rest.rows : undefined
   useWatchedScope(...(keys ? lab.charts.filter(({ key }) => keys.includes(key)).map((chart) => chart.scope) : [scope]))
@@ -76,6 +81,7 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
       reference={reference}
       goals={goals}
       flags={flags}
+      isPlay={isPlay}
       notes={notes}
       scope={scope}
       position={frame.position.time}
