@@ -49,7 +49,7 @@ const incidents = [
     link: '/distributed-lock/play?acts=3100:pause',
     at: 8000,
     end: 3500,
-    before: /stale.*latest 101 rejected/s,
+    before: /stale.*latest token 101 rejected/s,
     after: /^(?!.*(expired|stale|rejected)).*Pause of/s,
   },
   {

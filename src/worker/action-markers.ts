@@ -17,7 +17,7 @@ const known = new WeakMap<
 
 /**
  * A slider that rested at several values is named by its first, its extreme and its last, because no one of them
- * held throughout.
+ * held throughout. If it went to its extreme first, its starting value leads, or the change would read as its opposite.
  */
 function nameBand(lab: AnyLab, scenario: Actions, episode: Episode): Pick<TimelineMarker, 'steps' | 'text'> {
   const { control, end, kind, moves, peak } = episode
@@ -29,10 +29,16 @@ function nameBand(lab: AnyLab, scenario: Actions, episode: Episode): Pick<Timeli
   const values = named.flatMap(
     ({ acts }) => scenario.acts[acts.includes(peak) ? peak : acts.at(-1)!]!.set?.[control] ?? [],
   )
+  if (named[0]!.acts.includes(peak)) values.unshift(episode.values!.from)
   return {
     text: `${qualifiedLabel(param)} ${values.map((value) => formatParamValue(param, value)).join(' → ')}`,
     steps: named.slice(1).map(({ acts }) => scenario.acts[acts[0]!]!.at),
   }
+}
+
+function measureLoad({ group, values }: Episode): Pick<TimelineMarker, 'loadFactor'> {
+  const loadFactor = Number(values?.extreme) / Number(values?.from)
+  return group === 'load' && loadFactor > 1 && loadFactor < Infinity ? { loadFactor } : {}
 }
 
 /**
@@ -45,7 +51,9 @@ export function listActionMarkers(lab: AnyLab, scenario: Actions): readonly Time
   const selector = findSelector(lab)
   const markers = listEpisodes(lab, scenario).flatMap((episode, index) => {
     const { control, end = Infinity, isFault, start } = episode
-    return control === selector ? [] : { at: start, end, ...nameBand(lab, scenario, episode), isFault, episode: index }
+    return control === selector
+      ? []
+      : { at: start, end, ...nameBand(lab, scenario, episode), ...measureLoad(episode), isFault, episode: index }
   })
   known.set(scenario.acts, { params: scenario.params, markers })
   return markers

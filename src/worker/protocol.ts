@@ -136,6 +136,8 @@ export interface TimelineMarker {
   /** The end of a period, or Infinity while it is in force. */
   readonly end?: Millis
   readonly isFault?: boolean
+  /** How many times a slider raised the load at its extreme. */
+  readonly loadFactor?: number
   /** When a slider moved on to each further value that the text names. */
   readonly steps?: readonly Millis[]
   /** Its index in `listEpisodes`. */

@@ -24,6 +24,8 @@ const LABEL_GAP = 8
 export const MARK_RADIUS = 5
 /** More never fit, so older ones are folded without being tried. */
 const MAX_BANDS = 24
+/** The room for the count of folded actions. */
+const COUNT_WIDTH = 32
 
 export const hasLength = ({ at, end = at }: TimelineMarker): boolean => end > at
 
@@ -41,12 +43,7 @@ export const isUnderName = ({ labelLeft, labelRight, left, right }: LabelledSpan
   labelLeft < right && labelRight > left && (labelLeft < left || labelRight > right)
 
 /** The places for a marker's label, best first: inside its span, after it, before it, or else across it. */
-function listLabelPlaces(
-  marker: TimelineMarker,
-  view: TimeRange,
-  width: number,
-  overhang: number,
-): readonly LabelledSpan[] {
+function listLabelPlaces(marker: TimelineMarker, view: TimeRange, width: number): readonly LabelledSpan[] {
   const { left, right } = toPixels(marker, view, width)
   const label = fitText(marker.text, width)
   const size = textWidth(label)
@@ -55,8 +52,7 @@ function listLabelPlaces(
   if (size + LABEL_GAP <= right - left) return [place(centred)]
   const beside = [right + LABEL_GAP, left - LABEL_GAP - size].filter((x) => x >= 0 && x + size <= width)
   if (beside.length > 0) return beside.map(place)
-  const before = left - LABEL_GAP - size
-  return [place(before >= -overhang ? before : Math.max(0, Math.min(centred, width - size)))]
+  return [left - LABEL_GAP - size, Math.max(0, Math.min(centred, width - size))].map(place)
 }
 
 function extentOf({ left, right, labelLeft, labelRight }: LabelledSpan): readonly [number, number] {
@@ -76,50 +72,56 @@ interface BandArea {
   readonly lanes: number
   /** How far the row's title reaches into the first lane. */
   readonly titleWidth: number
-  /** How far a label may extend to the left of the plots, in the lanes between the title and the count of folded actions. */
+  /** How far a label may extend to the left of the plots. The first lane has the title there, and the last the count. */
   readonly overhang?: number
 }
 
-/** Puts each marker in the first lane that has room for it and its name. Returns undefined if one finds none. */
-function pack(
-  markers: readonly TimelineMarker[],
-  { lanes, overhang = 0, titleWidth, view, width }: BandArea,
-): Band[] | undefined {
+/** Puts each marker in the first lane that has room for it and its name. One that finds none is left out. */
+function pack(markers: readonly TimelineMarker[], { lanes, overhang = 0, titleWidth, view, width }: BandArea): Band[] {
   const bands: Band[] = []
+  const overhangIn = (lane: number): number =>
+    lane === 0 ? 0 : lane < lanes - 1 ? overhang : Math.max(0, overhang - COUNT_WIDTH)
   const isFree = (band: Band): boolean =>
+    band.labelLeft >= -overhangIn(band.lane) &&
     (band.lane > 0 || titleWidth <= 0 || extentOf(band)[0] >= titleWidth) &&
     !bands.some((other) => other.lane === band.lane && collide(band, other))
   for (const marker of markers) {
-    const free = Array.from({ length: lanes }, (_, lane) =>
-      listLabelPlaces(marker, view, width, lane > 0 && lane < lanes - 1 ? overhang : 0).map((place) => ({
-        ...place,
-        marker,
-        lane,
-      })),
-    )
+    const places = listLabelPlaces(marker, view, width)
+    const free = Array.from({ length: lanes }, (_, lane) => places.map((place) => ({ ...place, marker, lane })))
       .flat()
       .filter(isFree)
     const band = free.find((place) => !isUnderName(place)) ?? free[0]
-    if (!band) return undefined
-    bands.push(band)
+    if (band) bands.push(band)
   }
   return bands
 }
 
 /**
- * Lays out the markers, which are sorted by time, each with its name. The oldest are folded until the rest fit, and so are
- * those that ended before the view. The latest fault and a key moment stay longest, because they explain the rows.
+ * Sorts markers by their claim to a place: the newest, a key moment, the latest fault and the highest load, because they
+ * explain the rows, and then the others from new to old.
  */
+function sortByClaim(markers: readonly TimelineMarker[]): readonly TimelineMarker[] {
+  const newest = markers.toReversed()
+  const [highestLoad] = newest.filter(({ loadFactor }) => loadFactor).sort((a, b) => b.loadFactor! - a.loadFactor!)
+  const first = [
+    newest[0],
+    newest.find(({ isPausePoint }) => isPausePoint),
+    newest.find(({ isFault }) => isFault),
+    highestLoad,
+  ]
+  return [...new Set([...first.filter((marker) => marker !== undefined), ...newest])]
+}
+
+/** Lays out the markers, which are sorted by time, each with its name. Those without room, or before the view, are folded. */
 export function layoutBands(markers: readonly TimelineMarker[], area: BandArea) {
-  let shown = markers.filter((marker) => isInView(marker, area.view)).slice(-MAX_BANDS)
-  let bands = pack(shown, area)
-  while (!bands) {
-    const fault = shown.findLast(({ isFault }) => isFault)
-    const oldest = shown.slice(0, -1).find((marker) => marker !== fault && !marker.isPausePoint) ?? shown[0]
-    shown = shown.filter((marker) => marker !== oldest)
-    bands = pack(shown, area)
-  }
-  return { bands, folded: markers.filter((marker) => marker.at <= area.view.to && !shown.includes(marker)) }
+  const inView = markers.filter((marker) => isInView(marker, area.view))
+  const inOrder = inView.length <= MAX_BANDS ? pack(inView, area) : []
+  const bands =
+    inOrder.length === inView.length
+      ? inOrder
+      : pack(sortByClaim(inView).slice(0, MAX_BANDS), area).sort((a, b) => a.marker.at - b.marker.at)
+  const shown = new Set(bands.map(({ marker }) => marker))
+  return { bands, folded: markers.filter((marker) => marker.at <= area.view.to && !shown.has(marker)) }
 }
 
 /** Centres each note's label on its period. Labels keep their order on one line, and move aside only as far as they must. */

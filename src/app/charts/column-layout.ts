@@ -52,7 +52,7 @@ const TOP_MARGIN = 4
 export const APART_GAP = 6
 const MIN_GUTTER = 42
 /** The actions' title ends here. Of only two lanes, it must not shorten one. */
-export const ACTIONS_TITLE_END = 58
+export const ACTIONS_TITLE_END = 60
 const MIN_WIDTH = 80
 /** The main row takes this many shares of the spare height. */
 const MAIN_WEIGHT = 1.6

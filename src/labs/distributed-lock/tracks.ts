@@ -61,9 +61,9 @@ const writes: DotsTrack<typeof params, LockWorld> = {
   read({ writes }, index) {
     const row = index % writes.flags.length
     const value = writes.token[row]!
-    if ((writes.flags[row]! & STORED) === 0) return { kind: 'rejected', value, text: `${value} rejected` }
+    if ((writes.flags[row]! & STORED) === 0) return { kind: 'rejected', value, text: `token ${value} rejected` }
     return writes.flags[row]! & STALE
-      ? { kind: 'stale', value, text: `${value} is stale` }
+      ? { kind: 'stale', value, text: `token ${value} is stale` }
       : { kind: 'accepted', value }
   },
 }

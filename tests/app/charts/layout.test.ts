@@ -9,7 +9,7 @@ import { presetScenario } from '../../../src/scenario/scenario.ts'
 
 const area = { view: { from: 1000, to: 4000 }, width: 300, lanes: 2, titleWidth: 15 }
 
-test('every action has a name that covers no other, or is folded before any later one', () => {
+test('every action has a name that covers no other, or is folded, and the newest never is', () => {
   const action = fc.record({
     at: fc.integer({ min: 1000, max: 4000 }),
     length: fc.nat(2000),
@@ -21,8 +21,9 @@ test('every action has a name that covers no other, or is folded before any late
         .map(({ at, length, letters }) => ({ at, end: at + length, text: 'a'.repeat(letters) }))
         .sort((a, b) => a.at - b.at)
       const { bands, folded } = layoutBands(markers, area)
-      expect([...folded, ...bands.map(({ marker }) => marker)]).toEqual(markers)
-      expect(bands.length).toBeGreaterThanOrEqual(1)
+      const shown = bands.map(({ marker }) => marker)
+      expect(folded).toEqual(markers.filter((marker) => !shown.includes(marker)))
+      expect(shown).toContain(markers.at(-1))
       for (const band of bands) {
         expect(band.labelLeft >= 0 && band.labelRight <= area.width).toBe(true)
         expect(
@@ -51,6 +52,11 @@ test('a fault keeps its name while later settings fold', () => {
     isFault: i === 0,
   }))
   expect(layoutBands(markers, area).folded).toMatchObject([{ text: 'first' }])
+})
+
+test('the highest load keeps its name, and so does an old action that is in no other’s way', () => {
+  const crowd = [50, 2, 3].map((loadFactor, i) => ({ at: 3000 + i, end: 3900, text: `${loadFactor}`, loadFactor }))
+  expect(layoutBands([{ at: 1500, text: 'old' }, ...crowd], area).folded).toMatchObject([{ text: '2' }])
 })
 
 test('two notes on nearly the same instant keep their order and stay within the plot', () => {
@@ -99,9 +105,9 @@ test('when space is short, the main row and the result stay longest', () => {
   expect([240, 190, 120].map(keysAt)).toEqual([['main', 'strip', 'calls'], ['main', 'calls'], ['main']])
 })
 
-test('notes give way before a row does', () => {
+test('notes give way before a row does, those of the least important row first', () => {
   const noted = needs.map((row) => ({ ...row, notes: [{ at: 0, text: 'settled' }] }))
-  expect(layoutChartColumn(noted, 350, 300).rows.map(({ notes }) => notes.length)).toEqual([0, 0, 0, 0])
+  expect(layoutChartColumn(noted, 350, 300).rows.map(({ notes }) => notes.length)).toEqual([1, 0, 1, 1])
 })
 
 test('a column that scrolls has the story and an axis on its first screen', () => {
