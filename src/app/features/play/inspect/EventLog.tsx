@@ -1,3 +1,4 @@
+import './event-log.css'
 import { Search } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { formatTimestamp } from '../../../../base/units.ts'

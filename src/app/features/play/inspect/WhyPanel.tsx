@@ -1,3 +1,4 @@
+import './why.css'
 import { ArrowRight, ChevronRight, PinOff } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { formatEventTime } from '../../../../base/units.ts'

@@ -1,3 +1,4 @@
+import './search.css'
 import { Search } from 'lucide-react'
 import { type KeyboardEvent, useEffect, useId, useMemo, useRef, useState } from 'react'
 import type { Millis } from '../../../../base/units.ts'
