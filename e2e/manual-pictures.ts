@@ -1,4 +1,4 @@
-// Records the pictures of the README, Play's guide and link previews from the built site: `npm run regenerate manual`.
+// Records the pictures of the README, the guides and link previews from the built site: `npm run regenerate manual`.
 import { chromium, type Page } from '@playwright/test'
 import { ensureBrowser } from '../src/tooling/browser.mjs'
 import { build, isBuilt } from '../src/tooling/build.mjs'
@@ -82,6 +82,28 @@ async function recordTune(page: Page): Promise<void> {
   await saveWindow(page, 'tune')
 }
 
+async function recordDrill(page: Page): Promise<void> {
+  await page.goto('./#/drill?seed=1&level=1')
+  await page.locator('.drill-latencies path').first().waitFor({ state: 'attached' })
+  await page
+    .getByRole('group', { name: 'System graph' })
+    .getByRole('button', { name: /^Clients/ })
+    .first()
+    .waitFor()
+  await page.locator('.chart-row').first().waitFor()
+  await saveWindow(page, 'drill')
+}
+
+async function recordBuilder(page: Page): Promise<void> {
+  await page.goto('./#/system/scratch?at=1000')
+  for (const name of ['Import', 'Use an example']) await button(page, name).click()
+  await page.getByRole('menuitem', { name: 'Example traces' }).click()
+  await button(page, 'Create system').click()
+  await page.getByTestId('clock').filter({ hasText: /^00:1/ }).waitFor()
+  await button(page, 'Pause').click()
+  await saveWindow(page, 'builder')
+}
+
 /** The size is declared in the Open Graph tags of `index.html`. */
 async function recordPreview(page: Page): Promise<void> {
   await open(page, 'circuit-breaker/play?acts=3000:kill&at=8000')
@@ -100,7 +122,16 @@ const server = await startPrivateServer()
 const executablePath = await ensureBrowser()
 const browser = await chromium.launch({ ...(executablePath && { executablePath }), args: ['--disable-lcd-text'] })
 try {
-  for (const record of [recordLabs, recordWhy, recordRecipe, recordTune, recordPreview, recordClip]) {
+  for (const record of [
+    recordLabs,
+    recordWhy,
+    recordRecipe,
+    recordTune,
+    recordDrill,
+    recordBuilder,
+    recordPreview,
+    recordClip,
+  ]) {
     const baseURL = server.resolvedUrls?.local[0] ?? ''
     const page = await browser.newPage({ viewport: WINDOW, baseURL, serviceWorkers: 'block' })
     page.setDefaultTimeout(240_000)

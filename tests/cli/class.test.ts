@@ -121,7 +121,7 @@ describe('no learner is invented', () => {
   })
 
   test.each([
-    ['drill.png', readFileSync('docs/drill.png'), 'binary file'],
+    ['drill.png', readFileSync('public/preview.png'), 'binary file'],
     ['log.txt', `Bea ${LINK}\n${'x\n'.repeat(200_000)}`, 'more than 20,000 lines'],
     ['cut.zip', zip({ 'a.txt': LINK }).slice(0, 80), 'damaged'],
     ['essay.docx', zip({ 'a.xml': LINK }), 'Extract it'],
