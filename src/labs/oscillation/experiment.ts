@@ -17,9 +17,9 @@ export const experiment: Experiment<typeof params> = {
   rangeOf: 'ready',
   conclude: (_delayed, { range }) =>
     'With old metrics, the controller corrects one error repeatedly: ' +
-    `the count swung from ${`swung ${range.map(formatRounded).join(' to ')}`}, until a cooldown settled it.`,
+    `the count swung from ${range.map(formatRounded).join(' to ')}, until a cooldown settled it.`,
   notes: (delayed, { end, range, start }) => [
-    { row: 'signal', text: range.map(formatRounded).join(' to '), start: delayed.start, end: start },
+    { row: 'signal', text: `swung ${range.map(formatRounded).join(' to ')}`, start: delayed.start, end: start },
     { row: 'signal', text: 'settled', start: end },
   ],
 }
