@@ -25,6 +25,8 @@ export interface Observation<P extends Params = Params> extends Period {
   readonly span: Period
   /** The length of `span`. */
   readonly lasted: Millis
+  /** Whether a substitute stands in for the step's gesture. */
+  readonly isSubstituted: boolean
   /** The settings at its end. */
   readonly params: Values<P>
   /** The extremes of the experiment's `rangeOf` since its first gesture. */

@@ -20,6 +20,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
    * things: "5 more requests were served". Unlike a count of successes, a long healthy period does not widen its margin.
    */
   readonly isShortfall?: true
+  /** A shortfall's own amount, in the form of `text`: "{n} requests failed or were still waiting". */
+  readonly shortfallText?: string
   /** A shortfall includes pending work, and falls when that succeeds. What happened tells this count instead. */
   readonly failures?: Figure<P, World>
   /** The smallest difference that matters. Defaults to 1. */
@@ -168,6 +170,7 @@ export function successFigures<P extends Params, World>({
       label: `${noun} not served`,
       read: (world) => offered(world) - served(world),
       isShortfall: true,
+      shortfallText: `{n} {${noun.toLowerCase().slice(0, -1)}|${noun.toLowerCase()}} failed or {was|were} still waiting`,
       failures: { ...failures, label: `${noun} failed` },
     },
     served: { ...shared, label: `${noun} served`, read: served, isBenefit: true },

@@ -3,11 +3,11 @@ import { describeAct, findButtonLabel, formatParamValue, qualifiedLabel } from '
 import { describeHit, describeInterception, type Interception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param, ParamValue } from '../contract/param.ts'
-import { PLAY } from '../contract/play.ts'
+import { PLAY, playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { asSystem } from '../contract/system/lab.ts'
 import { listSwings, readSettingsBefore, type Swing } from '../scenario/episode-text.ts'
-import type { Episode } from '../scenario/episodes.ts'
+import { type Episode, REST } from '../scenario/episodes.ts'
 import { isSameAct, presetScenario } from '../scenario/scenario.ts'
 import type { ActHistory, ControlUses } from './act-history.ts'
 
@@ -86,7 +86,7 @@ function listClauses(
   const hasOthers = episodes.some((each) => each !== first && each.control === first?.control)
   const when =
     first && told.length === 1 && hasOthers
-      ? ` (${first.kind === 'button' ? 'at' : 'starting at'} ${formatEventTime(first.start)})`
+      ? ` (${first.kind === 'button' ? 'at' : 'starting at'} ${formatEventTime(findToldStart(history, first))})`
       : ''
   const presses = uses.filter((index) => history.acts[index]!.do !== undefined)
   if (presses.length > 0)
@@ -105,6 +105,10 @@ function listClauses(
       : clauses.slice(0, 1).map(([verb, , rest]): Clause => [`later ${verb}`, 'it', rest])
   })
 }
+
+/** An episode that is over is told by its own length, and any other from where its drag began. */
+const findToldStart = ({ acts }: ActHistory, { end, moves, start }: Episode): number =>
+  end === undefined ? acts[moves[0]!.acts[0]!]!.at : start
 
 function nameButton({ history, lab }: ActionSource, index: number): string {
   const act = history.acts[index]!
@@ -127,9 +131,21 @@ function tellEpisode({ history, lab }: ActionSource, episode: Episode, uses: Con
     )
     const extreme = formatParamValue(lab.params[swing.setting], swing.extreme)
     const hasLength = isOver && swing.setting === episode.control
-    return [verb, object, hasLength ? ` to ${extreme} for ${formatRoundedDuration(end - start)}` : rest]
+    const bound = swing.extreme > swing.from ? 'as much as ' : 'as little as '
+    const reached = hasRestedShort(lab, history, episode) ? bound + extreme : extreme
+    return [verb, object, hasLength ? ` to ${reached} for ${formatRoundedDuration(end - start)}` : rest]
   })
 }
+
+/** Whether a slider rested at a value other than its extreme, which then did not hold throughout. */
+const hasRestedShort = (lab: AnyLab, history: ActHistory, { acts, control, values }: Episode): boolean =>
+  acts.slice(1).some((next, index) => {
+    const { at, set } = history.acts[acts[index]!]!
+    const value = set?.[control]
+    return (
+      typeof value === 'number' && value !== values?.extreme && history.acts[next]!.at - at >= REST * playSpeedOf(lab)
+    )
+  })
 
 /** `stopover` is a value at which it rested on the way out, and which may have done the harm. */
 function tellSwing(lab: AnyLab, { extreme, from, last, setting }: Swing, stopover = extreme): Clause {

@@ -61,22 +61,41 @@ function toQuestion(recorded: RecordedRun, { event, moment, part, step }: WhyQue
 
 type ToldActions = Partial<Readonly<Record<'harmful' | 'second' | 'helpful' | 'harmless', string | undefined>>>
 
-/** Tells the actions that did harm and the one that helped, each with the difference that its replay measured. */
+const precedes = ([first = 0]: ControlUses, others: readonly ControlUses[]): boolean =>
+  others.every((uses) => first < uses[0]!)
+
+const introduce = (link: string, sentence: string): string =>
+  sentence.replace(/^./, (first) => `${link}, ${first.toLowerCase()}`)
+
+/** Tells the actions that did harm, in their order, and the one that helped, each with the difference that its replay measured. */
 function tellActions(source: ActionSource, { causes, episodes }: Finding, params: ParamValues): ToldActions {
-  const { controls, harm } = causes
+  const { bystanders = [], controls, harm } = causes
   function tell(named: readonly ControlUses[], differences: readonly Difference[], link = 'as a result'): string {
-    const sentence = describeActions(source, named, episodes)
+    const sentence = describeActions(
+      source,
+      named.toSorted((a, b) => a[0]! - b[0]!),
+      episodes,
+    )
     const clauses = differences.map((each) => describeDifference(source.lab, each, params))
     return clauses.length > 0 ? `${sentence.slice(0, -1)}, and ${link} ${clauses.join(', but ')}.` : sentence
   }
   const amounts = harm && !harm.isBetter ? [harm] : []
-  const harmful = controls.length > 0 ? tell(controls, amounts) : undefined
-  const follow = (link: string, sentence: string): string =>
-    harmful ? sentence.replace(/^./, (first) => `${link}, ${first.toLowerCase()}`) : sentence
+  function tellCulprits(): string {
+    const apart = controls.filter(([first = -1]) => bystanders.flat().includes(first))
+    const main = controls.filter((uses) => !apart.includes(uses))
+    if (amounts.length === 0 || apart.length === 0 || main.length === 0) return tell(controls, amounts)
+    const link = precedes(apart.flat(), main) ? 'earlier' : 'also'
+    return `${tell(main, amounts).slice(0, -1)}; ${introduce(link, tell(apart, []))}`
+  }
+  const harmful = controls.length > 0 ? tellCulprits() : undefined
+  const follow = (link: string, sentence: string): string => (harmful ? introduce(link, sentence) : sentence)
   switch (causes.kind) {
     case 'second': {
       const link = causes.isAlone ? 'in a replay of that alone' : undefined
-      return { harmful, second: follow('Also', tell([causes.uses], [causes.added], link)) }
+      return {
+        harmful,
+        second: follow(precedes(causes.uses, controls) ? 'Earlier' : 'Also', tell([causes.uses], [causes.added], link)),
+      }
     }
     case 'fix':
       return { harmful, helpful: follow('Later', tell([causes.uses], causes.differences)) }
@@ -139,11 +158,13 @@ function tellAccount(
   const notice = causes.kind === 'tooFarBack' ? TOO_FAR_BACK : undefined
   if (!harmful && !cause)
     return shorten([helpful ?? second ?? harmless, link, rule, account?.present, notice], [notice, link, harmless])
+  // The recovery came after the fix.
+  if (helpful && recovery && link === recovery) return shorten([harmful, helpful, recovery], [recovery])
   // A fault's name and the lab's rule imply the cause. A rise in load does not say which limit it exceeded.
   const needsCause = cause && (blamesLoad || !account?.rule) && (second || (helpful && ending === helpful))
   const [lesser, greater] = needsCause ? [rule, link] : [link, rule]
   return shorten(
-    followsFix && ending === helpful ? [harmful, link, ending, rule] : [harmful, link, rule, second, ending],
+    followsFix && ending === helpful ? [harmful, link, ending, rule] : [harmful ?? second, link, rule, second, ending],
     [lesser, ending && second, (ending ?? second) && greater, second],
   )
 }

@@ -25,6 +25,8 @@ interface Attempt extends Pick<StepStanding, 'cause' | 'pressedAt'> {
   readonly start: Millis
   /** Where its observation begins. */
   readonly from: Reading
+  /** The values before its gesture, which can have an effect before the next sample. */
+  readonly before: Reader
 }
 
 /** The experiment's state from one sample on. */
@@ -34,7 +36,7 @@ interface Entry {
   readonly seen: readonly Observation[]
   /** For each finished step, whether a substitute produced its outcome. */
   readonly substituted: readonly boolean[]
-  /** Where the first step's observation began. */
+  /** Where the totals of the whole experiment begin. */
   readonly origin?: Reading | undefined
   readonly range: Observation['range']
   /** When the present step's own gesture was first made. */
@@ -74,6 +76,8 @@ export class ExperimentLog {
   #entries: Entry[] = [OPENING]
   /** Earlier samples are replays after a rewind. */
   #unseenFrom: Millis = 0
+  /** The values before the first act since the last sample. */
+  #beforeActs: Reading | undefined
 
   constructor(lab: AnyLab, experiment: Experiment, run: AnySimulation, getActs: () => readonly PlannedAct[]) {
     this.lab = lab
@@ -84,8 +88,17 @@ export class ExperimentLog {
     this.#controls = new ExperimentControls(lab, experiment.steps)
   }
 
+  /** An act is an event without a cause. */
+  handling(_number: number, now: Millis, cause: number): void {
+    if (cause === 0 && now < (this.#beforeActs?.time ?? Infinity)) this.#beforeActs = this.#snapshot(now)
+  }
+
   sampled(time: Millis): void {
-    if (time < this.#unseenFrom) return
+    if (time >= this.#unseenFrom) this.#record(time)
+    this.#beforeActs = undefined
+  }
+
+  #record(time: Millis): void {
     this.#unseenFrom = time + 1
     const last = this.#entries.at(-1)!
     if (last.substituted.length === this.experiment.steps.length) return
@@ -151,7 +164,9 @@ export class ExperimentLog {
     if (attempt && attempt.pressedAt === standing.pressedAt && !this.#isLong(time - attempt.start))
       return { ...entry, triedAt, attempt: { ...attempt, ...standing } }
     const range = entry.origin ? entry.range : OPENING.range
-    return { ...entry, range, triedAt, attempt: { ...standing, start: time, from: this.#snapshot(time) } }
+    const from = this.#snapshot(time)
+    const before = (this.#beforeActs ?? from).value
+    return { ...entry, range, triedAt, attempt: { ...standing, start: time, from, before } }
   }
 
   #isLong(duration: Millis): boolean {
@@ -162,20 +177,22 @@ export class ExperimentLog {
     return { ...entry, attempt: { ...entry.attempt!, from: this.#snapshot(time) } }
   }
 
-  #finishStep(entry: Entry, { cause, from, start }: Attempt, time: Millis): Entry {
-    const { origin = from, range } = entry
+  #finishStep(entry: Entry, { before, cause, from, start }: Attempt, time: Millis): Entry {
+    const { origin = { time: start, value: before }, range } = entry
     const end = this.#snapshot(time)
     const seen = [...entry.seen, this.#observe(entry, start, from, end)]
     if (seen.length === this.experiment.steps.length) seen.push(this.#observe(entry, seen[0]!.start, origin, end))
     return { time, seen, substituted: [...entry.substituted, cause === 'substitute'], origin, range }
   }
 
-  #observe({ range }: Entry, start: Millis, from: Reading, { time: end, value }: Reading): Observation {
+  #observe({ attempt, range }: Entry, start: Millis, from: Reading, { time: end, value }: Reading): Observation {
     const lasted = end - from.time
     const growth: Reader = (name) => value(name) - from.value(name)
     const rate: Reader = (name) => Math.round((growth(name) * 1000) / lasted)
     const span = { start: from.time, end }
-    return { start, end, lasted, span, value, growth, rate, range, params: this.#run.params as Observation['params'] }
+    const params = this.#run.params as Observation['params']
+    const isSubstituted = attempt?.cause === 'substitute'
+    return { start, end, lasted, span, value, growth, rate, range, params, isSubstituted }
   }
 
   /** Its values are valid only until the run moves on. */

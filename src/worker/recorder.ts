@@ -153,7 +153,8 @@ export class Recorder implements Observer<unknown> {
     if (spans.length > MAX_SPANS) spans.splice(0, MAX_SPANS / 4)
   }
 
-  handling(): void {
+  handling(number: number, now: Millis, cause: number): void {
+    this.experiment?.handling(number, now, cause)
     this.tracks?.beforeEvent()
   }
 

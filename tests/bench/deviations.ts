@@ -1,15 +1,89 @@
+import { formatEventTime, formatNumber } from '../../src/base/units.ts'
+import { describeChange } from '../../src/contract/display/text.ts'
+import type { Experiment, Observation } from '../../src/contract/experiment.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import { figuresOf } from '../../src/contract/without.ts'
+import { loadExplainer } from '../../src/explain/why-loader.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
+import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
+import type { Scenario } from '../../src/scenario/scenario.ts'
+import { listSchedule } from '../../src/scenario/schedule.ts'
+import { Simulation } from '../../src/sim/simulation.ts'
+import { ExperimentLog } from '../../src/worker/experiment-log.ts'
 import { deviate } from '../conclusions/deviations.ts'
+import { linkTo } from '../contract/explaining/stories.ts'
 
-/** Prints how deviations from the labs' experiments end, for reading. Each lab's seeds start at `first`. */
-export async function reportDeviations(first = 101, count = 100): Promise<void> {
+const CASES = 100
+
+const LEGEND = `Each case follows a lab's hint with drags, but strays once or twice. "Conclusion" is the sentence to judge.
+"Gestures" are in seconds of playback: [strays], and "(obstacle)" where the hint named a setting in the way.
+"Replay" gives values where each step's observation began and ended. Counts are totals since the start of the run.
+"Before" is the value just before the first step’s gesture, from which a conclusion counts its totals.`
+
+/** Lists the names of the values that an experiment reads. */
+function listReadNames({ conclude, steps }: Experiment, seen: readonly Observation[]): ReadonlySet<string> {
+  const names = new Set<string>()
+  const record = (read: Observation['value']) => (name: string) => names.add(name) && read(name)
+  const recording = seen.map((each) => ({
+    ...each,
+    value: record(each.value),
+    growth: record(each.growth),
+    rate: record(each.rate),
+  }))
+  if (seen.length > steps.length) conclude(...recording)
+  for (const [index, each] of recording.entries()) steps[index]?.until(each)
+  return names
+}
+
+/** Replays a scenario, and tabulates what its experiment read and the lab's figures, step by step. */
+function describeReplay(lab: AnyLab, scenario: Scenario, time: number): readonly string[] {
+  const experiment = lab.play!.experiment!
+  const run = new Simulation(simulationSetup(lab, scenario))
+  const log = new ExperimentLog(lab, experiment, run as never, () => scenario.acts)
+  run.observer = log
+  run.plan(toInterventions(lab, scenario))
+  run.advance({ time, event: Infinity })
+  const { seen } = log.status
+  const steps = seen.slice(0, experiment.steps.length)
+  const labels = new Map([...listReadNames(experiment, seen)].map((name) => [name, lab.probes[name]?.label ?? name]))
+  for (const [key, { label }] of Object.entries(figuresOf(lab.play!.without)))
+    if (steps.some(({ value }) => value(`without.${key}`))) labels.set(`without.${key}`, label)
+  const periods = steps.map(
+    ({ span: { start, end } }, index) =>
+      `“${experiment.steps[index]!.watch}” ${formatEventTime(start)} → ${formatEventTime(end)}`,
+  )
+  const valuesOf = (name: string) =>
+    steps.map(({ growth, value }) => `${formatNumber(value(name) - growth(name))} → ${formatNumber(value(name))}`)
+  const whole = seen[experiment.steps.length]
+  const before = (name: string) => formatNumber(whole ? whole.value(name) - whole.growth(name) : NaN)
+  return [
+    `Replay (before | ${periods.join(' | ')}):`,
+    ...[...labels].map(([name, label]) => `  ${label}: ${before(name)} | ${valuesOf(name).join(' | ')}`),
+  ]
+}
+
+function describeDeviation(lab: AnyLab, seed: number): string {
+  const { story, user } = deviate(lab, seed)
+  const { params, position, scenario, why } = user.send({ kind: 'why' }).frame
+  const actions = listSchedule(lab, scenario).map(({ act }) => describeChange(lab, act, params))
+  const events = (why?.moments ?? []).filter(({ kind }) => kind !== 'action')
+  return [
+    decodeURIComponent(linkTo(lab, scenario, position)),
+    `Gestures (seed ${seed}): ${story.join(' ')}`,
+    `Actions: ${actions.join('; ')}`,
+    `Conclusion: ${user.progress.conclusion ?? `STALLED ${JSON.stringify(user.progress)}`}`,
+    ...describeReplay(lab, scenario, position.time),
+    'What happened:',
+    ...events.map((moment) => `  ${formatEventTime(moment.position.time)} ${moment.text}`),
+  ].join('\n  ')
+}
+
+/** Prints how deviations from the labs' experiments end, each beside its replay. Each has a seed of its own. */
+export async function reportDeviations(first: number): Promise<void> {
+  if (!Number.isInteger(first)) throw new Error('--deviations needs a whole number as its seed')
+  await loadExplainer()
   const labs = await loadLabs()
-  for (let index = 0; index < count; index += 1) {
-    const lab = labs[index % labs.length]!
-    const seed = first + Math.floor(index / labs.length)
-    const { story, user } = deviate(lab, seed)
-    console.log(
-      `${lab.id} ${seed}: ${story.join(' ')}\n  ${user.progress.conclusion ?? `STALLED ${JSON.stringify(user.progress)}`}`,
-    )
-  }
+  console.log(`${CASES} cases, seed ${first}\n${LEGEND}`)
+  for (let index = 0; index < CASES; index += 1)
+    console.log(`\nCase ${index + 1}: ${describeDeviation(labs[index % labs.length]!, first + index)}`)
 }

@@ -118,6 +118,13 @@ test.each([
     20_000,
     { done: 1, gesture: { press: 'heal' } },
   ],
+  [
+    'accepts a second leader that a stalled disk brought about',
+    'split-brain',
+    '3000:stall(duration=9000)',
+    11_000,
+    { done: 1 },
+  ],
   ['accepts a slider that went too far', 'oscillation', '35500:delay=2000;36500:delay=4000', 90_100, { done: 1 }],
   [
     'names a load that produces nothing',
@@ -146,6 +153,28 @@ test.each([
     /^The gap must be wider/,
   ],
   ['gives the range that the chart shows', 'oscillation', '35500:delay=2000;72250:cure=waits', 97_250, /from 0 to 200/],
+  [
+    'counts what a press did before the next sample',
+    'backpressure',
+    '4150:burst(items=20);7700:slowdown=6;20000:slowdown=1',
+    30_000,
+    /paused them 3 times/,
+  ],
+  [
+    'counts the duplicates up to the cure',
+    'thundering-herd',
+    '2400:clients=6000;9000:scope=shared',
+    14_000,
+    /ran 76 dup/,
+  ],
+  [
+    'gives the bucket’s peak also if it came after its step',
+    'rate-limiting',
+    '4000:burst;12000:background=20;18000:focus=slidingLog',
+    24_000,
+    /up to 23 calls/,
+  ],
+  ['names no minority without a partition', 'split-brain', '3000:stall', 20_000, /two nodes led at once/],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
   [
     'counts the parent’s load as its chart does',

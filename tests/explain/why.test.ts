@@ -83,12 +83,14 @@ describe('Why', () => {
     expect(why.causalActs).toEqual([0])
   })
 
-  test('explains only the present once a fault is over', () => {
+  test('names a fault that is over before the fix that ended it', () => {
     const acts = [
       { at: 2000, do: 'kill' },
       { at: 8000, do: 'heal' },
     ]
-    expect(askWhy(openPlay(circuitBreaker, acts, 30_000)).causalActs).not.toContain(0)
+    expect(askWhy(openPlay(circuitBreaker, acts, 30_000)).account!.join(' ')).toMatch(
+      /^You pressed “Take backend down”.*Later, you pressed “Restore backend”/,
+    )
   })
 
   test('does not blame an action that follows the caption’s event', () => {

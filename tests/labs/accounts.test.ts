@@ -154,7 +154,7 @@ test('two actions are named with the harm that they share, since only one may ha
     { at: 8700, do: 'cutAll' },
   ]
   const { account } = askWhy(openPlay((await loadLab('hierarchical-control'))!, acts, 12_200, {}, 6333))
-  expect(account![0]).toMatch(/Stop the parent.*Hotspot multiplier.*as a result \d+ requests were rejected needlessly/)
+  expect(account![0]).toMatch(/Hotspot multiplier.*Stop the parent.*as a result \d+ requests were rejected needlessly/)
 })
 
 test('the lock’s caption moves on from a rejected write when a holder crashes', async () => {
@@ -174,8 +174,8 @@ test('Why credits the end of flapping to the fix, despite its cost, and not to a
     { at: 269_900, set: { lower: 0.35 } },
   ]
   const { account } = askWhy(openPlay((await loadLab('autoscaling'))!, acts, 374_000))
-  expect(account![0]).toMatch(/from 75% to 35%, and as a result the autoscaler flapped \d times instead of \d/)
-  expect(account![1]).toMatch(/^Operation returned to normal/)
+  expect(account![1]).toMatch(/from 75% to 35%, and as a result the autoscaler flapped \d times instead of \d/)
+  expect(account![2]).toMatch(/^Operation returned to normal/)
 })
 
 test('the first of several pods to return is not told as the recovery', async () => {
@@ -186,7 +186,7 @@ test('the first of several pods to return is not told as the recovery', async ()
   ]
   const { account, moments } = askWhy(openPlay((await loadLab('health-checks'))!, acts, 76_000))
   expect(moments!.findLast(({ part }) => part === 'container.readies')!.firstText).toContain('became ready')
-  expect(account![1]).toMatch(/^Operation returned to normal/)
+  expect(account![2]).toMatch(/^Operation returned to normal/)
 })
 
 test.each([

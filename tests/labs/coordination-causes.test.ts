@@ -32,7 +32,7 @@ describe('the lock', () => {
 
   test('traces a rejected write to the pause', async () => {
     const { text } = await ask('distributed-lock', 7000, [pause])
-    expect(text).toMatch(/lost its 1\.5 s lease because it was paused for 3\.5 s\. The storage rejected/)
+    expect(text).toMatch(/lost its 1\.5 s lease because a pause of 3\.5 s had stopped it\. The storage rejected/)
   })
 
   test('blames a partition that has healed, and not the message loss that followed', async () => {

@@ -88,7 +88,9 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'circuit-breaker',
     'play?acts=3200:kill;12000:heal&at=25000',
-    { why: /^You pressed “Restore backend”, and as a result 47 calls were rejected instead of 76/ },
+    {
+      why: /^You pressed “Take backend down”\. Later, you pressed “Restore backend”, and as a result 47 calls were rejected instead of 76/,
+    },
   ],
   ['thundering-herd', 'play?acts=1400:recomputeTime=2000;3100:stampede&at=3310', { why: /read the key at once/ }],
   ['backpressure', 'play?acts=2700:offered=40;6200:high=0.95&at=12000', { why: /Offered load.*High watermark/ }],
@@ -103,10 +105,17 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'cascading-timeouts',
     'play?acts=7100:arrivalRate=100;9200:arrivalRate=2&at=17700',
-    { why: /^You raised “Arrival rate” to 100\/s for 2\.1 s.*not served was \d+ instead of/, never: /more requests/ },
+    {
+      why: /^You raised “Arrival rate” to 100\/s for 2\.1 s.*\d+ requests failed or were still waiting instead of/,
+      never: /more requests/,
+    },
   ],
   // The load multiplies the harm, but the caption's event needs the stop.
-  ['cascading-timeouts', 'play?acts=7200:stop;10400:arrivalRate=224&at=11900', { why: /Arrival rate.*Stop C/ }],
+  [
+    'cascading-timeouts',
+    'play?acts=7200:stop;10400:arrivalRate=224&at=11900',
+    { why: /Arrival rate.*earlier.*Stop C/ },
+  ],
   [
     'cascading-timeouts',
     'play?acts=6800:slowShare=0.8;8200:callTimeout=150&at=16700',
@@ -121,12 +130,12 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'cascading-timeouts',
     'play?seed=3494&acts=7300:stop;11100:arrivalRate=223.9&at=19600',
-    { why: /Arrival rate.*Stop C.*that alone.* 25 instead of 1\./ },
+    { why: /Arrival rate.*Stop C.*that alone.* 25 requests .* instead of 1\./ },
   ],
   [
     'health-checks',
     'play?seed=5709&liveReads=critical&acts=5200:arrivalRate=230;11400:hungShare=0.8&at=14400',
-    { why: /Request rate.*Hung pods.*that alone.* was 13\./ },
+    { why: /Request rate.*Hung pods.*that alone.* 13 requests/ },
   ],
   // A second fault is no fix, although it spares some timeouts.
   [
@@ -140,7 +149,11 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     { why: /Arrival rate/, never: /User limit/ },
   ],
   ['backpressure', 'play?acts=2100:stop;7100:offered=230&at=15600', { why: /Stop consumers/, never: /Offered load/ }],
-  ['backpressure', 'play?acts=2000:stop;3800:heal&at=9300', { why: /^You pressed “Clear faults”, and as a result/ }],
+  [
+    'backpressure',
+    'play?acts=2000:stop;3800:heal&at=9300',
+    { why: /^You pressed “Stop consumers”\. Later, you pressed “Clear faults”, and as a result/ },
+  ],
   // The hung pod changes only the event beside the condition.
   ['health-checks', 'play?acts=4000:hang;7800:dbDown&at=22800', { why: /database down/, never: /Hang/ }],
   [
@@ -185,7 +198,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'circuit-breaker',
     'play?seed=5236&acts=5000:arrivalRate=387;8600:kill&at=14100',
-    { why: /down.*Also.*Arrival rate.*that alone/ },
+    { why: /down.*Earlier.*Arrival rate.*that alone/ },
   ],
   [
     'hysteresis',

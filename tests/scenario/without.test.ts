@@ -58,8 +58,8 @@ describe('the sentence', () => {
       'worse',
       { failed: 22, succeeded: 24, rejected: 39 },
       { failed: 35 },
-      'The run with the breaker does worse: 26 fewer calls succeeded, because 39 calls were rejected. ' +
-        'However, 22 calls failed at the backend instead of 35.',
+      'With the breaker, 22 calls failed at the backend instead of 35. ' +
+        'In return, 26 fewer calls succeeded, because 39 calls were rejected.',
     ],
     // No recorded cause accounts for the loss, so the sentence gives only its size.
     ['worse', { failed: 9, rejected: 0 }, {}, 'With the breaker, 9 calls failed at the backend instead of 0.'],
@@ -264,4 +264,15 @@ test('the herd’s fault button starts a herd', async () => {
   expect(withIt.probe('mostAtOnce')).toBeGreaterThan(10)
   expect(withIt.probe('mostAtOnce')).toBeLessThanOrEqual(20)
   expect(withoutIt.probe('mostAtOnce')).toBeGreaterThanOrEqual(40)
+})
+
+test('a stalled disk loses committed writes only without majority quorums', async () => {
+  const { withIt, withoutIt } = await compare('split-brain', {}, [{ at: 3000, set: { writeRate: 20 } }], 40_000)
+  expect(withIt['lost']).toBe(0)
+  expect(withoutIt['lost']).toBeGreaterThan(0)
+})
+
+test('if gossip misses more nodes than direct mail, the sentence says why', async () => {
+  const { text } = await compare('gossip', { nodes: 200, loss: 0.7, k: 1, fanout: 1 }, [], 30_000)
+  expect(text).toMatch(/because [\d,]+ were of rumors stuck at their source/)
 })

@@ -68,6 +68,14 @@ function compose(
   return { kind, text: `${opening} ${first}.${second}`, figures: told.flatMap((each) => each?.key ?? []) }
 }
 
+/** Tells a gain, and then the larger price with its cause. */
+function composeTrade(opening: string, selection: Selection, tell: (difference: Difference) => string): WithoutAccount {
+  const { opposite: gains } = selection
+  const lead = `${opening} ${gains.map(tell).join(', and ')}. In return,`
+  const price = compose('worse', lead, '', { ...selection, opposite: [] }, tell)
+  return { ...price, figures: [...gains.map(({ key }) => key), ...price.figures] }
+}
+
 function withoutOf(lab: AnyLab): Without {
   const without = lab.play?.without as Without | undefined
   if (!without) throw new Error(`${lab.id} has no run without its mechanism`)
@@ -84,13 +92,16 @@ const listAll = (
     ({ figure: { definedBy = '' } }) => own.terms?.[definedBy] === other.terms?.[definedBy],
   )
 
+const findGain = ({ gains }: Without, differences: readonly Difference[]): Difference | undefined =>
+  Object.keys(gains).flatMap((key) => differences.filter((each) => each.key === key))[0]
+
 /** The first gain that differs decides, unless a price outweighs it. Without a gain, the first price does. */
 function decide(
-  { gains }: Without,
+  without: Without,
   differences: readonly Difference[],
   previous?: WithoutAccount,
 ): 'helps' | 'worse' | 'costs' {
-  const gain = Object.keys(gains).flatMap((key) => differences.filter((each) => each.key === key))[0]
+  const gain = findGain(without, differences)
   if (!gain) return differences[0]!.isBetter ? 'helps' : 'costs'
   const limit = previous?.kind === 'helps' ? gain.gap * VERDICT_HYSTERESIS : gain.gap
   const outweighs = ({ figure, gap, isBetter }: Difference): boolean =>
@@ -119,6 +130,9 @@ function weighMechanism(
     return compose(kind, `With ${name},`, 'In return', selectDifferences(differences, leadsBetter), tell)
   }
   const selection = selectDifferences(differences, false, all)
+  // A larger price does not undo the gain, and which of them matters more is for the user to judge.
+  if (kind === 'worse' && findGain(without, differences)?.isBetter)
+    return composeTrade(`With ${name},`, selection, tell)
   const opening = kind === 'worse' && selection.cause ? `The run with ${name} does worse:` : `With ${name},`
   const account = compose(kind, opening, 'However', selection, tell)
   const hasOnlyPrices = kind === 'costs' && selection.opposite.length === 0
@@ -166,9 +180,9 @@ export function describeDifference(lab: AnyLab, { figure, other, own }: Differen
   return other === 0 ? clause : `${clause} instead of ${formatFigure(figure, other)}`
 }
 
-/** Tells a figure's value as a clause. The text of a shortfall counts successes, so its label stands in. */
+/** Tells a figure's value as a clause. The text of a shortfall counts successes, so it has one of its own. */
 export function describeAmount(lab: AnyLab, figure: Figure, value: number, params: ParamValues): string {
   const amount = formatFigure(figure, value)
-  if (figure.isShortfall) return `the number of ${figure.label.toLowerCase()} was ${amount}`
-  return fillTerms(fillClause({ figure }, Math.round(value), amount), withoutOf(lab).terms?.(params as never))
+  const told = { ...figure, text: figure.shortfallText ?? figure.text }
+  return fillTerms(fillClause({ figure: told }, Math.round(value), amount), withoutOf(lab).terms?.(params as never))
 }

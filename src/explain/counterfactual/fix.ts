@@ -1,9 +1,10 @@
 // Tests whether the latest action helped, by the replay that lacks it.
 import type { Difference } from '../../contract/display/differences.ts'
 import type { ControlUses } from '../act-history.ts'
-import { type Amounts, compare, isHarm, type NamedFigure, prefer } from '../effect.ts'
+import { type Amounts, compare, isHarm, type Measure, type NamedFigure, prefer } from '../effect.ts'
 import type { Causes, Culprits } from './causes.ts'
-import { roleOf, type Trial } from './trial.ts'
+import { listTakenBack, roleOf, type Trial, takesBackOneOf } from './trial.ts'
+import { findSecondCause } from './weighing.ts'
 
 /** A fix must save this share of the harm around the question, and this share of all harm so far. */
 const MIN_SAVED = 0.25
@@ -19,11 +20,8 @@ export function findUnfixed(trial: Trial): Amounts | undefined {
 }
 
 /** Returns what an action has saved so far and its price, if it clearly improves the first figure that it changes. */
-export function measureGain(
-  figures: readonly NamedFigure[],
-  { around, total }: Amounts,
-  unfixed: Amounts,
-): readonly Difference[] {
+export function measureGain(trial: Trial, figures: readonly NamedFigure[], unfixed: Amounts): readonly Difference[] {
+  const { around, total } = trial.actual
   const saves = (share: number) => (each: Difference) => each.isBetter && each.gap >= share * each.other
   const changes = compare(figures, around, unfixed.around)
   // The longer period has ruled out chance, so a small start counts.
@@ -33,7 +31,10 @@ export function measureGain(
   const gains = compare(improved, total, unfixed.total).filter(saves(MIN_SAVED_SO_FAR))
   const harms = prefer(gains, ({ figure }) => isHarm(figure))
   const [gain] = prefer(harms, saves(MIN_SAVED))
-  const prices = compare(figures, total, unfixed.total).filter(({ figure, isBetter }) => !isBetter && isHarm(figure))
+  // Work that a fault held up shows its delay only when the fault ends, which is no price of ending it.
+  const endsFault = listTakenBack(trial, trial.latest).some(({ isFault }) => isFault)
+  const priced = figures.filter(([, figure]) => isHarm(figure) && !(endsFault && figure.isPeak))
+  const prices = compare(priced, total, unfixed.total).filter(({ isBetter }) => !isBetter)
   const [lead] = prefer(changes, ({ figure }) => isHarm(figure) || figure.isSymptom === true)
   return gain && lead?.isBetter ? [gain, ...prices.slice(0, 1)] : []
 }
@@ -42,20 +43,27 @@ export function measureGain(
 export const listEarlier = ({ latest: [first = -1] }: Trial, { controls }: Culprits): readonly ControlUses[] =>
   controls.map((uses) => uses.filter((act) => act < first)).filter((uses) => uses.length > 0)
 
-/** Tells the latest action apart from the culprits. If it has a gain, that is the only amount. */
-export const withFix = (trial: Trial, found: Culprits, differences: readonly Difference[]): Causes => ({
-  ...found,
-  controls: listEarlier(trial, found),
-  harm: differences.length > 0 ? undefined : found.harm,
-  kind: 'fix',
-  uses: trial.latest,
-  differences,
-})
+/** Tells the latest action apart from the culprits. Its gain replaces their amount, unless the two are unrelated. */
+export function withFix(trial: Trial, found: Culprits, differences: readonly Difference[]): Causes {
+  const { latest } = trial
+  const [gain] = differences
+  const isRelated = takesBackOneOf(trial, latest, found.controls) || found.controls.flat().includes(latest[0]!)
+  const harm = gain && (isRelated || gain.key === found.harm?.key) ? undefined : found.harm
+  return { ...found, controls: listEarlier(trial, found), harm, kind: 'fix', uses: latest, differences }
+}
 
-/** Whether the latest action, which has no gain to show, took a culprit back without adding to its harm, or ended a fault. */
+/** Whether the latest action, which has no gain to show, took a culprit back without adding to its harm, or ended its fault. */
 export function endsCulprit(trial: Trial, found: Culprits, unfixed: Amounts): boolean {
   const { cause, controls, harm } = found
   const addsNoHarm = harm && !cause && isHarm(harm.figure) && (unfixed.total[harm.key] ?? 0) >= harm.own
   if (addsNoHarm && controls.some((uses) => uses.indexOf(trial.latest[0]!) > 0)) return true
-  return roleOf(trial, trial.latest) === 'end' && listEarlier(trial, found).length > 0
+  return roleOf(trial, trial.latest) === 'end' && takesBackOneOf(trial, trial.latest, controls)
+}
+
+/** If a fix takes back an episode that is not named, that episode's harm says more than what its end saved. */
+export function preferUnnamedCause(trial: Trial, found: Culprits, measures: readonly Measure[], fixed: Causes): Causes {
+  if (!trial.isComplete || takesBackOneOf(trial, trial.latest, found.controls)) return fixed
+  const takenBack = trial.controls.filter((uses) => takesBackOneOf(trial, trial.latest, [uses]))
+  const second = findSecondCause(trial, found, measures, 'total', takenBack)
+  return second ? { ...found, ...second } : fixed
 }

@@ -29,9 +29,11 @@ export interface Trial extends Inspected, Replays {
   readonly isComplete: boolean
 }
 
-export const allBut = (controls: readonly ControlUses[], kept?: ControlUses): Removal => ({
-  acts: controls.filter((uses) => uses !== kept).flat(),
-})
+/** Removes every control but one. The button that ended its fault stays, or the fault would last longer than it did. */
+export function allBut(trial: Inspected & Pick<Trial, 'controls' | 'episodes'>, kept: ControlUses = []): Removal {
+  const endsKept = (uses: ControlUses): boolean => roleOf(trial, uses) === 'end' && takesBackOneOf(trial, uses, [kept])
+  return { acts: trial.controls.filter((uses) => uses !== kept && !endsKept(uses)).flat() }
+}
 
 /** Says which of Play's controls an act used. Any other setting or button is `other`. */
 export function roleOf(
@@ -44,6 +46,21 @@ export function roleOf(
   if (listButtons(lab).some(([fault]) => fault === button)) return 'fault'
   return listButtons(lab).some(([, end]) => end === button) ? 'end' : 'other'
 }
+
+/** Lists the episodes on whose way back some acts lie. */
+export const listTakenBack = ({ episodes }: Pick<Trial, 'episodes'>, uses: ControlUses): readonly Episode[] =>
+  episodes.filter(({ back }) => back.some((act) => uses.includes(act)))
+
+/** Whether some acts take back an episode of one of these controls. */
+export const takesBackOneOf = (
+  trial: Pick<Trial, 'episodes'>,
+  uses: ControlUses,
+  controls: readonly ControlUses[],
+): boolean => listTakenBack(trial, uses).some(({ peak }) => controls.flat().includes(peak))
+
+/** Whether a control has an episode that is still waiting for its end. */
+export const isStillOn = ({ episodes }: Trial, uses: ControlUses): boolean =>
+  episodes.some(({ end, peak }) => end === undefined && uses.includes(peak))
 
 /** Whether some acts have changed any figure so far. */
 export const hasActed = ({ actual, without }: Trial, acts: ControlUses): boolean =>
@@ -105,7 +122,7 @@ export function* runTrial(
   if (controls.length + suspects.length === 0) return undefined
   const latest = effect.caption ? findLatestAction(lab, history, episodes) : []
   const repeats = controls.flatMap((uses) => listRepeats(episodes, uses)).slice(-MAX_EPISODES)
-  const removals = [[], ...controls].flatMap((acts) => [{ acts }, allBut(controls, acts)])
+  const removals = [[], ...controls].flatMap((acts) => [{ acts }, allBut({ ...inspected, controls, episodes }, acts)])
   const replays = yield* replayWithout(inspected, effect, [...removals, { acts: latest }, ...repeats, ...suspects])
   const actual = replays.without({ acts: [] })
   const isComplete = all.length === controls.length && replays.firstAct === 0

@@ -1,9 +1,9 @@
 // Answers “what causes this trouble?”, for a caption that reports harm and for a single event.
 import type { ControlUses } from '../act-history.ts'
 import { isHarm, listFigures, type Measure, OCCURRENCES } from '../effect.ts'
-import { type Causes, type Culprits, namesNothing } from './causes.ts'
-import { endsCulprit, findUnfixed, listEarlier, measureGain, withFix } from './fix.ts'
-import { isRecorded, type Trial } from './trial.ts'
+import { type Causes, type Culprits, namesNothing, type SecondCause } from './causes.ts'
+import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, withFix } from './fix.ts'
+import { allBut, blamesControl, isRecorded, isStillOn, roleOf, type Trial } from './trial.ts'
 import {
   blame,
   blameTriggers,
@@ -12,8 +12,10 @@ import {
   findSecondCause,
   findTriggers,
   hasUnusualEvent,
+  isHarmless,
   listNecessary,
   listSufficient,
+  relaxMargins,
 } from './weighing.ts'
 
 function weighControls(trial: Trial, measure: Measure): readonly ControlUses[] {
@@ -21,11 +23,18 @@ function weighControls(trial: Trial, measure: Measure): readonly ControlUses[] {
   return necessary.length > 0 ? necessary : breakTie(trial, measure, listSufficient(trial, measure))
 }
 
-/** An earlier fault can have caused the same kind of event, and more harm. Lists the later ones that this occurrence needs. */
+/**
+ * An earlier fault can have caused the same kind of event, and more harm. Lists the later ones that this occurrence
+ * needs, or that suffice for it and are the lab's first recorded cause.
+ */
 function findRepeatTriggers(trial: Trial, weighed: readonly ControlUses[]): readonly ControlUses[] {
   if (weighed.length === 0 || !hasUnusualEvent(trial)) return []
   const later = trial.controls.filter(([first = -1]) => first > Math.max(...weighed.flat()))
-  return later.filter(isRecorded(trial)).filter((acts) => trial.without({ acts })?.recent[OCCURRENCES] === 0)
+  const suffices = (uses: ControlUses): boolean =>
+    blamesControl(trial, trial.suspects[0]!, uses) && Boolean(trial.without(allBut(trial, uses))?.recent[OCCURRENCES])
+  return later
+    .filter(isRecorded(trial))
+    .filter((acts) => trial.without({ acts })?.recent[OCCURRENCES] === 0 || suffices(acts))
 }
 
 /** What did the harm comes before what triggered the event. */
@@ -52,18 +61,32 @@ function findFix(trial: Trial, found: Culprits): Causes | undefined {
   const isCulprit = listEarlier(trial, found).length < found.controls.length
   if (!unfixed || isCulprit || raisesLoad(trial)) return undefined
   const harms = listFigures(trial.lab).filter(([, figure]) => isHarm(figure))
-  const differences = measureGain(harms, trial.actual, unfixed)
+  const differences = measureGain(trial, harms, unfixed)
   const [gain] = differences
   const [leading] = harms.find(([key]) => key === gain?.key || key === found.figure) ?? []
   if (gain && leading === gain.key) return withFix(trial, found, differences)
   return endsCulprit(trial, found, unfixed) ? withFix(trial, found, []) : undefined
 }
 
+/** Harm from before the present trouble is told only for a fault that is still on, or for a setting of the mechanism. */
+function findEarlierHarm(trial: Trial, found: Culprits, measures: readonly Measure[]): SecondCause | undefined {
+  const candidates = trial.controls.filter((uses) => {
+    const role = roleOf(trial, uses)
+    return role === 'other' || (role !== 'load' && isStillOn(trial, uses))
+  })
+  return findSecondCause(trial, found, relaxMargins(measures, found), 'total', candidates)
+}
+
 export function explainTrouble(trial: Trial, measures: readonly Measure[]): Causes {
   const tested = findCulprits(trial, measures)
   const found = { ...tested, cause: tested.cause ?? trial.untested }
   const fixed = findFix(trial, found)
-  if (fixed) return fixed
+  if (fixed) return preferUnnamedCause(trial, found, measures, fixed)
   if (!trial.isComplete) return { ...found, kind: namesNothing(found) ? 'tooFarBack' : 'plain' }
-  return { ...found, ...(findSecondCause(trial, found, measures, 'around') ?? { kind: 'plain' }) }
+  const second = findSecondCause(trial, found, measures, 'around') ?? findEarlierHarm(trial, found, measures)
+  if (second) return { ...found, ...second }
+  // A question about a single event has no figures that could clear an action.
+  const isCleared =
+    namesNothing(found) && measures.some(({ key }) => key !== OCCURRENCES) && isHarmless(trial, measures)
+  return isCleared ? { ...found, kind: 'harmless', cleared: trial.controls } : { ...found, kind: 'plain' }
 }

@@ -16,12 +16,12 @@ import {
 } from '../effect.ts'
 import type { Removal } from '../replays.ts'
 import { type Culprits, NO_CULPRITS, type SecondCause } from './causes.ts'
-import { allBut, blamesControl, hasActed, isRecorded, roleOf, type Trial } from './trial.ts'
+import { allBut, blamesControl, hasActed, isRecorded, listTakenBack, roleOf, type Trial } from './trial.ts'
 
 /** Two causes weigh about the same if the lighter removes this share of what the heavier does. */
 const COMPARABLE = 0.75
 /** A second cause must have added this share of the amount that is told, and harmless actions less. */
-export const MIN_ADDED = 0.25
+const MIN_ADDED = 0.25
 
 /** The controls that explain one measure. */
 export interface Weighing {
@@ -33,8 +33,14 @@ export interface Weighing {
 export const weigh = ({ actual, without }: Trial, measure: Measure, removal: Removal): number =>
   findRemovedShare(measure, actual, without(removal))
 
+/** A replay without a fault's end has an endless fault, which can hide anything. Only a recorded cause can blame the end. */
+const listBlamable = (trial: Trial): readonly ControlUses[] =>
+  trial.controls.filter(
+    (uses) => roleOf(trial, uses) !== 'end' || listTakenBack(trial, uses).length === 0 || isRecorded(trial)(uses),
+  )
+
 const rankControls = (trial: Trial, measure: Measure): readonly ControlUses[] =>
-  trial.controls.toSorted((a, b) => weigh(trial, measure, { acts: b }) - weigh(trial, measure, { acts: a }))
+  listBlamable(trial).toSorted((a, b) => weigh(trial, measure, { acts: b }) - weigh(trial, measure, { acts: a }))
 
 /** Lists the controls without which most of an effect goes, the heaviest first. */
 export const listNecessary = (trial: Trial, measure: Measure): readonly ControlUses[] =>
@@ -42,12 +48,12 @@ export const listNecessary = (trial: Trial, measure: Measure): readonly ControlU
 
 /** Lists the controls that each bring about most of an effect alone. Those that have changed a figure are preferred. */
 export function listSufficient(trial: Trial, measure: Measure): readonly ControlUses[] {
-  const { controls, without } = trial
-  if (weigh(trial, measure, allBut(controls)) < measure.needed) return []
+  const { without } = trial
+  if (weigh(trial, measure, allBut(trial)) < measure.needed) return []
   const sufficient = rankControls(trial, measure).filter((uses) => {
-    const others = allBut(controls, uses)
+    const others = allBut(trial, uses)
     const keepsEffect = weigh(trial, measure, others) <= MAJORITY
-    return keepsEffect && findRemovedShare(measure, without(others), without(allBut(controls))) >= MAJORITY
+    return keepsEffect && findRemovedShare(measure, without(others), without(allBut(trial))) >= MAJORITY
   })
   return prefer(sufficient, (uses) => hasActed(trial, uses))
 }
@@ -62,21 +68,24 @@ export function breakTie(trial: Trial, measure: Measure, sufficient: readonly Co
   return [...new Set([...larger, ...prefer(sufficient, isRecorded(trial))])]
 }
 
-export const lacksEventSoFar = ({ without }: Trial, removal: Removal): boolean =>
-  without(removal)?.total[OCCURRENCES] === 0
+const lacksEventSoFar = ({ without }: Trial, removal: Removal): boolean => without(removal)?.total[OCCURRENCES] === 0
 
 const neverHasEvent = (trial: Trial, removal: Removal): boolean =>
   lacksEventSoFar(trial, removal) && trial.without(removal)?.around[OCCURRENCES] === 0
 
 /** Whether the effect has an event that does not occur without the actions. */
 export const hasUnusualEvent = (trial: Trial): boolean =>
-  Boolean(trial.actual.recent[OCCURRENCES]) && neverHasEvent(trial, allBut(trial.controls))
+  Boolean(trial.actual.recent[OCCURRENCES]) && neverHasEvent(trial, allBut(trial))
+
+/** Lists the controls without which the effect's event has not occurred at all. */
+export const listNecessaryForEvent = (trial: Trial): readonly ControlUses[] =>
+  listBlamable(trial).filter((acts) => lacksEventSoFar(trial, { acts }))
 
 /** Lists the controls that brought about an unusual event, whatever then multiplied its harm. */
 export function findTriggers(trial: Trial): readonly ControlUses[] {
   if (!hasUnusualEvent(trial)) return []
-  const necessary = trial.controls.filter((acts) => lacksEventSoFar(trial, { acts }))
-  const sufficient = necessary.filter((uses) => !neverHasEvent(trial, allBut(trial.controls, uses)))
+  const necessary = listNecessaryForEvent(trial)
+  const sufficient = necessary.filter((uses) => !neverHasEvent(trial, allBut(trial, uses)))
   const joint = necessary.filter((acts) => neverHasEvent(trial, { acts }))
   return sufficient.length > 0 ? sufficient : prefer(joint, isRecorded(trial))
 }
@@ -116,6 +125,12 @@ function measureHarm(trial: Trial, measure: Measure, removal: Removal): Differen
   return suffered ?? differences.find(({ key }) => key === measure.key)
 }
 
+/** Whether the run would have done clearly better by a measure's figure without some acts. */
+function addsTo({ actual, without }: Trial, { figure, key }: Measure, acts: ControlUses): boolean {
+  const other = without({ acts })
+  return other !== undefined && compare([[key, figure]], actual.total, other.total).some(({ isBetter }) => !isBetter)
+}
+
 const isOnlyLoad = (trial: Trial, controls: readonly ControlUses[]): boolean =>
   controls.length === 1 && roleOf(trial, controls.flat()) === 'load'
 
@@ -138,9 +153,12 @@ export function blame(
   if (!main.every((uses) => weighed.includes(uses))) return { ...named, figure: OCCURRENCES, harm: undefined }
   // The amount that several controls share was measured with all of their episodes.
   const episode = controls.length === 1 ? narrowToEpisode(trial, measure, controls.flat()) : undefined
-  const removal = episode ?? { acts: controls.flat() }
+  const bystanders = controls.filter(
+    (uses) => main.length > 0 && !weighed.includes(uses) && !addsTo(trial, measure, uses),
+  )
+  const removal = episode ?? { acts: controls.filter((uses) => !bystanders.includes(uses)).flat() }
   const harm = measure.key === OCCURRENCES ? undefined : measureHarm(trial, measure, removal)
-  return { ...named, controls: episode ? [episode.acts] : controls, figure: measure.key, harm }
+  return { ...named, controls: episode ? [episode.acts] : controls, figure: measure.key, harm, bystanders }
 }
 
 /**
@@ -154,35 +172,51 @@ function weighSecondCause(
   period: keyof Amounts,
   uses: ControlUses,
 ): SecondCause | undefined {
-  const { actual, controls, without } = trial
+  const { actual, without } = trial
   const role = roleOf(trial, uses)
   const isMaskedFault = blamesLoad && role !== 'other'
   if (role === 'end' || !(isMaskedFault || hasActed(trial, uses))) return undefined
   const findHarm = (during: keyof Amounts, run?: Amounts, other?: Amounts): Difference | undefined =>
     run && other && compare([figure], run[during], other[during]).find(({ isBetter }) => !isBetter)
   const findAdded = (run?: Amounts, other?: Amounts) => findHarm(period, run, other)?.gap ?? NaN
-  const undisturbed = without(allBut(controls))
+  const undisturbed = without(allBut(trial))
   for (const isAlone of role === 'load' ? [true] : [false, true]) {
-    const runs = isAlone ? [without(allBut(controls, uses)), undisturbed] : [actual, without({ acts: uses })]
+    const runs = isAlone ? [without(allBut(trial, uses)), undisturbed] : [actual, without({ acts: uses })]
     const harm = findHarm('total', ...runs)
     const share = findAdded(...runs) / findAdded(actual, undisturbed)
     // A replay with far more harm than this run does not explain it.
     const explainsRun = (share > MAJORITY || (isAlone && blamesLoad)) && share <= 1 / MAJORITY
     if (harm && explainsRun && harm.gap >= MIN_ADDED * harm.own)
-      return { kind: 'second', uses, added: harm, isAlone: isAlone && controls.length > 1 }
+      return { kind: 'second', uses, added: harm, isAlone: isAlone && allBut(trial, uses).acts.length > 0 }
   }
   return undefined
 }
 
-/** Finds the unnamed control with the most important harm in a period. */
+/** Harm within a figure's margin names no cause, but if much of it came with the actions, it does not clear them either. */
+export function isHarmless(trial: Trial, measures: readonly Measure[]): boolean {
+  const { actual, controls, lab, without } = trial
+  const undisturbed = without(allBut(trial))
+  if (!lab.play || !undisturbed || controls.length === 0) return false
+  const isInDoubt = ({ figure, key }: Measure): boolean =>
+    isHarm(figure) && (undisturbed.total[key] ?? 0) < (1 - MIN_ADDED) * (actual.total[key] ?? 0)
+  const isWorse = (each: Measure): boolean => !each.figure.isInternal && weigh(trial, each, allBut(trial)) > 0
+  return !measures.some(isInDoubt) && !measures.some(isWorse)
+}
+
+/** If no action is named yet, even harm within a figure's margin is worth telling. */
+export const relaxMargins = (measures: readonly Measure[], { controls }: Culprits): readonly Measure[] =>
+  controls.length > 0 ? measures : measures.map((each) => ({ ...each, figure: { ...each.figure, margin: 1 } }))
+
+/** Finds the unnamed candidate with the most important harm in a period. */
 export function findSecondCause(
   trial: Trial,
   found: Culprits,
   measures: readonly Measure[],
   period: keyof Amounts,
+  candidates = trial.controls,
 ): SecondCause | undefined {
   const named = new Set(found.controls.flat())
-  const unnamed = trial.controls.filter((uses) => !uses.some((act) => named.has(act))).reverse()
+  const unnamed = candidates.filter((uses) => !uses.some((act) => named.has(act))).reverse()
   return measures
     .filter(({ figure, key }) => key !== OCCURRENCES && isHarm(figure))
     .flatMap(({ figure, key }) => unnamed.map((uses) => weighSecondCause(trial, found, [key, figure], period, uses)))

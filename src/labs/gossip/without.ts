@@ -14,16 +14,29 @@ const listIncomplete = (world: GossipWorld): readonly RumorSpread[] =>
 const TIME_PER_DOUBLING: Millis = 1000
 
 /**
- * Counts the running nodes that rumors did not reach. Direct mail ends long before gossip does, so while rumors follow
+ * Lists the present rumors whose misses count. Direct mail ends long before gossip does, so while rumors follow
  * each other, both runs count one at the same age. A rumor that no later one replaces counts then even if it is on its way.
  */
-function countMisses(world: GossipWorld, values: GossipParams, now: Millis): number {
+function listOverdue(world: GossipWorld, values: GossipParams, now: Millis): readonly RumorSpread[] {
   const doublings = 32 - Math.clz32(values.nodes)
   const isDue = ({ began }: RumorSpread): boolean =>
     !hasNextRumor(values) || now - began >= (doublings + 1) * TIME_PER_DOUBLING
-  return listIncomplete(world)
-    .filter((spread) => isDue(spread) && (areIndependent(values) || !isOnItsWay(spread, values)))
-    .reduce((sum, { rumor }) => sum + world.replicas.up - rumor.informed, world.missedNodes)
+  return listIncomplete(world).filter(
+    (spread) => isDue(spread) && (areIndependent(values) || !isOnItsWay(spread, values)),
+  )
+}
+
+const countUninformed = ({ replicas }: GossipWorld, spreads: readonly RumorSpread[]): number =>
+  spreads.reduce((sum, { rumor }) => sum + replicas.up - rumor.informed, 0)
+
+/** Counts the running nodes that rumors did not reach. */
+const countMisses = (world: GossipWorld, values: GossipParams, now: Millis): number =>
+  world.missedNodes + countUninformed(world, listOverdue(world, values, now))
+
+/** If all of a source's messages are lost, its rumor misses every other node. Direct mail sends too many for that. */
+function countUnspread(world: GossipWorld, values: GossipParams, now: Millis): number {
+  const unspread = listOverdue(world, values, now).filter(({ rumor }) => rumor.informed <= 1)
+  return world.unspreadNodes + countUninformed(world, unspread)
 }
 
 /** The mean time that a node waited for a rumor. A node that a rumor has not reached is still waiting. */
@@ -53,7 +66,7 @@ export const without = defineWithout<typeof params, GossipWorld>({
       read: countMisses,
       margin: 2,
       isNoisy: true,
-      causes: ['overtaken'],
+      causes: ['overtaken', 'unspread'],
     },
     undetected: {
       label: 'Undetected failures',
@@ -105,6 +118,13 @@ export const without = defineWithout<typeof params, GossipWorld>({
     },
   },
   causes: {
+    unspread: {
+      label: 'Deliveries of rumors that did not spread',
+      text: '{n} {was|were} of rumors stuck at their source',
+      read: countUnspread,
+      margin: 2,
+      isNoisy: true,
+    },
     overtaken: {
       label: 'Deliveries overtaken by the next rumor',
       text: '{n} {was|were} still pending when a new rumor began',

@@ -91,13 +91,13 @@ function listErrors({ now, params: values, world: { lastOutlier } }: SwitchingRu
   ]
 }
 
-function blameNeed({ params: values, world }: SwitchingRunState): Cause<typeof params> | undefined {
+function blameNeed({ params: values, world }: SwitchingRunState, verb: 'is' | 'was'): Cause<typeof params> | undefined {
   if (!world.own.switch.on || !isSparePoolNeeded(values)) return undefined
   return {
     blames: [{ setting: 'level', harmless: 0 }],
     text:
-      'The pool has turned on, and is needed: ' +
-      `the true utilization of ${percent(values.level)} is above ${percent(values.threshold)}.`,
+      `The pool has turned on, and ${verb} needed: ` +
+      `the true utilization of ${percent(values.level)} ${verb} above ${percent(values.threshold)}.`,
   }
 }
 
@@ -117,15 +117,18 @@ export const explanations = [
     const wait = isOn
       ? `on until readings fall below ${percent(low)}`
       : `off until readings rise above ${percent(high)}`
-    // A switch that changed rightly was not misled.
-    const wrongChanges = isOn === isNeeded ? comparisonChanges : [...changes, ...comparisonChanges]
+    // A switch that changed rightly was not misled. The need may have arisen only since.
+    const wasRight = inquiry.world.own.switch.on === isSparePoolNeeded(inquiry.params)
+    const wrongChanges = isOn === isNeeded && wasRight ? comparisonChanges : [...changes, ...comparisonChanges]
     const isWrongChange = wrongChanges.some((part) => part === inquiry.occurrence?.part)
     const hasChanged = inquiry.world.own.switch.on !== isOn
-    const need = isWrongChange ? blameNeed(inquiry.present)?.text : undefined
+    const need = isWrongChange ? blameNeed(inquiry.present, 'is')?.text : undefined
     const state = isOn ? 'on' : 'off'
     const since = hasChanged ? `The pool has since turned ${state}.` : need
     return {
-      causes: isWrongChange ? listErrors(inquiry) : [blameNeed(inquiry)],
+      causes: isWrongChange
+        ? listErrors(inquiry)
+        : [blameNeed(inquiry, inquiry.params.level === inquiry.present.params.level ? 'is' : 'was')],
       rule: describeReading(inquiry.world, inquiry.params),
       present: isOn === isNeeded ? since : `The pool stays ${wait}.`,
     }

@@ -1,4 +1,4 @@
-import { formatCount } from '../../base/units.ts'
+import { formatCount, formatRoundedDuration } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
@@ -19,8 +19,9 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 2000 && value('wrongPush') === 0,
     },
   ],
-  conclude: ({ value }) =>
-    `Let agents reconcile: push left ${formatCount(value('wrongPush'), 'agents')} out of sync until the next change, ` +
+  conclude: ({ end, start, value }) =>
+    `Let agents reconcile: after ${formatRoundedDuration(end - start)}, ` +
+    `push had ${formatCount(value('wrongPush'), 'agents')} out of sync until the next change, ` +
     `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
   notes: ({ end, value }) => [
     { row: 'result', key: 'wrongPush', text: `${value('wrongPush')} left out of sync`, start: end },

@@ -19,19 +19,19 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted }) => lasted >= 4000 && growth('refused') > 0,
     },
   ],
-  conclude: (bucket, log) =>
-    (bucket.value('most') > log.value('most')
+  conclude: (_bucket, log) =>
+    (log.value('bucketMost') > log.value('most')
       ? 'Both reject the excess, but a bucket spends saved tokens on a burst: it '
       : 'Both reject the excess. With these settings, the bucket ') +
-    `allowed up to ${formatCount(bucket.value('most'), 'calls')} in ` +
+    `allowed up to ${formatCount(log.value('bucketMost'), 'calls')} in ` +
     `a window, and the sliding log ${formatNumber(log.value('most'))}.`,
   // The peaks are those of the whole run, so the bucket's may precede the experiment.
-  notes: ({ end, growth, span, value }, log) => [
+  notes: (_bucket, log, { growth, start, value }) => [
     {
       row: 'response',
-      text: `bucket: up to ${formatNumber(value('most'))}`,
-      start: growth('most') > 0 ? span.start : 0,
-      end,
+      text: `bucket: up to ${formatNumber(value('bucketMost'))}`,
+      start: growth('bucketMost') > 0 ? start : 0,
+      end: log.growth('bucketMost') > 0 ? log.end : log.start,
     },
     { row: 'response', text: `log: up to ${formatNumber(log.value('most'))}`, ...log.span },
   ],

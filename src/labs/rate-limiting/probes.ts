@@ -230,6 +230,7 @@ export const probes = {
   hybridRefused: ofLane('refused', 'hybrid', 'Rejected by the hybrid limiter'),
   hybridMost: max('hybrid', 'Hybrid limiter’s peak in any window'),
   fixedMost: max('fixedWindow', 'Fixed window’s peak in any window'),
+  bucketMost: max('tokenBucket', 'Token bucket’s peak in any window'),
   selectedLevel: {
     label: 'Level of the charted limiter',
     unit: '',

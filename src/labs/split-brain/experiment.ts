@@ -2,30 +2,37 @@ import { formatCount, formatNumber } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
+const TWO_LEADERS = 'two nodes led at once'
+
 export const experiment: Experiment<typeof params> = {
   steps: [
     {
       press: 'part',
+      or: ['faults'],
       watch: 'a second leader emerge',
-      until: ({ growth, lasted, value }) => lasted >= 5000 && value('leaders') >= 2 && growth('largeSide') > 0,
+      // Only a partition keeps two leaders for long enough to watch them.
+      until: ({ growth, isSubstituted, lasted, value }) =>
+        (isSubstituted || lasted >= 5000) && value('leaders') >= 2 && growth('largeSide') > 0,
     },
     {
       press: 'heal',
+      ends: 0,
       watch: 'the old leader step down',
       until: ({ lasted, value }) => lasted >= 3000 && value('leaders') === 1,
     },
   ],
-  conclude(_parted, _healed, { growth }) {
-    const committed = formatCount(growth('smallSide'), 'writes')
-    if (growth('smallSide') > 0 || growth('lost') > 0)
-      return (
-        `Writes were not safe in this run: the minority side committed ` +
-        `${committed}, and ${formatCount(growth('lost'), 'committed writes')} got lost.`
-      )
-    return (
-      'Only a leader with a quorum can commit: the minority side committed nothing, so nothing was lost. ' +
-      `${formatCount(growth('unanswered'), 'writes')} timed out.`
-    )
+  conclude({ isSubstituted }, _healed, { growth }) {
+    const byMinority = growth('smallSide')
+    if (growth('lost') > 0) {
+      const reason = byMinority > 0 ? `the minority side committed ${formatCount(byMinority, 'writes')}` : TWO_LEADERS
+      return `Writes were not safe in this run: ${reason}, and ${formatCount(growth('lost'), 'committed writes')} got lost.`
+    }
+    // Another fault makes no minority side, and a write that arrived on one can commit safely after the healing.
+    const outcome =
+      isSubstituted || byMinority > 0
+        ? `${TWO_LEADERS}, but no committed write was lost`
+        : 'the minority side committed nothing, so nothing was lost'
+    return `Only a leader with a quorum can commit: ${outcome}. ${formatCount(growth('unanswered'), 'writes')} timed out.`
   },
   notes: (parted, _healed, { growth, span }) => [
     { row: 'response', text: `${parted.value('leaders')} leaders`, start: parted.end },

@@ -33,6 +33,7 @@ export const without = defineWithout<typeof params, ClusterWorld>({
       read: ({ ledger, writes }) =>
         writes.refused + writes.unanswered + writes.queued + Math.max(ledger.population.lost, ledger.contradicted),
       isShortfall: true,
+      shortfallText: '{n} {write|writes} failed or {was|were} still waiting',
       failures: {
         label: 'Rejected writes',
         text: '{n} {write was|writes were} rejected',

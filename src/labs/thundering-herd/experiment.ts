@@ -22,12 +22,17 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted }) => lasted >= 3000 && growth('queries') > 0,
     },
   ],
-  conclude: (herd, locked) =>
+  conclude: (_herd, locked, whole) =>
     `One reader should recompute a key: the servers ran ` +
-    `${formatNumber(herd.growth('duplicates'))} duplicate queries, but with a shared lock, ` +
+    `${formatNumber(whole.growth('duplicates'))} duplicate queries, but with a shared lock, ` +
     `${formatCount(locked.growth('served'), 'reads')} needed ${describeQueries(locked.growth('queries'))}.`,
-  notes: (herd, locked) => [
-    { row: 'response', text: `${formatNumber(herd.growth('duplicates'))} duplicates`, ...herd.span },
+  notes: (_herd, locked, whole) => [
+    {
+      row: 'response',
+      text: `${formatNumber(whole.growth('duplicates'))} duplicates`,
+      start: whole.start,
+      end: locked.span.start,
+    },
     { row: 'response', text: describeQueries(locked.growth('queries')), ...locked.span },
   ],
 }

@@ -153,7 +153,7 @@ function explain({ world }: ShopRunState, rule: string | undefined): Account<typ
     {
       count: loss,
       blames: [{ setting: 'loss', harmless: 0 }],
-      text: `The network lost ${formatCount(loss, 'messages')}.`,
+      text: `The network lost ${formatCount(loss, 'messages')} during this sale.`,
     },
   ] as const
   return {

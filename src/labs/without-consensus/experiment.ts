@@ -21,7 +21,7 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (merged, quotas) =>
-    'Replicas can agree on a count, but cannot keep a limit unless they divide it first: merging oversold ' +
+    'Replicas agree on a count, but keep a limit only if they divide it first: in one sale, merging oversold ' +
     `${formatCount(merged.value('bad'), 'tickets')}, and quotas ${quotas.value('bad')}.`,
   notes: (merged, quotas) => [
     { row: 'signal', text: `${merged.value('bad')} over the stock`, start: merged.end },

@@ -150,6 +150,11 @@ describe('rate limiting', () => {
     expect(texts('[data-chart=tokens] .chart-tick').at(-1)).toBe('16')
   })
 
+  test('the band of an overshoot does not read as a decrease', () => {
+    const { flags } = open('rate-limiting', 'acts=2000:background=50;9000:background=30', 12_000).detail
+    expect(flags).toMatchObject([{ text: 'Request rate 2/s → 50/s → 30/s' }])
+  })
+
   test('a band names each value at which its slider rested', () => {
     const { flags } = open('rate-limiting', 'acts=2000:background=10;9000:background=20', 12_000).detail
     expect(flags).toMatchObject([{ at: 2000, text: 'Request rate 10/s → 20/s', steps: [9000] }])

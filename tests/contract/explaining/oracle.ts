@@ -6,6 +6,7 @@ import { playSpeedOf } from '../../../src/contract/play.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { isHarm, listFigures, OCCURRENCES, readFigures } from '../../../src/explain/effect.ts'
 import type { WhyExplanation } from '../../../src/explain/types.ts'
+import { listButtons } from '../../../src/scenario/play-faults.ts'
 import { simulationSetup, toIntervention } from '../../../src/scenario/run.ts'
 import { Simulation } from '../../../src/sim/simulation.ts'
 import { Session } from '../../../src/worker/session.ts'
@@ -151,7 +152,8 @@ export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, answer:
       const other = replay({ controls: [control] }, nth)
       return other.total[harm]! < total[harm]! && other.around[harm]! < NECESSARY * recent[harm]!
     })
-  for (const control of used)
+  // Without its end, a fault lasts for ever and can hide any harm.
+  for (const control of used.filter((each) => !listButtons(lab).some(([, end]) => end === each)))
     if (!named.includes(control) && goesWithout(control)) yield `it omits ${control}, without which ${harm} goes`
 }
 

@@ -2,7 +2,9 @@ import { formatEventTime } from '../../../src/base/units.ts'
 import { formatFigure } from '../../../src/contract/display/differences.ts'
 import { describeChange } from '../../../src/contract/display/text.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
+import { findLatestAction } from '../../../src/explain/act-history.ts'
 import { isHarm, listFigures, OCCURRENCES } from '../../../src/explain/effect.ts'
+import { serializeActs } from '../../../src/scenario/act-text.ts'
 import { nameEpisode } from '../../../src/scenario/episode-text.ts'
 import { listEpisodes } from '../../../src/scenario/episodes.ts'
 import { listSchedule } from '../../../src/scenario/schedule.ts'
@@ -10,7 +12,7 @@ import { playParams } from '../play-session.ts'
 import { ask, measure } from './oracle.ts'
 import type { Visit } from './pairs.ts'
 
-/** Gives Why's answer beside the totals of replays without each episode and without all. */
+/** Gives Why's answer beside the totals of replays without each episode, with it alone, without a last retreat, and without all. */
 export function describeVisit(lab: AnyLab, visit: Visit): string {
   const { caption, link, why } = ask(lab, visit)
   const { scenario, time } = visit
@@ -20,7 +22,12 @@ export function describeVisit(lab: AnyLab, visit: Visit): string {
   const others = episodes.map(({ back, out }) =>
     acts.filter((act, index) => !out.includes(index) && (act.do !== undefined || !back.includes(index))),
   )
-  const totals = [acts, ...others, []].map(
+  const ended = episodes.filter(({ back }) => back.includes(acts.length - 1)).slice(0, 1)
+  const latest = findLatestAction(lab, { acts, params, events: [] }, episodes)
+  const unfixed = ended.map(() => acts.filter((_, index) => !latest.includes(index)))
+  const single = episodes.length > 2 ? episodes : []
+  const alone = single.map((episode) => acts.filter((_, index) => episode.acts.includes(index)))
+  const totals = [acts, ...others, ...alone, ...unfixed, []].map(
     (kept) => measure(lab, { ...visit, scenario: { ...scenario, acts: kept } }, caption, seed, {}).total,
   )
   const figures = listFigures(lab)
@@ -29,13 +36,18 @@ export function describeVisit(lab: AnyLab, visit: Visit): string {
       const values = totals.map((total) => formatFigure(figure, total[key] || 0))
       return `${figure.label}${isHarm(figure) ? ' (harm)' : ''}: ${values.join(' / ')}`
     })
-  const omitted = episodes.map((each) => `without “${nameEpisode(lab, scenario, each)}” / `)
+  const omitted = [
+    ...episodes.map((each) => `without “${nameEpisode(lab, scenario, each)}” / `),
+    ...single.map((each) => `only “${nameEpisode(lab, scenario, each)}” / `),
+    ...ended.map(() => `without the last action, from ${formatEventTime(acts[latest[0]!]!.at)} / `),
+  ]
   const events = why.part ? [`Event ${why.part}: ${totals.map((total) => total[OCCURRENCES]).join(' / ')}`] : []
   return [
     decodeURIComponent(link),
     `Actions: ${listSchedule(lab, scenario)
       .map(({ act }) => describeChange(lab, act, playParams(lab, params)))
       .join('; ')}`,
+    ...(link.includes('packed=') ? [`Acts: ${serializeActs(acts)}`] : []),
     `Caption at ${formatEventTime(time)} (${caption.tone}): ${caption.text}`,
     `Why: ${why.account?.join(' ')}`,
     `Replays (as played / ${omitted.join('')}without any action):`,

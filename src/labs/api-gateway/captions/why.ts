@@ -4,7 +4,7 @@ import { blameReasons, type Reason } from '../../../kits/reasons.ts'
 import { describeLastAttempt, describeThreshold, findRequest } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { GatewayRequest } from '../model/request.ts'
-import { type GatewayEvent, type GatewayWorld, SLOW_THRESHOLD } from '../model/world.ts'
+import { type GatewayEvent, type GatewayWorld, pooledBackends, SLOW_THRESHOLD } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { limit, newTokens } from './causes.ts'
 import { idle, slow } from './index.ts'
@@ -29,6 +29,13 @@ function explainLimit(inquiry: GatewayInquiry, stage: string | undefined, isShar
     `The ${found.name} limit allowed ${formatNumber(found.rate)} per second ${sharing[found.name]}, ` +
       `with a burst of ${formatNumber(found.burst)}.`
   return { ...blame('The bucket ran empty', listFloods(inquiry, isShared), inquiry), rule }
+}
+
+/** A backend that was ejected for one reason can fail its probes for another. */
+function noteNewReason({ present, world }: GatewayInquiry, number: number): { readonly present: string } | undefined {
+  const [earlier, now] = [world, present.world].map((each) => pooledBackends(each)[number - 1])
+  if (!now?.lastFailure || now.state === 'used' || now.lastFailure === earlier?.lastFailure) return undefined
+  return { present: `It is now ejected for another reason: ${listPoolReasons(present, number)[0]!.clause}.` }
 }
 
 function toEvidence(title: string, requests: readonly GatewayRequest[]): DecisionEvidence {
@@ -95,6 +102,7 @@ export const explanations = [
     account: ({ values }, inquiry) => ({
       ...blame('Attempts failed', listPoolReasons(inquiry, values.backend), inquiry),
       rule: `Backend ${values.backend} was ejected after ${describeThreshold(inquiry.params)}.`,
+      ...noteNewReason(inquiry, values.backend),
     }),
   }),
   defineEvent([backend.failsTrial, breaker.failsTrial, backend.panics], {

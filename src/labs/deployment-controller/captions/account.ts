@@ -39,7 +39,11 @@ const FAILED_QUERIES: ReleaseCause = {
 }
 
 /** Lists the recorded ways in which these versions have failed requests, the latest and then the largest first. */
-function blameRequestFailures({ world }: ReleaseState, ...versions: readonly Version[]): readonly ReleaseCause[] {
+function blameRequestFailures(
+  { world }: ReleaseState,
+  versions: readonly Version[],
+  since = 0,
+): readonly ReleaseCause[] {
   const recorded = versions.flatMap((version) => {
     const { capacity, demand, erredAt, errorRate, rejectedAt } = world.failures[version]
     const isOwn = version === 1 && world.inheritedErrors === undefined
@@ -61,7 +65,7 @@ function blameRequestFailures({ world }: ReleaseState, ...versions: readonly Ver
     ]
   })
   return recorded
-    .filter(({ at }) => at >= 0)
+    .filter(({ at }) => at >= since)
     .sort((a, b) => b.at - a.at || b.size - a.size)
     .map(({ cause }) => cause)
 }
@@ -79,7 +83,7 @@ const blamePods = ({ params: set, world }: ReleaseState): readonly ReleaseCause[
 ]
 
 function blameCheck(run: ReleaseState, { outcome }: AnalysisCheckRecord): readonly ReleaseCause[] {
-  if (outcome === 'bad') return blameRequestFailures(run, run.world.rollout.canary.version)
+  if (outcome === 'bad') return blameRequestFailures(run, [run.world.rollout.canary.version], run.world.release.at)
   if (outcome === 'slow')
     return [{ blames: [{ setting: 'slowdown', harmless: 1 }], text: 'Version 2 responded more slowly than version 1.' }]
   return outcome === 'error' ? [FAILED_QUERIES] : []
@@ -131,7 +135,7 @@ export const explanations = [
     return { causes: blamePods(present), rule: isRecreating ? RECREATE_RULE : rule }
   }),
   explainCaption(captions.inherited, (_, { present }) => ({
-    causes: blameRequestFailures(present, 1),
+    causes: blameRequestFailures(present, [1]),
     rule: 'A stable version is no longer analysed, so nothing rolls it back.',
   })),
   explainCaption(captions.failedRequests, (_, inquiry) => {
@@ -139,7 +143,7 @@ export const explanations = [
     const hadNoPods = [world.failures[1], world.failures[2]].some((each) => each.rejectedAt >= 0 && each.capacity === 0)
     const wasRecreated = set.strategy === 'recreate' && hadNoPods
     return {
-      causes: blameRequestFailures(inquiry.present, 1, 2),
+      causes: blameRequestFailures(inquiry.present, [1, 2]),
       rule: wasRecreated ? RECREATE_RULE : describeAnalysis(inquiry),
     }
   }),
@@ -151,7 +155,7 @@ export const explanations = [
     return { causes, rule: describeAnalysis(inquiry) }
   }),
   explainCaption(captions.stable, ({ hurt }, { present }) =>
-    hurt > 0 ? { causes: blameRequestFailures(present, 1, 2) } : undefined,
+    hurt > 0 ? { causes: blameRequestFailures(present, [1, 2]) } : undefined,
   ),
   explainCaption(captions.unreleased, () => ({ rule: 'No release has started yet.' })),
 

@@ -29,7 +29,7 @@ export function listCauses(effect: string, setback: Setback | undefined): readon
   const clauses: Readonly<Record<Obstacle, string>> = {
     crash: 'it crashed',
     lateRelease: 'a late release from another client freed it',
-    pause: `it was paused for ${formatDuration(setback.pauseLength)}`,
+    pause: `a pause of ${formatDuration(setback.pauseLength)} had stopped it`,
     partition: 'a partition cut it off from the service',
     messageFault: `its ${messageNouns[setback.faultedKind]} was dropped or delayed`,
     restart: 'the service restarted',

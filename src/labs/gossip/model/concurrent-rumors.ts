@@ -60,6 +60,7 @@ export function countMissedNodes(world: GossipWorld, { began, complete, number, 
   const missed = number !== 0 && complete === NEVER ? world.replicas.up - rumor.informed : 0
   if (missed > 0) world.incompleteRumors += 1
   world.missedNodes += missed
+  if (rumor.informed <= 1) world.unspreadNodes += missed
   world.missedSince += missed * began
   return missed
 }

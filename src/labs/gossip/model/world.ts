@@ -146,6 +146,8 @@ export interface GossipWorld extends HasDesignSlot, RumorSpread {
   readonly messageRate: { second: number; count: number; peak: number }
   /** The part of `missedNodes` whose rumor was still spreading. */
   overtakenNodes: number
+  /** The part of `missedNodes` whose rumor only its source knew. */
+  unspreadNodes: number
   /** The total time that nodes waited for a rumor, until it reached them. */
   waited: Millis
   /** When the last infective node stopped spreading the current rumor and the previous one, if that has happened. */
@@ -240,6 +242,7 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     missedSince: 0,
     messageRate: { second: 0, count: 0, peak: 0 },
     overtakenNodes: 0,
+    unspreadNodes: 0,
     waited: 0,
     informedBy: {},
     tracked: createTracking(),

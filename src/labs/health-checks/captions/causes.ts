@@ -1,5 +1,5 @@
 import { groupBy } from '../../../base/group-by.ts'
-import { capitalize, formatCount } from '../../../base/units.ts'
+import { capitalize } from '../../../base/units.ts'
 import type { Blame, Cause } from '../../../contract/account.ts'
 import type { Failure } from '../model/failure.ts'
 import { dependencies, hostName } from '../model/topology.ts'
@@ -47,7 +47,8 @@ export function listCauses(
     .map((same) => ({ failure: same[0], count: new Set(same.map(({ host }) => host)).size }))
     .sort((a, b) => b.count - a.count)
     .map(({ failure, count }) => {
-      const pods = count > 1 ? formatCount(count, 'pods') : `pod ${hostName(failure.host)}`
+      // Only failures that a probe or a request has met are recorded, so their count can be too low.
+      const pods = count > 1 ? 'multiple pods' : `pod ${hostName(failure.host)}`
       const [clause, ...blames] = describeFailure(failure, pods)
       return { blames, text: `${capitalize(clause)}, so ${effect}.` }
     })
