@@ -18,7 +18,18 @@ export function deepCopy<T>(value: T): T {
  * slower. Objects from `JSON.parse` have the hidden class of a literal.
  */
 export function copyForSimulation<T>(value: T): T {
-  return new Copier((source) => cloneWithLiteralShape(source, numericPlaceholder)).copy(value)
+  // Writing a shape costs more than parsing it, and objects with the same first key mostly have the same one.
+  const shapes = new Map<string | undefined, Shape>()
+  return new Copier((source) => {
+    const keys = Object.keys(source)
+    const fields = Object.values(source).map(numericPlaceholder)
+    let shape = shapes.get(keys[0])
+    if (!shape || !areEqual(shape.keys, keys) || !areEqual(shape.fields, fields)) {
+      shape = createShape(keys, fields)
+      shapes.set(keys[0], shape)
+    }
+    return cloneWithShape(source, shape)
+  }).copy(value)
 }
 
 /**
@@ -26,7 +37,9 @@ export function copyForSimulation<T>(value: T): T {
  * it ran, so each change of a setting could make the JIT discard every handler that reads the parameters.
  */
 export function withStableShape<T>(value: T): T {
-  return isPrimitive(value) ? value : (cloneWithLiteralShape(value as PlainRecord, () => 'null') as T)
+  if (isPrimitive(value)) return value
+  const source = value as PlainRecord
+  return cloneWithShape(source, createShape(Object.keys(source))) as T
 }
 
 /** Makes one deep copy. */
@@ -78,11 +91,23 @@ class Copier {
 const isPrimitive = (value: unknown): boolean =>
   value === null || (typeof value !== 'object' && typeof value !== 'function')
 
-/** Makes a shallow copy with the hidden class of a literal. `placeholder` selects each field's representation. */
-function cloneWithLiteralShape(source: PlainRecord, placeholder: (value: unknown) => string): PlainRecord {
-  let text = ''
-  for (const key in source) text += `${text === '' ? '' : ','}${JSON.stringify(key)}:${placeholder(source[key])}`
-  const result = JSON.parse(`{${text}}`) as PlainRecord
+/** An object's keys, the placeholders that select each field's representation, and the JSON of both. */
+interface Shape {
+  readonly keys: readonly string[]
+  readonly fields: readonly string[]
+  readonly json: string
+}
+
+function createShape(keys: readonly string[], fields: readonly string[] = keys.map(() => 'null')): Shape {
+  return { keys, fields, json: `{${keys.map((key, index) => `${JSON.stringify(key)}:${fields[index]}`).join()}}` }
+}
+
+const areEqual = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length === b.length && a.every((each, index) => each === b[index])
+
+/** Makes a shallow copy with the hidden class of a literal. */
+function cloneWithShape(source: PlainRecord, { json }: Shape): PlainRecord {
+  const result = JSON.parse(json) as PlainRecord
   for (const key in source) result[key] = source[key]
   return result
 }

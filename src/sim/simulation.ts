@@ -88,7 +88,7 @@ export class Simulation<Params, World, Event, Stream extends string = string>
     this.world = setup.model.start(this)
     // Restoring now gives the state the same hidden classes as after a seek, so that the JIT compiles handlers only
     // once.
-    this.restore(this.snapshot())
+    this.restore(this.#snapshotWith(this.world))
   }
 
   get now(): Millis {
@@ -299,10 +299,14 @@ export class Simulation<Params, World, Event, Stream extends string = string>
   }
 
   snapshot(): Snapshot<Params, World, Event> {
+    return this.#snapshotWith(deepCopy(this.world))
+  }
+
+  #snapshotWith(world: World): Snapshot<Params, World, Event> {
     return {
       position: this.position,
       params: this.params,
-      world: deepCopy(this.world),
+      world,
       queue: this.#queue.snapshot(),
       streams: this.#streams.slice(),
       tally: this.#rows.slice(),

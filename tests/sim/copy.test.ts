@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { deepCopy, withStableShape } from '../../src/sim/copy.ts'
+import { copyForSimulation, deepCopy, withStableShape } from '../../src/sim/copy.ts'
 import { Digest } from '../../src/sim/digest.ts'
 
 const plain = fc.letrec((tie) => ({
@@ -149,4 +149,9 @@ test('a copy with a stable shape has the same keys in the same order, and shares
   const copy = withStableShape(params)
   expect(Object.entries(copy)).toEqual(Object.entries(params))
   expect(copy.trace).toBe(params.trace)
+})
+
+test('objects that share only their first key keep their own keys and order in a copy for simulation', () => {
+  const objects = [{ a: 1, b: 2, c: 3 }, { a: 1, c: 3, b: 2 }, { a: 0.5 }, {}]
+  expect(JSON.stringify(copyForSimulation(objects))).toBe(JSON.stringify(objects))
 })

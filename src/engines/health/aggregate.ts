@@ -31,7 +31,14 @@ export interface AggregateHealth {
  * A service is unhealthy if a critical check fails, degraded if only non-critical checks fail, and otherwise healthy.
  */
 export function aggregateHealth(checks: readonly CheckSummary[], unknownRule: UnknownCheckPolicy): AggregateHealth {
-  const counts = { critical: 0, criticalFailing: 0, others: 0, othersFailing: 0, unknown: 0 }
+  const counts = {
+    status: 'healthy' as HealthStatus,
+    critical: 0,
+    criticalFailing: 0,
+    others: 0,
+    othersFailing: 0,
+    unknown: 0,
+  }
   for (const { verdict, critical } of checks) {
     const failing = verdict === 'fail' || (verdict === 'unknown' && unknownRule === 'fails')
     if (verdict === 'unknown') counts.unknown += 1
@@ -43,7 +50,8 @@ export function aggregateHealth(checks: readonly CheckSummary[], unknownRule: Un
       if (failing) counts.othersFailing += 1
     }
   }
-  return { status: statusOf(counts, unknownRule), ...counts }
+  counts.status = statusOf(counts, unknownRule)
+  return counts
 }
 
 function statusOf(counts: Omit<AggregateHealth, 'status'>, unknownRule: UnknownCheckPolicy): HealthStatus {

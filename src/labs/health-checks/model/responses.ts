@@ -16,11 +16,13 @@ const { flow } = partRegistry.parts
 
 const readParts: readonly Part[] = [flow.readsProcess, flow.readsDb, flow.readsApi, flow.readsCache, flow.readsQueue]
 
+const checkNames = checkLabels.map((label) => label.toLowerCase())
+
 /** Adapts a replica to the `Service` interface that endpoints evaluate. */
 export const toEndpointService = (replica: Replica, rules: HealthConfig, now: Millis): Service => ({
   name: hostName(replica.host),
   checks: replica.checks.map((check, source) => ({
-    name: (checkLabels[source] ?? '').toLowerCase(),
+    name: checkNames[source] ?? '',
     critical: rules.critical[source] === true,
     remote: source > 0,
     componentType: source === 0 ? 'system' : source === 2 ? 'component' : 'datastore',
