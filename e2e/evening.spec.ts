@@ -78,6 +78,8 @@ test('the main button leads from the home page through the evening to a link tha
       await page.goBack()
       await main.filter({ hasText: 'Break it' }).click()
     }
+    await page.getByRole('switch', { name: /^Without/ }).click()
+    await expectInView(page, '.without-account', '.without-diagram .d-drawing')
     await page.locator('.course-bar .primary').click()
   }
   await expect(page.getByRole('heading', { name: 'You finished the evening' })).toBeFocused()

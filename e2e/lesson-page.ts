@@ -66,11 +66,16 @@ export function findLayoutFaults(page: Page): Promise<readonly string[]> {
     const next = document.querySelector('.step-action')!
     const { x, y, width, height } = next.getBoundingClientRect()
     const isNextInView = next.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+    // Anywhere higher, a result would push the button down.
+    const column = document.querySelector('.step-columns > .step-text')?.getBoundingClientRect()
+    const floor = column?.bottom ?? document.querySelector('.playback')!.getBoundingClientRect().top
+    const isNextAtFloor = scrollY > 0 || floor - (y + height) <= 12
     return [
       ...overflows,
       ...missing,
       ...(isTooWide ? ['the page scrolls sideways'] : []),
       ...(isNextInView ? [] : ['the main button is out of view']),
+      ...(isNextAtFloor ? [] : ['the main button is not at the bottom of the text']),
     ]
   })
 }

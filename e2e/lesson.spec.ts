@@ -171,6 +171,37 @@ test('on a slow device, a result appears only with the pictures that it describe
   expect(seen).toEqual(['00:09.500', '00:09.500'])
 })
 
+testUncached(
+  'neither the progress of a slow skip nor its result moves the stage or the main button',
+  async ({ page }) => {
+    await page.goto(addressOf('no-breaker'))
+    await options(page).first().click()
+    await button(page, 'Skip to result').waitFor()
+    const measure = () =>
+      Promise.all(
+        ['#main', '.step-action'].map((each) =>
+          page.locator(each).evaluate((box) => box.getBoundingClientRect().bottom),
+        ),
+      )
+    const places = await measure()
+    // A slow device: every time slice is over at once, and its frame takes a while.
+    const slowdown = await page.workers()[0]!.evaluateHandle(() => {
+      const state = { isOn: true, time: performance.now() }
+      const post = self.postMessage.bind(self)
+      performance.now = () => (state.time += state.isOn ? 1000 : 0)
+      self.postMessage = (message: unknown) => void setTimeout(() => post(message), state.isOn ? 300 : 0)
+      return state
+    })
+    await button(page, 'Skip to result').click()
+    await button(page, 'Stop here').waitFor()
+    expect(await measure()).toEqual(places)
+    await slowdown.evaluate((state) => Object.assign(state, { isOn: false }))
+    await waitForResult(page)
+    await button(page, 'Next').waitFor()
+    expect(await measure()).toEqual(places)
+  },
+)
+
 test('a step’s run opens in Play, and each tab keeps its place', async ({ page }) => {
   const step = stepOf('threshold')
   await page.goto(addressOf(step.key))

@@ -57,7 +57,7 @@ export function StepStack({ lab, step, tab, compared, controls, text, caption, c
   const diagram = <StepDiagram lab={lab} step={step} natural />
   return (
     <div className="step-stack" onClickCapture={showTerm}>
-      <div>
+      <div className="step-first-screen">
         <PinnedFigure step={step.key}>
           {hasChoice && (
             <Tabs

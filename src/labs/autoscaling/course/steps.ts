@@ -26,8 +26,6 @@ const instanceCount: LessonScreen<P> = {
   chart: 'instances',
   series: ['desired'],
 }
-/** Without a cooldown, the state machine is back in Stable as soon as it acts. The flowchart shows each action. */
-const everyEvaluation: LessonScreen<P> = { ...instanceCount, diagram: 'decision' }
 
 export const lesson: Lesson<P> = {
   goal:
@@ -148,7 +146,7 @@ export const lesson: Lesson<P> = {
       scenario: steady(),
       speed: 50,
       pauseAt: { at: 480_000 },
-      screen: everyEvaluation,
+      screen: instanceCount,
       prediction: {
         question: 'What does the instance count do?',
         options: [

@@ -86,7 +86,7 @@ function OptionalSteps({ stop, ...props }: StepProps & { readonly stop: number |
 
 const isLastStep = ({ index, lesson }: ActiveStep): boolean => index === lesson.steps.length - 1
 
-/** The buttons that continue, go back or replay. */
+/** The buttons that continue, go back or replay. They are the last row, so that further offers do not move them. */
 export function StepButtons(props: StepProps) {
   const { lab, active } = props
   const stop = useEveningStop(lab.id, LESSON.key)
@@ -94,17 +94,6 @@ export function StepButtons(props: StepProps) {
   const nextLab = findNextLab(lab.id)
   return (
     <footer>
-      <button type="button" className={primary ? 'button primary step-action' : 'button step-action'} onClick={run}>
-        {label}
-      </button>
-      {active.reached && <ResultCue key={active.step.key} isVerdict={active.step.turn !== undefined} />}
-      <IconButton
-        label="Previous step"
-        icon={ChevronLeft}
-        disabled={active.index === 0}
-        onClick={() => goToStep(props, active.index - 1)}
-      />
-      <IconButton label="Replay step" icon={RotateCcw} onClick={replayStep} />
       <OptionalSteps {...props} stop={stop} />
       {isLastStep(active) && active.reached && primary && stop === undefined && (
         <nav aria-label="Course">
@@ -118,6 +107,17 @@ export function StepButtons(props: StepProps) {
           </a>
         </nav>
       )}
+      <button type="button" className={primary ? 'button primary step-action' : 'button step-action'} onClick={run}>
+        {label}
+      </button>
+      {active.reached && <ResultCue key={active.step.key} isVerdict={active.step.turn !== undefined} />}
+      <IconButton
+        label="Previous step"
+        icon={ChevronLeft}
+        disabled={active.index === 0}
+        onClick={() => goToStep(props, active.index - 1)}
+      />
+      <IconButton label="Replay step" icon={RotateCcw} onClick={replayStep} />
     </footer>
   )
 }
