@@ -92,7 +92,7 @@ test('the README’s steps: break the backend, step, ask why, compare, recover, 
   await expect(page.locator('.trade-off')).toContainText(
     /Too low: Timed-out.*Too high: (Drop in successful|Rejected) calls/,
   )
-  await expect(page.locator('.chart-lead:visible', { hasText: 'total' })).toHaveCount(0)
+  await expect(page.locator(':is(.chart-lead, .chart-row[data-pointed] .chart-value):visible')).toHaveCount(0)
   const sentence = await verdict.textContent()
 
   expect(await scrolled.jsonValue()).toEqual([])

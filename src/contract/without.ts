@@ -92,7 +92,7 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly effects?: Readonly<Record<string, Figure<P, World>>>
   /** A lasting fault that a main setting exists for, and that Play does not offer. `name` reads after "with". */
   readonly furtherFault?: { readonly name: string; readonly set: ParamValues }
-  /** Says which other setting hides the harm of this one, as a sentence. Otherwise empty. */
+  /** Says which other setting hides the harm of this one, or which harm no figure measures. Otherwise empty. */
   readonly hiddenHarm?: (setting: string, params: Values<P>) => string
   /** Recorded counts that are told only as the reason for another figure. */
   readonly causes?: Readonly<Record<string, Figure<P, World>>>

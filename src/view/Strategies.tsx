@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react'
 import { formatNumber } from '../base/units.ts'
+import { Total } from './Total.tsx'
 import './strategies.css'
 
 interface StrategyCardProps {
@@ -45,9 +46,13 @@ export function StrategyCard({ children, choice, note, object, result, rule, tit
       <p>{rule}</p>
       <div data-object={object}>{children}</div>
       <p className="way-result" data-bad={result.bad}>
-        <b>{formatNumber(result.count)}</b> {result.word}
+        <Total>
+          <b>{formatNumber(result.count)}</b> {result.word}
+        </Total>
       </p>
-      <p>{note}</p>
+      <p>
+        <Total>{note}</Total>
+      </p>
     </section>
   )
 }

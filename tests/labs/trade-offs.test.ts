@@ -110,6 +110,7 @@ test.each([
   ['backpressure', '3000:stop;8000:high=1;8000:low=1', 'lost'],
   ['deployment-controller', '51000:breakVersion;120000:pause=0', 'hurt'],
   ['cascading-timeouts', '7000:arrivalRate=15;22000:callTimeout=3600000', 'wasted'],
+  ['split-brain', '3000:part;8000:copiesNeeded=1', 'lost'],
   ['gossip', '3000:loss=0.8;18000:k=1', 'missed'],
   ['health-checks', '6000:hang;9000:liveReads=none', 'hung'],
 ])('%s, %s: the catch is %s, and Show me opens one of the runs whose mean it gives', async (id, acts, key) => {
@@ -130,7 +131,7 @@ test.each([
 
 test.each([
   ['traffic-shaper', '1500:mislabel;4000:shapedTo=1', 'video', 'degraded'],
-  ['split-brain', '3000:part;8000:electionTimeout=9540', 'leaderless', 'succeeded'],
+  ['split-brain', '3000:part;8000:electionTimeout=10000', 'leaderless', 'succeeded'],
   ['deployment-controller', '30000:newErrors=0.2;80000:failureLimit=14', 'rolledBack', 'hurt'],
 ])('%s, %s: too low a value costs %s, and too high a value %s', async (id, acts, ...keys) => {
   const charts = await tune(labNamed(id), acts).drawCharts()
@@ -155,6 +156,7 @@ test.each([
     '51000:breakVersion;120000:pause=0',
     /Catch: in one of three runs .* 945 users .* of 62\.$/,
   ],
+  ['circuit-breaker', '5000:kill;32000:openWait=1500', /Catch: in a separate test with arrival rate at 70\/s, /],
   ['backpressure', '3100:slowdown=6;16450:slowdown=1;20200:high=1', /^Gain: none .* items were lost/],
   [
     'distributed-lock',
@@ -195,6 +197,13 @@ test.each([
   const [hidden, revealed] = await Promise.all(runs.map(async (run) => (await run.findVerdict()).price!))
   if (revealed!.key === hidden!.key) expect(revealed!.gap).toBeGreaterThan(2 * hidden!.gap)
   else expect(severityOf(revealed!)).toBeGreaterThan(severityOf(hidden!))
+})
+
+test.each(['leakyQueue', 'slidingLog'])('the limiter %s has a catch, or else a note on its delay', async (focus) => {
+  const lab = labNamed('rate-limiting')
+  const { change, findVerdict } = tuneAfterFault(lab, { focus })
+  const note = lab.play!.without.hiddenHarm!('focus', change.after as never)
+  expect(Boolean(note)).toBe((await findVerdict()).price === undefined)
 })
 
 test('a choice shows the items that Ignore loses, and not only its latency', async () => {

@@ -73,7 +73,7 @@ export const ChartRow = memoByValue(function ChartRow(props: ChartRowProps) {
     return `${name} at ${formatTimestamp(readout.time)}: ${data.empty ? emptyText(chart, data) : values}${thresholds}`
   }, [chart, data, factor, marks, readout, row, shown])
   return (
-    <div ref={element} className="chart-row" data-chart={row.id} style={{ top, height }}>
+    <div ref={element} className="chart-row" data-chart={row.id} data-pointed={props.isPointed} style={{ top, height }}>
       <RowHeader layout={layout}>
         <Legend {...props} values={readout.values} totals={data.samples?.here.totals} factor={factor} />
       </RowHeader>
@@ -154,7 +154,7 @@ function Legend({ lab, row, shown, layout, current, isPointed, hidden, values, t
   return (
     <>
       {hasTotals && (
-        <p className="chart-lead" data-totals={!isPointed} style={{ width: LEAD_WIDTH }}>
+        <p className="chart-lead" style={{ width: LEAD_WIDTH }}>
           {isPointed ? 'per s' : 'total'}
         </p>
       )}

@@ -3,6 +3,7 @@ import type { LabViewProps } from '../../view/lab-view.ts'
 import { Place, Scene } from '../../view/scene/Scene.tsx'
 import { People } from '../../view/scene/shapes.tsx'
 import { Crowd } from '../../view/system/Crowd.tsx'
+import { Total } from '../../view/Total.tsx'
 import { Gauge } from '../../view/touch/Gauge.tsx'
 import { ControlLinks, ControllerBox } from './view/ControllerBox.tsx'
 import type { readHistoryView, SystemData } from './view/data.ts'
@@ -51,7 +52,13 @@ export default function View({ compact = false, compared, data, onAct, speed, vi
                 capacity={Math.max(FULL_CROWD, hurt, (compared as SystemData | undefined)?.hurt ?? 0)}
                 tone="failed"
               />
-              <b>{hurt > 0 && `${formatNumber(hurt)} affected`}</b>
+              <b>
+                {hurt > 0 && (
+                  <>
+                    <Total>{formatNumber(hurt)}</Total> affected
+                  </>
+                )}
+              </b>
             </Place>
             <TrafficSplit system={system} layout={layout} speed={speed} />
             <ControlLinks system={system} layout={layout} speed={speed} />

@@ -6,6 +6,7 @@ import { Place, Scene, type SceneSize } from '../../view/scene/Scene.tsx'
 import { useTraffic } from '../../view/scene/traffic.ts'
 import { Crowd } from '../../view/system/Crowd.tsx'
 import { Queue, QueueKey } from '../../view/system/Queue.tsx'
+import { Total } from '../../view/Total.tsx'
 import { Gauge } from '../../view/touch/Gauge.tsx'
 import type { FeedbackParams } from './params.ts'
 import { ClientLoop } from './view/ClientLoop.tsx'
@@ -80,7 +81,13 @@ export default function View({ compact, data, params, speed }: LabViewProps) {
             </Clients>
             <Place box={[0, road + 44, clients, back + 18 - road - 44]} object="failed" tone="failed">
               <Crowd count={failed} capacity={FULL_CROWD} tone="failed" />
-              <b>{failed > 0 && `${formatNumber(failed)} failed`}</b>
+              <b>
+                {failed > 0 && (
+                  <>
+                    <Total>{formatNumber(failed)}</Total> failed
+                  </>
+                )}
+              </b>
             </Place>
             <Place box={[queue, top, service - queue + 1, 2 * half + 18]}>
               <Queue

@@ -6,6 +6,7 @@ import { Node } from '../../view/scene/Node.tsx'
 import { Place, Scene } from '../../view/scene/Scene.tsx'
 import { StrategyRow } from '../../view/scene/StrategyRow.tsx'
 import { useTraffic } from '../../view/scene/traffic.ts'
+import { Total } from '../../view/Total.tsx'
 import { Gauge } from '../../view/touch/Gauge.tsx'
 import { Grip } from '../../view/touch/Grip.tsx'
 import { Options } from '../../view/touch/Options.tsx'
@@ -42,7 +43,9 @@ export default function View({ compact, compared, data, onSet, params, playing, 
     name: definitions.way.options[strategy].label,
     results: (
       <>
-        <span data-hint="Compared with an ideal global limiter">{formatQuantity(served, 'share')} served</span>{' '}
+        <Total>
+          <span data-hint="Compared with an ideal global limiter">{formatQuantity(served, 'share')} served</span>
+        </Total>{' '}
         <span>{formatCount(Math.round(messages), 'messages')}/s</span>
       </>
     ),

@@ -33,7 +33,8 @@ export default function View({ compact = false, compared, data, speed }: LabView
   const counts = `${formatNumber(allowed)} allowed, ${formatNumber(sum((sender) => sender.rejected))} rejected`
   return (
     <Scene
-      summary={`${hasLimiter ? describeLimiter(system) : 'No limit'}. ${counts}.`}
+      summary={`${hasLimiter ? describeLimiter(system) : 'No limit'}.`}
+      totals={`${counts}.`}
       controls={!hasLimiter && system.isLimiting && gauges}
     >
       {(size) => {

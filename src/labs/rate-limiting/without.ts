@@ -47,6 +47,8 @@ export const without = defineWithout<typeof params, LimiterWorld>({
   omittedActs: ['setTokens', 'forget'],
   hint: (values, world) => (countRejected(world, values) === 0 && world.burst.calls === 0 ? 'Send a burst.' : ''),
   terms: ({ window }) => ({ window: formatDuration(window) }),
+  hiddenHarm: (_, { focus }) =>
+    focus === 'leakyQueue' ? 'A leaky queue delays the calls that it allows. These charts do not show that wait.' : '',
   gains: {
     peak: {
       label: 'Peak calls per window',

@@ -2,6 +2,7 @@ import { type ReactNode, useRef } from 'react'
 import type { Tone } from '../../machine/part.ts'
 import { memoByValue } from '../memo-by-value.ts'
 import { SystemLayout } from '../system/Boxes.tsx'
+import { useShowsTotals } from '../Total.tsx'
 import { useSize } from '../use-width.ts'
 import './scene.css'
 
@@ -19,6 +20,8 @@ export interface SceneSize {
 interface SceneProps {
   /** Text alternative for screen readers, with the current figures. */
   readonly summary: string
+  /** Continues the summary with counts since the start of the run. See `Total`. */
+  readonly totals?: string
   /** For a lab's own styles. A `:has()` rule on the scene would be tested again whenever a marker appears. */
   readonly className?: string
   /** Gauges and options, which stand in a row below the picture if the screen offers any. */
@@ -27,7 +30,7 @@ interface SceneProps {
 }
 
 /** A picture whose objects have pixel positions, so that routes can join them and a new figure moves nothing. */
-export function Scene({ children, className = '', controls, summary }: SceneProps) {
+export function Scene({ children, className = '', controls, summary, totals }: SceneProps) {
   const root = useRef<HTMLElement>(null)
   const row = useRef<HTMLDivElement>(null)
   const [outerWidth, fullHeight] = useSize(root)
@@ -37,8 +40,9 @@ export function Scene({ children, className = '', controls, summary }: SceneProp
   const isNarrow = outerWidth <= 560
   const width = Math.min(WIDTH, outerWidth) - (isNarrow ? 12 : 32)
   const height = Math.min(HEIGHT, outerHeight)
+  const text = useShowsTotals() && totals ? `${summary} ${totals}` : summary
   return (
-    <SystemLayout ref={root} className={`scene-frame ${className}`} summary={summary} dense>
+    <SystemLayout ref={root} className={`scene-frame ${className}`} summary={text} dense>
       {width > 0 && (
         <div
           className="scene"

@@ -1,6 +1,7 @@
 import { formatNumber } from '../../base/units.ts'
 import type { Tone } from '../../machine/part.ts'
 import { ToneShape } from '../ToneShape.tsx'
+import { Total } from '../Total.tsx'
 import './pieces.css'
 
 interface DroppedWorkProps {
@@ -27,7 +28,7 @@ export function DroppedWork({ count, label, object = 'dropped', tone = 'failed' 
             ))}
           </span>
           <b>
-            {formatNumber(count)} {label}
+            <Total>{formatNumber(count)}</Total> {label}
           </b>
         </>
       )}

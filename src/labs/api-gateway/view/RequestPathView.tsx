@@ -64,10 +64,10 @@ export function RequestPathView({
   const place = useTraffic(now, speed, users.rate + flood.forwarded, Math.max(1, users.rate / MARKERS_AT_USER_RATE))
   const [tone, harm] = describeUsers(users) ?? []
   const summary =
-    'Requests pass through the gateway’s filters to the backends, each listed with its share of the traffic. ' +
-    `${formatCount(users.failed, 'legitimate requests')} failed so far.`
+    'Requests pass through the gateway’s filters to the backends, each listed with its share of the traffic.'
+  const totals = `${formatCount(users.failed, 'legitimate requests')} failed so far.`
   return (
-    <Scene summary={summary} controls={compact && gauges}>
+    <Scene summary={summary} totals={totals} controls={compact && gauges}>
       {(size) => {
         const layout = arrangeGateway(size, gates.length, backends.length + Math.min(1, rest.count))
         const { isLow, isNarrow, road } = layout

@@ -10,6 +10,7 @@ import { useTraffic } from '../../../view/scene/traffic.ts'
 import { Pile } from '../../../view/system/Pile.tsx'
 import { growCapacity } from '../../../view/system/pile-cells.ts'
 import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
+import { Total } from '../../../view/Total.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Grip } from '../../../view/touch/Grip.tsx'
 import { usesWatermarks } from '../charts.ts'
@@ -79,7 +80,11 @@ export function QueueSystem({ compact, compared, data, params, speed }: LabViewP
             </Place>
             <Place box={[left, heap, right - left, floor - heap]} className="queue-lost" object="lost" tone="failed">
               <Pile groups={[['failed', lost]]} capacity={growCapacity(MIN_PILE, lost, other.lost)} />
-              {lost > 0 && <b>{formatNumber(lost)} lost</b>}
+              {lost > 0 && (
+                <b>
+                  <Total>{formatNumber(lost)}</Total> lost
+                </b>
+              )}
             </Place>
             <ConsumerNode view={view} layout={layout} scale={growCapacity(MIN_PILE, view.served, other.served)} />
           </>
@@ -167,7 +172,9 @@ function ConsumerNode({ layout: { consumer: x, floor, isNarrow, road, width }, s
         object="served"
       >
         <Pile groups={[['fine', served]]} capacity={scale} />
-        <b>{formatNumber(served)} served</b>
+        <b>
+          <Total>{formatNumber(served)}</Total> served
+        </b>
       </Place>
     </>
   )

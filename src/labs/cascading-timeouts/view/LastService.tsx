@@ -8,6 +8,7 @@ import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Queue, QueueKey } from '../../../view/system/Queue.tsx'
 import { Workers } from '../../../view/system/Workers.tsx'
+import { useShowsTotals } from '../../../view/Total.tsx'
 import { Press } from '../../../view/touch/Press.tsx'
 import { type ChainParams, params as declared } from '../params/index.ts'
 import type { ChainViewData, ServiceLoad } from './chain.ts'
@@ -28,8 +29,8 @@ interface Props {
 export const countBusy = ({ blocked, wasted, working }: ServiceLoad): number => blocked + wasted + working
 export const countQueued = ({ abandoned, late, waiting }: ServiceLoad): number => abandoned + late + waiting
 /** When calls fail or are retried, their number says more than the number of busy workers. */
-export const showsCallCounts = ({ hops, isFailing }: ChainViewData): boolean =>
-  isFailing || Math.round(hops.at(-1)!.perRequest) > 1
+export const useShowsCallCounts = ({ hops, isFailing }: ChainViewData): boolean =>
+  useShowsTotals() && (isFailing || Math.round(hops.at(-1)!.perRequest) > 1)
 
 function describeStatus({ chain, params }: Props, load: ServiceLoad): readonly [Tone, string] {
   const isWasting = load.wasted > countBusy(load) / 2
@@ -40,12 +41,12 @@ function describeStatus({ chain, params }: Props, load: ServiceLoad): readonly [
   return isWasting ? ['failed', countQueued(load) > 0 ? 'overloaded' : 'too slow'] : ['fine', 'up']
 }
 
-function describeWork(chain: ChainViewData, load: ServiceLoad): string {
+function describeWork(load: ServiceLoad, showsCallCounts: boolean): string {
   const busy = formatNumber(countBusy(load))
   if (load.wasted >= load.workers)
     return load.abandonedAtWork > 0 ? `${busy} busy, all\u00a0wasted` : 'all will time out'
   if (load.wasted > 0) return `${busy} busy, ${formatNumber(load.wasted)}\u00a0wasted`
-  return showsCallCounts(chain) ? formatCount(load.received, 'calls') : `${busy} of ${formatNumber(load.workers)} busy`
+  return showsCallCounts ? formatCount(load.received, 'calls') : `${busy} of ${formatNumber(load.workers)} busy`
 }
 
 /** C's queue, the calls that it rejected, its workers, and a bin for the work that nobody waited for. */
@@ -55,6 +56,7 @@ export function LastService(props: Props) {
     layout,
     params: { queueRoom, service },
   } = props
+  const showsCallCounts = useShowsCallCounts(chain)
   const {
     back,
     bottom,
@@ -106,7 +108,12 @@ export function LastService(props: Props) {
         </QueueKey>
       </Place>
       <Place box={[left, top, width, bottom - top]} className="chain-service">
-        <ServiceBox title="C" state={describeStatus(props, load)} note={describeWork(chain, load)} object="last">
+        <ServiceBox
+          title="C"
+          state={describeStatus(props, load)}
+          note={describeWork(load, showsCallCounts)}
+          object="last"
+        >
           <Workers {...load} total={workers} down={service === 'stopped' && countBusy(load) === 0} />
           <Press
             object="last"

@@ -10,11 +10,12 @@ import { Timer } from '../../../view/scene/shapes.tsx'
 import { type PlaceMarkers, useTraffic } from '../../../view/scene/traffic.ts'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { Total } from '../../../view/Total.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
 import { type ChainParams, params as declared } from '../params/index.ts'
 import type { ChainViewData, Hop } from './chain.ts'
-import { countBusy, countQueued, LastService, showsCallCounts } from './LastService.tsx'
+import { countBusy, countQueued, LastService, useShowsCallCounts } from './LastService.tsx'
 import { arrangeChain, type ChainLayout } from './layout.ts'
 import { TimeBudget } from './TimeBudget.tsx'
 
@@ -112,7 +113,7 @@ function Users({ chain: { hops, served }, layout }: PartProps) {
         ([tone, count, word]) =>
           count > 0 && (
             <span key={word} className="queue-key chain-outcome" data-tone={tone}>
-              <ToneShape tone={tone} /> {formatNumber(count)}{' '}
+              <ToneShape tone={tone} /> <Total>{formatNumber(count)}</Total>{' '}
               <span className={layout.isNarrow && tone === 'fine' ? 'unseen' : undefined}>{word}</span>
             </span>
           ),
@@ -124,6 +125,7 @@ function Users({ chain: { hops, served }, layout }: PartProps) {
 /** A service that waits for the next one. Each dial fills until its call times out. */
 function Caller({ chain, index, layout }: PartProps & { readonly index: number }) {
   const { name, outgoing, received, timers } = chain.hops[index]!
+  const showsCallCounts = useShowsCallCounts(chain)
   const isTimingOut = chain.hops[index + 1]!.flows.timeouts.rate > 0
   const tone = isTimingOut ? 'failed' : undefined
   return (
@@ -136,8 +138,7 @@ function Caller({ chain, index, layout }: PartProps & { readonly index: number }
         title={name}
         object="callers"
         note={
-          layout.caller > 40 &&
-          (showsCallCounts(chain) ? formatCount(received, 'calls') : `${formatNumber(outgoing)} waiting`)
+          layout.caller > 40 && (showsCallCounts ? formatCount(received, 'calls') : `${formatNumber(outgoing)} waiting`)
         }
       >
         <div className="chain-timers" data-object={`workers-${name}`}>

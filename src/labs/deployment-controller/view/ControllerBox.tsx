@@ -6,6 +6,7 @@ import { Chip } from '../../../view/scene/Node.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { useShowsTotals } from '../../../view/Total.tsx'
 import { Grip } from '../../../view/touch/Grip.tsx'
 import type { SystemData } from './data.ts'
 import type { ReleasePartProps } from './layout.ts'
@@ -41,7 +42,8 @@ function CheckPlot({ compared, limit, measured }: ControllerProps) {
 /** Draws the controller's state, its latest checks, and what the release has cost in time and pods. */
 export function ControllerBox(props: ControllerProps) {
   const { checks, checkSummary, duration, extraPods, limit, measured, state } = props
-  const detail = state.note || (extraPods > 0 && `${formatCount(extraPods, 'extra pods')} at peak`)
+  const showsTotals = useShowsTotals()
+  const detail = state.note || (showsTotals && extraPods > 0 && `${formatCount(extraPods, 'extra pods')} at peak`)
   const note = [state.strategy, detail].filter(Boolean).join(': ')
   return (
     <ServiceBox title="Controller" state={[state.tone, state.label]} note={note || undefined} object="controller">
@@ -56,7 +58,7 @@ export function ControllerBox(props: ControllerProps) {
         ))}
       </ul>
       {(limit !== undefined || measured.length > 0) && <CheckPlot {...props} />}
-      {duration && (
+      {showsTotals && duration && (
         <div className="release-duration" style={{ backgroundSize: `${100 * duration.fraction}% 100%` }}>
           {duration.words} <span>{duration.time}</span>
         </div>

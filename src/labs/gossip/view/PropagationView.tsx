@@ -3,6 +3,7 @@ import { formatCount, pluralize } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { findPace } from '../../../view/scene/Messages.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
+import { Total } from '../../../view/Total.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
 import { useSize } from '../../../view/use-width.ts'
@@ -44,7 +45,9 @@ export function PropagationView({ compact = false, compared, data, params, playi
           />
         )}
         {frame.rumor === 0 && frame.falseDeaths > 0 && (
-          <p className="gossip-mistakes">A live node was declared dead {formatCount(frame.falseDeaths, 'times')}</p>
+          <p className="gossip-mistakes">
+            A live node was declared dead <Total>{formatCount(frame.falseDeaths, 'times')}</Total>
+          </p>
         )}
         {compact && (
           <div className="gossip-controls" data-object="controls">

@@ -2,6 +2,7 @@ import { sum } from '../../../base/math.ts'
 import { formatCount, formatPercent, formatQuantity } from '../../../base/units.ts'
 import { CONTROL_PERIOD } from '../../../kits/control/loop.ts'
 import { Plot } from '../../../view/Plot.tsx'
+import { Total } from '../../../view/Total.tsx'
 import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Grip } from '../../../view/touch/Grip.tsx'
 import { type SwitchingParams, userSwitchRules } from '../params.ts'
@@ -51,7 +52,8 @@ export function ReadingsPlot(props: Omit<ReadingsProps, 'width' | 'height'>) {
       </Plot>
       <StripLegend reads={reads} switches={switches} note={period + clipped} />
       <p className="unseen">
-        The spare pool is {last?.own ? 'on' : 'off'}, after {formatCount(planes.own, 'changes')}. The last reading was{' '}
+        The spare pool is {last?.own ? 'on' : 'off'}
+        <Total>, after {formatCount(planes.own, 'changes')}</Total>. The last reading was{' '}
         {formatPercent(last?.value ?? NaN)}.
       </p>
     </div>
@@ -176,7 +178,7 @@ function Readings({ height, planes, switches, values, width }: ReadingsProps) {
           </text>
           <Strip reads={reads} which={which} x={x} />
           <text className="plot-main" x={right + 4} y={STRIP_HEIGHT / 2}>
-            {formatCount(planes[which], 'changes')}
+            <Total>{formatCount(planes[which], 'changes')}</Total>
           </text>
         </g>
       ))}

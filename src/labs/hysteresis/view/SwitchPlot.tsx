@@ -2,6 +2,7 @@ import { formatDuration, formatNumber, formatPercent } from '../../../base/units
 import { CONTROL_PERIOD } from '../../../kits/control/loop.ts'
 import { Card } from '../../../view/Card.tsx'
 import { Plot } from '../../../view/Plot.tsx'
+import { Total } from '../../../view/Total.tsx'
 import { Grip } from '../../../view/touch/Grip.tsx'
 import { type SwitchingParams, singleThresholdRules, userSwitchRules } from '../params.ts'
 import type { SwitchPlotData, SwitchReading } from './data.ts'
@@ -58,7 +59,9 @@ export function SwitchPlot({ planes, values, which }: SwitchPlotProps) {
       note={`on above ${formatPercent(rule.high)}, off below ${formatPercent(rule.low)}${damping}`}
     >
       <p className="switch-times" data-many={planes[which] > 9}>
-        <strong>{formatNumber(planes[which])}</strong> {planes[which] === 1 ? 'change' : 'changes'}
+        <Total>
+          <strong>{formatNumber(planes[which])}</strong> {planes[which] === 1 ? 'change' : 'changes'}
+        </Total>
       </p>
       <Plot isSteady height={96} overlay={handle}>
         {(width, height) => (

@@ -2,6 +2,7 @@ import { formatCount, formatDuration, formatNumber } from '../../../base/units.t
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { Pile } from '../../../view/system/Pile.tsx'
 import { growCapacity } from '../../../view/system/pile-cells.ts'
+import { Total } from '../../../view/Total.tsx'
 import { usePictureControls } from '../../../view/touch/controls.ts'
 import type { LimiterSystemData } from './data.ts'
 
@@ -28,7 +29,15 @@ export function Backend({ allowed, isShort, other, system }: BackendProps) {
   const most = isKnown ? capacity : stricter
   if (isShort || senders.length > 1 || most === Infinity)
     return (
-      <ServiceBox title="Backend" note={`${formatCount(allowed, 'calls')} received`} object="backend">
+      <ServiceBox
+        title="Backend"
+        note={
+          <>
+            <Total>{formatCount(allowed, 'calls')}</Total> received
+          </>
+        }
+        object="backend"
+      >
         <Pile groups={[['fine', allowed]]} capacity={growCapacity(MIN_PILE, allowed)} />
       </ServiceBox>
     )
@@ -60,9 +69,11 @@ export function Backend({ allowed, isShort, other, system }: BackendProps) {
         </b>
       )}
       {(showsPeak || limits.length === 0) && (
-        <span>
-          Peak: {formatNumber(peak)} in {formatDuration(window)}
-        </span>
+        <Total>
+          <span>
+            Peak: {formatNumber(peak)} in {formatDuration(window)}
+          </span>
+        </Total>
       )}
       <Pile
         groups={[

@@ -3,6 +3,7 @@ import { across, Route, turnBack } from '../../../view/scene/Route.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
 import { People } from '../../../view/scene/shapes.tsx'
 import type { Flow, PlaceMarkers } from '../../../view/scene/traffic.ts'
+import { Total, useShowsTotals } from '../../../view/Total.tsx'
 import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Press } from '../../../view/touch/Press.tsx'
 import type { LimiterSystemData } from './data.ts'
@@ -23,12 +24,13 @@ export function Clients({ layout: { isLow, roads, start }, sender, y }: ClientsP
   const tone = isUnderLimit && lost > 0 ? 'failed' : undefined
   const mean = `${formatNumber(Math.round(meanRate * 10) / 10)}/s`
   const rate = `${formatNumber(Math.round(allowedRate + rejectedRate))}/s`
+  const sent = useShowsTotals() ? formatCount(sender.allowed + rejected, 'calls') : rate
   if (roads.length === 1)
     return (
       <Place box={[0, y - 44, start - 14, isLow ? 80 : 106]} object="clients" tone={tone}>
         <h2>Clients</h2>
         <People />
-        {tone ? `mean ${mean}` : formatCount(sender.allowed + rejected, 'calls')}
+        {tone ? `mean ${mean}` : sent}
         <Press name="Clients" act="burst" label="Burst" quiet={isLow} />
       </Place>
     )
@@ -89,7 +91,9 @@ export function Road({ hasGate, layout, place, sender, system, y }: RoadProps) {
             <i data-open={!isLimited || isPassing} />
           </Place>
           <Place box={[gate + 20, y + 14, end - gate - 20]} tone="fine">
-            <b>{formatNumber(sender.allowed)} allowed</b>
+            <b>
+              <Total>{formatNumber(sender.allowed)}</Total> allowed
+            </b>
           </Place>
           <Place
             box={[start, y + drop + 6, gate - start]}
@@ -97,7 +101,11 @@ export function Road({ hasGate, layout, place, sender, system, y }: RoadProps) {
             tone="refused"
             object={sender.isFirst ? 'rejected' : 'others-rejected'}
           >
-            {sender.rejected > 0 && <b>{formatNumber(sender.rejected)} rejected</b>}
+            {sender.rejected > 0 && (
+              <b>
+                <Total>{formatNumber(sender.rejected)}</Total> rejected
+              </b>
+            )}
           </Place>
         </>
       )}

@@ -2,6 +2,7 @@ import { useRef } from 'react'
 import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
+import { Total } from '../../../view/Total.tsx'
 import { createTimeScale } from '../../../view/time-scale.ts'
 import { useSize, useWidth } from '../../../view/use-width.ts'
 import { selectableLimiters } from '../model/lanes.ts'
@@ -110,7 +111,9 @@ const Figures = ({ compact, row }: { readonly row: LimiterRow; readonly compact:
   <div className="limiter-text">
     <h2>{row.name}</h2>
     <p>
-      <b>{formatNumber(row.admitted)}</b> allowed, <b>{formatNumber(row.refused)}</b> rejected
+      <Total>
+        <b>{formatNumber(row.admitted)}</b> allowed, <b>{formatNumber(row.refused)}</b> rejected
+      </Total>
     </p>
     {row.levelLabel !== '' && (
       <p className="limiter-key">
@@ -127,7 +130,7 @@ const Peak = ({ row: { bound, peak }, window }: { readonly row: LimiterRow; read
   <p className="limiter-most" data-hint={PEAK_HINT}>
     Peak in {formatDuration(window)}
     <b>
-      {bound < Infinity && <ToneShape tone={peak > bound ? 'failed' : 'fine'} />} {formatNumber(peak)}
+      {bound < Infinity && <ToneShape tone={peak > bound ? 'failed' : 'fine'} />} <Total>{formatNumber(peak)}</Total>
     </b>
     {bound === Infinity ? 'no limit' : `${peak > bound ? 'over ' : ''}limit ${formatNumber(bound)}`}
   </p>

@@ -35,7 +35,8 @@ export function Cluster({ compact, compared, data, followed, onAct, onFollow, pa
     <Scene
       className="brain-frame"
       controls={compact ? quorums : cluster.profileDifference}
-      summary={`${nodes.map(describeNode).join('. ')}. Committed writes lost: ${formatNumber(lost)}.`}
+      summary={`${nodes.map(describeNode).join('. ')}.`}
+      totals={`Committed writes lost: ${formatNumber(lost)}.`}
     >
       {(size) => {
         const layout = arrangeCluster(size, cluster, canMove, compared !== undefined)

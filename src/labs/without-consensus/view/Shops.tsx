@@ -10,6 +10,7 @@ import { findCrossing, Partition } from '../../../view/scene/Partition.tsx'
 import { Place, Scene } from '../../../view/scene/Scene.tsx'
 import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Pile } from '../../../view/system/Pile.tsx'
+import { Total } from '../../../view/Total.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
 import { demandWeights, selectedStrategy, traced } from '../model/world.ts'
@@ -48,7 +49,7 @@ export function Shops(props: ShopsProps & { readonly compact: boolean }) {
   const count = shops.open.length
   const isCut = shops.together < count
   const good = `${formatNumber(isSale ? correct + incorrect : correct)} of ${formatNumber(all)}`
-  const bad = `${formatNumber(incorrect)} ${isSale ? 'oversold' : 'lost'}`
+  const harm = isSale ? 'oversold' : 'lost'
   const sold = shops.sale > 0 ? `Sold in sale ${shops.sale + 1}` : 'Tickets sold'
   const title = isSale ? sold : 'Likes counted'
   // The CRDT's count is the least scale, so that a run can be compared with it.
@@ -57,7 +58,8 @@ export function Shops(props: ShopsProps & { readonly compact: boolean }) {
   return (
     <Scene
       controls={props.compact && rules}
-      summary={`${formatCount(count, 'shops')}, ${isCut ? 'partitioned' : 'connected'}. ${title}: ${good}, ${bad}.`}
+      summary={`${formatCount(count, 'shops')}, ${isCut ? 'partitioned' : 'connected'}.`}
+      totals={`${title}: ${good}, ${formatNumber(incorrect)} ${harm}.`}
     >
       {(size) => {
         const layout = arrangeShops(size, count, isCut ? shops.together : count - settings.apart)
@@ -84,10 +86,13 @@ export function Shops(props: ShopsProps & { readonly compact: boolean }) {
                 limit={isSale ? all : 0}
               />
               <p>
-                {good}
+                <Total>{good}</Total>
                 {incorrect > 0 && (
                   <>
-                    , <b>{bad}</b>
+                    <Total>, </Total>
+                    <b>
+                      <Total>{formatNumber(incorrect)}</Total> {harm}
+                    </b>
                   </>
                 )}
               </p>

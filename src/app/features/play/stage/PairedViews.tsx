@@ -3,6 +3,7 @@ import { useContext, useRef, useState } from 'react'
 import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { ShowsTotalsContext } from '../../../../view/Total.tsx'
 import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
 import { useSize } from '../../../../view/use-width.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
@@ -78,6 +79,7 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
     '--usual-height': `${rows * (usual + TITLE_HEIGHT)}px`,
   } as React.CSSProperties
   const isTuning = pairing === 'before'
+  const isShort = !natural && stageHeight < MIN_CAPTION_HEIGHT
   const ownTitle = isOff ? 'Your run' : `With ${name}`
   const own = (
     <Picture lab={lab} tab={tab} usual={usual} title={isTuning ? <RunTitle lab={lab} run="After" /> : ownTitle} />
@@ -103,9 +105,11 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
       <div ref={figures} className="paired-figures" data-arrangement={arrangement}>
         {hasPictures ? (
           <div className="without-pictures" data-wraps={isStack}>
-            {isTuning && other}
-            {own}
-            {!isTuning && other}
+            <ShowsTotalsContext value={!isTuning}>
+              {isTuning && other}
+              {own}
+              {!isTuning && other}
+            </ShowsTotalsContext>
           </div>
         ) : (
           <TabView lab={lab} tab={tab} natural={natural} />
@@ -118,7 +122,8 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
           </div>
         )}
       </div>
-      <div className="paired-footer" data-short={!natural && stageHeight < MIN_CAPTION_HEIGHT}>
+      {/* A caption can cite the run's totals, so Tune's verdict always takes its place. */}
+      <div className="paired-footer" data-short={isShort} data-replaces-caption={isShort || isTuning}>
         <div className="paired-verdict">
           {isTuning ? (
             <Catch lab={lab}>{caption && <KeepButton />}</Catch>

@@ -22,12 +22,14 @@ function nameFault(lab: AnyLab, { fault, name }: Incident): string {
 /**
  * Says where a price was measured. The user's own incident is named only if another of the `shown` prices has the same
  * figure. A load that is not the user's is stated, because the same button can then have the opposite result.
+ * Values that Tune has chosen are called a separate test, so that they are not taken for the user's settings.
  */
 export function describeRuns(lab: AnyLab, price: Price, shown: readonly (Price | undefined)[]): string {
   const { incident, isOutlier } = price
   const isAmbiguous = shown.some((other) => hasSameFigure(price, other) && other?.incident.fault)
+  const isSeparate = incident.fault?.set !== undefined || incident.load !== undefined
   const phrases = [
-    isOutlier && 'in one of three runs',
+    isOutlier ? `in one of three ${isSeparate ? 'separate tests' : 'runs'}` : isSeparate && 'in a separate test',
     (isAmbiguous || incident.fault) && `with ${nameFault(lab, incident)}`,
     incident.load && `and ${describeSetting(lab, ...incident.load)}`,
   ]

@@ -1,0 +1,9 @@
+import { createContext, type ReactNode, useContext } from 'react'
+
+/** False beside Tune's verdict. It gives the means of whole incidents, which one run's totals would seem to contradict. */
+export const ShowsTotalsContext = createContext(true)
+
+export const useShowsTotals = (): boolean => useContext(ShowsTotalsContext)
+
+/** Wraps a picture's text for a count or peak since the start of the run. Keep the name of a pile outside, since the pile stays. */
+export const Total = ({ children }: { readonly children: ReactNode }) => useShowsTotals() && children
