@@ -163,7 +163,9 @@ test('a comparison can add a mechanism to run B only, and survives a reload', as
   }
 })
 
-test('a selection and its state diagram leave the graph as it is', async ({ page }) => {
+test('a selection and its state diagram leave the graph as it is, and its fault keeps the clients’ row in view', async ({
+  page,
+}) => {
   await page.setViewportSize(LAPTOP)
   await openAt(page, '/system/retry-amplification', 1000)
   await part(page, 'Service orders').waitFor()
@@ -173,6 +175,18 @@ test('a selection and its state diagram leave the graph as it is', async ({ page
   await page.locator('.system-mechanisms .d-drawing').waitFor()
   expect(await graph(page).boundingBox()).toEqual(before)
   await expect(button(page, 'Find weak points')).toBeInViewport()
+
+  await button(page, 'Slow down').click()
+  const start = page.getByRole('slider', { name: /^Start of orders/ })
+  await expect(start).toHaveAttribute('aria-valuenow', '1000')
+  await expect(page.getByText('Clients: Requests/s')).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('[data-chart=requests] .chart-axis')).toBeInViewport({ ratio: 1 })
+  const { height, width, x, y } = (await start.boundingBox())!
+  await page.mouse.move(x + width / 2, y + height / 2)
+  await page.mouse.down()
+  await page.mouse.move(x - 10, y + height / 2, { steps: 2 })
+  await page.mouse.up()
+  await expect(page).toHaveURL(/[=;]\d{1,3}:orders\.slow/)
 })
 
 test('an incident’s challenge grades a mechanism that the user adds', async ({ page }) => {

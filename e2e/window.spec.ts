@@ -103,7 +103,9 @@ for (const [index, lab] of catalog.entries()) {
 
     if (lab.id === 'circuit-breaker') {
       await page.locator('.play-conclusion > button').click()
-      await page.getByRole('button', { name: 'Reset zoom' }).waitFor()
+      const reset = (await page.getByRole('button', { name: 'Reset zoom' }).boundingBox())!
+      const firstTick = (await page.locator('.chart-axis text:visible').first().boundingBox())!
+      expect(firstTick.x).toBeGreaterThanOrEqual(reset.x + reset.width)
       await page.getByRole('button', { name: 'Whole run' }).click()
       await expect(page.getByRole('button', { name: 'Reset zoom' })).toHaveCount(0)
       // The conclusion has also selected the charts as a phone's figure.

@@ -23,7 +23,7 @@ import { describeThreshold } from './thresholds.ts'
 import { useBeforeDrag } from './use-before-drag.ts'
 import { useScheduledValue } from './use-redraw.ts'
 import type { RowThresholds } from './use-timeline.ts'
-import { ThresholdLines, ValueAxis } from './ValueAxis.tsx'
+import { CutLabel, ThresholdLines, ValueAxis } from './ValueAxis.tsx'
 import { formatChartValue, formatLegendValue, getChartUnitMultiplier, seriesValueAt } from './value-format.ts'
 
 /** Minimum plot width, in pixels, for showing the theory citation. In a narrower plot it would cover the data. */
@@ -44,6 +44,7 @@ interface ChartRowProps extends RowThresholds {
   readonly at: Millis | undefined
   /** The user points at that time, so a result's legend gives its rates instead of the totals. */
   readonly isPointed: boolean
+  readonly overshoots: readonly TimeRange[]
   readonly scheduler: RedrawScheduler
   readonly hidden: ReadonlySet<string>
 }
@@ -105,6 +106,7 @@ export const ChartRow = memoByValue(function ChartRow(props: ChartRowProps) {
           </TimeShift>
         </div>
         <ThresholdLines chart={chart} marks={marks} data={data} width={width} height={height} />
+        {data.cut && <CutLabel cut={data.cut} view={data.view} factor={factor} width={width} />}
         {layout.hasAxis && <TimeAxis width={width} />}
         {width >= MIN_WIDTH_FOR_NOTE && <Note chart={chart} data={data} />}
         {data.empty && (
@@ -186,10 +188,14 @@ function Legend({ lab, row, shown, layout, current, isPointed, hidden, values, t
   )
 }
 
+/** After a zoom or a jump, an axis has no reason to keep its range. */
+const isNear = (a: TimeRange, b: TimeRange): boolean =>
+  hasSameSpan(a, b) && Math.abs(a.from - b.from) < (b.to - b.from) / 4
+
 /** The data to plot, updated only at this chart's scheduled redraws. */
 function useRowData(props: ChartRowProps, element: RefObject<HTMLDivElement | null>): Drawn {
   const { chart, id, peer, source } = props.row
-  const { hidden } = props
+  const { hidden, overshoots } = props
   const levels = useSameValue(props.levels)
   const overlaid = props.shown.other?.probe
   const { samples: all, view } = useScheduledValue(props.scheduler, id, element, props.newest)
@@ -197,13 +203,13 @@ function useRowData(props: ChartRowProps, element: RefObject<HTMLDivElement | nu
   const beside = peer && all[peer]
   const last = useRef<ChartRowData>(undefined)
   return useMemo(() => {
-    const before = last.current && hasSameSpan(last.current.view, view) ? last.current.range : undefined
+    const before = last.current && isNear(last.current.view, view) ? last.current.range : undefined
     // An axis shrinks only as time passes, so it holds still under a dragged band.
     const now = useBandDrag.getState().isDragging ? 0 : performance.now()
-    const data = prepareRowData({ samples, beside, view, chart, levels, hidden, overlaid }, before, now)
+    const data = prepareRowData({ samples, beside, view, chart, levels, hidden, overlaid, overshoots }, before, now)
     last.current = data
     return { ...data, samples, besideSamples: beside }
-  }, [samples, beside, view, chart, levels, hidden, overlaid])
+  }, [samples, beside, view, chart, levels, hidden, overlaid, overshoots])
 }
 
 interface CurvesProps {

@@ -20,6 +20,8 @@ interface ToolsProps extends Pick<ChartsProps, 'lab' | 'zoomed' | 'onView'> {
   readonly onToggle: (chart: string, probe: string) => void
 }
 
+/** The menu's right edge, plus the gap between a plot and its values. Reset zoom starts to the right of those. */
+const MENU_REACH = 31
 const ICON = { size: 15, strokeWidth: 1.75 }
 
 /** A menu that exports, zooms and hides series, and the way back from a zoom. They sit beside the first time axis. */
@@ -55,7 +57,12 @@ export const ChartTools = memo(function ChartTools(props: ToolsProps) {
         <Switches {...props} charts={drawn} />
       </ChartMenu>
       {props.zoomed && (
-        <button type="button" className="chart-reset" onClick={() => onView(undefined)}>
+        <button
+          type="button"
+          className="chart-reset"
+          style={{ marginLeft: layout.left - MENU_REACH }}
+          onClick={() => onView(undefined)}
+        >
           Reset zoom
         </button>
       )}

@@ -10,6 +10,7 @@ import { Cursor } from './Cursor.tsx'
 import type { ChartsProps } from './chart-props.ts'
 import { AXIS_HEIGHT, LANE_HEIGHT, type RowLayout } from './column-layout.ts'
 import { describeCursor, stateHistoryOf } from './describe-cursor.ts'
+import { listOvershoots } from './overshoot.ts'
 import { RedrawScheduler } from './redraw-scheduler.ts'
 import { listRestartMarkers } from './restart-markers.ts'
 import { trackDataOf } from './row-needs.ts'
@@ -31,6 +32,7 @@ export default function Charts(props: ChartsProps) {
   const timeline = useTimeline(props)
   const { layout, samples } = timeline
   const markers = useMarkers(props)
+  const overshoots = useSameValue(useMemo(() => listOvershoots(markers), [markers]))
   const newest = useLatest({ samples, view })
   const latest = useLatest(props)
   const [scheduler] = useState(() => new RedrawScheduler())
@@ -82,6 +84,7 @@ export default function Charts(props: ChartsProps) {
         newest={newest}
         current={cursor === undefined && source === 'own' ? readSeries(props, row) : undefined}
         at={at}
+        overshoots={overshoots}
         isPointed={cursor !== undefined}
         scheduler={scheduler}
         hidden={hidden[row.key] ?? NONE}
@@ -89,7 +92,13 @@ export default function Charts(props: ChartsProps) {
     )
   }
   return (
-    <figure ref={figure} className="charts" style={{ width: props.width, height: layout.total }} aria-label="Charts">
+    <figure
+      ref={figure}
+      className="charts"
+      data-zoomed={props.zoomed || undefined}
+      style={{ width: props.width, height: layout.total }}
+      aria-label="Charts"
+    >
       <ActionRow Handles={props.Handles} markers={markers} layout={layout} view={view} onView={props.onView} />
       <TimeRangeContext value={view}>
         {layout.rows.map(renderRow)}

@@ -173,10 +173,19 @@ function barsFor(stack: readonly Series[], seriesStyle: StyleLookup, props: Plot
   const gap = full > 4 ? 1.5 : 0
   const known = x(props.known)
   const sums = props.rows.map(() => 0)
+  // A bar that is off the scale keeps its proportions. Cutting it would hide the failures, which are on top.
+  const shrink = props.rows.map(
+    (row) =>
+      props.range.top /
+        Math.max(
+          props.range.top,
+          stack.reduce((sum, { probe }) => sum + (row[probe] ?? 0), 0),
+        ) || 1,
+  )
   return stack.map((series) => {
     const bars = props.rows.map((row, i) => {
       const base = sums[i] as number
-      const sum = base + (row[series.probe] ?? 0)
+      const sum = base + (row[series.probe] ?? 0) * shrink[i]!
       sums[i] = sum
       const left = x(row.time) - full / 2
       const width = Math.min(left + full, known) - left - gap

@@ -32,7 +32,7 @@ export function Shading({ markers, layout: { left, rows, total, width }, view }:
         text: marker.text,
       })),
     )
-    .filter((instant) => isInView(instant, view))
+    .filter((instant) => instant.at > 0 && isInView(instant, view))
     .slice(-MAX_LINES)
   const plots = rows.filter(({ isApart }) => !isApart)
   const pathOf = (marker: TimelineMarker): string => {

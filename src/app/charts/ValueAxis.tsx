@@ -4,9 +4,10 @@ import { memoByValue } from '../../view/memo-by-value.ts'
 import { type AxisRange, rangeTicks } from './range.ts'
 import type { ChartRowData } from './row-data.ts'
 import { TimeRangeContext } from './TimeShift.tsx'
+import { textWidth } from './text-width.ts'
 import { placeThresholdLabels, type ThresholdLabel } from './threshold-labels.ts'
 import { listThresholdPieces, type Threshold } from './thresholds.ts'
-import { formatTick } from './value-format.ts'
+import { formatLegendValue, formatTick } from './value-format.ts'
 
 interface ValueAxisProps {
   readonly range: AxisRange
@@ -45,6 +46,27 @@ export const ValueAxis = memoByValue(function ValueAxis({ range, factor, suffix,
     </svg>
   )
 })
+
+interface CutLabelProps extends Pick<ValueAxisProps, 'factor' | 'width'>, Pick<ChartRowData, 'view'> {
+  readonly cut: NonNullable<ChartRowData['cut']>
+}
+
+/** Gives the peak of the bars that go beyond the axis. */
+export function CutLabel({ cut, factor, view, width }: CutLabelProps) {
+  const x = (time: number): number => ((time - view.from) / (view.to - view.from)) * width
+  const isAfter = width - x(cut.to) >= x(cut.from)
+  const peak = `off the scale: ${formatLegendValue(cut.peak, factor)}`
+  const text = isAfter ? `↑ ${peak}` : `${peak} ↑`
+  const size = textWidth(text)
+  const left = isAfter ? Math.min(x(cut.to) + 2, width - size) : Math.max(0, x(cut.from) - size)
+  return (
+    <svg className="chart-words" width={width} height="12" aria-hidden="true" focusable="false">
+      <text className="chart-mark-text" x={left} y="11">
+        {text}
+      </text>
+    </svg>
+  )
+}
 
 interface ThresholdLinesProps {
   readonly chart: Chart

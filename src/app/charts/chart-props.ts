@@ -71,6 +71,8 @@ export interface ChartsProps {
   readonly width: number
   /** Stretches the plots to fill this height. */
   readonly height?: number | undefined
+  /** Rows that do not fit the `height` follow below it, instead of being left out. */
+  readonly overflows?: boolean | undefined
   /** Without a `height`: how much of the column is in view before it is scrolled. */
   readonly firstScreen?: number | undefined
   /** Defaults to all. */

@@ -152,14 +152,15 @@ function fitRows(needs: readonly RowNeeds[], width: number, room: number): reado
 }
 
 /**
- * Stacks the actions and the rows above one time axis. With a `height`, they fill it. Otherwise the column scrolls, and the
- * signal, response and result fill its `firstScreen` if they can.
+ * Stacks the actions and the rows above one time axis. With a `height`, they fill it, and those without room follow below if
+ * it `overflows`. Otherwise the column scrolls, and the signal, response and result fill its `firstScreen` if they can.
  */
 export function layoutChartColumn(
   needs: readonly RowNeeds[],
   width: number,
   height?: number,
   firstScreen?: number,
+  overflows = false,
 ): ChartColumnLayout {
   const visible = height ?? firstScreen ?? Infinity
   const lanes = countLanes(visible, sum(needs.map(({ isApart, min }) => (isApart ? min : 0))))
@@ -180,9 +181,15 @@ export function layoutChartColumn(
   let axis = TOP_MARGIN + lanes * LANE_HEIGHT
   // The actions need a time axis also if no row is below them.
   let bottom = timed.length > 0 ? axis : axis + AXIS_HEIGHT
+  const below = overflows
+    ? sizeRows(
+        needs.filter(({ row }) => !shown.some((kept) => kept.row === row)),
+        width,
+      )
+    : []
   const place = (row: SizedRow): RowLayout => {
     const index = timed.indexOf(row)
-    const hasAxis = !row.isApart && (index === timed.length - 1 || repeatsAxis(index))
+    const hasAxis = !row.isApart && (below.includes(row) || index === timed.length - 1 || repeatsAxis(index))
     const share = filling.includes(row) ? fillingShare : SCROLLING_SHARE
     const top = bottom + (row.isApart ? APART_GAP : 0) + row.header
     const plot = Math.floor(Math.max(LINE_HEIGHT, Math.min(row.max, row.min + share * weightOf(row))))
@@ -191,7 +198,10 @@ export function layoutChartColumn(
     return { ...row, top, height: plot, hasAxis }
   }
   const afterAxis = height === undefined && lastOfStory >= 0 ? lastOfStory + 1 : timed.length
-  const rows = timed.toSpliced(afterAxis, 0, ...shown.filter(({ isApart }) => isApart)).map(place)
+  const rows = timed
+    .toSpliced(afterAxis, 0, ...shown.filter(({ isApart }) => isApart))
+    .concat(below)
+    .map(place)
   const left = Math.max(lanes === 2 ? ACTIONS_TITLE_END : MIN_GUTTER, ...rows.map(({ gutter }) => gutter))
   return { left, width: Math.max(MIN_WIDTH, width - left - PADDING), actions, rows, axis, total: bottom }
 }

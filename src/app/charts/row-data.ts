@@ -2,6 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
 import type { Samples } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
+import { FLATTENING, omitOvershoots } from './overshoot.ts'
 import { type AxisRange, fitRange, updateAxisRange } from './range.ts'
 import { type BarChartData, barHeightAt, chooseBarSpan, isCounter, samplesToBars } from './rates.ts'
 import { type ChartPoint, getSampleInterval, pointAtEnd, samplesToPoints, samplesUntil } from './samples.ts'
@@ -16,12 +17,16 @@ export interface ChartRowData {
   readonly range: AxisRange
   readonly view: TimeRange
   readonly empty: boolean
+  /** The period and the highest value of the bars that are off the scale. */
+  readonly cut?: (TimeRange & { readonly peak: number }) | undefined
   /** The other run in a comparison. */
   readonly beside: Pick<ChartRowData, 'rows' | 'bars'>
 }
 
 /** The y-axis extends this far above a threshold, so that its line is not taken for the edge of the plot. */
 const THRESHOLD_HEADROOM = 1.1
+/** Leaves room above the other bars for the value of one that is cut. */
+const CUT_HEADROOM = 1.3
 
 interface Input {
   readonly chart: Chart
@@ -34,6 +39,8 @@ interface Input {
   /** Extra values that the y-axis must include, such as thresholds. */
   readonly levels: readonly number[]
   readonly hidden: ReadonlySet<string>
+  /** Periods whose bars do not set the axis if they would flatten the others. */
+  readonly overshoots?: readonly TimeRange[]
 }
 
 /** Prepares a chart's data. The previous range and the wall-clock time `at` keep the y-axis stable. */
@@ -55,19 +62,47 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
     stacked || chart.series.some(({ isStacked }) => isStacked),
   )
   const all = extent(overlaid ? [...rows, ...beside.rows] : rows, [...probes, ...others], stacked)
+  const usual =
+    stacked && bars ? findUsualHigh(input, [...rows, ...beside.rows], bars.span, [...visible, ...others]) : 0
+  const isCut = usual > 0 && shown.high >= FLATTENING * usual
   const floor = chart.floor ?? 0
   const high = Math.max(
-    shown.high,
+    isCut ? usual * CUT_HEADROOM : shown.high,
     floor,
     ...levels.map((level) => (level > floor ? level * THRESHOLD_HEADROOM : level)),
   )
   // Two compared charts have different histories, so their common scale must depend on the data alone.
   const range = chart.fitsData
     ? fitRange([...levels, ...[...rows, ...beside.rows].flatMap((row) => visible.flatMap((probe) => row[probe] ?? []))])
-    : updateAxisRange(input.beside && !overlaid ? undefined : before, Math.min(shown.low, ...levels), high, at)
+    : updateAxisRange(
+        isCut || (input.beside && !overlaid) ? undefined : before,
+        Math.min(shown.low, ...levels),
+        high,
+        at,
+      )
   // A chart of a newly selected part has only the previous selection's samples until its next redraw.
   const known = probes.some((probe) => samples?.values[probe]) ? (samples?.time.at(-1) ?? 0) : 0
-  return { rows, known, bars, range, view, beside, empty: stacked ? all.high <= 0 : !all.known }
+  const cut = isCut ? findCut(rows, bars!.span, visible, range) : undefined
+  return { rows, known, bars, cut, range, view, beside, empty: stacked ? all.high <= 0 : !all.known }
+}
+
+/** The highest bar outside the overshoots, or 0 if there is no overshoot. */
+const findUsualHigh = (
+  { overshoots, view }: Input,
+  bars: readonly ChartPoint[],
+  span: Millis,
+  probes: readonly string[],
+): number => (overshoots?.length ? extent(omitOvershoots(bars, span, overshoots, view), probes, true).high : 0)
+
+function findCut(
+  bars: readonly ChartPoint[],
+  span: Millis,
+  probes: readonly string[],
+  { top }: AxisRange,
+): ChartRowData['cut'] {
+  const cut = bars.filter((bar) => extent([bar], probes, true).high > top)
+  if (cut.length === 0) return undefined
+  return { from: cut[0]!.time - span / 2, to: cut.at(-1)!.time + span / 2, peak: extent(cut, probes, true).high }
 }
 
 /** Converts samples to points or bars. */

@@ -1,5 +1,6 @@
 import type { Chart, Series } from '../../contract/chart.ts'
 import type { ConclusionNote } from '../../contract/experiment.ts'
+import { isSystem } from '../../contract/system/lab.ts'
 import type { FrameDetail, Samples, TimelineMarker } from '../../worker/protocol.ts'
 import type { ChartsProps } from './chart-props.ts'
 import type { RowNeeds } from './column-layout.ts'
@@ -13,6 +14,8 @@ import { formatLegendValue, getChartUnitMultiplier } from './value-format.ts'
 type RunData = Pick<ChartsProps, 'beside' | 'detail'>
 
 const CHART_HEIGHT = { min: 28, max: 420 }
+/** A system has more charts than fit, and a few that can be read are of more use than many flat ones. */
+const MIN_SYSTEM_HEIGHT = 42
 /** Thresholds need room for their labels. */
 const HEIGHT_PER_THRESHOLD = 8
 const STRIP_HEIGHT = { min: 16, max: 22 }
@@ -124,7 +127,9 @@ export function measureRows(
     const common = { row, titleWidth, notes: listNotes(notes, row, rows), gutter: 0, isApart: false }
     if (row.kind === 'state') return { ...common, ...STRIP_HEIGHT, entries: [] }
     if (row.kind === 'chart') {
-      const min = CHART_HEIGHT.min + HEIGHT_PER_THRESHOLD * (row.chart.marks?.length ?? 0)
+      const least = isSystem(props.lab) ? MIN_SYSTEM_HEIGHT : CHART_HEIGHT.min
+      const thresholds = row.chart.marks?.filter(({ value }) => value(props.params as never) !== undefined) ?? []
+      const min = least + HEIGHT_PER_THRESHOLD * thresholds.length
       return { ...common, ...CHART_HEIGHT, min, entries: measureLegend(props, row, shown[row.id]!, samples) }
     }
     const data = trackDataOf(props, row)

@@ -106,7 +106,9 @@ function deriveRows(lab: AnyLab, scope: string | undefined): TimelineRows {
           )
         : overall.map(({ key }) => key),
     response: [STATE_ROW],
-    result: result ? [{ key: result.key, isMain: selected.length === 0 }] : [],
+    result: result
+      ? [{ key: result.key, isMain: true, ...(isSystem(lab) && { title: `Clients: ${result.title}` }) }]
+      : [],
   }
 }
 

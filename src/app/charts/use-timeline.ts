@@ -20,7 +20,7 @@ const byChartRow = <Value>(
  * drag renders the rows between their scheduled redraws.
  */
 export function useTimeline(props: ChartsProps) {
-  const { beside, detail, firstScreen, height, notes, width } = props
+  const { beside, detail, firstScreen, height, notes, overflows, width } = props
   const currentRows = useRows(props)
   const rows = useBeforeDrag(currentRows) ?? currentRows
   const samples = useMemo(() => samplesBySource(detail, beside?.samples), [detail, beside?.samples])
@@ -31,8 +31,8 @@ export function useTimeline(props: ChartsProps) {
   }, [rows, samples, notes])
   const { shown, needs } = useSameValue(measured)
   const layout = useMemo(
-    () => layoutChartColumn(needs, width, height, firstScreen),
-    [needs, width, height, firstScreen],
+    () => layoutChartColumn(needs, width, height, firstScreen, overflows),
+    [needs, width, height, firstScreen, overflows],
   )
   const held = useBeforeDrag(layout)
   const thresholds = useThresholds(props, rows)

@@ -159,3 +159,9 @@ test('a change that restarts the run is a band over all of it', async () => {
     { at: 0, end: Infinity, text: 'Nodes raised from 12 to 200' },
   ])
 })
+
+test('in a column that overflows, the rows without room follow the first screen', () => {
+  const { rows } = layoutChartColumn(needs, 350, 240, undefined, true)
+  expect(rows.slice(0, -1)).toEqual(layoutChartColumn(needs, 350, 240).rows)
+  expect(rows.at(-1)).toMatchObject({ row: { key: 'extra' }, hasAxis: true })
+})

@@ -1,10 +1,12 @@
 // @vitest-environment happy-dom
+import '../../load-on-demand.ts'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
 import Charts from '../../../src/app/charts/Charts.tsx'
 import type { ChartsProps } from '../../../src/app/charts/chart-props.ts'
 import { listTimelineRows, listVisibleCharts } from '../../../src/app/charts/rows.ts'
 import { elapsedRange, toChartWindow } from '../../../src/app/state/session/time-range.ts'
+import { labOf } from '../../../src/contract/derive.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { defaults } from '../../../src/contract/param.ts'
 import { loadLab, loadLabs } from '../../../src/labs/catalog.ts'
@@ -115,6 +117,41 @@ describe('the breaker’s outage', () => {
   })
 })
 
+describe('an overshoot of the load', () => {
+  const overshoot = 'acts=2000:arrivalRate=200;3000:arrivalRate=4'
+  const readPlot = (query: string) =>
+    open('circuit-breaker', query, 25_000).texts('[data-chart=outcomes] :is(.chart-scale, .chart-words) text')
+
+  test('sets the axis while it is the latest action', () => {
+    expect(Number(readPlot(overshoot).at(-1))).toBeGreaterThan(80)
+  })
+
+  test('goes off the scale, with its value, once another action follows', () => {
+    const [top, label] = readPlot(`${overshoot};15000:kill`).slice(-2)
+    expect(Number(top)).toBeLessThan(20)
+    expect(label).toMatch(/off the scale: \d\d/)
+  })
+
+  test('keeps its rejections and failures inside the plot', () => {
+    const { page } = open('circuit-breaker', `${overshoot};15000:kill`, 25_000)
+    const bars = page.querySelector('[data-chart=outcomes] .chart-clip')!.innerHTML
+    const tops = [...bars.matchAll(/M[\d.]+ (-?[\d.]+)h/g)].map(([, top]) => Number(top))
+    expect(Math.min(...tops)).toBeCloseTo(2)
+  })
+
+  test('is named from its starting value, so that it does not read as a decrease', () => {
+    const { flags } = open('circuit-breaker', 'acts=2000:arrivalRate=200;6000:arrivalRate=20', 7000).detail
+    expect(flags).toMatchObject([{ text: 'Arrival rate 4/s → 200/s → 20/s' }])
+  })
+})
+
+test.each(labs.filter(({ designSlot }) => designSlot))('a design in $id has a signal and a result', (lab) => {
+  const { needs, reference } = lab.designSlot!
+  const params = { ...playParams(lab), ...needs, design: reference }
+  const roles = listTimelineRows(labOf(lab, params), 'story', { params }).map(({ role }) => role)
+  expect(roles).toEqual(expect.arrayContaining(['signal', 'result']))
+})
+
 describe('rate limiting', () => {
   test('selecting another limiter keeps the first one’s past, and is no action', () => {
     const bucket = open('rate-limiting', 'acts=5100:background=20', 18_200)
@@ -176,5 +213,8 @@ test('a system keeps its clients’ row below the charts of the selected service
     'traffic: [{ to: a, rate: 1 }]\nservices: { a: { calls: [b] }, b: {} }',
   ).lab!
   const rows = listTimelineRows(lab, 'story', { params: defaults(lab.params), scope: 'b' })
-  expect([rows[0], rows.at(-1)]).toMatchObject([{ title: 'b: Incoming attempts' }, { key: 'requests', role: 'result' }])
+  expect([rows[0], rows.at(-1)]).toMatchObject([
+    { title: 'b: Incoming attempts' },
+    { title: 'Clients: Requests', isMain: true },
+  ])
 })

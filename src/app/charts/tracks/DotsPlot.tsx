@@ -18,7 +18,7 @@ const MAX_LABELS = 8
 /** The top of a scale on which every value is zero. */
 const EMPTY_SPAN = { duration: 1000, share: 0.1 }
 const SIDES = ['right', 'left', 'below'] as const
-const SIDES_OF_LINE = ['belowLeft', 'aboveLeft', 'right', 'belowRight'] as const
+const SIDES_OF_LINE = ['belowLeft', 'right', 'aboveLeft', 'belowBefore'] as const
 /** A lower scale has no room for a middle tick. */
 const MIN_SCALE_HEIGHT = 28
 
@@ -65,10 +65,10 @@ export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
   const place = ({ at, value }: TimedDot): Point => [x(at), y(value)]
   const traceWait = ({ at, lasted, value }: TimedDot): string =>
     lasted ? `M${x(at - lasted)} ${y(value)}H${x(at)}` : ''
-  // A label keeps clear of a line if it does of its middle and its ends.
+  // A label keeps clear of a line if it does of a few of its points.
   const occupied = dots.flatMap((dot) =>
-    (dot.lasted && dots.length <= CROWD ? [0, dot.lasted / 2, dot.lasted] : [0]).map((back) =>
-      place({ ...dot, at: dot.at - back }),
+    (dot.lasted && dots.length <= CROWD ? [0, 0.25, 0.5, 0.75, 1].map((share) => share * dot.lasted!) : [0]).map(
+      (back) => place({ ...dot, at: dot.at - back }),
     ),
   )
   const sides = dots.some(({ lasted }) => lasted) ? SIDES_OF_LINE : SIDES

@@ -31,6 +31,7 @@ type Side =
   | 'below'
   | 'belowRight'
   | 'belowLeft'
+  | 'belowBefore'
 
 function moveTo(side: Side, { at: [x, y], text }: PointLabel, start: number): Point {
   const width = estimateLabelWidth(text)
@@ -42,6 +43,7 @@ function moveTo(side: Side, { at: [x, y], text }: PointLabel, start: number): Po
     aboveRight: [x - OFFSET, y - LINE_HEIGHT],
     aboveAfter: [x + OFFSET, y - LINE_HEIGHT],
     below: [x - width / 2, y + LINE_HEIGHT],
+    belowBefore: [x - 2 * OFFSET - width, y + LINE_HEIGHT],
     belowRight: [x, y + LINE_HEIGHT],
     belowLeft: [Math.max(start, x - width), y + LINE_HEIGHT],
   }

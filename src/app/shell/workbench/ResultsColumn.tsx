@@ -51,7 +51,9 @@ export default function ResultsColumn({ lab, hasTabs, hasNotices }: ResultsColum
       <ScrollPane key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
         {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
         {tab === 'charts' && !comparing && !tuned && (
-          <PlayResults lab={lab}>{isSystem(lab) && <ServiceTable />}</PlayResults>
+          <PlayResults lab={lab} isInStage={!hasTabs}>
+            {isSystem(lab) && <ServiceTable />}
+          </PlayResults>
         )}
         {tuned && <TradeOff lab={lab} setting={tuned} />}
         {tuned && <ChartArea lab={lab} Handles={BandHandles} rows={isExpanded ? 'all' : 'story'} />}

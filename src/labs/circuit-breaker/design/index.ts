@@ -1,10 +1,35 @@
+import { lines, series } from '../../../contract/declare.ts'
+import { runsCode } from '../../../contract/design/code-slot.ts'
 import type { DesignTask } from '../../../contract/design/design-slot.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { ParamValues } from '../../../contract/param.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { type DesignSlotDeclaration, stateDiagram } from '../../../design/design-slot.ts'
 import { createDesignCounterProbe, getDesignCounter } from '../../../design/driver.ts'
+import { charts } from '../charts.ts'
+import { countRecentResults } from '../model/history.ts'
 import type { BreakerWorld } from '../model/world.ts'
 import type { BreakerParams } from '../params/index.ts'
+import { play } from '../play.ts'
 import { designDriver } from './driver.ts'
+
+const hides = ['flow', 'threads', 'failures', 'rates']
+const RESULTS = 10
+const RECENT_FAILURES = `Failures in the last ${RESULTS} results`
+
+/** A design counts in its own way, so its signal is what it was told. No history of that is kept for code. */
+const signals: AnyLab['charts'] = [
+  lines('recentFailures', RECENT_FAILURES, '', 'No calls yet.', [series('recentFailures', 'failures')], {
+    stepped: true,
+    floor: RESULTS,
+    shownWhen: (values) => !runsCode(values as ParamValues),
+  }),
+  lines('reported', 'Failures', 'per second', 'No calls yet.', [series('failed', 'failed', 'failed')], {
+    stepped: true,
+    floor: 4,
+    shownWhen: (values) => runsCode(values as ParamValues),
+  }),
+]
 
 const down = (at: number, lasts: number): readonly PlannedAct[] => [
   { at, do: 'kill' },
@@ -180,9 +205,20 @@ export const designSlot: DesignSlotDeclaration<BreakerWorld, BreakerParams> = {
     'recovery',
   ],
   settingsBehind: { 'recent failures': ['windowCalls'], 'failure rate': ['windowCalls'] },
-  hides: ['flow', 'threads', 'failures', 'rates'],
+  hides,
+  changes: {
+    charts: [...charts.filter(({ key }) => !hides.includes(key)), ...signals],
+    play: { ...play, timeline: { ...play.timeline, signal: signals.map(({ key }) => key) } },
+  },
   unchecked: ['openRefuses', 'permits', 'policy', 'counters'],
   probes: {
+    recentFailures: {
+      label: RECENT_FAILURES,
+      unit: 'calls',
+      kind: 'level',
+      read: ({ designSlot, history }) =>
+        designSlot?.code ? NaN : countRecentResults({ ...history, from: 0 }, { windowCalls: RESULTS }, false)!.bad,
+    },
     needlessShare: {
       label: 'Calls rejected while the backend was up',
       unit: 'share',

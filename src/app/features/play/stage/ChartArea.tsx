@@ -31,8 +31,13 @@ export function ChartArea(props: Pick<LiveChartsProps, 'Handles' | 'firstScreen'
   )
 }
 
+interface FittedChartsProps extends Pick<LiveChartsProps, 'Handles' | 'lab' | 'flags' | 'rows'> {
+  /** The height in view, in a pane that scrolls. The rows that do not fit it then follow below. */
+  readonly room?: number | undefined
+}
+
 /** A timeline that fills its parent. It leaves out the least important rows if not all of them fit. */
-export function FittedCharts(props: Pick<LiveChartsProps, 'Handles' | 'lab' | 'flags' | 'rows'>) {
+export function FittedCharts({ room, ...props }: FittedChartsProps) {
   const area = useRef<HTMLElement>(null)
   const [width, height] = useSize(area)
   const readings = useDisplayedRun(({ frame }) => frame?.readings)
@@ -40,14 +45,26 @@ export function FittedCharts(props: Pick<LiveChartsProps, 'Handles' | 'lab' | 'f
     <section
       ref={area}
       className="chart-area chart-fitted"
+      style={room === undefined ? undefined : { contain: 'inline-size', flex: 'none', minHeight: room }}
       aria-label={props.rows === 'main' ? 'Main chart' : 'Charts'}
     >
-      {width > 0 && <LiveCharts {...props} width={width} height={height} readings={readings} />}
+      {width > 0 && (
+        <LiveCharts
+          {...props}
+          width={width}
+          height={room ?? height}
+          overflows={room !== undefined}
+          readings={readings}
+        />
+      )}
     </section>
   )
 }
 
-type LiveChartsProps = Pick<ChartsProps, 'Handles' | 'firstScreen' | 'height' | 'lab' | 'rows' | 'width'> &
+type LiveChartsProps = Pick<
+  ChartsProps,
+  'Handles' | 'firstScreen' | 'height' | 'lab' | 'overflows' | 'rows' | 'width'
+> &
   Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'keepsZeros' | 'playing' | 'readings' | 'selectedBy'>>
 
 /** The timeline of the displayed run. The optional props replace that run's own data. */

@@ -16,6 +16,9 @@ import { BandHandles } from '../plan/lazy-handles.ts'
 import { ChartArea, FittedCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
 
+/** The actions, one row and the axis need this many pixels. */
+const MIN_HEIGHT = 170
+
 /** The first metrics, without those that the result row gives as totals. */
 function listHeadlines(lab: AnyLab, params: ParamValues): AnyLab['metrics'] {
   // Where algorithms run side by side, the result rows name each, and a metric would describe one without naming it.
@@ -44,19 +47,21 @@ function useRoomBelowMetrics(results: RefObject<HTMLElement | null>, isNeeded: b
 
 interface PlayResultsProps {
   readonly lab: AnyLab
+  /** In a phone's stage, the rows without room are reached by scrolling. */
+  readonly isInStage: boolean
   /** Shown below the timeline. */
   readonly children?: ReactNode
 }
 
 /** The headline metrics above the timeline. Expand adds all others, and so does a guided scenario, whose text may cite any. */
-export function PlayResults({ lab, children }: PlayResultsProps) {
+export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
   const params = useDisplayedParams()
   const isGuided = useSession(({ preset }) => preset !== undefined && preset !== PLAY) && !isSystem(lab)
   const showsAll = usePanels((state) => state.isExpanded) || isGuided
   // The totals have no counterpart for a design's reference run.
   const hasReference = useReferenceRun((state) => state.lab !== undefined)
   const results = useRef<HTMLDivElement>(null)
-  const firstScreen = useRoomBelowMetrics(results, showsAll && params !== undefined)
+  const firstScreen = useRoomBelowMetrics(results, (showsAll || isInStage) && params !== undefined)
   if (!params) return null
   const metrics = showsAll ? lab.metrics : (hasReference ? listFirstMetrics : listHeadlines)(lab, params)
   return (
@@ -65,7 +70,12 @@ export function PlayResults({ lab, children }: PlayResultsProps) {
       {showsAll ? (
         <ChartArea lab={lab} Handles={BandHandles} firstScreen={firstScreen} />
       ) : (
-        <FittedCharts lab={lab} rows="story" Handles={BandHandles} />
+        <FittedCharts
+          lab={lab}
+          rows="story"
+          room={isInStage ? Math.max(MIN_HEIGHT, firstScreen ?? 0) : undefined}
+          Handles={BandHandles}
+        />
       )}
       {children}
     </div>

@@ -9,7 +9,8 @@ import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { LiveCharts } from '../../play/stage/ChartArea.tsx'
 import type { ClipCaption } from './clip-plan.ts'
 
-const CHART_HEIGHT = 300
+/** About the height of the timeline on a laptop. With much less, it leaves out rows. */
+const CHART_HEIGHT = 400
 /** Below this width, the captions go under the chart instead of beside it. */
 export const NARROW_WIDTH = 600
 
