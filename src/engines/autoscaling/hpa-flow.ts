@@ -7,6 +7,10 @@ export const hpaFlow = defineFlow({
   title: 'Horizontal Pod Autoscaler',
   direction: 'LR',
   subject: 'Evaluation',
+  rows: {
+    tall: ['. replicas . keep', 'unknown ratio . outcome rescale', '. largest . policies', '. . window'],
+    narrow: [],
+  },
   nodes: hpaNodes,
   edges: hpaEdges,
 })

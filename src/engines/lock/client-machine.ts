@@ -6,6 +6,7 @@ import { defineMachine } from '../../machine/machine.ts'
  */
 export const clientMachine = defineMachine({
   title: 'Lock client states',
+  rows: { tall: ['. idle lost', 'down asking', '. waiting holding'], narrow: [] },
   initial: 'idle',
   states: {
     idle: {

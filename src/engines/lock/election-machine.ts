@@ -5,6 +5,7 @@ export const electionMachine = defineMachine({
   title: 'Leader election states',
   rows: {
     wide: ['candidate.reading', '.', '. candidate.claiming', '.', 'candidate.waiting'],
+    tall: ['ended candidate', '. leader'],
     narrow: ['candidate.reading . candidate.waiting', '.', '. candidate.claiming'],
   },
   initial: 'ended',

@@ -119,6 +119,7 @@ export const inboundFlow = defineFlow({
   title: 'Receiving side: backpressure from the application through TCP to the peer',
   direction: 'LR',
   subject: 'Item',
+  rows: { tall: ['. client', 'lost os', '. tcp', 'answers application workers'], narrow: [] },
   groups: { answers: { label: 'Responses' } },
   nodes: {
     client: {
