@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { findCutParts } from './in-view.ts'
 import {
   button,
   clockOf,
@@ -11,6 +12,7 @@ import {
   playUntil,
   stepUntil,
 } from './page.ts'
+import { PHONE } from './windows.ts'
 
 test('one switch shows the same run without the mechanism, and Start over can be undone', async ({ page }) => {
   const errors = collectErrors(page)
@@ -85,11 +87,19 @@ test('a comparison links to its first difference, can be shrunk, and survives a 
   await expect(page.getByRole('region', { name: 'Outcomes' })).toContainText('of 10 seeds')
   await page.getByRole('button', { name: 'Comparison details' }).click()
   await expect(page.getByRole('region', { name: 'Outcomes' })).toBeHidden()
+
+  await page.setViewportSize(PHONE)
+  for (const run of ['A', 'B'] as const) {
+    await page.getByRole('group', { name: 'Shown run' }).getByRole('button', { name: run }).click()
+    const parts = ['.run-head', '.d-drawing', '.caption-text'].map((part) => `[aria-label="Run ${run}"] ${part}`)
+    await expect.poll(() => findCutParts(page, parts)).toEqual([])
+  }
+  await page.getByRole('tab', { name: 'Charts' }).click()
+  await expect(difference).toBeInViewport()
   expect(errors).toEqual([])
 })
 
 test('while paused, run B’s chart has values even when it is off screen', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 600 })
   await openAt(page, '/circuit-breaker?versus=failuresToOpen=10', 1000)
   await page.getByRole('region', { name: 'First difference' }).getByRole('link').first().click()
   const chart = page.getByRole('region', { name: 'Results of run B' }).getByRole('img', { name: /^Calls per second/ })

@@ -116,6 +116,7 @@ test('the smallest embed is accessible, shares its position, and reports a URL w
   await page.setViewportSize({ width: 480, height: 360 })
   await page.goto('./#/embed/circuit-breaker?at=9000&say=Mine')
   await expect.poll(() => clockOf(page)).toBe(9000)
+  await page.getByRole('tab', { name: 'Charts' }).click()
   await expect(page.locator('.chart-row').first()).toBeVisible()
   await expectAccessible(page)
   await page.getByRole('button', { name: 'Share' }).click()

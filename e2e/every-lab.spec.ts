@@ -28,7 +28,6 @@ const toSize = ({ width, height }: typeof windows.LAPTOP): Size => [width, heigh
 const LAPTOP = toSize(windows.LAPTOP)
 const DESKTOP = toSize(windows.DESKTOP)
 const PHONE = toSize(windows.PHONE)
-const LARGE_LAPTOP: Size = [1366, 768]
 const LANDSCAPE_PHONE: Size = [844, 390]
 const NARROW_EMBED_SIZES: readonly Size[] = [
   [700, 600],
@@ -134,12 +133,7 @@ async function checkGeometry(page: Page, view: string, size: Size): Promise<void
 async function checkDiagrams(page: Page, lab: Lab, size: Size): Promise<void> {
   for (const { diagram } of diagrams.filter((entry) => entry.lab === lab)) {
     const root = await show(page, diagram)
-    await page.setViewportSize({ width: size[0], height: size[1] })
-    await waitForStableDiagram(page)
-    // Some diagrams under More are too tall for the smallest laptop, and show that they scroll. An exercise's never is.
-    const scrolls =
-      !lab.layout.exercise?.includes(diagram.key) && (await page.locator('.view-pane[data-scrolls]').count()) > 0
-    await checkGeometry(page, diagram.key, scrolls ? LARGE_LAPTOP : size)
+    await checkGeometry(page, diagram.key, size)
     const drawing = declared(lab, diagram)
     // An initially omitted transition is also drawn once it has been taken.
     const parts = await keysIn(root, 'part')
@@ -259,7 +253,10 @@ for (const lab of catalog) {
     await expect(page.getByRole('link', { name: 'Open in Setpoint' })).toBeVisible()
     await checkViewport(page, lab, [800, 450], [...mainControls(page, lab), firstChart(page)])
     for (const size of NARROW_EMBED_SIZES) await checkViewport(page, lab, size, mainControls(page, lab))
-    // A narrow embed gives its height to the diagram, and the chart follows below.
+    // A narrow embed shows one figure at a time.
+    await page.getByRole('tab', { name: 'Picture' }).click()
+    await expect(page.locator('.overview-system')).toBeInViewport({ ratio: 0.99 })
+    await page.getByRole('tab', { name: 'Charts' }).click()
     await firstChart(page).scrollIntoViewIfNeeded()
     await expect(firstChart(page)).toBeInViewport({ ratio: 0.99 })
   })

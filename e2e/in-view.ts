@@ -42,14 +42,14 @@ function listCutParts(selectors: readonly string[]): string[] {
 export const findCutParts = (page: Page, selectors: readonly string[]): Promise<string[]> =>
   page.evaluate(listCutParts, selectors)
 
-/** The box of each of Play's first controls, whatever has been scrolled. */
-export const measureControls = (page: Page): Promise<string[]> =>
-  page
-    .locator('.main-group :is(.slider, select, .switch, .segments, .button), .comparison-row .switch')
-    .evaluateAll((controls) =>
-      controls.map((control) => {
-        const { x, y, width, height } = control.getBoundingClientRect()
-        const scrolled = scrollY + control.closest('.column-body')!.scrollTop
-        return [x, y + scrolled, width, height].map(Math.round).join()
-      }),
-    )
+const FIRST_CONTROLS = '.main-group :is(.slider, select, .switch, .segments, .button), .comparison-row .switch'
+
+/** The box of each control, whatever has been scrolled. */
+export const measureControls = (page: Page, selector = FIRST_CONTROLS): Promise<string[]> =>
+  page.locator(selector).evaluateAll((controls) =>
+    controls.map((control) => {
+      const { x, y, width, height } = control.getBoundingClientRect()
+      const scrolled = scrollY + control.closest('.column-body')!.scrollTop
+      return [x, y + scrolled, width, height].map(Math.round).join()
+    }),
+  )

@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { measureControls } from './in-view.ts'
 import { runUntil } from './lockstep.ts'
 import {
   button,
@@ -86,9 +87,25 @@ test('a step gives its deciding value and links to Why', async ({ page }) => {
   await expect(page.getByTestId('run-digest')).toHaveText(/^[0-9a-f]{16}$/)
 })
 
-test('settings are searchable', async ({ page }) => {
-  await openAt(page, '/circuit-breaker', 1000)
+test('settings are searchable, and neither a message nor a warning moves one', async ({ page }) => {
+  await openAt(page, '/circuit-breaker?profile=polly&minimumCalls=5&arrivalRate=2', 1000)
   await openAllSettings(page)
+  const measure = () => measureControls(page, '.settings :is(.slider, select, .switch, .act)')
+  const places = await measure()
+  const field = page.locator('[data-param="minimumCalls"]').getByRole('textbox')
+  const message = page.getByText('The value stays at')
+  const warning = page.locator('.control-warning', { hasText: 'The breaker opens late or never.' })
+  for (const [text, note] of [
+    ['many', message],
+    ['100', warning],
+  ] as const) {
+    await expect(note).toBeHidden()
+    await field.fill(text)
+    await field.press('Enter')
+    await expect(note).toBeInViewport({ ratio: 0.99 })
+    expect(await measure()).toEqual(places)
+  }
+  await expect(message).toBeHidden()
   await page.getByRole('searchbox', { name: 'Search settings' }).fill('recovery timeout')
   await expect(page.locator('.all-settings [data-param="openWait"]')).toBeVisible()
   await expect(page.locator('.all-settings [data-param="arrivalRate"]')).toHaveCount(0)

@@ -27,12 +27,14 @@ test.describe('on a phone', () => {
     expect(await overflow(page)).toBe(0)
     await expect(page.getByRole('slider', { name: 'Position in the run' })).toBeVisible()
     await expect(page.getByRole('slider', { name: 'Arrival rate' })).toBeVisible()
+    await page.getByRole('slider', { name: 'Arrival rate' }).press('ArrowRight')
+    await expect(button(page, 'Reset Arrival rate')).toBeVisible()
     await page.getByRole('tab', { name: 'Log' }).tap()
     await expect(page.getByRole('searchbox', { name: 'Filter the log' })).toBeVisible()
     const sizes = await page
       .locator(
         '.playback button, .playback select, .top-bar .icon-button, .column-head button:visible, ' +
-          '.main-group :is(.button, .slider, .number-field), .comparison-row input',
+          '.main-group :is(.button, .slider, .number-field, .reset-arrow), .comparison-row input',
       )
       .evaluateAll((elements) => elements.map((element) => element.getBoundingClientRect().height))
     expect(sizes.length).toBeGreaterThan(8)
@@ -82,11 +84,15 @@ test.describe('on a phone', () => {
     await expect(page.getByTestId('guard')).toContainText('Closed → Open')
     await button(page, 'Why?').tap()
     await expect(page.getByTestId('account')).toBeInViewport()
+    await expect(page.locator('#results .main-chart')).toBeVisible()
 
     await page.getByRole('switch', { name: 'Without the breaker' }).tap()
     await button(page, 'Play').tap()
     await runUntil(page, page.locator('.without-account[data-kind="helps"]'))
     await expectWhole(diagram, '.without-account')
+    await showFigure(page, 'Picture')
+    await expectWhole('.without-picture:first-child', '.without-account')
+    await showFigure(page, 'Diagram')
     await page.locator('.overview-diagram .d-label', { hasText: 'succeeded' }).tap()
     await expect(button(page, 'Make it happen')).toBeInViewport({ ratio: 1 })
     await button(page, 'Make it happen').tap()

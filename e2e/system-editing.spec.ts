@@ -105,8 +105,6 @@ test('a user builds four services by dragging and by keyboard, breaks them, appl
 
 test('nodes stay where they are moved and dropped, until the graph is arranged again', async ({ page }) => {
   const errors = collectErrors(page)
-  // The graph fills a smaller window, where a node that is moved outwards has it fitted again.
-  await page.setViewportSize({ width: 1366, height: 768 })
   await openAt(page, '/system/shop', 3000)
   const at = (name: string): Promise<Point> => centreOf(service(page, name).locator('.graph-frame'))
   const expectAt = (name: string, { x, y }: Point): Promise<void> =>
@@ -118,14 +116,14 @@ test('nodes stay where they are moved and dropped, until the graph is arranged a
   // The node starts to follow once the pointer has moved too far for a click.
   await page.mouse.move(orders.x + 20, orders.y, { steps: 4 })
   const started = await at('orders')
-  const target = { x: started.x + 30, y: started.y - 30 }
-  await page.mouse.move(orders.x + 50, orders.y - 30)
+  const target = { x: started.x + 30, y: started.y + 15 }
+  await page.mouse.move(orders.x + 50, orders.y + 15)
   await page.mouse.up()
   await expect(report(page)).toHaveText('Moved orders.')
   await expectAt('orders', target)
   await expectAt('web', web)
 
-  const free = { x: web.x - 20, y: web.y - 150 }
+  const free = { x: web.x - 20, y: web.y - 120 }
   await dropPart(page, 'Cache', free)
   await expectAt('cache', free)
   await expectAt('web', web)

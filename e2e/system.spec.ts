@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { findCutParts } from './in-view.ts'
 import { runFor, runUntil } from './lockstep.ts'
 import {
   button,
@@ -265,6 +266,8 @@ for (const [screen, viewport] of [...screens, ['narrow', { width: 320, height: 6
     await page.setViewportSize(viewport)
     await page.emulateMedia({ colorScheme: screen === 'laptop' ? 'dark' : 'light' })
     await openAt(page, '/system/shop', 3000)
+    const firstScreen = ['.graph-frame', '.caption-text', '.edit-bar', '.journey ol', '#results-charts']
+    if (screen !== 'narrow') await expect.poll(() => findCutParts(page, firstScreen)).toEqual([])
     await part(page, 'Service orders').click()
     await button(page, 'Inject errors').click()
     await button(page, 'Requests').click()
@@ -291,10 +294,10 @@ test('the CSV of a system’s charts has values for services that are not select
 })
 
 test('the graph marks the cause, keeps it at a distance, and exports whole as SVG', async ({ page }) => {
-  // A smaller window opens this graph at a distance already.
-  await page.setViewportSize({ width: 1440, height: 900 })
   await openAt(page, '/system/retry-amplification', 25_000)
   const database = part(page, 'Service database')
+  await expect(database.locator('.graph-summary')).toContainText('Cause')
+  await button(page, 'Zoom graph in').click()
   await expect(database.locator('.graph-badge')).toContainText('Cause:')
   // Pointing at the cause does not fade the victims beyond its neighbours.
   await database.hover()

@@ -9,7 +9,7 @@ import { SEED, sampleOf } from '../tests/sample.ts'
 import { catalog } from './catalog.ts'
 import { test } from './fixtures.ts'
 import { findCutParts, measureControls } from './in-view.ts'
-import { collectErrors, openLab, release, showFigure } from './page.ts'
+import { collectErrors, openAt, openLab, release, showFigure } from './page.ts'
 import { DESKTOP, HALF_SCREEN, LAPTOP, PHONE, TABLET } from './windows.ts'
 
 type Size = typeof LAPTOP
@@ -137,3 +137,40 @@ for (const [index, lab] of catalog.entries()) {
     expect(errors).toEqual([])
   })
 }
+
+/** The exercises' own tabs: a part that must be whole, the rows, and the cells that must line up from row to row. */
+const TABLES = [
+  ['/rate-limiting/play?acts=3000:burst&picture=side', '.limiters-choice', '.limiters-head, .limiter', '.limiter-plot'],
+  [
+    '/health-checks/play?acts=3000:hang&picture=dashboard',
+    '.health-matrix thead',
+    '.health-matrix thead tr, .health-replica',
+    'th, td',
+  ],
+  ['/autoscaling/play?picture=matrix', '.scaling-rows thead', '.scaling-rows tr', 'th, td'],
+] as const
+
+/** Runs in the page. Lists the cells that are not under the same cell of the first row. */
+function listMisalignedCells(rows: Element[], selector: string): (string | null)[] {
+  const [heads, ...others] = rows.map((row) =>
+    [...row.querySelectorAll(selector)].filter((cell) => cell.checkVisibility()),
+  )
+  const isMisaligned = (cell: Element, column: number): boolean => {
+    const box = cell.getBoundingClientRect()
+    const head = heads![column]?.getBoundingClientRect()
+    return !head || Math.abs(box.left - head.left) > 1.5 || Math.abs(box.right - head.right) > 1.5
+  }
+  return others.flatMap((cells) => cells.filter(isMisaligned).map((cell) => cell.textContent))
+}
+
+test('the exercises’ tables and time axes line up at every width', async ({ page }) => {
+  for (const [link, whole, rows, cells] of TABLES) {
+    await openAt(page, link, 12_000)
+    await page.locator(rows).nth(2).locator(cells).first().waitFor()
+    for (const size of [PHONE, HALF_SCREEN, { ...LAPTOP, width: 1024 }, ...drawWindows(SEED), LAPTOP]) {
+      await expectInView(page, size, link, [whole])
+      const misaligned = await page.locator(rows).evaluateAll(listMisalignedCells, cells)
+      expect.soft(misaligned, `${link} at ${size.width} x ${size.height}`).toEqual([])
+    }
+  }
+})

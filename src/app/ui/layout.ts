@@ -8,7 +8,7 @@ export type Layout = 'laptop' | 'tablet' | 'phone'
 
 /** Windows that are too small for three columns. */
 export const STACKED_LAYOUT_QUERY = '(max-width: 1023px), (max-height: 479px)'
-const PHONE_LAYOUT_QUERY = '(max-width: 699px), (max-height: 479px)'
+export const PHONE_LAYOUT_QUERY = '(max-width: 699px), (max-height: 479px)'
 
 /** The layout that fits the window. Stylesheets read it from the workbench's `data-layout`. */
 export function useLayout(): Layout {
@@ -17,3 +17,6 @@ export function useLayout(): Layout {
   if (isPhone) return 'phone'
   return isStacked ? 'tablet' : 'laptop'
 }
+
+/** Whether the window has a phone's width, whatever its height. */
+export const useIsNarrow = (): boolean => useMediaQuery('(max-width: 699px)')

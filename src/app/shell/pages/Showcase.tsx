@@ -1,18 +1,16 @@
 import { Pointer } from 'lucide-react'
-import { useRef } from 'react'
 import { findViewTab } from '../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { PictureControls } from '../../../view/touch/controls.ts'
-import { useWidth } from '../../../view/use-width.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../diagram/LiveDiagram.tsx'
 import { PlayButton } from '../../features/play/playback/Transport.tsx'
 import { CaptionBar } from '../../features/play/stage/CaptionBar.tsx'
 import { LabView } from '../../features/play/stage/LabView.tsx'
-import { PHONE_WIDTH } from '../../features/play/stage/Views.tsx'
 import { play } from '../../state/run/playback.ts'
 import { triggerAction } from '../../state/run/run.ts'
 import { useViewData } from '../../state/run/use-view-tab.ts'
 import { type Session, useSession } from '../../state/session/session.ts'
+import { useIsNarrow } from '../../ui/layout.ts'
 
 /** The backend is the picture's only control. Pressing it also resumes a paused run, so that its effect shows. */
 const backendOnly: PictureControls = {
@@ -37,11 +35,9 @@ function selectInvitation({ frame }: Session): string {
 
 /** The home page's run: the circuit breaker's picture above its live diagram. */
 export default function Showcase({ lab }: { readonly lab: AnyLab }) {
-  const picture = useRef<HTMLDivElement>(null)
-  const width = useWidth(picture)
   const invitation = useSession(selectInvitation)
   const tab = findViewTab(lab, undefined)
-  const isPhone = width > 0 && width < PHONE_WIDTH
+  const isNarrow = useIsNarrow()
   useViewData(lab, tab)
   return (
     <ReadOnlyContext value>
@@ -50,13 +46,13 @@ export default function Showcase({ lab }: { readonly lab: AnyLab }) {
         <p aria-live="polite">{invitation}</p>
         <PlayButton />
       </header>
-      <div ref={picture} className={isPhone ? 'showcase-picture phone' : 'showcase-picture'}>
+      <div className="showcase-picture">
         <div className="view-pane">
           <LabView lab={lab} view={tab.key} maps={false} compact controls={backendOnly} />
         </div>
       </div>
       <div className="showcase-diagram">
-        <LiveDiagram lab={lab} name="machine" compact natural={isPhone} />
+        <LiveDiagram lab={lab} name="machine" compact natural={isNarrow} />
       </div>
       <CaptionBar tab={tab} />
     </ReadOnlyContext>

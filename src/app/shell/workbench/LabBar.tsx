@@ -35,7 +35,7 @@ interface LabBarProps {
   readonly compact: boolean
   /** The open task, in Practice. */
   readonly place?: OutlinePlace
-  /** Follows the lab's name. */
+  /** Follows the lab's name, unless the bar is compact. */
   readonly beside?: ReactNode
   /** Precedes the tools. */
   readonly history?: ReactNode
@@ -123,7 +123,6 @@ export function LabBar({
         />
         {!compact && <ThemeButton />}
       </div>
-      {compact && beside && <div className="lab-bar-row">{beside}</div>}
     </header>
   )
 }

@@ -2,7 +2,6 @@ import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
 import { Stage } from '../../features/play/stage/Stage.tsx'
-import { useIsComparing } from '../../state/run/compare.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import type { Layout } from '../../ui/layout.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
@@ -13,33 +12,31 @@ import { SideColumn } from './SideColumn.tsx'
 const OffNotice = lazyComponent('The notice', () =>
   afterFirstPicture(() => import('../../features/play/parameters/OffNotice.tsx')),
 )
-const JourneyBar = lazyComponent('The steps', () =>
-  afterFirstPicture(() => import('../../features/builder/system/journey/JourneyBar.tsx')),
-)
+const BuilderBar = lazyComponent('The steps', () => afterFirstPicture(() => import('./BuilderBar.tsx')))
 
-/** The controls, the stage and the results, which `play-layout.css` arranges. A system has its steps above them. */
+/** The controls, the stage and the results, which `play-layout.css` arranges. A system also has its steps. */
 export function PlayColumns({ lab, layout }: { readonly lab: AnyLab; readonly layout: Layout }) {
   useEffect(() => void scrollTo(0, 0), [])
-  const comparing = useIsComparing()
   const isLaptop = layout === 'laptop'
-  // A system's graph and two compared runs are taller than a phone, so their results follow the settings.
-  const hasFigures = layout === 'phone' && !isSystem(lab) && !comparing
+  const isPhone = layout === 'phone'
   const controls = <SettingsColumn lab={lab} />
-  const results = <ResultsColumn lab={lab} hasTabs={!hasFigures} hasNotices={layout !== 'phone'} />
+  const results = <ResultsColumn lab={lab} isInStage={isPhone} />
+  const steps = isSystem(lab) && (
+    <div key="steps" className="journey-row">
+      <BuilderBar lab={lab} layout={layout} />
+    </div>
+  )
   return (
     <>
-      {isSystem(lab) && (
-        <div className="journey-row">
-          <JourneyBar lab={lab} />
-        </div>
-      )}
+      {!isPhone && steps}
       {isLaptop && <SideColumn id="left">{controls}</SideColumn>}
-      <Stage lab={lab} layout={layout} results={hasFigures ? results : undefined}>
-        {layout === 'phone' && <ScrollingNoticeDock />}
+      <Stage lab={lab} layout={layout} results={isPhone ? results : undefined}>
+        {isPhone && <ScrollingNoticeDock />}
         {lab.play?.off && <OffNotice lab={lab} />}
       </Stage>
+      {isPhone && steps}
       {!isLaptop && controls}
-      {isLaptop ? <SideColumn id="right">{results}</SideColumn> : !hasFigures && results}
+      {isLaptop ? <SideColumn id="right">{results}</SideColumn> : !isPhone && results}
     </>
   )
 }

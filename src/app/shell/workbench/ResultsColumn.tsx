@@ -1,5 +1,6 @@
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
+import { ComparisonResults } from '../../features/play/compare/Comparison.tsx'
 import { RunDetails } from '../../features/play/inspect/RunDetails.tsx'
 import { BandHandles } from '../../features/play/plan/lazy-handles.ts'
 import { ChartArea } from '../../features/play/stage/ChartArea.tsx'
@@ -25,30 +26,31 @@ const EventLog = lazyComponent('The log', () => import('../../features/play/insp
 
 interface ResultsColumnProps {
   readonly lab: AnyLab
-  /** False inside a phone's stage, whose own tabs include these. */
-  readonly hasTabs: boolean
-  readonly hasNotices: boolean
+  /** True on a phone, whose stage has the tabs and the notices. */
+  readonly isInStage: boolean
 }
 
 /** The results of the run: Charts, Why and Log. */
-export default function ResultsColumn({ lab, hasTabs, hasNotices }: ResultsColumnProps) {
+export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
   const { tab, tabs } = useResultsTabs()
   const tuned = useSession((session) => (tab === 'charts' ? getTuning(session)?.setting : undefined))
   const hasCourseItem = usePanels(({ course }) => course !== undefined)
   const isExpanded = usePanels((state) => state.isExpanded)
   const comparing = useIsComparing()
   // Without tabs, the buttons lie over the line of the metrics, which a comparison does not have.
-  const hasButtons = hasTabs ? tab === 'charts' || isExpanded : tab === 'charts' && !tuned && !comparing
+  const hasButtons = isInStage ? tab === 'charts' && !tuned && !comparing : tab === 'charts' || isExpanded
+  const mainChart = (tab === 'why' || tab === 'details') && <MainChart lab={lab} />
   return (
     <section id="results-column" className="column" aria-label="Run results">
       <header className="column-head">
         <h2 className="unseen">Results</h2>
-        {hasTabs && <Tabs label="Results" panel="results" tabs={tabs} selected={tab} onSelect={showResultsTab} />}
+        {!isInStage && <Tabs label="Results" panel="results" tabs={tabs} selected={tab} onSelect={showResultsTab} />}
         {hasButtons && <TimelineButtons />}
       </header>
       {comparing && tab !== 'charts' && <p className="run-label">Run A</p>}
-      {(tab === 'why' || tab === 'details') && <MainChart lab={lab} />}
+      {!isInStage && mainChart}
       <ScrollPane key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
+        {tab === 'charts' && comparing && isInStage && <ComparisonResults lab={lab} />}
         {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
         {tab === 'charts' && !comparing && !tuned && (
           <PlayResults lab={lab} isInStage={!hasTabs}>
@@ -60,8 +62,10 @@ export default function ResultsColumn({ lab, hasTabs, hasNotices }: ResultsColum
         {tab === 'why' && <WhyPanel lab={lab} offersRecipe={!hasCourseItem} />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}
+        {/* A phone has no room for both at once, so the answer comes first. */}
+        {isInStage && mainChart}
       </ScrollPane>
-      {hasNotices && <NoticeDock />}
+      {!isInStage && <NoticeDock />}
     </section>
   )
 }

@@ -67,7 +67,7 @@ export function showResultsTab(tab: ResultsTab): void {
   if (tab === 'why') usePanels.setState({ isWhyOpen: true })
   else showFigure('results')
   setPreferences({ resultsTab: tab === 'why' ? 'charts' : tab, guideOpen: true })
-  // A phone has the results of a system or of two compared runs below the settings.
+  // A tablet's page scrolls below a tall view.
   document.querySelector('.stacked main > #results-column')?.scrollIntoView()
 }
 

@@ -12,7 +12,7 @@ interface Workbench {
   readonly presetText: 'watch' | 'title'
   /** The lab has a number and production notes. */
   readonly isCourseLab: boolean
-  /** The Overview is a graph with its caption, instead of a picture and a diagram that can be pinned or shown in turn. */
+  /** The Overview is a graph, instead of a picture and a diagram. */
   readonly hasGraph: boolean
   /** Every view has a tab, instead of an entry in More views. */
   readonly listsAllViews: boolean

@@ -1,5 +1,5 @@
 import { RotateCcw } from 'lucide-react'
-import { useId, useMemo, useState } from 'react'
+import { useEffect, useId, useMemo, useState } from 'react'
 import { sliderStops } from '../../../contract/display/slider-stops.ts'
 import type { NumberParam } from '../../../contract/param.ts'
 import { useRangeInput } from '../../../view/touch/use-range-input.ts'
@@ -17,6 +17,19 @@ export interface NumberControlProps {
   readonly onChange: (value: number) => void
 }
 
+/** A message lies over the slider, so that it moves no control. The next key or press removes it. */
+function useMessage() {
+  const [message, setMessage] = useState<string>()
+  useEffect(() => {
+    if (message === undefined) return undefined
+    const listeners = new AbortController()
+    for (const type of ['keydown', 'pointerdown'])
+      addEventListener(type, () => setMessage(undefined), { capture: true, signal: listeners.signal })
+    return () => listeners.abort()
+  }, [message])
+  return [message, setMessage] as const
+}
+
 /** A number field for any valid value, and a slider that extends to hold it. */
 export function NumberControl({ param, limits, value, original, hasSlider = true, onChange }: NumberControlProps) {
   const id = useId()
@@ -31,7 +44,7 @@ export function NumberControl({ param, limits, value, original, hasSlider = true
   )
   const index = stops.indexOf(value)
   const changed = value !== original
-  const [message, setMessage] = useState<string>()
+  const [message, setMessage] = useMessage()
   const handlers = useRangeInput((stop) => {
     setMessage(undefined)
     setHeld(start)

@@ -15,8 +15,8 @@ export const breakerStates: Readonly<Record<SystemViewData['state'], readonly [w
   disabled: ['disabled', 'idle'],
 }
 
-/** A narrower housing, in pixels, has room for only the name of a long state. */
-const TITLE_WIDTH = 140
+/** A narrower housing, in pixels, has room for only the name of the state. */
+const TITLE_WIDTH = { short: 108, long: 140 }
 
 /** Draws the breaker as a switch, above what its next transition depends on: recent results or the recovery timer. */
 export function Switch({ layout, system }: { readonly layout: BreakerLayout; readonly system: SystemViewData }) {
@@ -25,12 +25,11 @@ export function Switch({ layout, system }: { readonly layout: BreakerLayout; rea
   const wire = layout.calls - layout.breaker[1]
   // The open arm stays below the title.
   const openAngle = Math.asin(Math.min(0.6, (wire - 25) / (layout.contact - layout.hinge)))
+  const titleWidth = word.length > 'closed'.length ? TITLE_WIDTH.long : TITLE_WIDTH.short
   const opening = leaks || state === 'closed' ? 0 : state === 'halfOpen' ? 0.5 : 1
   return (
     <Place box={layout.breaker} className="breaker-housing" tone={tone} object="breaker">
-      <h2>
-        {layout.breaker[2] < TITLE_WIDTH && word.length > 'closed'.length ? capitalize(word) : `Breaker: ${word}`}
-      </h2>
+      <h2>{layout.breaker[2] < titleWidth ? capitalize(word) : `Breaker: ${word}`}</h2>
       <div className="breaker-switch" style={{ top: wire }}>
         <i style={{ rotate: `${-opening * openAngle}rad` }} />
       </div>

@@ -79,13 +79,7 @@ export function DrillStage({ exercise, showsChain, natural, onReturn, children }
           This run shows your system {condition}.
         </p>
       )}
-      <div
-        id="view"
-        className={natural ? 'tab-view phone' : 'tab-view'}
-        role="tabpanel"
-        aria-labelledby={`view-${tab}`}
-        data-natural={natural}
-      >
+      <div id="view" className="tab-view" role="tabpanel" aria-labelledby={`view-${tab}`} data-natural={natural}>
         <div className="view-pane" data-kind={tab === 'graph' ? 'diagram' : 'custom'}>
           {tab === 'graph' && (
             <GraphOptionsContext value={options}>

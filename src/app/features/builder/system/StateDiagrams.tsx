@@ -4,6 +4,7 @@ import { listViewTabs } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
+import { usePanels } from '../../../state/page/panels.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { selectView } from '../../../state/storage/preferences.ts'
@@ -25,6 +26,7 @@ export function StateDiagramButtons({ lab }: { readonly lab: AnyLab }) {
   if (diagrams.length === 0) return null
   const toggle = (tab: string): void => {
     useOpenDiagram.setState({ tab: tab === shown?.tab ? undefined : tab })
+    usePanels.setState({ figure: 'diagram' })
     selectView(lab.id, listViewTabs(lab).find(({ kind }) => kind === 'overview')!.key)
   }
   return (

@@ -1,6 +1,6 @@
 import './system.css'
 import './saved/autosave.ts'
-import { type ReactNode, useContext } from 'react'
+import { useContext } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
@@ -14,20 +14,20 @@ interface SystemOverviewProps {
   /** Key of the lab view that provides the graph's data. */
   readonly view: string
   readonly natural: boolean
-  readonly caption: ReactNode
+  /** False in a phone's stage, which has the bar below it. */
+  readonly hasEditBar: boolean
 }
 
 /** The graph of a system. The state machines of the selected service or call open over it, so it keeps its size. */
-export default function SystemOverview({ lab, view, natural, caption }: SystemOverviewProps) {
+export default function SystemOverview({ lab, view, natural, hasEditBar }: SystemOverviewProps) {
   const isReadOnly = useContext(ReadOnlyContext)
   return (
     <div className="overview system-overview">
-      <GraphEditBar />
+      {hasEditBar && <GraphEditBar />}
       <div className="view-pane" data-kind="diagram">
         <SystemGraph view={view} natural={natural} />
       </div>
       {isReadOnly ? <Doubts lab={lab} /> : <StateDiagram lab={lab} natural={natural} />}
-      {caption}
     </div>
   )
 }

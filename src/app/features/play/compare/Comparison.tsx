@@ -1,3 +1,4 @@
+import './compare.css'
 import { X } from 'lucide-react'
 import { labOf, SPEC } from '../../../../contract/derive.ts'
 import { settableParamsOf } from '../../../../contract/design/design-slot.ts'
@@ -19,7 +20,7 @@ import { useSession } from '../../../state/session/session.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { labelFirstRun } from './run-label.ts'
 
-const ComparisonResults = lazyComponent('The comparison', () => import('./ComparisonResults.tsx'))
+export const ComparisonResults = lazyComponent('The comparison', () => import('./ComparisonResults.tsx'))
 
 /** Shows and selects which of two compared runs the controls edit. */
 export function EditedRunSelector({ label, note }: { readonly label: string; readonly note?: string }) {
@@ -47,23 +48,50 @@ export function EditedRunSelector({ label, note }: { readonly label: string; rea
   )
 }
 
+function RunSwitch() {
+  const editing = useEditedRun()
+  return (
+    <fieldset className="segments" aria-label="Shown run">
+      {(['first', 'second'] as const).map((run) => (
+        <button
+          key={run}
+          type="button"
+          className="segment"
+          aria-pressed={editing === run}
+          onClick={() => selectEditedRun(run)}
+        >
+          {run === 'first' ? 'A' : 'B'}
+        </button>
+      ))}
+    </fieldset>
+  )
+}
+
 interface ComparedRunsProps {
   readonly lab: AnyLab
+  /** Shows only the run that is being edited, and leaves `ComparisonResults` to the caller. */
+  readonly inTurn?: boolean
   /** Renders the content of one run. */
   readonly children: (lab: AnyLab) => React.ReactNode
 }
 
 /** Runs A and B side by side, with the same traffic and clock. */
-export function ComparedRuns({ lab, children }: ComparedRunsProps) {
+export function ComparedRuns({ lab, inTurn = false, children }: ComparedRunsProps) {
   const editing = useEditedRun()
   const overrides = useSession(selectOverrides)
   const design = useSession((state) => state.design)
   const second = useSecondRun((state) => state.lab) ?? lab
   return (
     <>
-      <ComparisonResults lab={lab} />
+      {!inTurn && <ComparisonResults lab={lab} />}
       <div className="runs">
-        <section className="run" aria-label="Run A">
+        {inTurn && <RunSwitch />}
+        <section
+          className="run"
+          aria-label="Run A"
+          data-shown={inTurn ? editing === 'first' : undefined}
+          inert={inTurn && editing !== 'first'}
+        >
           <header className="run-head">
             <h2>A</h2>
             <p>{labelFirstRun(design, overrides)}</p>
@@ -75,7 +103,12 @@ export function ComparedRuns({ lab, children }: ComparedRunsProps) {
           </header>
           {children(lab)}
         </section>
-        <section className="run" aria-label="Run B">
+        <section
+          className="run"
+          aria-label="Run B"
+          data-shown={inTurn ? editing === 'second' : undefined}
+          inert={inTurn && editing !== 'second'}
+        >
           <header className="run-head">
             <h2>B</h2>
             <Differences lab={lab} />

@@ -7,7 +7,6 @@ import { useFocusRequest } from '../../../state/lesson/setting-focus.ts'
 import { findChangedParams } from '../../../state/session/scenario-edits.ts'
 import { SettingsGroup } from './SettingsGroup.tsx'
 import { isSettingVisible, useSettings } from './use-settings.ts'
-import { WarningNote } from './WarningNote.tsx'
 
 const groupTitles = { mechanism: 'Mechanism', load: 'Load', faults: 'Faults' }
 
@@ -17,7 +16,7 @@ interface AllSettingsProps {
   readonly listed: readonly string[]
 }
 
-/** A collapsible, searchable list of settings and actions. Warnings stay visible while it is collapsed. */
+/** A collapsible, searchable list of settings and actions. */
 export function AllSettings({ lab, listed }: AllSettingsProps) {
   const { values, baseline } = useSettings(lab)
   const [open, setOpen] = useState(false)
@@ -28,9 +27,6 @@ export function AllSettings({ lab, listed }: AllSettingsProps) {
     setQuery('')
   }
   const changed = findChangedParams(values, baseline).length
-  const warnings = lab.warnings?.filter(
-    ({ param, when }) => !listed.includes(param) && isSettingVisible(lab, param, values) && when(values as never),
-  )
   return (
     <div className="all-settings" data-open={open}>
       <button type="button" className="disclosure" aria-expanded={open} onClick={() => setOpen(!open)}>
@@ -38,7 +34,7 @@ export function AllSettings({ lab, listed }: AllSettingsProps) {
         All settings
         <small data-testid="changed">{changed > 0 && `${changed} changed`}</small>
       </button>
-      {open ? (
+      {open && (
         <>
           <label className="filter" ref={scrollIntoView}>
             <Search size={14} strokeWidth={1.75} aria-hidden />
@@ -52,8 +48,6 @@ export function AllSettings({ lab, listed }: AllSettingsProps) {
           </label>
           <MatchingSettings lab={lab} listed={query.trim() ? [] : listed} query={query} />
         </>
-      ) : (
-        warnings?.map((warning) => <WarningNote key={warning.param} lab={lab} warning={warning} values={values} />)
       )}
     </div>
   )

@@ -1,3 +1,4 @@
+import { Fragment } from 'react'
 import { fillTemplate, formatParams, qualifiedLabel } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
@@ -44,7 +45,7 @@ export function Controls({ lab, names, qualified = false, marksOnly = false }: C
           data-warned={isWarned || undefined}
         >
           <Control name={name} param={isWarned ? { ...param, help: `${note} ${param.help}` } : param} {...settings} />
-          {note && !marksOnly && <SettingNotes lab={lab} name={name} subject="This setting" />}
+          {note && !marksOnly && <SettingNotes lab={lab} names={[name]} />}
         </div>
       )
     })
@@ -58,35 +59,31 @@ function findNotes(lab: AnyLab, name: string, { values, baseline }: ReturnType<t
   }
 }
 
-interface SettingNotesProps {
-  readonly lab: AnyLab
-  readonly name: string
-  /** What the sentence calls the setting. */
-  readonly subject: string
-}
-
-/** A setting's warning, and the reason why its change has no effect. */
-export function SettingNotes({ lab, name, subject }: SettingNotesProps) {
+/** The settings' warnings, and the reasons why their changes have no effect. */
+export function SettingNotes({ lab, names }: Pick<ControlsProps, 'lab' | 'names'>) {
   const settings = useSettings(lab)
-  if (!isSettingVisible(lab, name, settings.values)) return null
-  const { warning, reason } = findNotes(lab, name, settings)
-  return (
-    <>
-      {warning && <WarningNote lab={lab} warning={warning} values={settings.values} />}
-      {reason && (
-        <p className="control-warning" role="status">
-          {subject} has no effect. {reason}
-        </p>
-      )}
-    </>
-  )
+  return names.map((name) => {
+    if (!isSettingVisible(lab, name, settings.values)) return null
+    const { warning, reason } = findNotes(lab, name, settings)
+    if (!warning && !reason) return null
+    return (
+      <Fragment key={name}>
+        {warning && <WarningNote lab={lab} warning={warning} values={settings.values} />}
+        {reason && (
+          <p className="control-warning" role="status">
+            {lab.params[name].label} has no effect. {reason}
+          </p>
+        )}
+      </Fragment>
+    )
+  })
 }
 
 /** The main load and fault sliders, side by side. */
 export function LoadAndFaultSliders({ lab }: { readonly lab: AnyLab }) {
   return (
     <section className="dials" aria-label="Load and faults">
-      <Controls lab={lab} names={lab.dials} qualified />
+      <Controls lab={lab} names={lab.dials} qualified marksOnly />
     </section>
   )
 }

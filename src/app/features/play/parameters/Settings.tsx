@@ -56,9 +56,11 @@ export function Settings({ lab, featured }: SettingsProps) {
       <div className="more-settings">
         <AllSettings lab={lab} listed={[...params, ...main, ...load]} />
         <Scenarios lab={lab} />
-        {[...load, ...main].map((name) => (
-          <SettingNotes key={name} lab={lab} name={name} subject={lab.params[name].label} />
-        ))}
+        <div className="setting-notes">
+          <div>
+            <SettingNotes lab={lab} names={Object.keys(lab.params)} />
+          </div>
+        </div>
       </div>
     </section>
   )

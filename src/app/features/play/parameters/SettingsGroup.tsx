@@ -9,7 +9,7 @@ interface SettingsGroupProps {
   readonly title: string
   readonly params: readonly string[]
   readonly acts?: readonly string[]
-  /** One of Play's first groups, whose controls keep their place. */
+  /** One of Play's first groups, which are compact enough to fit the window. */
   readonly isMain?: boolean
   readonly children?: ReactNode
 }
@@ -22,7 +22,7 @@ export function SettingsGroup({ lab, title, params, acts = [], isMain = false, c
     <section className={isMain ? 'control-group main-group' : 'control-group'} aria-label={title}>
       <h3>{title}</h3>
       <div>
-        <Controls lab={lab} names={params} marksOnly={isMain} />
+        <Controls lab={lab} names={params} marksOnly />
       </div>
       {acts.length > 0 && <ActButtons lab={lab} names={acts} />}
       {children}

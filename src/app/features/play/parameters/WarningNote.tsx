@@ -36,7 +36,8 @@ export function WarningNote({ lab, warning: { param, text, message }, values }: 
   return (
     <div className="control-warning">
       <p id={id} role="status">
-        <ToneShape tone="caution" /> {fillTemplate(text, formatParams(lab.params, values))}
+        <ToneShape tone="caution" /> <b>{lab.params[param].label}:</b>{' '}
+        {fillTemplate(text, formatParams(lab.params, values))}
       </p>{' '}
       <button type="button" aria-describedby={id} onClick={job.running ? job.cancel : prove}>
         {job.running ? 'Cancel' : 'Show the failure'}

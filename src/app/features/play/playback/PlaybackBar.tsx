@@ -40,7 +40,7 @@ export function PlaybackBar({ lab, compact, simple = false, steps = false, until
     <section
       className="playback"
       data-simple={simple || undefined}
-      data-folded={(!simple && !isFull && !hasFault) || undefined}
+      data-folded={(!simple && !isFull) || undefined}
       aria-label="Playback"
     >
       <RunProgress />
@@ -67,7 +67,7 @@ export function PlaybackBar({ lab, compact, simple = false, steps = false, until
         )}
       </div>
       <div className="playback-time">
-        {!simple && (!compact || isFull || hasFault) && <SpeedSelect />}
+        {!simple && (!compact || isFull) && <SpeedSelect />}
         <Clock />
         <Timeline lab={lab} compact={compact} editable={!compact && !simple} until={until} />
         {isFull && (

@@ -2,6 +2,9 @@ import { formatTimeRemaining } from '../../../../base/time-remaining.ts'
 import { pause } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
 
+/** The bar's place depends on the focus, and must not change during a click. */
+const keepFocus = (event: React.MouseEvent): void => event.preventDefault()
+
 /** Progress of a slow seek or replay, with the estimated time remaining and a stop button. */
 export function RunProgress() {
   const since = useSession((state) => state.since)
@@ -20,7 +23,7 @@ export function RunProgress() {
         )}
       </div>
       <progress aria-label={what} value={share} />
-      <button type="button" className="button small" onClick={pause}>
+      <button type="button" className="button small" onMouseDown={keepFocus} onClick={pause}>
         Stop here
       </button>
     </div>

@@ -1,5 +1,6 @@
 import type { ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import type { PhoneFigure } from '../../../state/page/panels.ts'
 import { ComparedRuns } from '../compare/Comparison.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { TabView } from './Views.tsx'
@@ -7,16 +8,24 @@ import { TabView } from './Views.tsx'
 interface ComparedViewsProps {
   readonly lab: AnyLab
   readonly tab: ViewTab
-  readonly stacked: boolean
+  readonly natural: boolean
+  /** The part of the Overview that a phone shows. */
+  readonly figure: PhoneFigure | undefined
 }
 
 /** The selected view and the caption of both runs of a comparison. */
-export default function ComparedViews({ lab, tab, stacked }: ComparedViewsProps) {
+export default function ComparedViews({ lab, tab, natural, figure }: ComparedViewsProps) {
   return (
-    <ComparedRuns lab={lab}>
+    <ComparedRuns lab={lab} inTurn={figure !== undefined}>
       {(runLab) => (
         <>
-          <TabView lab={runLab} tab={tab} natural={stacked || tab.kind === 'diagram'} compact />
+          <TabView
+            lab={runLab}
+            tab={tab}
+            natural={natural || (!figure && tab.kind === 'diagram')}
+            figure={figure}
+            compact
+          />
           <CaptionBar tab={tab} />
         </>
       )}

@@ -1,16 +1,19 @@
 import './figure.css'
-import type { ReactNode } from 'react'
+import { type ReactNode, useState } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
+import type { PhoneFigure } from '../../../state/page/panels.ts'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
-import { useMediaQuery } from '../../../ui/use-media.ts'
+import { useIsNarrow } from '../../../ui/layout.ts'
+import { Tabs } from '../../../ui/Tabs.tsx'
 import { ComparedRuns } from '../compare/Comparison.tsx'
 import { Headline } from '../summary/Headline.tsx'
 import { PausePointActions } from '../summary/PausePointActions.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FittedCharts } from './ChartArea.tsx'
+import { listFigureParts } from './figure-parts.ts'
 import { PairedViews } from './lazy-views.tsx'
 import { Metrics } from './Metrics.tsx'
 import { TabView } from './Views.tsx'
@@ -20,7 +23,10 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
   const tab = useSelectedTab(lab)
   const comparing = useIsComparing()
   const pairing = usePairing()
-  const narrow = useMediaQuery('(max-width: 479px)')
+  const narrow = useIsNarrow()
+  const [chosen, choose] = useState<PhoneFigure>()
+  const figures = [...listFigureParts(lab, tab), { key: 'results', label: 'Charts' } as const]
+  const figure = narrow && !comparing ? (figures.find(({ key }) => key === chosen)?.key ?? 'diagram') : undefined
   useViewData(lab, tab)
   return (
     <ReadOnlyContext value>
@@ -30,6 +36,7 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
           <Headline />
           {children}
         </header>
+        {figure && <Tabs label="Views" panel="figure" tabs={figures} selected={figure} onSelect={choose} />}
         {comparing ? (
           <div className="stage-body">
             <ComparedRuns lab={lab}>
@@ -43,21 +50,29 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
             </ComparedRuns>
           </div>
         ) : (
-          <div className="figure-body" data-follows-state>
+          <div
+            id="figure"
+            className="figure-body"
+            data-figure={figure}
+            data-follows-state
+            {...(figure && { role: 'tabpanel', 'aria-labelledby': `figure-${figure}`, tabIndex: 0 })}
+          >
             <div id="view" className="figure-view">
               {pairing ? (
-                <PairedViews pairing={pairing} lab={lab} tab={tab} natural={narrow} />
+                <PairedViews pairing={pairing} lab={lab} tab={tab} natural={false} figure={figure} />
               ) : (
-                <TabView lab={lab} tab={tab} natural={narrow} compact={isEmbedded} />
+                <TabView lab={lab} tab={tab} figure={figure} compact={isEmbedded} />
               )}
               <CaptionBar tab={tab} withSummary>
                 <PausePointActions />
               </CaptionBar>
             </div>
-            <div className="figure-results">
-              <Metrics lab={lab} />
-              <FittedCharts lab={lab} rows="story" />
-            </div>
+            {(!figure || figure === 'results') && (
+              <div className="figure-results">
+                <Metrics lab={lab} />
+                <FittedCharts lab={lab} rows="story" />
+              </div>
+            )}
           </div>
         )}
       </main>

@@ -2,27 +2,26 @@ import { useEffect } from 'react'
 import { listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type PhoneFigure, showFigure, showResultsTab, usePanels } from '../../../state/page/panels.ts'
+import { workbenchOf } from '../../../state/session/workbench.ts'
 import { selectView } from '../../../state/storage/preferences.ts'
 import { Tabs } from '../../../ui/Tabs.tsx'
+import { listFigureParts } from './figure-parts.ts'
 import { useResultsTabs } from './use-results-tabs.ts'
 import { MoreViewsMenu } from './ViewMenus.tsx'
 
-const OVERVIEW_PARTS = [
-  { key: 'diagram', label: 'Diagram' },
-  { key: 'picture', label: 'Picture' },
-] as const
-
-/** The tab of a view from the menu. The view's own key could equal that of another tab. */
-const OTHER = 'other'
+/** Marks the tab of a view other than the Overview, whose key could equal that of another tab. */
+const OTHER = 'other-'
 
 interface FigureTabsProps {
   readonly lab: AnyLab
   readonly tab: ViewTab
+  /** The views that have a tab. */
+  readonly views: readonly ViewTab[]
   readonly figure: PhoneFigure
 }
 
-/** A phone's single row of tabs: the two parts of the Overview, the results, and any other view that is open. */
-export function FigureTabs({ lab, tab, figure }: FigureTabsProps) {
+/** A phone's single row of tabs: the parts of the Overview, other views, and the results. */
+export function FigureTabs({ lab, tab, views, figure }: FigureTabsProps) {
   const results = useResultsTabs()
   const overview = listViewTabs(lab).find(({ kind }) => kind === 'overview') ?? tab
   const other = tab.key === overview.key ? undefined : tab.key
@@ -31,23 +30,29 @@ export function FigureTabs({ lab, tab, figure }: FigureTabsProps) {
   useEffect(() => {
     if (other !== undefined) usePanels.setState({ figure: undefined })
   }, [other])
+  const parts = listFigureParts(lab, overview)
   const tabs = [
-    ...OVERVIEW_PARTS,
-    ...(other === undefined ? [] : [{ key: OTHER, label: tab.label } as const]),
+    ...parts,
+    ...views.filter(({ key }) => key !== overview.key).map(({ key, label }) => ({ key: OTHER + key, label })),
     ...results.tabs.map((each) => ({ ...each, panel: 'results' })),
   ]
-  const select = (key: (typeof tabs)[number]['key']): void => {
-    if (key === OTHER) showFigure('diagram')
-    else if (key === 'diagram' || key === 'picture') {
-      selectView(lab.id, overview.key)
-      showFigure(key)
-    } else showResultsTab(key)
+  const select = (key: string): void => {
+    const result = results.tabs.find((each) => each.key === key)
+    if (result) {
+      showResultsTab(result.key)
+      return
+    }
+    const part = parts.find((each) => each.key === key)
+    selectView(lab.id, part ? overview.key : key.slice(OTHER.length))
+    showFigure(part?.key ?? 'diagram')
   }
-  const selected = figure === 'results' ? results.tab : other === undefined ? figure : OTHER
+  const selected = figure === 'results' ? results.tab : other === undefined ? figure : OTHER + other
   return (
     <>
       <Tabs label="Views" panel="view" tabs={tabs} selected={selected} onSelect={select} />
-      <MoreViewsMenu lab={lab} tabs={[overview]} onOpen={() => showFigure('diagram')} />
+      {!workbenchOf(lab).listsAllViews && (
+        <MoreViewsMenu lab={lab} tabs={[overview]} onOpen={() => showFigure('diagram')} />
+      )}
     </>
   )
 }

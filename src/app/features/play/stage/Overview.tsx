@@ -33,14 +33,13 @@ interface OverviewProps {
   readonly natural: boolean
   readonly figure?: PhoneFigure | undefined
   readonly maps: boolean
-  readonly caption: React.ReactNode
 }
 
 /**
  * The system view and the mechanism's diagram. The system view shrinks, and then collapses, before the diagram
  * becomes illegible. If the user expands it anyway, the Overview scrolls.
  */
-export function Overview({ lab, tab, natural, figure, maps, caption }: OverviewProps) {
+export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
   const root = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(root)
   useScrollCue(root)
@@ -124,7 +123,6 @@ export function Overview({ lab, tab, natural, figure, maps, caption }: OverviewP
           />
         )}
       </div>
-      {caption}
     </div>
   )
 }

@@ -22,7 +22,7 @@ import { KeepButton } from '../tuning/TuningSwitch.tsx'
 import { arrangeFigures, COMPACT_HEIGHT, findDesignColumns, TITLE_HEIGHT } from './arrangement.ts'
 import { LabView } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT, USUAL_DIAGRAM } from './Overview.tsx'
-import { PHONE_WIDTH, TabView } from './Views.tsx'
+import { TabView } from './Views.tsx'
 
 /** The height in pixels of a view other than the system's picture. */
 const VIEW_HEIGHT = 380
@@ -145,17 +145,13 @@ interface PictureProps extends Pick<PairedViewsProps, 'lab' | 'tab'> {
 
 function Picture({ lab, tab, usual, title }: PictureProps) {
   const root = useRef<HTMLElement>(null)
-  const [width, height] = useSize(root)
+  const [, height] = useSize(root)
   const compact = tab.kind === 'overview' && height < usual + TITLE_HEIGHT
   const isOwn = useContext(DisplayedRunContext) === useSession
   const isBehind = useDisplayedRun((state) => state.catchingUp)
   const caption = useDisplayedRun(({ frame }) => (isOwn ? undefined : frame?.caption.text))
   return (
-    <figure
-      ref={root}
-      className={width < PHONE_WIDTH ? 'without-picture phone' : 'without-picture'}
-      aria-busy={isBehind}
-    >
+    <figure ref={root} className="without-picture" aria-busy={isBehind}>
       <figcaption>{title}</figcaption>
       {/* The second picture has no controls or landmarks of its own, so its caption describes it. */}
       {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}

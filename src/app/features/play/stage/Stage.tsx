@@ -51,7 +51,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   const figure = results && !isCapturing ? chosen : undefined
   const isSingle = !showAll && !comparing
   // Below a laptop's size, a view that cannot be fitted takes the height that it needs, and the page scrolls.
-  const fits = isSingle && canFit(lab, tab, layout) && !(isCapturing && layout === 'phone')
+  const fits = (comparing ? layout === 'phone' : !showAll) && canFit(lab, tab) && !(isCapturing && layout === 'phone')
   const natural = layout !== 'laptop' && figure !== 'results' && !fits
   const root = useRef<HTMLElement>(null)
   const pinned = usePinned(root, figure && !natural ? MAX_PINNED_SHARE : 0)
@@ -63,8 +63,6 @@ export function Stage({ lab, layout, results, children }: StageProps) {
       {explainsSteps && <WhyButton />}
     </CaptionBar>
   )
-  // A graph's state diagrams follow it on a page that scrolls, and would push the caption away.
-  const inlineCaption = natural && isSingle && hasGraph && tab.kind === 'overview'
   const view = { lab, tab, natural, figure }
   useViewData(lab, tab)
   return (
@@ -75,14 +73,15 @@ export function Stage({ lab, layout, results, children }: StageProps) {
       data-pinned={pinned}
       data-figure={figure}
       data-view={tab.kind}
-      data-guided={isGuided || undefined}
+      data-compared={comparing || undefined}
+      data-guided={(isGuided && !hasGraph && !comparing) || undefined}
       data-fitted={!natural}
       tabIndex={-1}
       aria-label="Simulation"
     >
       <header className="column-head">
         {results ? (
-          <FigureTabs lab={lab} tab={tab} figure={chosen} />
+          <FigureTabs lab={lab} tab={tab} views={listsAllViews ? tabs : [tab]} figure={chosen} />
         ) : (
           <Tabs
             label="Views"
@@ -99,21 +98,21 @@ export function Stage({ lab, layout, results, children }: StageProps) {
       {children}
       {figure === 'results' && results}
       <ScrollPane id="view" className="stage-body" role="tabpanel" aria-label={tab.label}>
-        {comparing && <ComparedViews lab={lab} tab={tab} stacked={natural} />}
+        {comparing && <ComparedViews {...view} />}
         {!comparing && showAll && (
           <ViewGrid lab={lab} tabs={[tab, ...tabs.filter(({ key, kind }) => kind === 'diagram' && key !== tab.key)]} />
         )}
         {pairing && <PairedViews {...view} pairing={pairing} caption={caption} />}
-        {isSingle && !pairing && <TabView {...view} caption={inlineCaption && caption} />}
+        {isSingle && !pairing && <TabView {...view} />}
       </ScrollPane>
-      {!comparing && !pairing && !inlineCaption && caption}
+      {!comparing && !pairing && caption}
     </section>
   )
 }
 
 /** Whether a view can be used in the stage of a tablet or a phone. Editors and maps need more height. */
-function canFit(lab: AnyLab, { key, kind }: ViewTab, layout: Layout): boolean {
-  if (workbenchOf(lab).hasGraph) return kind === 'overview' && layout === 'tablet'
+function canFit(lab: AnyLab, { key, kind }: ViewTab): boolean {
+  if (workbenchOf(lab).hasGraph) return kind === 'overview'
   return kind === 'overview' || kind === 'diagram' || lab.layout.exercise?.includes(key) === true
 }
 

@@ -1,13 +1,12 @@
 import { workbenchOf } from '../../../state/session/workbench.ts'
 import './step-stage.css'
-import { useContext, useEffect, useRef, useState } from 'react'
+import { useContext, useEffect, useState } from 'react'
 import { formatTimestamp } from '../../../../base/units.ts'
 import type { ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { StepDisplay } from '../../../../contract/lesson-step.ts'
 import { findStepDiagram } from '../../../../course/model/step-screen.ts'
 import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
-import { useWidth } from '../../../../view/use-width.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
@@ -17,7 +16,7 @@ import { lazyComponent } from '../../../ui/lazy.tsx'
 import { LabView } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
 import { useStepHeading } from './use-step-heading.ts'
-import { PHONE_WIDTH, TabView } from './Views.tsx'
+import { TabView } from './Views.tsx'
 
 const StepGraph = lazyComponent('The graph', () => import('../../builder/system/StepGraph.tsx'), {
   fallback: <div className="diagram-wait picture-wait" />,
@@ -55,18 +54,12 @@ export function getPictureHeight(lab: AnyLab, { screen }: StepDisplay, tab: View
 
 /** A lesson step's picture, below that of its baseline if the step compares them. */
 export function StepPictures({ lab, step, tab, compared, only, controls }: StepPicturesProps) {
-  const root = useRef<HTMLDivElement>(null)
-  const width = useWidth(root)
   const { screen, baseline } = step
   const heading = useStepHeading(lab, screen)
   const other = compared && screen.compare !== undefined ? baseline?.title : undefined
   const style = { '--picture-height': `${getPictureHeight(lab, step, tab)}px`, '--pictures': other && !only ? 2 : 1 }
   return (
-    <div
-      ref={root}
-      className={width > 0 && width < PHONE_WIDTH ? 'step-pictures phone' : 'step-pictures'}
-      style={style as React.CSSProperties}
-    >
+    <div className="step-pictures" style={style as React.CSSProperties}>
       {other !== undefined && only !== 'run' && (
         <DisplayedRunContext value={useBaselineRun}>
           <Picture lab={lab} tab={tab} title={other} />

@@ -3,7 +3,6 @@ import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { isTabInactive, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { isCode } from '../../../../contract/param.ts'
-import { useWidth } from '../../../../view/use-width.ts'
 import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
@@ -30,9 +29,6 @@ const SystemOverview = lazyComponent('The graph', () => import('../../builder/sy
 const TracesPanel = lazyComponent('The traces', () => import('../../builder/traces/TracesPanel.tsx'))
 const YamlPanel = lazyComponent('The editor', () => import('../../builder/system/yaml/YamlPanel.tsx'))
 
-/** Below this width in pixels, custom views use their phone styles. */
-export const PHONE_WIDTH = 561
-
 interface TabViewProps {
   readonly lab: AnyLab
   readonly tab: ViewTab
@@ -42,23 +38,19 @@ interface TabViewProps {
   readonly compact?: boolean
   /** The part of the Overview that a phone shows. */
   readonly figure?: PhoneFigure | undefined
-  /** Overview only: shown directly under the diagram. */
-  readonly caption?: React.ReactNode
 }
 
 /** The content of one tab. The page must also call `useViewData` for it. */
 export function TabView(props: TabViewProps) {
   const { lab, tab, natural = false, compact = false } = props
-  const root = useRef<HTMLDivElement>(null)
-  const width = useWidth(root)
   const readOnly = useContext(ReadOnlyContext)
   return (
-    <div ref={root} className={width > 0 && width < PHONE_WIDTH ? 'tab-view phone' : 'tab-view'} data-natural={natural}>
+    <div className="tab-view" data-natural={natural}>
       <TabNotice lab={lab} view={tab.key} makesOffers={!compact && !readOnly} />
       {workbenchOf(lab).hasGraph && (tab.kind === 'overview' || (tab.kind === 'custom' && (compact || readOnly))) ? (
-        <SystemOverview caption={props.caption} lab={lab} view={tab.key} natural={natural} />
+        <SystemOverview hasEditBar={!props.figure} lab={lab} view={tab.key} natural={natural} />
       ) : tab.kind === 'overview' ? (
-        <Overview caption={props.caption} lab={lab} tab={tab} natural={natural} figure={props.figure} maps={!compact} />
+        <Overview lab={lab} tab={tab} natural={natural} figure={props.figure} maps={!compact} />
       ) : (
         <Pane key={tab.key} {...props} />
       )}

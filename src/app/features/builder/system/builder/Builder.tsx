@@ -61,14 +61,17 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
   )
   const part = parts.find(({ key }) => key === scope)
   const address = part && parseKey(part.key, queueNames(spec)).address
+  const warnings = (
+    <Warnings text={overrides ? withChanges(lab, overrides) : text} parts={[...parts, ...listSources(spec)]} />
+  )
   return (
     <section className="settings system-builder" aria-label="Builder" tabIndex={-1}>
       <SaveStatus lab={first} />
       {comparing && <EditBar spec={parseSystem(specOfLab(first)).spec!} />}
       <Selection spec={spec} scope={scope} part={part} />
       <SuggestedFixes lab={first} />
-      <Warnings text={overrides ? withChanges(lab, overrides) : text} parts={[...parts, ...listSources(spec)]} />
       {scope === undefined ? <WholeSystem lab={lab} spec={spec} /> : <Faults lab={first} scope={scope} />}
+      {scope === undefined && warnings}
       <StateDiagramButtons lab={lab} />
       {scope === undefined && <MechanismsInUse spec={spec} />}
       {address?.kind === 'service' && <Operations spec={spec} service={address.service} />}
@@ -78,6 +81,11 @@ export default function Builder({ lab: first }: { readonly lab: AnyLab }) {
       {scope === 'traffic' && <Sources lab={lab} spec={spec} />}
       {scope === 'traffic' && <AddTraffic spec={spec} />}
       {scope !== undefined && <Exports lab={first} scope={scope} />}
+      {scope !== undefined && (
+        <div className="setting-notes">
+          <div>{warnings}</div>
+        </div>
+      )}
     </section>
   )
 }

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { parseSystem } from '../../../../../system/format/parse.ts'
 import type { GraphData } from '../../../../../system/view-data.ts'
-import { useMediaQuery } from '../../../../ui/use-media.ts'
+import { useIsNarrow } from '../../../../ui/layout.ts'
 import type { Direction, GraphLayout, Topology } from './geometry.ts'
 import { layOutGraph, toTopology } from './layout/index.ts'
 
@@ -22,5 +22,4 @@ export function useGraphLayout(data: GraphData, text: string, direction: Directi
 }
 
 /** Calls run down on a phone and in a column that is known to be narrow. Resizing a larger window changes nothing. */
-export const useDirection = (isNarrow = false): Direction =>
-  useMediaQuery('(max-width: 699px)') || isNarrow ? 'down' : 'right'
+export const useDirection = (isNarrow = false): Direction => (useIsNarrow() || isNarrow ? 'down' : 'right')

@@ -18,7 +18,7 @@ const GuessDialog = lazyComponent('The guesses', () => import('./GuessDialog.tsx
 const ReviewDialog = lazyComponent('The review', () => import('../review/ReviewDialog.tsx'))
 
 /** The steps from an import to a review, with the one notice of how far the system's results can be trusted. */
-export default function JourneyBar({ lab }: { readonly lab: AnyLab }) {
+export function JourneyBar({ lab }: { readonly lab: AnyLab }) {
   const { hasGuesses, notice } = useDoubts(lab)
   const isObserved = useMemo(() => parseSystem(specOfLab(lab)).spec!.traffic.some(({ observed }) => observed), [lab])
   const isOwn = useSavedName() !== undefined
