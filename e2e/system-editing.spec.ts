@@ -123,7 +123,7 @@ test('nodes stay where they are moved and dropped, until the graph is arranged a
   await expectAt('orders', target)
   await expectAt('web', web)
 
-  const free = { x: web.x - 20, y: web.y - 120 }
+  const free = { x: web.x - 80, y: web.y + 130 }
   await dropPart(page, 'Cache', free)
   await expectAt('cache', free)
   await expectAt('web', web)

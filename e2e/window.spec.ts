@@ -140,7 +140,7 @@ for (const [index, lab] of catalog.entries()) {
 
 /** The exercises' own tabs: a part that must be whole, the rows, and the cells that must line up from row to row. */
 const TABLES = [
-  ['/rate-limiting/play?acts=3000:burst&picture=side', '.limiters-choice', '.limiters-head, .limiter', '.limiter-plot'],
+  ['/rate-limiting/play?acts=3000:burst&picture=side', '.limiters-head', '.limiters-head, .limiter', '.limiter-plot'],
   [
     '/health-checks/play?acts=3000:hang&picture=dashboard',
     '.health-matrix thead',
@@ -169,6 +169,7 @@ test('the exercises’ tables and time axes line up at every width', async ({ pa
     await page.locator(rows).nth(2).locator(cells).first().waitFor()
     for (const size of [PHONE, HALF_SCREEN, { ...LAPTOP, width: 1024 }, ...drawWindows(SEED), LAPTOP]) {
       await expectInView(page, size, link, [whole])
+      if (link.endsWith('side')) await expect(page.getByRole('group', { name: 'Shown side by side' })).toBeVisible()
       const misaligned = await page.locator(rows).evaluateAll(listMisalignedCells, cells)
       expect.soft(misaligned, `${link} at ${size.width} x ${size.height}`).toEqual([])
     }
