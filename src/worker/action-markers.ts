@@ -19,21 +19,27 @@ const known = new WeakMap<
  * A slider that rested at several values is named by its first, its extreme and its last, because no one of them
  * held throughout. If it went to its extreme first, its starting value leads, or the change would read as its opposite.
  */
-function nameBand(lab: AnyLab, scenario: Actions, episode: Episode): Pick<TimelineMarker, 'steps' | 'text'> {
+function nameBand(lab: AnyLab, scenario: Actions, episode: Episode): Pick<TimelineMarker, 'parts' | 'steps' | 'text'> {
   const { control, end, kind, moves, peak } = episode
   const param: Param | undefined = lab.params[control]
   const held = end !== undefined && moves.at(-1)?.isBack ? moves.slice(0, -1) : moves
   if (kind !== 'setting' || param?.kind !== 'number' || held.length < 2)
     return { text: nameEpisode(lab, scenario, episode) }
-  const named = held.filter(({ acts }, index) => index === 0 || index === held.length - 1 || acts.includes(peak))
-  const values = named.flatMap(
-    ({ acts }) => scenario.acts[acts.includes(peak) ? peak : acts.at(-1)!]!.set?.[control] ?? [],
-  )
-  if (named[0]!.acts.includes(peak)) values.unshift(episode.values!.from)
-  return {
-    text: `${qualifiedLabel(param)} ${values.map((value) => formatParamValue(param, value)).join(' → ')}`,
-    steps: named.slice(1).map(({ acts }) => scenario.acts[acts[0]!]!.at),
-  }
+  const [first, ...later] = held
+    .filter(({ acts }, index) => index === 0 || index === held.length - 1 || acts.includes(peak))
+    .flatMap(({ acts }) => {
+      const value = scenario.acts[acts.includes(peak) ? peak : acts.at(-1)!]!.set?.[control]
+      return value === undefined ? [] : { at: scenario.acts[acts[0]!]!.at, value }
+    })
+    .filter(({ value }, index, all) => value !== all[index - 1]?.value)
+  if (!first || later.length === 0) return { text: nameEpisode(lab, scenario, episode) }
+  const { extreme, from } = episode.values!
+  const lead = first.value === extreme ? `${formatParamValue(param, from)} → ` : ''
+  const parts = [
+    `${qualifiedLabel(param)} ${lead}${formatParamValue(param, first.value)}`,
+    ...later.map(({ value }) => ` → ${formatParamValue(param, value)}`),
+  ]
+  return { text: parts.join(''), parts, steps: later.map(({ at }) => at) }
 }
 
 function measureLoad({ group, values }: Episode): Pick<TimelineMarker, 'loadFactor'> {

@@ -140,6 +140,8 @@ export interface TimelineMarker {
   readonly loadFactor?: number
   /** When a slider moved on to each further value that the text names. */
   readonly steps?: readonly Millis[]
+  /** The text, divided at its `steps`. */
+  readonly parts?: readonly string[]
   /** Its index in `listEpisodes`. */
   readonly episode?: number
   readonly text: string

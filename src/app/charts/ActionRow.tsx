@@ -2,7 +2,7 @@ import './bands.css'
 import { memo } from 'react'
 import type { TimelineMarker } from '../../worker/protocol.ts'
 import { rangeAround, type TimeRange } from '../state/session/time-range.ts'
-import { type Band, describeMarker, hasLength, isUnderName, layoutBands, MARK_RADIUS } from './bands.ts'
+import { type Band, describeMarker, divideBand, hasLength, isUnderName, layoutBands, MARK_RADIUS } from './bands.ts'
 import { ChartMenu } from './ChartMenu.tsx'
 import type { ChartsProps } from './chart-props.ts'
 import { ACTIONS_TITLE_END, type ChartColumnLayout, LANE_HEIGHT } from './column-layout.ts'
@@ -45,7 +45,7 @@ export const ActionRow = memo(function ActionRow({ markers, layout, view, onView
           focusable="false"
         >
           {bands.map((band) => (
-            <BandShape key={band.marker.episode ?? band.marker.text} band={band} view={view} />
+            <BandShape key={band.marker.episode ?? band.marker.text} band={band} view={view} width={width} />
           ))}
         </svg>
         {Handles && markers.length > 0 && <Handles bands={bands} view={view} left={left} width={width} />}
@@ -72,8 +72,9 @@ export const ActionRow = memo(function ActionRow({ markers, layout, view, onView
   )
 })
 
-function BandShape({ band, view }: { readonly band: Band; readonly view: TimeRange }) {
+function BandShape({ band, view, width }: { readonly band: Band; readonly view: TimeRange; readonly width: number }) {
   const { label, labelLeft, labelRight, lane, left, marker, right } = band
+  const sections = divideBand(band, view, width)
   return (
     <g
       className="chart-band"
@@ -89,8 +90,17 @@ function BandShape({ band, view }: { readonly band: Band; readonly view: TimeRan
       ) : (
         <path d={`M${left - MARK_RADIUS} 0L${left} ${-MARK_RADIUS}L${left + MARK_RADIUS} 0L${left} ${MARK_RADIUS}Z`} />
       )}
+      {sections.slice(1).map(({ from, text }) => (
+        <path key={text} className="chart-band-period" d={`M${from} ${-BAND_HEIGHT / 2}v${BAND_HEIGHT}`} />
+      ))}
       <text y={isUnderName(band) ? -1.5 : 0} x={(labelLeft + labelRight) / 2} dy="0.35em" textAnchor="middle">
-        {label}
+        {sections.length === 0
+          ? label
+          : sections.map(({ from, text, to }) => (
+              <tspan key={text} x={(from + to) / 2}>
+                {text}
+              </tspan>
+            ))}
       </text>
     </g>
   )

@@ -124,6 +124,14 @@ export function layoutBands(markers: readonly TimelineMarker[], area: BandArea) 
   return { bands, folded: markers.filter((marker) => marker.at <= area.view.to && !shown.has(marker)) }
 }
 
+/** Divides a band where its slider moved on. Returns nothing unless each part of its name fits its own section. */
+export function divideBand({ left, marker, right }: Band, view: TimeRange, width: number) {
+  const { parts = [], steps = [] } = marker
+  const edges = [left, ...steps.map((at) => (at - view.from) * pixelsPerMillisecond(view, width)), right]
+  const sections = parts.map((text, index) => ({ text, from: edges[index]!, to: edges[index + 1]! }))
+  return sections.every(({ from, text, to }) => textWidth(text) + LABEL_GAP <= to - from) ? sections : []
+}
+
 /** Centres each note's label on its period. Labels keep their order on one line, and move aside only as far as they must. */
 export function layoutNotes(notes: readonly TimelineMarker[], view: TimeRange, width: number): readonly Band[] {
   const shown = notes.filter((note) => isInView(note, view)).sort((a, b) => a.at - b.at)

@@ -38,7 +38,7 @@ export const experiment: Experiment<typeof params> = {
     'Scaling pushed the CPU past the opposite threshold, so the count **flapped**. ' +
     `With a wider gap, it settled at ${formatCount(apart.value('ready'), 'instances')}.`,
   notes: (_load, close, apart) => [
-    { row: 'response', text: 'flapping', ...close.span },
-    { row: 'response', text: `settled at ${apart.value('ready')}`, ...apart.span },
+    { row: 'response', text: 'flapping', start: close.span.start, end: Math.max(close.end, apart.start) },
+    { row: 'response', text: `settled at ${apart.value('ready')}`, start: apart.end },
   ],
 }

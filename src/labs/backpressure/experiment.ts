@@ -25,7 +25,7 @@ export const experiment: Experiment<typeof params> = {
     `A queue should slow its producers: this one paused them ${formatCount(growth('machine.presses'), 'times')}, ` +
     `and lost ${formatNumber(growth('lost'))} of ${formatCount(growth('sent'), 'items')}.`,
   notes: (_slow, _drained, { growth, span }) => [
-    { row: 'response', text: `paused ${formatCount(growth('machine.presses'), 'times')}`, ...span },
+    { row: 'response', text: `producers paused ${formatNumber(growth('machine.presses'))}×`, ...span },
     { row: 'result', text: `${formatNumber(growth('lost'))} lost`, ...span },
   ],
 }

@@ -64,7 +64,7 @@ const byAge: CurvesTrack<typeof params, GossipWorld> = {
   axisLabel: 'age of the rumor',
   markLooks: {
     reference: { shape: 'dot', tone: 'idle' },
-    spreading: { label: 'spreading', shape: 'dot', tone: 'idle' },
+    spreading: { label: 'spreading', shape: 'dot', tone: 'caution' },
     ...markLooks,
   },
   unfinished: 'spreading',

@@ -35,6 +35,6 @@ export const experiment: Experiment<typeof params> = {
     `That cured one hang in ${formatRoundedDuration(end - start)}, but not a recurring one.`,
   notes: ({ end, start }, recurring) => [
     { row: 'response', text: `cured in ${formatRoundedDuration(end - start)}`, start, end },
-    { row: 'response', text: 'hung again', ...recurring.span },
+    { row: 'response', text: 'hung after restart', ...recurring.span },
   ],
 }

@@ -190,7 +190,7 @@ export const timeline: TimelineRows<typeof params> = {
     { key: 'queue', shownWhen: when('focus', 'leakyQueue') },
     'meter',
     'ahead',
-    'reasons',
+    { key: 'reasons', aside: '(by limit)' },
   ],
   response: ['allowedInWindow'],
   result: ['outcomes', 'users'],

@@ -29,10 +29,9 @@ export const experiment: Experiment<typeof params> = {
   notes: (_bucket, log, { growth, start, value }) => [
     {
       row: 'response',
-      text: `bucket: up to ${formatNumber(value('bucketMost'))}`,
+      text: `peak: bucket ${formatNumber(value('bucketMost'))}, log ${formatNumber(log.value('most'))}`,
       start: growth('bucketMost') > 0 ? start : 0,
       end: log.growth('bucketMost') > 0 ? log.end : log.start,
     },
-    { row: 'response', text: `log: up to ${formatNumber(log.value('most'))}`, ...log.span },
   ],
 }

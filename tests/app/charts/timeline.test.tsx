@@ -172,7 +172,7 @@ describe('rate limiting', () => {
     const paired = open('rate-limiting', query, 18_200, {
       beside: { name: 'without', params, samples: detail.samples },
     })
-    expect(texts('[data-chart=tokens], .chart-conclusion')).toHaveLength(3)
+    expect(texts('[data-chart=tokens], .chart-conclusion')).toHaveLength(2)
     expect(paired.texts('[data-chart=tokens], .chart-conclusion')).toEqual([])
   })
 
@@ -190,6 +190,12 @@ describe('rate limiting', () => {
   test('the band of an overshoot does not read as a decrease', () => {
     const { flags } = open('rate-limiting', 'acts=2000:background=50;9000:background=30', 12_000).detail
     expect(flags).toMatchObject([{ text: 'Request rate 2/s → 50/s → 30/s' }])
+  })
+
+  test('a band is divided where its slider moved on, and names a repeated value once', () => {
+    const read = (second: number) => open('rate-limiting', `acts=1000:background=10;9000:background=${second}`, 12_000)
+    expect(read(20).texts('.chart-band tspan')).toEqual(['Request rate 10/s', ' → 20/s'])
+    expect(read(10).texts('.chart-band text')).toEqual(['Request rate 10/s'])
   })
 
   test('a band names each value at which its slider rested', () => {

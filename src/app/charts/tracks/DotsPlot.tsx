@@ -15,6 +15,8 @@ const NEVER_HEIGHT = 15
 /** With more dots than this, they are smaller, and only those of the most important kind have a text. */
 const CROWD = 16
 const MAX_LABELS = 8
+/** Lines at "never" lie this many pixels below and above it in turn, so that two do not merge. */
+const STAGGER = 3
 /** The top of a scale on which every value is zero. */
 const EMPTY_SPAN = { duration: 1000, share: 0.1 }
 const SIDES = ['right', 'left', 'below'] as const
@@ -62,13 +64,17 @@ export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
     ],
     height,
   )
-  const place = ({ at, value }: TimedDot): Point => [x(at), y(value)]
-  const traceWait = ({ at, lasted, value }: TimedDot): string =>
-    lasted ? `M${x(at - lasted)} ${y(value)}H${x(at)}` : ''
+  const unfinished = dots.length > CROWD ? [] : dots.filter(({ lasted, value }) => lasted && value === UNFINISHED)
+  const staggerOf = (dot: TimedDot): number =>
+    unfinished.length > 1 && unfinished.includes(dot) ? STAGGER * (unfinished.indexOf(dot) % 2 ? -1 : 1) : 0
+  const placeBefore = (dot: TimedDot, back: number): Point => [x(dot.at - back), y(dot.value) + staggerOf(dot)]
+  const place = (dot: TimedDot): Point => placeBefore(dot, 0)
+  const traceWait = (dot: TimedDot): string =>
+    dot.lasted ? `M${placeBefore(dot, dot.lasted).join(' ')}H${x(dot.at)}` : ''
   // A label keeps clear of a line if it does of a few of its points.
   const occupied = dots.flatMap((dot) =>
     (dot.lasted && dots.length <= CROWD ? [0, 0.25, 0.5, 0.75, 1].map((share) => share * dot.lasted!) : [0]).map(
-      (back) => place({ ...dot, at: dot.at - back }),
+      (back) => placeBefore(dot, back),
     ),
   )
   const sides = dots.some(({ lasted }) => lasted) ? SIDES_OF_LINE : SIDES
