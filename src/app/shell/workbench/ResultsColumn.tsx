@@ -53,7 +53,7 @@ export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
         {tab === 'charts' && comparing && isInStage && <ComparisonResults lab={lab} />}
         {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
         {tab === 'charts' && !comparing && !tuned && (
-          <PlayResults lab={lab} isInStage={!hasTabs}>
+          <PlayResults lab={lab} isInStage={isInStage}>
             {isSystem(lab) && <ServiceTable />}
           </PlayResults>
         )}
