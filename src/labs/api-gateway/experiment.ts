@@ -32,7 +32,7 @@ export const experiment: Experiment<typeof params> = {
     `the gateway rate limited ${formatCount(growth('limited'), 'requests')}, and ${formatNumber(growth('hurt'))} of ` +
     `${formatNumber(growth('hurt') + growth('legitimateOk'))} legitimate ones failed.`,
   notes: (broken, _flood, _calm, _healed, { growth, span }) => [
-    { row: 'response', text: 'routed around', start: broken.end },
+    { row: 'response', text: 'faulty backend avoided', start: broken.end },
     { row: 'result', text: `${formatNumber(growth('hurt'))} failed`, ...span },
   ],
 }

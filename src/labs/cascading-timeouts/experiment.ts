@@ -25,7 +25,8 @@ export const experiment: Experiment<typeof params> = {
     'C worked for callers that were about to give up, so no request succeeded. ' +
     `With the deadline propagated, ${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did.`,
   notes: (_light, overload, cured) => [
-    { row: 'result', text: 'none succeeded', ...overload.span },
+    { row: 'signal', text: 'overestimated', start: overload.end },
+    { row: 'result', text: 'none succeeded', start: overload.end },
     { row: 'result', text: `${cured.rate('answered')}/s succeeded`, ...cured.span },
   ],
 }

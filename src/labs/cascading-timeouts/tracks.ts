@@ -7,14 +7,14 @@ export const tracks: readonly Track<typeof params, ChainWorld>[] = [
   {
     kind: 'dots',
     key: 'deadlineDots',
-    title: 'Caller’s time left when backend C takes a call',
+    title: 'Time left after queueing, as backend C sees it',
     scale: 'duration',
     markLooks: {
-      rejected: { label: 'rejected', shape: 'cross', tone: 'refused' },
+      rejected: { label: 'rejected: too little', shape: 'cross', tone: 'refused' },
       started: { label: 'started', shape: 'dot', tone: 'fine' },
-      late: { label: 'started late', shape: 'diamond', tone: 'caution' },
+      late: { label: 'started, but its caller gives up first', shape: 'diamond', tone: 'caution' },
     },
-    guide: { probe: 'timeNeeded', label: 'needed' },
+    guide: { probe: 'timeNeeded', label: 'time needed' },
     empty: 'No call has reached C yet.',
     count: ({ dequeued }) => dequeued.total,
     read({ dequeued }, index) {
@@ -22,7 +22,7 @@ export const tracks: readonly Track<typeof params, ChainWorld>[] = [
       const at = entryRow(dequeued, index)
       const value = dequeued.left[at]!
       if (!dequeued.started[at]) return { kind: 'rejected', value }
-      return { kind: value < dequeued.needed[at]! ? 'late' : 'started', value }
+      return { kind: dequeued.callerLeft[at]! < dequeued.needed[at]! ? 'late' : 'started', value }
     },
   },
 ]

@@ -31,7 +31,7 @@ export const tracks: readonly Track<typeof params, ReleaseWorld>[] = [
   {
     kind: 'lanes',
     key: 'releaseLane',
-    title: 'Releases',
+    title: 'Pipeline',
     looks: {
       testing: { label: 'on trial', fill: 'solid', tone: 'caution' },
       halted: { label: 'halted', fill: 'hatched', tone: 'suspect' },

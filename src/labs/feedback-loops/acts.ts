@@ -8,7 +8,7 @@ export const acts: Readonly<Record<string, Act<typeof params, FeedbackEvent>>> =
   pause: act('faults', 'Pause the service', 'Pauses request processing, then resumes at full capacity.', {
     icon: 'power',
     key: 'p',
-    flag: 'pause of {lasts}',
+    flag: 'service pause of {lasts}',
     args: {
       lasts: numberParam(2000, 'ms', 'Duration', 'How long the service is paused.', {
         min: 100,

@@ -107,13 +107,13 @@ export const timeline: TimelineRows<typeof params> = {
   response: [
     {
       key: 'served',
-      title: 'Quota of the busiest cell',
+      title: 'Whichever cell is busiest',
       unit: 'requests/s',
       isMain: true,
       shownWhen: isLocal,
       series: [
         { ...series('hotDemand', 'its demand', 'idle'), dash: 'wide' },
-        series('hotLimit', 'quota leased to it', 'solid'),
+        series('hotLimit', 'its lease from the parent', 'solid'),
       ],
       marks: [referenceLine('static quota', ({ budget }) => budget / CELL_COUNT)],
     },

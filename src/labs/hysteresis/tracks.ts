@@ -16,7 +16,7 @@ const switchLane = (which: 'own' | 'single', title: string): LanesTrack<typeof p
 })
 
 export const tracks: readonly Track<typeof params, SwitchingWorld>[] = [
-  switchLane('own', 'Spare pool, your switch'),
+  switchLane('own', 'Spare pool, your thresholds'),
   switchLane('single', 'Spare pool, single threshold'),
   {
     kind: 'lanes',

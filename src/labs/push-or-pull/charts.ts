@@ -48,10 +48,10 @@ export const charts: readonly Chart<typeof params>[] = [
 type Strategy = FleetParams['way']
 
 const resultRows: Readonly<Record<Strategy, readonly [probe: string, title: string]>> = {
-  pull: ['wrongPull', 'Pull: polls on a timer'],
-  push: ['wrongPush', 'Push: acts on changes'],
-  ack: ['wrongAck', 'Push + ack: retries'],
-  watch: ['wrongWatch', 'Watch: events + timer'],
+  pull: ['wrongPull', 'Pull (timer)'],
+  push: ['wrongPush', 'Push (on change)'],
+  ack: ['wrongAck', 'Push + ack'],
+  watch: ['wrongWatch', 'Watch'],
 }
 
 function resultRow(strategy: Strategy, isSelected: boolean): RowDeclaration<typeof params> {
@@ -61,7 +61,7 @@ function resultRow(strategy: Strategy, isSelected: boolean): RowDeclaration<type
     id: probe,
     title,
     unit: '',
-    series: [series(probe, 'agents out of sync', 'caution')],
+    series: [series(probe, 'agents out of sync, now', 'caution')],
     shownWhen: ({ way }) => (way === strategy) === isSelected,
   }
 }

@@ -11,8 +11,8 @@ export const tracks: readonly Track<typeof params, FleetWorld>[] = [
     title: 'Events',
     looks: {},
     markLooks: {
-      change: { label: 'desired state changes', shape: 'diamond', tone: 'plain' },
-      death: { label: 'worker dies', shape: 'cross', tone: 'failed' },
+      change: { label: 'new desired state', shape: 'diamond', tone: 'plain' },
+      death: { label: 'agent loses a worker', shape: 'cross', tone: 'failed' },
     },
     count: () => eventKinds.length,
     name: (member) => `${eventKinds[member]}s`,
@@ -28,12 +28,12 @@ export const tracks: readonly Track<typeof params, FleetWorld>[] = [
     title: 'Repairs',
     looks: {
       synced: { fill: 'line', tone: 'idle' },
-      behind: { label: 'out of sync', fill: 'tint', tone: 'caution' },
+      behind: { label: 'over 20% out of sync', fill: 'tint', tone: 'caution' },
     },
-    markLooks: { repair: { label: 'dead worker replaced', shape: 'dot', tone: 'fine' } },
+    markLooks: { repair: { label: 'worker replaced', shape: 'dot', tone: 'fine' } },
     count: () => strategies.length,
     name: (member) => (strategies[member] === 'ack' ? 'push+ack' : strategies[member]!),
-    state: ({ fleets }, member) => (fleets[member]!.outOfSync > 0 ? 'behind' : 'synced'),
+    state: ({ fleets }, member, { agents }) => (fleets[member]!.outOfSync > agents / 5 ? 'behind' : 'synced'),
     countMarks: ({ fleets }, member) => fleets[member]!.repaired,
   },
 ]

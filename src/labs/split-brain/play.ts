@@ -8,7 +8,7 @@ import { without } from './without.ts'
 export const play: Playground<typeof params, ClusterWorld> = {
   buttons: [['crash', 'restart']],
   timeline: {
-    signal: ['reach'],
+    signal: [{ key: 'reach', title: 'Number of nodes that each leader reaches' }],
     response: [{ key: 'nodeLanes', isMain: true }],
     result: ['decisions'],
   },

@@ -1,7 +1,7 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
 import type { TimelineRows } from '../../contract/timeline.ts'
-import { type params, resolveCacheSettings } from './params.ts'
+import { type HerdParams, type params, resolveCacheSettings } from './params.ts'
 
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Served', 'served', 'reads', { tone: 'fine' }),
@@ -9,6 +9,12 @@ export const metrics: readonly Metric<typeof params>[] = [
   metric('Recovery time', 'recovery', 'to drain', { none: 'none yet' }),
   metric('Database queries', 'queries', '({needed} needed)'),
 ]
+
+/** The TTL left below which a read refreshes the value, if that is the same for every value. */
+function refreshThreshold(values: HerdParams): number | undefined {
+  const { early, ttlJitter, refreshAfter, ttl } = resolveCacheSettings(values)
+  return early === 'age' && ttlJitter === 0 && refreshAfter < ttl ? ttl - refreshAfter : undefined
+}
 
 const NO_READ = 'No read has completed yet.'
 const NO_QUERY = 'The database is idle.'
@@ -23,7 +29,7 @@ const waits = [series('p50', 'p50', 'solid'), series('p95', 'p95', 'dashed'), se
 
 export const charts: readonly Chart<typeof params>[] = [
   lines('running', 'Database load', 'queries', NO_QUERY, [series('running', 'running')], {
-    marks: [referenceLine('cores', ({ cores }) => cores)],
+    marks: [referenceLine('capacity: {cores} cores', ({ cores }) => cores)],
   }),
   bars('reads', 'Reads', 'per second', NO_READ, outcomes, { floor: 10 }),
   bars('queries', 'Queries', 'per second', NO_QUERY, kinds, { floor: 5 }),
@@ -41,12 +47,12 @@ export const charts: readonly Chart<typeof params>[] = [
     series('outdated', 'outdated', 'failed'),
   ]),
   lines('ttlLeft', 'Cached value', 's', 'The entry is empty.', [series('ttlLeft', 'TTL left')], {
-    marks: [referenceLine('expired', () => 0)],
+    marks: [referenceLine('refresh starts', refreshThreshold)],
   }),
 ]
 
 export const timeline: TimelineRows<typeof params> = {
-  signal: ['ttlLeft'],
-  response: [{ key: 'running', title: 'Database queries', isMain: true }],
+  signal: [{ key: 'ttlLeft', title: 'Time until the cache expires' }],
+  response: [{ key: 'running', title: 'Database queries to refresh it', isMain: true }],
   result: ['reads'],
 }

@@ -33,6 +33,6 @@ export const experiment: Experiment<typeof params> = {
       start: whole.start,
       end: locked.span.start,
     },
-    { row: 'response', text: describeQueries(locked.growth('queries')), ...locked.span },
+    { row: 'response', text: `${formatNumber(locked.growth('duplicates'))} duplicates`, ...locked.span },
   ],
 }

@@ -63,7 +63,7 @@ export const timeline: TimelineRows<typeof params> = {
       key: 'queued',
       title: 'Time queued',
       isMain: true,
-      series: [{ ...series('uploadWait', 'uploads', 'idle'), dash: 'wide' }, series('callWait', 'voice', 'solid')],
+      series: [series('callWait', 'voice'), { ...series('uploadWait', 'uploads', 'idle'), dash: 'wide' }],
     },
     'schedulerLane',
   ],
@@ -71,7 +71,7 @@ export const timeline: TimelineRows<typeof params> = {
     {
       key: 'waits',
       title: 'Delay that callers hear',
-      series: [series('callP99', 'recent p99')],
+      series: [series('callP99', 'p99 of the last second')],
       marks: [referenceLine('hard to talk above', () => TOLERABLE_DELAY)],
     },
   ],

@@ -101,7 +101,7 @@ export const charts: readonly Chart<typeof params>[] = [
   ),
   bars(
     'buyers',
-    'Buyers',
+    'Until sold out: buyers',
     'per second',
     nobody,
     [

@@ -147,7 +147,7 @@ const isWatched = ({ requests }: ChainWorld, row: number, { params }: ChainConte
 const age = ({ requests: { calls } }: ChainWorld, row: number, { now }: ChainContext): Millis =>
   now - calls.sentAt[row]!
 
-/** Records the time left until the earliest deadline up the chain, which C knows only if it is propagated. */
+/** Records a deadline check. C sees the earliest deadline up the chain only if it is propagated. */
 function recordDequeue(world: ChainWorld, row: number, starts: boolean, needed: Millis, now: Millis): void {
   const {
     dequeued,
@@ -159,7 +159,8 @@ function recordDequeue(world: ChainWorld, row: number, starts: boolean, needed: 
   for (let link = row, hops = calls.service[row]!; hops >= 0 && deadline > now; link = calls.caller[link]!, hops -= 1)
     deadline = calls.orphan[link] === 1 ? now : Math.min(deadline, calls.deadline[link]!)
   const at = push(dequeued)
-  dequeued.left[at] = Math.max(0, deadline - now)
+  dequeued.left[at] = Math.max(0, calls.deadline[row]! - now)
+  dequeued.callerLeft[at] = Math.max(0, deadline - now)
   dequeued.needed[at] = needed
   dequeued.started[at] = Number(starts)
   if (!starts) stats.skippedCalls += 1

@@ -124,9 +124,14 @@ export function createWorld(params: ChainParams, now: Millis) {
       },
       512,
     ),
-    /** The calls that C last took from its queue: the time until a caller would give up, and whether C started them. */
+    /** The calls that C last took from its queue: the time left until their own deadline and until any caller's. */
     dequeued: createCircularLog(
-      { left: new Float64Array(), needed: new Float64Array(), started: new Uint8Array() },
+      {
+        left: new Float64Array(),
+        callerLeft: new Float64Array(),
+        needed: new Float64Array(),
+        started: new Uint8Array(),
+      },
       32,
     ),
     use: 'users' as 'users' | 'nobody' | 'stopped' | 'failing' | 'unserved',
