@@ -61,8 +61,8 @@ function toQuestion(recorded: RecordedRun, { event, moment, part, step }: WhyQue
 
 type ToldActions = Partial<Readonly<Record<'harmful' | 'second' | 'helpful' | 'harmless', string | undefined>>>
 
-const precedes = ([first = 0]: ControlUses, others: readonly ControlUses[]): boolean =>
-  others.every((uses) => first < uses[0]!)
+const precedes = (own: ControlUses, others: readonly ControlUses[]): boolean =>
+  others.every((uses) => own.at(-1)! < uses[0]!)
 
 const introduce = (link: string, sentence: string): string =>
   sentence.replace(/^./, (first) => `${link}, ${first.toLowerCase()}`)
@@ -97,8 +97,11 @@ function tellActions(source: ActionSource, { causes, episodes }: Finding, params
         second: follow(precedes(causes.uses, controls) ? 'Earlier' : 'Also', tell([causes.uses], [causes.added], link)),
       }
     }
-    case 'fix':
-      return { harmful, helpful: follow('Later', tell([causes.uses], causes.differences)) }
+    case 'fix': {
+      // The sentence before it can be about the present, after which “later” would be wrong.
+      const time = formatEventTime(source.history.acts[causes.uses[0]!]!.at)
+      return { harmful, helpful: follow(`At ${time}`, tell([causes.uses], causes.differences)) }
+    }
     case 'harmless':
       return { harmless: `${tell(causes.cleared, []).slice(0, -1)}, which has done no clear harm so far.` }
     default:
@@ -120,14 +123,18 @@ function tellRecovery(lab: AnyLab, moments: readonly Moment[], fixedAt: Millis, 
   if (trouble < 0) return undefined
   // Harm can be counted after the event that ended it, as when calls time out.
   const end = findEndAfter(trouble) ?? findEndAfter(past.findLastIndex(({ kind }) => kind === 'action'))
-  return end && `${end.text.slice(0, -1)}, at ${formatEventTime(end.position.time)}.`
+  // A caption reports trouble for a while after its end, so its calming gives only a bound.
+  return (
+    end && `${end.text.slice(0, -1)}, ${end.kind === 'recovery' ? 'by' : 'at'} ${formatEventTime(end.position.time)}.`
+  )
 }
 
-/** Returns the first act of the fix, or else the act with which a named episode began to end, or −1. */
+/** Returns the first act of the fix, or else the act with which a named episode began to end, or else the last named peak. */
 function findTurnToCalm({ causes, episodes }: Finding): number {
   if (causes.kind === 'fix') return causes.uses[0]!
   const named = causes.controls.flat()
-  return episodes.findLast(({ back, end }) => end !== undefined && named.includes(back[0]!))?.back[0] ?? -1
+  const ended = episodes.findLast(({ back, end }) => end !== undefined && named.includes(back[0]!))
+  return ended?.back[0] ?? Math.max(-1, ...causes.controls.map((uses) => findPeak(episodes, uses)))
 }
 
 type Sentences = readonly (string | undefined)[]
@@ -239,7 +246,8 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
     causalActs: causes.controls.map((uses) => findPeak(finding.episodes, uses)),
     blames: causes.cause && sentences.includes(causes.cause.text) ? causes.cause.blames : [],
     figure: causes.figure,
-    second: causes.kind === 'second' ? { act: causes.uses.at(-1)!, figure: causes.added.key } : undefined,
+    second:
+      causes.kind === 'second' ? { act: findPeak(finding.episodes, causes.uses), figure: causes.added.key } : undefined,
   }
   if (!occurrence || !move) return { ...answer, part: undefined }
   const isStandIn = caption?.event?.isStandIn === true

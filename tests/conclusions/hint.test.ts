@@ -175,6 +175,27 @@ test.each([
     /up to 23 calls/,
   ],
   ['names no minority without a partition', 'split-brain', '3000:stall', 20_000, /two nodes led at once/],
+  [
+    'does not credit the cooldown alone after a lower gain',
+    'oscillation',
+    '35500:delay=2000;70000:gain=0.1;72250:cure=waits',
+    300_000,
+    /your changes settled/,
+  ],
+  [
+    'says that a bad release got through',
+    'deployment-controller',
+    '51000:breakVersion;70000:failureLimit=20;71000:pause=10000;260000:fixVersion',
+    500_000,
+    /another got through/,
+  ],
+  [
+    'does not promise that a change repairs lost messages',
+    'push-or-pull',
+    '3000:loss=0.3;4000:kill;30000:resume;31000:loss=0',
+    50_000,
+    /out of sync, against/,
+  ],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
   [
     'counts the parent’s load as its chart does',

@@ -122,7 +122,7 @@ test.each([
     'hysteresis',
     '20920:wild;32918:level=0.78',
     42_654,
-    /^You pressed “Inject outlier”.*Later, you raised/,
+    /^You pressed “Inject outlier”.*At [\d:.]+, you raised/,
   ],
   [
     'does not count only the hung pods that probes have met',
@@ -150,7 +150,7 @@ test.each([
     'hierarchical-control',
     '8828:cutAll;14266:heal',
     19_182,
-    /^You pressed “Stop the parent”\. Later, you pressed “Heal”/,
+    /^You pressed “Stop the parent”\. At [\d:.]+, you pressed “Heal”/,
   ],
   ['tells the recovery after the fix', 'api-gateway', '9400:break;14000:heal', 19_300, /Heal all.*available again/],
   [
@@ -265,6 +265,34 @@ test.each([
     '5100:loss=0.8',
     18_500,
     /messages during this sale/,
+  ],
+  [
+    'does not say “earlier” of a button that was also pressed later',
+    'api-gateway',
+    '6800:noisy;10500:arrivalRate=250;17700:noisy',
+    18_700,
+    /Also, you pressed “Noisy user” 2 times/,
+  ],
+  [
+    'gives a caption’s calming as a bound',
+    'rate-limiting',
+    '7300:background=80;9200:background=2',
+    18_900,
+    /returned to normal, by 00:1/,
+  ],
+  [
+    'does not quote the last delay of a drag back',
+    'oscillation',
+    '46000:delay=4000;55000:delay=500;57000:delay=0',
+    66_000,
+    /Metrics were out of date/,
+  ],
+  [
+    'does not give the agents that are behind as all deaths',
+    'push-or-pull',
+    '6900:kill',
+    17_800,
+    /died on 1 agent that is still behind/,
   ],
 ])('Why %s', async (_, id, acts, time, told) => {
   expect(askWhy(await open(id, acts, time)).account!.join(' ')).toMatch(told)

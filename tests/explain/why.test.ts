@@ -89,7 +89,7 @@ describe('Why', () => {
       { at: 8000, do: 'heal' },
     ]
     expect(askWhy(openPlay(circuitBreaker, acts, 30_000)).account!.join(' ')).toMatch(
-      /^You pressed “Take backend down”.*Later, you pressed “Restore backend”/,
+      /^You pressed “Take backend down”.*At [\d:.]+, you pressed “Restore backend”/,
     )
   })
 

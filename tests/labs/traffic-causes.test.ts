@@ -89,7 +89,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'circuit-breaker',
     'play?acts=3200:kill;12000:heal&at=25000',
     {
-      why: /^You pressed “Take backend down”\. Later, you pressed “Restore backend”, and as a result 47 calls were rejected instead of 76/,
+      why: /^You pressed “Take backend down”\. At [\d:.]+, you pressed “Restore backend”, and as a result 47 calls were rejected instead of 76/,
     },
   ],
   ['thundering-herd', 'play?acts=1400:recomputeTime=2000;3100:stampede&at=3310', { why: /read the key at once/ }],
@@ -98,7 +98,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'split-brain',
     'play?acts=2700:part;10200:heal&at=12030',
-    { why: /^You pressed “Partition the network”, and as.*Later, you pressed “Heal/ },
+    { why: /^You pressed “Partition the network”, and as.*At [\d:.]+, you pressed “Heal/ },
   ],
   ['gossip', 'forgotten?at=70000', { why: /No node contacts a member that it has forgotten/ }],
   // Lowering the load serves no more requests.
@@ -152,14 +152,14 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'backpressure',
     'play?acts=2000:stop;3800:heal&at=9300',
-    { why: /^You pressed “Stop consumers”\. Later, you pressed “Clear faults”, and as a result/ },
+    { why: /^You pressed “Stop consumers”\. At [\d:.]+, you pressed “Clear faults”, and as a result/ },
   ],
   // The hung pod changes only the event beside the condition.
   ['health-checks', 'play?acts=4000:hang;7800:dbDown&at=22800', { why: /database down/, never: /Hang/ }],
   [
     'health-checks',
     'play?acts=5400:dbDown;16400:heal&at=19030',
-    { why: /database down.*Later, you pressed “Restore all”/ },
+    { why: /database down.*At [\d:.]+, you pressed “Restore all”/ },
   ],
   [
     'health-checks',
@@ -213,7 +213,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'cascading-timeouts',
     'play?seed=2209&begins=notOver&acts=6200:stop;10800:start&at=11300',
-    { why: /while C was stopped\. Later/ },
+    { why: /while C was stopped\. At 00:10\.8/ },
   ],
   ['push-or-pull', 'play?seed=7302&acts=3200:kill;8300:resume&at=10800', { why: /Kill workers/, never: /messages/ }],
   ['push-or-pull', 'play?seed=975&acts=3500:away&at=14000', { why: /Stop the controller.*out of sync/ }],

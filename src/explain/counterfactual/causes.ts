@@ -11,7 +11,7 @@ export interface Culprits {
   readonly figure: string | undefined
   /** How much worse the run has done so far than without the controls. */
   readonly harm: Difference | undefined
-  /** Those of the controls that brought about the caption's event, but have no part in `harm`. */
+  /** Those of the controls that have added nothing to `harm`, such as the trigger of the caption's event. */
   readonly bystanders?: readonly ControlUses[]
   /** Whether the load is the only one of the controls. */
   readonly blamesLoad: boolean

@@ -125,10 +125,25 @@ function measureHarm(trial: Trial, measure: Measure, removal: Removal): Differen
   return suffered ?? differences.find(({ key }) => key === measure.key)
 }
 
-/** Whether the run would have done clearly better by a measure's figure without some acts. */
-function addsTo({ actual, without }: Trial, { figure, key }: Measure, acts: ControlUses): boolean {
+/** Whether the run would have done clearly better by a figure without some acts. */
+function addsTo({ actual, without }: Trial, figure: NamedFigure, acts: ControlUses): boolean {
   const other = without({ acts })
-  return other !== undefined && compare([[key, figure]], actual.total, other.total).some(({ isBetter }) => !isBetter)
+  return other !== undefined && compare([figure], actual.total, other.total).some(({ isBetter }) => !isBetter)
+}
+
+/** Lists the controls that have added nothing to a harm. If none has, those that each suffice share it. */
+function listBystanders(
+  trial: Trial,
+  { measure, weighed }: Weighing,
+  controls: readonly ControlUses[],
+): readonly ControlUses[] {
+  // Weighing has ruled out chance for its controls, so any amount counts.
+  const { isNoisy: _, ...exact } = measure.figure
+  const adding = controls.filter((uses) =>
+    addsTo(trial, [measure.key, weighed.includes(uses) ? exact : measure.figure], uses),
+  )
+  const responsible = adding.length > 0 ? adding : weighed
+  return responsible.length > 0 ? controls.filter((uses) => !responsible.includes(uses)) : []
 }
 
 const isOnlyLoad = (trial: Trial, controls: readonly ControlUses[]): boolean =>
@@ -153,9 +168,7 @@ export function blame(
   if (!main.every((uses) => weighed.includes(uses))) return { ...named, figure: OCCURRENCES, harm: undefined }
   // The amount that several controls share was measured with all of their episodes.
   const episode = controls.length === 1 ? narrowToEpisode(trial, measure, controls.flat()) : undefined
-  const bystanders = controls.filter(
-    (uses) => main.length > 0 && !weighed.includes(uses) && !addsTo(trial, measure, uses),
-  )
+  const bystanders = listBystanders(trial, { measure, weighed }, controls)
   const removal = episode ?? { acts: controls.filter((uses) => !bystanders.includes(uses)).flat() }
   const harm = measure.key === OCCURRENCES ? undefined : measureHarm(trial, measure, removal)
   return { ...named, controls: episode ? [episode.acts] : controls, figure: measure.key, harm, bystanders }

@@ -17,8 +17,11 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth }) => growth('machine.completes') > 0,
     },
   ],
-  conclude: (_broken, _fixed, whole) =>
-    'Test a release on a share of the traffic: the bad one was rolled back, and the fixed one promoted. ' +
+  conclude: (_broken, fixed, whole) =>
+    'Test a release on a share of the traffic: ' +
+    (whole.growth('machine.completes') > fixed.growth('machine.completes')
+      ? 'one bad one was rolled back, but another got through. '
+      : 'the bad one was rolled back, and the fixed one promoted. ') +
     (whole.growth('overCapacity') > 0
       ? `Overload hit ${formatCount(whole.growth('overCapacity'), 'users')}.`
       : `Errors affected ${formatCount(whole.growth('hurt'), 'users')}.`),

@@ -123,7 +123,8 @@ function listCauses(run: LoopRunState): readonly (Cause<typeof params> | undefin
       ? {
           blames: [{ setting: 'delay', harmless: 0 }],
           text:
-            `Metrics were ${formatDuration(repeat.age)} old, ` +
+            // The last age on a slider's way back is not the one that did the harm.
+            `Metrics were ${values.delay > 0 ? `${formatDuration(repeat.age)} old` : 'out of date'}, ` +
             'so the controller reacted late, and corrected again before it saw the last result.',
         }
       : undefined,

@@ -19,9 +19,9 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 2000 && value('wrongPush') === 0,
     },
   ],
-  conclude: ({ end, start, value }) =>
+  conclude: ({ end, params: { loss }, start, value }) =>
     `Let agents reconcile: after ${formatRoundedDuration(end - start)}, ` +
-    `push had ${formatCount(value('wrongPush'), 'agents')} out of sync until the next change, ` +
+    `push had ${formatCount(value('wrongPush'), 'agents')} out of sync${loss > 0 ? '' : ' until the next change'}, ` +
     `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
   notes: ({ end, value }) => [
     { row: 'result', key: 'wrongPush', text: `${value('wrongPush')} left out of sync`, start: end },
