@@ -63,5 +63,11 @@ test('on a phone, the trade-off is in Charts, follows the keyboard, and returns 
   await showFigure(page, 'Picture')
   await expect(page.locator('.without-pictures')).toContainText('allowed')
   await expect(page.locator('.without-pictures')).not.toContainText(/\d\s(allowed|rejected)/)
+
+  await page.goto('./#/traffic-shaper/play?acts=500:mislabel&at=2000&versus=shapedTo=0.5&tuning=shapedTo')
+  await page.getByText(/^After: shaper rate/).waitFor({ state: 'attached' })
+  await showFigure(page, 'Diagram')
+  await expect(page.locator('.without-diagram .d-drawing')).toContainText(/\d\sMbit/)
+  await expect(page.locator('.without-diagram .d-drawing')).not.toContainText(/\d\spacket/)
   expect(errors).toEqual([])
 })

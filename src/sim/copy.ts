@@ -6,6 +6,8 @@ type PlainRecord = Record<string, unknown>
 const MIN_POOLED_BYTES = 65
 const MAX_POOLED_BYTES = 1024
 const MAX_POOL_BYTES = 65_536
+/** Bounds the search among shapes with one first key, of which objects used as maps could have many. */
+const MAX_SHAPES = 8
 
 /** Deep-copies plain objects, arrays, typed arrays and primitives. Throws on anything else. */
 export function deepCopy<T>(value: T): T {
@@ -18,15 +20,15 @@ export function deepCopy<T>(value: T): T {
  * slower. Objects from `JSON.parse` have the hidden class of a literal.
  */
 export function copyForSimulation<T>(value: T): T {
-  // Writing a shape costs more than parsing it, and objects with the same first key mostly have the same one.
-  const shapes = new Map<string | undefined, Shape>()
+  // Writing a shape costs more than parsing it, so recent ones are kept by their first key.
+  const shapes = new Map<string | undefined, readonly Shape[]>()
   return new Copier((source) => {
     const keys = Object.keys(source)
-    const fields = Object.values(source).map(numericPlaceholder)
-    let shape = shapes.get(keys[0])
-    if (!shape || !areEqual(shape.keys, keys) || !areEqual(shape.fields, fields)) {
-      shape = createShape(keys, fields)
-      shapes.set(keys[0], shape)
+    const known = shapes.get(keys[0]) ?? []
+    let shape = known.find((each) => hasShape(source, each))
+    if (!shape) {
+      shape = createShape(keys, Object.values(source).map(numericPlaceholder))
+      shapes.set(keys[0], [shape, ...known].slice(0, MAX_SHAPES))
     }
     return cloneWithShape(source, shape)
   }).copy(value)
@@ -102,8 +104,14 @@ function createShape(keys: readonly string[], fields: readonly string[] = keys.m
   return { keys, fields, json: `{${keys.map((key, index) => `${JSON.stringify(key)}:${fields[index]}`).join()}}` }
 }
 
-const areEqual = (a: readonly string[], b: readonly string[]): boolean =>
-  a.length === b.length && a.every((each, index) => each === b[index])
+function hasShape(source: PlainRecord, { keys, fields }: Shape): boolean {
+  let index = 0
+  for (const key in source) {
+    if (key !== keys[index] || numericPlaceholder(source[key]) !== fields[index]) return false
+    index += 1
+  }
+  return index === keys.length
+}
 
 /** Makes a shallow copy with the hidden class of a literal. */
 function cloneWithShape(source: PlainRecord, { json }: Shape): PlainRecord {

@@ -5,5 +5,5 @@ export const ShowsTotalsContext = createContext(true)
 
 export const useShowsTotals = (): boolean => useContext(ShowsTotalsContext)
 
-/** Wraps a picture's text for a count or peak since the start of the run. Keep the name of a pile outside, since the pile stays. */
+/** Wraps a picture's text for a count or peak since the start of the run. A pile's name belongs outside. */
 export const Total = ({ children }: { readonly children: ReactNode }) => useShowsTotals() && children

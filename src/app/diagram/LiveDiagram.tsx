@@ -2,6 +2,7 @@ import { createContext, useContext, useEffect, useMemo } from 'react'
 import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { isCode } from '../../contract/param.ts'
+import { useShowsTotals } from '../../view/Total.tsx'
 import { type DiagramSelection, useDiagramSelection } from '../state/page/diagram-selection.ts'
 import { showResultsTab } from '../state/page/panels.ts'
 import { stateAt } from '../state/page/spans.ts'
@@ -62,6 +63,17 @@ const withoutActivity =
       show({ params, position, counts: NONE, lastTime: NONE, lastEvent: NONE, highlight: {}, latest: -1 }),
     )
 
+/** Passes on frames without the notes that give a diagram's running totals. */
+const withoutTotals =
+  (subscribe: DiagramProps['subscribe'], diagram: string): DiagramProps['subscribe'] =>
+  (show) =>
+    subscribe((frame) => {
+      const own = frame.highlight[diagram]
+      if (!own?.totals) return show(frame)
+      const notes = { ...own.notes, ...Object.fromEntries(own.totals.map((key) => [key, ''])) }
+      show({ ...frame, highlight: { [diagram]: { ...own, notes } } })
+    })
+
 /** Makes stepping and Why follow this diagram while it is mounted. */
 function useStepping(key: string | undefined, compact: boolean): void {
   useEffect(() => {
@@ -100,10 +112,12 @@ export function LiveDiagram(props: LiveDiagramProps) {
   const omittedParts = useMemo(() => (omitted ? omitted.split(' ') : []), [omitted])
   const isReadOnly = useContext(ReadOnlyContext)
   const run = useContext(DisplayedRunContext)
-  const subscribe = useMemo(
-    () => (dormant ? withoutActivity(createFrameSubscriber(run)) : createFrameSubscriber(run)),
-    [run, dormant],
-  )
+  const showsTotals = useShowsTotals()
+  const subscribe = useMemo(() => {
+    const frames = createFrameSubscriber(run)
+    if (dormant) return withoutActivity(frames)
+    return showsTotals || name === undefined ? frames : withoutTotals(frames, name)
+  }, [run, dormant, showsTotals, name])
   const stops = useTrackedPath((path) => (run === useSession && !dormant ? path.stops : undefined))
   const tracked = stops?.flatMap(({ parts }) => parts.map((part) => lab.partRegistry.names[part] ?? '')) ?? []
   useStepping(run === useSession && !dormant ? diagram?.key : undefined, compact)

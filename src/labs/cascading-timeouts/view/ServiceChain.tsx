@@ -109,15 +109,17 @@ function Users({ chain: { hops, served }, layout }: PartProps) {
       road={layout.road}
       tone={errors.rate + timeouts.rate > 0 ? 'failed' : rejections.rate > 0 ? 'caution' : undefined}
     >
-      {outcomes.map(
-        ([tone, count, word]) =>
-          count > 0 && (
-            <span key={word} className="queue-key chain-outcome" data-tone={tone}>
-              <ToneShape tone={tone} /> <Total>{formatNumber(count)}</Total>{' '}
-              <span className={layout.isNarrow && tone === 'fine' ? 'unseen' : undefined}>{word}</span>
-            </span>
-          ),
-      )}
+      <Total>
+        {outcomes.map(
+          ([tone, count, word]) =>
+            count > 0 && (
+              <span key={word} className="queue-key chain-outcome" data-tone={tone}>
+                <ToneShape tone={tone} /> {formatNumber(count)}{' '}
+                <span className={layout.isNarrow && tone === 'fine' ? 'unseen' : undefined}>{word}</span>
+              </span>
+            ),
+        )}
+      </Total>
     </Clients>
   )
 }

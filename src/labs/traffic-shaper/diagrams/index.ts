@@ -35,12 +35,12 @@ function packetHighlight(world: ShaperWorld, values: ShaperParams, now: Millis):
   }
   const queues = { queue: formatDuration(drainTime(world, values)), modem: formatDuration(modemDelay(world, values)) }
   const tokens = router.shaper && { bucket: `${formatNumber(Math.round(tokensOf(router.shaper, now)))} bytes` }
-  return { current: [], notes: { ...rates, ...queues, ...tokens } }
+  return { current: [], notes: { ...rates, ...queues, ...tokens }, totals: ['drop'] }
 }
 
 function schedulerHighlight(world: ShaperWorld, values: ShaperParams, now: Millis): Highlight {
   const { arrival = '', drop = '', line = '', queue = '' } = packetHighlight(world, values, now).notes ?? {}
-  return { current: [], notes: { arrival, drop, line, [selectedBranch(values) ?? 'fifo']: queue } }
+  return { current: [], notes: { arrival, drop, line, [selectedBranch(values) ?? 'fifo']: queue }, totals: ['drop'] }
 }
 
 /** Returns the selected scheduler's own diagram, unless packets can also be held or dropped outside it. */

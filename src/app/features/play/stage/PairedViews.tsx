@@ -103,24 +103,24 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
       style={style}
     >
       <div ref={figures} className="paired-figures" data-arrangement={arrangement}>
-        {hasPictures ? (
-          <div className="without-pictures" data-wraps={isStack}>
-            <ShowsTotalsContext value={!isTuning}>
+        <ShowsTotalsContext value={!isTuning}>
+          {hasPictures ? (
+            <div className="without-pictures" data-wraps={isStack}>
               {isTuning && other}
               {own}
               {!isTuning && other}
-            </ShowsTotalsContext>
-          </div>
-        ) : (
-          <TabView lab={lab} tab={tab} natural={natural} />
-        )}
-        {diagram && (
-          <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>
-            <div className="view-pane overview-diagram" data-kind="diagram">
-              <LiveDiagram lab={lab} name={diagram} compact natural={natural} onHeights={setNeeded} />
             </div>
-          </div>
-        )}
+          ) : (
+            <TabView lab={lab} tab={tab} natural={natural} />
+          )}
+          {diagram && (
+            <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>
+              <div className="view-pane overview-diagram" data-kind="diagram">
+                <LiveDiagram lab={lab} name={diagram} compact natural={natural} onHeights={setNeeded} />
+              </div>
+            </div>
+          )}
+        </ShowsTotalsContext>
       </div>
       {/* A caption can cite the run's totals, so Tune's verdict always takes its place. */}
       <div className="paired-footer" data-short={isShort} data-replaces-caption={isShort || isTuning}>
