@@ -56,9 +56,11 @@ function usePlace(root: Root, scene: Scene | undefined, subject: Subject | undef
           'below'),
     )
   }, [root, scene, subject, height])
+  // In a low window, the pane may have been scrolled away from the subject, for example to a warning about it.
+  const top = typeof place === 'object' ? place.y : place
   useEffect(() => {
-    if (place === 'below' && height > 0) root.current?.scrollIntoView({ block: 'nearest' })
-  }, [root, place, height])
+    if (top !== undefined && height > 0) root.current?.scrollIntoView({ block: 'nearest' })
+  }, [root, top, height])
   return place
 }
 
