@@ -80,6 +80,11 @@ describe('the closed caption reports progress toward the threshold', () => {
 describe('the caption of an open breaker says when it probes', () => {
   const opens = 'f'.repeat(10)
 
+  test('a timeout that is lowered after the opening leaves the running timer alone', () => {
+    const run = play(20_000, { connectionErrors: 1, openWait: 600_000 }, [{ at: 15_000, set: { openWait: 5000 } }])
+    expect(caption(run)).toMatch(/Its earlier timeout still runs, so a probe is allowed within 9 min/)
+  })
+
   test('before the timeout, after it, and with a timer', () => {
     expect(called(opens, {})).toMatch(/Calls get the fallback at once, and a probe is allowed within 5 s\.$/)
     expect(called(opens, {}, 9000)).toMatch(/The recovery timeout has expired, so the next call is a probe\.$/)

@@ -8,7 +8,7 @@ import {
 } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
 import type { Numbers, Occurrence } from '../../../contract/run-state.ts'
-import { type BreakerConfig, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
+import { type BreakerConfig, backoffWait, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { hasFreePermit } from '../../../engines/circuit-breaker/probing.ts'
 import { openUntil } from '../../../engines/circuit-breaker/statistics.ts'
 import { nextTimerAt } from '../../../engines/circuit-breaker/timer.ts'
@@ -31,7 +31,14 @@ type Opening = Numbers<'badResults'> &
     hasWaited?: boolean
   }>
 
-type Open = Readonly<{ waitLeft: Millis; fallback: boolean; isTimed: boolean; earlyDecision: string | undefined }>
+type Open = Readonly<{
+  waitLeft: Millis
+  fallback: boolean
+  isTimed: boolean
+  /** True if the recovery timeout has changed since the breaker set its timer. */
+  hasEarlierTimeout: boolean
+  earlyDecision: string | undefined
+}>
 
 type Probing = Numbers<'probesDone' | 'probesNeeded' | 'probesOut'> &
   Readonly<{ isByRate: boolean; hasPermit: boolean; decidesAt: Millis | undefined; thenOpens: boolean }>
@@ -62,11 +69,12 @@ function describeCause({ badResults, limit = 0, rule, seen = 0, stayed = 0 }: Op
   }
 }
 
-function describeWait({ earlyDecision, fallback, isTimed, waitLeft }: Open): string {
+function describeWait({ earlyDecision, fallback, hasEarlierTimeout, isTimed, waitLeft }: Open): string {
   if (earlyDecision) return `${earlyDecision}.`
   if (waitLeft <= 0 && !isTimed) return 'The recovery timeout has expired, so the next call is a probe.'
   // Whole seconds keep the caption readable during playback.
   const left = formatDuration(Math.max(1, Math.ceil(waitLeft / 1000)) * 1000)
+  if (hasEarlierTimeout) return `Its earlier timeout still runs, so a probe is allowed within ${left}.`
   return `${fallback ? 'Calls get the fallback at once' : 'Calls fail fast'}, and a probe is allowed within ${left}.`
 }
 
@@ -151,6 +159,7 @@ export function trippedCaption(run: BreakerRunState): Caption {
       waitLeft: openUntil(breaker, config) - now,
       fallback: values.fallback,
       isTimed: config.recovery === 'timer',
+      hasEarlierTimeout: config.waitFrom === 'opening' && breaker.baseWait !== backoffWait(config, breaker.reopenings),
     }
     return tripped({ ...opening, ...wait, earlyDecision, isProbing: false }, event)
   }
