@@ -45,7 +45,7 @@ for (const [screen, size] of screens) {
         await expect(page.getByRole('deletion').first()).toContainText('db')
         await page.getByRole('button', { name: 'Copy the whole file' }).click()
         expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('livenessState, process\n')
-        expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(page.viewportSize()?.width)
+        expect(await page.locator('html').evaluate((root) => root.scrollWidth - root.clientWidth)).toBe(0)
       })
 
       await test.step('the lab compares both runs and explains a transition', async () => {
