@@ -21,6 +21,20 @@ test('a scale-up appears in the log, the Why panel and the instance timeline', a
   expect(errors).toEqual([])
 })
 
+test('a threshold keeps its place while the other one moves, and stops at it', async ({ page }) => {
+  await openAt(page, '/autoscaling/play', 1000)
+  const lower = page.locator('[data-param="lower"]').getByRole('slider')
+  const upper = page.getByRole('textbox', { name: /^Scale-up threshold/ })
+  const readPlace = () => lower.evaluate(({ value, max }: HTMLInputElement) => Number(value) / Number(max))
+  const place = await readPlace()
+  await upper.fill('44')
+  await upper.press('Enter')
+  await expect(page.getByTestId('changed')).toContainText('1 changed')
+  expect(await readPlace()).toBe(place)
+  await lower.press('End')
+  await expect(lower).toHaveAttribute('aria-valuetext', /^44/)
+})
+
 test('on a phone, the instance timeline draws its bars', async ({ page }) => {
   await page.setViewportSize(PHONE)
   await openAt(page, '/autoscaling/morning?picture=instances', 45_000)

@@ -2,6 +2,7 @@ import { RotateCcw } from 'lucide-react'
 import { useEffect, useId, useMemo, useState } from 'react'
 import { sliderStops } from '../../../contract/display/slider-stops.ts'
 import type { NumberParam } from '../../../contract/param.ts'
+import { validRange } from '../../../contract/range.ts'
 import { useRangeInput } from '../../../view/touch/use-range-input.ts'
 import { displayUnit, formatFieldUnit, formatFieldValue, parseFieldInput } from './field-text.ts'
 
@@ -36,11 +37,14 @@ export function NumberControl({ param, limits, value, original, hasSlider = true
   // The value at the start of a drag stays a stop, so the track does not change under the pointer.
   const [held, setHeld] = useState<number>()
   const start = held ?? value
-  const lowest = Math.min(value, start, original, limits.min)
-  const highest = Math.max(value, start, original, limits.max)
+  // A percentage keeps its whole track, so that its thumb stays in place while the setting that limits it moves.
+  const track = param.unit === 'share' ? param : limits
+  const valid = validRange(limits)
+  const lowest = Math.min(value, start, original, track.min)
+  const highest = Math.max(value, start, original, track.max)
   const stops = useMemo(
-    () => sliderStops(limits, [original, start, lowest, highest]),
-    [limits, original, start, lowest, highest],
+    () => sliderStops(track, [original, start, lowest, highest]),
+    [track, original, start, lowest, highest],
   )
   const index = stops.indexOf(value)
   const changed = value !== original
@@ -48,7 +52,7 @@ export function NumberControl({ param, limits, value, original, hasSlider = true
   const handlers = useRangeInput((stop) => {
     setMessage(undefined)
     setHeld(start)
-    onChange(stops.valueAt(stop))
+    onChange(Math.min(valid.max, Math.max(valid.min, stops.valueAt(stop))))
   })
   const at = (point: number): React.CSSProperties => ({ '--at': point / (stops.last || 1) }) as React.CSSProperties
   return (
