@@ -65,7 +65,9 @@ type LiveChartsProps = Pick<
   ChartsProps,
   'Handles' | 'firstScreen' | 'height' | 'lab' | 'overflows' | 'rows' | 'width'
 > &
-  Partial<Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'keepsZeros' | 'playing' | 'readings' | 'selectedBy'>>
+  Partial<
+    Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'keepsZeros' | 'playing' | 'readings' | 'selectedBy' | 'zoomed'>
+  >
 
 /** The timeline of the displayed run. The optional props replace that run's own data. */
 export function LiveCharts({ lab, ...rest }: LiveChartsProps) {

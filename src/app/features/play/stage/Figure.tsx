@@ -1,11 +1,15 @@
 import './figure.css'
 import { type ReactNode, useState } from 'react'
+import { listFirstMetrics } from '../../../../contract/display/first-screen.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { PLAY } from '../../../../contract/play.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
+import { useDisplayedParams } from '../../../state/session/displayed-run.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
+import { useSession } from '../../../state/session/session.ts'
 import { useIsNarrow } from '../../../ui/layout.ts'
 import { Tabs } from '../../../ui/Tabs.tsx'
 import { ComparedRuns } from '../compare/Comparison.tsx'
@@ -17,6 +21,13 @@ import { listFigureParts } from './figure-parts.ts'
 import { PairedViews } from './lazy-views.tsx'
 import { Metrics } from './Metrics.tsx'
 import { TabView } from './Views.tsx'
+
+/** Play's first metrics leave the height to its timeline. A guided scenario's text may cite any. */
+function FigureMetrics({ lab }: { readonly lab: AnyLab }) {
+  const params = useDisplayedParams()
+  const isPlay = useSession(({ preset }) => preset === PLAY)
+  return <Metrics lab={isPlay && params ? { ...lab, metrics: listFirstMetrics(lab, params) } : lab} />
+}
 
 /** A run on a slide or in an embed: headline, view, caption, metrics and timeline. Children go in the header. */
 export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly children: ReactNode }) {
@@ -69,7 +80,7 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
             </div>
             {(!figure || figure === 'results') && (
               <div className="figure-results">
-                <Metrics lab={lab} />
+                <FigureMetrics lab={lab} />
                 <FittedCharts lab={lab} rows="story" />
               </div>
             )}

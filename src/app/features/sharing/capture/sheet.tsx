@@ -65,6 +65,7 @@ export function createSheet(view: HTMLElement, selectedBy?: ChartsProps['selecte
                   width={chartWidth}
                   height={CHART_HEIGHT}
                   playing={false}
+                  zoomed={false}
                   selectedBy={selectedBy}
                 />
               </div>
