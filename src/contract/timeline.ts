@@ -1,5 +1,5 @@
 import type { Chart } from './chart.ts'
-import type { Params } from './param.ts'
+import type { Params, Values } from './param.ts'
 
 /** The key of the row that shows the states of the lab's main state machine. */
 export const STATE_ROW = 'state'
@@ -13,6 +13,8 @@ export interface RowDeclaration<P extends Params = Params>
   readonly id?: string
   /** A few words after the title that prevent a misreading. */
   readonly aside?: string
+  /** Takes the place of `aside` with the rule that the settings give, where no threshold can show it. */
+  describeRule?(params: Values<P>): string | undefined
   /** The lab's own quantity. It gets extra height, and stays where only one row fits. Defaults to the first row. */
   readonly isMain?: boolean
 }

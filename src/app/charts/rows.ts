@@ -79,8 +79,8 @@ function resolveRow(
 ): TimelineRow[] {
   const declaration: RowDeclaration = typeof declared === 'string' ? { key: declared } : declared
   if (!applies(declaration, params)) return []
-  const { key, id = key, aside, isMain, shownWhen: _, ...changes } = declaration
-  const common = { id, key, aside, role, isMain, source: 'own' } as const
+  const { key, id = key, aside, describeRule, isMain, shownWhen: _, ...changes } = declaration
+  const common = { id, key, aside: describeRule?.(params as never) ?? aside, role, isMain, source: 'own' } as const
   if (key === STATE_ROW) {
     const hasStates = getMainStateMachine(lab) !== undefined && !isTabInactive(lab, lab.main!, params)
     return hasStates ? [{ ...common, kind: 'state', title: changes.title ?? (isSystem(lab) ? 'System' : 'State') }] : []

@@ -1,3 +1,5 @@
+import { formatCount } from '../../base/units.ts'
+import { designOf } from '../../contract/design/design-slot.ts'
 import type { Playground } from '../../contract/play.ts'
 import { experiment } from './experiment.ts'
 import type { GossipWorld } from './model/world.ts'
@@ -7,11 +9,29 @@ import { without } from './without.ts'
 /** A row about failure detection, which is the subject once rumors are off. */
 const withoutRumors = (key: string) => ({ key, shownWhen: ({ rumors }: GossipParams) => !rumors })
 
+const usesBuiltInGossip = (values: GossipParams): boolean => values.forwards && designOf(values) === ''
+
+function describeSpreading(values: GossipParams): string | undefined {
+  if (!usesBuiltInGossip(values)) return undefined
+  const contact = { push: 'informed nodes tell', pull: 'all nodes poll', pushPull: 'all nodes contact' }[values.way]
+  return `(${contact} ${formatCount(values.fanout, 'peers')} per round)`
+}
+
+function describeStopping(values: GossipParams): string | undefined {
+  const { interest, k, response, way } = values
+  if (!usesBuiltInGossip(values) || interest !== 'counter' || way !== 'push') return undefined
+  return `(nodes stop after ${response === 'blind' ? `${formatCount(k, 'sends')}, even if lost` : formatCount(k, 'duplicates')})`
+}
+
 export const play: Playground<typeof params, GossipWorld> = {
   buttons: [['partition', 'heal']],
   timeline: {
-    signal: [{ key: 'rumorCurves', aside: '(one curve per rumor)' }, withoutRumors('members')],
-    response: ['tellings', withoutRumors('agreement')],
+    signal: [
+      { key: 'rumorStarts', describeRule: describeSpreading },
+      { key: 'rumorCurves', aside: '(one curve per rumor)' },
+      withoutRumors('members'),
+    ],
+    response: [{ key: 'tellings', title: 'Messages', describeRule: describeStopping }, withoutRumors('agreement')],
     result: [{ key: 'rumorDots', isMain: true }, withoutRumors('mistakes'), withoutRumors('traffic')],
   },
   metrics: ['informed', 'lastTimeToAll', 'timeToAll'],

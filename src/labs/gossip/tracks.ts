@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatRoundedDuration, type Millis } from '../../base/units.ts'
 import { UNFINISHED } from '../../contract/chart.ts'
-import type { AgeCurve, CurvesTrack, DotsTrack, Track } from '../../contract/track.ts'
+import type { AgeCurve, CurvesTrack, DotsTrack, LanesTrack, Track } from '../../contract/track.ts'
 import { findMedian, measureSpread } from './model/outcomes.ts'
 import { OPENING_NODES, simulateReference } from './model/reference-run.ts'
 import type { GossipWorld, RumorOutcome } from './model/world.ts'
@@ -57,6 +57,19 @@ function readCurves(world: GossipWorld, values: GossipParams, now: Millis): read
   ]
 }
 
+const starts: LanesTrack<typeof params, GossipWorld> = {
+  kind: 'lanes',
+  key: 'rumorStarts',
+  title: 'New rumors',
+  looks: {},
+  markLooks: { began: { shape: 'triangle', tone: 'plain' } },
+  shownWhen: ({ rumors }) => rumors,
+  count: () => 1,
+  name: () => 'began',
+  state: () => undefined,
+  countMarks: ({ concurrentBegun, number }) => number + concurrentBegun,
+}
+
 const byAge: CurvesTrack<typeof params, GossipWorld> = {
   kind: 'curves',
   key: 'rumorCurves',
@@ -94,4 +107,4 @@ const times: DotsTrack<typeof params, GossipWorld> = {
   },
 }
 
-export const tracks: readonly Track<typeof params, GossipWorld>[] = [byAge, times]
+export const tracks: readonly Track<typeof params, GossipWorld>[] = [starts, byAge, times]

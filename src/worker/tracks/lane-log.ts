@@ -86,11 +86,16 @@ export class LaneLog {
     const members = this.#members
       .map((all, member) => ({ member, changes: changesFrom(all, from).filter(({ time }) => time <= to) }))
       .filter(({ changes, member }) => member < present || changes.some(({ state }) => state !== undefined))
+    // An event at time 0 is an increase over the member's first record.
+    const withBaseline = (changes: readonly Change[], member: number): readonly Change[] =>
+      from === 0 ? [...this.#members[member]!.slice(0, 1), ...changes] : changes
     const lanes = selectMembers(members, Object.keys(this.#track.looks)).map(
       ({ changes, member }): Lane => ({
         name: this.#track.name(member, this.#run.params as never),
         periods: from > to ? [] : mergeShortPeriods(this.#listPeriods(changes, from, to), resolution),
-        marks: this.#markKinds.flatMap((kind, index) => listMarks(changes, kind, index, resolution)),
+        marks: this.#markKinds.flatMap((kind, index) =>
+          listMarks(withBaseline(changes, member), kind, index, resolution),
+        ),
       }),
     )
     return { lanes: lanes.sort(byName), omitted: members.length - lanes.length, keptFrom: this.#keptFrom }

@@ -152,6 +152,12 @@ test.each(labs.filter(({ designSlot }) => designSlot))('a design in $id has a si
   expect(roles).toEqual(expect.arrayContaining(['signal', 'result']))
 })
 
+test('gossip marks the start of each rumor, and states the rules that its settings give', () => {
+  const { detail, texts } = open('gossip', 'fanout=3&k=4', 13_000)
+  expect(detail.tracks!['rumorStarts']!.lanes![0]!.marks!.map(({ at }) => at)).toEqual([0, 6000, 12_000])
+  expect(texts('.chart-title').join()).toMatch(/tell 3 peers.*stop after 4 sends/)
+})
+
 describe('rate limiting', () => {
   test('selecting another limiter keeps the first one’s past, and is no action', () => {
     const bucket = open('rate-limiting', 'acts=5100:background=20', 18_200)

@@ -1,4 +1,4 @@
-import { formatQuantity, formatRoundedDuration, type Millis } from '../../../base/units.ts'
+import { formatEventTime, formatQuantity, formatRoundedDuration, type Millis } from '../../../base/units.ts'
 import type { DotsTrack, Track, TrackData } from '../../../contract/track.ts'
 
 /** Writes a dot's value, or a tick of its scale. */
@@ -8,7 +8,9 @@ export const formatDotValue = (scale: DotsTrack['scale'], value: number): string
 function listFacts(track: Track, { curves = [], dots = [], lanes = [] }: TrackData, at: Millis): readonly string[] {
   if (track.kind === 'curves') return curves.flatMap(({ text }) => text ?? [])
   if (track.kind === 'lanes')
-    return lanes.flatMap(({ name, periods }) => {
+    return lanes.flatMap(({ marks = [], name, periods }) => {
+      const mark = periods.length === 0 && marks.findLast((each) => each.at <= at)
+      if (mark) return `${name} at ${formatEventTime(mark.at)}`
       const period = periods.findLast(({ from, to }) => from <= at && at <= to)
       return period ? `${name} ${period.labels?.[0] ?? track.looks[period.state]?.label ?? period.state}`.trim() : []
     })

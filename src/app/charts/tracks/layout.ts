@@ -2,6 +2,7 @@ import type { Track, TrackData } from '../../../contract/track.ts'
 
 /** The height of a lane with its gap, in pixels. */
 const LANE = { min: 14, max: 28 }
+const MARKS_HEIGHT = 16
 /** The approximate width of a character of a lane's name, and the space around the name. */
 const CHAR_WIDTH = 5.8
 const NAME_MARGIN = 14
@@ -11,6 +12,8 @@ export function trackHeight(track: Track, data: TrackData | undefined): { readon
   if (track.kind === 'curves') return { min: 116, max: 280 }
   if (track.kind === 'dots') return { min: 56, max: 200 }
   const count = Math.max(1, data?.lanes?.length ?? 0)
+  const hasOnlyMarks = Object.keys(track.looks).length === 0
+  if (hasOnlyMarks) return { min: count * MARKS_HEIGHT, max: count * MARKS_HEIGHT }
   return { min: Math.max(track.markLooks ? LANE.max : 20, count * LANE.min), max: count * LANE.max }
 }
 
