@@ -156,6 +156,11 @@ test.each([
     '51000:breakVersion;120000:pause=0',
     /Catch: in one of three runs .* 945 users .* of 62\.$/,
   ],
+  [
+    'circuit-breaker',
+    '5000:kill;13000:heal;24000:openWait=600000',
+    /Catch: over 1\d min.* with your load and faults, /,
+  ],
   ['circuit-breaker', '5000:kill;32000:openWait=1500', /Catch: in a separate test with arrival rate at 70\/s, /],
   ['backpressure', '3100:slowdown=6;16450:slowdown=1;20200:high=1', /^Gain: none .* items were lost/],
   [

@@ -1,12 +1,14 @@
 import '../../load-on-demand.ts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { followRecipe } from '../../../src/app/features/play/inspect/recipe.ts'
+import { describeDesignHint } from '../../../src/app/features/play/summary/design-hint.ts'
 import {
   describeHint,
   type HintStage,
   nextHintStage,
   suggestNext,
 } from '../../../src/app/features/play/summary/hint.ts'
+import { startBaselineRun } from '../../../src/app/state/lesson/baseline-run.ts'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
 import { takeSnapshot } from '../../../src/app/state/page/snapshot.ts'
 import { useBaselineRun } from '../../../src/app/state/run/baseline-store.ts'
@@ -25,7 +27,7 @@ import {
 } from '../../../src/app/state/run/run.ts'
 import { SecondaryRun } from '../../../src/app/state/run/secondary-run.ts'
 import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
-import { canTune, keepTuning, startTuning } from '../../../src/app/state/run/tuning.ts'
+import { canTune, keepTuning, returnToOwnRun, startTuning } from '../../../src/app/state/run/tuning.ts'
 import { useDrag } from '../../../src/app/state/session/dragged.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
 import { backpressure as lab } from '../../../src/labs/backpressure/lab.ts'
@@ -259,4 +261,37 @@ test('Make it happen travels fast, and a run that is saved on the way has the us
   expect(takeSnapshot()?.speed).toBe(speed)
   await act(pause)
   expect(session().travelSpeed).toBeUndefined()
+})
+
+test.each([
+  ['Keep', true, keepTuning],
+  ['Keep', false, keepTuning],
+  ['turning Replay off', true, returnToOwnRun],
+])('after %s, the run plays if it did before: %s', async (_, wasPlaying, end) => {
+  await breakAndChange()
+  if (wasPlaying) play()
+  await act(startTuning)
+  expect(session().playing).toBe(false)
+  await act(end)
+  await advanceFrames(30)
+  expect(frame().position.time > 8000).toBe(wasPlaying)
+})
+
+test('a lesson’s playback waits for its baseline', async () => {
+  held = []
+  const stop = startBaselineRun()
+  play()
+  await advanceFrames(30)
+  expect(frame().position.time).toBe(3000)
+  stop()
+  await advanceFrames(30)
+  expect(frame().position.time).toBeGreaterThan(3000)
+})
+
+test('a design’s hint says that a fault in a paused run needs Play', async () => {
+  const hint = () => describeDesignHint(lab, { ...session(), design: 'stateDiagram-v2' })
+  await act(() => triggerAction('stop'))
+  expect(hint()).toContain('Press **Play**')
+  await act(() => seek(5000))
+  expect(hint()).toContain('Why?')
 })

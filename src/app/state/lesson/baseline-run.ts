@@ -1,11 +1,14 @@
 import { withBaseline } from '../../../course/model/recipe.ts'
 import { useBaselineRun } from '../run/baseline-store.ts'
+import { followSlowerRun } from '../run/pace.ts'
 import { SecondaryRun } from '../run/secondary-run.ts'
 import { useLesson } from '../session/lesson.ts'
 import { showNotice } from '../session/session.ts'
 
 /** Runs the active step's baseline alongside the current run. Returns a function that stops it. */
 export function startBaselineRun(): () => void {
+  // A baseline that trails would still look healthy when the fault begins.
+  const release = followSlowerRun()
   const run = new SecondaryRun(useBaselineRun, {
     name: 'The run for comparison',
     vary(scenario) {
@@ -13,8 +16,12 @@ export function startBaselineRun(): () => void {
       return baseline ? withBaseline(scenario, baseline) : scenario
     },
     ended(failure) {
+      release()
       if (failure !== undefined) showNotice('The run for comparison failed, so it is not shown.', [failure])
     },
   })
-  return () => run.close()
+  return () => {
+    release()
+    run.close()
+  }
 }

@@ -7,10 +7,19 @@ import { takeSnapshot } from '../page/snapshot.ts'
 import { NO_COMPARISON } from '../session/comparison.ts'
 import { useLoadedLabs } from '../session/loaded-labs.ts'
 import { type Session, useSession } from '../session/session.ts'
+import { play } from './playback.ts'
 import { pushUndoStep, showVariation } from './run.ts'
 import { getPendingOpenCommand } from './simulation-connection.ts'
 
 const lastPlan = rememberLast(planTuning)
+
+/** The opened run whose playback the tuning has interrupted. */
+let interrupted: Session['opened'] | undefined
+
+function resumeInterrupted(): void {
+  if (interrupted && interrupted === useSession.getState().opened) play()
+  interrupted = undefined
+}
 
 /** Whether a mechanism's setting has changed since a fault or a change of load. It is called for every frame. */
 export function canTune({ lab, frame }: Session): boolean {
@@ -22,10 +31,11 @@ export function canTune({ lab, frame }: Session): boolean {
 
 /** Replays the run with its current settings from the start, beside the run with those that it had when the trouble began. */
 export function startTuning(): void {
-  const { lab } = useSession.getState()
+  const { lab, opened, playing } = useSession.getState()
   const run = takeSnapshot()
   const tuned = lab && run && planTuning(lab, run.scenario, run.position.time)
   if (!tuned) return
+  interrupted = playing ? opened : undefined
   pushUndoStep('replaying', { separate: true })
   showVariation(tuned.after, { kind: 'tuning', tuning: tuned.tuning })
 }
@@ -48,10 +58,12 @@ export function returnToOwnRun(): void {
   const own = ownRun === undefined ? undefined : parseSavedRun({ run: ownRun }, useLoadedLabs.getState().labs)
   if (own?.kind === 'lab') showVariation(own.shared.scenario, NO_COMPARISON, own.shared.position?.time)
   else showVariation(withoutTuning(shown.scenario, tuning), NO_COMPARISON)
+  resumeInterrupted()
 }
 
 /** Ends the tuning and continues with the After run. */
 export function keepTuning(): void {
   pushUndoStep('keeping the settings', { separate: true })
   useSession.setState({ comparison: NO_COMPARISON })
+  resumeInterrupted()
 }

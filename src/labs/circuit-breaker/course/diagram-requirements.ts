@@ -179,7 +179,7 @@ export const requirements: readonly Requirement[] = [
   requirement('healthy', 'Allow every call while none fails', healthy),
   requirement(
     'return',
-    'Resume within 12 s of a recovery: reject at most 15% needlessly',
+    'Resume within 12 s of a recovery: reject at most 15% needlessly (outages only)',
     {
       ...checkOfDesignTask(designSlot, 'return'),
       goals: [{ probe: 'needlessShare', atMost: 0.15 }],

@@ -67,7 +67,12 @@ export function describeVerdict(
   if (listOwnChanges(lab, after, before).length === 0) return [['', 'Both runs have the same settings.']]
   if (tried.length === 0) return [['Untested.', TOO_LARGE]]
   function tell(told: Price): string {
-    const clauses = [describeRuns(lab, told, [gain, price]), describeMeanDifference(lab, told, after)]
+    // After a gain with another fault, a catch that names none would seem to be from the same runs.
+    const followsOther = told === price && gain?.incident.fault !== undefined
+    const runs = describeRuns(lab, told, [gain, price]) || (followsOther && `with ${nameFault(lab, told.incident)}`)
+    // Runs that were extended for a long timer count far more than the user has seen.
+    const length = !tried.includes(told.incident) && `over ${formatRoundedDuration(told.incident.until)}`
+    const clauses = [[length, runs].filter(Boolean).join(' '), describeMeanDifference(lab, told, after)]
     return `${clauses.filter(Boolean).join(', ')}.`
   }
   return [
