@@ -1,0 +1,97 @@
+// Each case decides one rule of Why from a table of replay results, for conflicts that real runs rarely produce.
+import { expect, test } from 'vitest'
+import type { Caption } from '../../src/contract/caption.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
+import type { Numbers } from '../../src/contract/run-state.ts'
+import { explainCalm } from '../../src/explain/counterfactual/calm.ts'
+import type { Trial } from '../../src/explain/counterfactual/trial.ts'
+import { explainTrouble } from '../../src/explain/counterfactual/trouble.ts'
+import { type Amounts, listMeasures } from '../../src/explain/effect.ts'
+import type { Removal } from '../../src/explain/replays.ts'
+import { circuitBreaker as lab } from '../../src/labs/circuit-breaker/lab.ts'
+import { listEpisodes } from '../../src/scenario/episodes.ts'
+import { presetScenario } from '../../src/scenario/scenario.ts'
+
+const { params } = presetScenario(lab, 'play')
+const settings = ['workers', 'probesToClose'] as const
+const acts: readonly PlannedAct[] = settings.map((name, index) => ({ at: 1000 * (index + 1), set: { [name]: 9 } }))
+
+function amounts(recent: Numbers = {}, total = recent): Amounts {
+  const none = { timedOut: 0, failed: 0, rejected: 0, occurrences: 0 }
+  return { recent: { ...none, ...recent }, around: { ...none, ...recent }, total: { ...none, ...total } }
+}
+
+const timeouts = (timedOut: number) => amounts({ timedOut })
+const events = (occurrences: number) => amounts({ occurrences })
+
+type Table = readonly [played: Amounts, withoutFirst: Amounts, withoutSecond: Amounts, withoutBoth: Amounts]
+
+/** Explains a caption after two changes of settings. `recorded` has those that the lab offers as causes. */
+function decide(tone: 'fine' | 'failed', table: Table, recorded: readonly number[] = [], controls = [[0], [1]]) {
+  const [actual] = table
+  const suspects = recorded.map((act) => ({
+    acts: [act],
+    text: settings[act],
+    blames: [{ setting: settings[act], harmless: 1 }],
+  }))
+  const without = ({ acts: removed }: Removal) => table[Number(removed.includes(0)) + 2 * Number(removed.includes(1))]
+  const run = { lab, run: { acts }, history: { acts, params }, episodes: listEpisodes(lab, { acts, params }) }
+  const tested = { controls, suspects, repeats: [], latest: controls.at(-1) ?? [], firstAct: 0, isComplete: true }
+  const trial = { ...run, ...tested, actual, without } as unknown as Trial
+  const effect = { caption: { tone } as Caption, part: undefined, position: { time: 5000, event: 0 } }
+  return (tone === 'fine' ? explainCalm : explainTrouble)(trial, listMeasures(lab, effect, actual))
+}
+
+test('a calm run that did no worse than one without actions blames none', () => {
+  expect(decide('fine', [timeouts(10), timeouts(0), timeouts(10), timeouts(10)]).controls).toEqual([])
+})
+
+test('of two actions that each suffice for past harm, the recorded one is named', () => {
+  expect(decide('fine', [timeouts(10), timeouts(10), timeouts(10), timeouts(0)], [1]).controls).toEqual([[1]])
+})
+
+test('a past event’s trigger must cause most of its occurrences alone', () => {
+  expect(decide('fine', [events(10), events(1), events(9), events(0)], [0, 1]).controls).toEqual([[0]])
+})
+
+test('of two actions that an event needs together, the recorded one is named', () => {
+  expect(decide('failed', [events(5), events(0), events(0), events(0)], [1]).controls).toEqual([[1]])
+})
+
+test('an action that only makes a routine event more frequent is not its cause', () => {
+  expect(decide('failed', [events(30), events(10), events(30), events(10)]).controls).toEqual([])
+})
+
+test('a recorded cause gives way to a much heavier one', () => {
+  const { cause } = decide('failed', [timeouts(100), timeouts(45), timeouts(0), timeouts(0)], [0, 1], [])
+  expect(cause?.text).toBe('probesToClose')
+})
+
+test('a fix is told with its gain and its price', () => {
+  const fixed = decide('fine', [amounts({ timedOut: 10, rejected: 8 }), amounts(), timeouts(40), amounts()])
+  expect(fixed).toMatchObject({ kind: 'fix', differences: [{ key: 'timedOut' }, { key: 'rejected' }] })
+})
+
+test('an action that worsens a more important figure is no fix', () => {
+  const unfixed = amounts({ timedOut: 8, rejected: 40 })
+  expect(decide('fine', [timeouts(10), amounts(), unfixed, amounts()]).kind).not.toBe('fix')
+})
+
+test('an action that has saved next to nothing of all harm is no fix', () => {
+  const unfixed = amounts({ timedOut: 10 }, { timedOut: 1010 })
+  expect(decide('fine', [amounts({}, { timedOut: 1000 }), amounts(), unfixed, amounts()]).kind).not.toBe('fix')
+})
+
+test('the cause of the present trouble is no fix, although it lessens another harm', () => {
+  const played = amounts({ rejected: 30 })
+  expect(decide('failed', [played, played, timeouts(20), timeouts(20)])).toMatchObject({
+    kind: 'plain',
+    controls: [[1]],
+  })
+})
+
+test('actions are not cleared while fewer calls succeed', () => {
+  const played = amounts({ succeeded: 80 })
+  const undisturbed = amounts({ succeeded: 100 })
+  expect(decide('fine', [played, undisturbed, played, undisturbed]).kind).toBe('plain')
+})
