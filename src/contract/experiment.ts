@@ -27,6 +27,8 @@ export interface Observation<P extends Params = Params> extends Period {
   readonly lasted: Millis
   /** Whether a substitute stands in for the step's gesture. */
   readonly isSubstituted: boolean
+  /** For the whole experiment: whether it overlapped a fault or change that no step asked for. */
+  readonly isDisturbed?: boolean
   /** The settings at its end. */
   readonly params: Values<P>
   /** The extremes of the experiment's `rangeOf` since its first gesture. */
@@ -79,6 +81,10 @@ export interface Experiment<P extends Params = Params> {
   /** One or two notes, from the same observations. */
   notes?(...seen: Observation<P>[]): readonly ConclusionNote[]
 }
+
+/** Opens a conclusion with its lesson, unless other changes may account for the figures that follow. */
+export const leadWith = ({ isDisturbed }: Pick<Observation, 'isDisturbed'>, lesson: string): string =>
+  isDisturbed ? 'With your other changes, ' : lesson
 
 /** How far a run has taken its lab's experiment. */
 export interface ExperimentProgress {

@@ -13,6 +13,8 @@ import type { ActHistory, ControlUses } from './act-history.ts'
 
 /** Of several settings that one act changes, or several episodes of one slider, this many are told one by one. */
 const MAX_TOLD = 2
+/** An extreme that held for less than this share of its episode is told as a bound. */
+const MIN_HELD = 0.25
 
 /** The acts that a lesson or task scheduled. `unknown` names no actor, for a reader who did not act. */
 export type Scheduled = readonly PlannedAct[] | 'unknown'
@@ -132,9 +134,16 @@ function tellEpisode({ history, lab }: ActionSource, episode: Episode, uses: Con
     const extreme = formatParamValue(lab.params[swing.setting], swing.extreme)
     const hasLength = isOver && swing.setting === episode.control
     const bound = swing.extreme > swing.from ? 'as much as ' : 'as little as '
-    const reached = hasRestedShort(lab, history, episode) ? bound + extreme : extreme
+    const reached =
+      hasRestedShort(lab, history, episode) || hasOnlyTouched(history, episode) ? bound + extreme : extreme
     return [verb, object, hasLength ? ` to ${reached} for ${formatRoundedDuration(end - start)}` : rest]
   })
+}
+
+/** Whether a slider left its extreme again within a small part of its episode. */
+function hasOnlyTouched(history: ActHistory, { acts, control, end = Infinity, peak, start, values }: Episode): boolean {
+  const left = acts.find((act) => act > peak && history.acts[act]!.set?.[control] !== values?.extreme)
+  return left !== undefined && history.acts[left]!.at - history.acts[peak]!.at < MIN_HELD * (end - start)
 }
 
 /** Whether a slider rested at a value other than its extreme, which then did not hold throughout. */

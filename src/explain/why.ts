@@ -67,14 +67,19 @@ const precedes = (own: ControlUses, others: readonly ControlUses[]): boolean =>
 const introduce = (link: string, sentence: string): string =>
   sentence.replace(/^./, (first) => `${link}, ${first.toLowerCase()}`)
 
-/** Tells the actions that did harm, in their order, and the one that helped, each with the difference that its replay measured. */
+/** Tells the actions that did harm, in their order, and the one that helped, each with what its replay measured. */
 function tellActions(source: ActionSource, { causes, episodes }: Finding, params: ParamValues): ToldActions {
   const { bystanders = [], controls, harm } = causes
-  function tell(named: readonly ControlUses[], differences: readonly Difference[], link = 'as a result'): string {
+  function tell(
+    named: readonly ControlUses[],
+    differences: readonly Difference[],
+    link = 'as a result',
+    among = episodes,
+  ): string {
     const sentence = describeActions(
       source,
       named.toSorted((a, b) => a[0]! - b[0]!),
-      episodes,
+      among,
     )
     const clauses = differences.map((each) => describeDifference(source.lab, each, params))
     return clauses.length > 0 ? `${sentence.slice(0, -1)}, and ${link} ${clauses.join(', but ')}.` : sentence
@@ -100,7 +105,8 @@ function tellActions(source: ActionSource, { causes, episodes }: Finding, params
     case 'fix': {
       // The sentence before it can be about the present, after which “later” would be wrong.
       const time = formatEventTime(source.history.acts[causes.uses[0]!]!.at)
-      return { harmful, helpful: follow(`At ${time}`, tell([causes.uses], causes.differences)) }
+      const own = episodes.filter(({ acts }) => causes.uses.includes(acts[0]!))
+      return { harmful, helpful: follow(`At ${time}`, tell([causes.uses], causes.differences, undefined, own)) }
     }
     case 'harmless':
       return { harmless: `${tell(causes.cleared, []).slice(0, -1)}, which has done no clear harm so far.` }

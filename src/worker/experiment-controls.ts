@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { listMainSettings } from '../contract/display/layout.ts'
-import type { ExperimentGesture, ExperimentStep, SettingGesture } from '../contract/experiment.ts'
+import type { ExperimentGesture, ExperimentStep, Observation, SettingGesture } from '../contract/experiment.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { PLAY, playSpeedOf } from '../contract/play.ts'
@@ -93,6 +93,24 @@ export class ExperimentControls {
     if (!missing) return { ...own, cause: 'gesture' }
     const recent = Math.max(since, time - AFTERMATH * playSpeedOf(this.#lab))
     return { ...own, missing, cause: this.#listSubstitutes(step, recent).length > 0 ? 'substitute' : undefined }
+  }
+
+  /** Whether a fault or change that no step asked for came during the steps, or is still in force after them. */
+  isDisturbed(seen: readonly Pick<Observation, 'end' | 'isSubstituted' | 'start'>[]): boolean {
+    const asked = this.#steps.map((step, index) => [
+      ...('set' in step ? [step.set] : [step.press, ...Object.keys(this.#settingsOf(step.press))]),
+      ...(seen[index]!.isSubstituted ? (step.or ?? []) : []),
+    ])
+    const isStray = ({ at, do: button, set = {} }: PlannedAct): boolean => {
+      const step = seen.findIndex(({ end }) => at <= end)
+      // A drag can outlast its step.
+      const allowed = asked.slice(Math.max(0, step - 1), step + 1).flat()
+      return at >= seen[0]!.start && !allowed.some((name) => name === button || name in set)
+    }
+    const isAlongside = (name: string): boolean =>
+      this.#acts.some(({ set = {} }) => name in set && asked.flat().some((each) => each in set))
+    const lasting = [...this.changed, ...this.listPressed()].filter((name) => !asked.flat().includes(name))
+    return !lasting.every(isAlongside) || this.#acts.slice(0, this.#acted).some(isStray)
   }
 
   /** Lists the buttons whose faults wait to be ended. */

@@ -181,7 +181,8 @@ export class ExperimentLog {
     const { origin = { time: start, value: before }, range } = entry
     const end = this.#snapshot(time)
     const seen = [...entry.seen, this.#observe(entry, start, from, end)]
-    if (seen.length === this.experiment.steps.length) seen.push(this.#observe(entry, seen[0]!.start, origin, end))
+    if (seen.length === this.experiment.steps.length)
+      seen.push({ ...this.#observe(entry, seen[0]!.start, origin, end), isDisturbed: this.controls.isDisturbed(seen) })
     return { time, seen, substituted: [...entry.substituted, cause === 'substitute'], origin, range }
   }
 

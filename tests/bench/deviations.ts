@@ -1,10 +1,11 @@
 import { formatEventTime, formatNumber } from '../../src/base/units.ts'
 import { describeChange } from '../../src/contract/display/text.ts'
-import type { Experiment, Observation } from '../../src/contract/experiment.ts'
+import type { Experiment, ExperimentProgress, Observation } from '../../src/contract/experiment.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { figuresOf } from '../../src/contract/without.ts'
 import { loadExplainer } from '../../src/explain/why-loader.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
+import { OPENING_NODES, simulateReference } from '../../src/labs/gossip/model/reference-run.ts'
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { listSchedule } from '../../src/scenario/schedule.ts'
@@ -56,21 +57,37 @@ function describeReplay(lab: AnyLab, scenario: Scenario, time: number): readonly
     steps.map(({ growth, value }) => `${formatNumber(value(name) - growth(name))} → ${formatNumber(value(name))}`)
   const whole = seen[experiment.steps.length]
   const before = (name: string) => formatNumber(whole ? whole.value(name) - whole.growth(name) : NaN)
+  const reference = lab.id === 'gossip' && seen[0] ? simulateReference(seen[0].params as never) : undefined
   return [
+    ...(reference ? [`Reference run of ${OPENING_NODES} nodes: median convergence in ${reference.age} ms`] : []),
     `Replay (before | ${periods.join(' | ')}):`,
     ...[...labels].map(([name, label]) => `  ${label}: ${before(name)} | ${valuesOf(name).join(' | ')}`),
   ]
+}
+
+/** Summarizes what the hint says. */
+function describeProgress({ done, gesture, isBlocked, isOverdue, isRepeat, isRestoring }: ExperimentProgress): string {
+  const step = `step ${done + 1}`
+  if (!gesture)
+    return `${step}, ${isOverdue ? 'an earlier change may be delaying it, so play on or start over' : 'watch'}`
+  const asked = 'set' in gesture ? `set ${gesture.set} to ${gesture.to}` : `press ${gesture.press}`
+  if (isBlocked) return `${step}, something is in the way, so ${asked}`
+  return `${step}, ${asked}${isRestoring ? ' to continue' : ''}${isRepeat ? ' again' : ''}`
 }
 
 function describeDeviation(lab: AnyLab, seed: number): string {
   const { story, user } = deviate(lab, seed)
   const { params, position, scenario, why } = user.send({ kind: 'why' }).frame
   const actions = listSchedule(lab, scenario).map(({ act }) => describeChange(lab, act, params))
+  const hints = user.hints.flatMap(([time, each]) =>
+    each && !each.conclusion && !each.isEnding ? `${formatEventTime(time)} ${describeProgress(each)}` : [],
+  )
   const events = (why?.moments ?? []).filter(({ kind }) => kind !== 'action')
   return [
     decodeURIComponent(linkTo(lab, scenario, position)),
     `Gestures (seed ${seed}): ${story.join(' ')}`,
     `Actions: ${actions.join('; ')}`,
+    `Hint: ${hints.join('; ')}`,
     `Conclusion: ${user.progress.conclusion ?? `STALLED ${JSON.stringify(user.progress)}`}`,
     ...describeReplay(lab, scenario, position.time),
     'What happened:',

@@ -18,6 +18,9 @@ export class HintFollower {
   /** What the user has done, and at which second. */
   readonly gestures: (readonly [number, Gesture])[] = []
 
+  /** Each state of the hint, from the virtual time at which it was first seen. */
+  readonly hints: (readonly [number, Frame['experiment']])[] = []
+
   /** Opens Play with the seed that lies `offset` after its own. */
   constructor(lab: AnyLab, offset = 0) {
     this.#lab = lab
@@ -37,6 +40,9 @@ export class HintFollower {
 
   send(command: Command): this {
     this.frame = this.#session.handle({ ...command, id: 1 })
+    const { experiment, position } = this.frame
+    if (JSON.stringify(experiment) !== JSON.stringify(this.hints.at(-1)?.[1]))
+      this.hints.push([position.time, experiment])
     return this
   }
 

@@ -36,6 +36,7 @@ describe.each(labs.filter(({ play }) => play?.experiment))('the experiment of $i
   test.each(sampleOf(visits, 1))('reaches its conclusion at pace $pace (seed offset $offset)', ({ offset, pace }) => {
     const user = new HintFollower(lab, offset).followAll(pace)
     expectConclusion(user)
+    expect(user.progress.conclusion).not.toMatch(/your (other )?changes/i)
     // The hint suggests Without next, which must not contradict it.
     expect(new Visit(lab, user.frame.scenario, user.second).verdict.kind).not.toBe('worse')
   })
@@ -195,6 +196,20 @@ test.each([
     '3000:loss=0.3;4000:kill;30000:resume;31000:loss=0',
     50_000,
     /out of sync, against/,
+  ],
+  [
+    'says that another fault overlapped',
+    'hierarchical-control',
+    '5000:crowd=6;15000:loss=0.7;16000:way=central;22000:way=handed',
+    30_000,
+    /^With your other changes/,
+  ],
+  [
+    'says that another change came and went',
+    'backpressure',
+    '3000:slowdown=6;9000:capacity=5;10000:capacity=20;16000:slowdown=1',
+    30_000,
+    /^Your other changes/,
   ],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
   [

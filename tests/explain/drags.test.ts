@@ -372,6 +372,21 @@ test.each([
     65_842,
     /Also, you pressed “Inject outlier”/,
   ],
+  [
+    'tells an extreme that was only touched as a bound',
+    'cascading-timeouts',
+    '10000:callTimeout=40;10300:callTimeout=300;12500:callTimeout=2000',
+    13_000,
+    /as little as 40 ms/,
+  ],
+  [
+    'does not call a fault that rose again a fix',
+    'traffic-shaper',
+    '3000:lostOnWay=0.18;6500:lostOnWay=0.01;9195:lostOnWay=0.02;10748:lostOnWay=0.032',
+    13_182,
+    /^(?!.*you lowered).*3\.2%/,
+  ],
+  ['dates a reading', 'hysteresis', '19497:wild', 55_854, /At 00:55\.\d, the noisy/],
 ])('Why %s', async (_, id, acts, time, told) => {
   expect(askWhy(await open(id, acts, time)).account!.join(' ')).toMatch(told)
 })

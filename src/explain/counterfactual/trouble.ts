@@ -55,11 +55,17 @@ const raisesLoad = ({ episodes, lab, latest }: Trial): boolean =>
     ({ peak, values }) => latest.includes(peak) && values?.setting === lab.dials[0] && values.extreme > values.from,
   )
 
+/** A fault that was lowered and has then been raised again can be what causes the present trouble. */
+function hasRebounded({ history, lab, latest }: Trial): boolean {
+  const values = latest.map((act) => Number(history.acts[act]!.set?.[lab.dials[1]]))
+  return values.at(-1)! > Math.min(...values)
+}
+
 /** While the trouble lasts, a fix must lessen the harm that is explained, or a more important one. */
 function findFix(trial: Trial, found: Culprits): Causes | undefined {
   const unfixed = findUnfixed(trial)
   const isCulprit = listEarlier(trial, found).length < found.controls.length
-  if (!unfixed || isCulprit || raisesLoad(trial)) return undefined
+  if (!unfixed || isCulprit || raisesLoad(trial) || hasRebounded(trial)) return undefined
   const harms = listFigures(trial.lab).filter(([, figure]) => isHarm(figure))
   const differences = measureGain(trial, harms, unfixed)
   const [gain] = differences

@@ -21,8 +21,11 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted, value }) => lasted >= 2000 && value('depth') <= 1 && growth('sent') > 0,
     },
   ],
-  conclude: (_slow, _drained, { growth }) =>
-    `A queue should slow its producers: this one paused them ${formatCount(growth('machine.presses'), 'times')}, ` +
+  conclude: (_slow, _drained, { growth, isDisturbed }) =>
+    (isDisturbed
+      ? 'Your other changes count too: the queue paused its producers '
+      : 'A queue should slow its producers: this one paused them ') +
+    `${formatCount(growth('machine.presses'), 'times')}, ` +
     `and lost ${formatNumber(growth('lost'))} of ${formatCount(growth('sent'), 'items')}.`,
   notes: (_slow, _drained, { growth, span }) => [
     { row: 'response', text: `producers paused ${formatNumber(growth('machine.presses'))}×`, ...span },

@@ -28,11 +28,14 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted }) => lasted >= 3000 && growth('reports') > 0,
     },
   ],
-  conclude: (hotspot, _central, { growth, lasted, rate }) =>
-    `Admit locally: leases served ${formatCount(gainOf(hotspot), 'more requests')}` +
-    ` a second than static quotas, and asked the parent ` +
-    `${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')}` +
-    ` a second instead of ${formatNumber(rate('questions'))}.`,
+  conclude: (hotspot, _central, { growth, lasted, rate }, whole) =>
+    whole.isDisturbed
+      ? `With your other changes, leases served ${formatCount(whole.growth('byHanded'), 'requests')} during the experiment, ` +
+        `and static quotas ${formatNumber(whole.growth('byOwn'))}.`
+      : `Admit locally: leases served ${formatCount(gainOf(hotspot), 'more requests')}` +
+        ` a second than static quotas, and asked the parent ` +
+        `${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')}` +
+        ` a second instead of ${formatNumber(rate('questions'))}.`,
   notes: (hotspot) => [
     { row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more than static`, ...hotspot.span },
   ],

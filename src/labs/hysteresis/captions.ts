@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatPercent, formatQuantity } from '../../base/units.ts'
+import { formatCount, formatDuration, formatEventTime, formatPercent, formatQuantity } from '../../base/units.ts'
 import { type Cause, createExplainers, type DecisionEvidence } from '../../contract/account.ts'
 import { type Caption, defineCaption, selectTone } from '../../contract/caption.ts'
 import { findRecent, type Numbers, type RunState } from '../../contract/run-state.ts'
@@ -129,7 +129,8 @@ export const explanations = [
       causes: isWrongChange
         ? listErrors(inquiry)
         : [blameNeed(inquiry, inquiry.params.level === inquiry.present.params.level ? 'is' : 'was')],
-      rule: describeReading(inquiry.world, inquiry.params),
+      // After an action, an undated reading would seem to be its result.
+      rule: `At ${formatEventTime(inquiry.now)}, t${describeReading(inquiry.world, inquiry.params).slice(1)}`,
       present: isOn === isNeeded ? since : `The pool stays ${wait}.`,
     }
   }),

@@ -15,10 +15,10 @@ export const experiment: Experiment<typeof params> = {
     { set: 'cure', to: 'waits', watch: 'the count settle', until: ({ value }) => value('swing') < 2 },
   ],
   rangeOf: 'ready',
-  conclude: (delayed, { params: { gain }, range }) =>
+  conclude: (_delayed, { range }, { isDisturbed }) =>
     'With old metrics, the controller corrects one error repeatedly: ' +
     `the count swung from ${range.map(formatRounded).join(' to ')}, ` +
-    `until ${gain < delayed.params.gain ? 'your changes' : 'a cooldown'} settled it.`,
+    `until ${isDisturbed ? 'your changes' : 'a cooldown'} settled it.`,
   notes: (delayed, { end, range, start }) => [
     { row: 'signal', text: `swung ${range.map(formatRounded).join(' to ')}`, start: delayed.start, end: start },
     { row: 'signal', text: 'settled', start: end },

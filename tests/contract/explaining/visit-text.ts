@@ -12,7 +12,7 @@ import { playParams } from '../play-session.ts'
 import { ask, measure } from './oracle.ts'
 import type { Visit } from './pairs.ts'
 
-/** Gives Why's answer beside the totals of replays without each episode, with it alone, without a last retreat, and without all. */
+/** Gives Why's answer beside replays without each episode, with it alone, without a last retreat, and without all. */
 export function describeVisit(lab: AnyLab, visit: Visit): string {
   const { caption, link, why } = ask(lab, visit)
   const { scenario, time } = visit

@@ -42,7 +42,9 @@ function listBottlenecks({ params: values, world }: PressureRunState): readonly 
       },
     totalSlowdown(values) > 1 &&
       offered >= usual / totalSlowdown(values) && {
-        clause: `the slowed ${who} could serve only ${perSecond(usual / totalSlowdown(values))}`,
+        clause:
+          `the slowed ${who} could serve only ${perSecond(usual / totalSlowdown(values))}` +
+          ` while its slowdown was ${formatNumber(totalSlowdown(values))}×`,
         blames: [running, { setting: 'slowdown', harmless: 1 }],
         ended,
       },
