@@ -28,7 +28,7 @@ export const experiment: Experiment<typeof params> = {
     `${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did.`,
   notes: (_light, overload, cured) => [
     { row: 'signal', text: 'overestimated', start: overload.end },
-    { row: 'result', text: 'none succeeded', start: overload.end },
+    { row: 'result', text: 'no success', start: overload.end },
     { row: 'result', text: `${cured.rate('answered')}/s succeeded`, ...cured.span },
   ],
 }

@@ -102,6 +102,12 @@ export const charts: readonly Chart<typeof params>[] = [
   bars('outcomes', 'With leased quotas: requests', 'per second', none, outcomesOf('handed'), { showsAllOf: 'way' }),
 ]
 
+const messagesRow = {
+  key: 'questions',
+  title: 'Control messages',
+  series: [series('leaseMessages', 'leased', 'fine'), series('centralMessages', 'centralized', 'idle')],
+}
+
 export const timeline: TimelineRows<typeof params> = {
   signal: ['hotspotLane'],
   response: [
@@ -117,15 +123,9 @@ export const timeline: TimelineRows<typeof params> = {
       ],
       marks: [referenceLine('static quota', ({ budget }) => budget / CELL_COUNT)],
     },
-    {
-      key: 'questions',
-      title: 'Control messages',
-      isMain: true,
-      shownWhen: isCentralized,
-      series: [series('leaseMessages', 'leased', 'fine'), series('centralMessages', 'centralized', 'idle')],
-    },
+    { ...messagesRow, isMain: true, shownWhen: isCentralized },
   ],
-  // All strategies handle the same requests, so these rows have the same scale.
+  // All strategies handle the same requests, so their bars have the same scale.
   result: [
     {
       key: 'outcomes',
@@ -142,5 +142,6 @@ export const timeline: TimelineRows<typeof params> = {
       series: outcomesOf('own'),
       shownWhen: isLocal,
     },
+    { ...messagesRow, shownWhen: isLocal },
   ],
 }

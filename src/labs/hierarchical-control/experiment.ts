@@ -36,7 +36,5 @@ export const experiment: Experiment<typeof params> = {
         ` a second than static quotas, and asked the parent ` +
         `${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')}` +
         ` a second instead of ${formatNumber(rate('questions'))}.`,
-  notes: (hotspot) => [
-    { row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more than static`, ...hotspot.span },
-  ],
+  notes: (hotspot) => [{ row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more served`, ...hotspot.span }],
 }

@@ -21,8 +21,8 @@ export const charts: readonly Chart<typeof params>[] = [
     {
       floor: 1,
       marks: [
-        referenceLine('single', ({ threshold }) => threshold),
         referenceLine('yours: on above', (values) => (values.band > 0 ? userSwitchRules(values).high : undefined)),
+        referenceLine('single', ({ threshold }) => threshold),
         referenceLine('yours: off below', (values) => (values.band > 0 ? userSwitchRules(values).low : undefined)),
       ],
     },

@@ -23,10 +23,8 @@ export const experiment: Experiment<typeof params> = {
     `${whole.isDisturbed ? 'voice’s' : 'its'} p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
     `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority` +
     (fifo.params.shapedTo === priority.params.shapedTo ? '.' : ' at another rate.'),
-  notes: (_, fifo, priority) =>
-    Object.entries({ FIFO: fifo, priority }).map(([name, { end, value }]) => ({
-      row: 'result',
-      text: `${name}: ${formatDuration(value('callP99'))}`,
-      start: end,
-    })),
+  notes: (_, fifo, priority) => [
+    { row: 'result', text: `FIFO: ${formatDuration(fifo.value('callP99'))}`, start: fifo.end },
+    { row: 'result', text: `fell to ${formatDuration(priority.value('callP99'))}`, start: priority.end },
+  ],
 }

@@ -125,7 +125,7 @@ export const timeline: TimelineRows<typeof params> = {
     {
       key: 'sold',
       title: 'Sold with CRDT merge',
-      unit: 'from 0 in each sale',
+      unit: 'since the last restock',
       isMain: true,
       shownWhen: comparesQuotas,
       series: [series('merge', 'actual'), series('leastKnown', 'a shop’s stale count', 'caution')],
