@@ -118,7 +118,7 @@ export const timeline: TimelineRows<typeof params> = {
       isMain: true,
       shownWhen: isLocal,
       series: [
-        { ...series('hotDemand', 'its demand', 'idle'), dash: 'wide' },
+        { ...series('hotDemand', 'its demand', 'caution'), dash: 'wide' },
         series('hotLimit', 'its lease from the parent', 'solid'),
       ],
       marks: [referenceLine('static quota', ({ budget }) => budget / CELL_COUNT)],

@@ -49,7 +49,7 @@ export const timeline: TimelineRows<typeof params> = {
   signal: [
     {
       key: 'reading',
-      series: [series('reading', 'reading', 'solid'), { ...series('level', 'actual', 'idle'), dash: 'wide' }],
+      series: [series('reading', 'reading', 'solid'), { ...series('level', 'actual', 'caution'), dash: 'wide' }],
       fitsData: true,
     },
   ],

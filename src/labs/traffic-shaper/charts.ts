@@ -63,7 +63,7 @@ export const timeline: TimelineRows<typeof params> = {
       key: 'queued',
       title: 'Time queued',
       isMain: true,
-      series: [series('callWait', 'voice'), { ...series('uploadWait', 'uploads', 'idle'), dash: 'wide' }],
+      series: [series('callWait', 'voice'), { ...series('uploadWait', 'uploads', 'caution'), dash: 'wide' }],
     },
     'schedulerLane',
   ],
