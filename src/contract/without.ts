@@ -22,6 +22,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly isShortfall?: true
   /** A shortfall's own amount, in the form of `text`: "{n} requests failed or were still waiting". */
   readonly shortfallText?: string
+  /** Replaces `shortfallText` while `failures` is zero, if the rest of the shortfall is all in flight. */
+  readonly pendingText?: string
   /** A shortfall includes pending work, and falls when that succeeds. What happened tells this count instead. */
   readonly failures?: Figure<P, World>
   /** The smallest difference that matters. Defaults to 1. */
@@ -163,6 +165,7 @@ export function successFigures<P extends Params, World>({
   failures,
   ...rest
 }: Successes<P, World>): Readonly<Record<'succeeded' | 'served', Figure<P, World>>> {
+  const counted = `{n} {${noun.slice(0, -1)}|${noun}}`.toLowerCase()
   const shared = { ...rest, isNoisy: true, topic: 'successes' } as const
   return {
     succeeded: {
@@ -170,7 +173,8 @@ export function successFigures<P extends Params, World>({
       label: `${noun} not served`,
       read: (world) => offered(world) - served(world),
       isShortfall: true,
-      shortfallText: `{n} {${noun.toLowerCase().slice(0, -1)}|${noun.toLowerCase()}} failed or {was|were} still waiting`,
+      shortfallText: `${counted} failed or {was|were} still waiting`,
+      pendingText: `${counted} {was|were} in flight`,
       failures: { ...failures, label: `${noun} failed` },
     },
     served: { ...shared, label: `${noun} served`, read: served, isBenefit: true },

@@ -61,6 +61,13 @@ function toQuestion(recorded: RecordedRun, { event, moment, part, step }: WhyQue
 
 type ToldActions = Partial<Readonly<Record<'harmful' | 'second' | 'helpful' | 'harmless', string | undefined>>>
 
+/** A shortfall without any failure must not be told as one. */
+function markPending({ run: { simulation } }: RecordedRun, harm: Difference): Difference {
+  const { failures, pendingText } = harm.figure
+  const isPending = pendingText && failures?.read(simulation.world, simulation.params as never, simulation.now) === 0
+  return isPending ? { ...harm, figure: { ...harm.figure, shortfallText: pendingText } } : harm
+}
+
 const precedes = (own: ControlUses, others: readonly ControlUses[]): boolean =>
   others.every((uses) => own.at(-1)! < uses[0]!)
 
@@ -228,7 +235,8 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const { causes, occurrence, replayed, taken } = finding
   const move = taken && (step ? { title: formatStepTitle(step), reason: step.reason } : tellMove(lab, taken, replayed))
   const params = recorded.run.simulation.params as ParamValues
-  const actions = tellActions(toActionSource(recorded, query.scheduled), finding, params)
+  const told = { ...finding, causes: { ...causes, harm: causes.harm && markPending(recorded, causes.harm) } }
+  const actions = tellActions(toActionSource(recorded, query.scheduled), told, params)
   // A caption whose event is a moment reports the recovery itself.
   const isRoutine =
     caption &&

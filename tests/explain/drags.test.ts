@@ -387,6 +387,20 @@ test.each([
     /^(?!.*you lowered).*3\.2%/,
   ],
   ['dates a reading', 'hysteresis', '19497:wild', 55_854, /At 00:55\.\d, the noisy/],
+  [
+    'does not call requests in flight failed',
+    'feedback-loops',
+    '14155:arrivalRate=430',
+    14_700,
+    /\d+ requests were in flight/,
+  ],
+  [
+    'names the press that let the breaker close, despite a later action',
+    'circuit-breaker',
+    '9700:kill;15600:heal;16000:workers=9',
+    18_200,
+    /down”.*Restore backend”.*Closed/,
+  ],
 ])('Why %s', async (_, id, acts, time, told) => {
   expect(askWhy(await open(id, acts, time)).account!.join(' ')).toMatch(told)
 })

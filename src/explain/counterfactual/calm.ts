@@ -3,7 +3,7 @@ import type { ControlUses } from '../act-history.ts'
 import { isHarm, listFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
 import { type Causes, type Culprits, namesNothing } from './causes.ts'
 import { endsCulprit, findUnfixed, measureGain, preferUnnamedCause, withFix } from './fix.ts'
-import { allBut, isRecorded, roleOf, type Trial } from './trial.ts'
+import { allBut, isRecorded, roleOf, type Trial, takesBackOneOf } from './trial.ts'
 import {
   blame,
   blameTriggers,
@@ -71,6 +71,15 @@ function findFix(trial: Trial, found: Culprits): Causes | undefined {
   return endsCulprit(trial, found, unfixed) ? withFix(trial, found, []) : undefined
 }
 
+/** A recovery needs the button that ended its fault, also if other actions have followed. */
+function findEnding(trial: Trial, found: Culprits): Causes {
+  const uses = trial.controls.find(
+    (each) => roleOf(trial, each) === 'end' && takesBackOneOf(trial, each.slice(-1), found.controls),
+  )
+  const isRecovery = uses && hasUnusualEvent(trial) && trial.without({ acts: uses })?.recent[OCCURRENCES] === 0
+  return isRecovery ? { ...found, kind: 'fix', uses: uses.slice(-1), differences: [] } : { ...found, kind: 'plain' }
+}
+
 export function explainCalm(trial: Trial, measures: readonly Measure[]): Causes {
   const tested = findCulprits(trial, measures)
   const found = { ...tested, cause: tested.cause ?? trial.untested }
@@ -78,5 +87,6 @@ export function explainCalm(trial: Trial, measures: readonly Measure[]): Causes 
   if (fixed) return preferUnnamedCause(trial, found, measures, fixed)
   if (!trial.isComplete) return { ...found, kind: namesNothing(found) ? 'tooFarBack' : 'plain' }
   if (namesNothing(found) && isHarmless(trial, measures)) return { ...found, kind: 'harmless', cleared: trial.controls }
-  return { ...found, ...(findSecondCause(trial, found, relaxMargins(measures, found), 'total') ?? { kind: 'plain' }) }
+  const second = findSecondCause(trial, found, relaxMargins(measures, found), 'total')
+  return second ? { ...found, ...second } : findEnding(trial, found)
 }

@@ -33,7 +33,7 @@ export interface SecondCause {
   readonly isAlone: boolean
 }
 
-/** The latest action, which helped or took back a cause. */
+/** The latest action if it helped or took back a cause, or else the press that let the run recover. */
 interface Fix {
   readonly kind: 'fix'
   readonly uses: ControlUses

@@ -192,7 +192,9 @@ function explainFleet(_: Fleet, { present }: Inquiry<typeof params, FleetWorld, 
     .sort((a, b) => count(b) - count(a))
     .map((each) => ({
       blames: [setbacks[each][0]],
-      text: `${setbacks[each][1]} ${formatCount(count(each), 'agents')} that ${pluralize(count(each), 'is', 'are')} still behind.`,
+      text:
+        `${setbacks[each][1]} ${formatCount(count(each), 'agents')} ` +
+        `that ${pluralize(count(each), 'is', 'are')} still behind.`,
     }))
   return { causes, rule: describeStrategy(present), present: describeRecovery(recorded, present) }
 }
