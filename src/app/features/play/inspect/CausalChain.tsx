@@ -1,3 +1,4 @@
+import './chain.css'
 import { FlagShape, ToneShape } from '../../../../view/ToneShape.tsx'
 import type { CausalChainEntry } from '../../../../worker/protocol.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'

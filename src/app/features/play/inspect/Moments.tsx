@@ -1,3 +1,4 @@
+import './chain.css'
 import './moments.css'
 import { formatEventTime } from '../../../../base/units.ts'
 import { FlagShape, ToneShape } from '../../../../view/ToneShape.tsx'

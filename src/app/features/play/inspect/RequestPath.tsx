@@ -1,3 +1,4 @@
+import './request-path.css'
 import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { useState } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'

@@ -1,3 +1,4 @@
+import './trial-results.css'
 import type { Probe } from '../../../../contract/chart.ts'
 import { describeBounds, formatResult, type Measurement } from '../../../../contract/condition.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
