@@ -18,7 +18,7 @@ export type ExperimentGesture<P extends Params = Params> = SettingGesture<P> | {
 
 /**
  * What a run has done since a step's gesture. A name is a probe, a part (`machine.opens`), which is counted, or one of
- * the lab's figures (`without.failed`).
+ * the lab's figures (`without.failed`). `unfinished.<probe>` is 1 while a probe's measurement is still running.
  */
 export interface Observation<P extends Params = Params> extends Period {
   /** The part that the figures cover. It starts after the gesture if the observation has started again. */
@@ -81,10 +81,6 @@ export interface Experiment<P extends Params = Params> {
   /** One or two notes, from the same observations. */
   notes?(...seen: Observation<P>[]): readonly ConclusionNote[]
 }
-
-/** Opens a conclusion with its lesson, unless other changes may account for the figures that follow. */
-export const leadWith = ({ isDisturbed }: Pick<Observation, 'isDisturbed'>, lesson: string): string =>
-  isDisturbed ? 'With your other changes, ' : lesson
 
 /** How far a run has taken its lab's experiment. */
 export interface ExperimentProgress {

@@ -21,6 +21,7 @@ import { type ToldMove, tellMove } from './step.ts'
 import type { Moment, WhyExplanation } from './types.ts'
 
 const TOO_FAR_BACK = 'Earlier actions are too far back to test whether they caused this.'
+const UNTESTED_FAULT = 'The latest fault may have added to this, but is too many events back to test.'
 const MAX_SENTENCES = 3
 const MAX_WORDS = 65
 
@@ -178,6 +179,7 @@ function tellAccount(
   const notice = causes.kind === 'tooFarBack' ? TOO_FAR_BACK : undefined
   if (!harmful && !cause)
     return shorten([helpful ?? second ?? harmless, link, rule, account?.present, notice], [notice, link, harmless])
+  if (notice) return shorten([harmful, link, rule, UNTESTED_FAULT], [rule, link])
   // The recovery came after the fix.
   if (helpful && recovery && link === recovery) return shorten([harmful, helpful, recovery], [recovery])
   // A fault's name and the lab's rule imply the cause. A rise in load does not say which limit it exceeded.

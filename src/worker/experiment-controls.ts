@@ -90,6 +90,8 @@ export class ExperimentControls {
       'press' in step ? this.#judgePress(step, since, time) : { missing: this.#isSet(step) ? undefined : step }
     const unended = substitutesOf(step.ends).filter((control) => !('set' in step) || control !== step.set)
     const missing = own.missing ?? unended.flatMap((control) => this.findUndo(control) ?? [])[0]
+    const otherFault = this.#findOtherFault(substituted)
+    if (otherFault) return missing ? { ...own, missing } : { missing: otherFault, isRestoring: true }
     if (!missing) return { ...own, cause: 'gesture' }
     const recent = Math.max(since, time - AFTERMATH * playSpeedOf(this.#lab))
     return { ...own, missing, cause: this.#listSubstitutes(step, recent).length > 0 ? 'substitute' : undefined }
@@ -98,7 +100,7 @@ export class ExperimentControls {
   /** Whether a fault or change that no step asked for came during the steps, or is still in force after them. */
   isDisturbed(seen: readonly Pick<Observation, 'end' | 'isSubstituted' | 'start'>[]): boolean {
     const asked = this.#steps.map((step, index) => [
-      ...('set' in step ? [step.set] : [step.press, ...Object.keys(this.#settingsOf(step.press))]),
+      ...this.#listControls(step),
       ...(seen[index]!.isSubstituted ? (step.or ?? []) : []),
     ])
     const isStray = ({ at, do: button, set = {} }: PlannedAct): boolean => {
@@ -127,6 +129,30 @@ export class ExperimentControls {
       : endOf(lab, { do: control }, this.opening)?.do
     if (press) return { press }
     return isSetting ? { set: control, to: this.opening[control]! } : undefined
+  }
+
+  /** Returns the gesture that ends a fault which is no part of the steps so far, since it would distort their figures. */
+  #findOtherFault(substituted: readonly boolean[]): ExperimentGesture | undefined {
+    const allowed = this.#steps
+      .slice(0, substituted.length + 1)
+      .flatMap((step, index) => [
+        ...this.#listControls(step),
+        ...(substituted[index] === false ? [] : this.#listSubstitutes(step)),
+      ])
+    const faults = this.#listSubstitutes({ or: ['faults'] })
+    return faults.filter((control) => !allowed.includes(control)).flatMap((control) => this.findUndo(control) ?? [])[0]
+  }
+
+  #listControls(step: ExperimentStep): readonly string[] {
+    return 'set' in step ? [step.set] : [step.press, ...Object.keys(this.#settingsOf(step.press))]
+  }
+
+  /** Whether a control other than a step's own or its substitutes has been used since `time`. */
+  hasOtherChange(step: ExperimentStep, time: Millis): boolean {
+    const { at = -1, do: button, set = {} } = this.#acts[this.#acted - 1] ?? {}
+    if (at <= time) return false
+    const own = [...this.#listControls(step), ...this.#listSubstitutes(step, time)]
+    return !own.some((name) => name === button || name in set)
   }
 
   /** A slider counts from the near bound of `within` to the end of its track. */
@@ -167,7 +193,7 @@ export class ExperimentControls {
   }
 
   /** Lists the controls of a step's `or` that are in use, or were at `recent`. Load counts only if it was raised. */
-  #listSubstitutes({ or }: ExperimentStep, recent = Infinity): readonly string[] {
+  #listSubstitutes({ or }: Pick<ExperimentStep, 'or'>, recent = Infinity): readonly string[] {
     if (!or) return []
     const acceptsFaults = or.includes('faults')
     const settings = this.changed.filter((name) => {

@@ -59,6 +59,8 @@ function createReaders(lab: AnyLab, run: AnySimulation): ReadonlyMap<string, (ti
   const readers = new Map<string, (time: Millis) => number>()
   for (const [name, { read }] of Object.entries(lab.probes))
     readers.set(name, (time) => read(run.world, run.params as never, time))
+  for (const [name, { unfinished }] of Object.entries(lab.probes))
+    if (unfinished) readers.set(`unfinished.${name}`, () => Number(unfinished(run.world, run.params as never)))
   for (const [name, { read }] of Object.entries(figuresOf(lab.play!.without)))
     readers.set(`without.${name}`, (time) => read(run.world, run.params as never, time))
   for (const [part, name] of lab.partRegistry.names.entries()) readers.set(name, () => run.tally.counts[part]!)
@@ -154,6 +156,9 @@ export class ExperimentLog {
     if (step.steady && now.value(step.steady) !== from.value(step.steady)) return this.#observeAgain(entry, time)
     // A long wait with other settings says nothing about the present ones.
     if (this.#isLong(this.controls.findLastChange(step) - from.time)) return this.#observeAgain(entry, time)
+    // A setting's outcome lasts, so it can be measured again after another change. That of a press may not come twice.
+    if ('set' in step && attempt.cause === 'gesture' && this.controls.hasOtherChange(step, from.time))
+      return this.#observeAgain(entry, time)
     return step.until(this.#observe(entry, start, from, now)) ? this.#finishStep(entry, attempt, time) : entry
   }
 

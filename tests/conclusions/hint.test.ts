@@ -126,6 +126,14 @@ test.each([
     11_000,
     { done: 1 },
   ],
+  [
+    'asks to end another fault before it measures',
+    'traffic-shaper',
+    '1300:uploads=6;5800:mislabel;8000:scheduler=fifo',
+    12_000,
+    { done: 1, gesture: { press: 'repair' }, isRestoring: true },
+  ],
+  ['measures again after another change', 'traffic-shaper', '1000:uploads=6;2500:room=90', 3500, { done: 0 }],
   ['accepts a slider that went too far', 'oscillation', '35500:delay=2000;36500:delay=4000', 90_100, { done: 1 }],
   [
     'names a load that produces nothing',
@@ -188,7 +196,7 @@ test.each([
     'deployment-controller',
     '51000:breakVersion;70000:failureLimit=20;71000:pause=10000;260000:fixVersion',
     500_000,
-    /another got through/,
+    /did not catch every/,
   ],
   [
     'does not promise that a change repairs lost messages',
@@ -200,16 +208,23 @@ test.each([
   [
     'says that another fault overlapped',
     'hierarchical-control',
-    '5000:crowd=6;15000:loss=0.7;16000:way=central;22000:way=handed',
+    '5000:crowd=6;14000:loss=0.7;15500:loss=0;16000:way=central;22000:way=handed',
     30_000,
     /^With your other changes/,
   ],
   [
     'says that another change came and went',
     'backpressure',
-    '3000:slowdown=6;9000:capacity=5;10000:capacity=20;16000:slowdown=1',
-    30_000,
+    '3000:slowdown=6;9000:capacity=5;10000:capacity=20;26000:slowdown=1',
+    40_000,
     /^Your other changes/,
+  ],
+  [
+    'does not hide failed reads',
+    'thundering-herd',
+    '2000:clients=30000;2500:stampede;6000:scope=shared',
+    10_000,
+    /reads failed/,
   ],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
   [
@@ -242,7 +257,7 @@ test.each([
 test('a step does not end on what it saw before an obstacle was removed', () => {
   const user = openLink(
     'cascading-timeouts',
-    '5000:stop;6000:passesDeadline=false;9000:arrivalRate=15;30000:start',
+    '2000:passesDeadline=false;5000:stop;9000:arrivalRate=15;30000:start',
     31_000,
   )
   expect(user.progress.done).toBe(1)

@@ -401,6 +401,35 @@ test.each([
     18_200,
     /down”.*Restore backend”.*Closed/,
   ],
+  [
+    'names the lasting fault behind most crashes',
+    'autoscaling',
+    '80310:crashRate=70;82626:crashRate=230;85799:crashRate=450;88682:crashRate=600;' +
+      '105487:crashRate=550;107790:crashRate=510;155979:outage',
+    183_138,
+    /Crashes per hour/,
+  ],
+  [
+    'names the setting that prolonged a fault',
+    'push-or-pull',
+    '5440:away;9000:spread=30000;17420:spread=2000',
+    24_324,
+    /Reconnect jitter/,
+  ],
+  [
+    'says that the latest fault is too far back to test',
+    'thundering-herd',
+    '2900:clients=9000;8700:clients=40;11871:clients=30000;12299:stampede',
+    13_562,
+    /latest fault may have added/,
+  ],
+  [
+    'dates the start of backpressure',
+    'backpressure',
+    '8441:burst(items=20);12987:slowdown=4.5',
+    16_718,
+    /At 00:08\.4, backpressure started/,
+  ],
 ])('Why %s', async (_, id, acts, time, told) => {
   expect(askWhy(await open(id, acts, time)).account!.join(' ')).toMatch(told)
 })

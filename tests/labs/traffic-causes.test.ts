@@ -170,7 +170,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'thundering-herd',
     'play?seed=2299&acts=2350:recomputeTime=1430;4550:recomputeTime=100&at=6000',
-    { why: /Recompute time/, never: /query of 100 ms/ },
+    { why: /Recompute time/, never: /takes 100 ms/ },
   ],
   ['backpressure', 'play?acts=3200:offered=230;5000:capacity=1131&at=12500', { why: /566, above .* of 565\.5/ }],
   [

@@ -49,7 +49,7 @@ export type Causes = Culprits &
     | Fix
     /** Together, all controls have done no clear harm. */
     | { readonly kind: 'harmless'; readonly cleared: readonly ControlUses[] }
-    /** Nothing is named, and some actions could not be tested. */
+    /** Some actions could not be tested, and either nothing is named or the latest fault is among them. */
     | { readonly kind: 'tooFarBack' }
   )
 

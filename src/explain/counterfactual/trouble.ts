@@ -1,6 +1,6 @@
 // Answers “what causes this trouble?”, for a caption that reports harm and for a single event.
 import type { ControlUses } from '../act-history.ts'
-import { isHarm, listFigures, type Measure, OCCURRENCES } from '../effect.ts'
+import { isHarm, listFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
 import { type Causes, type Culprits, namesNothing, type SecondCause } from './causes.ts'
 import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, withFix } from './fix.ts'
 import { allBut, blamesControl, isRecorded, isStillOn, roleOf, type Trial } from './trial.ts'
@@ -37,13 +37,24 @@ function findRepeatTriggers(trial: Trial, weighed: readonly ControlUses[]): read
     .filter((acts) => trial.without({ acts })?.recent[OCCURRENCES] === 0 || suffices(acts))
 }
 
+/** Lists the recorded faults that are still on, and have caused most occurrences of an unusual event. */
+function findLastingTriggers(trial: Trial): readonly ControlUses[] {
+  const { actual, controls, without } = trial
+  if (!hasUnusualEvent(trial)) return []
+  const causesMost = (acts: ControlUses): boolean =>
+    (without({ acts })?.total[OCCURRENCES] ?? Infinity) < MAJORITY * actual.total[OCCURRENCES]!
+  const faults = controls.filter((uses) => roleOf(trial, uses) === 'dial' && isStillOn(trial, uses))
+  return faults.filter(isRecorded(trial)).filter(causesMost)
+}
+
 /** What did the harm comes before what triggered the event. */
 function findCulprits(trial: Trial, measures: readonly Measure[]): Culprits {
   const triggers = findTriggers(trial)
   const deciding = findDeciding(trial, measures, weighControls)
   if (!deciding) return blameTriggers(trial, triggers)
   const isAboutEvent = triggers.length > 0 && deciding.measure.key === OCCURRENCES
-  const further = triggers.length > 0 ? triggers : findRepeatTriggers(trial, deciding.weighed)
+  const further =
+    triggers.length > 0 ? triggers : [...findRepeatTriggers(trial, deciding.weighed), ...findLastingTriggers(trial)]
   const found = blame(trial, deciding, isAboutEvent ? triggers : deciding.weighed, further)
   // The caption gives its own amount. Two controls need theirs, or both would seem to have caused its event.
   return found.cause && found.controls.length < 2 ? { ...found, harm: undefined } : found
@@ -83,12 +94,19 @@ function findEarlierHarm(trial: Trial, found: Culprits, measures: readonly Measu
   return findSecondCause(trial, found, relaxMargins(measures, found), 'total', candidates)
 }
 
+/** One press can cause so many events that no replay reaches back to it. The others must not then seem the only causes. */
+function hasUntestedPress(trial: Trial, { controls }: Culprits): boolean {
+  const [press = Infinity] = trial.latest
+  return press < trial.firstAct && roleOf(trial, trial.latest) === 'fault' && !controls.flat().includes(press)
+}
+
 export function explainTrouble(trial: Trial, measures: readonly Measure[]): Causes {
   const tested = findCulprits(trial, measures)
   const found = { ...tested, cause: tested.cause ?? trial.untested }
   const fixed = findFix(trial, found)
   if (fixed) return preferUnnamedCause(trial, found, measures, fixed)
-  if (!trial.isComplete) return { ...found, kind: namesNothing(found) ? 'tooFarBack' : 'plain' }
+  if (!trial.isComplete)
+    return { ...found, kind: namesNothing(found) || hasUntestedPress(trial, found) ? 'tooFarBack' : 'plain' }
   const second = findSecondCause(trial, found, measures, 'around') ?? findEarlierHarm(trial, found, measures)
   if (second) return { ...found, ...second }
   // A question about a single event has no figures that could clear an action.

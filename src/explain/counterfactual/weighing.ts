@@ -155,7 +155,7 @@ export function blameTriggers(trial: Trial, controls: readonly ControlUses[]): C
   return { ...NO_CULPRITS, controls, cause, figure: OCCURRENCES, blamesLoad: isOnlyLoad(trial, controls) }
 }
 
-/** Names the main controls and the recorded cause. The event's triggers follow, unless that cause blames something else. */
+/** Names the main controls and the recorded cause. The event's triggers follow, unless that cause blames another fault. */
 export function blame(
   trial: Trial,
   { measure, weighed }: Weighing,
@@ -163,7 +163,9 @@ export function blame(
   triggers: readonly ControlUses[],
 ): Culprits {
   const cause = selectCause(trial, measure, [...main, ...triggers])
-  const controls = [...new Set([...main, ...triggers.filter((uses) => !cause || blamesControl(trial, cause, uses))])]
+  const fitsCause = (uses: ControlUses): boolean =>
+    !cause || blamesControl(trial, cause, uses) || roleOf(trial, uses) === 'other'
+  const controls = [...new Set([...main, ...triggers.filter(fitsCause)])]
   const named = { controls, cause, blamesLoad: isOnlyLoad(trial, controls) }
   if (!main.every((uses) => weighed.includes(uses))) return { ...named, figure: OCCURRENCES, harm: undefined }
   // The amount that several controls share was measured with all of their episodes.

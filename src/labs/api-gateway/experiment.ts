@@ -1,5 +1,5 @@
 import { formatCount, formatNumber } from '../../base/units.ts'
-import { type Experiment, leadWith } from '../../contract/experiment.ts'
+import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
 export const experiment: Experiment<typeof params> = {
@@ -25,10 +25,10 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 2000 && value('usable') === 4,
     },
   ],
-  conclude: (_broken, _flood, _calm, _healed, { growth, ...whole }) =>
+  conclude: (_broken, _flood, _calm, _healed, { growth, isDisturbed }) =>
     (growth('hurt') < 0.05 * growth('legitimateOk')
       ? 'Limit first, then balance over healthy backends: '
-      : leadWith(whole, 'This run did not protect its users: ')) +
+      : `${isDisturbed ? 'Your other changes count too' : 'This run did not protect its users'}: `) +
     `the gateway rate limited ${formatCount(growth('limited'), 'requests')}, and ${formatNumber(growth('hurt'))} of ` +
     `${formatNumber(growth('hurt') + growth('legitimateOk'))} legitimate ones failed.`,
   notes: (broken, _flood, _calm, _healed, { growth, span }) => [

@@ -21,11 +21,9 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, rate }) => lasted >= 6000 && rate('answered') >= 4,
     },
   ],
-  conclude: (_light, _overload, cured, whole) =>
-    (whole.isDisturbed
-      ? 'Without deadlines, requests stopped succeeding. With them and your other changes, '
-      : 'C worked for callers that were about to give up, so no request succeeded. With the deadline propagated, ') +
-    `${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did.`,
+  conclude: (_light, _overload, cured) =>
+    'C worked for callers that were about to give up, so no request succeeded. ' +
+    `With the deadline propagated, ${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did.`,
   notes: (_light, overload, cured) => [
     { row: 'signal', text: 'overestimated', start: overload.end },
     { row: 'result', text: 'no success', start: overload.end },

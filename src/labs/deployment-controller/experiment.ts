@@ -20,7 +20,7 @@ export const experiment: Experiment<typeof params> = {
   conclude: (_broken, fixed, whole) =>
     'Test a release on a share of the traffic: ' +
     (whole.growth('machine.completes') > fixed.growth('machine.completes')
-      ? 'one bad one was rolled back, but another got through. '
+      ? 'these settings did not catch every bad one. '
       : 'the bad one was rolled back, and the fixed one promoted. ') +
     (whole.growth('overCapacity') > 0
       ? `Overload hit ${formatCount(whole.growth('overCapacity'), 'users')}.`

@@ -20,7 +20,11 @@ export const experiment: Experiment<typeof params> = {
       press: 'crash',
       repeatAfter: 10_000,
       watch: 'its lock expire',
-      until: ({ growth, value }) => growth('life.expires') > 0 && growth('acquired') > 0 && value('orphanTime') > 0,
+      until: ({ growth, value }) =>
+        growth('life.expires') > 0 &&
+        growth('acquired') > 0 &&
+        value('orphanTime') > 0 &&
+        !value('unfinished.orphanTime'),
     },
   ],
   conclude: (_pause, crash, whole) =>

@@ -29,10 +29,8 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_calm, _storm, _cured, overload, whole) =>
-    `${formatNumber(whole.growth('repeated'))} retries amplified the failure, but ` +
-    `${whole.isDisturbed ? 'a throttle and your other changes held' : 'a throttle stabilized'} ` +
-    `the service at ${overload.rate('answered')} successes per second` +
-    (whole.isDisturbed ? '.' : `, of a possible ${overload.value('capacity')}.`),
+    `${formatNumber(whole.growth('repeated'))} retries amplified the failure, but a throttle stabilized ` +
+    `the service at ${overload.rate('answered')} successes per second, of a possible ${overload.value('capacity')}.`,
   notes: (_calm, storm, _cured, overload) => [
     { row: 'response', text: 'retry storm', start: storm.end },
     { row: 'response', text: 'excess throttled', ...overload.span },

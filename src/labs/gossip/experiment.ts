@@ -46,8 +46,8 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted, value }) => lasted >= 6000 && growth('endedRumors') > 0 && value('lastMissed') === 0,
     },
   ],
-  conclude: (grown, _lossy, _restored, whole) =>
-    `${describeScaling(grown)}. With faults, rumors missed a node ${formatCount(whole.value('without.missed'), 'times')}.`,
+  conclude: (grown, lossy) =>
+    `${describeScaling(grown)}. During the fault, one missed ${formatCount(lossy.value('lastMissed'), 'nodes')}.`,
   notes: ({ end, start, value }) => [
     { text: `median ${formatRoundedDuration(value('medianTimeToAll'))}`, row: 'result', start, end },
   ],

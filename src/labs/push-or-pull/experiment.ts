@@ -1,5 +1,5 @@
 import { formatCount, formatRoundedDuration } from '../../base/units.ts'
-import { type Experiment, leadWith } from '../../contract/experiment.ts'
+import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 export const experiment: Experiment<typeof params> = {
@@ -19,8 +19,8 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 2000 && value('wrongPush') === 0,
     },
   ],
-  conclude: ({ end, params: { loss }, start, value }, _resumed, whole) =>
-    `${leadWith(whole, 'Let agents reconcile: ')}after ${formatRoundedDuration(end - start)}, ` +
+  conclude: ({ end, params: { loss }, start, value }) =>
+    `Let agents reconcile: after ${formatRoundedDuration(end - start)}, ` +
     `push had ${formatCount(value('wrongPush'), 'agents')} out of sync${loss > 0 ? '' : ' until the next change'}, ` +
     `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
   notes: ({ end, value }) => [

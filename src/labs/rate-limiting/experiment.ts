@@ -19,10 +19,10 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted }) => lasted >= 4000 && growth('refused') > 0,
     },
   ],
-  conclude: (_bucket, log) =>
-    (log.value('bucketMost') > log.value('most')
+  conclude: (_bucket, log, { isDisturbed }) =>
+    (log.value('bucketMost') > log.value('most') && !isDisturbed
       ? 'Both reject the excess, but a bucket spends saved tokens on a burst: it '
-      : 'Both reject the excess. With these settings, the bucket ') +
+      : 'Both reject the excess. Under its present limits, the bucket ') +
     `allowed up to ${formatCount(log.value('bucketMost'), 'calls')} in ` +
     `a window, and the sliding log ${formatNumber(log.value('most'))}.`,
   // The peaks are those of the whole run, so the bucket's may precede the experiment.

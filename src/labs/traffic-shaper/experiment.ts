@@ -1,5 +1,5 @@
 import { formatDuration } from '../../base/units.ts'
-import { type Experiment, leadWith } from '../../contract/experiment.ts'
+import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 export const experiment: Experiment<typeof params> = {
@@ -18,9 +18,8 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 1000 && value('callP99') < 20,
     },
   ],
-  conclude: (_, fifo, priority, whole) =>
-    leadWith(whole, 'Uploads should wait, because voice cannot: ') +
-    `${whole.isDisturbed ? 'voice’s' : 'its'} p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
+  conclude: (_, fifo, priority) =>
+    `Uploads should wait, because voice cannot: its p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
     `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority` +
     (fifo.params.shapedTo === priority.params.shapedTo ? '.' : ' at another rate.'),
   notes: (_, fifo, priority) => [

@@ -1,4 +1,11 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, pluralize } from '../../../base/units.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatEventTime,
+  formatNumber,
+  formatQuantity,
+  pluralize,
+} from '../../../base/units.ts'
 import { createExplainers, type FollowUpStats, type Inquiry } from '../../../contract/account.ts'
 import { selectTone } from '../../../contract/caption.ts'
 import { currentLimit } from '../../../engines/backpressure/limit/limiter.ts'
@@ -124,10 +131,11 @@ export const explanations = [
     }
   }),
   defineEvent([machine.presses], {
-    account: ({ values }, inquiry) =>
+    account: ({ time, values }, inquiry) =>
       explainBacklog(
         inquiry,
-        `Backpressure started at a depth of ${formatNumber(values.depth)}, ${compareWithWatermark(values, inquiry.params)}.`,
+        `At ${formatEventTime(time)}, backpressure started ` +
+          `at a depth of ${formatNumber(values.depth)}, ${compareWithWatermark(values, inquiry.params)}.`,
       ),
   }),
   defineEvent([machine.fillsUp, machine.drops, machine.dropsMore, flow.loses, flow.waitsOutside], {

@@ -42,7 +42,9 @@ function blame(effect: string, run: HerdRunState, { findEarlier, paramsAt, prese
       blames: [{ act: 'stampede' }, { act: 'crowd' }],
     },
     {
-      clause: `reads arrived at ${formatQuantity(rate, '/s')} ` + `during a query of ${formatDuration(duration)}`,
+      clause:
+        `reads arrived at ${formatQuantity(rate, '/s')} ` +
+        `during a query that takes ${formatDuration(duration)} on an idle database`,
       blames: [{ setting: 'clients', harmless: Math.min(rules.clients, few) }],
     },
   ]
