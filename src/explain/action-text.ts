@@ -136,8 +136,20 @@ function tellEpisode({ history, lab }: ActionSource, episode: Episode, uses: Con
     const bound = swing.extreme > swing.from ? 'as much as ' : 'as little as '
     const reached =
       hasRestedShort(lab, history, episode) || hasOnlyTouched(history, episode) ? bound + extreme : extreme
-    return [verb, object, hasLength ? ` to ${reached} for ${formatRoundedDuration(end - start)}` : rest]
+    return [
+      verb,
+      object,
+      hasLength ? ` to ${reached} for ${formatRoundedDuration(findReturn(history, episode) - start)}` : rest,
+    ]
   })
+}
+
+/** Returns when a finished episode last came back to its starting value. A drag beyond that can end the episode later. */
+function findReturn({ acts }: ActHistory, { back, control, end = NaN, values }: Episode): number {
+  const from = Number(values?.from)
+  const isOut = (act: number): boolean =>
+    (Number(acts[act]!.set?.[control]) - from) * (Number(values?.extreme) - from) > 0
+  return acts[back[back.findLastIndex(isOut) + 1] ?? -1]?.at ?? end
 }
 
 /** Whether a slider left its extreme again within a small part of its episode. */

@@ -76,7 +76,12 @@ const introduce = (link: string, sentence: string): string =>
   sentence.replace(/^./, (first) => `${link}, ${first.toLowerCase()}`)
 
 /** Tells the actions that did harm, in their order, and the one that helped, each with what its replay measured. */
-function tellActions(source: ActionSource, { causes, episodes }: Finding, params: ParamValues): ToldActions {
+function tellActions(
+  source: ActionSource,
+  { causes, episodes }: Finding,
+  params: ParamValues,
+  hadHarm: boolean,
+): ToldActions {
   const { bystanders = [], controls, harm } = causes
   function tell(
     named: readonly ControlUses[],
@@ -104,6 +109,9 @@ function tellActions(source: ActionSource, { causes, episodes }: Finding, params
   const follow = (link: string, sentence: string): string => (harmful ? introduce(link, sentence) : sentence)
   switch (causes.kind) {
     case 'second': {
+      // The same harm, told twice, would read as twice as much.
+      if (harm && !causes.isAlone && causes.added.key === harm.key && harm.other === 0 && causes.added.other === 0)
+        return { harmful: tell([...controls, causes.uses], amounts) }
       const link = causes.isAlone ? 'in a replay of that alone' : undefined
       return {
         harmful,
@@ -117,7 +125,11 @@ function tellActions(source: ActionSource, { causes, episodes }: Finding, params
       return { harmful, helpful: follow(`At ${time}`, tell([causes.uses], causes.differences, undefined, own)) }
     }
     case 'harmless':
-      return { harmless: `${tell(causes.cleared, []).slice(0, -1)}, which has done no clear harm so far.` }
+      return {
+        harmless:
+          `${tell(causes.cleared, []).slice(0, -1)}, ` +
+          `which has done no ${hadHarm ? 'lasting' : 'clear'} harm so far.`,
+      }
     default:
       return { harmful }
   }
@@ -237,8 +249,11 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const { causes, occurrence, replayed, taken } = finding
   const move = taken && (step ? { title: formatStepTitle(step), reason: step.reason } : tellMove(lab, taken, replayed))
   const params = recorded.run.simulation.params as ParamValues
+  // A percentile can have risen for a while, and be normal again.
+  const hadHarm =
+    context?.moments.some(({ kind, position }) => kind === 'harm' && position.time <= context.subject.time) ?? false
   const told = { ...finding, causes: { ...causes, harm: causes.harm && markPending(recorded, causes.harm) } }
-  const actions = tellActions(toActionSource(recorded, query.scheduled), told, params)
+  const actions = tellActions(toActionSource(recorded, query.scheduled), told, params, hadHarm)
   // A caption whose event is a moment reports the recovery itself.
   const isRoutine =
     caption &&

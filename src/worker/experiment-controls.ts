@@ -5,7 +5,7 @@ import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { PLAY, playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
-import { isFaultValue } from '../scenario/controls.ts'
+import { isEndingButton, isFaultValue } from '../scenario/controls.ts'
 import { type Episode, listEpisodes } from '../scenario/episodes.ts'
 import { endOf, listButtons } from '../scenario/play-faults.ts'
 import { presetScenario } from '../scenario/scenario.ts'
@@ -176,6 +176,14 @@ export class ExperimentControls {
     return Object.entries(this.#settingsOf(act)).every(([name, value]) => this.params[name] === value)
   }
 
+  /** Ending another fault starts a step again, and can undo its press, so the hint must not wait for that press's outcome. */
+  #hasEndedFaultSince(time: Millis): boolean {
+    const [, dial] = this.#lab.dials
+    const endsFault = ({ do: button, set }: PlannedAct): boolean =>
+      button ? isEndingButton(this.#lab, button) : set?.[dial] === this.opening[dial]
+    return this.#acts.some((act, index) => index < this.#acted && act.at > time && endsFault(act))
+  }
+
   #judgePress(step: ExperimentStep & { readonly press: string }, since: Millis, time: Millis): StepStanding {
     const [fault] = listButtons(this.#lab).find((pair) => pair.includes(step.press))!
     const settings = Object.keys(this.#settingsOf(fault))
@@ -188,7 +196,7 @@ export class ExperimentControls {
     if (settings.length > 0) return { missing: this.#isApplied(fault) ? undefined : step }
     if (isOn) return {}
     if (!latest || latest.back.length > 0 || latest.start < since) return { missing: step }
-    const hasMissed = time - latest.start > (step.repeatAfter ?? Infinity)
+    const hasMissed = time - latest.start > (step.repeatAfter ?? Infinity) || this.#hasEndedFaultSince(latest.start)
     return { missing: hasMissed ? step : undefined, pressedAt: latest.start }
   }
 

@@ -134,6 +134,13 @@ test.each([
     { done: 1, gesture: { press: 'repair' }, isRestoring: true },
   ],
   ['measures again after another change', 'traffic-shaper', '1000:uploads=6;2500:room=90', 3500, { done: 0 }],
+  [
+    'asks at once for a press that a restore has undone',
+    'health-checks',
+    '5000:dbDown;8000:hang;12000:heal',
+    13_000,
+    { done: 0, gesture: { press: 'hang' } },
+  ],
   ['accepts a slider that went too far', 'oscillation', '35500:delay=2000;36500:delay=4000', 90_100, { done: 1 }],
   [
     'names a load that produces nothing',
@@ -225,6 +232,27 @@ test.each([
     '2000:clients=30000;2500:stampede;6000:scope=shared',
     10_000,
     /reads failed/,
+  ],
+  [
+    'keeps a peak from before the limits changed',
+    'rate-limiting',
+    '4000:background=20;10000:capacity=5;11000:capacity=12;15000:focus=slidingLog',
+    21_000,
+    /up to 23 calls/,
+  ],
+  [
+    'does not credit the deadline alone',
+    'cascading-timeouts',
+    '2000:passesDeadline=false;6000:arrivalRate=15;25000:arrivalRate=10;26000:passesDeadline=true',
+    45_000,
+    /changed other settings/,
+  ],
+  [
+    'does not credit the gap after another filter',
+    'hysteresis',
+    '16200:noise=0.07;28000:inARow=7;32000:inARow=1;32900:level=0.65',
+    70_000,
+    /^Your other/,
   ],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
   [

@@ -430,6 +430,42 @@ test.each([
     16_718,
     /At 00:08\.4, backpressure started/,
   ],
+  [
+    'does not deny harm that has passed',
+    'traffic-shaper',
+    '2536:shapedTo=0.84;2681:shapedTo=0.69;2852:shapedTo=0.51;2979:shapedTo=0.36;' +
+      '3108:shapedTo=0.3;3210:shapedTo=0.36;3322:shapedTo=0.51;3463:shapedTo=0.69;' +
+      '3629:shapedTo=0.84;3764:shapedTo=0.9;6395:room=80;6532:room=30;' +
+      '6667:room=10;7345:room=12',
+    10_605,
+    /no lasting harm/,
+  ],
+  [
+    'times an episode up to its return',
+    'push-or-pull',
+    '5585:changes=32;5787:changes=50;6119:changes=72;6456:changes=92;' +
+      '6747:changes=98;7090:changes=96;7419:changes=90;7764:changes=80;' +
+      '8064:changes=72;8346:changes=64;8557:changes=62;8886:changes=64;' +
+      '9145:changes=72;9484:changes=80;9802:changes=90;10114:changes=98;' +
+      '10322:changes=100;14307:changes=96;14644:changes=88;14868:changes=76;' +
+      '15090:changes=62;15360:changes=48;15679:changes=36;15891:changes=28;' +
+      '16165:changes=24;16460:changes=28;16694:changes=34;17014:changes=40;' +
+      '17267:changes=44;18502:changes=42;18747:changes=38;18979:changes=30;' +
+      '19266:changes=24;19584:changes=18;19912:changes=12;20147:changes=10;' +
+      '20691:changes=12;20958:changes=14;21285:changes=18;21583:changes=20;' +
+      '21833:changes=22;22176:changes=24;22738:changes=22;23042:changes=18;' +
+      '23348:changes=12;23616:changes=6;23929:changes=4',
+    27_985,
+    /as much as 100 for 13\.7 s/,
+  ],
+  [
+    'tells one harm once',
+    'gossip',
+    '6561:rumorRate=51;10798:loss=0.06;11054:loss=0.2;11357:loss=0.37;' +
+      '11665:loss=0.51;11905:loss=0.57;15987:partition',
+    18_978,
+    /^(?!(.*deliveries were missed){2}).*deliveries were missed/,
+  ],
 ])('Why %s', async (_, id, acts, time, told) => {
   expect(askWhy(await open(id, acts, time)).account!.join(' ')).toMatch(told)
 })

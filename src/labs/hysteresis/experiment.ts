@@ -3,11 +3,10 @@ import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 /** Credits the gap only if it has prevented two in three changes, without the help of another filter. */
-function describeGap({ growth, params: { averaged, hold, inARow } }: Observation<typeof params>): string {
+function describeGap({ growth, isDisturbed, params: { averaged, hold, inARow } }: Observation<typeof params>): string {
   if (averaged > 1 || hold > 0 || inARow > 1) return 'With your settings,'
-  return 3 * growth('changes') <= growth('singleChanges')
-    ? 'Noise rarely crosses the gap between two thresholds:'
-    : 'The gap must be wider than the noise:'
+  if (3 * growth('changes') > growth('singleChanges')) return 'The gap must be wider than the noise:'
+  return isDisturbed ? 'Your other changes count too:' : 'Noise rarely crosses the gap between two thresholds:'
 }
 
 export const experiment: Experiment<typeof params> = {

@@ -20,7 +20,7 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: ({ end, params: { loss }, start, value }) =>
-    `Let agents reconcile: after ${formatRoundedDuration(end - start)}, ` +
+    `Let agents reconcile: ${loss > 0 ? 'with message loss' : `after ${formatRoundedDuration(end - start)}`}, ` +
     `push had ${formatCount(value('wrongPush'), 'agents')} out of sync${loss > 0 ? '' : ' until the next change'}, ` +
     `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
   notes: ({ end, value }) => [

@@ -19,17 +19,19 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted }) => lasted >= 4000 && growth('refused') > 0,
     },
   ],
-  conclude: (_bucket, log, { isDisturbed }) =>
-    (log.value('bucketMost') > log.value('most') && !isDisturbed
+  // A peak restarts when its limits change.
+  rangeOf: 'bucketMost',
+  conclude: (_bucket, log, { isDisturbed, range: [, peak] }) =>
+    (peak > log.value('most') && !isDisturbed
       ? 'Both reject the excess, but a bucket spends saved tokens on a burst: it '
-      : 'Both reject the excess. Under its present limits, the bucket ') +
-    `allowed up to ${formatCount(log.value('bucketMost'), 'calls')} in ` +
+      : 'Both reject the excess. During this experiment, the bucket ') +
+    `allowed up to ${formatCount(peak, 'calls')} in ` +
     `a window, and the sliding log ${formatNumber(log.value('most'))}.`,
   // The peaks are those of the whole run, so the bucket's may precede the experiment.
-  notes: (_bucket, log, { growth, start, value }) => [
+  notes: (_bucket, log, { growth, range: [, peak], start }) => [
     {
       row: 'response',
-      text: `peak: bucket ${formatNumber(value('bucketMost'))}, log ${formatNumber(log.value('most'))}`,
+      text: `peak: bucket ${formatNumber(peak)}, log ${formatNumber(log.value('most'))}`,
       start: growth('bucketMost') > 0 ? start : 0,
       end: log.growth('bucketMost') > 0 ? log.end : log.start,
     },
