@@ -65,8 +65,12 @@ function levelCounts(counts: readonly number[], mix: readonly string[]): readonl
 
 /** Sums the values that are not NaN and divides by the sample count. Returns NaN if there are none. */
 function meanOf(values: Float64Array | undefined, from: number, to: number): number {
-  const known = Array.from(values?.slice(from, to) ?? []).filter((value) => !Number.isNaN(value))
-  return known.length === 0 ? Number.NaN : sumOf(known) / (to - from)
+  let sum: number | undefined
+  for (let index = from; index < to; index += 1) {
+    const value = values?.[index] ?? Number.NaN
+    if (!Number.isNaN(value)) sum = (sum ?? 0) + value
+  }
+  return (sum ?? Number.NaN) / (to - from)
 }
 
 /** Levels the rates of a counter's bars. An incomplete last bar keeps the level before it, if it is within one event. */

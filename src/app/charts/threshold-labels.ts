@@ -28,6 +28,8 @@ const boxOf = ({ isBelow, text, x, y }: ThresholdLabel): Box => {
 
 const overlaps = (a: Box, b: Box): boolean => a[0] < b[1] && b[0] < a[1] && a[2] < b[3] && b[2] < a[3]
 
+const isClear = (own: Box, boxes: readonly Box[]): boolean => !boxes.some((box) => overlaps(box, own))
+
 /** The bounding box of each piece of a curve, or of each stack of bars. */
 function listInk(
   { kind, series }: Chart,
@@ -82,7 +84,7 @@ export function placeThresholdLabels(
     const last = before.find((label) => label.text === text)
     const candidates = [...all.filter(({ x, isBelow }) => x === last?.x && isBelow === last.isBelow), ...all]
     const clearOf = (boxes: readonly Box[]): ThresholdLabel | undefined =>
-      candidates.find((label) => !boxes.some((box) => overlaps(box, boxOf(label))))
+      candidates.find((label) => isClear(boxOf(label), boxes))
     const labels = placed.map(boxOf)
     placed.push(clearOf([...labels, ...lines, ...ink]) ?? clearOf([...labels, ...lines]) ?? clearOf(labels) ?? all[0]!)
   }
