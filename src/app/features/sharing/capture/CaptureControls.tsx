@@ -61,7 +61,7 @@ export function CaptureControls({ frame: { position, end }, disabled }: CaptureC
           <h3>Clip</h3>
           <p aria-live="polite">
             {plan
-              ? `A GIF of this view, the main chart and what happened, at ${formatNumber(plan.speed)}× speed.`
+              ? `A GIF of this view, the timeline and what happened, at ${formatNumber(plan.speed)}× speed.`
               : emptyRangeText}
           </p>
           <div className="clip-range">
@@ -78,7 +78,7 @@ export function CaptureControls({ frame: { position, end }, disabled }: CaptureC
       <div>
         <div>
           <h3>Image</h3>
-          <p>A PNG of this view, its caption and the main chart, as they are now.</p>
+          <p>A PNG of this view, its caption and the timeline, as they are now.</p>
         </div>
         <button type="button" className="button" disabled={disabled || isRecording} onClick={() => void saveImage()}>
           <ImageDown size={16} strokeWidth={1.75} aria-hidden />
