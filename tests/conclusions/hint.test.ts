@@ -276,6 +276,8 @@ test.each([
 test.each([
   ['times the cure of the pod that was hung last', 'health-checks', 105, /one hang in 1\d/],
   ['says when it compares two rates', 'traffic-shaper', 204, /at another rate/],
+  ['does not credit the throttle for fewer retries', 'feedback-loops', 944_054, /^Your other changes/],
+  ['does not round a short wait', 'distributed-lock', 944_097, /59 ms later/],
   ['does not call frequent changes rare', 'hysteresis', 103, /^The gap must be wider/],
   ['does not charge the release for an overload', 'deployment-controller', 104, /Overload hit/],
 ])('the conclusion %s', (_, id, seed, expected) => {

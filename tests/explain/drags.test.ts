@@ -466,6 +466,20 @@ test.each([
     18_978,
     /^(?!(.*deliveries were missed){2}).*deliveries were missed/,
   ],
+  [
+    'names the load that its event needed',
+    'backpressure',
+    '8000:capacity=600;14500:slowdown=6;25000:offered=400;26000:offered=70',
+    29_410,
+    /Offered load/,
+  ],
+  [
+    'does not give an old cooldown as the rule',
+    'autoscaling',
+    '125000:lower=0.72;126000:cooldownUp=1800000;220904:cooldownUp=12000',
+    227_282,
+    /set then, and waits 30 min/,
+  ],
 ])('Why %s', async (_, id, acts, time, told) => {
   expect(askWhy(await open(id, acts, time)).account!.join(' ')).toMatch(told)
 })

@@ -26,7 +26,11 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     { why: /hung/, never: /liveness/ },
   ],
   ['oscillation', 'play?seed=6578&acts=33000:more();62000:usual&at=84500', { why: /settled/, never: /no clear harm/ }],
-  ['autoscaling', 'play?acts=50000:rate=1500;62000:cooldownUp=120000&at=150000', { why: /cooldown of 2 min/ }],
+  [
+    'autoscaling',
+    'play?acts=50000:rate=1500;62000:cooldownUp=120000&at=150000',
+    { why: /cooldown that was set then, and waits 2 min/ },
+  ],
   ['autoscaling', 'play?acts=50000:heavier=3&at=54000', { why: /480\/s against a capacity of 250\/s/ }],
   [
     'autoscaling',

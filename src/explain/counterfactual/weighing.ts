@@ -164,7 +164,7 @@ export function blame(
 ): Culprits {
   const cause = selectCause(trial, measure, [...main, ...triggers])
   const fitsCause = (uses: ControlUses): boolean =>
-    !cause || blamesControl(trial, cause, uses) || (main.length > 0 && roleOf(trial, uses) === 'other')
+    !cause || blamesControl(trial, cause, uses) || (main.length > 0 && ['load', 'other'].includes(roleOf(trial, uses)))
   const controls = [...new Set([...main, ...triggers.filter(fitsCause)])]
   const named = { controls, cause, blamesLoad: isOnlyLoad(trial, controls) }
   if (!main.every((uses) => weighed.includes(uses))) return { ...named, figure: OCCURRENCES, harm: undefined }

@@ -1,10 +1,14 @@
-import { formatCount, formatRoundedDuration } from '../../base/units.ts'
+import { formatCount, formatDuration, formatRoundedDuration } from '../../base/units.ts'
 import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
+/** A wait that is printed in milliseconds must not be rounded to tenths of a second. */
+const formatWait = (wait: number): string =>
+  wait < 1000 ? formatDuration(Math.round(wait)) : formatRoundedDuration(wait)
+
 /** The probe holds the longest wait of the run, which is this crash's only if it has grown. */
 const describeExpiry = ({ growth, value }: Observation<typeof params>): string =>
-  growth('orphanTime') === 0 ? 'expired' : `expired ${formatRoundedDuration(value('orphanTime'))} later`
+  growth('orphanTime') === 0 ? 'expired' : `expired ${formatWait(value('orphanTime'))} later`
 
 export const experiment: Experiment<typeof params> = {
   steps: [

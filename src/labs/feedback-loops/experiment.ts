@@ -29,8 +29,11 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_calm, _storm, _cured, overload, whole) =>
-    `${formatNumber(whole.growth('repeated'))} retries amplified the failure, but a throttle stabilized ` +
-    `the service at ${overload.rate('answered')} successes per second, of a possible ${overload.value('capacity')}.`,
+    whole.isDisturbed
+      ? `Your other changes count too: clients sent ${formatNumber(whole.growth('repeated'))} retries. ` +
+        `With a throttle, the final overload had ${overload.rate('answered')} successes per second.`
+      : `${formatNumber(whole.growth('repeated'))} retries amplified the failure, but a throttle stabilized ` +
+        `the service at ${overload.rate('answered')} successes per second, of a possible ${overload.value('capacity')}.`,
   notes: (_calm, storm, _cured, overload) => [
     { row: 'response', text: 'retry storm', start: storm.end },
     { row: 'response', text: 'excess throttled', ...overload.span },

@@ -120,7 +120,7 @@ function describeRule(evaluation: Evaluation, { params: { lower, upper }, world 
   if (outcome === 'skipped' || outcome === 'ignored')
     return cooldownLeft === undefined
       ? 'After an action, the autoscaler waits for its effect to show in the metrics before it acts again.'
-      : 'After an action, the autoscaler waits for a cooldown of ' +
+      : 'At its last action, the autoscaler began the cooldown that was set then, and waits ' +
           `${formatDuration(world.autoscaler.scaler.cooldown)} before it acts again.`
   if (outcome === 'bounded') return 'The count stays within its limits, whatever the policy recommends.'
   if (applied !== 'thresholds') return POLICY_RULES[applied]
