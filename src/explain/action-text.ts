@@ -133,7 +133,9 @@ function tellEpisode({ history, lab }: ActionSource, episode: Episode, uses: Con
     )
     const extreme = formatParamValue(lab.params[swing.setting], swing.extreme)
     const hasLength = isOver && swing.setting === episode.control
-    const bound = swing.extreme > swing.from ? 'as much as ' : 'as little as '
+    const ordered = swing.extreme > swing.from ? 'as much as ' : 'as little as '
+    // A named end, such as “Off”, can do the opposite of the values on the way to it.
+    const bound = lab.params[swing.setting].valueNames?.[Number(swing.extreme)] ? 'values on the way to ' : ordered
     const reached =
       hasRestedShort(lab, history, episode) || hasOnlyTouched(history, episode) ? bound + extreme : extreme
     return [

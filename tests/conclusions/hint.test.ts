@@ -278,6 +278,8 @@ test.each([
   ['says when it compares two rates', 'traffic-shaper', 204, /at another rate/],
   ['does not credit the throttle for fewer retries', 'feedback-loops', 944_054, /^Your other changes/],
   ['does not round a short wait', 'distributed-lock', 944_097, /59 ms later/],
+  ['does not blame the loss for another fault', 'gossip', 954_005, /With your other changes, one missed/],
+  ['says that rejections began earlier', 'circuit-breaker', 954_057, /25 more calls/],
   ['does not call frequent changes rare', 'hysteresis', 103, /^The gap must be wider/],
   ['does not charge the release for an overload', 'deployment-controller', 104, /Overload hit/],
 ])('the conclusion %s', (_, id, seed, expected) => {

@@ -480,6 +480,13 @@ test.each([
     227_282,
     /set then, and waits 30 min/,
   ],
+  [
+    'does not give a named end as a bound',
+    'distributed-lock',
+    '5000:heartbeat=20;6500:heartbeat=0;6700:heartbeat=500',
+    9000,
+    /values on the way to Off/,
+  ],
 ])('Why %s', async (_, id, acts, time, told) => {
   expect(askWhy(await open(id, acts, time)).account!.join(' ')).toMatch(told)
 })

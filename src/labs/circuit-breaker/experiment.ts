@@ -1,6 +1,9 @@
 import { formatCount, formatNumber, formatRoundedDuration } from '../../base/units.ts'
-import type { Experiment } from '../../contract/experiment.ts'
+import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
+
+const hasRejectedBefore = ({ growth, value }: Observation<typeof params>): boolean =>
+  value('without.rejected') > growth('without.rejected')
 
 export const experiment: Experiment<typeof params> = {
   steps: [
@@ -21,7 +24,8 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_outage, recovery, whole) =>
-    `After repeated failures, the breaker rejected ${formatCount(whole.growth('without.rejected'), 'calls')} without a wait. ` +
+    `After repeated failures, the breaker rejected ` +
+    `${formatCount(whole.growth('without.rejected'), hasRejectedBefore(whole) ? 'more calls' : 'calls')} without a wait. ` +
     (recovery.growth('machine.closes') > 0
       ? `Probes closed it ${formatRoundedDuration(recovery.end - recovery.start)} after the backend recovered.`
       : 'It closed once its probes succeeded.'),

@@ -46,8 +46,9 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted, value }) => lasted >= 6000 && growth('endedRumors') > 0 && value('lastMissed') === 0,
     },
   ],
-  conclude: (grown, lossy) =>
-    `${describeScaling(grown)}. During the fault, one missed ${formatCount(lossy.value('lastMissed'), 'nodes')}.`,
+  conclude: (grown, lossy, _restored, { isDisturbed }) =>
+    `${describeScaling(grown)}. ${isDisturbed ? 'With your other changes' : 'During the fault'}, ` +
+    `one missed ${formatCount(lossy.value('lastMissed'), 'nodes')}.`,
   notes: ({ end, start, value }) => [
     { text: `median ${formatRoundedDuration(value('medianTimeToAll'))}`, row: 'result', start, end },
   ],
