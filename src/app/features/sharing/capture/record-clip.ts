@@ -9,7 +9,7 @@ import { createViewCamera, findView, nextPaint, waitForLayout } from './view-cam
 
 const CLIP_WIDTH = 800
 /** The encoder holds all frames in memory. This limits the enlargement of a phone's narrow, tall view. */
-const MAX_PIXELS = 800_000
+const MAX_PIXELS = 900_000
 /** The chart covers more playback than the longest clip, so that it is not empty in the first frame. */
 const CHART_SPAN = 1.25 * EXCERPT_LENGTH
 
