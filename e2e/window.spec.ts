@@ -127,7 +127,12 @@ for (const [index, lab] of catalog.entries()) {
     // The algorithm that ends an experiment may have no slider to tune.
     if (setting === undefined) return
     const slider = `[data-param="${setting}"] .slider`
-    await page.locator(`${slider} input`).press('ArrowRight')
+    const input = page.locator(`${slider} input`)
+    const before = await input.getAttribute('aria-valuetext')
+    const isAtEnd = (await input.inputValue()) === (await input.getAttribute('max'))
+    await input.press(isAtEnd ? 'ArrowLeft' : 'ArrowRight')
+    // Until the run has this value, Replay would tune a setting that the experiment changed.
+    await expect(input).not.toHaveAttribute('aria-valuetext', before!)
     await page.getByRole('switch', { name: 'Replay with these settings' }).click()
     await page.locator('.tuning-catch[aria-busy="false"]').waitFor({ timeout: 120_000 })
     for (const size of [LAPTOP, HALF_SCREEN, PHONE]) {
