@@ -48,7 +48,7 @@ test('an autoscaler that flaps is not called stable by the picture or by the les
     expect.stringMatching(/^Flapping/),
     'failed',
   ])
-  expect(lesson.steps.find(({ key }) => key === 'flapping')?.screen.diagram).toBe('decision')
+  expect(lesson.steps.find(({ key }) => key === 'flapping')?.screen.diagram).toBe(false)
 })
 
 test('the picture names the state that the diagram highlights, also just after an action', () => {

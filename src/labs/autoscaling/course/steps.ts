@@ -146,7 +146,8 @@ export const lesson: Lesson<P> = {
       scenario: steady(),
       speed: 50,
       pauseAt: { at: 480_000 },
-      screen: instanceCount,
+      // Without a cooldown, the state machine is back in Stable at once. The flowchart is too tall for a laptop.
+      screen: { ...instanceCount, diagram: false },
       prediction: {
         question: 'What does the instance count do?',
         options: [
