@@ -224,8 +224,8 @@ export interface CommandProgress {
   readonly to?: Position
   /** The completed fraction from 0 to 1, if known. */
   readonly share?: number
-  /** Set while Why is being answered, which leaves the run where it is. */
-  readonly isExplaining?: true
+  /** Set while only queries are unfinished, such as Why or a trace. They leave the run where it is. */
+  readonly isQuery?: true
 }
 
 /** Data that is too large, or changes too rarely, to send with every animation frame. */

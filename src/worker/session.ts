@@ -57,11 +57,17 @@ const REPEAT_REACH: Millis = 60_000
 const findingCause: CommandProgress = { what: 'Looking for the setting that makes this run too large' }
 
 const findingTransition = (share: number): CommandProgress => ({ what: 'Looking for a transition', share })
-const tracingCauses = (share: number): CommandProgress => ({ what: 'Tracing the causes', share, isExplaining: true })
+const tracingCauses = (share: number): CommandProgress => ({ what: 'Tracing the causes', share })
 const replayingRequests = (share: number): CommandProgress => ({ what: 'Replaying requests', share })
 
 /** A resumable command that yields its progress whenever its time slice ends. */
 type Work = Generator<CommandProgress, CommandOutcome>
+
+interface Task {
+  readonly work: Work
+  /** The kind of a command that only reads the run. */
+  readonly query?: Command['kind']
+}
 
 /** Holds one run in the worker and responds to each request with one frame. It never advances on its own. */
 export class Session {
@@ -78,8 +84,8 @@ export class Session {
   #step: Step | undefined
   #moment: Moment | undefined
   #recipeSearch: { readonly search: number; readonly work: Generator<void, Recipe> } | undefined
-  /** A stack of unfinished commands, so that a Why query can interrupt a long seek. */
-  #unfinished: { readonly work: Work; readonly underway: CommandProgress }[] = []
+  /** A stack of unfinished commands, so that a query can interrupt a long seek. Only the first can move the run. */
+  #unfinished: (Task & { readonly progress: CommandProgress })[] = []
 
   constructor(labs: readonly AnyLab[], clock: () => Millis) {
     this.#labs = labs
@@ -99,10 +105,15 @@ export class Session {
       this.#acts,
       request,
       { ...done, ...(step && { step }), ...(moment && { moment }), ...(moments && { moments }) },
-      this.#unfinished.at(-1)?.underway,
+      this.#underway,
     )
     // The simulation keeps the text that it was opened with.
     return withSpec(frame, specOf(frame.scenario.params))
+  }
+
+  get #underway(): CommandProgress | undefined {
+    const [first] = this.#unfinished
+    return first?.query ? { ...this.#unfinished.at(-1)!.progress, isQuery: true } : first?.progress
   }
 
   #execute(command: Command): CommandOutcome {
@@ -116,30 +127,29 @@ export class Session {
       case 'moment':
         return this.#begin(this.#toMoment(command.moment))
       case 'step':
-        return this.#resume(this.#tellStep(command.diagram, this.#currentStep?.skipped))
+        return this.#ask('step', this.#tellStep(command.diagram, this.#currentStep?.skipped))
       case 'act':
         return this.#act(command.act, command.grid)
       case 'breakpoints':
         return this.#stopAt(command.names)
       case 'positions':
         this.#running = { ...this.#current, scenario: withSpec(this.#current.scenario, command.text) }
-        return this.#resume(this.#unfinished.pop()?.work)
+        return this.#resume(this.#unfinished.pop())
       case 'restore':
         return this.#begin(this.#restore())
       case 'why':
-        // An earlier question would finish after this one, and its answer would replace the newer one.
-        this.#unfinished = this.#unfinished.filter(({ underway }) => !underway.isExplaining)
-        return this.#resume(this.#why(command))
+        return this.#ask('why', this.#why(command))
       case 'recipe':
         return this.#findRecipe(command)
       case 'requests':
-        return this.#resume(this.#listRequests())
+        return this.#ask('requests', this.#listRequests())
       case 'trace':
-        return this.#resume(this.#trace(command.query))
+        return this.#ask('trace', this.#trace(command.query))
       case 'resume':
-        return this.#resume(this.#unfinished.pop()?.work)
+        return this.#resume(this.#unfinished.pop())
       case 'cancel':
-        this.#unfinished = []
+        // A paused run shows its step, which the page asks for only once.
+        this.#unfinished = this.#unfinished.filter(({ query }) => query === 'step')
         return { digest: true }
       case 'inspect':
         return { digest: true }
@@ -149,14 +159,20 @@ export class Session {
   /** Starts a command and cancels any unfinished ones. */
   #begin(work: Work): CommandOutcome {
     this.#unfinished = []
-    return this.#resume(work)
+    return this.#resume({ work })
   }
 
-  #resume(work: Work | undefined): CommandOutcome {
-    const step = work?.next()
-    if (!work || !step) return { digest: false }
+  /** Starts a query. An unfinished one of its kind is dropped, because its answer would arrive last and replace the newer. */
+  #ask(query: Command['kind'], work: Work): CommandOutcome {
+    this.#unfinished = this.#unfinished.filter((task) => task.query !== query)
+    return this.#resume({ work, query })
+  }
+
+  #resume(task: Task | undefined): CommandOutcome {
+    const step = task?.work.next()
+    if (!task || !step) return { digest: false }
     if (step.done) return step.value
-    this.#unfinished.push({ work, underway: step.value })
+    this.#unfinished.push({ ...task, progress: step.value })
     return { digest: false }
   }
 
@@ -279,7 +295,7 @@ export class Session {
     const { lab, run } = this.#current
     const step = yield* mapProgress(describeStep(lab, run, this.#stepParts(diagram), this.#budget), findingTransition)
     this.#step = step && skipped ? { ...step, skipped } : step
-    return { digest: false }
+    return { digest: true }
   }
 
   /** Forgets the step once the run has left it. */

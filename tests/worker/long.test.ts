@@ -62,8 +62,16 @@ describe('long commands run in time slices:', () => {
   test('a Why query replaces an unfinished one, whose answer never arrives', () => {
     const { say, through } = opened(doorLab, 20)
     through({ kind: 'open', scenario, position: { time: 200_000, event: Infinity } })
-    expect(say({ kind: 'why', part: 'way.stays' }).underway?.isExplaining).toBe(true)
+    expect(say({ kind: 'why', part: 'way.stays' }).underway?.isQuery).toBe(true)
     expect(through({ kind: 'why', part: 'door.jams' }).flatMap(({ why }) => why?.part ?? [])).toEqual(['door.jams'])
+  })
+
+  test('a seek is reported as unfinished while a query interrupts it', () => {
+    const { say, through } = opened(doorLab, 20)
+    through({ kind: 'open', scenario, position: { time: 200_000, event: Infinity } })
+    const { underway } = say({ kind: 'go', to: FAR, jump: true, budget: 50 })
+    const asked = say({ kind: 'why', part: 'way.stays' })
+    expect([asked.why, asked.underway]).toEqual([undefined, underway])
   })
 
   test('restoring replays the abandoned branch and returns to the branch point', () => {

@@ -308,3 +308,26 @@ test('the requests of random systems with every concept can be traced', () => {
       expect(trace(request).failurePath.length > 0).toBe(hasFailed)
   }
 })
+
+test('slow queries that interrupt each other are all answered, and none is reported as moving the run', () => {
+  let clock = 0
+  const session = new Session([system], () => (clock += 30))
+  function through(...commands: Command[]): Frame[] {
+    const frames = commands.map((command) => session.handle({ ...command, id: 0 }))
+    while (frames.at(-1)!.underway) frames.push(session.handle({ kind: 'resume', id: 0 }))
+    return frames
+  }
+  const scenario = presetScenario(system, 'retry-amplification')
+  through({ kind: 'open', scenario, position: { time: 11_000, event: Infinity } })
+  const frames = through(
+    { kind: 'step', diagram: undefined },
+    { kind: 'requests' },
+    { kind: 'trace', query: { request: 200 } },
+    { kind: 'why', part: 'status.fails' },
+  )
+  expect(frames.slice(0, -1).filter(({ underway }) => !underway?.isQuery)).toEqual([])
+  for (const field of ['requests', 'trace', 'why'] as const)
+    expect(frames.filter((frame) => frame[field])).toHaveLength(1)
+  const [, cancelled] = through({ kind: 'step', diagram: undefined }, { kind: 'cancel' })
+  expect(cancelled!.underway?.isQuery).toBe(true)
+})

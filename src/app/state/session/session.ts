@@ -167,6 +167,12 @@ export const subscribeToRun = (listener: (session: Session, before: Session) => 
     if (!session.isReplaying && !before.isReplaying) listener(session, before)
   })
 
+/**
+ * Whether a seek or a step is unfinished. A panel that waits for this before it sends a query must not wait for other
+ * queries too, or each would restart the other without end.
+ */
+export const isSeeking = ({ underway }: Frame): boolean => underway !== undefined && !underway.isQuery
+
 export const updateStudy = (change: Session['study']): void =>
   useSession.setState(({ study }) => ({ study: { ...study, ...change } }))
 

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { Command, Frame } from '../../../../worker/protocol.ts'
 import { sendCommand } from '../../../state/run/simulation-connection.ts'
-import { subscribeToRun, useSession } from '../../../state/session/session.ts'
+import { isSeeking, subscribeToRun, useSession } from '../../../state/session/session.ts'
 
 /** Time between requests during playback while a result is unfinished, in milliseconds. */
 const RETRY_INTERVAL = 1000
@@ -10,7 +10,7 @@ const queryOf = (message: object): string => ('query' in message ? JSON.stringif
 
 /** Identifies the run and, while it is paused, the position. It is undefined during a long seek. */
 function selectRunKey({ frame, playing }: ReturnType<typeof useSession.getState>): string | undefined {
-  if (!frame || frame.underway?.to) return undefined
+  if (!frame || isSeeking(frame)) return undefined
   const { acts, params, seed } = frame.scenario
   const lastAct = acts.at(-1)
   return JSON.stringify([seed, acts.length, lastAct, playing || [frame.position.event, frame.end.event, params]])

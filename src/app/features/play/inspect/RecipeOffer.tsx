@@ -7,7 +7,7 @@ import { type DiagramSelection, useDiagramSelection } from '../../../state/page/
 import { showFigure, usePanels } from '../../../state/page/panels.ts'
 import { explainTransition } from '../../../state/run/inspection.ts'
 import { pause } from '../../../state/run/playback.ts'
-import { type Session, useSession } from '../../../state/session/session.ts'
+import { isSeeking, type Session, useSession } from '../../../state/session/session.ts'
 import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { getPartLabels, listSources, plain } from './part-labels.ts'
@@ -87,7 +87,7 @@ function describeTarget({ lab, part }: OfferProps, { diagram, from, key, kind }:
 
 /** Identifies the position of a run that is at rest. */
 function selectInstant({ frame, playing }: Session): string | undefined {
-  if (playing || !frame || (frame.underway && !frame.underway.isExplaining)) return undefined
+  if (playing || !frame || isSeeking(frame)) return undefined
   return `${frame.position.event} ${frame.position.time}`
 }
 

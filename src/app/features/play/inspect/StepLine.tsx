@@ -8,14 +8,14 @@ import { formatStepTitle, type Step } from '../../../../contract/step.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { requestStep } from '../../../state/run/inspection.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
-import { type Session, useSession } from '../../../state/session/session.ts'
+import { isSeeking, type Session, useSession } from '../../../state/session/session.ts'
 import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
 import { openWhy } from './WhyButton.tsx'
 
 /** Returns the event at which the run is paused, if it recorded any part. */
 function selectPausedEvent({ frame, playing }: Session): number | undefined {
-  if (playing || !frame || frame.underway) return undefined
+  if (playing || !frame || isSeeking(frame)) return undefined
   const { event, time } = frame.position
   return frame.lastEvent.some((last, part) => last === event && frame.lastTime[part] === time) ? event : undefined
 }

@@ -14,7 +14,7 @@ import { useDiagramSelection } from '../../../state/page/diagram-selection.ts'
 import { openTrace } from '../../../state/page/traces.ts'
 import { clearExplanation, refreshExplanation, toggleBreakpoint } from '../../../state/run/inspection.ts'
 import { seekEvent } from '../../../state/run/playback.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { isSeeking, useSession } from '../../../state/session/session.ts'
 import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { Quantities } from '../../../ui/Emphasis.tsx'
@@ -113,7 +113,7 @@ function useExplanationRefresh(): void {
   const playing = useSession((state) => state.playing)
   const question = useSession(({ frame, pinned }) => {
     // A question would interrupt an unfinished step, and be about the caption on the way there.
-    if (!frame || (frame.underway && !frame.underway.isExplaining)) return undefined
+    if (!frame || isSeeking(frame)) return undefined
     const { caption, moment, position, step } = frame
     return [pinned, playing ? caption.kind : [position.event, position.time, step?.part, moment?.kind]].join()
   })
