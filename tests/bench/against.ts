@@ -4,6 +4,7 @@ import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'vite'
 import { markdown } from '../../src/tooling/markdown.mjs'
+import { quickJs } from '../../src/tooling/quickjs.mjs'
 import { labIds } from './playing.ts'
 import { median, plain, printTable, quantile } from './table.ts'
 
@@ -28,7 +29,7 @@ async function bundle(name: string, checkout: string): Promise<string> {
   await build({
     configFile: false,
     logLevel: 'warn',
-    plugins: [markdown()],
+    plugins: [markdown(), quickJs()],
     ssr: { external: true },
     build: {
       ssr: runner,
