@@ -10,6 +10,7 @@ import { preloadSideColumns } from './shell/workbench/lazy-columns.tsx'
 import { startRouter } from './state/routing/navigation.ts'
 import { connectSimulation } from './state/run/simulation-connection.ts'
 import { StepPace } from './state/run/step-pace.ts'
+import { useDrag } from './state/session/dragged.ts'
 import { isEmbedded } from './state/session/embedded.ts'
 import { useSession } from './state/session/session.ts'
 import { downloadForOfflineUse } from './state/storage/offline.ts'
@@ -54,7 +55,7 @@ function paceSteps(): () => number {
     const arrived = performance.now()
     requestAnimationFrame(() => setTimeout(() => pace.record(performance.now() - arrived)))
   })
-  return () => pace.stretch(getStepInterval())
+  return () => pace.stretch(getStepInterval(), useDrag.getState().isHeld)
 }
 
 /** Logs an error caught by React. Asset load failures are skipped because the page already reports them. */

@@ -13,3 +13,12 @@ test.each([
   for (const cost of costs) pace.record(cost)
   expect(pace.stretch(least)).toBe(interval)
 })
+
+test.each([
+  [10, 100],
+  [25, 200],
+])('during a drag, steps that cost %i ms are %i ms apart', (cost, interval) => {
+  const pace = new StepPace()
+  for (let step = 0; step < 5; step += 1) pace.record(cost)
+  expect([pace.stretch(100), pace.stretch(100, true)]).toEqual([100, interval])
+})
