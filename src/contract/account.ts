@@ -23,6 +23,8 @@ export interface Account<P extends Params = Params> {
   readonly rule?: string | undefined
   /** How things stand when the user asks, if that has changed since the event. */
   readonly present?: string | undefined
+  /** The key of the figure that the caption reports, if causes are to be weighed by it before any harm. */
+  readonly figure?: string
 }
 
 /** What Why asks a lab to account for: a caption, a step or an arrow. The run is just after the event, if there is one. */

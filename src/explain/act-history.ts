@@ -38,6 +38,12 @@ export function listControls({ acts }: Pick<ActHistory, 'acts'>, episodes: reado
   return [...groupBy(inOrder, (index) => owners.get(index)).values()].sort((a, b) => a.at(-1)! - b.at(-1)!)
 }
 
+/** Whether two successive acts of one control moved its slider without a rest between them. */
+export const isSameDrag = (lab: AnyLab, previous: PlannedAct, act: PlannedAct): boolean =>
+  [previous, act].every(
+    ({ do: button, set = {} }) => !button && Object.keys(set).every((name) => lab.params[name].kind === 'number'),
+  ) && act.at - previous.at < REST * playSpeedOf(lab)
+
 /**
  * Returns the acts of the latest decision: a press, a clear retreat after a rest, or else a whole episode. An overshoot,
  * a nudge and a drag straight out and back are no decisions of their own.
@@ -51,11 +57,9 @@ export function findLatestAction(lab: AnyLab, history: ActHistory, episodes: rea
   const { extreme, from, last: value, setting } = episode.values
   const param = lab.params[setting]
   const all = episode.moves.flatMap((move) => move.acts)
-  const isSeparate = (previous: PlannedAct, act: PlannedAct): boolean =>
-    previous.do !== undefined || param.kind !== 'number' || act.at - previous.at >= REST * playSpeedOf(lab)
   const beginsRetreat = (index: number, at: number): boolean => {
     const previous = acts[all[at - 1] ?? -1]
-    if (!previous || !episode.back.includes(index) || !isSeparate(previous, acts[index]!)) return false
+    if (!previous || !episode.back.includes(index) || isSameDrag(lab, previous, acts[index]!)) return false
     return trackDistance(param, value, previous.set?.[setting] ?? extreme) / trackDistance(param, from, extreme) >= TURN
   }
   return all.slice(Math.max(0, all.findLastIndex(beginsRetreat)))

@@ -3,18 +3,17 @@ import { describeAct, findButtonLabel, formatParamValue, qualifiedLabel } from '
 import { describeHit, describeInterception, type Interception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param, ParamValue } from '../contract/param.ts'
-import { PLAY, playSpeedOf } from '../contract/play.ts'
+import { PLAY } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { asSystem } from '../contract/system/lab.ts'
+import { trackDistance } from '../scenario/controls.ts'
 import { listSwings, readSettingsBefore, type Swing } from '../scenario/episode-text.ts'
-import { type Episode, REST } from '../scenario/episodes.ts'
+import { type Episode, TURN } from '../scenario/episodes.ts'
 import { isSameAct, presetScenario } from '../scenario/scenario.ts'
 import type { ActHistory, ControlUses } from './act-history.ts'
 
 /** Of several settings that one act changes, or several episodes of one slider, this many are told one by one. */
 const MAX_TOLD = 2
-/** An extreme that held for less than this share of its episode is told as a bound. */
-const MIN_HELD = 0.25
 
 /** The acts that a lesson or task scheduled. `unknown` names no actor, for a reader who did not act. */
 export type Scheduled = readonly PlannedAct[] | 'unknown'
@@ -40,6 +39,15 @@ function listPlanned({ history, lab }: ActionSource): readonly PlannedAct[] {
   return isPlay ? play.acts : lab.presets.flatMap(({ acts }) => acts)
 }
 
+export const precedes = (own: ControlUses, others: readonly ControlUses[]): boolean =>
+  others.every((uses) => Math.max(...own) < uses[0]!)
+
+/** A list of actions reads as their order, so one that is out of order says so. */
+function markOrder(uses: ControlUses, before: readonly ControlUses[]): string {
+  if (before.length > 0 && precedes(uses, before)) return 'earlier '
+  return before.some(([first = -1]) => first > uses[0]!) ? 'also ' : ''
+}
+
 /**
  * Says in one sentence what was done with some controls, by the user or by the scenario. Given the run's episodes, it
  * also says how long each lasted, and which of several is meant.
@@ -58,7 +66,8 @@ export function describeActions(
     planned.some((act) => isSameAct(act, history.acts[uses.at(-1)!]!)) ? 'the scenario' : 'you',
   )
   const parts = controls.map((uses, index) => {
-    const actor = actors[index] === actors[index - 1] ? '' : `${actors[index]} `
+    const order = markOrder(uses, controls.slice(0, index))
+    const actor = order + (actors[index] === actors[index - 1] ? '' : `${actors[index]} `)
     const hits = describeHits(source, uses)
     if (hits) return `${isPassive ? 'a user ' : actor}${hits}`
     const clauses = listClauses(source, uses, episodes, actors[index] === 'you' ? 'pressed' : 'triggered')
@@ -66,6 +75,13 @@ export function describeActions(
     return actor + clauses.map(([verb, object, rest]) => `${verb} ${object}${rest}`).join(' and ')
   })
   return `${capitalize(parts.length > 1 ? `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}` : parts[0]!)}.`
+}
+
+/** Names some uses of a control as a noun phrase. */
+export function nameControl(source: ActionSource, uses: ControlUses): string {
+  const { history, lab } = source
+  const [swing] = history.acts[uses[0]!]!.do === undefined ? listSwings(lab, history, uses) : []
+  return swing ? `changing “${qualifiedLabel(lab.params[swing.setting])}”` : `“${nameButton(source, uses[0]!)}”`
 }
 
 function describeHits({ history, interceptions }: ActionSource, uses: ControlUses): string | undefined {
@@ -88,18 +104,23 @@ function listClauses(
   const hasOthers = episodes.some((each) => each !== first && each.control === first?.control)
   const when =
     first && told.length === 1 && hasOthers
-      ? ` (${first.kind === 'button' ? 'at' : 'starting at'} ${formatEventTime(findToldStart(history, first))})`
+      ? ` (${first.kind === 'button' && first.out.length === 1 ? 'at' : 'starting at'} ${formatEventTime(findToldStart(history, first))})`
       : ''
   const presses = uses.filter((index) => history.acts[index]!.do !== undefined)
   if (presses.length > 0)
     return [
-      [pressed, `“${nameButton(source, presses.at(-1)!)}”`, presses.length > 1 ? ` ${presses.length} times` : when],
+      [
+        pressed,
+        `“${nameButton(source, presses.at(-1)!)}”`,
+        presses.length > 1 ? ` ${presses.length} times${when}` : when,
+      ],
     ]
   if (!first)
     return listSwings(lab, history, uses)
       .slice(0, MAX_TOLD)
       .map((swing) => tellSwing(lab, swing))
-  if (told.length > MAX_TOLD) return [tellRange(lab, told)]
+  if (told.length > MAX_TOLD || told.some((each) => goesBackAndForth(source, each, uses)))
+    return [tellRange(source, first, uses, when)]
   return told.flatMap((episode, index) => {
     const clauses = tellEpisode(source, episode, uses)
     return index === 0
@@ -136,8 +157,7 @@ function tellEpisode({ history, lab }: ActionSource, episode: Episode, uses: Con
     const ordered = swing.extreme > swing.from ? 'as much as ' : 'as little as '
     // A named end, such as “Off”, can do the opposite of the values on the way to it.
     const bound = lab.params[swing.setting].valueNames?.[Number(swing.extreme)] ? 'values on the way to ' : ordered
-    const reached =
-      hasRestedShort(lab, history, episode) || hasOnlyTouched(history, episode) ? bound + extreme : extreme
+    const reached = hasHeld(history, episode) ? extreme : bound + extreme
     return [
       verb,
       object,
@@ -154,21 +174,20 @@ function findReturn({ acts }: ActHistory, { back, control, end = NaN, values }: 
   return acts[back[back.findLastIndex(isOut) + 1] ?? -1]?.at ?? end
 }
 
-/** Whether a slider left its extreme again within a small part of its episode. */
-function hasOnlyTouched(history: ActHistory, { acts, control, end = Infinity, peak, start, values }: Episode): boolean {
-  const left = acts.find((act) => act > peak && history.acts[act]!.set?.[control] !== values?.extreme)
-  return left !== undefined && history.acts[left]!.at - history.acts[peak]!.at < MIN_HELD * (end - start)
-}
+/** Whether a finished episode had no value but its extreme. */
+const hasHeld = (history: ActHistory, { acts, control, values }: Episode): boolean =>
+  acts.slice(0, -1).every((act) => history.acts[act]!.set?.[control] === values?.extreme)
 
-/** Whether a slider rested at a value other than its extreme, which then did not hold throughout. */
-const hasRestedShort = (lab: AnyLab, history: ActHistory, { acts, control, values }: Episode): boolean =>
-  acts.slice(1).some((next, index) => {
-    const { at, set } = history.acts[acts[index]!]!
-    const value = set?.[control]
-    return (
-      typeof value === 'number' && value !== values?.extreme && history.acts[next]!.at - at >= REST * playSpeedOf(lab)
-    )
-  })
+/** Whether a slider went out more than once, so that one extreme and one length would misstate its way. */
+function goesBackAndForth({ history, lab }: ActionSource, { acts, values }: Episode, uses: ControlUses): boolean {
+  if (!values) return false
+  const distanceTo = (value: ParamValue): number => trackDistance(lab.params[values.setting], values.from, value)
+  const way = acts
+    .filter((act) => uses.includes(act))
+    .flatMap((act) => history.acts[act]!.set?.[values.setting] ?? [])
+    .map((value) => distanceTo(value) / distanceTo(values.extreme))
+  return way.some((dip, at) => [way.slice(0, at), way.slice(at)].every((side) => Math.max(...side) - dip >= TURN))
+}
 
 /** `stopover` is a value at which it rested on the way out, and which may have done the harm. */
 function tellSwing(lab: AnyLab, { extreme, from, last, setting }: Swing, stopover = extreme): Clause {
@@ -176,20 +195,23 @@ function tellSwing(lab: AnyLab, { extreme, from, last, setting }: Swing, stopove
   const show = (value: ParamValue): string => formatParamValue(param, value)
   const label = `“${qualifiedLabel(param)}”`
   const out = [...new Set([stopover, extreme])].map(show).join(' and on to ')
-  const way = ` to ${out}${last === extreme ? '' : `, then back to ${show(last)}`}`
+  const turn = param.kind === 'number' && !param.valueNames ? `then ${last > extreme ? 'up' : 'down'}` : 'then'
+  const way = ` to ${out}${last === extreme ? '' : `, ${turn} to ${show(last)}`}`
+  if (param.kind !== 'number' || from === extreme) return ['set', label, way]
   // A named value, such as “Never”, need not be where its number is.
-  const isOrdered = param.kind === 'number' && !param.valueNames && from !== extreme
-  return isOrdered ? [extreme > from ? 'raised' : 'lowered', label, ` from ${show(from)}${way}`] : ['set', label, way]
+  const direction = extreme > from ? 'raised' : 'lowered'
+  return [param.valueNames ? 'changed' : direction, label, ` from ${show(from)}${way}`]
 }
 
-function tellRange(lab: AnyLab, episodes: readonly Episode[]): Clause {
-  const { last, setting } = episodes.at(-1)!.values!
+/** Tells all values that some acts gave a setting, from the start of their first episode. */
+function tellRange({ history, lab }: ActionSource, first: Episode, uses: ControlUses, when: string): Clause {
+  const { from, setting } = first.values!
   const param: Param = lab.params[setting]
   const show = (value: ParamValue): string => formatParamValue(param, value)
-  const reached = episodes.flatMap(({ values }) => [Number(values!.from), Number(values!.extreme)])
-  const range =
-    param.kind === 'number'
-      ? `between ${show(Math.min(...reached))} and ${show(Math.max(...reached))}`
-      : `last to ${show(last)}`
-  return ['changed', `“${qualifiedLabel(param)}”`, ` several times, ${range}`]
+  const label = `“${qualifiedLabel(param)}”`
+  const values = [from, ...uses.flatMap((act) => history.acts[act]!.set?.[setting] ?? [])]
+  const last = show(values.at(-1)!)
+  if (param.kind !== 'number') return ['changed', label, ` several times, last to ${last}`]
+  const range = [Math.min, Math.max].map((select) => show(select(...values.map(Number)))).join(' and ')
+  return ['varied', label, ` between ${range}${when}, ending at ${last}`]
 }

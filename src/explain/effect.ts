@@ -20,6 +20,8 @@ export interface Effect {
   readonly position: Position
   readonly part: number | undefined
   readonly caption: Caption | undefined
+  /** The key of the figure that the caption reports, if its account names one. */
+  readonly figure?: string | undefined
 }
 
 /** A figure by which an effect is weighed, and the share of it that a cause must account for in each of some periods. */
@@ -62,11 +64,14 @@ export const isHarm = ({ isBenefit, isInternal }: Figure): boolean => !isBenefit
 export const listToldFigures = (lab: AnyLab): readonly Figure[] =>
   listFigures(lab).flatMap(([, figure]) => (isHarm(figure) || figure.isSymptom ? (figure.failures ?? figure) : []))
 
+const overWholeRun = (measure: Measure): Measure => ({ ...measure, periods: ['total'] })
+
 /**
  * Lists what can weigh an effect, in order: harm so far, a harmful event, harm to come, any event, other figures. Beside
  * a calm caption any harm is over, so the whole run is weighed.
  */
-export function listMeasures(lab: AnyLab, { caption, part = -1 }: Effect, actual: Amounts): readonly Measure[] {
+export function listMeasures(lab: AnyLab, effect: Effect, actual: Amounts): readonly Measure[] {
+  const { caption, part = -1 } = effect
   function toMeasure([key, figure]: NamedFigure): Measure {
     // Trouble can be reported before its harm is counted, as when calls have yet to time out.
     const hasShown = (actual.recent[key] ?? 0) >= (figure.margin ?? 1)
@@ -74,12 +79,12 @@ export function listMeasures(lab: AnyLab, { caption, part = -1 }: Effect, actual
   }
   const figures = caption ? listFigures(lab).map(toMeasure) : []
   const harms = figures.filter(({ figure }) => isHarm(figure))
-  if (caption && isCalm(caption))
-    return [...new Set([...harms, ...figures])].map((measure) => ({ ...measure, periods: ['total'] }))
+  if (caption && isCalm(caption)) return [...new Set([...harms, ...figures])].map(overWholeRun)
   const event = { ...toMeasure([OCCURRENCES, occurrences]), needed: NEARLY_ALL }
   const { tone = 'plain' } = lab.partRegistry.texts[part] ?? {}
   const harmfulEvent = ['plain', 'fine', 'idle'].includes(tone) ? [] : [event, { ...event, needed: MAJORITY }]
-  const shown = harms.filter(({ periods }) => periods.includes('recent'))
+  const reported = figures.filter(({ key }) => key === effect.figure).map(overWholeRun)
+  const shown = [...reported, ...harms.filter(({ periods }) => periods.includes('recent'))]
   if (caption?.event?.isStandIn) return [...new Set([...shown, ...harms, ...figures])]
   return [...new Set([...shown, ...harmfulEvent, ...harms, event, ...figures])]
 }

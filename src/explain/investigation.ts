@@ -8,7 +8,7 @@ import type { Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { Episode } from '../scenario/episodes.ts'
 import { applyAct } from '../scenario/run.ts'
-import { countActs, listEpisodesUpTo } from './act-history.ts'
+import { type ControlUses, countActs, listEpisodesUpTo } from './act-history.ts'
 import { type Causes, NO_CULPRITS } from './counterfactual/causes.ts'
 import { testCauses } from './counterfactual/index.ts'
 import { Journal } from './journal.ts'
@@ -71,19 +71,23 @@ export function* investigate(
   let account: Account | undefined
   for (const explanation of explanations) account ??= explanation.account?.(inquiry)
 
-  const effect = { position: caption ? asked : copy.position, part: taken?.part, caption }
+  const effect = { position: caption ? asked : copy.position, part: taken?.part, caption, figure: account?.figure }
   const tested = yield* testCauses(inspected, effect, account?.causes?.flatMap((cause) => cause ?? []) ?? [])
   // An act that is the event itself is a recorded cause, even if the same would soon have happened without it.
   const ownEvent = taken && !caption?.event?.isStandIn ? event : undefined
   const reported = hasKind(caption, 'intercepted') ? lab.interceptions?.(run.simulation.world).at(-1)?.event : ownEvent
-  const direct = history.events.flatMap((each, act) => (each === reported ? [[act]] : []))
+  const episodes = listEpisodesUpTo(lab, history, countActs(history, effect.position.event))
+  const direct = history.events.flatMap((each, act) => (each === reported ? [widenToDrag(episodes, act)] : []))
   const causes: Causes =
     tested.controls.length > 0 || tested.kind === 'fix' || direct.length === 0
       ? tested
       : { ...NO_CULPRITS, kind: 'plain', controls: direct, cause: tested.cause, figure: tested.figure }
-  const episodes = listEpisodesUpTo(lab, history, countActs(history, effect.position.event))
   return { journal, replayed, taken, occurrence, explanations, account, causes, episodes }
 }
+
+/** One value on a slider's way is no action of its own. */
+const widenToDrag = (episodes: readonly Episode[], act: number): ControlUses =>
+  episodes.findLast(({ acts, kind }) => kind === 'setting' && acts.includes(act))?.acts ?? [act]
 
 const toOccurrence = (lab: AnyLab, { part, event, numbers }: Taken, time: number): Occurrence => ({
   part,

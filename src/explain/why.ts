@@ -1,8 +1,6 @@
 import { formatEventTime, type Millis } from '../base/units.ts'
 import { isCalm } from '../contract/caption.ts'
-import type { Difference } from '../contract/display/differences.ts'
 import { formatGuard } from '../contract/display/text.ts'
-import { describeDifference } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
@@ -10,9 +8,10 @@ import type { PlannedAct } from '../contract/preset.ts'
 import { formatStepTitle, type Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { ControlUses } from './act-history.ts'
-import { type ActionSource, describeActions } from './action-text.ts'
 import { readCaption } from './caption.ts'
 import { chainOf } from './causal-chain.ts'
+import { type ToldActions, tellCauses } from './cause-text.ts'
+import type { Harm } from './counterfactual/causes.ts'
 import { findDecisiveArrow } from './design-arrow.ts'
 import { type Finding, investigate, type Question } from './investigation.ts'
 import { listRunMoments, type RecordedRun, toActionSource } from './moment-search.ts'
@@ -60,83 +59,27 @@ function toQuestion(recorded: RecordedRun, { event, moment, part, step }: WhyQue
   ]
 }
 
-type ToldActions = Partial<Readonly<Record<'harmful' | 'second' | 'helpful' | 'harmless', string | undefined>>>
-
 /** A shortfall without any failure must not be told as one. */
-function markPending({ run: { simulation } }: RecordedRun, harm: Difference): Difference {
+function markPending({ run: { simulation } }: RecordedRun, harm: Harm): Harm {
   const { failures, pendingText } = harm.figure
   const isPending = pendingText && failures?.read(simulation.world, simulation.params as never, simulation.now) === 0
   return isPending ? { ...harm, figure: { ...harm.figure, shortfallText: pendingText } } : harm
 }
 
-const precedes = (own: ControlUses, others: readonly ControlUses[]): boolean =>
-  others.every((uses) => own.at(-1)! < uses[0]!)
-
-const introduce = (link: string, sentence: string): string =>
-  sentence.replace(/^./, (first) => `${link}, ${first.toLowerCase()}`)
-
-/** Tells the actions that did harm, in their order, and the one that helped, each with what its replay measured. */
-function tellActions(
-  source: ActionSource,
-  { causes, episodes }: Finding,
-  params: ParamValues,
-  hadHarm: boolean,
-): ToldActions {
-  const { bystanders = [], controls, harm } = causes
-  function tell(
-    named: readonly ControlUses[],
-    differences: readonly Difference[],
-    link = 'as a result',
-    among = episodes,
-  ): string {
-    const sentence = describeActions(
-      source,
-      named.toSorted((a, b) => a[0]! - b[0]!),
-      among,
-    )
-    const clauses = differences.map((each) => describeDifference(source.lab, each, params))
-    return clauses.length > 0 ? `${sentence.slice(0, -1)}, and ${link} ${clauses.join(', but ')}.` : sentence
-  }
-  const amounts = harm && !harm.isBetter ? [harm] : []
-  function tellCulprits(): string {
-    const apart = controls.filter(([first = -1]) => bystanders.flat().includes(first))
-    const main = controls.filter((uses) => !apart.includes(uses))
-    if (amounts.length === 0 || apart.length === 0 || main.length === 0) return tell(controls, amounts)
-    const link = precedes(apart.flat(), main) ? 'earlier' : 'also'
-    return `${tell(main, amounts).slice(0, -1)}; ${introduce(link, tell(apart, []))}`
-  }
-  const harmful = controls.length > 0 ? tellCulprits() : undefined
-  const follow = (link: string, sentence: string): string => (harmful ? introduce(link, sentence) : sentence)
-  switch (causes.kind) {
-    case 'second': {
-      // The same harm, told twice, would read as twice as much.
-      if (harm && !causes.isAlone && causes.added.key === harm.key && harm.other === 0 && causes.added.other === 0)
-        return { harmful: tell([...controls, causes.uses], amounts) }
-      const link = causes.isAlone ? 'in a replay of that alone' : undefined
-      return {
-        harmful,
-        second: follow(precedes(causes.uses, controls) ? 'Earlier' : 'Also', tell([causes.uses], [causes.added], link)),
-      }
-    }
-    case 'fix': {
-      // The sentence before it can be about the present, after which “later” would be wrong.
-      const time = formatEventTime(source.history.acts[causes.uses[0]!]!.at)
-      const own = episodes.filter(({ acts }) => causes.uses.includes(acts[0]!))
-      return { harmful, helpful: follow(`At ${time}`, tell([causes.uses], causes.differences, undefined, own)) }
-    }
-    case 'harmless':
-      return {
-        harmless:
-          `${tell(causes.cleared, []).slice(0, -1)}, ` +
-          `which has done no ${hadHarm ? 'lasting' : 'clear'} harm so far.`,
-      }
-    default:
-      return { harmful }
-  }
+/** Lists the episodes other than an answer's culprits and fix, if it has any. */
+function listUntold({ causes, episodes }: Finding): Finding['episodes'] {
+  const told = [...causes.controls.flat(), ...(causes.kind === 'fix' ? causes.uses : [])]
+  return told.length > 0 ? episodes.filter(({ peak }) => !told.includes(peak)) : []
 }
 
-/** Tells how the latest trouble ended, if it has. An end before the fix would read as its result. */
-function tellRecovery(lab: AnyLab, moments: readonly Moment[], fixedAt: Millis, now: Millis): string | undefined {
+/** Tells how the latest trouble ended, if it has. An end before the fix, or after another action, is not the fix's result. */
+function tellRecovery(
+  lab: AnyLab,
+  finding: Finding,
+  moments: readonly Moment[],
+  fixedAt: Millis,
+  now: Millis,
+): string | undefined {
   const past = moments.filter(({ position }) => position.time <= now)
   // An event did not end the trouble if it had to be repeated, or if the trouble went on long after it.
   const calmSince = past.findLast(({ kind }) => kind === 'recovery')?.position.time ?? 0
@@ -149,18 +92,18 @@ function tellRecovery(lab: AnyLab, moments: readonly Moment[], fixedAt: Millis, 
   if (trouble < 0) return undefined
   // Harm can be counted after the event that ended it, as when calls time out.
   const end = findEndAfter(trouble) ?? findEndAfter(past.findLastIndex(({ kind }) => kind === 'action'))
+  if (!end || listUntold(finding).some(({ start }) => start > fixedAt && start < end.position.time)) return undefined
   // A caption reports trouble for a while after its end, so its calming gives only a bound.
-  return (
-    end && `${end.text.slice(0, -1)}, ${end.kind === 'recovery' ? 'by' : 'at'} ${formatEventTime(end.position.time)}.`
-  )
+  return `${end.text.slice(0, -1)}, ${end.kind === 'recovery' ? 'by' : 'at'} ${formatEventTime(end.position.time)}.`
 }
 
 /** Returns the first act of the fix, or else the act with which a named episode began to end, or else the last named peak. */
 function findTurnToCalm({ causes, episodes }: Finding): number {
   if (causes.kind === 'fix') return causes.uses[0]!
-  const named = causes.controls.flat()
+  const controls = causes.kind === 'second' && causes.controls.length === 0 ? [causes.uses] : causes.controls
+  const named = controls.flat()
   const ended = episodes.findLast(({ back, end }) => end !== undefined && named.includes(back[0]!))
-  return ended?.back[0] ?? Math.max(-1, ...causes.controls.map((uses) => findPeak(episodes, uses)))
+  return ended?.back[0] ?? Math.max(-1, ...controls.map((uses) => findPeak(episodes, uses)))
 }
 
 type Sentences = readonly (string | undefined)[]
@@ -191,7 +134,7 @@ function tellAccount(
   const notice = causes.kind === 'tooFarBack' ? TOO_FAR_BACK : undefined
   if (!harmful && !cause)
     return shorten([helpful ?? second ?? harmless, link, rule, account?.present, notice], [notice, link, harmless])
-  if (notice) return shorten([harmful, link, rule, UNTESTED_FAULT], [rule, link])
+  if (notice) return shorten([harmful, link, rule, UNTESTED_FAULT], [link, rule])
   // The recovery came after the fix.
   if (helpful && recovery && link === recovery) return shorten([harmful, helpful, recovery], [recovery])
   // A fault's name and the lab's rule imply the cause. A rise in load does not say which limit it exceeded.
@@ -252,8 +195,8 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   // A percentile can have risen for a while, and be normal again.
   const hadHarm =
     context?.moments.some(({ kind, position }) => kind === 'harm' && position.time <= context.subject.time) ?? false
-  const told = { ...finding, causes: { ...causes, harm: causes.harm && markPending(recorded, causes.harm) } }
-  const actions = tellActions(toActionSource(recorded, query.scheduled), told, params, hadHarm)
+  const source = { ...toActionSource(recorded, query.scheduled), episodes: finding.episodes, params }
+  const actions = tellCauses(source, { ...causes, harm: causes.harm && markPending(recorded, causes.harm) }, hadHarm)
   // A caption whose event is a moment reports the recovery itself.
   const isRoutine =
     caption &&
@@ -261,8 +204,9 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
     question.event === caption.event?.event &&
     context?.moments.every((moment) => !part || moment.part !== part)
   const fixedAt = recorded.history.acts[findTurnToCalm(finding)]?.at ?? 0
-  const recovery = context && isRoutine ? tellRecovery(lab, context.moments, fixedAt, context.subject.time) : undefined
-  const followsFix = Boolean(causes.kind === 'fix' && caption && isCalm(caption) && replayed.simulation.now >= fixedAt)
+  const recovery =
+    context && isRoutine ? tellRecovery(lab, finding, context.moments, fixedAt, context.subject.time) : undefined
+  const followsFix = causes.kind === 'fix' && replayed.simulation.now >= fixedAt
   // After a recovery, the latest routine step adds nothing.
   const sentences = tellAccount(
     finding,

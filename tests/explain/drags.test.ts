@@ -34,14 +34,14 @@ test.each([
     'autoscaling',
     '64000:rate=1500;71000:rate=2250;78000:rate=1500;85000:rate=480',
     100_100,
-    /^You raised “Request rate” to 2,250\/s for 21 s, and as a result 15,809/,
+    /^You raised “Request rate” to as much as 2,250\/s for 21 s, and as a result 15,809/,
   ],
   [
     'does not take nudges for the action',
     'health-checks',
     '7000:hungShare=0.7;13000:hungShare=0.65;16500:hungShare=0.6',
     20_510,
-    /^You raised “Hung pods” from 0% to 70%, then back to 60%/,
+    /^You raised “Hung pods” from 0% to 70%, then down to 60%/,
   ],
   [
     'quotes the value that did the harm',
@@ -100,7 +100,7 @@ test.each([
       '12167:connectionErrors=0.43;18295:arrivalRate=5;19269:arrivalRate=60;21703:arrivalRate=6;' +
       '23522:arrivalRate=250',
     26_259,
-    /Also, you raised “Arrival rate”/,
+    /Also, you varied “Arrival rate” between 4\/s and 250\/s, ending at 250/,
   ],
   [
     'names the fault behind this event beside an earlier one with more harm',
@@ -139,11 +139,11 @@ test.each([
     /; earlier, you pressed “Kill/,
   ],
   [
-    'tells joint causes in their order',
+    'tells the larger cause first, and says which came earlier',
     'split-brain',
     '6000:votesNeeded=5;12800:part',
     17_200,
-    /Election quorum.*, and pressed “Partition/,
+    /Partition the network”, and earlier raised “Election quorum”/,
   ],
   [
     'names the fault before its fix',
@@ -386,6 +386,120 @@ test.each([
     13_182,
     /^(?!.*you lowered).*3\.2%/,
   ],
+  [
+    'does not leave a slider at a value that the hand only passed',
+    'distributed-lock',
+    '8205:heartbeat=80;9955:heartbeat=100;11725:heartbeat=500;12250:heartbeat=20000',
+    18_025,
+    /^(?!.*instead of).*80 ms/,
+  ],
+  [
+    'says that an earlier fault did more of the harm',
+    'split-brain',
+    '7529:part;11971:heal;15005:crash',
+    19_655,
+    /instead of 10 \(“Partition the network” contributed more\)/,
+  ],
+  [
+    'dates another episode of the same control',
+    'split-brain',
+    '7671:loss=0.72;16076:loss=0;19114:loss=0.82',
+    28_261,
+    /changing “Message loss” at 00:07\.6/,
+  ],
+  [
+    'names the setting behind an event that the main cause made rarer',
+    'backpressure',
+    '4236:high=0.26;4490:high=0.02;6926:burst(items=20);8780:slowdown=5.5',
+    14_999,
+    /mean latency.*; earlier, you lowered “High watermark”/,
+  ],
+  ['does not credit more load with a chance gain', 'gossip', '4900:rumorRate=42', 9200, /no clear harm/],
+  [
+    'weighs flapping by the flaps',
+    'autoscaling',
+    '95100:upper=0.37;195400:upper=0.8;248800:rate=2350;305500:crashRate=530;398800:crashRate=0',
+    457_900,
+    /Scale-up threshold.*flapped/,
+  ],
+  [
+    'does not give the end of another action’s trouble',
+    'oscillation',
+    '43600:load=1460;98900:load=1000;114200:more',
+    139_700,
+    /^(?!.*count settled).*1,460/,
+  ],
+  [
+    'does not call agents with the desired count behind',
+    'push-or-pull',
+    '5200:away;9400:away',
+    10_800,
+    /disconnected or behind/,
+  ],
+  [
+    'tells the whole drag whose last value was the event',
+    'hierarchical-control',
+    '9077:reportEvery=1500;9321:reportEvery=3000;9671:reportEvery=7000;9911:reportEvery=15000;' +
+      '10254:reportEvery=20000;12219:reportEvery=15000;17399:reportEvery=12000;17651:reportEvery=8000;' +
+      '17956:reportEvery=5000;18179:reportEvery=4000;18615:reportEvery=5000;18959:reportEvery=7000;' +
+      '19184:reportEvery=8000;19404:reportEvery=9000;19668:reportEvery=12000;19897:reportEvery=15000',
+    21_971,
+    /1 s (to|and) 20 s/,
+  ],
+  [
+    'leaves out a fault that has changed nothing',
+    'hysteresis',
+    '25700:noise=0.17;28900:wild',
+    38_000,
+    /^(?!.*outlier).*Noise/,
+  ],
+  [
+    'does not tell the end of one fault as the fix of another',
+    'backpressure',
+    '8164:offered=7;8487:offered=12;8721:offered=30;9040:offered=50;' +
+      '9387:offered=25;9667:offered=8;9921:offered=5;11403:stop;' +
+      '13631:heal',
+    17_828,
+    /^(?!.*Clear faults).*Offered load/,
+  ],
+  [
+    'says what a past fault did',
+    'hysteresis',
+    '24900:wild;36800:noise=0.15;39300:noise=0.03',
+    55_300,
+    /outlier”, and as a result/,
+  ],
+  [
+    'does not tell a recovery from before the action that it names',
+    'push-or-pull',
+    '7815:kill;14635:resume;16427:changes=38;16696:changes=68;' +
+      '17030:changes=106;17338:changes=120;18332:changes=106;18588:changes=82;' +
+      '18926:changes=56;19241:changes=36;19570:changes=20;19795:changes=14;' +
+      '20064:changes=30;20354:changes=68;20572:changes=104;20879:changes=120',
+    25_397,
+    /^(?!.*returned to normal).*Changes per minute/,
+  ],
+  [
+    'names the pause that its caption reports',
+    'feedback-loops',
+    '10600:errors=0.6;17600:pause',
+    18_600,
+    /Pause the service/,
+  ],
+  [
+    'does not blame a queue on errors when it needed a pause',
+    'feedback-loops',
+    '9300:errors=0.67;18300:pause',
+    22_000,
+    /^(?!.*at random).*Pause the service/,
+  ],
+  [
+    'says which presses it counts',
+    'cascading-timeouts',
+    '11200:stop;19600:start;21100:stop;26100:stop',
+    27_500,
+    /2 times \(starting at 00:21\.1\).*also contributed/,
+  ],
   ['dates a reading', 'hysteresis', '19497:wild', 55_854, /At 00:55\.\d, the noisy/],
   [
     'does not call requests in flight failed',
@@ -414,14 +528,14 @@ test.each([
     'push-or-pull',
     '5440:away;9000:spread=30000;17420:spread=2000',
     24_324,
-    /Reconnect jitter/,
+    /^You pressed “Stop the controller”, and raised “Reconnect jitter”/,
   ],
   [
     'says that the latest fault is too far back to test',
     'thundering-herd',
     '2900:clients=9000;8700:clients=40;11871:clients=30000;12299:stampede',
     13_562,
-    /latest fault may have added/,
+    /^(?!.*because).*latest fault may have added/,
   ],
   [
     'dates the start of backpressure',
@@ -442,21 +556,10 @@ test.each([
   ],
   [
     'times an episode up to its return',
-    'push-or-pull',
-    '5585:changes=32;5787:changes=50;6119:changes=72;6456:changes=92;' +
-      '6747:changes=98;7090:changes=96;7419:changes=90;7764:changes=80;' +
-      '8064:changes=72;8346:changes=64;8557:changes=62;8886:changes=64;' +
-      '9145:changes=72;9484:changes=80;9802:changes=90;10114:changes=98;' +
-      '10322:changes=100;14307:changes=96;14644:changes=88;14868:changes=76;' +
-      '15090:changes=62;15360:changes=48;15679:changes=36;15891:changes=28;' +
-      '16165:changes=24;16460:changes=28;16694:changes=34;17014:changes=40;' +
-      '17267:changes=44;18502:changes=42;18747:changes=38;18979:changes=30;' +
-      '19266:changes=24;19584:changes=18;19912:changes=12;20147:changes=10;' +
-      '20691:changes=12;20958:changes=14;21285:changes=18;21583:changes=20;' +
-      '21833:changes=22;22176:changes=24;22738:changes=22;23042:changes=18;' +
-      '23348:changes=12;23616:changes=6;23929:changes=4',
-    27_985,
-    /as much as 100 for 13\.7 s/,
+    'circuit-breaker',
+    '5000:openWait=3000;9000:openWait=5000;11000:openWait=9000',
+    12_000,
+    /3 s for 4 s/,
   ],
   [
     'tells one harm once',
@@ -471,7 +574,7 @@ test.each([
     'backpressure',
     '8000:capacity=600;14500:slowdown=6;25000:offered=400;26000:offered=70',
     29_410,
-    /Offered load/,
+    /^[^.]*Offered load|; also, you raised “Offered load”/,
   ],
   [
     'does not give an old cooldown as the rule',

@@ -2,7 +2,7 @@
 import type { ControlUses } from '../act-history.ts'
 import { isHarm, listFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
 import { type Causes, type Culprits, namesNothing } from './causes.ts'
-import { endsCulprit, findUnfixed, measureGain, preferUnnamedCause, withFix } from './fix.ts'
+import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, raisesLoad, withFix } from './fix.ts'
 import { allBut, isRecorded, roleOf, type Trial, takesBackOneOf } from './trial.ts'
 import {
   blame,
@@ -59,7 +59,8 @@ function findCulprits(trial: Trial, measures: readonly Measure[]): Culprits {
 function findFix(trial: Trial, found: Culprits): Causes | undefined {
   const { controls, lab, latest } = trial
   const unfixed = findUnfixed(trial)
-  if (!unfixed) return undefined
+  // More load changes the sample behind a mean. With no earlier culprit to make up for, its gain is chance.
+  if (!unfixed || (raisesLoad(trial) && listEarlier(trial, found).length === 0)) return undefined
   // Many changes save messages or instances. That counts as a fix only if the change takes back an earlier one.
   const takesBack = controls.at(-1)?.[0] !== latest[0] || roleOf(trial, latest) === 'end'
   const figures = listFigures(lab).filter(([, figure]) => takesBack || isHarm(figure))

@@ -2,6 +2,12 @@ import type { Cause } from '../../contract/account.ts'
 import type { Difference } from '../../contract/display/differences.ts'
 import type { ControlUses } from '../act-history.ts'
 
+/** How much worse the run has done so far than a replay without some acts. */
+export interface Harm extends Difference {
+  /** Another action without which much of it goes too, and whether clearly more does. */
+  readonly contributor?: { readonly uses: ControlUses; readonly isLarger: boolean }
+}
+
 /** The actions and the recorded cause that replays hold responsible for an effect. */
 export interface Culprits {
   /** Each is necessary or sufficient, and the largest comes first. */
@@ -9,8 +15,7 @@ export interface Culprits {
   readonly cause: Cause | undefined
   /** The key of the measure by which these were weighed. */
   readonly figure: string | undefined
-  /** How much worse the run has done so far than without the controls. */
-  readonly harm: Difference | undefined
+  readonly harm: Harm | undefined
   /** Those of the controls that have added nothing to `harm`, such as the trigger of the caption's event. */
   readonly bystanders?: readonly ControlUses[]
   /** Whether the load is the only one of the controls. */
@@ -29,7 +34,7 @@ export const NO_CULPRITS: Culprits = {
 export interface SecondCause {
   readonly kind: 'second'
   readonly uses: ControlUses
-  readonly added: Difference
+  readonly added: Harm
   readonly isAlone: boolean
 }
 

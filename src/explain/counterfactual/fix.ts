@@ -1,6 +1,6 @@
 // Tests whether the latest action helped, by the replay that lacks it.
 import type { Difference } from '../../contract/display/differences.ts'
-import type { ControlUses } from '../act-history.ts'
+import { type ControlUses, isSameDrag } from '../act-history.ts'
 import { type Amounts, compare, isHarm, type Measure, type NamedFigure, prefer } from '../effect.ts'
 import type { Causes, Culprits } from './causes.ts'
 import { listTakenBack, roleOf, type Trial, takesBackOneOf } from './trial.ts'
@@ -10,13 +10,26 @@ import { findSecondCause } from './weighing.ts'
 const MIN_SAVED = 0.25
 const MIN_SAVED_SO_FAR = 0.05
 
+export const raisesLoad = ({ episodes, lab, latest }: Trial): boolean =>
+  episodes.some(
+    ({ peak, values }) => latest.includes(peak) && values?.setting === lab.dials[0] && values.extreme > values.from,
+  )
+
+/** Without such an action, its slider would stay at a value that the hand only passed. */
+function beginsMidDrag({ controls, history: { acts }, lab, latest: [first = -1] }: Trial): boolean {
+  const previous = controls.find((uses) => uses.includes(first))?.findLast((act) => act < first)
+  return previous !== undefined && isSameDrag(lab, acts[previous]!, acts[first]!)
+}
+
 /** Returns the run without the latest action, if that can be a fix. A new fault never is, although it can hide another's harm. */
 export function findUnfixed(trial: Trial): Amounts | undefined {
   const { episodes, firstAct, latest, without } = trial
   const [first = -1] = latest
   const role = roleOf(trial, latest)
   const raisesFault = role === 'dial' && episodes.some(({ isFault, out }) => isFault && out.includes(first))
-  return first < firstAct || role === 'fault' || raisesFault ? undefined : without({ acts: latest })
+  return first < firstAct || role === 'fault' || raisesFault || beginsMidDrag(trial)
+    ? undefined
+    : without({ acts: latest })
 }
 
 /** Returns what an action has saved so far and its price, if it clearly improves the first figure that it changes. */
@@ -60,10 +73,15 @@ export function endsCulprit(trial: Trial, found: Culprits, unfixed: Amounts): bo
   return roleOf(trial, trial.latest) === 'end' && takesBackOneOf(trial, trial.latest, controls)
 }
 
-/** If a fix takes back an episode that is not named, that episode's harm says more than what its end saved. */
+/**
+ * If a fix takes back an episode that is not named, that episode's harm says more than what its end saved. Failing
+ * that, the fix is left out beside culprits that have no amount of their own, which it would seem to have ended.
+ */
 export function preferUnnamedCause(trial: Trial, found: Culprits, measures: readonly Measure[], fixed: Causes): Causes {
   if (!trial.isComplete || takesBackOneOf(trial, trial.latest, found.controls)) return fixed
   const takenBack = trial.controls.filter((uses) => takesBackOneOf(trial, trial.latest, [uses]))
   const second = findSecondCause(trial, found, measures, 'total', takenBack)
-  return second ? { ...found, ...second } : fixed
+  if (second) return { ...found, ...second }
+  const endsOther = takenBack.some(([first = -1]) => first < trial.latest[0]!)
+  return endsOther && found.controls.length > 0 && !fixed.harm ? { ...found, kind: 'plain' } : fixed
 }

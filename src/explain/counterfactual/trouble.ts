@@ -2,8 +2,8 @@
 import type { ControlUses } from '../act-history.ts'
 import { isHarm, listFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
 import { type Causes, type Culprits, namesNothing, type SecondCause } from './causes.ts'
-import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, withFix } from './fix.ts'
-import { allBut, blamesControl, isRecorded, isStillOn, roleOf, type Trial } from './trial.ts'
+import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, raisesLoad, withFix } from './fix.ts'
+import { allBut, blamesControl, hasActed, isRecorded, isStillOn, roleOf, type Trial } from './trial.ts'
 import {
   blame,
   blameTriggers,
@@ -15,6 +15,7 @@ import {
   isHarmless,
   listNecessary,
   listSufficient,
+  MIN_ADDED,
   relaxMargins,
 } from './weighing.ts'
 
@@ -34,17 +35,22 @@ function findRepeatTriggers(trial: Trial, weighed: readonly ControlUses[]): read
     blamesControl(trial, trial.suspects[0]!, uses) && Boolean(trial.without(allBut(trial, uses))?.recent[OCCURRENCES])
   return later
     .filter(isRecorded(trial))
-    .filter((acts) => trial.without({ acts })?.recent[OCCURRENCES] === 0 || suffices(acts))
+    .filter((acts) => trial.without({ acts })?.recent[OCCURRENCES] === 0 || (suffices(acts) && hasActed(trial, acts)))
 }
 
-/** Lists the recorded faults that are still on, and have caused most occurrences of an unusual event. */
-function findLastingTriggers(trial: Trial): readonly ControlUses[] {
+/**
+ * Lists the settings that are still changed and have caused most occurrences of an unusual event: a recorded fault, or
+ * any setting if what did the harm has added no occurrence.
+ */
+function findLastingTriggers(trial: Trial, weighed: readonly ControlUses[]): readonly ControlUses[] {
   const { actual, controls, without } = trial
   if (!hasUnusualEvent(trial)) return []
-  const causesMost = (acts: ControlUses): boolean =>
-    (without({ acts })?.total[OCCURRENCES] ?? Infinity) < MAJORITY * actual.total[OCCURRENCES]!
-  const faults = controls.filter((uses) => roleOf(trial, uses) === 'dial' && isStillOn(trial, uses))
-  return faults.filter(isRecorded(trial)).filter(causesMost)
+  const shareWithout = (acts: ControlUses): number =>
+    (without({ acts })?.total[OCCURRENCES] ?? NaN) / actual.total[OCCURRENCES]!
+  const isUnexplained = weighed.every((uses) => shareWithout(uses) >= 1)
+  return controls
+    .filter((uses) => isStillOn(trial, uses) && shareWithout(uses) < MAJORITY)
+    .filter((uses) => isUnexplained || (roleOf(trial, uses) === 'dial' && isRecorded(trial)(uses)))
 }
 
 /** What did the harm comes before what triggered the event. */
@@ -54,17 +60,15 @@ function findCulprits(trial: Trial, measures: readonly Measure[]): Culprits {
   if (!deciding) return blameTriggers(trial, triggers)
   const isAboutEvent = triggers.length > 0 && deciding.measure.key === OCCURRENCES
   const further =
-    triggers.length > 0 ? triggers : [...findRepeatTriggers(trial, deciding.weighed), ...findLastingTriggers(trial)]
+    triggers.length > 0
+      ? triggers
+      : [...findRepeatTriggers(trial, deciding.weighed), ...findLastingTriggers(trial, deciding.weighed)]
   const found = blame(trial, deciding, isAboutEvent ? triggers : deciding.weighed, further)
-  // The caption gives its own amount. Two controls need theirs, or both would seem to have caused its event.
-  return found.cause && found.controls.length < 2 ? { ...found, harm: undefined } : found
+  // The caption gives its own amount. A single cause repeats it only if it and another each have a clear share.
+  const { cause, controls, harm } = found
+  const isShared = harm?.contributor && harm.gap >= MIN_ADDED * harm.own
+  return cause && controls.length < 2 && !isShared ? { ...found, harm: undefined } : found
 }
-
-/** More load can only move harm from one figure to another, as when an open breaker rejects calls that would have failed. */
-const raisesLoad = ({ episodes, lab, latest }: Trial): boolean =>
-  episodes.some(
-    ({ peak, values }) => latest.includes(peak) && values?.setting === lab.dials[0] && values.extreme > values.from,
-  )
 
 /** A fault that was lowered and has then been raised again can be what causes the present trouble. */
 function hasRebounded({ history, lab, latest }: Trial): boolean {
@@ -76,6 +80,7 @@ function hasRebounded({ history, lab, latest }: Trial): boolean {
 function findFix(trial: Trial, found: Culprits): Causes | undefined {
   const unfixed = findUnfixed(trial)
   const isCulprit = listEarlier(trial, found).length < found.controls.length
+  // More load can only move harm between figures, as when an open breaker rejects calls that would have failed.
   if (!unfixed || isCulprit || raisesLoad(trial) || hasRebounded(trial)) return undefined
   const harms = listFigures(trial.lab).filter(([, figure]) => isHarm(figure))
   const differences = measureGain(trial, harms, unfixed)

@@ -15,13 +15,12 @@ import {
   prefer,
 } from '../effect.ts'
 import type { Removal } from '../replays.ts'
-import { type Culprits, NO_CULPRITS, type SecondCause } from './causes.ts'
+import { type Culprits, type Harm, NO_CULPRITS, type SecondCause } from './causes.ts'
+import { COMPARABLE, measureShare, withContributor } from './shares.ts'
 import { allBut, blamesControl, hasActed, isRecorded, listTakenBack, roleOf, type Trial } from './trial.ts'
 
-/** Two causes weigh about the same if the lighter removes this share of what the heavier does. */
-const COMPARABLE = 0.75
 /** A second cause must have added this share of the amount that is told, and harmless actions less. */
-const MIN_ADDED = 0.25
+export const MIN_ADDED = 0.25
 
 /** The controls that explain one measure. */
 export interface Weighing {
@@ -117,18 +116,18 @@ function narrowToEpisode(trial: Trial, measure: Measure, uses: ControlUses): Rem
 }
 
 /** Compares the run so far with a replay. What callers suffered says more than an internal figure that decided. */
-function measureHarm(trial: Trial, measure: Measure, removal: Removal): Difference | undefined {
+function measureHarm(trial: Trial, measure: Measure, removal: Removal): Harm | undefined {
   const other = trial.without(removal)
-  if (!other || Math.min(...removal.acts) < trial.firstAct) return undefined
-  const differences = compare(listFigures(trial.lab), trial.actual.total, other.total)
-  const suffered = differences.find((each) => isHarm(each.figure) && !each.isBetter && !isHarm(measure.figure))
-  return suffered ?? differences.find(({ key }) => key === measure.key)
-}
-
-/** Whether the run would have done clearly better by a figure without some acts. */
-function addsTo({ actual, without }: Trial, figure: NamedFigure, acts: ControlUses): boolean {
-  const other = without({ acts })
-  return other !== undefined && compare([figure], actual.total, other.total).some(({ isBetter }) => !isBetter)
+  if (measure.key === OCCURRENCES || !other || Math.min(...removal.acts) < trial.firstAct) return undefined
+  const worse = compare(listFigures(trial.lab), trial.actual.total, other.total).filter(({ isBetter }) => !isBetter)
+  // Weighing has ruled out chance for the deciding figure, so a large share of it counts within its margin too.
+  const { isNoisy: _, ...exact } = { ...measure.figure, margin: 1 }
+  const slight = compare([[measure.key, exact]], trial.actual.total, other.total).filter(
+    ({ gap, isBetter, own }) => !isBetter && gap >= MIN_ADDED * own,
+  )
+  const deciding = [...worse, ...slight].filter(({ key }) => key === measure.key)
+  const harm = [...deciding, ...worse].find(({ figure }) => isHarm(figure)) ?? deciding[0]
+  return harm && withContributor(trial, harm, removal.acts)
 }
 
 /** Lists the controls that have added nothing to a harm. If none has, those that each suffice share it. */
@@ -139,11 +138,31 @@ function listBystanders(
 ): readonly ControlUses[] {
   // Weighing has ruled out chance for its controls, so any amount counts.
   const { isNoisy: _, ...exact } = measure.figure
-  const adding = controls.filter((uses) =>
-    addsTo(trial, [measure.key, weighed.includes(uses) ? exact : measure.figure], uses),
+  const adding = controls.filter(
+    (acts) => measureShare(trial, weighed.includes(acts) ? { ...measure, figure: exact } : measure, { acts }) > 0,
   )
   const responsible = adding.length > 0 ? adding : weighed
   return responsible.length > 0 ? controls.filter((uses) => !responsible.includes(uses)) : []
+}
+
+/** Measures the harm of some controls by the replay that lacks just those which added to it, and ranks them by it. */
+function apportion(
+  trial: Trial,
+  { measure, weighed }: Weighing,
+  controls: readonly ControlUses[],
+): Pick<Culprits, 'bystanders' | 'controls' | 'harm'> {
+  if (controls.length === 1) {
+    const episode = narrowToEpisode(trial, measure, controls.flat())
+    return { controls: [episode.acts], harm: measureHarm(trial, measure, episode) }
+  }
+  const [lead] = [controls.flat(), ...controls].flatMap((acts) => measureHarm(trial, measure, { acts }) ?? [])
+  if (!lead) return { controls, harm: undefined }
+  const told = { ...measure, key: lead.key, figure: lead.figure }
+  const bystanders = listBystanders(trial, { measure: told, weighed }, controls)
+  const harm = measureHarm(trial, told, { acts: controls.filter((uses) => !bystanders.includes(uses)).flat() })
+  const shareOf = (acts: ControlUses): number => measureShare(trial, told, { acts })
+  const ranked = controls.toSorted((a, b) => shareOf(b) - shareOf(a))
+  return { controls: ranked, harm: harm?.key === told.key ? harm : undefined, bystanders }
 }
 
 const isOnlyLoad = (trial: Trial, controls: readonly ControlUses[]): boolean =>
@@ -162,18 +181,19 @@ export function blame(
   main: readonly ControlUses[],
   triggers: readonly ControlUses[],
 ): Culprits {
-  const cause = selectCause(trial, measure, [...main, ...triggers])
+  const weightiest = selectCause(trial, measure, [...main, ...triggers])
+  // What did the harm must not pass for the cause of an event that needed a later fault.
+  const needed = triggers.filter(
+    (uses) =>
+      uses[0]! > Math.max(...main.flat()) && roleOf(trial, uses) === 'fault' && neverHasEvent(trial, { acts: uses }),
+  )
+  const cause = main.length > 0 && needed.length > 0 ? blameTriggers(trial, needed).cause : weightiest
   const fitsCause = (uses: ControlUses): boolean =>
     !cause || blamesControl(trial, cause, uses) || (main.length > 0 && ['load', 'other'].includes(roleOf(trial, uses)))
   const controls = [...new Set([...main, ...triggers.filter(fitsCause)])]
   const named = { controls, cause, blamesLoad: isOnlyLoad(trial, controls) }
   if (!main.every((uses) => weighed.includes(uses))) return { ...named, figure: OCCURRENCES, harm: undefined }
-  // The amount that several controls share was measured with all of their episodes.
-  const episode = controls.length === 1 ? narrowToEpisode(trial, measure, controls.flat()) : undefined
-  const bystanders = listBystanders(trial, { measure, weighed }, controls)
-  const removal = episode ?? { acts: controls.filter((uses) => !bystanders.includes(uses)).flat() }
-  const harm = measure.key === OCCURRENCES ? undefined : measureHarm(trial, measure, removal)
-  return { ...named, controls: episode ? [episode.acts] : controls, figure: measure.key, harm, bystanders }
+  return { ...named, figure: measure.key, ...apportion(trial, { measure, weighed }, controls) }
 }
 
 /**
@@ -201,8 +221,9 @@ function weighSecondCause(
     const share = findAdded(...runs) / findAdded(actual, undisturbed)
     // A replay with far more harm than this run does not explain it.
     const explainsRun = (share > MAJORITY || (isAlone && blamesLoad)) && share <= 1 / MAJORITY
-    if (harm && explainsRun && harm.gap >= MIN_ADDED * harm.own)
-      return { kind: 'second', uses, added: harm, isAlone: isAlone && allBut(trial, uses).acts.length > 0 }
+    if (!harm || !explainsRun || harm.gap < MIN_ADDED * harm.own) continue
+    const added = isAlone ? harm : withContributor(trial, harm, uses)
+    return { kind: 'second', uses, added, isAlone: isAlone && allBut(trial, uses).acts.length > 0 }
   }
   return undefined
 }

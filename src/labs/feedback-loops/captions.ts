@@ -171,7 +171,7 @@ const explainOverload = (run: FeedbackRunState): Account<typeof params> => ({
 
 export const explanations = [
   explainCaption(paused, (_, { present }) => ({
-    rule: `A paused service does no work, and its queue holds ${formatBacklog(present)}.`,
+    rule: `“Pause the service” has stopped all work, and the queue holds ${formatBacklog(present)}.`,
   })),
   explainCaption(strained, (_, { present }) => explainOverload(present)),
   explainCaption(collapsed, (_, { present }) => explainOverload(present)),

@@ -188,13 +188,16 @@ function describeRecovery(recorded: readonly Setback[], { world }: FleetRunState
 function explainFleet(_: Fleet, { present }: Inquiry<typeof params, FleetWorld, FleetEvent>): Account<typeof params> {
   const recorded = listSetbacks(present)
   const count = (setback: Setback): number => recorded.filter((each) => each === setback).length
+  const lacksStreams =
+    selectedStrategy(present.params) === WATCH && present.world.stream.some((each) => each !== WATCHING)
+  const lag = lacksStreams ? 'disconnected or behind' : 'behind'
   const causes = [...new Set(recorded)]
     .sort((a, b) => count(b) - count(a))
     .map((each) => ({
       blames: [setbacks[each][0]],
       text:
         `${setbacks[each][1]} ${formatCount(count(each), 'agents')} ` +
-        `that ${pluralize(count(each), 'is', 'are')} still behind.`,
+        `that ${pluralize(count(each), 'is', 'are')} still ${lag}.`,
     }))
   return { causes, rule: describeStrategy(present), present: describeRecovery(recorded, present) }
 }

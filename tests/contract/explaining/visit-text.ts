@@ -2,32 +2,45 @@ import { formatEventTime } from '../../../src/base/units.ts'
 import { formatFigure } from '../../../src/contract/display/differences.ts'
 import { describeChange } from '../../../src/contract/display/text.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
-import { findLatestAction } from '../../../src/explain/act-history.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
+import { findLatestAction, listControls } from '../../../src/explain/act-history.ts'
 import { isHarm, listFigures, OCCURRENCES } from '../../../src/explain/effect.ts'
 import { serializeActs } from '../../../src/scenario/act-text.ts'
 import { nameEpisode } from '../../../src/scenario/episode-text.ts'
-import { listEpisodes } from '../../../src/scenario/episodes.ts'
+import { type Episode, listEpisodes } from '../../../src/scenario/episodes.ts'
 import { listSchedule } from '../../../src/scenario/schedule.ts'
 import { playParams } from '../play-session.ts'
 import { ask, measure } from './oracle.ts'
 import type { Visit } from './pairs.ts'
 
-/** Gives Why's answer beside replays without each episode, with it alone, without a last retreat, and without all. */
+/** An act that also serves another episode keeps that job: a button that ends faults, or a drag across the start. */
+function leaveOut(acts: readonly PlannedAct[], episode: Episode, all: readonly Episode[]): readonly PlannedAct[] {
+  const { back, out, values } = episode
+  return acts.flatMap((act, index) => {
+    const isShared = all.some((other) => other !== episode && other.acts.includes(index))
+    if (back.includes(index)) return act.do !== undefined || isShared ? act : []
+    if (!out.includes(index)) return act
+    return isShared && values && !act.do ? { at: act.at, set: { [values.setting]: values.from } } : []
+  })
+}
+
+/** Gives Why's answer beside replays without each episode or control, with an episode alone, without a last retreat, and without all. */
 export function describeVisit(lab: AnyLab, visit: Visit): string {
   const { caption, link, why } = ask(lab, visit)
   const { scenario, time } = visit
   const { acts, params, seed } = scenario
   const episodes = listEpisodes(lab, scenario)
-  // A button that ends a fault stays, because it may end others too.
-  const others = episodes.map(({ back, out }) =>
-    acts.filter((act, index) => !out.includes(index) && (act.do !== undefined || !back.includes(index))),
-  )
+  const others = episodes.map((episode) => leaveOut(acts, episode, episodes))
   const ended = episodes.filter(({ back }) => back.includes(acts.length - 1)).slice(0, 1)
   const latest = findLatestAction(lab, { acts, params, events: [] }, episodes)
   const unfixed = ended.map(() => acts.filter((_, index) => !latest.includes(index)))
   const single = episodes.length > 2 ? episodes : []
   const alone = single.map((episode) => acts.filter((_, index) => episode.acts.includes(index)))
-  const totals = [acts, ...others, ...alone, ...unfixed, []].map(
+  const repeated = listControls(scenario, episodes)
+    .map((uses) => ({ uses, own: episodes.filter(({ peak }) => uses.includes(peak)) }))
+    .filter(({ own }) => own.length > 1 && own.length < episodes.length)
+  const unused = repeated.map(({ uses }) => acts.filter((_, index) => !uses.includes(index)))
+  const totals = [acts, ...others, ...unused, ...alone, ...unfixed, []].map(
     (kept) => measure(lab, { ...visit, scenario: { ...scenario, acts: kept } }, caption, seed, {}).total,
   )
   const figures = listFigures(lab)
@@ -38,6 +51,9 @@ export function describeVisit(lab: AnyLab, visit: Visit): string {
     })
   const omitted = [
     ...episodes.map((each) => `without “${nameEpisode(lab, scenario, each)}” / `),
+    ...repeated.map(
+      ({ own }) => `without ${own.map((each) => `“${nameEpisode(lab, scenario, each)}”`).join(' and ')} / `,
+    ),
     ...single.map((each) => `only “${nameEpisode(lab, scenario, each)}” / `),
     ...ended.map(() => `without the last action, from ${formatEventTime(acts[latest[0]!]!.at)} / `),
   ]

@@ -1,0 +1,78 @@
+// Words the actions that replays hold responsible. Each amount follows the very acts that its replay left out.
+import { formatEventTime } from '../base/units.ts'
+import { describeDifference } from '../contract/display/without-text.ts'
+import type { ParamValues } from '../contract/param.ts'
+import type { Episode } from '../scenario/episodes.ts'
+import type { ControlUses } from './act-history.ts'
+import { type ActionSource, describeActions, nameControl, precedes } from './action-text.ts'
+import type { Causes, Culprits, Harm, SecondCause } from './counterfactual/causes.ts'
+
+export type ToldActions = Partial<Readonly<Record<'harmful' | 'second' | 'helpful' | 'harmless', string | undefined>>>
+
+interface CauseSource extends ActionSource {
+  readonly episodes: readonly Episode[]
+  /** The present settings, which a figure's text can quote. */
+  readonly params: ParamValues
+}
+
+const introduce = (link: string, sentence: string): string =>
+  sentence.replace(/^./, (first) => `${link}, ${first.toLowerCase()}`)
+
+function tellContributor(source: CauseSource, named: readonly ControlUses[], { contributor }: Harm): string {
+  if (!contributor) return ''
+  const name = nameControl(source, contributor.uses)
+  const isRepeat = named.some((uses) => nameControl(source, uses) === name)
+  const when = isRepeat ? ` at ${formatEventTime(source.history.acts[contributor.uses[0]!]!.at)}` : ''
+  return ` (${name}${when} ${contributor.isLarger ? 'contributed more' : 'also contributed'})`
+}
+
+/** Tells some actions and what they changed, without a full stop. */
+function tell(
+  source: CauseSource,
+  named: readonly ControlUses[],
+  amounts: readonly Harm[] = [],
+  link = 'as a result',
+): string {
+  const actions = describeActions(source, named, source.episodes).slice(0, -1)
+  const clauses = amounts.map(
+    (each) => describeDifference(source.lab, each, source.params) + tellContributor(source, named, each),
+  )
+  return clauses.length > 0 ? `${actions}, and ${link} ${clauses.join(', but ')}` : actions
+}
+
+/** Controls that added nothing to the amount are told after it. */
+function tellCulprits(source: CauseSource, { bystanders = [], controls, harm }: Culprits): string | undefined {
+  if (controls.length === 0) return undefined
+  const apart = controls.filter(([first = -1]) => bystanders.flat().includes(first))
+  const main = controls.filter((uses) => !apart.includes(uses))
+  if (!harm || main.length === 0) return `${tell(source, controls)}.`
+  const rest =
+    apart.length > 0 ? [introduce(precedes(apart.flat(), main) ? 'earlier' : 'also', tell(source, apart))] : []
+  return `${[tell(source, main, [harm]), ...rest].join('; ')}.`
+}
+
+function tellBothCauses(source: CauseSource, causes: Culprits & SecondCause): ToldActions {
+  const { added, controls, harm, isAlone, uses } = causes
+  // A harm that both share is told once, or it would read as twice as much.
+  const isShared = !isAlone && added.key === harm?.key && harm.contributor?.uses === uses
+  const harmful = tellCulprits(source, isShared && causes.cause ? { ...causes, harm: undefined } : causes)
+  if (harmful && isShared && !causes.cause) return { harmful }
+  const second = `${tell(source, [uses], [added], isAlone ? 'in a replay of that alone' : undefined)}.`
+  return { harmful, second: harmful ? introduce(precedes(uses, controls) ? 'Earlier' : 'Also', second) : second }
+}
+
+/** Tells the actions that did harm, the largest first, and the one that helped. `hadHarm` includes harm that has passed. */
+export function tellCauses(source: CauseSource, causes: Causes, hadHarm: boolean): ToldActions {
+  if (causes.kind === 'second') return tellBothCauses(source, causes)
+  if (causes.kind === 'harmless') {
+    const inOrder = causes.cleared.toSorted((a, b) => a[0]! - b[0]!)
+    return { harmless: `${tell(source, inOrder)}, which has done no ${hadHarm ? 'lasting' : 'clear'} harm so far.` }
+  }
+  const harmful = tellCulprits(source, causes)
+  if (causes.kind !== 'fix') return { harmful }
+  const episodes = source.episodes.filter(({ acts }) => causes.uses.includes(acts[0]!))
+  const helpful = `${tell({ ...source, episodes }, [causes.uses], causes.differences)}.`
+  // The sentence before it can be about the present, after which “later” would be wrong.
+  const time = formatEventTime(source.history.acts[causes.uses[0]!]!.at)
+  return { harmful, helpful: harmful ? introduce(`At ${time}`, helpful) : helpful }
+}

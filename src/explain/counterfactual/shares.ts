@@ -1,0 +1,33 @@
+// Relates an amount that Why tells to all of the run's actions, so that none gets the blame for another's share.
+import type { Difference } from '../../contract/display/differences.ts'
+import type { ControlUses } from '../act-history.ts'
+import { compare, MAJORITY } from '../effect.ts'
+import type { Removal } from '../replays.ts'
+import type { Harm } from './causes.ts'
+import { roleOf, type Trial } from './trial.ts'
+
+/** Two causes weigh about the same if the lighter removes this share of what the heavier does. */
+export const COMPARABLE = 0.75
+
+/** Returns by how much the run so far is clearly worse in a figure than a replay, or 0. */
+export function measureShare(
+  { actual, without }: Trial,
+  { figure, key }: Pick<Difference, 'figure' | 'key'>,
+  removal: Removal,
+): number {
+  const other = without(removal)
+  const [difference] = other ? compare([[key, figure]], actual.total, other.total) : []
+  return difference && !difference.isBetter ? difference.gap : 0
+}
+
+/** Adds the other action with the largest share of a harm, if that is at least half of what the named acts added. */
+export function withContributor(trial: Trial, harm: Difference, named: ControlUses): Harm {
+  const isOther = ({ acts }: Removal): boolean =>
+    acts[0]! >= trial.firstAct && roleOf(trial, acts) !== 'end' && !acts.some((act) => named.includes(act))
+  const [largest] = [...trial.controls.map((acts) => ({ acts })), ...trial.repeats]
+    .filter(isOther)
+    .map((removal) => ({ uses: removal.acts, share: measureShare(trial, harm, removal) }))
+    .sort((a, b) => b.share - a.share)
+  if (!largest || largest.share < MAJORITY * harm.gap) return harm
+  return { ...harm, contributor: { uses: largest.uses, isLarger: harm.gap < COMPARABLE * largest.share } }
+}
