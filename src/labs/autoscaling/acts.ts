@@ -52,7 +52,7 @@ export const acts = {
   },
   setByHand: {
     label: 'Scale manually',
-    help: 'Sets the instance count, ignoring the limits. Scaling to 0 disables the HPA.',
+    help: 'Sets the instance count, ignoring the limits. Scaling to 0 disables Kubernetes’ Horizontal Pod Autoscaler (HPA).',
     group: 'mechanism',
     icon: 'pin',
     key: 'i',

@@ -178,7 +178,7 @@ test('the picture counts duplicates, and marks the nodes that a stopped rumor ne
   const run = play(5000, { watch: 'off', nodes: 200, interest: 'counter', response: 'blind', k: 2 })
   show('propagation', readPropagationFrame(run.world, run.params, run.now))
   const { rumor, totals } = run.world
-  expect(page.querySelector('[data-object="known"]')?.textContent).toBe(`duplicate rumors${totals.known}`)
+  expect(page.querySelector('[data-object="known"]')?.textContent).toBe(`duplicates${totals.known}`)
   expect(page.querySelector('[data-object="missed"]')?.textContent).toBe(`never reached${200 - rumor.informed}`)
 })
 

@@ -13,7 +13,7 @@ export const wording: DesignWording = {
   conditions: {
     'failures in a row >= {3}': '{} failed in a row',
     'successes in a row >= {2}': '{} succeeded in a row',
-    'recent failures >= {5}': '{} [call|calls] failed recently',
+    'recent failures >= {5}': '{} [call|calls] failed in the window',
     'failure rate >= {50%}': 'the failure rate is {}',
     'failures >= {3}': '{} [call|calls] failed in total',
     'successes >= {2}': '{} [call|calls] succeeded in total',

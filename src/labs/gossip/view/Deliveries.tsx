@@ -3,8 +3,8 @@ import type { PropagationFrame } from './data/propagation.ts'
 
 const rows = [
   ['news', 'first deliveries'],
-  ['known', 'duplicate rumors'],
-  ['lost', 'lost rumors'],
+  ['known', 'duplicates'],
+  ['lost', 'lost messages'],
 ] as const
 
 interface DeliveriesProps {
@@ -23,7 +23,7 @@ export function Deliveries({ frame, compared = frame }: DeliveriesProps) {
   const scale = Math.max(findScale(frame), findScale(compared))
   return (
     <section className="gossip-deliveries" aria-label="Rumor messages" data-object="messages">
-      <p>Rumors in {formatCount(round, 'rounds')}</p>
+      <p>Sent in {formatCount(round, 'rounds')}</p>
       {rows.map(([key, label]) => (
         <div key={key} data-line={key} data-object={key}>
           <span>{label}</span>

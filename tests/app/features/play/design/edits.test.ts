@@ -28,7 +28,7 @@ describe('a state diagram', () => {
 
   test('a slider in a label brings its own noun', () => {
     const diagram = circuitBreaker.designSlot!.install(text).partRegistry.diagrams.design
-    expect(diagram.partText('arrow1').label).toBe('a call fails,<br/>if at least {failuresToOpen} failed recently')
+    expect(diagram.partText('arrow1').label).toBe('a call fails,<br/>if at least {failuresToOpen} failed in the window')
   })
 
   test('a new arrow waits for its trigger and its numbers', () => {
