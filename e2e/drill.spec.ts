@@ -48,6 +48,7 @@ test('a learner completes a generated drill with the keyboard, and only evidence
   expect(drillId(decodeDrill(page.url().split('d=')[1]!).exercise!)).toBe(drillId(exercise))
   expect(await page.locator('main').innerHTML()).not.toMatch(/\bcause\b|victim|waiting for|injected|× slower/i)
   await expect(page.locator('.drill-latencies')).toBeInViewport({ ratio: 0.99 })
+  await expect(page.locator('#results-column .chart-axis').first()).toBeInViewport()
   await expect(page.locator('.drill-latencies path').first()).toHaveAttribute('d', /L/)
   await expectAccessible(page)
 

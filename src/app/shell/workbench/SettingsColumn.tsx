@@ -12,8 +12,10 @@ import { withInterpreter } from '../../state/session/loaded-labs.ts'
 import { workbenchOf } from '../../state/session/workbench.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
+import { useLayout } from '../../ui/layout.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { ScrollPane } from '../../ui/ScrollPane.tsx'
+import { useMoreBelow } from './use-more-below.ts'
 
 const Challenges = lazyComponent('The goals', () => import('../../features/play/challenges/Challenges.tsx'))
 const CourseCard = lazyComponent('This task', () =>
@@ -43,6 +45,7 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
   const taskControls = useTaskControls((state) => state.featured)
   const comparing = useIsComparing()
   useSettingFocus()
+  useMoreBelow(useLayout() === 'phone' && !tool)
   return (
     <section id="learning-column" className="column" aria-label="Controls">
       <h2 className="unseen">Controls</h2>

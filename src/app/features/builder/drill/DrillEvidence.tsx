@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import { formatScope } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Exercise } from '../../../../system/drills/exercise.ts'
@@ -6,9 +6,11 @@ import { useSelectedScope } from '../../../state/page/scope.ts'
 import { pause, seek } from '../../../state/run/playback.ts'
 import { refreshFrameDetail } from '../../../state/run/simulation-connection.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { useLayout } from '../../../ui/layout.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { ScrollRegion } from '../../../ui/ScrollRegion.tsx'
 import { Tabs } from '../../../ui/Tabs.tsx'
+import { useRoomBelowHeader } from '../../../ui/use-room-below-header.ts'
 import { ChartArea } from '../../play/stage/ChartArea.tsx'
 import { GraphOptionsContext } from '../system/graph/graph-options.ts'
 import { SystemGraph } from '../system/graph/SystemGraph.tsx'
@@ -119,11 +121,18 @@ function Moments({ exercise }: Pick<DrillStageProps, 'exercise'>) {
 /** The charts of the selected part, or of the clients, below `children`. */
 export function DrillCharts({ lab, children }: { readonly lab: AnyLab; readonly children?: React.ReactNode }) {
   const scope = useSelectedScope()
+  const content = useRef<HTMLDivElement>(null)
+  const isLaptop = useLayout() === 'laptop'
+  const room = useRoomBelowHeader(content, isLaptop)
   return (
     <ScrollRegion id="results-column" className="step-results" aria-label="Run results">
-      {children}
-      <h2 className="run-label">{scope === undefined ? 'Whole system' : formatScope(lab, scope)}</h2>
-      <ChartArea lab={lab} />
+      <div ref={content}>
+        <div>
+          {children}
+          <h2 className="run-label">{scope === undefined ? 'Whole system' : formatScope(lab, scope)}</h2>
+        </div>
+        <ChartArea lab={lab} firstScreen={isLaptop ? room : undefined} />
+      </div>
     </ScrollRegion>
   )
 }

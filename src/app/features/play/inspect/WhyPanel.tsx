@@ -48,6 +48,7 @@ export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
   const isOutdated = useSession(
     ({ frame, playing }) => !playing && frame?.underway !== undefined && why?.subject?.time !== frame.position.time,
   )
+  const isTracing = useSession(({ frame }) => frame?.underway?.isExplaining === true)
   // A system or a design has no account, so its details are the answer.
   const [hasDetails, setHasDetails] = useState(isSystem(lab) || lab.main === DESIGN)
   useExplanationRefresh()
@@ -65,6 +66,7 @@ export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
             )}
           </>
         )}
+        {isTracing && (!why?.subject || isOutdated) && <p className="panel-section note">Tracing the causes…</p>}
         <Moments moments={why?.moments ?? []} />
         <Details isOpen={hasDetails} onToggle={() => setHasDetails(!hasDetails)}>
           {why?.subject && !isOutdated && <Reasons why={why} />}

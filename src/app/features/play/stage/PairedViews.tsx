@@ -116,7 +116,14 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
           {diagram && (
             <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>
               <div className="view-pane overview-diagram" data-kind="diagram">
-                <LiveDiagram lab={lab} name={diagram} compact natural={natural} onHeights={setNeeded} />
+                <LiveDiagram
+                  lab={lab}
+                  name={diagram}
+                  compact
+                  natural={natural}
+                  steady={figure !== undefined}
+                  onHeights={setNeeded}
+                />
               </div>
             </div>
           )}

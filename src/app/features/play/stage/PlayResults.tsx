@@ -1,5 +1,5 @@
 import './play-results.css'
-import { type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { type ReactNode, useMemo, useRef } from 'react'
 import { listFirstMetrics } from '../../../../contract/display/first-screen.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
@@ -12,6 +12,7 @@ import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
 import { useDisplayedParams } from '../../../state/session/displayed-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { useRoomBelowHeader } from '../../../ui/use-room-below-header.ts'
 import { BandHandles } from '../plan/lazy-handles.ts'
 import { ChartArea, FittedCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
@@ -27,22 +28,6 @@ function listHeadlines(lab: AnyLab, params: ParamValues): AnyLab['metrics'] {
     row.kind === 'chart' && showsTotals(lab, row) ? row.chart.series.map(({ probe }) => probe) : [],
   )
   return (isSystem(lab) ? lab.metrics : listFirstMetrics(lab, params)).filter(({ probe }) => !totals.includes(probe))
-}
-
-/** The height that the scrolling pane around the results leaves below their metrics. */
-function useRoomBelowMetrics(results: RefObject<HTMLElement | null>, isNeeded: boolean): number | undefined {
-  const [room, setRoom] = useState<number>()
-  useLayoutEffect(() => {
-    const pane = results.current?.parentElement
-    const metrics = results.current?.firstElementChild
-    if (!isNeeded || !pane || !metrics) return undefined
-    // A pane that grows with its content has no first screen but the window's.
-    const observer = new ResizeObserver(() => setRoom(Math.min(pane.clientHeight, innerHeight) - metrics.clientHeight))
-    observer.observe(pane)
-    observer.observe(metrics)
-    return () => observer.disconnect()
-  }, [results, isNeeded])
-  return room
 }
 
 interface PlayResultsProps {
@@ -61,7 +46,7 @@ export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
   // The totals have no counterpart for a design's reference run.
   const hasReference = useReferenceRun((state) => state.lab !== undefined)
   const results = useRef<HTMLDivElement>(null)
-  const firstScreen = useRoomBelowMetrics(results, (showsAll || isInStage) && params !== undefined)
+  const firstScreen = useRoomBelowHeader(results, (showsAll || isInStage) && params !== undefined)
   if (!params) return null
   const metrics = showsAll ? lab.metrics : (hasReference ? listFirstMetrics : listHeadlines)(lab, params)
   return (
