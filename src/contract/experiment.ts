@@ -25,10 +25,8 @@ export interface Observation<P extends Params = Params> extends Period {
   readonly span: Period
   /** The length of `span`. */
   readonly lasted: Millis
-  /** Whether a substitute stands in for the step's gesture. */
-  readonly isSubstituted: boolean
-  /** For the whole experiment: whether it overlapped a fault or change that no step asked for. */
-  readonly isDisturbed?: boolean
+  /** The key of the setting or button that stands in for the step's gesture, if one does. */
+  readonly substitute: string | undefined
   /** The settings at its end. */
   readonly params: Values<P>
   /** The extremes of the experiment's `rangeOf` since its first gesture. */
@@ -51,10 +49,14 @@ export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
   readonly or?: readonly string[]
   /** The index of the step whose fault this one ends. If that had a substitute, the hint asks to end the substitute. */
   readonly ends?: number
+  /** Marks a last step on which the conclusion does not rest, so that nothing done during it can affect that. */
+  readonly isCleanup?: true
   /** For a step that waits for something to stop: the observation starts again whenever this value changes. */
   readonly steady?: string
   /** For a press that can miss: the virtual time after which the hint asks for another. */
   readonly repeatAfter?: Millis
+  /** For a miss that the run shows sooner: the sentence with which the hint asks for another press. */
+  explainMiss?(seen: Observation<P>): string | false
 }
 
 /** A few words on the timeline that mark where a part of the conclusion happened. */
@@ -75,9 +77,14 @@ export interface Experiment<P extends Params = Params> {
   readonly rangeOf?: string
   /**
    * Answers the question in at most 135 characters. It gets what each step observed, and then what the whole experiment
-   * did. The user may have changed any slider, so it must check whatever it claims beyond the steps' conditions.
+   * did. It must check whatever it claims beyond the steps' conditions, and returns false if the run has not shown that.
    */
-  conclude(...seen: Observation<P>[]): string
+  conclude(...seen: Observation<P>[]): string | false
+  /**
+   * Says only what was measured, as a clause of at most 90 characters that holds whatever else the user did. It replaces
+   * the answer if there is none, or if other changes may have affected the run.
+   */
+  report(...seen: Observation<P>[]): string
   /** One or two notes, from the same observations. */
   notes?(...seen: Observation<P>[]): readonly ConclusionNote[]
 }
@@ -94,8 +101,12 @@ export interface ExperimentProgress {
   readonly isBlocked?: boolean
   /** Set if the step's gesture has been made before. */
   readonly isRepeat?: boolean
+  /** Why the step's button has to be pressed again. */
+  readonly miss?: string
   /** Set if the step has waited much longer than usual, and nothing is left to restore. */
   readonly isOverdue?: boolean
+  /** For a step that is late: the earlier value of a duration, if a timer of that length may still be running. */
+  readonly oldTimer?: SettingGesture
   /** Set if the step's condition has come true since the last sample, which a pause on a transition can show. */
   readonly isEnding?: true
   readonly conclusion?: string

@@ -1,6 +1,6 @@
 import type { Millis } from '../base/units.ts'
 import { listMainSettings } from '../contract/display/layout.ts'
-import type { ExperimentGesture, ExperimentStep, Observation, SettingGesture } from '../contract/experiment.ts'
+import type { ExperimentGesture, ExperimentStep, SettingGesture } from '../contract/experiment.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { PLAY, playSpeedOf } from '../contract/play.ts'
@@ -21,6 +21,8 @@ export interface StepStanding {
   readonly isRestoring?: boolean
   /** What can now produce the outcome: the step's own gesture, or a substitute. Absent if nothing can. */
   readonly cause?: 'gesture' | 'substitute' | undefined
+  /** The key of the substitute's setting or button. */
+  readonly substitute?: string | undefined
   /** When the step's button was last pressed, also if that press has missed. */
   readonly pressedAt?: Millis | undefined
 }
@@ -82,37 +84,32 @@ export class ExperimentControls {
     const substitutesOf = (index = -1) => (substituted[index] ? this.#listSubstitutes(this.#steps[index]!) : [])
     const unset = this.listRequired(substituted.length).find(
       (each) =>
-        each !== step && !this.#isSet(each) && substitutesOf(this.#steps.indexOf(each as ExperimentStep)).length === 0,
+        each !== step && !this.isSet(each) && substitutesOf(this.#steps.indexOf(each as ExperimentStep)).length === 0,
     )
     if (unset) return { missing: unset, isRestoring: true }
 
     const own: StepStanding =
-      'press' in step ? this.#judgePress(step, since, time) : { missing: this.#isSet(step) ? undefined : step }
+      'press' in step ? this.#judgePress(step, since, time) : { missing: this.isSet(step) ? undefined : step }
     const unended = substitutesOf(step.ends).filter((control) => !('set' in step) || control !== step.set)
     const missing = own.missing ?? unended.flatMap((control) => this.findUndo(control) ?? [])[0]
     const otherFault = this.#findOtherFault(substituted)
     if (otherFault) return missing ? { ...own, missing } : { missing: otherFault, isRestoring: true }
     if (!missing) return { ...own, cause: 'gesture' }
     const recent = Math.max(since, time - AFTERMATH * playSpeedOf(this.#lab))
-    return { ...own, missing, cause: this.#listSubstitutes(step, recent).length > 0 ? 'substitute' : undefined }
+    const [substitute] = this.#listSubstitutes(step, recent)
+    return { ...own, missing, substitute, cause: substitute ? 'substitute' : undefined }
   }
 
-  /** Whether a fault or change that no step asked for came during the steps, or is still in force after them. */
-  isDisturbed(seen: readonly Pick<Observation, 'end' | 'isSubstituted' | 'start'>[]): boolean {
-    const asked = this.#steps.map((step, index) => [
-      ...this.#listControls(step),
-      ...(seen[index]!.isSubstituted ? (step.or ?? []) : []),
-    ])
-    const isStray = ({ at, do: button, set = {} }: PlannedAct): boolean => {
-      const step = seen.findIndex(({ end }) => at <= end)
-      // A drag can outlast its step.
-      const allowed = asked.slice(Math.max(0, step - 1), step + 1).flat()
-      return at >= seen[0]!.start && !allowed.some((name) => name === button || name in set)
+  /** Finds a long duration that has been set back, but under which a timer may have started that is still running. */
+  findOldTimer(time: Millis): SettingGesture | undefined {
+    const lab = this.#lab
+    const acts = this.#acts.slice(0, this.#acted)
+    for (const { control: set, end = -Infinity, peak } of listEpisodes(lab, { params: this.opening, acts })) {
+      const to = Number(acts[peak]!.set?.[set])
+      const { group, unit } = lab.params[set] ?? {}
+      if (group === 'mechanism' && unit === 'ms' && to > Number(this.params[set]) && end + to > time) return { set, to }
     }
-    const isAlongside = (name: string): boolean =>
-      this.#acts.some(({ set = {} }) => name in set && asked.flat().some((each) => each in set))
-    const lasting = [...this.changed, ...this.listPressed()].filter((name) => !asked.flat().includes(name))
-    return !lasting.every(isAlongside) || this.#acts.slice(0, this.#acted).some(isStray)
+    return undefined
   }
 
   /** Lists the buttons whose faults wait to be ended. */
@@ -136,14 +133,15 @@ export class ExperimentControls {
     const allowed = this.#steps
       .slice(0, substituted.length + 1)
       .flatMap((step, index) => [
-        ...this.#listControls(step),
+        ...this.listControls(step),
         ...(substituted[index] === false ? [] : this.#listSubstitutes(step)),
       ])
     const faults = this.#listSubstitutes({ or: ['faults'] })
     return faults.filter((control) => !allowed.includes(control)).flatMap((control) => this.findUndo(control) ?? [])[0]
   }
 
-  #listControls(step: ExperimentStep): readonly string[] {
+  /** Lists a step's own control, and then the settings that its button changes. */
+  listControls(step: ExperimentStep): readonly string[] {
     return 'set' in step ? [step.set] : [step.press, ...Object.keys(this.#settingsOf(step.press))]
   }
 
@@ -151,15 +149,15 @@ export class ExperimentControls {
   hasOtherChange(step: ExperimentStep, time: Millis): boolean {
     const { at = -1, do: button, set = {} } = this.#acts[this.#acted - 1] ?? {}
     if (at <= time) return false
-    const own = [...this.#listControls(step), ...this.#listSubstitutes(step, time)]
+    const own = [...this.listControls(step), ...this.#listSubstitutes(step, time)]
     return !own.some((name) => name === button || name in set)
   }
 
   /** A slider counts from the near bound of `within` to the end of its track. */
-  #isSet(gesture: SettingGesture): boolean {
+  isSet(gesture: SettingGesture, params = this.params): boolean {
     const { set, to, within } = gesture
-    if (!within) return this.params[set] === to
-    return this.#isRaise(gesture) ? Number(this.params[set]) >= within[0] : Number(this.params[set]) <= within[1]
+    if (!within) return params[set] === to
+    return this.#isRaise(gesture) ? Number(params[set]) >= within[0] : Number(params[set]) <= within[1]
   }
 
   #isRaise({ set, to }: SettingGesture): boolean {

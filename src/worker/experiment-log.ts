@@ -5,7 +5,9 @@ import type { ParamValues } from '../contract/param.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { figuresOf } from '../contract/without.ts'
-import type { Simulation } from '../sim/simulation.ts'
+import { simulationSetup, toInterventions } from '../scenario/run.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { Simulation } from '../sim/simulation.ts'
 import { ExperimentControls, type StepStanding } from './experiment-controls.ts'
 
 type AnySimulation = Simulation<unknown, unknown, unknown>
@@ -13,6 +15,8 @@ type Reader = Observation['value']
 
 /** With the opening settings, most steps end within this much playback at Play's speed. */
 export const USUAL_STEP_TIME: Millis = 15_000
+/** A replay holds up a frame, so it gives up after this many events. */
+export const MAX_REPLAY_EVENTS = 50_000
 
 /** A run's values at one sample. */
 interface Reading {
@@ -50,6 +54,7 @@ const OPENING: Entry = { time: -Infinity, seen: [], substituted: [], range: [Inf
 export interface ExperimentStatus extends StepStanding, Pick<Entry, 'seen'> {
   readonly done: number
   readonly isEnding?: boolean
+  readonly miss?: string | false | undefined
   /** The playback time for which the step has been tried with the present settings. Absent if it has not been tried. */
   readonly waited?: Millis
 }
@@ -119,17 +124,27 @@ export class ExperimentLog {
     return this.#controls.update(this.#run.params as ParamValues, this.#getActs(), this.#run.acted)
   }
 
+  get now(): Millis {
+    return this.#run.now
+  }
+
   /** A gesture counts at once, also while the run is paused. */
   get status(): ExperimentStatus {
-    const { now } = this.#run
+    const { now } = this
     const entry = this.#entries.findLast(({ time }) => time < now)!
-    const { seen, triedAt } = entry
+    const { attempt, seen, triedAt } = entry
     const done = entry.substituted.length
     const step = this.experiment.steps[done]
     if (!step) return { done, seen }
     const status = { ...this.#judge(entry, now), done, seen, isEnding: this.#advance(entry, now).seen !== seen }
     if (triedAt === undefined) return status
-    return { ...status, waited: (now - Math.max(triedAt, this.controls.findLastChange(step))) / playSpeedOf(this.lab) }
+    const isSamePress = attempt && attempt.pressedAt === status.pressedAt
+    const miss = isSamePress && step.explainMiss?.(this.#observe(entry, attempt.start, attempt.from, this.#read(now)))
+    return {
+      ...status,
+      miss,
+      waited: (now - Math.max(triedAt, this.controls.findLastChange(step))) / playSpeedOf(this.lab),
+    }
   }
 
   #judge({ seen, substituted }: Entry, time: Millis): StepStanding {
@@ -186,19 +201,18 @@ export class ExperimentLog {
     const { origin = { time: start, value: before }, range } = entry
     const end = this.#snapshot(time)
     const seen = [...entry.seen, this.#observe(entry, start, from, end)]
-    if (seen.length === this.experiment.steps.length)
-      seen.push({ ...this.#observe(entry, seen[0]!.start, origin, end), isDisturbed: this.controls.isDisturbed(seen) })
+    if (seen.length === this.experiment.steps.length) seen.push(this.#observe(entry, seen[0]!.start, origin, end))
     return { time, seen, substituted: [...entry.substituted, cause === 'substitute'], origin, range }
   }
 
-  #observe({ attempt, range }: Entry, start: Millis, from: Reading, { time: end, value }: Reading): Observation {
+  #observe(entry: Entry, start: Millis, from: Reading, { time: end, value }: Reading): Observation {
     const lasted = end - from.time
     const growth: Reader = (name) => value(name) - from.value(name)
     const rate: Reader = (name) => Math.round((growth(name) * 1000) / lasted)
     const span = { start: from.time, end }
     const params = this.#run.params as Observation['params']
-    const isSubstituted = attempt?.cause === 'substitute'
-    return { start, end, lasted, span, value, growth, rate, range, params, isSubstituted }
+    const { substitute } = this.#judge(entry, end)
+    return { start, end, lasted, span, value, growth, rate, range: entry.range, params, substitute }
   }
 
   /** Its values are valid only until the run moves on. */
@@ -210,4 +224,13 @@ export class ExperimentLog {
     const values = new Map([...this.#readers].map(([name, read]) => [name, read(time)]))
     return { time, value: (name) => values.get(name) ?? NaN }
   }
+}
+
+/** Starts another run of a log's lab, with a log of its own. */
+export function startReplay({ experiment, lab }: ExperimentLog, scenario: Scenario) {
+  const run = new Simulation(simulationSetup(lab, scenario))
+  const log = new ExperimentLog(lab, experiment, run as never, () => scenario.acts)
+  run.observer = log
+  run.plan(toInterventions(lab, scenario))
+  return [run, log] as const
 }

@@ -4,53 +4,56 @@ import { type ParamValue, type ParamValues, withDependentBounds } from '../contr
 import { PLAY, playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { pressButton } from '../scenario/play-faults.ts'
-import { simulationSetup, toInterventions } from '../scenario/run.ts'
-import { presetScenario } from '../scenario/scenario.ts'
-import { Simulation } from '../sim/simulation.ts'
-import { ExperimentLog, type ExperimentStatus, USUAL_STEP_TIME } from './experiment-log.ts'
+import { toInterventions } from '../scenario/run.ts'
+import { presetScenario, type Scenario } from '../scenario/scenario.ts'
+import { drawConclusion } from './experiment-conclusion.ts'
+import {
+  type ExperimentLog,
+  type ExperimentStatus,
+  MAX_REPLAY_EVENTS,
+  startReplay,
+  USUAL_STEP_TIME,
+} from './experiment-log.ts'
 
 /** After this much playback, any change is suspected, also one that does not stall a rehearsal by itself. */
 const SUSPICION_TIME = 2 * USUAL_STEP_TIME
 const STEP_TIMEOUT = 3 * USUAL_STEP_TIME
-/** A rehearsal holds up a frame, so it gives up after this many events, and only this many settings get one. */
-const MAX_REHEARSAL_EVENTS = 50_000
+/** A rehearsal holds up a frame, so only this many settings get one. */
 const MAX_REHEARSALS = 6
 
 /** A step has functions, which cannot be sent to the page. */
 const toPlain = (gesture: ExperimentGesture): ExperimentGesture =>
   'set' in gesture ? { set: gesture.set, to: gesture.to } : { press: gesture.press }
 
-/** Follows the hint from Play's opening with only one setting changed. Returns whether it stalls at step `last`. */
-function rehearse({ experiment, lab }: ExperimentLog, last: number, name: string, value: ParamValue): boolean {
+/** Follows the hint from Play's opening with only one setting changed. Returns the step up to `last` that stalls, or -1. */
+function rehearse(original: ExperimentLog, last: number, name: string, value: ParamValue): number {
+  const { experiment, lab } = original
   const play = presetScenario(lab, PLAY)
   const acts: PlannedAct[] = []
   const structural = experiment.steps.flatMap((step) =>
     'set' in step && lab.params[step.set].restarts ? [[step.set, step.to] as const] : [],
   )
   const scenario = { ...play, params: { ...play.params, ...Object.fromEntries(structural), [name]: value }, acts }
-  const run = new Simulation(simulationSetup(lab, scenario))
-  const log = new ExperimentLog(lab, experiment, run as never, () => acts)
-  run.observer = log
+  const [run, log] = startReplay(original, scenario)
   const interval = 3000 * playSpeedOf(lab)
   const deadline = (last + 1) * STEP_TIMEOUT * playSpeedOf(lab)
   for (let time = interval; time < deadline; time += interval) {
-    if (run.advance({ time, event: Infinity }, { events: MAX_REHEARSAL_EVENTS - run.number }) !== 'arrived')
-      return false
+    if (run.advance({ time, event: Infinity }, { events: MAX_REPLAY_EVENTS - run.number }) !== 'arrived') return -1
     const { done, missing, waited = 0 } = log.status
-    if (done > last) return false
-    if (waited > SUSPICION_TIME) return done === last
+    if (done > last) return -1
+    if (waited > SUSPICION_TIME) return done
     if (!missing) continue
     const act = 'set' in missing ? { set: { [missing.set]: missing.to } } : pressButton(lab, missing.press, run.params)
     acts.push({ ...act, at: time + 1 })
     run.plan(toInterventions(lab, scenario))
   }
-  return false
+  return -1
 }
 
 /** Every frame of a stalled step asks again. */
-const rehearsed = new Map<string, boolean>()
+const rehearsed = new Map<string, number>()
 
-function stallsAlone(log: ExperimentLog, step: number, name: string): boolean {
+function findStall(log: ExperimentLog, step: number, name: string): number {
   const value = log.controls.params[name]!
   const key = [log.lab.id, step, name, value].join()
   if (!rehearsed.has(key)) rehearsed.set(key, rehearse(log, step, name, value))
@@ -84,28 +87,38 @@ function findObstacle(log: ExperimentLog, status: ExperimentStatus): ExperimentG
   const isAskedFor = (name: string): boolean =>
     required.some(({ set }) => set === name) || buttons.some((act) => lab.acts[act]!.sets?.[name] === params[name])
   const settings = controls.changed.filter((name) => !isAskedFor(name))
-  const tested = settings.slice(0, MAX_REHEARSALS).find((name) => stallsAlone(log, done, name))
+  const suspects = settings.slice(0, MAX_REHEARSALS).filter((name) => findStall(log, done, name) >= 0)
+  const tested = suspects.find((name) => findStall(log, done, name) === done)
   if (tested) return controls.findUndo(tested)
 
   const inexact = required.filter(({ set, to }) => params[set] !== to)
   const farOff = inexact.find(({ set, within }) => !within || +params[set]! < within[0] || +params[set]! > within[1])
-  if (farOff || waited <= SUSPICION_TIME) return farOff
+  if (farOff) return farOff
   const faults = controls.listPressed().filter((act) => !buttons.includes(act))
-  return [...faults, ...settings].flatMap((control) => controls.findUndo(control) ?? [])[0] ?? inexact[0]
+  const undo = (names: readonly string[]) => names.flatMap((control) => controls.findUndo(control) ?? [])[0]
+  return undo([...faults, ...suspects]) ?? (waited > SUSPICION_TIME ? (undo(settings) ?? inexact[0]) : undefined)
 }
 
+/** Every frame after the last step asks again, with the same observations. */
+const conclusions = new WeakMap<ExperimentStatus['seen'], string>()
+
 /** Returns what the hint shows at the run's position. */
-export function readProgress(log: ExperimentLog): ExperimentProgress {
+export function readProgress(log: ExperimentLog, scenario: Scenario): ExperimentProgress {
   const { experiment, status } = log
-  const { done, isEnding, isRestoring = false, missing, seen, waited } = status
+  const { done, isEnding, isRestoring = false, miss, missing, pressedAt, seen, waited } = status
   if (done === experiment.steps.length) {
     const { start, end } = seen.at(-1)!
     const notes = experiment.notes?.(...seen) ?? []
-    return { done, conclusion: experiment.conclude(...seen), period: { start, end }, notes }
+    if (!conclusions.has(seen)) conclusions.set(seen, drawConclusion(log, scenario, seen))
+    return { done, conclusion: conclusions.get(seen)!, period: { start, end }, notes }
   }
   if (isEnding) return { done, isEnding }
   const obstacle = findObstacle(log, status)
   if (obstacle) return { done, gesture: toPlain(obstacle), isRestoring: true, isBlocked: true }
+  const isLate = missing ? pressedAt !== undefined : (waited ?? 0) > USUAL_STEP_TIME
+  const oldTimer = isLate && log.controls.findOldTimer(log.now)
+  if (oldTimer) return { done, oldTimer }
   if (missing) return { done, gesture: toPlain(missing), isRestoring, isRepeat: waited !== undefined }
+  if (miss) return { done, gesture: toPlain(experiment.steps[done]!), isRepeat: true, miss }
   return { done, isOverdue: (waited ?? 0) > STEP_TIMEOUT }
 }

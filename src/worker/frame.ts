@@ -79,7 +79,7 @@ export function buildFrame(
     ...(without
       ? { outcome: readOutcome(without, simulation as never, lab.interceptions?.(simulation.world), caption) }
       : {}),
-    ...(recorder.experiment && { experiment: readProgress(recorder.experiment) }),
+    ...(recorder.experiment && { experiment: readProgress(recorder.experiment, { ...scenario, acts }) }),
     behind: done.behind ?? false,
     ...(tracked.length > 0 ? { tracked: [...tracked] } : {}),
     ...(underway ? { underway } : {}),

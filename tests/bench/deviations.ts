@@ -19,11 +19,17 @@ const CASES = 100
 const LEGEND = `Each case follows a lab's hint with drags, but strays once or twice. "Conclusion" is the sentence to judge.
 "Gestures" are in seconds of playback: [strays], and "(obstacle)" where the hint named a setting in the way.
 "Replay" gives values where each step's observation began and ended. Counts are totals since the start of the run.
-"Before" is the value just before the first step’s gesture, from which a conclusion counts its totals.`
+"Before" is the value just before the first step’s gesture, from which a conclusion counts its totals.
+A conclusion that does not mention a stray has been reproduced within 10% by a replay without it, unless it used the step’s own
+control, produced the step’s outcome by itself, or ended over 15 s of playback before the first step.
+Changing the number of nodes restarts gossip and discards the earlier gestures: "Actions" lists those that count.`
 
 /** Lists the names of the values that an experiment reads. */
-function listReadNames({ conclude, steps }: Experiment, seen: readonly Observation[]): ReadonlySet<string> {
-  const names = new Set<string>()
+function listReadNames(
+  { conclude, rangeOf, report, steps }: Experiment,
+  seen: readonly Observation[],
+): ReadonlySet<string> {
+  const names = new Set<string>(rangeOf ? [rangeOf] : [])
   const record = (read: Observation['value']) => (name: string) => names.add(name) && read(name)
   const recording = seen.map((each) => ({
     ...each,
@@ -31,7 +37,7 @@ function listReadNames({ conclude, steps }: Experiment, seen: readonly Observati
     growth: record(each.growth),
     rate: record(each.rate),
   }))
-  if (seen.length > steps.length) conclude(...recording)
+  if (seen.length > steps.length) for (const describe of [conclude, report]) describe(...recording)
   for (const [index, each] of recording.entries()) steps[index]?.until(each)
   return names
 }
@@ -60,19 +66,35 @@ function describeReplay(lab: AnyLab, scenario: Scenario, time: number): readonly
   const reference = lab.id === 'gossip' && seen[0] ? simulateReference(seen[0].params as never) : undefined
   return [
     ...(reference ? [`Reference run of ${OPENING_NODES} nodes: median convergence in ${reference.age} ms`] : []),
+    ...(whole && experiment.rangeOf
+      ? [
+          `Range of “${labels.get(experiment.rangeOf)}” during the experiment: ${whole.range.map((each) => formatNumber(each)).join(' to ')}`,
+        ]
+      : []),
     `Replay (before | ${periods.join(' | ')}):`,
     ...[...labels].map(([name, label]) => `  ${label}: ${before(name)} | ${valuesOf(name).join(' | ')}`),
   ]
 }
 
 /** Summarizes what the hint says. */
-function describeProgress({ done, gesture, isBlocked, isOverdue, isRepeat, isRestoring }: ExperimentProgress): string {
+function describeProgress({
+  done,
+  gesture,
+  isBlocked,
+  isOverdue,
+  isRepeat,
+  isRestoring,
+  miss,
+  oldTimer,
+}: ExperimentProgress): string {
   const step = `step ${done + 1}`
+  if (oldTimer)
+    return `${step}, the earlier ${oldTimer.set} of ${oldTimer.to} ms may still be running, so play on or start over`
   if (!gesture)
     return `${step}, ${isOverdue ? 'an earlier change may be delaying it, so play on or start over' : 'watch'}`
   const asked = 'set' in gesture ? `set ${gesture.set} to ${gesture.to}` : `press ${gesture.press}`
   if (isBlocked) return `${step}, something is in the way, so ${asked}`
-  return `${step}, ${asked}${isRestoring ? ' to continue' : ''}${isRepeat ? ' again' : ''}`
+  return `${step}, ${asked}${isRestoring ? ' to continue' : ''}${isRepeat ? ' again' : ''}${miss ? ` (“${miss}”)` : ''}`
 }
 
 function describeDeviation(lab: AnyLab, seed: number): string {

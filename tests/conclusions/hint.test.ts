@@ -36,7 +36,7 @@ describe.each(labs.filter(({ play }) => play?.experiment))('the experiment of $i
   test.each(sampleOf(visits, 1))('reaches its conclusion at pace $pace (seed offset $offset)', ({ offset, pace }) => {
     const user = new HintFollower(lab, offset).followAll(pace)
     expectConclusion(user)
-    expect(user.progress.conclusion).not.toMatch(/your (other )?changes/i)
+    expect(user.progress.conclusion).not.toMatch(/may have affected|^In this experiment/)
     // The hint suggests Without next, which must not contradict it.
     expect(new Visit(lab, user.frame.scenario, user.second).verdict.kind).not.toBe('worse')
   })
@@ -75,6 +75,7 @@ describe('a step', () => {
   test('is not asked for if the user has already made its gesture', () => {
     const user = open('hysteresis').make({ set: 'level', to: 0.7 }).make({ set: 'noise', to: 0.08 })
     expectConclusion(user.wait(40))
+    expect(user.progress.conclusion).toMatch(/^Noise rarely/)
   })
 
   test('asks for the choice on which the conclusion depends', () => {
@@ -156,6 +157,49 @@ test.each([
     400_000,
     { gesture: { set: 'upper', to: 0.8 }, isBlocked: true },
   ],
+  [
+    'waits for a request to succeed',
+    'cascading-timeouts',
+    '1000:arrivalRate=0;5000:passesDeadline=false',
+    9000,
+    { done: 0 },
+  ],
+  ['waits for the service to keep up or collapse', 'feedback-loops', '3000:arrivalRate=400', 5500, { done: 0 }],
+  [
+    'names a cooldown that outlasts its setting',
+    'autoscaling',
+    '40000:cooldownUp=1500000;41000:rate=1500;100000:cooldownUp=12000',
+    300_000,
+    { oldTimer: { set: 'cooldownUp', to: 1_500_000 } },
+  ],
+  [
+    'names a setting that would also have stalled an earlier step',
+    'distributed-lock',
+    '4100:pause;12000:ttl=20000;19800:crash',
+    36_000,
+    { gesture: { set: 'ttl' }, isBlocked: true },
+  ],
+  [
+    'names a second fault as soon as the step is late',
+    'without-consensus',
+    '3000:cut;9000:rate=10',
+    25_000,
+    { gesture: { press: 'heal' }, isBlocked: true },
+  ],
+  [
+    'says why a hang has missed',
+    'health-checks',
+    '5000:hungShare=1;26000:hungShare=0;27000:hang',
+    50_000,
+    { gesture: { press: 'hang' }, miss: expect.stringContaining('recovering') },
+  ],
+  [
+    'asks for no other crash while an old TTL runs',
+    'distributed-lock',
+    '4100:pause;12000:ttl=150000;19800:crash;25000:ttl=1500',
+    32_000,
+    { oldTimer: { set: 'ttl' } },
+  ],
 ])('the hint %s', (_, id, acts, at, expected) => {
   expect(openLink(id, acts, at).progress).toMatchObject(expected)
 })
@@ -166,7 +210,7 @@ test.each([
     'hysteresis',
     '12000:band=0;16200:noise=0.07;32900:level=0.65',
     56_000,
-    /^The gap must be wider/,
+    /Hysteresis.. may/,
   ],
   ['gives the range that the chart shows', 'oscillation', '35500:delay=2000;72250:cure=waits', 97_250, /from 0 to 200/],
   [
@@ -174,7 +218,7 @@ test.each([
     'backpressure',
     '4150:burst(items=20);7700:slowdown=6;20000:slowdown=1',
     30_000,
-    /paused them 3 times/,
+    /paused 3 times/,
   ],
   [
     'counts the duplicates up to the cure',
@@ -196,14 +240,14 @@ test.each([
     'oscillation',
     '35500:delay=2000;70000:gain=0.1;72250:cure=waits',
     300_000,
-    /your changes settled/,
+    /Gain.. may .* later settled/,
   ],
   [
     'says that a bad release got through',
     'deployment-controller',
     '51000:breakVersion;70000:failureLimit=20;71000:pause=10000;260000:fixVersion',
     500_000,
-    /did not catch every/,
+    /2 releases got promoted before the fix/,
   ],
   [
     'does not promise that a change repairs lost messages',
@@ -213,18 +257,18 @@ test.each([
     /out of sync, against/,
   ],
   [
-    'says that another fault overlapped',
+    'ignores a fault without which the figures are the same',
     'hierarchical-control',
     '5000:crowd=6;14000:loss=0.7;15500:loss=0;16000:way=central;22000:way=handed',
     30_000,
-    /^With your other changes/,
+    /^Admit locally/,
   ],
   [
     'says that another change came and went',
     'backpressure',
     '3000:slowdown=6;9000:capacity=5;10000:capacity=20;26000:slowdown=1',
     40_000,
-    /^Your other changes/,
+    /Capacity.. may/,
   ],
   [
     'does not hide failed reads',
@@ -245,14 +289,14 @@ test.each([
     'cascading-timeouts',
     '2000:passesDeadline=false;6000:arrivalRate=15;25000:arrivalRate=10;26000:passesDeadline=true',
     45_000,
-    /changed other settings/,
+    /^In this experiment, .* at a lower load/,
   ],
   [
-    'does not credit the gap after another filter',
+    'credits the gap if another filter made no difference',
     'hysteresis',
     '16200:noise=0.07;28000:inARow=7;32000:inARow=1;32900:level=0.65',
     70_000,
-    /^Your other/,
+    /^Noise rarely/,
   ],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
   [
@@ -274,14 +318,18 @@ test.each([
 })
 
 test.each([
-  ['times the cure of the pod that was hung last', 'health-checks', 105, /one hang in 1\d/],
-  ['says when it compares two rates', 'traffic-shaper', 204, /at another rate/],
-  ['does not credit the throttle for fewer retries', 'feedback-loops', 944_054, /^Your other changes/],
+  ['times the cure of the pod that was hung last', 'health-checks', 105, / 1\d.\d s/],
+  ['says when it compares two rates', 'traffic-shaper', 204, /Shaper rate|Your other/],
+  ['does not credit the throttle for fewer retries', 'feedback-loops', 944_054, /Maximum retries..: clients sent/],
+  ['names a step’s own button, pressed out of turn', 'distributed-lock', 800_021, /Pause the holder.. may/],
+  ['names a fault whose backlog outlasted it', 'cascading-timeouts', 810_008, /Slow calls.. may/],
+  ['ignores a change after its last figure', 'gossip', 810_005, /During the fault/],
+  ['does not blame the loss for a setting', 'gossip', 954_062, /may have affected/],
   ['does not round a short wait', 'distributed-lock', 944_097, /59 ms later/],
-  ['does not blame the loss for another fault', 'gossip', 954_005, /With your other changes, one missed/],
+  ['does not blame the loss for another fault', 'gossip', 954_005, /Partition.. may/],
   ['says that rejections began earlier', 'circuit-breaker', 954_057, /25 more calls/],
   ['does not call frequent changes rare', 'hysteresis', 103, /^The gap must be wider/],
-  ['does not charge the release for an overload', 'deployment-controller', 104, /Overload hit/],
+  ['does not charge the release for an overload', 'deployment-controller', 104, /overload hit/],
 ])('the conclusion %s', (_, id, seed, expected) => {
   expect(deviate(labs.find((lab) => lab.id === id)!, seed).user.progress.conclusion).toMatch(expected)
 })
@@ -293,6 +341,20 @@ test('a step does not end on what it saw before an obstacle was removed', () => 
     31_000,
   )
   expect(user.progress.done).toBe(1)
+})
+
+test('the lock’s last step waits for the crashed holder’s own expiry', () => {
+  // The second crash waits for the next holder, who gets the lock when the first one's expires.
+  const user = openLink('distributed-lock', '8078:pause;14226:crash;14700:crash', 16_500)
+  expect(user.progress.done).toBe(1)
+  expectConclusion(user.wait(3))
+})
+
+test('the conclusion names a setting that the run started with', () => {
+  const user = open('split-brain').followAll()
+  const { position, scenario } = user.frame
+  user.send({ kind: 'open', scenario: { ...scenario, params: { ...scenario.params, copiesNeeded: 2 } }, position })
+  expect(user.wait(3).progress.conclusion).toMatch(/Write quorum.. may/)
 })
 
 test('a note marks the period that its sentence measures', () => {

@@ -25,12 +25,12 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 2000 && value('usable') === 4,
     },
   ],
-  conclude: (_broken, _flood, _calm, _healed, { growth, isDisturbed }) =>
-    (growth('hurt') < 0.05 * growth('legitimateOk')
-      ? 'Limit first, then balance over healthy backends: '
-      : `${isDisturbed ? 'Your other changes count too' : 'This run did not protect its users'}: `) +
-    `the gateway rate limited ${formatCount(growth('limited'), 'requests')}, and ${formatNumber(growth('hurt'))} of ` +
-    `${formatNumber(growth('hurt') + growth('legitimateOk'))} legitimate ones failed.`,
+  conclude: (_broken, _flood, _calm, _healed, { growth }) =>
+    growth('hurt') < 0.05 * growth('legitimateOk') &&
+    `Limit first, then balance over healthy backends: the gateway rate limited ${formatCount(growth('limited'), 'requests')}, ` +
+      `and ${formatNumber(growth('hurt'))} of ${formatNumber(growth('hurt') + growth('legitimateOk'))} legitimate ones failed.`,
+  report: (_broken, _flood, _calm, _healed, { growth }) =>
+    `${formatNumber(growth('hurt'))} of ${formatNumber(growth('hurt') + growth('legitimateOk'))} legitimate requests failed`,
   notes: (broken, _flood, _calm, _healed, { growth, span }) => [
     { row: 'response', text: 'faulty backend avoided', start: broken.end },
     { row: 'result', text: `${formatNumber(growth('hurt'))} failed`, ...span },

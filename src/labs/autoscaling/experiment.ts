@@ -34,12 +34,15 @@ export const experiment: Experiment<typeof params> = {
         lasted >= 100_000 && upper - lower >= NARROW_GAP && value('capacity') > value('offered'),
     },
   ],
-  conclude: (_load, _close, _apart, { isDisturbed, value }) =>
-    isDisturbed
-      ? 'With close thresholds, the count **flapped**. After a wider gap and your other changes, ' +
-        `the autoscaler held its target at ${value('desired')}.`
-      : 'Scaling pushed the CPU past the opposite threshold, so the count **flapped**. ' +
-        `With a wider gap, it settled at ${formatCount(value('desired'), 'instances')}.`,
+  conclude: (_load, close, { params: { cooldownUp }, value }) =>
+    // A longer cooldown also holds the count still.
+    cooldownUp <= close.params.cooldownUp &&
+    value('flaps') > 0 &&
+    value('ready') === value('desired') &&
+    'Scaling pushed the CPU past the opposite threshold, so the count **flapped**. ' +
+      `With a wider gap, it settled at ${formatCount(value('desired'), 'instances')}.`,
+  report: (_load, _close, { value }) =>
+    `the desired count flapped, and later stayed at ${formatCount(value('desired'), 'instances')}`,
   notes: (_load, close, apart) => [
     { row: 'response', text: 'flapping', start: close.span.start, end: Math.max(close.end, apart.start) },
     { row: 'response', text: `settled at ${apart.value('desired')}`, start: apart.end },

@@ -21,12 +21,13 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted, value }) => lasted >= 2000 && value('depth') <= 1 && growth('sent') > 0,
     },
   ],
-  conclude: (_slow, _drained, { growth, isDisturbed }) =>
-    (isDisturbed
-      ? 'Your other changes count too: the queue paused its producers '
-      : 'A queue should slow its producers: this one paused them ') +
-    `${formatCount(growth('machine.presses'), 'times')}, ` +
-    `and lost ${formatNumber(growth('lost'))} of ${formatCount(growth('sent'), 'items')}.`,
+  conclude: (_slow, _drained, { growth }) =>
+    growth('lost') === 0 &&
+    `A queue should slow its producers: this one paused them ${formatCount(growth('machine.presses'), 'times')}, ` +
+      `and lost 0 of ${formatCount(growth('sent'), 'items')}.`,
+  report: (_slow, _drained, { growth }) =>
+    `the producers were paused ${formatCount(growth('machine.presses'), 'times')}, ` +
+    `and ${formatNumber(growth('lost'))} of ${formatCount(growth('sent'), 'items')} got lost`,
   notes: (_slow, _drained, { growth, span }) => [
     { row: 'response', text: `producers paused ${formatNumber(growth('machine.presses'))}×`, ...span },
     { row: 'result', text: `${formatNumber(growth('lost'))} lost`, ...span },

@@ -1,14 +1,16 @@
 import { formatNumber } from '../../base/units.ts'
-import type { Experiment, Observation } from '../../contract/experiment.ts'
+import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
-
-/** Whether a setting other than the propagation may account for the recovery. */
-const differOtherwise = (before: Observation<typeof params>, after: Observation<typeof params>): boolean =>
-  JSON.stringify({ ...before.params, passesDeadline: true }) !== JSON.stringify(after.params)
 
 export const experiment: Experiment<typeof params> = {
   steps: [
-    { set: 'passesDeadline', to: false, watch: 'a light load still succeed', until: ({ lasted }) => lasted >= 2000 },
+    {
+      set: 'passesDeadline',
+      to: false,
+      watch: 'whether requests still succeed',
+      // A user who has already raised the load sees the next step's overload instead.
+      until: ({ growth, lasted, value }) => lasted >= 2000 && (growth('answered') > 0 || value('line') >= 5),
+    },
     {
       set: 'arrivalRate',
       to: 15,
@@ -26,10 +28,16 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_light, overload, cured) =>
-    (differOtherwise(overload, cured)
-      ? 'No request succeeded at first. After you propagated the deadline and changed other settings, '
-      : 'C worked for callers that were about to give up, so no request succeeded. With the deadline propagated, ') +
-    `${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did.`,
+    overload.growth('wastedCalls') > 0 &&
+    // The overload must have lasted until the deadline was propagated.
+    cured.value('answered') - cured.growth('answered') - overload.value('answered') <= 1 &&
+    overload.params.slowShare === cured.params.slowShare &&
+    overload.params.arrivalRate <= cured.params.arrivalRate &&
+    'C worked for callers that were about to give up, so no request succeeded. With the deadline propagated, ' +
+      `${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did.`,
+  report: (_light, overload, cured) =>
+    `successes fell to 0, and later rose to ${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second` +
+    (cured.params.arrivalRate < overload.params.arrivalRate ? ' at a lower load' : ''),
   notes: (_light, overload, cured) => [
     { row: 'signal', text: 'overestimated', start: overload.end },
     { row: 'result', text: 'no success', start: overload.end },

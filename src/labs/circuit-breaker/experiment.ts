@@ -2,8 +2,12 @@ import { formatCount, formatNumber, formatRoundedDuration } from '../../base/uni
 import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
-const hasRejectedBefore = ({ growth, value }: Observation<typeof params>): boolean =>
-  value('without.rejected') > growth('without.rejected')
+/** The timeline counts from the start of the run, so the sentence says if its own count begins later. */
+const describeRejected = ({ growth, value }: Observation<typeof params>): string =>
+  formatCount(
+    growth('without.rejected'),
+    value('without.rejected') > growth('without.rejected') ? 'more calls' : 'calls',
+  )
 
 export const experiment: Experiment<typeof params> = {
   steps: [
@@ -24,11 +28,13 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_outage, recovery, whole) =>
-    `After repeated failures, the breaker rejected ` +
-    `${formatCount(whole.growth('without.rejected'), hasRejectedBefore(whole) ? 'more calls' : 'calls')} without a wait. ` +
-    (recovery.growth('machine.closes') > 0
-      ? `Probes closed it ${formatRoundedDuration(recovery.end - recovery.start)} after the backend recovered.`
-      : 'It closed once its probes succeeded.'),
+    whole.value('machine.opens') > 0 &&
+    `After repeated failures, the breaker rejected ${describeRejected(whole)} without a wait. ` +
+      (recovery.growth('machine.closes') > 0
+        ? `Probes closed it ${formatRoundedDuration(recovery.end - recovery.start)} after the backend recovered.`
+        : 'It closed once its probes succeeded.'),
+  report: (_outage, _recovery, whole) =>
+    `the breaker rejected ${describeRejected(whole)}, and closed once its probes succeeded`,
   notes(_outage, { end, growth, start }, whole) {
     const rejected = {
       row: 'result',

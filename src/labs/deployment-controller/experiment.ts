@@ -17,14 +17,19 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth }) => growth('machine.completes') > 0,
     },
   ],
-  conclude: (_broken, fixed, whole) =>
-    'Test a release on a share of the traffic: ' +
-    (whole.growth('machine.completes') > fixed.growth('machine.completes')
-      ? 'these settings did not catch every bad one. '
-      : 'the bad one was rolled back, and the fixed one promoted. ') +
-    (whole.growth('overCapacity') > 0
-      ? `Overload hit ${formatCount(whole.growth('overCapacity'), 'users')}.`
-      : `Errors affected ${formatCount(whole.growth('hurt'), 'users')}.`),
+  conclude: (_broken, fixed, { growth }) =>
+    growth('machine.completes') === fixed.growth('machine.completes') &&
+    growth('overCapacity') === 0 &&
+    'Test a release on a share of the traffic: the bad one was rolled back, and the fixed one promoted. ' +
+      `Errors affected ${formatCount(growth('hurt'), 'users')}.`,
+  report(_broken, fixed, { growth }) {
+    const missed = growth('machine.completes') - fixed.growth('machine.completes')
+    const harm =
+      growth('overCapacity') > 0
+        ? `overload hit ${formatCount(growth('overCapacity'), 'users')}`
+        : `errors affected ${formatCount(growth('hurt'), 'users')}`
+    return `${missed > 0 ? `${formatCount(missed, 'releases')} got promoted before the fix` : 'a release was rolled back'}, and ${harm}`
+  },
   notes: (broken, fixed) => [
     { row: 'response', text: 'rolled back', start: broken.end },
     { row: 'response', text: 'promoted', start: fixed.end },

@@ -34,5 +34,7 @@ export const experiment: Experiment<typeof params> = {
   conclude: (_pause, crash, whole) =>
     `Only the newest token may write: fencing rejected ${formatCount(whole.growth('rejected'), 'writes')}. ` +
     `When its holder crashed, the lock’s TTL ${describeExpiry(crash)}.`,
+  report: (_pause, crash, { growth }) =>
+    `fencing rejected ${formatCount(growth('rejected'), 'writes')}, and a crashed holder’s lock ${describeExpiry(crash)}`,
   notes: (_pause, crash) => [{ row: 'response', text: describeExpiry(crash), ...crash.span }],
 }

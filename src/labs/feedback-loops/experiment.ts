@@ -8,13 +8,17 @@ export const experiment: Experiment<typeof params> = {
       set: 'arrivalRate',
       to: 200,
       within: [170, 260],
-      watch: 'the service keep up',
-      until: ({ lasted }) => lasted >= 2000,
+      watch: 'whether the service keeps up',
+      // An overshoot starts the next step's storm, which a lower rate would not end.
+      until: ({ lasted, rate, value }) =>
+        lasted >= 2000 && (rate('answered') > 0.9 * rate('calls') || value('recent') < 0.1),
     },
     {
       press: 'pause',
       or: ['arrivalRate'],
       repeatAfter: 20_000,
+      explainMiss: ({ lasted, value }) =>
+        lasted >= 8000 && value('recent') > 0.9 && 'The service recovered from that pause.',
       watch: 'a retry storm outlast the pause',
       until: ({ growth, lasted, value }) =>
         lasted >= 7000 && value('pending') > 0 && value('recent') < 0.1 && growth('repeated') > 0,
@@ -28,12 +32,14 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, rate, value }) => lasted >= 5000 && rate('answered') > 0.9 * value('capacity'),
     },
   ],
-  conclude: (_calm, _storm, _cured, overload, whole) =>
-    whole.isDisturbed
-      ? `Your other changes count too: clients sent ${formatNumber(whole.growth('repeated'))} retries. ` +
-        `With a throttle, the final overload had ${overload.rate('answered')} successes per second.`
-      : `${formatNumber(whole.growth('repeated'))} retries amplified the failure, but a throttle stabilized ` +
-        `the service at ${overload.rate('answered')} successes per second, of a possible ${overload.value('capacity')}.`,
+  // The throttle gets no credit for a storm that was already ending when it came.
+  conclude: (_calm, _storm, cured, overload, whole) =>
+    cured.growth('recent') > 0.5 &&
+    `${formatNumber(whole.growth('repeated'))} retries amplified the failure, but a throttle stabilized ` +
+      `the service at ${overload.rate('answered')} successes per second, of a possible ${overload.value('capacity')}.`,
+  report: (_calm, _storm, _cured, overload, whole) =>
+    `clients sent ${formatNumber(whole.growth('repeated'))} retries, ` +
+    `and the last step had ${overload.rate('answered')} successes per second`,
   notes: (_calm, storm, _cured, overload) => [
     { row: 'response', text: 'retry storm', start: storm.end },
     { row: 'response', text: 'excess throttled', ...overload.span },

@@ -41,14 +41,17 @@ export const experiment: Experiment<typeof params> = {
       to: 0,
       within: [0, 0.2],
       ends: 1,
+      isCleanup: true,
       watch: 'a rumor reach every node',
       // By then, the run without gossip has also counted the last rumor that began during the fault.
       until: ({ growth, lasted, value }) => lasted >= 6000 && growth('endedRumors') > 0 && value('lastMissed') === 0,
     },
   ],
-  conclude: (grown, lossy, _restored, { isDisturbed }) =>
-    `${describeScaling(grown)}. ${isDisturbed ? 'With your other changes' : 'During the fault'}, ` +
-    `one missed ${formatCount(lossy.value('lastMissed'), 'nodes')}.`,
+  conclude: (grown, lossy) =>
+    `${describeScaling(grown)}. During the fault, one missed ${formatCount(lossy.value('lastMissed'), 'nodes')}.`,
+  report: ({ params: { nodes }, value }, lossy) =>
+    `a rumor reached ${formatNumber(nodes)} nodes in ${formatRoundedDuration(value('medianTimeToAll'))}, ` +
+    `and a later one missed ${formatNumber(lossy.value('lastMissed'))}`,
   notes: ({ end, start, value }) => [
     { text: `median ${formatRoundedDuration(value('medianTimeToAll'))}`, row: 'result', start, end },
   ],

@@ -9,6 +9,12 @@ export const experiment: Experiment<typeof params> = {
     {
       press: 'hang',
       repeatAfter: 60_000,
+      // The press can hit a pod that an earlier fault has already taken out.
+      explainMiss: ({ growth, lasted }) =>
+        lasted >= 12_000 &&
+        growth('available') > 0 &&
+        growth('removals') === 0 &&
+        'Pods were still recovering, and none has left the rotation since.',
       watch: 'a restart cure the pod',
       // A pod that hung earlier can return first.
       until: ({ growth, params: { hungShare }, value }) =>
@@ -26,13 +32,21 @@ export const experiment: Experiment<typeof params> = {
       watch: 'restarted pods hang again',
       until: ({ growth, params: { hungShare } }) => growth('restarts') >= Math.ceil(hungShare * PODS) + 2,
     },
-    { set: 'hungShare', to: 0, watch: 'the pods return', until: ({ value }) => value('available') >= PODS },
+    {
+      set: 'hungShare',
+      to: 0,
+      isCleanup: true,
+      watch: 'the pods return',
+      until: ({ value }) => value('available') >= PODS,
+    },
   ],
   conclude: ({ end, params: { liveFall, readyFall }, start }) =>
     (readyFall < liveFall
       ? 'Readiness takes a hung pod out of rotation, and liveness restarts it. '
       : 'Liveness restarts a hung pod. ') +
     `That cured one hang in ${formatRoundedDuration(end - start)}, but not a recurring one.`,
+  report: ({ end, start }) =>
+    `all pods were ready ${formatRoundedDuration(end - start)} after a hang, but later hangs recurred`,
   notes: ({ end, start }, recurring) => [
     { row: 'response', text: `cured in ${formatRoundedDuration(end - start)}`, start, end },
     { row: 'response', text: 'hung after restart', ...recurring.span },

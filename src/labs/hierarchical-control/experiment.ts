@@ -29,12 +29,13 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (hotspot, _central, { growth, lasted, rate }, whole) =>
-    whole.isDisturbed
-      ? `With your other changes, leases served ${formatCount(whole.growth('byHanded'), 'requests')} during the experiment, ` +
-        `and static quotas ${formatNumber(whole.growth('byOwn'))}.`
-      : `Admit locally: leases served ${formatCount(gainOf(hotspot), 'more requests')}` +
-        ` a second than static quotas, and asked the parent ` +
-        `${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')}` +
-        ` a second instead of ${formatNumber(rate('questions'))}.`,
+    gainOf(whole) > 0 &&
+    growth('reports') < growth('questions') &&
+    `Admit locally: leases served ${formatCount(gainOf(hotspot), 'more requests')}` +
+      ` a second than static quotas, and asked the parent ` +
+      `${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')}` +
+      ` a second instead of ${formatNumber(rate('questions'))}.`,
+  report: (_hotspot, _central, _leased, { growth }) =>
+    `leases served ${formatCount(growth('byHanded'), 'requests')}, and static quotas ${formatNumber(growth('byOwn'))}`,
   notes: (hotspot) => [{ row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more served`, ...hotspot.span }],
 }

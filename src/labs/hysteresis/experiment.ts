@@ -2,12 +2,9 @@ import { formatCount } from '../../base/units.ts'
 import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
-/** Credits the gap only if it has prevented two in three changes, without the help of another filter. */
-function describeGap({ growth, isDisturbed, params: { averaged, hold, inARow } }: Observation<typeof params>): string {
-  if (averaged > 1 || hold > 0 || inARow > 1) return 'With your settings,'
-  if (3 * growth('changes') > growth('singleChanges')) return 'The gap must be wider than the noise:'
-  return isDisturbed ? 'Your other changes count too:' : 'Noise rarely crosses the gap between two thresholds:'
-}
+const describeChanges = ({ growth }: Observation<typeof params>): string =>
+  `your switch changed state ${formatCount(growth('changes'), 'times')}, ` +
+  `and a single threshold ${formatCount(growth('singleChanges'), 'times')}`
 
 export const experiment: Experiment<typeof params> = {
   steps: [
@@ -27,9 +24,14 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 16_000 && value('changes') % 2 === 1,
     },
   ],
-  conclude: (_noisy, _raised, whole) =>
-    `${describeGap(whole)} your switch changed state ${formatCount(whole.growth('changes'), 'times')}, ` +
-    `and a single threshold ${formatCount(whole.growth('singleChanges'), 'times')}.`,
+  conclude(_noisy, _raised, whole) {
+    const { band, noise } = whole.params
+    const hasHelped = 3 * whole.growth('changes') <= whole.growth('singleChanges')
+    return hasHelped
+      ? noise < band && `Noise rarely crosses the gap between two thresholds: ${describeChanges(whole)}.`
+      : noise >= band && `The gap must be wider than the noise: ${describeChanges(whole)}.`
+  },
+  report: (_noisy, _raised, whole) => describeChanges(whole),
   notes: (_noisy, _raised, { growth, span }) => [
     { row: 'response', text: `switched ${formatCount(growth('changes'), 'times')}`, ...span },
     { row: 'response', key: 'singleLane', text: `switched ${formatCount(growth('singleChanges'), 'times')}`, ...span },

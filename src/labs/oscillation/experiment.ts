@@ -15,10 +15,13 @@ export const experiment: Experiment<typeof params> = {
     { set: 'cure', to: 'waits', watch: 'the count settle', until: ({ value }) => value('swing') < 2 },
   ],
   rangeOf: 'ready',
-  conclude: (_delayed, { range }, { isDisturbed }) =>
+  // The cooldown gets no credit for a swing that had already died down, or that a lower gain damped.
+  conclude: (delayed, { growth, params: { gain }, range }) =>
+    gain >= delayed.params.gain &&
+    growth('swing') < -25 &&
     'With old metrics, the controller corrects one error repeatedly: ' +
-    `the count swung from ${range.map(formatRounded).join(' to ')}, ` +
-    `until ${isDisturbed ? 'your changes' : 'a cooldown'} settled it.`,
+      `the count swung from ${range.map(formatRounded).join(' to ')}, until a cooldown settled it.`,
+  report: (_delayed, { range }) => `the count ranged from ${range.map(formatRounded).join(' to ')}, and later settled`,
   notes: (delayed, { end, range, start }) => [
     { row: 'signal', text: `swung ${range.map(formatRounded).join(' to ')}`, start: delayed.start, end: start },
     { row: 'signal', text: 'settled', start: end },

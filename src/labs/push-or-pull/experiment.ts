@@ -15,14 +15,19 @@ export const experiment: Experiment<typeof params> = {
     {
       press: 'resume',
       ends: 0,
+      isCleanup: true,
       watch: 'a new command repair Push',
       until: ({ lasted, value }) => lasted >= 2000 && value('wrongPush') === 0,
     },
   ],
   conclude: ({ end, params: { loss }, start, value }) =>
+    value('wrongPull') < value('wrongPush') &&
     `Let agents reconcile: ${loss > 0 ? 'with message loss' : `after ${formatRoundedDuration(end - start)}`}, ` +
-    `push had ${formatCount(value('wrongPush'), 'agents')} out of sync${loss > 0 ? '' : ' until the next change'}, ` +
-    `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
+      `push had ${formatCount(value('wrongPush'), 'agents')} out of sync${loss > 0 ? '' : ' until the next change'}, ` +
+      `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
+  report: ({ value }) =>
+    `step 1 left ${formatCount(value('wrongPush'), 'agents')} out of sync with push, ` +
+    `${value('wrongPull')} with pull and ${value('wrongWatch')} with watch`,
   notes: ({ end, value }) => [
     { row: 'result', key: 'wrongPush', text: `${value('wrongPush')} left out of sync`, start: end },
   ],

@@ -21,12 +21,12 @@ export const experiment: Experiment<typeof params> = {
   ],
   // A peak restarts when its limits change.
   rangeOf: 'bucketMost',
-  conclude: (_bucket, log, { isDisturbed, range: [, peak] }) =>
-    (peak > log.value('most') && !isDisturbed
-      ? 'Both reject the excess, but a bucket spends saved tokens on a burst: it '
-      : 'Both reject the excess. During this experiment, the bucket ') +
-    `allowed up to ${formatCount(peak, 'calls')} in ` +
-    `a window, and the sliding log ${formatNumber(log.value('most'))}.`,
+  conclude: (_bucket, log, { range: [, peak] }) =>
+    peak > log.value('most') &&
+    'Both reject the excess, but a bucket spends saved tokens on a burst: ' +
+      `it allowed up to ${formatCount(peak, 'calls')} in a window, and the sliding log ${formatNumber(log.value('most'))}.`,
+  report: (_bucket, log, { range: [, peak] }) =>
+    `the bucket allowed up to ${formatCount(peak, 'calls')} in a window, and the sliding log ${formatNumber(log.value('most'))}`,
   // The peaks are those of the whole run, so the bucket's may precede the experiment.
   notes: (_bucket, log, { growth, range: [, peak], start }) => [
     {

@@ -2,8 +2,6 @@ import { formatCount, formatNumber } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
-const TWO_LEADERS = 'two nodes led at once'
-
 export const experiment: Experiment<typeof params> = {
   steps: [
     {
@@ -11,8 +9,8 @@ export const experiment: Experiment<typeof params> = {
       or: ['faults'],
       watch: 'a second leader emerge',
       // Only a partition keeps two leaders for long enough to watch them.
-      until: ({ growth, isSubstituted, lasted, value }) =>
-        (isSubstituted || lasted >= 5000) && value('leaders') >= 2 && growth('largeSide') > 0,
+      until: ({ growth, substitute, lasted, value }) =>
+        (substitute !== undefined || lasted >= 5000) && value('leaders') >= 2 && growth('largeSide') > 0,
     },
     {
       press: 'heal',
@@ -21,19 +19,19 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 3000 && value('leaders') === 1,
     },
   ],
-  conclude({ isSubstituted }, _healed, { growth }) {
+  conclude({ substitute }, _healed, { growth }) {
     const byMinority = growth('smallSide')
-    if (growth('lost') > 0) {
-      const reason = byMinority > 0 ? `the minority side committed ${formatCount(byMinority, 'writes')}` : TWO_LEADERS
-      return `Writes were not safe in this run: ${reason}, and ${formatCount(growth('lost'), 'committed writes')} got lost.`
-    }
+    if (growth('lost') > 0) return false
     // Another fault makes no minority side, and a write that arrived on one can commit safely after the healing.
     const outcome =
-      isSubstituted || byMinority > 0
-        ? `${TWO_LEADERS}, but no committed write was lost`
+      substitute || byMinority > 0
+        ? 'two nodes led at once, but no committed write was lost'
         : 'the minority side committed nothing, so nothing was lost'
     return `Only a leader with a quorum can commit: ${outcome}. ${formatCount(growth('unanswered'), 'writes')} timed out.`
   },
+  report: (_parted, _healed, { growth }) =>
+    `two nodes led, ${formatCount(growth('unanswered'), 'writes')} timed out, ` +
+    `and ${formatCount(growth('lost'), 'committed writes')} got lost`,
   notes: (parted, _healed, { growth, span }) => [
     { row: 'response', text: `${parted.value('leaders')} leaders`, start: parted.end },
     {

@@ -23,12 +23,13 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_herd, locked, whole) =>
-    whole.growth('without.failed') > 0
-      ? `The servers ran ${formatNumber(whole.growth('duplicates'))} duplicate queries before a shared lock stopped them. ` +
-        `During the experiment, ${formatCount(whole.growth('without.failed'), 'reads')} failed.`
-      : `One reader should recompute a key: the servers ran ` +
-        `${formatNumber(whole.growth('duplicates'))} duplicate queries, but with a shared lock, ` +
-        `${formatCount(locked.growth('served'), 'reads')} needed ${describeQueries(locked.growth('queries'))}.`,
+    whole.growth('without.failed') === 0 &&
+    `One reader should recompute a key: the servers ran ` +
+      `${formatNumber(whole.growth('duplicates'))} duplicate queries, but with a shared lock, ` +
+      `${formatCount(locked.growth('served'), 'reads')} needed ${describeQueries(locked.growth('queries'))}.`,
+  report: (_herd, _locked, { growth }) =>
+    `the servers ran ${formatNumber(growth('duplicates'))} duplicate queries, ` +
+    `and ${formatCount(growth('without.failed'), 'reads')} failed`,
   notes: (_herd, locked, whole) => [
     {
       row: 'response',

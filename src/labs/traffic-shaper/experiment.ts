@@ -4,7 +4,13 @@ import type { params } from './params.ts'
 
 export const experiment: Experiment<typeof params> = {
   steps: [
-    { set: 'uploads', to: 6, within: [3, 16], watch: 'voice packets go first', until: ({ lasted }) => lasted >= 2000 },
+    {
+      set: 'uploads',
+      to: 6,
+      within: [3, 16],
+      watch: 'voice packets go first',
+      until: ({ lasted, value }) => lasted >= 2000 && value('callP99') < 150,
+    },
     {
       set: 'scheduler',
       to: 'fifo',
@@ -20,8 +26,10 @@ export const experiment: Experiment<typeof params> = {
   ],
   conclude: (_, fifo, priority) =>
     `Uploads should wait, because voice cannot: its p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
-    `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority` +
-    (fifo.params.shapedTo === priority.params.shapedTo ? '.' : ' at another rate.'),
+    `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority.`,
+  report: (_, fifo, priority) =>
+    `with no fault, voice’s p99 was ${formatDuration(fifo.value('callP99'))} with FIFO, ` +
+    `and ${formatDuration(priority.value('callP99'))} with priority`,
   notes: (_, fifo, priority) => [
     { row: 'result', text: `FIFO: ${formatDuration(fifo.value('callP99'))}`, start: fifo.end },
     { row: 'result', text: `fell to ${formatDuration(priority.value('callP99'))}`, start: priority.end },

@@ -9,7 +9,7 @@ export const experiment: Experiment<typeof params> = {
       to: 10,
       within: [8, 50],
       or: ['faults', 'rate'],
-      watch: 'the shops oversell',
+      watch: 'the shops oversell, then agree',
       until: ({ growth, value }) =>
         growth('without.oversold') > 0 && value('bad') > 0 && value('least') === value('most'),
     },
@@ -21,8 +21,11 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (merged, quotas) =>
+    quotas.value('bad') === 0 &&
     'Replicas agree on a count, but keep a limit only if they divide it first: in one sale, merging oversold ' +
-    `${formatCount(merged.value('bad'), 'tickets')}, and quotas ${quotas.value('bad')}.`,
+      `${formatCount(merged.value('bad'), 'tickets')}, and quotas ${quotas.value('bad')}.`,
+  report: (merged, quotas) =>
+    `merging oversold ${formatCount(merged.value('bad'), 'tickets')} in one sale, and quotas ${quotas.value('bad')} in the last`,
   notes: (merged, quotas) => [
     { row: 'signal', text: `${merged.value('bad')} over the stock`, start: merged.end },
     { row: 'result', key: 'buyers', text: `${quotas.value('bad')} oversold`, start: quotas.end },

@@ -1,0 +1,65 @@
+import type { Experiment, Observation } from '../contract/experiment.ts'
+import { playSpeedOf } from '../contract/play.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { type ExperimentLog, MAX_REPLAY_EVENTS, startReplay, USUAL_STEP_TIME } from './experiment-log.ts'
+import { findStrays } from './experiment-strays.ts'
+
+/** The hint's box has room for this many characters. */
+const MAX_LENGTH = 135
+/** A stray is harmless if it moves no figure by more than this share. */
+const FIGURE_TOLERANCE = 0.1
+
+/** Lists the values on which a conclusion rests. */
+function listFigures({ conclude, rangeOf }: Experiment, seen: readonly Observation[]): readonly number[] {
+  const figures = rangeOf ? [seen.at(-1)!.range[1]] : []
+  const record = (read: Observation['value']) => (name: string) => {
+    figures.push(read(name))
+    return read(name)
+  }
+  conclude(
+    ...seen.map((each) => ({
+      ...each,
+      value: record(each.value),
+      growth: record(each.growth),
+      rate: record(each.rate),
+      // A conclusion reads a step's start to give its duration.
+      get start() {
+        figures.push(each.end - each.start)
+        return each.start
+      },
+    })),
+  )
+  return figures
+}
+
+/** Whether a control run shows the same outcomes and figures. One that is too long to replay shows nothing. */
+function isReproduced(log: ExperimentLog, control: Scenario, seen: readonly Observation[]): boolean {
+  const slack = USUAL_STEP_TIME * playSpeedOf(log.lab)
+  const [run, replay] = startReplay(log, control)
+  run.advance({ time: seen.at(-1)!.end + slack, event: Infinity }, { events: MAX_REPLAY_EVENTS })
+  const again = replay.status.seen
+  if (again.length < seen.length || !log.experiment.conclude(...again)) return false
+  const expected = listFigures(log.experiment, again)
+  return listFigures(log.experiment, seen).every(
+    (figure, index) => Math.abs(figure - expected[index]!) <= FIGURE_TOLERANCE * Math.abs(figure),
+  )
+}
+
+/**
+ * Draws the lab's lesson only from a fair run: one without strays, or one that a replay without them reproduces. Any other
+ * run gets its measurements, with the names of the strays and no claim about causes.
+ */
+export function drawConclusion(log: ExperimentLog, scenario: Scenario, seen: readonly Observation[]): string {
+  const { experiment, lab } = log
+  const { control, names } = findStrays(log, scenario, seen)
+  const report = experiment.report(...seen)
+  const lesson = experiment.conclude(...seen)
+  if (names.length === 0) return lesson || `In this experiment, ${report}.`
+  if (lesson && isReproduced(log, control, seen)) return lesson
+
+  const labels = names.map((name) => `**${(lab.params[name] ?? lab.acts[name]).label}**`)
+  const qualify = (subject: string): string => `${subject} may have affected this: ${report}.`
+  const verb = names.every((name) => name in lab.params) ? 'Changing' : 'Using'
+  const named = [qualify(`${verb} ${labels.join(' or ')}`), `You also used ${labels.join(' and ')}: ${report}.`]
+  return named.find((text) => text.replaceAll('**', '').length <= MAX_LENGTH) ?? qualify('Your other changes')
+}

@@ -1,0 +1,62 @@
+import type { Observation } from '../contract/experiment.ts'
+import { playSpeedOf } from '../contract/play.ts'
+import { type Episode, type EpisodeMove, listEpisodes } from '../scenario/episodes.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { type ExperimentLog, USUAL_STEP_TIME } from './experiment-log.ts'
+
+/** What a user did besides following an experiment. */
+interface Strays {
+  /** The keys of the settings and buttons. */
+  readonly names: readonly string[]
+  /** The scenario without them. */
+  readonly control: Scenario
+}
+
+/** Finds what no step of a finished experiment asked for. That includes a step's own control, if used out of turn. */
+export function findStrays(log: ExperimentLog, scenario: Scenario, seen: readonly Observation[]): Strays {
+  const { controls, experiment, lab } = log
+  const { steps } = experiment
+  const whole = seen.at(-1)!
+  const acts = scenario.acts.filter(({ at }) => at <= whole.end)
+
+  const belongsTo = (index: number, name: string): boolean => {
+    const step = steps[index]!
+    if (step.ends !== undefined) return belongsTo(step.ends, name) || name === controls.listControls(step)[0]
+    return name === seen[index]!.substitute || controls.listControls(step).includes(name)
+  }
+  const isAskedFor = ({ back, control, end = Infinity, values }: Episode, move: EpisodeMove): boolean => {
+    const isAbandonedTry = back.length > 0 && end < whole.start
+    if (isAbandonedTry) return false
+    const { at } = acts[move.acts[0]!]!
+    const index = seen.findIndex((each) => at <= each.end)
+    if (steps[index]!.isCleanup || belongsTo(index, control) || belongsTo(index, values?.setting ?? control))
+      return true
+    // The next step's gesture may come early, if it lasts through that step.
+    const owner = steps.findIndex((step) => controls.listControls(step)[0] === control)
+    if (owner === index + 1 && end >= seen[owner]!.end) return true
+    // An overshoot can be corrected until the next step begins.
+    const previous = steps[index - 1]
+    if (!previous || !('set' in previous) || at >= seen[index]!.start) return false
+    return previous.set === control && move.acts.every((act) => controls.isSet(previous, acts[act]!.set))
+  }
+
+  // A backlog or an open breaker outlasts its cause.
+  const since = whole.start - USUAL_STEP_TIME * playSpeedOf(lab)
+  const moves = listEpisodes(lab, { ...scenario, acts })
+    .filter(({ control, end = Infinity }) => end >= since || whole.params[control] !== controls.opening[control])
+    .flatMap((episode) => episode.moves.map((move) => ({ ...move, episode, isStray: !isAskedFor(episode, move) })))
+  const strays = moves.filter(({ isStray }) => isStray)
+  // One press can end both a stray fault and a step's.
+  const dropped = new Set(strays.flatMap((move) => move.acts))
+  for (const move of moves) if (!move.isStray) for (const act of move.acts) dropped.delete(act)
+
+  // Tuning and restarts move a change into the starting values.
+  const initial = Object.keys(lab.params).filter(
+    (name) => scenario.params[name] !== controls.opening[name] && !belongsTo(0, name),
+  )
+  const params = { ...scenario.params, ...Object.fromEntries(initial.map((name) => [name, controls.opening[name]!])) }
+  return {
+    names: [...new Set([...initial, ...strays.map(({ episode }) => episode.control)])],
+    control: { ...scenario, params, acts: acts.filter((_, index) => !dropped.has(index)) },
+  }
+}
