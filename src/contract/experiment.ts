@@ -55,6 +55,8 @@ export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
   readonly steady?: string
   /** For a press that can miss: the virtual time after which the hint asks for another. */
   readonly repeatAfter?: Millis
+  /** A value that is 1 while a press is still taking effect, so that `repeatAfter` does not apply. */
+  readonly pending?: string
   /** For a miss that the run shows sooner: the sentence with which the hint asks for another press. */
   explainMiss?(seen: Observation<P>): string | false
 }
@@ -107,6 +109,8 @@ export interface ExperimentProgress {
   readonly isOverdue?: boolean
   /** For a step that is late: the earlier value of a duration, if a timer of that length may still be running. */
   readonly oldTimer?: SettingGesture
+  /** For a step that is late: the key of another fault, which has ended during it. */
+  readonly oldFault?: string
   /** Set if the step's condition has come true since the last sample, which a pause on a transition can show. */
   readonly isEnding?: true
   readonly conclusion?: string

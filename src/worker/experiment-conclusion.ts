@@ -51,12 +51,15 @@ function isReproduced(log: ExperimentLog, control: Scenario, seen: readonly Obse
  */
 export function drawConclusion(log: ExperimentLog, scenario: Scenario, seen: readonly Observation[]): string {
   const { experiment, lab } = log
-  const { control, names } = findStrays(log, scenario, seen)
+  const { control, names: strays } = findStrays(log, scenario, seen)
   const report = experiment.report(...seen)
   const lesson = experiment.conclude(...seen)
-  if (names.length === 0) return lesson || `In this experiment, ${report}.`
-  if (lesson && isReproduced(log, control, seen)) return lesson
+  if (lesson && (strays.length === 0 || isReproduced(log, control, seen))) return lesson
 
+  // A substitute can be the reason for a figure too, so a stray must not be named alone.
+  const substitutes = experiment.steps.flatMap((_, index) => seen[index]!.substitute ?? [])
+  const names = [...new Set([...substitutes, ...strays])]
+  if (names.length === 0) return `In this experiment, ${report}.`
   const labels = names.map((name) => `**${(lab.params[name] ?? lab.acts[name]).label}**`)
   const qualify = (subject: string): string => `${subject} may have affected this: ${report}.`
   const verb = names.every((name) => name in lab.params) ? 'Changing' : 'Using'

@@ -112,6 +112,14 @@ export class ExperimentControls {
     return undefined
   }
 
+  /** Finds a fault that no step asks for, and that ended after `since`. Its backlog can delay a step. */
+  findEndedFault(since: Millis): string | undefined {
+    const own = this.#steps.map((step) => this.listControls(step)[0])
+    return listEpisodes(this.#lab, { params: this.opening, acts: this.#acts.slice(0, this.#acted) }).findLast(
+      ({ control, end = 0, isFault }) => isFault && end > since && !own.includes(control),
+    )?.control
+  }
+
   /** Lists the buttons whose faults wait to be ended. */
   listPressed(): readonly string[] {
     return this.#presses.filter(({ end }) => end === undefined).map(({ control }) => control)

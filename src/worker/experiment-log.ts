@@ -54,6 +54,8 @@ const OPENING: Entry = { time: -Infinity, seen: [], substituted: [], range: [Inf
 export interface ExperimentStatus extends StepStanding, Pick<Entry, 'seen'> {
   readonly done: number
   readonly isEnding?: boolean
+  /** Set while the step's press is still taking effect. */
+  readonly isPending?: boolean
   readonly miss?: string | false | undefined
   /** The playback time for which the step has been tried with the present settings. Absent if it has not been tried. */
   readonly waited?: Millis
@@ -143,6 +145,7 @@ export class ExperimentLog {
     return {
       ...status,
       miss,
+      isPending: status.pressedAt !== undefined && this.#read(now).value(step.pending ?? '') === 1,
       waited: (now - Math.max(triedAt, this.controls.findLastChange(step))) / playSpeedOf(this.lab),
     }
   }

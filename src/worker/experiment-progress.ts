@@ -105,7 +105,7 @@ const conclusions = new WeakMap<ExperimentStatus['seen'], string>()
 /** Returns what the hint shows at the run's position. */
 export function readProgress(log: ExperimentLog, scenario: Scenario): ExperimentProgress {
   const { experiment, status } = log
-  const { done, isEnding, isRestoring = false, miss, missing, pressedAt, seen, waited } = status
+  const { done, isEnding, isRestoring = false, miss, isPending, missing, seen, waited } = status
   if (done === experiment.steps.length) {
     const { start, end } = seen.at(-1)!
     const notes = experiment.notes?.(...seen) ?? []
@@ -115,10 +115,11 @@ export function readProgress(log: ExperimentLog, scenario: Scenario): Experiment
   if (isEnding) return { done, isEnding }
   const obstacle = findObstacle(log, status)
   if (obstacle) return { done, gesture: toPlain(obstacle), isRestoring: true, isBlocked: true }
-  const isLate = missing ? pressedAt !== undefined : (waited ?? 0) > USUAL_STEP_TIME
+  const isLate = missing ? isPending : (waited ?? 0) > USUAL_STEP_TIME
   const oldTimer = isLate && log.controls.findOldTimer(log.now)
   if (oldTimer) return { done, oldTimer }
-  if (missing) return { done, gesture: toPlain(missing), isRestoring, isRepeat: waited !== undefined }
+  if (missing && !isPending) return { done, gesture: toPlain(missing), isRestoring, isRepeat: waited !== undefined }
   if (miss) return { done, gesture: toPlain(experiment.steps[done]!), isRepeat: true, miss }
-  return { done, isOverdue: (waited ?? 0) > STEP_TIMEOUT }
+  const oldFault = isLate && log.controls.findEndedFault(seen.at(-1)?.end ?? 0)
+  return { done, ...(oldFault && { oldFault }), isOverdue: (waited ?? 0) > STEP_TIMEOUT }
 }

@@ -37,7 +37,7 @@ function listReadNames(
     growth: record(each.growth),
     rate: record(each.rate),
   }))
-  if (seen.length > steps.length) for (const describe of [conclude, report]) describe(...recording)
+  if (seen.length > steps.length) for (const word of [conclude, report]) word(...recording)
   for (const [index, each] of recording.entries()) steps[index]?.until(each)
   return names
 }
@@ -85,9 +85,11 @@ function describeProgress({
   isRepeat,
   isRestoring,
   miss,
+  oldFault,
   oldTimer,
 }: ExperimentProgress): string {
   const step = `step ${done + 1}`
+  if (oldFault) return `${step}, the run may still be recovering from ${oldFault}, so play on or start over`
   if (oldTimer)
     return `${step}, the earlier ${oldTimer.set} of ${oldTimer.to} ms may still be running, so play on or start over`
   if (!gesture)
@@ -110,7 +112,7 @@ function describeDeviation(lab: AnyLab, seed: number): string {
     `Gestures (seed ${seed}): ${story.join(' ')}`,
     `Actions: ${actions.join('; ')}`,
     `Hint: ${hints.join('; ')}`,
-    `Conclusion: ${user.progress.conclusion ?? `STALLED ${JSON.stringify(user.progress)}`}`,
+    `Conclusion: ${user.progress.conclusion ?? `STALLED at ${describeProgress(user.progress)}`}`,
     ...describeReplay(lab, scenario, position.time),
     'What happened:',
     ...events.map((moment) => `  ${formatEventTime(moment.position.time)} ${moment.text}`),

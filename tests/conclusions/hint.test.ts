@@ -325,6 +325,8 @@ test.each([
   ['names a fault whose backlog outlasted it', 'cascading-timeouts', 810_008, /Slow calls.. may/],
   ['ignores a change after its last figure', 'gossip', 810_005, /During the fault/],
   ['does not blame the loss for a setting', 'gossip', 954_062, /may have affected/],
+  ['follows a missed press without waiting for an unrelated timer', 'distributed-lock', 830_021, /fencing rejected/],
+  ['names a substitute beside a stray', 'backpressure', 840_022, /Offered load.. or ..High/],
   ['does not round a short wait', 'distributed-lock', 944_097, /59 ms later/],
   ['does not blame the loss for another fault', 'gossip', 954_005, /Partition.. may/],
   ['says that rejections began earlier', 'circuit-breaker', 954_057, /25 more calls/],
@@ -355,6 +357,11 @@ test('the conclusion names a setting that the run started with', () => {
   const { position, scenario } = user.frame
   user.send({ kind: 'open', scenario: { ...scenario, params: { ...scenario.params, copiesNeeded: 2 } }, position })
   expect(user.wait(3).progress.conclusion).toMatch(/Write quorum.. may/)
+})
+
+test('the hint names an ended fault whose backlog delays a step', () => {
+  const { user } = deviate(labs.find(({ id }) => id === 'thundering-herd')!, 850_083)
+  expect(user.hints.map(([, hint]) => hint?.oldFault)).toContain('recomputeTime')
 })
 
 test('a note marks the period that its sentence measures', () => {

@@ -23,6 +23,7 @@ export const experiment: Experiment<typeof params> = {
     {
       press: 'crash',
       repeatAfter: 10_000,
+      pending: 'unfinished.orphanTime',
       watch: 'its lock expire',
       until: ({ growth, value }) =>
         growth('life.expires') > 0 &&

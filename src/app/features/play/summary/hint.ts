@@ -45,19 +45,21 @@ function describeObstacle(lab: AnyLab, gesture: ExperimentGesture): string {
   return `**${param.label}** may be in the way. ${verb} ${formatParamValue(param, gesture.to)}`
 }
 
-function describeDelay(lab: AnyLab, { oldTimer }: ExperimentProgress): string {
+function describeDelay(lab: AnyLab, { oldFault, oldTimer }: ExperimentProgress): string {
+  if (oldFault) return `The run may still be recovering from **${(lab.params[oldFault] ?? lab.acts[oldFault]).label}**`
   if (!oldTimer) return 'An earlier change may still be delaying this step'
   const param: Param = lab.params[oldTimer.set]
   return `The earlier **${param.label}** of ${formatParamValue(param, oldTimer.to)} may still be running`
 }
 
 function describeStep(lab: AnyLab, progress: ExperimentProgress, isPlaying: boolean): string {
-  const { done, gesture, isBlocked, isEnding, isOverdue, isRepeat, isRestoring, miss, oldTimer } = progress
+  const { done, gesture, isBlocked, isEnding, isOverdue, isRepeat, isRestoring, miss, oldFault, oldTimer } = progress
   const { steps } = lab.play!.experiment!
   const { watch } = steps[done]!
   const count = `${done + 1} of ${steps.length}:`
   if (gesture && isBlocked) return `${count} ${describeObstacle(lab, gesture)} to continue.`
-  if (oldTimer || isOverdue) return `${count} ${describeDelay(lab, progress)}. Keep playing, or press **Start over**.`
+  if (oldFault || oldTimer || isOverdue)
+    return `${count} ${describeDelay(lab, progress)}. Keep playing, or press **Start over**.`
   if (gesture && isRestoring) return `${count} ${describeGesture(lab, gesture)} to continue the experiment.`
   if (gesture && miss) return `${count} ${miss} ${describeGesture(lab, gesture)} again.`
   if (gesture) return `${count} ${describeGesture(lab, gesture)}${isRepeat ? ' again' : ''}, and watch ${watch}.`
