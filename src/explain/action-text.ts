@@ -102,10 +102,9 @@ function listClauses(
   const told = episodes.filter(({ acts }) => uses.includes(acts[0]!))
   const [first] = told
   const hasOthers = episodes.some((each) => each !== first && each.control === first?.control)
+  const at = first?.kind === 'button' && first.out.length === 1 ? 'at' : 'starting at'
   const when =
-    first && told.length === 1 && hasOthers
-      ? ` (${first.kind === 'button' && first.out.length === 1 ? 'at' : 'starting at'} ${formatEventTime(findToldStart(history, first))})`
-      : ''
+    first && told.length === 1 && hasOthers ? ` (${at} ${formatEventTime(findToldStart(history, first))})` : ''
   const presses = uses.filter((index) => history.acts[index]!.do !== undefined)
   if (presses.length > 0)
     return [

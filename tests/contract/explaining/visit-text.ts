@@ -24,7 +24,7 @@ function leaveOut(acts: readonly PlannedAct[], episode: Episode, all: readonly E
   })
 }
 
-/** Gives Why's answer beside replays without each episode or control, with an episode alone, without a last retreat, and without all. */
+/** Gives Why's answer beside replays that lack an episode, a control, all but one episode, a last retreat, or all. */
 export function describeVisit(lab: AnyLab, visit: Visit): string {
   const { caption, link, why } = ask(lab, visit)
   const { scenario, time } = visit
