@@ -48,7 +48,7 @@ export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
   const isOutdated = useSession(
     ({ frame, playing }) => !playing && frame?.underway !== undefined && why?.subject?.time !== frame.position.time,
   )
-  const isTracing = useSession(({ frame }) => frame?.underway?.isExplaining === true)
+  const isTracing = useSession(({ frame }) => frame?.underway?.isQuery === true)
   // A system or a design has no account, so its details are the answer.
   const [hasDetails, setHasDetails] = useState(isSystem(lab) || lab.main === DESIGN)
   useExplanationRefresh()
