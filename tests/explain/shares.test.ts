@@ -1,0 +1,126 @@
+import { expect, test } from 'vitest'
+import type { PlannedAct } from '../../src/contract/preset.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
+import { parseActs } from '../../src/scenario/act-text.ts'
+import { askWhy, openPlay } from './play.ts'
+
+// No action gets the blame or the credit for what another action, or chance, has done.
+test.each([
+  [
+    'does not leave a slider at a value that the hand only passed',
+    'distributed-lock',
+    '8205:heartbeat=80;9955:heartbeat=100;11725:heartbeat=500;12250:heartbeat=20000',
+    18_025,
+    /^(?!.*instead of).*80 ms/,
+  ],
+  [
+    'says that an earlier fault did more of the harm',
+    'split-brain',
+    '7529:part;11971:heal;15005:crash',
+    19_655,
+    /instead of 10 \(“Partition the network” contributed more\)/,
+  ],
+  [
+    'dates another episode of the same control',
+    'split-brain',
+    '7671:loss=0.72;16076:loss=0;19114:loss=0.82',
+    28_261,
+    /changing “Message loss” at 00:07\.6/,
+  ],
+  [
+    'names the setting behind an event that the main cause made rarer',
+    'backpressure',
+    '4236:high=0.26;4490:high=0.02;6926:burst(items=20);8780:slowdown=5.5',
+    14_999,
+    /mean latency.*; earlier, you lowered “High watermark”/,
+  ],
+  ['does not credit more load with a chance gain', 'gossip', '4900:rumorRate=42', 9200, /no clear harm/],
+  [
+    'weighs flapping by the flaps',
+    'autoscaling',
+    '95100:upper=0.37;195400:upper=0.8;248800:rate=2350;305500:crashRate=530;398800:crashRate=0',
+    457_900,
+    /Scale-up threshold.*flapped/,
+  ],
+  [
+    'does not give the end of another action’s trouble',
+    'oscillation',
+    '43600:load=1460;98900:load=1000;114200:more',
+    139_700,
+    /^(?!.*count settled).*1,460/,
+  ],
+  [
+    'does not call agents with the desired count behind',
+    'push-or-pull',
+    '5200:away;9400:away',
+    10_800,
+    /disconnected or behind/,
+  ],
+  [
+    'tells the whole drag whose last value was the event',
+    'hierarchical-control',
+    '9077:reportEvery=1500;9321:reportEvery=3000;9671:reportEvery=7000;9911:reportEvery=15000;' +
+      '10254:reportEvery=20000;12219:reportEvery=15000;17399:reportEvery=12000;17651:reportEvery=8000;' +
+      '17956:reportEvery=5000;18179:reportEvery=4000;18615:reportEvery=5000;18959:reportEvery=7000;' +
+      '19184:reportEvery=8000;19404:reportEvery=9000;19668:reportEvery=12000;19897:reportEvery=15000',
+    21_971,
+    /1 s (to|and) 20 s/,
+  ],
+  [
+    'leaves out a fault that has changed nothing',
+    'hysteresis',
+    '25700:noise=0.17;28900:wild',
+    38_000,
+    /^(?!.*outlier).*Noise/,
+  ],
+  [
+    'does not tell the end of one fault as the fix of another',
+    'backpressure',
+    '8164:offered=7;8487:offered=12;8721:offered=30;9040:offered=50;' +
+      '9387:offered=25;9667:offered=8;9921:offered=5;11403:stop;' +
+      '13631:heal',
+    17_828,
+    /^(?!.*Clear faults).*Offered load/,
+  ],
+  [
+    'says what a past fault did',
+    'hysteresis',
+    '24900:wild;36800:noise=0.15;39300:noise=0.03',
+    55_300,
+    /outlier”, and as a result/,
+  ],
+  [
+    'does not tell a recovery from before the action that it names',
+    'push-or-pull',
+    '7815:kill;14635:resume;16427:changes=38;16696:changes=68;' +
+      '17030:changes=106;17338:changes=120;18332:changes=106;18588:changes=82;' +
+      '18926:changes=56;19241:changes=36;19570:changes=20;19795:changes=14;' +
+      '20064:changes=30;20354:changes=68;20572:changes=104;20879:changes=120',
+    25_397,
+    /^(?!.*returned to normal).*Changes per minute/,
+  ],
+  [
+    'names the pause that its caption reports',
+    'feedback-loops',
+    '10600:errors=0.6;17600:pause',
+    18_600,
+    /Pause the service/,
+  ],
+  [
+    'does not blame a queue on errors when it needed a pause',
+    'feedback-loops',
+    '9300:errors=0.67;18300:pause',
+    22_000,
+    /^(?!.*at random).*Pause the service/,
+  ],
+  [
+    'says which presses it counts',
+    'cascading-timeouts',
+    '11200:stop;19600:start;21100:stop;26100:stop',
+    27_500,
+    /2 times \(starting at 00:21\.1\).*also contributed/,
+  ],
+])('Why %s', async (_, id, acts, time, told) => {
+  const session = openPlay((await loadLab(id))!, parseActs(acts) as PlannedAct[], time)
+  expect(askWhy(session).account!.join(' ')).toMatch(told)
+})
