@@ -16,8 +16,17 @@ const NEEDS_FRESH_PROCESS = ['tests/theory/rows.test.ts', 'tests/labs/api-gatewa
 /** The builder's long searches share processes in which no lab has run, for the same reason. */
 const OF_BUILDER = /^tests\/(system\/|api\/(fixes|review)|compatibility\/drills)/
 
-/** Loading these takes a second, which a test with its own process pays only if it imports them. */
-const setupFiles = ['tests/load-on-demand.ts']
+const common = {
+  // Vitest runs projects side by side only if they agree on this.
+  maxWorkers: '100%',
+  setupFiles: ['tests/setup.ts'],
+  // The longest search for fixes takes about 20 s, and several times that on a slow, busy machine.
+  testTimeout: 180_000,
+  hookTimeout: 180_000,
+}
+
+/** Loading on demand takes a second, which a test with its own process pays only if it imports that file. */
+const setupFiles = [...common.setupFiles, 'tests/load-on-demand.ts']
 
 /** Node loads these tests itself, because Vite's module runner slows both loading and simulations down. */
 const native = {
@@ -36,6 +45,14 @@ const nativeShared = {
   execArgv: [...native.execArgv, '--max-inlined-bytecode-size-cumulative=300'],
 }
 
+/** The quick tier runs models more briefly still, so it inlines less, and spends memory to collect garbage less often. */
+const QUICK_FLAGS = [
+  '--max-inlined-bytecode-size-cumulative=100',
+  '--no-flush-bytecode',
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+]
+
 /** Projects start in alphabetical order. */
 const projects = {
   alone: native,
@@ -45,6 +62,7 @@ const projects = {
   page: {},
   // The other tests have no side effects, so they share a process and load each lab once.
   pure: nativeShared,
+  quick: { ...nativeShared, execArgv: [...native.execArgv, ...QUICK_FLAGS] },
 }
 
 /**
@@ -56,8 +74,9 @@ function chooseProject(file, tier) {
   if (tier !== 'quick' && NEEDS_FRESH_PROCESS.includes(file)) return 'alone'
   const source = readFileSync(file, 'utf8')
   if (source.includes('@vitest-environment') || WITH_GLOBALS.some((pattern) => pattern.test(file))) return 'page'
-  if (!file.endsWith('.tsx')) return tier === 'slow' && OF_BUILDER.test(file) ? 'builder' : 'pure'
-  return /\bvi\.|app\/state\/|store\.ts|setState/.test(source) ? 'page' : 'markup'
+  if (file.endsWith('.tsx')) return /\bvi\.|app\/state\/|store\.ts|setState/.test(source) ? 'page' : 'markup'
+  if (tier === 'quick') return 'quick'
+  return tier === 'slow' && OF_BUILDER.test(file) ? 'builder' : 'pure'
 }
 
 /** Starts each project's files in the order of their recorded durations, so that no core is idle at the end. */
@@ -91,15 +110,12 @@ export function unitTestConfig(tier) {
   const chosen = files.map((file) => chooseProject(file, tier))
   return {
     projects: Object.entries(projects).map(([name, options]) => ({
-      extends: true,
-      test: { name, include: files.filter((_, index) => chosen[index] === name), ...options },
+      // Each project that extends Vite's configuration evaluates it again. Those that Node loads need none of its plugins.
+      ...(!('experimental' in options) && { extends: /** @type {const} */ (true) }),
+      test: { name, include: files.filter((_, index) => chosen[index] === name), ...common, ...options },
     })),
     provide: isTier ? { tier } : {},
     sequence: { sequencer: LongestFirst },
-    maxWorkers: '100%',
-    setupFiles: ['tests/setup.ts'],
-    environment: 'node',
-    // The longest search for fixes takes about 20 s, and several times that on a slow, busy machine.
-    testTimeout: 180_000,
+    maxWorkers: common.maxWorkers,
   }
 }

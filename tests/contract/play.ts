@@ -80,7 +80,8 @@ function sliderMatters(lab: AnyLab, set: ParamValues, slider: string, stress: Ge
     return watchOutcome(lab, run, OUTCOME_TIME)
   }
   const low = [...outcomeAt(0)]
-  return [1, 0.5].some((position) => {
+  // The middle comes first, because a run at the top of a slider can have far more events.
+  return [0.5, 1].some((position) => {
     const other = outcomeAt(position)
     return low.some(([probe, sum]) => Math.abs(sum - (other.get(probe) ?? sum)) > NOTICEABLE * Math.abs(sum))
   })
