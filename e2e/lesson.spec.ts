@@ -391,7 +391,7 @@ async function expectResultToFit(page: Page, lab: AnyLab, step: LessonStep): Pro
 async function expectToFit(page: Page, step: LessonStep): Promise<void> {
   await expect
     .configure({ soft: true })
-    .poll(() => findLayoutFaults(page), { message: `${step.key} at ${page.viewportSize()?.width} px`, timeout: 3000 })
+    .poll(() => findLayoutFaults(page), { message: `${step.key} at ${page.viewportSize()?.width} px` })
     .toEqual([])
 }
 

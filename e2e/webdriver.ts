@@ -25,7 +25,7 @@ export interface WebDriverSession {
 /** Starts headless Firefox and connects through its Marionette socket. */
 export async function startFirefox(program: string): Promise<WebDriverSession> {
   const profile = mkdtempSync(join(tmpdir(), 'setpoint-firefox-'))
-  writeFileSync(join(profile, 'user.js'), 'user_pref("marionette.port", 0)\n')
+  writeFileSync(join(profile, 'user.js'), 'user_pref("marionette.port", 0);\n')
   const args = ['--headless', '--marionette', '--no-remote', '--profile', profile]
   const browser = spawn(program, args, { stdio: 'ignore' })
   const port = await poll(() => {
@@ -101,14 +101,14 @@ export async function startWebKit(program: string, screenProgram: string): Promi
   }
 }
 
-/** Polls for a truthy result for up to 30 s, which a slow machine may need to start a browser. */
+/** Polls for a truthy result for up to 90 s, which a slow machine may need to start a browser. */
 async function poll<Result>(request: () => Result | Promise<Result>): Promise<Result> {
-  for (let attempt = 0; attempt < 600; attempt += 1) {
+  for (let attempt = 0; attempt < 1800; attempt += 1) {
     const response = await request()
     if (response) return response
     await new Promise((resolve) => setTimeout(resolve, 50))
   }
-  throw new Error('The browser did not respond within 30 s')
+  throw new Error('The browser did not respond within 90 s')
 }
 
 function stopProcess(child: ChildProcess): Promise<void> {

@@ -88,7 +88,7 @@ test('the commands of the Teaching guide run', async () => {
   expect(guide).toContain(results[6]?.stdout.replaceAll('\r', ''))
   expect(results[7]?.stdout).toContain('Link for the class: https://example.org/setpoint/#/drill?d=1.')
   expect(results[8]?.stdout).toMatch(/Alan Turing +drill +\w{8} +unanswered/)
-}, 60_000)
+})
 
 describe('one answer', () => {
   test('keeps its released TTL if it omits one, although task 3.3 starts with a shorter one', async () => {
@@ -207,7 +207,7 @@ test('unreadable files and an endless loop affect only their own rows, and copie
   ])
   expect(stderr).toMatch(/b\.json: .*cut off.*\n.*d\.zip: .*ZIP.*\nabsent\.json: There is no such file/)
   expect([status, progress.at(-1)]).toEqual([2, { completed: 2, total: 2 }])
-}, 60_000)
+})
 
 describe('a file of links', () => {
   const link = linkTo(right, true)

@@ -233,7 +233,7 @@ test('a diagram is read from Markdown and from a text file', async () => {
   expect(sheet).toEqual(['Ada: solved', 'Bea: solved'])
   writeFileSync(join(root, 'lock.md'), markdown)
   expect(await runSimCommand(['--task', '3.2', '--design', join(root, 'lock.md')])).toMatchObject({ status: 0 })
-}, 30_000)
+})
 
 describe('a challenge', () => {
   test.each([
@@ -251,7 +251,7 @@ describe('a challenge', () => {
     const { sheet } = await check(files, ['--challenge', 'distributed-lock/pauses'])
     expect(sheet).toEqual(['Ada: solved', 'Bea: solved', 'Cy: unanswered'])
     expect((await check(files, [])).rows.map(({ task }) => task)).toEqual(['', first.task.key, first.task.key])
-  }, 30_000)
+  })
 })
 
 describe('a known class comes back whole', () => {

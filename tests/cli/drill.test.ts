@@ -110,7 +110,7 @@ test('--level makes an exercise, whose answers --check judges again', async () =
     ])
   const onlyTask = { name: 'list', text: 'Hal #/gossip?task=6.2' }
   expect(await checkAnswers([onlyTask], { lab: 'drill' })).toMatchObject([{ name: 'Hal', verdict: 'unanswered' }])
-}, 60_000)
+})
 
 test('a run of a system prints its status', async () => {
   expect((await run('--system', own, '--until', '5s')).stdout).toContain('Status: Failing.')

@@ -211,7 +211,7 @@ describe('a diagram or class that is handed in as text', () => {
       '7|Gil|unanswered|solved',
     ])
     expect(stderr).toContain(`form.csv:${files['form.csv'].split('\n').length}: Skipped`)
-  }, 60_000)
+  })
 
   test('in a list is unreadable for the name above it, and its lines are no learners', async () => {
     expect((await grade({ 'links.txt': `Ada ${RIGHT}\nBea\n${diagram}\nCy\n${WRONG}` })).sheet).toEqual([

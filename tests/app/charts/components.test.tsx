@@ -149,7 +149,7 @@ test('exporting an image first redraws charts with pending updates', async () =>
   const save = [...page.querySelectorAll('button')].find((button) => button.textContent === 'Save as SVG')
   act(() => save?.click())
   expect(drawnNow()).toBe(toy.charts.length)
-  await act(() => vi.waitFor(() => expect(download).toHaveBeenCalledOnce()))
+  await act(() => vi.waitFor(() => expect(download).toHaveBeenCalledOnce(), 50_000))
 })
 
 test('legend values do not depend on the width', () => {

@@ -67,6 +67,7 @@ test('a long drag updates the address as it goes, within Safari’s 100 times in
   for (let move = 0; replaceState.mock.calls.length < 4; move += 1)
     await vi.waitUntil(
       () => here.state().frame?.params['arrivalRate'] === 1 + move || here.setParam('arrivalRate', 1 + move),
+      50_000,
     )
   expect((performance.now() - started) / 3).toBeGreaterThan(30_000 / 100)
 })

@@ -226,5 +226,5 @@ describe('in any order of edits in two tabs, restores and failed writes', () => 
       expect([one.labs(), other.labs()]).toEqual([reload(), reload()])
     })
     fc.assert(property, { seed: 1, numRuns: 100 })
-  }, 60_000)
+  })
 })

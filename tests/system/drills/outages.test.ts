@@ -103,7 +103,7 @@ test('a stampede of level 3 is loudest at a victim, and needs both of its settin
   )
   expect([exercise.outage, isLoudestVictim(exercise), halves.length]).toEqual(['cacheStampede', true, 2])
   for (const half of halves) expect((await judgeFix(system, exercise, half)).passed).toBe(false)
-}, 60_000)
+})
 
 describe('a fix', () => {
   test.each([
