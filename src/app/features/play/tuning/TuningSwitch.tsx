@@ -39,7 +39,7 @@ function describeNeed(session: Session): string | undefined {
     (act) =>
       lab && act.at <= frame.position.time && (!act.set || Object.keys(act.set).some((name) => !isTunable(lab, name))),
   )
-  return hasTrouble ? 'Tune the mechanism' : 'Inject a fault first'
+  return hasTrouble ? 'Tune a setting first' : 'Inject a fault first'
 }
 
 /** Replays the run once a mechanism's setting has changed after a fault. Until then, it says what it needs. */
