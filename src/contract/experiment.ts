@@ -51,6 +51,8 @@ export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
   readonly ends?: number
   /** Marks a last step on which the conclusion does not rest, so that nothing done during it can affect that. */
   readonly isCleanup?: true
+  /** Marks a step that the conclusion compares with the previous one, so that only its own setting may differ between them. */
+  readonly isComparison?: true
   /** For a step that waits for something to stop: the observation starts again whenever this value changes. */
   readonly steady?: string
   /** For a press that can miss: the virtual time after which the hint asks for another. */
@@ -103,12 +105,14 @@ export interface ExperimentProgress {
   readonly isBlocked?: boolean
   /** Set if the step's gesture has been made before. */
   readonly isRepeat?: boolean
+  /** Set while a setting that is no part of the experiment differs from Play's opening, so the outcome may not come. */
+  readonly isUncertain?: true
   /** Why the step's button has to be pressed again. */
   readonly miss?: string
   /** Set if the step has waited much longer than usual, and nothing is left to restore. */
   readonly isOverdue?: boolean
-  /** For a step that is late: the earlier value of a duration, if a timer of that length may still be running. */
-  readonly oldTimer?: SettingGesture
+  /** For a step that is late: the key of a duration whose earlier, longer value may have delayed it. */
+  readonly oldTimer?: string
   /** For a step that is late: the key of another fault, which has ended during it. */
   readonly oldFault?: string
   /** Set if the step's condition has come true since the last sample, which a pause on a transition can show. */

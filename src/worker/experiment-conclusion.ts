@@ -9,26 +9,26 @@ const MAX_LENGTH = 135
 /** A stray is harmless if it moves no figure by more than this share. */
 const FIGURE_TOLERANCE = 0.1
 
-/** Lists the values on which a conclusion rests. */
-function listFigures({ conclude, rangeOf }: Experiment, seen: readonly Observation[]): readonly number[] {
+/** Lists the values on which a conclusion rests, and those of its report, so that a lesson hides no harm from a stray. */
+function listFigures({ conclude, rangeOf, report }: Experiment, seen: readonly Observation[]): readonly number[] {
   const figures = rangeOf ? [seen.at(-1)!.range[1]] : []
   const record = (read: Observation['value']) => (name: string) => {
     figures.push(read(name))
     return read(name)
   }
-  conclude(
-    ...seen.map((each) => ({
-      ...each,
-      value: record(each.value),
-      growth: record(each.growth),
-      rate: record(each.rate),
-      // A conclusion reads a step's start to give its duration.
-      get start() {
-        figures.push(each.end - each.start)
-        return each.start
-      },
-    })),
-  )
+  const recording = seen.map((each) => ({
+    ...each,
+    value: record(each.value),
+    growth: record(each.growth),
+    rate: record(each.rate),
+    // A conclusion reads a step's start to give its duration.
+    get start() {
+      figures.push(each.end - each.start)
+      return each.start
+    },
+  }))
+  conclude(...recording)
+  report(...recording)
   return figures
 }
 
@@ -46,14 +46,15 @@ function isReproduced(log: ExperimentLog, control: Scenario, seen: readonly Obse
 }
 
 /**
- * Draws the lab's lesson only from a fair run: one without strays, or one that a replay without them reproduces. Any other
- * run gets its measurements, with the names of the strays and no claim about causes.
+ * Draws the lab's lesson only from a fair run: one that compares steps under the same settings, and either has no strays or
+ * is reproduced by a replay without them. Any other run gets its measurements, with the names of the strays and no claim
+ * about causes.
  */
 export function drawConclusion(log: ExperimentLog, scenario: Scenario, seen: readonly Observation[]): string {
   const { experiment, lab } = log
-  const { control, names: strays } = findStrays(log, scenario, seen)
+  const { control, isComparable, names: strays } = findStrays(log, scenario, seen)
   const report = experiment.report(...seen)
-  const lesson = experiment.conclude(...seen)
+  const lesson = isComparable && experiment.conclude(...seen)
   if (lesson && (strays.length === 0 || isReproduced(log, control, seen))) return lesson
 
   // A substitute can be the reason for a figure too, so a stray must not be named alone.

@@ -100,14 +100,16 @@ export class ExperimentControls {
     return { ...own, missing, substitute, cause: substitute ? 'substitute' : undefined }
   }
 
-  /** Finds a long duration that has been set back, but under which a timer may have started that is still running. */
-  findOldTimer(time: Millis): SettingGesture | undefined {
-    const lab = this.#lab
-    const acts = this.#acts.slice(0, this.#acted)
-    for (const { control: set, end = -Infinity, peak } of listEpisodes(lab, { params: this.opening, acts })) {
-      const to = Number(acts[peak]!.set?.[set])
-      const { group, unit } = lab.params[set] ?? {}
-      if (group === 'mechanism' && unit === 'ms' && to > Number(this.params[set]) && end + to > time) return { set, to }
+  /** Finds a duration that has been shortened, but may have started a longer timer. Timers themselves are not recorded. */
+  findOldTimer(time: Millis): string | undefined {
+    const values = { ...this.opening }
+    for (const { at, set = {} } of this.#acts.slice(0, this.#acted)) {
+      for (const name of Object.keys(set)) {
+        const { group, unit } = this.#lab.params[name]
+        const old = Number(values[name])
+        if (group === 'mechanism' && unit === 'ms' && old > Number(this.params[name]) && at + old > time) return name
+      }
+      Object.assign(values, set)
     }
     return undefined
   }

@@ -8,6 +8,8 @@ import { type ExperimentLog, USUAL_STEP_TIME } from './experiment-log.ts'
 interface Strays {
   /** The keys of the settings and buttons. */
   readonly names: readonly string[]
+  /** Whether the steps that the conclusion compares ended with the same settings, apart from their own. */
+  readonly isComparable: boolean
   /** The scenario without them. */
   readonly control: Scenario
 }
@@ -55,8 +57,16 @@ export function findStrays(log: ExperimentLog, scenario: Scenario, seen: readonl
     (name) => scenario.params[name] !== controls.opening[name] && !belongsTo(0, name),
   )
   const params = { ...scenario.params, ...Object.fromEntries(initial.map((name) => [name, controls.opening[name]!])) }
+  const unequal = steps.flatMap(({ isComparison }, index) =>
+    Object.keys(lab.params).filter(
+      (name) => isComparison && seen[index]!.params[name] !== seen[index - 1]!.params[name] && !belongsTo(index, name),
+    ),
+  )
+  const controlOf = (setting: string): string =>
+    moves.find(({ episode }) => episode.values?.setting === setting)?.episode.control ?? setting
   return {
-    names: [...new Set([...initial, ...strays.map(({ episode }) => episode.control)])],
+    names: [...new Set([...initial, ...strays.map(({ episode }) => episode.control), ...unequal.map(controlOf)])],
+    isComparable: unequal.length === 0,
     control: { ...scenario, params, acts: acts.filter((_, index) => !dropped.has(index)) },
   }
 }

@@ -90,8 +90,7 @@ function describeProgress({
 }: ExperimentProgress): string {
   const step = `step ${done + 1}`
   if (oldFault) return `${step}, the run may still be recovering from ${oldFault}, so play on or start over`
-  if (oldTimer)
-    return `${step}, the earlier ${oldTimer.set} of ${oldTimer.to} ms may still be running, so play on or start over`
+  if (oldTimer) return `${step}, an earlier, longer ${oldTimer} may have delayed it, so play on or start over`
   if (!gesture)
     return `${step}, ${isOverdue ? 'an earlier change may be delaying it, so play on or start over' : 'watch'}`
   const asked = 'set' in gesture ? `set ${gesture.set} to ${gesture.to}` : `press ${gesture.press}`
@@ -104,7 +103,9 @@ function describeDeviation(lab: AnyLab, seed: number): string {
   const { params, position, scenario, why } = user.send({ kind: 'why' }).frame
   const actions = listSchedule(lab, scenario).map(({ act }) => describeChange(lab, act, params))
   const hints = user.hints.flatMap(([time, each]) =>
-    each && !each.conclusion && !each.isEnding ? `${formatEventTime(time)} ${describeProgress(each)}` : [],
+    each && !each.conclusion && !each.isEnding
+      ? `${formatEventTime(time)} ${describeProgress(each)}${each.isUncertain && !each.isRestoring && !each.isOverdue && !each.oldFault ? ' (other changes may affect this)' : ''}`
+      : [],
   )
   const events = (why?.moments ?? []).filter(({ kind }) => kind !== 'action')
   return [

@@ -170,7 +170,7 @@ test.each([
     'autoscaling',
     '40000:cooldownUp=1500000;41000:rate=1500;100000:cooldownUp=12000',
     300_000,
-    { oldTimer: { set: 'cooldownUp', to: 1_500_000 } },
+    { oldTimer: 'cooldownUp' },
   ],
   [
     'names a setting that would also have stalled an earlier step',
@@ -198,7 +198,14 @@ test.each([
     'distributed-lock',
     '4100:pause;12000:ttl=150000;19800:crash;25000:ttl=1500',
     32_000,
-    { oldTimer: { set: 'ttl' } },
+    { oldTimer: 'ttl' },
+  ],
+  [
+    'promises no outcome under another load',
+    'backpressure',
+    '3000:slowdown=6;5000:offered=500',
+    20_000,
+    { done: 1, isUncertain: true },
   ],
 ])('the hint %s', (_, id, acts, at, expected) => {
   expect(openLink(id, acts, at).progress).toMatchObject(expected)
@@ -289,7 +296,7 @@ test.each([
     'cascading-timeouts',
     '2000:passesDeadline=false;6000:arrivalRate=15;25000:arrivalRate=10;26000:passesDeadline=true',
     45_000,
-    /^In this experiment, .* at a lower load/,
+    /rate.. may .* at a lower load/,
   ],
   [
     'credits the gap if another filter made no difference',
@@ -298,13 +305,20 @@ test.each([
     70_000,
     /^Noise rarely/,
   ],
+  [
+    'names any setting that differs between compared steps',
+    'traffic-shaper',
+    '1000:uploads=6;4000:scheduler=fifo;10000:uploads=7;11000:scheduler=priority',
+    18_000,
+    /may have affected this: voice’s p99 was \d+ ms after step 2/,
+  ],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
   [
     'counts the parent’s load as its chart does',
     'hierarchical-control',
     '5000:crowd=6;16000:way=central;22000:way=handed',
     30_000,
-    /parent 4 times a second instead of 2\d\d/,
+    /parent 4 times a second, not 2\d\d/,
   ],
   [
     'leaves out earlier play',
@@ -330,6 +344,16 @@ test.each([
   ['does not round a short wait', 'distributed-lock', 944_097, /59 ms later/],
   ['does not blame the loss for another fault', 'gossip', 954_005, /Partition.. may/],
   ['says that rejections began earlier', 'circuit-breaker', 954_057, /25 more calls/],
+  ['takes its rates from one load', 'hierarchical-control', 964_094, /step 1, leases served 61 more .* not 275/],
+  [
+    'says when leases lost their lead',
+    'hierarchical-control',
+    964_018,
+    /Message loss.* step 1, but served 1,535 fewer/,
+  ],
+  ['does not let one rumor stand for the fault', 'gossip', 964_062, /nodes missed rumors\.$/],
+  ['counts the sales during a fault', 'without-consensus', 964_053, /72 tickets by the end of step 1/],
+  ['does not compare a peak from earlier limits', 'rate-limiting', 964_077, /Refill.* 23 calls in a window before/],
   ['does not call frequent changes rare', 'hysteresis', 103, /^The gap must be wider/],
   ['does not charge the release for an overload', 'deployment-controller', 104, /overload hit/],
 ])('the conclusion %s', (_, id, seed, expected) => {
@@ -362,6 +386,12 @@ test('the conclusion names a setting that the run started with', () => {
 test('the hint names an ended fault whose backlog delays a step', () => {
   const { user } = deviate(labs.find(({ id }) => id === 'thundering-herd')!, 850_083)
   expect(user.hints.map(([, hint]) => hint?.oldFault)).toContain('recomputeTime')
+})
+
+test('the shops have not agreed while each still lacks a sale', () => {
+  const { user } = deviate(labs.find(({ id }) => id === 'without-consensus')!, 964_034)
+  // At 23.2 s every replica shows −5, but 6 tickets are oversold.
+  expect(user.progress.notes![0]!.start).toBeGreaterThan(23_200)
 })
 
 test('a note marks the period that its sentence measures', () => {

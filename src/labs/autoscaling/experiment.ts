@@ -28,15 +28,14 @@ export const experiment: Experiment<typeof params> = {
       to: 0.35,
       within: [0.01, 0.45],
       ends: 1,
+      isComparison: true,
       watch: 'the count settle',
       steady: 'actions',
       until: ({ lasted, params: { lower, upper }, value }) =>
         lasted >= 100_000 && upper - lower >= NARROW_GAP && value('capacity') > value('offered'),
     },
   ],
-  conclude: (_load, close, { params: { cooldownUp }, value }) =>
-    // A longer cooldown also holds the count still.
-    cooldownUp <= close.params.cooldownUp &&
+  conclude: (_load, _close, { value }) =>
     value('flaps') > 0 &&
     value('ready') === value('desired') &&
     'Scaling pushed the CPU past the opposite threshold, so the count **flapped**. ' +

@@ -17,7 +17,7 @@ export const experiment: Experiment<typeof params> = {
       to: 1,
       within: [1, 1.5],
       ends: 0,
-      watch: 'the queue drain',
+      watch: 'whether the queue drains',
       until: ({ growth, lasted, value }) => lasted >= 2000 && value('depth') <= 1 && growth('sent') > 0,
     },
   ],

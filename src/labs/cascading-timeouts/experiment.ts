@@ -23,6 +23,7 @@ export const experiment: Experiment<typeof params> = {
     {
       set: 'passesDeadline',
       to: true,
+      isComparison: true,
       watch: 'requests succeed again',
       until: ({ lasted, rate }) => lasted >= 6000 && rate('answered') >= 4,
     },
@@ -31,8 +32,6 @@ export const experiment: Experiment<typeof params> = {
     overload.growth('wastedCalls') > 0 &&
     // The overload must have lasted until the deadline was propagated.
     cured.value('answered') - cured.growth('answered') - overload.value('answered') <= 1 &&
-    overload.params.slowShare === cured.params.slowShare &&
-    overload.params.arrivalRate <= cured.params.arrivalRate &&
     'C worked for callers that were about to give up, so no request succeeded. With the deadline propagated, ' +
       `${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did.`,
   report: (_light, overload, cured) =>

@@ -23,7 +23,13 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted, value }) =>
         lasted >= 7000 && value('pending') > 0 && value('recent') < 0.1 && growth('repeated') > 0,
     },
-    { set: 'late', to: 'limit', watch: 'the storm end', until: ({ value }) => value('recent') > 0.9 },
+    {
+      set: 'late',
+      to: 'limit',
+      isComparison: true,
+      watch: 'the storm end',
+      until: ({ value }) => value('recent') > 0.9,
+    },
     {
       set: 'arrivalRate',
       to: 400,

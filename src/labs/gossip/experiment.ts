@@ -1,4 +1,4 @@
-import { formatCount, formatNumber, formatRoundedDuration } from '../../base/units.ts'
+import { formatNumber, formatRoundedDuration } from '../../base/units.ts'
 import type { Experiment, Observation } from '../../contract/experiment.ts'
 import { OPENING_NODES, simulateReference } from './model/reference-run.ts'
 import type { params } from './params/index.ts'
@@ -31,6 +31,7 @@ export const experiment: Experiment<typeof params> = {
       to: 0.7,
       within: [0.6, 0.75],
       or: ['faults'],
+      isComparison: true,
       watch: 'for a rumor that misses nodes',
       // About 3% of rumors never leave their source at this loss, and some die beside it. They show nothing of how gossip spreads.
       until: ({ growth, params: { nodes }, value }) =>
@@ -47,11 +48,12 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted, value }) => lasted >= 6000 && growth('endedRumors') > 0 && value('lastMissed') === 0,
     },
   ],
+  // One rumor can miss two nodes and the next nearly all, so no single count describes the fault.
   conclude: (grown, lossy) =>
-    `${describeScaling(grown)}. During the fault, one missed ${formatCount(lossy.value('lastMissed'), 'nodes')}.`,
-  report: ({ params: { nodes }, value }, lossy) =>
+    lossy.value('lastMissed') > 0 && `${describeScaling(grown)}. During the fault, nodes missed rumors.`,
+  report: ({ params: { nodes }, value }) =>
     `a rumor reached ${formatNumber(nodes)} nodes in ${formatRoundedDuration(value('medianTimeToAll'))}, ` +
-    `and a later one missed ${formatNumber(lossy.value('lastMissed'))}`,
+    'and later some nodes missed rumors',
   notes: ({ end, start, value }) => [
     { text: `median ${formatRoundedDuration(value('medianTimeToAll'))}`, row: 'result', start, end },
   ],

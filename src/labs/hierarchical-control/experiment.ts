@@ -28,14 +28,20 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted }) => lasted >= 3000 && growth('reports') > 0,
     },
   ],
-  conclude: (hotspot, _central, { growth, lasted, rate }, whole) =>
-    gainOf(whole) > 0 &&
-    growth('reports') < growth('questions') &&
-    `Admit locally: leases served ${formatCount(gainOf(hotspot), 'more requests')}` +
-      ` a second than static quotas, and asked the parent ` +
-      `${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')}` +
-      ` a second instead of ${formatNumber(rate('questions'))}.`,
+  // All strategies run side by side, so one step gives every figure at the same load.
+  conclude(hotspot, _central, _leased, whole) {
+    const { growth, lasted, rate } = hotspot
+    return (
+      gainOf(whole) > 0 &&
+      growth('reports') < growth('questions') &&
+      `Admit locally: in step 1, leases served ${formatNumber(gainOf(hotspot))} more requests/s than static quotas, ` +
+        `and asked the parent ${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')} ` +
+        `a second, not ${formatNumber(rate('questions'))}.`
+    )
+  },
   report: (_hotspot, _central, _leased, { growth }) =>
-    `leases served ${formatCount(growth('byHanded'), 'requests')}, and static quotas ${formatNumber(growth('byOwn'))}`,
+    growth('byHanded') < growth('byOwn')
+      ? `leases beat static quotas in step 1, but served ${formatNumber(growth('byOwn') - growth('byHanded'))} fewer in all`
+      : `leases served ${formatCount(growth('byHanded'), 'requests')} in all, and static quotas ${formatNumber(growth('byOwn'))}`,
   notes: (hotspot) => [{ row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more served`, ...hotspot.span }],
 }

@@ -12,12 +12,17 @@ export const experiment: Experiment<typeof params> = {
       watch: 'the instance count swing',
       until: ({ growth, lasted, value }) => lasted >= 20_000 && growth('turns') >= 2 && value('swing') > 50,
     },
-    { set: 'cure', to: 'waits', watch: 'the count settle', until: ({ value }) => value('swing') < 2 },
+    {
+      set: 'cure',
+      to: 'waits',
+      isComparison: true,
+      watch: 'the count settle',
+      until: ({ value }) => value('swing') < 2,
+    },
   ],
   rangeOf: 'ready',
-  // The cooldown gets no credit for a swing that had already died down, or that a lower gain damped.
-  conclude: (delayed, { growth, params: { gain }, range }) =>
-    gain >= delayed.params.gain &&
+  // The cooldown gets no credit for a swing that had already died down.
+  conclude: (_delayed, { growth, range }) =>
     growth('swing') < -25 &&
     'With old metrics, the controller corrects one error repeatedly: ' +
       `the count swung from ${range.map(formatRounded).join(' to ')}, until a cooldown settled it.`,

@@ -22,11 +22,15 @@ export const experiment: Experiment<typeof params> = {
   // A peak restarts when its limits change.
   rangeOf: 'bucketMost',
   conclude: (_bucket, log, { range: [, peak] }) =>
+    peak === log.value('bucketMost') &&
     peak > log.value('most') &&
     'Both reject the excess, but a bucket spends saved tokens on a burst: ' +
       `it allowed up to ${formatCount(peak, 'calls')} in a window, and the sliding log ${formatNumber(log.value('most'))}.`,
   report: (_bucket, log, { range: [, peak] }) =>
-    `the bucket allowed up to ${formatCount(peak, 'calls')} in a window, and the sliding log ${formatNumber(log.value('most'))}`,
+    `the bucket allowed up to ${formatCount(peak, 'calls')} in a window` +
+    (peak > log.value('bucketMost')
+      ? ' before its limits last changed'
+      : `, and the sliding log ${formatNumber(log.value('most'))}`),
   // The peaks are those of the whole run, so the bucket's may precede the experiment.
   notes: (_bucket, log, { growth, range: [, peak], start }) => [
     {

@@ -17,6 +17,7 @@ export const experiment: Experiment<typeof params> = {
     {
       set: 'scope',
       to: 'shared',
+      isComparison: true,
       watch: 'the duplicates stop',
       steady: 'duplicates',
       until: ({ growth, lasted }) => lasted >= 3000 && growth('queries') > 0,

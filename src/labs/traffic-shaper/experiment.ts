@@ -20,6 +20,7 @@ export const experiment: Experiment<typeof params> = {
     {
       set: 'scheduler',
       to: 'priority',
+      isComparison: true,
       watch: 'the calls recover',
       until: ({ lasted, value }) => lasted >= 1000 && value('callP99') < 20,
     },
@@ -28,8 +29,8 @@ export const experiment: Experiment<typeof params> = {
     `Uploads should wait, because voice cannot: its p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
     `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority.`,
   report: (_, fifo, priority) =>
-    `with no fault, voice’s p99 was ${formatDuration(fifo.value('callP99'))} with FIFO, ` +
-    `and ${formatDuration(priority.value('callP99'))} with priority`,
+    `voice’s p99 was ${formatDuration(fifo.value('callP99'))} after step 2 (FIFO), ` +
+    `and ${formatDuration(priority.value('callP99'))} after step 3 (priority)`,
   notes: (_, fifo, priority) => [
     { row: 'result', text: `FIFO: ${formatDuration(fifo.value('callP99'))}`, start: fifo.end },
     { row: 'result', text: `fell to ${formatDuration(priority.value('callP99'))}`, start: priority.end },

@@ -10,12 +10,14 @@ export const experiment: Experiment<typeof params> = {
       within: [8, 50],
       or: ['faults', 'rate'],
       watch: 'the shops oversell, then agree',
+      // Replicas can agree by chance while each still lacks a sale.
       until: ({ growth, value }) =>
-        growth('without.oversold') > 0 && value('bad') > 0 && value('least') === value('most'),
+        growth('without.oversold') > 0 && value('bad') > 0 && value('most') === -value('bad'),
     },
     {
       set: 'way',
       to: 'rights',
+      isComparison: true,
       watch: 'a sale stop at its limit',
       until: ({ lasted, value }) => lasted >= 4000 && value('rights') >= 58,
     },
@@ -25,7 +27,8 @@ export const experiment: Experiment<typeof params> = {
     'Replicas agree on a count, but keep a limit only if they divide it first: in one sale, merging oversold ' +
       `${formatCount(merged.value('bad'), 'tickets')}, and quotas ${quotas.value('bad')}.`,
   report: (merged, quotas) =>
-    `merging oversold ${formatCount(merged.value('bad'), 'tickets')} in one sale, and quotas ${quotas.value('bad')} in the last`,
+    `merging had oversold ${formatCount(merged.value('without.oversold'), 'tickets')} by the end of step 1, ` +
+    `and quotas ${quotas.value('without.oversold')}`,
   notes: (merged, quotas) => [
     { row: 'signal', text: `${merged.value('bad')} over the stock`, start: merged.end },
     { row: 'result', key: 'buyers', text: `${quotas.value('bad')} oversold`, start: quotas.end },

@@ -48,14 +48,13 @@ function describeObstacle(lab: AnyLab, gesture: ExperimentGesture): string {
 function describeDelay(lab: AnyLab, { oldFault, oldTimer }: ExperimentProgress): string {
   if (oldFault) return `The run may still be recovering from **${(lab.params[oldFault] ?? lab.acts[oldFault]).label}**`
   if (!oldTimer) return 'An earlier change may still be delaying this step'
-  const param: Param = lab.params[oldTimer.set]
-  return `The earlier **${param.label}** of ${formatParamValue(param, oldTimer.to)} may still be running`
+  return `An earlier, longer **${lab.params[oldTimer].label}** may have delayed this step`
 }
 
 function describeStep(lab: AnyLab, progress: ExperimentProgress, isPlaying: boolean): string {
   const { done, gesture, isBlocked, isEnding, isOverdue, isRepeat, isRestoring, miss, oldFault, oldTimer } = progress
   const { steps } = lab.play!.experiment!
-  const { watch } = steps[done]!
+  const watch = steps[done]!.watch + (progress.isUncertain ? '. Other changes may affect this' : '')
   const count = `${done + 1} of ${steps.length}:`
   if (gesture && isBlocked) return `${count} ${describeObstacle(lab, gesture)} to continue.`
   if (oldFault || oldTimer || isOverdue)
@@ -63,7 +62,8 @@ function describeStep(lab: AnyLab, progress: ExperimentProgress, isPlaying: bool
   if (gesture && isRestoring) return `${count} ${describeGesture(lab, gesture)} to continue the experiment.`
   if (gesture && miss) return `${count} ${miss} ${describeGesture(lab, gesture)} again.`
   if (gesture) return `${count} ${describeGesture(lab, gesture)}${isRepeat ? ' again' : ''}, and watch ${watch}.`
-  if (!isPlaying && isEnding) return `${count} Done. Press **Play** to continue.`
+  if (!isPlaying && isEnding)
+    return `${count} Done. Press **Play** to ${steps[done + 1] ? 'continue' : 'see the conclusion'}.`
   if (!isPlaying) return `${count} Press **Play**, and watch ${watch}.`
   return `${count} Now watch ${watch}.`
 }
