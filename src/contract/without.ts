@@ -34,6 +34,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly isViolation?: true
   /** Set if it describes only the present or the last few seconds, and so cannot judge a whole incident. */
   readonly isMomentary?: true
+  /** Set if it describes the latest of a series, such as releases. That can be another in a replay, so Why ignores it. */
+  readonly isOfLatest?: true
   /** Set if it counts attempts, including those that fail. More of them is no gain, so Tune does not judge by it. */
   readonly countsAttempts?: true
   /** The setting that defines it, which is also one of the `terms`. It cannot compare runs that differ in that setting. */

@@ -2,7 +2,7 @@ import { capitalize, formatEventTime, formatRoundedDuration } from '../base/unit
 import { describeAct, findButtonLabel, formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
 import { describeHit, describeInterception, type Interception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { Param, ParamValue } from '../contract/param.ts'
+import type { Param, ParamValue, ParamValues } from '../contract/param.ts'
 import { PLAY } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { asSystem } from '../contract/system/lab.ts'
@@ -24,6 +24,8 @@ export interface ActionSource {
   readonly history: ActHistory
   readonly interceptions: readonly Interception[]
   readonly scheduled?: Scheduled | undefined
+  /** The present settings, if a told value could be taken for the present one. */
+  readonly params?: ParamValues
 }
 
 /** An action, which can be told in the active or the passive voice: raised, “Load”, from 1/s to 2/s. */
@@ -139,7 +141,8 @@ function nameButton({ history, lab }: ActionSource, index: number): string {
 }
 
 /** Tells an episode as far as `uses` go. One that is over is told by its extreme and its length. */
-function tellEpisode({ history, lab }: ActionSource, episode: Episode, uses: ControlUses): readonly Clause[] {
+function tellEpisode(source: ActionSource, episode: Episode, uses: ControlUses): readonly Clause[] {
+  const { history, lab } = source
   const { acts, end = episode.start, moves, out, start } = episode
   const isOver = end > start && uses.includes(acts.at(-1)!)
   const moved = moves.flatMap((move) => move.acts).filter((act) => act <= (isOver ? out : uses).at(-1)!)
@@ -160,9 +163,18 @@ function tellEpisode({ history, lab }: ActionSource, episode: Episode, uses: Con
     return [
       verb,
       object,
-      hasLength ? ` to ${reached} for ${formatRoundedDuration(findReturn(history, episode) - start)}` : rest,
+      hasLength
+        ? ` to ${reached} for ${formatRoundedDuration(findReturn(history, episode) - start)}`
+        : rest + tellOverride(source, swing, moved),
     ]
   })
+}
+
+/** Gives a setting's present value, if a button has changed it since its last move. */
+function tellOverride({ history, lab, params }: ActionSource, { last, setting }: Swing, moved: ControlUses): string {
+  const present = params?.[setting] ?? last
+  const isLastMove = moved.includes(history.acts.findLastIndex(({ set = {} }) => setting in set))
+  return isLastMove && present !== last ? ` (now ${formatParamValue(lab.params[setting], present)})` : ''
 }
 
 /** Returns when a finished episode last came back to its starting value. A drag beyond that can end the episode later. */
@@ -203,7 +215,7 @@ function tellSwing(lab: AnyLab, { extreme, from, last, setting }: Swing, stopove
 }
 
 /** Tells all values that some acts gave a setting, from the start of their first episode. */
-function tellRange({ history, lab }: ActionSource, first: Episode, uses: ControlUses, when: string): Clause {
+function tellRange({ history, lab, params }: ActionSource, first: Episode, uses: ControlUses, when: string): Clause {
   const { from, setting } = first.values!
   const param: Param = lab.params[setting]
   const show = (value: ParamValue): string => formatParamValue(param, value)
@@ -212,5 +224,6 @@ function tellRange({ history, lab }: ActionSource, first: Episode, uses: Control
   const last = show(values.at(-1)!)
   if (param.kind !== 'number') return ['changed', label, ` several times, last to ${last}`]
   const range = [Math.min, Math.max].map((select) => show(select(...values.map(Number)))).join(' and ')
-  return ['varied', label, ` between ${range}${when}, ending at ${last}`]
+  const present = show(params?.[setting] ?? values.at(-1)!)
+  return ['varied', label, ` between ${range}${when}${present === last ? `, ending at ${last}` : ` (now ${present})`}`]
 }

@@ -48,6 +48,10 @@ export type NamedFigure = readonly [key: string, figure: Figure]
 export const listFigures = ({ play }: AnyLab): readonly NamedFigure[] =>
   play ? Object.entries(figuresOf(play.without)).filter(([, { isMomentary }]) => !isMomentary) : []
 
+/** Lists the figures that count the same thing in a run and in its replay without an action. */
+export const listWeighedFigures = (lab: AnyLab): readonly NamedFigure[] =>
+  listFigures(lab).filter(([, { isOfLatest }]) => !isOfLatest)
+
 /** A duration has no value until its event occurs, and no time has been lost by then. */
 export const readFigures = (lab: AnyLab, world: unknown, params: unknown, now: number): Numbers =>
   Object.fromEntries(
@@ -77,7 +81,7 @@ export function listMeasures(lab: AnyLab, effect: Effect, actual: Amounts): read
     const hasShown = (actual.recent[key] ?? 0) >= (figure.margin ?? 1)
     return { key, figure, needed: MAJORITY, periods: hasShown ? ['recent', 'around'] : ['around'] }
   }
-  const figures = caption ? listFigures(lab).map(toMeasure) : []
+  const figures = caption ? listWeighedFigures(lab).map(toMeasure) : []
   const harms = figures.filter(({ figure }) => isHarm(figure))
   if (caption && isCalm(caption)) return [...new Set([...harms, ...figures])].map(overWholeRun)
   const event = { ...toMeasure([OCCURRENCES, occurrences]), needed: NEARLY_ALL }

@@ -8,6 +8,7 @@ import type { Intervention, Position } from '../sim/model.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
 import type { AnyTimeline } from '../sim/timeline.ts'
 import { type ActHistory, countActs } from './act-history.ts'
+import { readCaption } from './caption.ts'
 import { type Amounts, type Effect, OCCURRENCES, readFigures } from './effect.ts'
 import { copyAt } from './transition-search.ts'
 
@@ -36,9 +37,14 @@ export interface Removal {
   readonly restored?: ParamValues | undefined
 }
 
+export interface ReplayResult extends Amounts {
+  /** The kind of the replay's caption at the question, if that is about a caption. */
+  readonly captionKind: string | undefined
+}
+
 /** The amounts of a run as it was, and without each removal. A replay that needed too many events has none. */
 export interface Replays {
-  readonly without: (removal: Removal) => Amounts | undefined
+  readonly without: (removal: Removal) => ReplayResult | undefined
   /** The index of the first act that is recent enough to be replayed. */
   readonly firstAct: number
 }
@@ -65,7 +71,7 @@ export function* replayWithout(
   const from = yield* advance(pilot, (caption?.event ?? position).time - PERIOD.before * playSpeedOf(lab))
   const until = yield* advance(pilot, position.time + PERIOD.after * playSpeedOf(lab), Math.floor(reach / 2))
 
-  const measured = new Map<string, Amounts>()
+  const measured = new Map<string, ReplayResult>()
   for (const [key, removal] of distinct) {
     const firstChange = removal.held ? 0 : (history.events[Math.min(...removal.acts)] ?? Infinity)
     const copy = yield* copyAt(run, Math.max(earliest, Math.min(firstChange - 1, from.event)), budget)
@@ -79,9 +85,10 @@ export function* replayWithout(
     const start = read()
     yield* advance(copy, position.time)
     const total = read()
+    const captionKind = caption && readCaption(lab, copy).kind
     yield* advance(copy, until.time)
     if (copy.now >= until.time)
-      measured.set(key, { recent: subtract(total, start), around: subtract(read(), start), total })
+      measured.set(key, { recent: subtract(total, start), around: subtract(read(), start), total, captionKind })
   }
   return { without: (removal) => measured.get(keyOf(removal)), firstAct: countActs(history, earliest) }
 }

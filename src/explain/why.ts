@@ -207,11 +207,13 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const recovery =
     context && isRoutine ? tellRecovery(lab, finding, context.moments, fixedAt, context.subject.time) : undefined
   const followsFix = causes.kind === 'fix' && replayed.simulation.now >= fixedAt
-  // After a recovery, the latest routine step adds nothing.
+  // After a recovery, the latest routine step adds nothing. After an untold action, it would seem the told one's result.
+  const isStepUnrelated =
+    isRoutine && causes.kind !== 'second' && listUntold(finding).some(({ start }) => start > fixedAt)
   const sentences = tellAccount(
     finding,
     actions,
-    recovery ? undefined : move,
+    recovery || isStepUnrelated ? undefined : move,
     { followsFix, isStep: step !== undefined },
     recovery,
   )

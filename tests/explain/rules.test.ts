@@ -35,7 +35,22 @@ function decide(tone: 'fine' | 'failed', table: Table, recorded: readonly number
     blames: [{ setting: settings[act], harmless: 1 }],
   }))
   const without = ({ acts: removed }: Removal) => table[Number(removed.includes(0)) + 2 * Number(removed.includes(1))]
-  const run = { lab, run: { acts }, history: { acts, params }, episodes: listEpisodes(lab, { acts, params }) }
+  return explain(tone, acts, { actual, controls, suspects, without })
+}
+
+type Tested = Pick<Trial, 'controls'> & {
+  actual: Amounts
+  suspects: unknown
+  without: (removal: Removal) => Amounts | undefined
+}
+
+function explain(
+  tone: 'fine' | 'failed',
+  made: readonly PlannedAct[],
+  { actual, controls, suspects, without }: Tested,
+) {
+  const history = { acts: made, params }
+  const run = { lab, run: history, history, episodes: listEpisodes(lab, history) }
   const tested = { controls, suspects, repeats: [], latest: controls.at(-1) ?? [], firstAct: 0, isComplete: true }
   const trial = { ...run, ...tested, actual, without } as unknown as Trial
   const effect = { caption: { tone } as Caption, part: undefined, position: { time: 5000, event: 0 } }
@@ -94,4 +109,26 @@ test('actions are not cleared while fewer calls succeed', () => {
   const played = amounts({ succeeded: 80 })
   const undisturbed = amounts({ succeeded: 100 })
   expect(decide('fine', [played, undisturbed, played, undisturbed]).kind).toBe('plain')
+})
+
+const harm = (timedOut: number, occurrences: number) => amounts({ timedOut, occurrences })
+
+test('a recorded cause gives way if the run has more harm and more events without it', () => {
+  const worse = amounts({ timedOut: 200 }, { timedOut: 200, occurrences: 7 })
+  expect(decide('failed', [harm(100, 4), harm(0, 2), worse, amounts()], [1, 0]).cause?.text).toBe('workers')
+})
+
+test('a later action is named if this occurrence needs it, although the event has occurred before', () => {
+  const onlyEarlier = amounts({ timedOut: 100 }, { timedOut: 100, occurrences: 3 })
+  expect(decide('failed', [harm(100, 4), harm(0, 1), onlyEarlier, amounts()], [0, 1]).controls).toEqual([[0], [1]])
+})
+
+test.each([
+  ['fault', { at: 1000, do: 'kill' }],
+  ['setting', acts[0]!],
+])('if a starting value did the harm, a %s that only triggered the event is not blamed for it', (_, act) => {
+  const standing = { acts: [], held: { lostAnswers: 0 }, blames: [{ setting: 'lostAnswers', harmless: 0 }] }
+  const without = ({ acts: removed, held }: Removal) => harm(held ? 0 : 100, removed.length > 0 ? 0 : 1)
+  const found = explain('failed', [act], { actual: harm(100, 1), controls: [[0]], suspects: [standing], without })
+  expect(found).toMatchObject({ cause: standing, controls: [] })
 })

@@ -124,3 +124,97 @@ test.each([
   const session = openPlay((await loadLab(id))!, parseActs(acts) as PlannedAct[], time)
   expect(askWhy(session).account!.join(' ')).toMatch(told)
 })
+
+test.each([
+  [
+    'leaves out a press after the event',
+    'distributed-lock',
+    7,
+    '8540:pause;10308:pause',
+    11_923,
+    /holder” \(at 00:08\.5\)\./,
+  ],
+  [
+    'gives the present value of a varied slider',
+    'oscillation',
+    2,
+    '60000:load=1900;61500:load=1100;63000:load=1940;139249:more;162179:usual',
+    173_061,
+    /and 1,940\/s \(now 1,000\/s\)/,
+  ],
+  [
+    'gives the value that a button has set since',
+    'oscillation',
+    2,
+    '60000:load=1940;139249:more',
+    173_061,
+    /to 1,940\/s \(now 1,200\/s\)/,
+  ],
+  [
+    'names the fault that the caption reports, although load did the harm',
+    'cascading-timeouts',
+    5,
+    '14000:arrivalRate=800;19869:stop;28808:arrivalRate=700',
+    29_616,
+    /^You pressed “Stop C”.*Arrival rate/,
+  ],
+  [
+    'does not compare the ages of different releases',
+    'deployment-controller',
+    4,
+    '90616:pause=720000',
+    226_015,
+    /^(?!.*instead of).*Pause/,
+  ],
+  [
+    'does not share a percentile between two presses',
+    'traffic-shaper',
+    2,
+    '3212:mislabel;7331:repair;10111:mislabel',
+    10_511,
+    /^(?!.*p99).*Mislabel uploads/,
+  ],
+  [
+    'does not follow an old fault with a step that a later action shaped',
+    'distributed-lock',
+    1,
+    '2000:pause;8000:workTime=20000',
+    13_000,
+    /^(?!.*after waiting).*Pause the holder/,
+  ],
+  [
+    'says that the normal service rate no longer applies',
+    'backpressure',
+    1,
+    '2000:slowdown=6;2500:offered=500',
+    9000,
+    /10\/s even without the slowdown/,
+  ],
+  [
+    'does not follow a partition with an earlier sale’s harm',
+    'without-consensus',
+    1,
+    '6000:rate=37;11243:rate=2;12050:cut',
+    18_763,
+    /^(?!.*before the current sale).*Partition the network/,
+  ],
+  [
+    'does not blame the start of backpressure on a later stop',
+    'backpressure',
+    6,
+    '5802:burst(items=20);7194:stop',
+    17_582,
+    /backlog has lasted because the consumer had stopped/,
+  ],
+  [
+    'keeps an action with a negligible share out of the amount',
+    'rate-limiting',
+    8,
+    '9889:background=1000;12539:burst',
+    13_758,
+    /^(?!.*burst”, and as a result).*Request rate/,
+  ],
+])('Why %s', async (_, id, seed, acts, time, told) => {
+  const session = openPlay((await loadLab(id))!, parseActs(acts) as PlannedAct[], time, {}, seed)
+  expect(askWhy(session).account!.join(' ')).toMatch(told)
+})

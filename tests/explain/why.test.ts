@@ -146,9 +146,25 @@ describe('Why', () => {
   })
 
   test('gives a step’s title between the action and the reason, which can call the actor “it”', () => {
+    const session = openPlay(
+      circuitBreaker,
+      [
+        { at: 2000, do: 'kill' },
+        { at: 8000, set: { backend: 'up' } },
+      ],
+      9000,
+    )
+    session.handle({ id: 0, kind: 'transition', budget: Infinity })
+    session.handle({ id: 0, kind: 'transition', budget: Infinity })
+    expect(askWhy(session).account!.join(' ')).toContain('down”. Half-open → Closed. 2 of 2 probes')
+  })
+
+  test('says what had opened a breaker that turns half-open', () => {
     const session = openPlay(circuitBreaker, [{ at: 2000, do: 'kill' }], 7000)
     session.handle({ id: 0, kind: 'transition', budget: Infinity })
-    expect(askWhy(session).account!.join(' ')).toContain('down”. Open → Half-open. The recovery timeout')
+    expect(askWhy(session).account!.join(' ')).toContain(
+      'opened the breaker because the backend was down. The recovery',
+    )
   })
 
   test.each(['exercise', 'reference'] as const)('explains both decisions of the limiter’s %s design', (key) => {

@@ -1,6 +1,6 @@
 // Answers “what happened before this calm?”. Any harm is over, so it weighs the totals of the whole run.
 import type { ControlUses } from '../act-history.ts'
-import { isHarm, listFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
+import { isHarm, listWeighedFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
 import { type Causes, type Culprits, namesNothing } from './causes.ts'
 import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, raisesLoad, withFix } from './fix.ts'
 import { allBut, isRecorded, roleOf, type Trial, takesBackOneOf } from './trial.ts'
@@ -63,7 +63,7 @@ function findFix(trial: Trial, found: Culprits): Causes | undefined {
   if (!unfixed || (raisesLoad(trial) && listEarlier(trial, found).length === 0)) return undefined
   // Many changes save messages or instances. That counts as a fix only if the change takes back an earlier one.
   const takesBack = controls.at(-1)?.[0] !== latest[0] || roleOf(trial, latest) === 'end'
-  const figures = listFigures(lab).filter(([, figure]) => takesBack || isHarm(figure))
+  const figures = listWeighedFigures(lab).filter(([, figure]) => takesBack || isHarm(figure))
   const differences = measureGain(trial, figures, unfixed)
   const [gain] = differences
   // Such a saving must not take the place of what callers suffered.

@@ -16,7 +16,7 @@ export interface Culprits {
   /** The key of the measure by which these were weighed. */
   readonly figure: string | undefined
   readonly harm: Harm | undefined
-  /** Those of the controls that have added nothing to `harm`, such as the trigger of the caption's event. */
+  /** Those of the controls that have added next to nothing to `harm`, such as the trigger of the caption's event. */
   readonly bystanders?: readonly ControlUses[]
   /** Whether the load is the only one of the controls. */
   readonly blamesLoad: boolean

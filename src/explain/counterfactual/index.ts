@@ -4,6 +4,7 @@ import { type Effect, listMeasures } from '../effect.ts'
 import type { Inspected } from '../replays.ts'
 import { explainCalm } from './calm.ts'
 import { type Causes, NO_CULPRITS } from './causes.ts'
+import { withConditionFault, withoutLatePresses } from './subject.ts'
 import { findUntested, runTrial } from './trial.ts'
 import { explainTrouble } from './trouble.ts'
 
@@ -16,5 +17,9 @@ export function* testCauses(
   const trial = yield* runTrial(inspected, effect, candidates)
   if (!trial) return { ...NO_CULPRITS, cause: findUntested(candidates), kind: 'plain' }
   const measures = listMeasures(trial.lab, effect, trial.actual)
-  return effect.caption && isCalm(effect.caption) ? explainCalm(trial, measures) : explainTrouble(trial, measures)
+  if (!effect.caption) return explainTrouble(trial, measures)
+  const causes = isCalm(effect.caption)
+    ? explainCalm(trial, measures)
+    : withConditionFault(trial, explainTrouble(trial, measures))
+  return withoutLatePresses(trial, effect, causes)
 }

@@ -20,8 +20,11 @@ export function measureShare(
   return difference && !difference.isBetter ? difference.gap : 0
 }
 
-/** Adds the other action with the largest share of a harm, if that is at least half of what the named acts added. */
-export function withContributor(trial: Trial, harm: Difference, named: ControlUses): Harm {
+/**
+ * Adds the other action with the largest share of a harm, if that is at least half of what the named acts added. A peak
+ * or percentile is no sum of shares, so one that two actions affect is not told.
+ */
+export function withContributor(trial: Trial, harm: Difference, named: ControlUses): Harm | undefined {
   const isOther = ({ acts }: Removal): boolean =>
     acts[0]! >= trial.firstAct && roleOf(trial, acts) !== 'end' && !acts.some((act) => named.includes(act))
   const [largest] = [...trial.controls.map((acts) => ({ acts })), ...trial.repeats]
@@ -29,5 +32,6 @@ export function withContributor(trial: Trial, harm: Difference, named: ControlUs
     .map((removal) => ({ uses: removal.acts, share: measureShare(trial, harm, removal) }))
     .sort((a, b) => b.share - a.share)
   if (!largest || largest.share < MAJORITY * harm.gap) return harm
+  if (harm.figure.isPeak) return undefined
   return { ...harm, contributor: { uses: largest.uses, isLarger: harm.gap < COMPARABLE * largest.share } }
 }

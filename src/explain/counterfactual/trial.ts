@@ -3,8 +3,8 @@ import type { ParamValues } from '../../contract/param.ts'
 import type { Episode } from '../../scenario/episodes.ts'
 import { listButtons } from '../../scenario/play-faults.ts'
 import { type ControlUses, countActs, findLatestAction, listControls, listEpisodesUpTo } from '../act-history.ts'
-import type { Amounts, Effect } from '../effect.ts'
-import { type Inspected, type Removal, type Replays, replayWithout } from '../replays.ts'
+import type { Effect } from '../effect.ts'
+import { type Inspected, type Removal, type ReplayResult, type Replays, replayWithout } from '../replays.ts'
 
 /** Each costs replays, so only this many are tested: the latest controls and episodes, and an account's first causes. */
 const MAX_CONTROLS = 5
@@ -13,7 +13,7 @@ const MAX_CAUSES = 3
 
 /** The replays for one question, and what they test. */
 export interface Trial extends Inspected, Replays {
-  readonly actual: Amounts
+  readonly actual: ReplayResult
   readonly episodes: readonly Episode[]
   /** Each was replayed alone, and left out. */
   readonly controls: readonly ControlUses[]

@@ -1,6 +1,6 @@
 // Answers “what causes this trouble?”, for a caption that reports harm and for a single event.
 import type { ControlUses } from '../act-history.ts'
-import { isHarm, listFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
+import { isHarm, listWeighedFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
 import { type Causes, type Culprits, namesNothing, type SecondCause } from './causes.ts'
 import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, raisesLoad, withFix } from './fix.ts'
 import { allBut, blamesControl, hasActed, isRecorded, isStillOn, roleOf, type Trial } from './trial.ts'
@@ -82,7 +82,7 @@ function findFix(trial: Trial, found: Culprits): Causes | undefined {
   const isCulprit = listEarlier(trial, found).length < found.controls.length
   // More load can only move harm between figures, as when an open breaker rejects calls that would have failed.
   if (!unfixed || isCulprit || raisesLoad(trial) || hasRebounded(trial)) return undefined
-  const harms = listFigures(trial.lab).filter(([, figure]) => isHarm(figure))
+  const harms = listWeighedFigures(trial.lab).filter(([, figure]) => isHarm(figure))
   const differences = measureGain(trial, harms, unfixed)
   const [gain] = differences
   const [leading] = harms.find(([key]) => key === gain?.key || key === found.figure) ?? []

@@ -7,7 +7,7 @@ import {
   compare,
   findRemovedShare,
   isHarm,
-  listFigures,
+  listWeighedFigures,
   MAJORITY,
   type Measure,
   type NamedFigure,
@@ -21,6 +21,8 @@ import { allBut, blamesControl, hasActed, isRecorded, listTakenBack, roleOf, typ
 
 /** A second cause must have added this share of the amount that is told, and harmless actions less. */
 export const MIN_ADDED = 0.25
+/** A control that has added at most this share of what another has is not blamed for the amount. */
+const NEGLIGIBLE = 0.05
 
 /** The controls that explain one measure. */
 export interface Weighing {
@@ -89,11 +91,19 @@ export function findTriggers(trial: Trial): readonly ControlUses[] {
   return sufficient.length > 0 ? sufficient : prefer(joint, isRecorded(trial))
 }
 
+/** Whether the run would have had both more of an effect and more of its event without a recorded cause. */
+const isRefuted = ({ actual, without }: Trial, measure: Measure, cause: Removal): boolean =>
+  !measure.figure.isBenefit &&
+  [measure.key, OCCURRENCES].every((key) => (without(cause)?.total[key] ?? NaN) > actual.total[key]!)
+
 /** Selects the first recorded cause that blames one of these controls, or else weighs about as much as any. */
 function selectCause(trial: Trial, measure: Measure, controls: readonly ControlUses[]): Cause | undefined {
   const weights = trial.suspects.map((cause) => weigh(trial, measure, cause))
   const needed = Math.max(measure.needed, COMPARABLE * Math.max(...weights))
-  return trial.suspects.find((cause, at) => weights[at]! >= needed || blamesControl(trial, cause, controls.flat()))
+  const fitting = trial.suspects.filter(
+    (cause, at) => weights[at]! >= needed || blamesControl(trial, cause, controls.flat()),
+  )
+  return prefer(fitting, (cause) => !isRefuted(trial, measure, cause))[0]
 }
 
 /** Returns the first measure that a control or a recorded cause explains. */
@@ -119,7 +129,9 @@ function narrowToEpisode(trial: Trial, measure: Measure, uses: ControlUses): Rem
 function measureHarm(trial: Trial, measure: Measure, removal: Removal): Harm | undefined {
   const other = trial.without(removal)
   if (measure.key === OCCURRENCES || !other || Math.min(...removal.acts) < trial.firstAct) return undefined
-  const worse = compare(listFigures(trial.lab), trial.actual.total, other.total).filter(({ isBetter }) => !isBetter)
+  const worse = compare(listWeighedFigures(trial.lab), trial.actual.total, other.total).filter(
+    ({ isBetter }) => !isBetter,
+  )
   // Weighing has ruled out chance for the deciding figure, so a large share of it counts within its margin too.
   const { isNoisy: _, ...exact } = { ...measure.figure, margin: 1 }
   const slight = compare([[measure.key, exact]], trial.actual.total, other.total).filter(
@@ -130,7 +142,7 @@ function measureHarm(trial: Trial, measure: Measure, removal: Removal): Harm | u
   return harm && withContributor(trial, harm, removal.acts)
 }
 
-/** Lists the controls that have added nothing to a harm. If none has, those that each suffice share it. */
+/** Lists the controls that have added next to nothing to a harm. If none has, those that each suffice share it. */
 function listBystanders(
   trial: Trial,
   { measure, weighed }: Weighing,
@@ -138,9 +150,10 @@ function listBystanders(
 ): readonly ControlUses[] {
   // Weighing has ruled out chance for its controls, so any amount counts.
   const { isNoisy: _, ...exact } = measure.figure
-  const adding = controls.filter(
-    (acts) => measureShare(trial, weighed.includes(acts) ? { ...measure, figure: exact } : measure, { acts }) > 0,
+  const shares = controls.map((acts) =>
+    measureShare(trial, weighed.includes(acts) ? { ...measure, figure: exact } : measure, { acts }),
   )
+  const adding = controls.filter((_, at) => shares[at]! > NEGLIGIBLE * Math.max(...shares))
   const responsible = adding.length > 0 ? adding : weighed
   return responsible.length > 0 ? controls.filter((uses) => !responsible.includes(uses)) : []
 }
@@ -223,7 +236,7 @@ function weighSecondCause(
     const explainsRun = (share > MAJORITY || (isAlone && blamesLoad)) && share <= 1 / MAJORITY
     if (!harm || !explainsRun || harm.gap < MIN_ADDED * harm.own) continue
     const added = isAlone ? harm : withContributor(trial, harm, uses)
-    return { kind: 'second', uses, added, isAlone: isAlone && allBut(trial, uses).acts.length > 0 }
+    if (added) return { kind: 'second', uses, added, isAlone: isAlone && allBut(trial, uses).acts.length > 0 }
   }
   return undefined
 }

@@ -41,6 +41,7 @@ export const without = defineWithout<typeof params, ReleaseWorld>({
       read: (world, _, now) => measureRelease(world, now),
       unit: 'ms',
       margin: 5000,
+      isOfLatest: true,
       isInternal: true,
     },
     extraPods: {

@@ -180,7 +180,9 @@ export const explanations = [
       )
     const earlier = present.world.earlierSales[selectedStrategy(present.params)]?.incorrect ?? 0
     const oversold = `they oversold ${formatCount(earlier, 'tickets')} before the current sale began`
-    if (earlier > 0)
+    // Beside a fault that has oversold nothing in this sale, an earlier sale's harm would pass for that fault's.
+    const hasFault = Object.values(present.world.stoppedBy).some((count) => count > 0)
+    if (earlier > 0 && (bad > 0 || !hasFault))
       return explain(present, `Shops decide from their own replicas, which can be stale, and ${oversold}.`)
     const stale = 'Each shop decides from its own replica, and some sold tickets before they had heard of all sales.'
     return explain(present, bad > 0 ? stale : describeGossip(present))

@@ -4,6 +4,7 @@ import { type Caption, isCalm } from '../../../src/contract/caption.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { playSpeedOf } from '../../../src/contract/play.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
+import { readCaption } from '../../../src/explain/caption.ts'
 import { isHarm, listFigures, OCCURRENCES, readFigures } from '../../../src/explain/effect.ts'
 import type { WhyExplanation } from '../../../src/explain/types.ts'
 import { listButtons } from '../../../src/scenario/play-faults.ts'
@@ -70,7 +71,9 @@ export function measure(lab: AnyLab, { scenario, time }: Visit, caption: Caption
   const since = (end: Record<string, number>) =>
     Object.fromEntries(Object.entries(end).map(([key, value]) => [key, value - (start[key] || 0)]))
   const total = readAt(time)
-  return { total, recent: since(total), around: since(readAt(time + PERIOD.after * second)) }
+  const cutOffAt = run.now < time ? run.now : undefined
+  const hasCaption = readCaption(lab, run).kind === caption.kind
+  return { cutOffAt, hasCaption, total, recent: since(total), around: since(readAt(time + PERIOD.after * second)) }
 }
 
 /** Lists what replays hold against the causes that an answer names. */
@@ -110,13 +113,19 @@ export function* testBlames(lab: AnyLab, visit: Visit, caption: Caption, answer:
     hasEvent(replay({})) &&
     !hasEvent(replay(removal)) &&
     !SEEDS.some((nth) => hasEvent(replay({ controls: used }, nth)))
+  /** Whether the trouble that the caption reports needs this control, and no other. */
+  const isCondition = (control: string): boolean =>
+    !isCalm(caption) &&
+    replay(only(control)).hasCaption &&
+    [[control], used].every((controls) => !replay({ controls }).hasCaption)
   const isAboutEvent = blames.length === 0 || isTrigger({ blames })
   for (const control of named)
     if (
       !isEventItself(control) &&
       !(isAboutEvent && isTrigger({ controls: [control] })) &&
       !isNecessary(control) &&
-      !isSufficient(control)
+      !isSufficient(control) &&
+      !isCondition(control)
     )
       yield `${control} is neither necessary nor sufficient for ${key}`
   if (!isAboutEvent && ![{}, ...named.map(only)].some((run) => lessens(run, { ...run, blames })))

@@ -40,9 +40,14 @@ export function describeVisit(lab: AnyLab, visit: Visit): string {
     .map((uses) => ({ uses, own: episodes.filter(({ peak }) => uses.includes(peak)) }))
     .filter(({ own }) => own.length > 1 && own.length < episodes.length)
   const unused = repeated.map(({ uses }) => acts.filter((_, index) => !uses.includes(index)))
-  const totals = [acts, ...others, ...unused, ...alone, ...unfixed, []].map(
-    (kept) => measure(lab, { ...visit, scenario: { ...scenario, acts: kept } }, caption, seed, {}).total,
+  const replays = [acts, ...others, ...unused, ...alone, ...unfixed, []].map((kept) =>
+    measure(lab, { ...visit, scenario: { ...scenario, acts: kept } }, caption, seed, {}),
   )
+  const totals = replays.map(({ total }) => total)
+  const ends = replays.map(({ cutOffAt }) => (cutOffAt === undefined ? 'complete' : formatEventTime(cutOffAt)))
+  const cutOffs = replays.some(({ cutOffAt }) => cutOffAt !== undefined)
+    ? [`Cut off at the event limit, with totals only up to: ${ends.join(' / ')}`]
+    : []
   const figures = listFigures(lab)
     .filter(([key]) => totals.some((total) => total[key]))
     .map(([key, figure]) => {
@@ -67,7 +72,7 @@ export function describeVisit(lab: AnyLab, visit: Visit): string {
     `Caption at ${formatEventTime(time)} (${caption.tone}): ${caption.text}`,
     `Why: ${why.account?.join(' ')}`,
     `Replays (as played / ${omitted.join('')}without any action):`,
-    ...[...figures, ...events].map((line) => `  ${line}`),
+    ...[...cutOffs, ...figures, ...events].map((line) => `  ${line}`),
     'What happened:',
     ...(why.moments ?? []).map(({ position, text }) => `  ${formatEventTime(position.time)} ${text}`),
   ].join('\n  ')

@@ -56,7 +56,11 @@ function listBottlenecks({ params: values, world }: PressureRunState): readonly 
         ended,
       },
     offered >= usual && {
-      clause: `the producers offered ${perSecond(offered)} against a normal service rate of ${perSecond(usual)}`,
+      clause:
+        `the producers offered ${perSecond(offered)} ` +
+        (totalSlowdown(values) > 1
+          ? `against a service rate of only ${perSecond(usual)} even without the slowdown`
+          : `against a normal service rate of ${perSecond(usual)}`),
       blames: [
         { setting: 'offered', harmless: Math.min(values.offered, usual / 2) },
         { setting: 'disobedient', harmless: 0 },
@@ -79,6 +83,11 @@ function explainBacklog(inquiry: PressureInquiry, rule: string) {
   }
   const past = listBottlenecks(inquiry)
   const bottlenecks = lasting.length === 0 || (hasEased && past.length >= lasting.length) ? past : lasting
+  // A bottleneck that arose after a burst's event did not cause that event.
+  if (burst && past.length === 0 && lasting.length > 0) {
+    const { causes = [] } = blameReasons('The backlog has lasted', lasting, present.params)
+    return { causes: [...causes, ...(blameReasons('Items piled up', [burst], present.params).causes ?? [])], rule }
+  }
   return { ...blameReasons('Items piled up', [...bottlenecks, burst], present.params), rule }
 }
 

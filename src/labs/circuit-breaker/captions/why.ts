@@ -168,6 +168,12 @@ export const explanations = [
       return { title: `The last ${items.length} completed calls when the threshold was checked.`, items }
     },
   }),
+  defineEvent([machine.halfOpens], {
+    account(_, inquiry) {
+      const opening = inquiry.findEarlier([machine.opens, machine.opensSlow, machine.reopens])
+      return opening && explainTransition('Failed or slow calls had opened the breaker', opening.values.seen, inquiry)
+    },
+  }),
   defineEvent([machine.reopens], {
     account: ({ values: { failures, seen, wait } }, inquiry) => ({
       ...explainTransition('Calls went on failing', seen, inquiry),

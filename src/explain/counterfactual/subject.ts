@@ -1,0 +1,39 @@
+// Weighing finds what did the harm. These rules fit its culprits to the caption that the user asked about.
+import { type ControlUses, countActs } from '../act-history.ts'
+import type { Effect } from '../effect.ts'
+import type { Removal } from '../replays.ts'
+import type { Causes } from './causes.ts'
+import { allBut, hasActed, isStillOn, roleOf, type Trial } from './trial.ts'
+
+/** Lists the faults that are still on, and both necessary and sufficient for the kind of caption that the run has. */
+function listConditionFaults(trial: Trial): readonly ControlUses[] {
+  const { actual, controls, without } = trial
+  const keeps = (removal: Removal): boolean => without(removal)?.captionKind === actual.captionKind
+  const loses = (removal: Removal): boolean => without(removal) !== undefined && !keeps(removal)
+  if (!loses(allBut(trial))) return []
+  return controls
+    .filter((uses) => ['fault', 'dial'].includes(roleOf(trial, uses)) && isStillOn(trial, uses))
+    .filter((acts) => loses({ acts }) && keeps(allBut(trial, acts)))
+}
+
+/** Names the fault whose condition the caption reports, however small its share of the harm. */
+export function withConditionFault(trial: Trial, causes: Causes): Causes {
+  if (causes.kind === 'harmless') return causes
+  const { bystanders = [], controls } = causes
+  const named = [...controls.flat(), ...('uses' in causes ? causes.uses : [])]
+  const omitted = listConditionFaults(trial).filter((uses) => !uses.some((act) => named.includes(act)))
+  if (omitted.length === 0) return causes
+  const widened = { ...causes, controls: [...omitted, ...controls], bystanders: [...bystanders, ...omitted] }
+  return widened.kind === 'tooFarBack' ? { ...widened, kind: 'plain' } : widened
+}
+
+/** Leaves out the repeated presses that came after the caption's event and have changed nothing since. */
+export function withoutLatePresses(trial: Trial, { caption }: Effect, causes: Causes): Causes {
+  if (!caption?.event || caption.event.isStandIn) return causes
+  const { history, repeats } = trial
+  const firstLate = countActs(history, caption.event.event)
+  const isLatePress = (act: number): boolean => act >= firstLate && history.acts[act]!.do !== undefined
+  const idle = repeats.flatMap(({ acts }) => (acts.every(isLatePress) && !hasActed(trial, acts) ? acts : []))
+  const trim = (uses: ControlUses) => (uses[0]! < firstLate ? uses.filter((act) => !idle.includes(act)) : uses)
+  return { ...causes, controls: causes.controls.map(trim) }
+}
