@@ -1,3 +1,4 @@
+import { formatEventTime } from '../base/units.ts'
 import type { Experiment, Observation } from '../contract/experiment.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -45,6 +46,18 @@ function isReproduced(log: ExperimentLog, control: Scenario, seen: readonly Obse
   )
 }
 
+/** The timeline counts from the start of the run, so a report whose totals leave something out says when they begin. */
+function writeReport({ report }: Experiment, seen: readonly Observation[]): string {
+  const whole = seen.at(-1)!
+  let period = ''
+  const growth = (name: string): number => {
+    if (whole.growth(name) < whole.value(name)) period = `from ${formatEventTime(whole.span.start)}, `
+    return whole.growth(name)
+  }
+  const text = report(...seen.slice(0, -1), { ...whole, growth })
+  return period + text
+}
+
 /**
  * Draws the lab's lesson only from a fair run: one that compares steps under the same settings, and either has no strays or
  * is reproduced by a replay without them. Any other run gets its measurements, with the names of the strays and no claim
@@ -53,7 +66,7 @@ function isReproduced(log: ExperimentLog, control: Scenario, seen: readonly Obse
 export function drawConclusion(log: ExperimentLog, scenario: Scenario, seen: readonly Observation[]): string {
   const { experiment, lab } = log
   const { control, isComparable, names: strays } = findStrays(log, scenario, seen)
-  const report = experiment.report(...seen)
+  const report = writeReport(experiment, seen)
   const lesson = isComparable && experiment.conclude(...seen)
   if (lesson && (strays.length === 0 || isReproduced(log, control, seen))) return lesson
 
@@ -64,6 +77,10 @@ export function drawConclusion(log: ExperimentLog, scenario: Scenario, seen: rea
   const labels = names.map((name) => `**${(lab.params[name] ?? lab.acts[name]).label}**`)
   const qualify = (subject: string): string => `${subject} may have affected this: ${report}.`
   const verb = names.every((name) => name in lab.params) ? 'Changing' : 'Using'
-  const named = [qualify(`${verb} ${labels.join(' or ')}`), `You also used ${labels.join(' and ')}: ${report}.`]
-  return named.find((text) => text.replaceAll('**', '').length <= MAX_LENGTH) ?? qualify('Your other changes')
+  const named = [
+    qualify(`${verb} ${labels.join(' or ')}`),
+    `You also used ${labels.join(' and ')}: ${report}.`,
+    qualify('Your other changes'),
+  ]
+  return named.find((text) => text.replaceAll('**', '').length <= MAX_LENGTH) ?? `With other changes, ${report}.`
 }

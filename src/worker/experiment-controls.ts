@@ -100,14 +100,15 @@ export class ExperimentControls {
     return { ...own, missing, substitute, cause: substitute ? 'substitute' : undefined }
   }
 
-  /** Finds a duration that has been shortened, but may have started a longer timer. Timers themselves are not recorded. */
+  /** Finds a duration that has been set back, but may have started a longer timer. Timers themselves are not recorded. */
   findOldTimer(time: Millis): string | undefined {
     const values = { ...this.opening }
     for (const { at, set = {} } of this.#acts.slice(0, this.#acted)) {
       for (const name of Object.keys(set)) {
         const { group, unit } = this.#lab.params[name]
         const old = Number(values[name])
-        if (group === 'mechanism' && unit === 'ms' && old > Number(this.params[name]) && at + old > time) return name
+        const isSetBack = old > Number(this.opening[name]) && this.params[name]! <= this.opening[name]!
+        if (group === 'mechanism' && unit === 'ms' && isSetBack && at + old > time) return name
       }
       Object.assign(values, set)
     }

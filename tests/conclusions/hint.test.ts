@@ -310,7 +310,7 @@ test.each([
     'traffic-shaper',
     '1000:uploads=6;4000:scheduler=fifo;10000:uploads=7;11000:scheduler=priority',
     18_000,
-    /may have affected this: voice’s p99 was \d+ ms after step 2/,
+    /may have affected this: voice’s p99 ended the FIFO step at/,
   ],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
   [
@@ -340,7 +340,7 @@ test.each([
   ['ignores a change after its last figure', 'gossip', 810_005, /During the fault/],
   ['does not blame the loss for a setting', 'gossip', 954_062, /may have affected/],
   ['follows a missed press without waiting for an unrelated timer', 'distributed-lock', 830_021, /fencing rejected/],
-  ['names a substitute beside a stray', 'backpressure', 840_022, /Offered load.. or ..High/],
+  ['names a substitute beside a stray', 'backpressure', 840_022, /Offered load.. and ..High/],
   ['does not round a short wait', 'distributed-lock', 944_097, /59 ms later/],
   ['does not blame the loss for another fault', 'gossip', 954_005, /Partition.. may/],
   ['says that rejections began earlier', 'circuit-breaker', 954_057, /25 more calls/],
@@ -354,6 +354,9 @@ test.each([
   ['does not let one rumor stand for the fault', 'gossip', 964_062, /nodes missed rumors\.$/],
   ['counts the sales during a fault', 'without-consensus', 964_053, /72 tickets by the end of step 1/],
   ['does not compare a peak from earlier limits', 'rate-limiting', 964_077, /Refill.* 23 calls in a window before/],
+  ['says when its totals begin', 'hierarchical-control', 880_075, /from 00:14.7, leases served 5,991/],
+  ['rounds a difference only once', 'hierarchical-control', 880_037, /37 more/],
+  ['does not extend a count beyond its instant', 'push-or-pull', 880_014, /7 agents out of sync, against/],
   ['does not call frequent changes rare', 'hysteresis', 103, /^The gap must be wider/],
   ['does not charge the release for an overload', 'deployment-controller', 104, /overload hit/],
 ])('the conclusion %s', (_, id, seed, expected) => {
@@ -392,6 +395,18 @@ test('the shops have not agreed while each still lacks a sale', () => {
   const { user } = deviate(labs.find(({ id }) => id === 'without-consensus')!, 964_034)
   // At 23.2 s every replica shows −5, but 6 tickets are oversold.
   expect(user.progress.notes![0]!.start).toBeGreaterThan(23_200)
+})
+
+test('the hint blames no earlier timeout while the present one is long', () => {
+  const user = openLink('circuit-breaker', '5600:openWait=30000;11300:openWait=25000;16200:kill;22100:heal', 39_000)
+  expect(user.progress.done).toBe(1)
+  expect(user.progress.oldTimer).toBeUndefined()
+})
+
+test('the first restarts of many hung pods are no recurring hang', () => {
+  const user = openLink('health-checks', '6400:hang;29300:hungShare=1;31500:hungShare=0.5', 44_000)
+  expect(user.progress.done).toBe(1)
+  expect(user.wait(10).progress.done).toBe(2)
 })
 
 test('a note marks the period that its sentence measures', () => {

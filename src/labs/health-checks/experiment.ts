@@ -30,7 +30,11 @@ export const experiment: Experiment<typeof params> = {
       within: [0.35, 0.6],
       or: ['hungShare'],
       watch: 'restarted pods hang again',
-      until: ({ growth, params: { hungShare } }) => growth('restarts') >= Math.ceil(hungShare * PODS) + 2,
+      until({ growth, params: { hungShare } }) {
+        // A drag that overshoots hangs more pods than its final value, and their first restarts are no recurrence.
+        const hung = Math.max(Math.ceil(hungShare * PODS), Math.min(growth('removals'), PODS))
+        return growth('restarts') >= hung + 2
+      },
     },
     {
       set: 'hungShare',

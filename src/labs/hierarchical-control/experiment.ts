@@ -3,7 +3,8 @@ import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 /** How many more requests per second leases served than static quotas. */
-const gainOf = ({ rate }: Observation<typeof params>): number => rate('byHanded') - rate('byOwn')
+const gainOf = ({ growth, lasted }: Observation<typeof params>): number =>
+  Math.round((1000 * (growth('byHanded') - growth('byOwn'))) / lasted)
 
 export const experiment: Experiment<typeof params> = {
   steps: [
@@ -42,6 +43,6 @@ export const experiment: Experiment<typeof params> = {
   report: (_hotspot, _central, _leased, { growth }) =>
     growth('byHanded') < growth('byOwn')
       ? `leases beat static quotas in step 1, but served ${formatNumber(growth('byOwn') - growth('byHanded'))} fewer in all`
-      : `leases served ${formatCount(growth('byHanded'), 'requests')} in all, and static quotas ${formatNumber(growth('byOwn'))}`,
+      : `leases served ${formatCount(growth('byHanded'), 'requests')}, and static quotas ${formatNumber(growth('byOwn'))}`,
   notes: (hotspot) => [{ row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more served`, ...hotspot.span }],
 }

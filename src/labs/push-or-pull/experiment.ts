@@ -23,7 +23,7 @@ export const experiment: Experiment<typeof params> = {
   conclude: ({ end, params: { loss }, start, value }) =>
     value('wrongPull') < value('wrongPush') &&
     `Let agents reconcile: ${loss > 0 ? 'with message loss' : `after ${formatRoundedDuration(end - start)}`}, ` +
-      `push had ${formatCount(value('wrongPush'), 'agents')} out of sync${loss > 0 ? '' : ' until the next change'}, ` +
+      `push had ${formatCount(value('wrongPush'), 'agents')} out of sync, ` +
       `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
   report: ({ value }) =>
     `step 1 left ${formatCount(value('wrongPush'), 'agents')} out of sync with push, ` +

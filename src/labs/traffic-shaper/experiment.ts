@@ -29,8 +29,8 @@ export const experiment: Experiment<typeof params> = {
     `Uploads should wait, because voice cannot: its p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
     `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority.`,
   report: (_, fifo, priority) =>
-    `voice’s p99 was ${formatDuration(fifo.value('callP99'))} after step 2 (FIFO), ` +
-    `and ${formatDuration(priority.value('callP99'))} after step 3 (priority)`,
+    `voice’s p99 ended the FIFO step at ${formatDuration(fifo.value('callP99'))}, ` +
+    `and the last step at ${formatDuration(priority.value('callP99'))}`,
   notes: (_, fifo, priority) => [
     { row: 'result', text: `FIFO: ${formatDuration(fifo.value('callP99'))}`, start: fifo.end },
     { row: 'result', text: `fell to ${formatDuration(priority.value('callP99'))}`, start: priority.end },
