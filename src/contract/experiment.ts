@@ -105,8 +105,6 @@ export interface ExperimentProgress {
   readonly isBlocked?: boolean
   /** Set if the step's gesture has been made before. */
   readonly isRepeat?: boolean
-  /** Set while a setting that is no part of the experiment differs from Play's opening, so the outcome may not come. */
-  readonly isUncertain?: true
   /** Why the step's button has to be pressed again. */
   readonly miss?: string
   /** Set if the step has waited much longer than usual, and nothing is left to restore. */

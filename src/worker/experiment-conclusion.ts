@@ -75,12 +75,10 @@ export function drawConclusion(log: ExperimentLog, scenario: Scenario, seen: rea
   const names = [...new Set([...substitutes, ...strays])]
   if (names.length === 0) return `In this experiment, ${report}.`
   const labels = names.map((name) => `**${(lab.params[name] ?? lab.acts[name]).label}**`)
-  const qualify = (subject: string): string => `${subject} may have affected this: ${report}.`
   const verb = names.every((name) => name in lab.params) ? 'Changing' : 'Using'
   const named = [
-    qualify(`${verb} ${labels.join(' or ')}`),
+    `${verb} ${labels.join(' or ')} may have affected this: ${report}.`,
     `You also used ${labels.join(' and ')}: ${report}.`,
-    qualify('Your other changes'),
   ]
-  return named.find((text) => text.replaceAll('**', '').length <= MAX_LENGTH) ?? `With other changes, ${report}.`
+  return named.find((text) => text.replaceAll('**', '').length <= MAX_LENGTH) ?? `With your other changes, ${report}.`
 }

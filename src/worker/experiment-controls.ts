@@ -100,17 +100,14 @@ export class ExperimentControls {
     return { ...own, missing, substitute, cause: substitute ? 'substitute' : undefined }
   }
 
-  /** Finds a duration that has been set back, but may have started a longer timer. Timers themselves are not recorded. */
+  /** Finds a long duration that has been set back, but may have started a timer. Timers themselves are not recorded. */
   findOldTimer(time: Millis): string | undefined {
-    const values = { ...this.opening }
-    for (const { at, set = {} } of this.#acts.slice(0, this.#acted)) {
-      for (const name of Object.keys(set)) {
-        const { group, unit } = this.#lab.params[name]
-        const old = Number(values[name])
-        const isSetBack = old > Number(this.opening[name]) && this.params[name]! <= this.opening[name]!
-        if (group === 'mechanism' && unit === 'ms' && isSetBack && at + old > time) return name
-      }
-      Object.assign(values, set)
+    const lab = this.#lab
+    const acts = this.#acts.slice(0, this.#acted)
+    for (const { control: set, end = -Infinity, peak } of listEpisodes(lab, { params: this.opening, acts })) {
+      const to = Number(acts[peak]!.set?.[set])
+      const { group, unit } = lab.params[set] ?? {}
+      if (group === 'mechanism' && unit === 'ms' && to > Number(this.params[set]) && end + to > time) return set
     }
     return undefined
   }

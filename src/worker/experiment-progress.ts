@@ -99,12 +99,6 @@ function findObstacle(log: ExperimentLog, status: ExperimentStatus): ExperimentG
   return undo([...faults, ...suspects]) ?? (waited > SUSPICION_TIME ? (undo(settings) ?? inexact[0]) : undefined)
 }
 
-/** Whether a changed setting is neither a step's own nor a finished step's substitute. */
-function hasOtherSetting({ controls, experiment }: ExperimentLog, { seen }: ExperimentStatus): boolean {
-  const own = experiment.steps.flatMap((step, index) => [...controls.listControls(step), seen[index]?.substitute])
-  return controls.changed.some((name) => !own.includes(name))
-}
-
 /** Every frame after the last step asks again, with the same observations. */
 const conclusions = new WeakMap<ExperimentStatus['seen'], string>()
 
@@ -124,10 +118,8 @@ export function readProgress(log: ExperimentLog, scenario: Scenario): Experiment
   const isLate = missing ? isPending : (waited ?? 0) > USUAL_STEP_TIME
   const oldTimer = isLate && log.controls.findOldTimer(log.now)
   if (oldTimer) return { done, oldTimer }
-  const doubt = hasOtherSetting(log, status) && ({ isUncertain: true } as const)
-  if (missing && !isPending)
-    return { done, ...doubt, gesture: toPlain(missing), isRestoring, isRepeat: waited !== undefined }
+  if (missing && !isPending) return { done, gesture: toPlain(missing), isRestoring, isRepeat: waited !== undefined }
   if (miss) return { done, gesture: toPlain(experiment.steps[done]!), isRepeat: true, miss }
   const oldFault = isLate && log.controls.findEndedFault(seen.at(-1)?.end ?? 0)
-  return { done, ...doubt, ...(oldFault && { oldFault }), isOverdue: (waited ?? 0) > STEP_TIMEOUT }
+  return { done, ...(oldFault && { oldFault }), isOverdue: (waited ?? 0) > STEP_TIMEOUT }
 }

@@ -62,10 +62,10 @@ export function findStrays(log: ExperimentLog, scenario: Scenario, seen: readonl
       (name) => isComparison && seen[index]!.params[name] !== seen[index - 1]!.params[name] && !belongsTo(index, name),
     ),
   )
-  const controlOf = (setting: string): string =>
-    moves.find(({ episode }) => episode.values?.setting === setting)?.episode.control ?? setting
+  // A dial can differ without being a stray, because an overshoot may be corrected.
+  const dials = unequal.filter((name) => lab.dials.includes(name))
   return {
-    names: [...new Set([...initial, ...strays.map(({ episode }) => episode.control), ...unequal.map(controlOf)])],
+    names: [...new Set([...initial, ...strays.map(({ episode }) => episode.control), ...dials])],
     isComparable: unequal.length === 0,
     control: { ...scenario, params, acts: acts.filter((_, index) => !dropped.has(index)) },
   }

@@ -103,9 +103,7 @@ function describeDeviation(lab: AnyLab, seed: number): string {
   const { params, position, scenario, why } = user.send({ kind: 'why' }).frame
   const actions = listSchedule(lab, scenario).map(({ act }) => describeChange(lab, act, params))
   const hints = user.hints.flatMap(([time, each]) =>
-    each && !each.conclusion && !each.isEnding
-      ? `${formatEventTime(time)} ${describeProgress(each)}${each.isUncertain && !each.isRestoring && !each.isOverdue && !each.oldFault ? ' (other changes may affect this)' : ''}`
-      : [],
+    each && !each.conclusion && !each.isEnding ? `${formatEventTime(time)} ${describeProgress(each)}` : [],
   )
   const events = (why?.moments ?? []).filter(({ kind }) => kind !== 'action')
   return [

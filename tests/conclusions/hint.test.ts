@@ -200,13 +200,6 @@ test.each([
     32_000,
     { oldTimer: 'ttl' },
   ],
-  [
-    'promises no outcome under another load',
-    'backpressure',
-    '3000:slowdown=6;5000:offered=500',
-    20_000,
-    { done: 1, isUncertain: true },
-  ],
 ])('the hint %s', (_, id, acts, at, expected) => {
   expect(openLink(id, acts, at).progress).toMatchObject(expected)
 })
@@ -333,7 +326,7 @@ test.each([
 
 test.each([
   ['times the cure of the pod that was hung last', 'health-checks', 105, / 1\d.\d s/],
-  ['says when it compares two rates', 'traffic-shaper', 204, /Shaper rate|Your other/],
+  ['says when it compares two rates', 'traffic-shaper', 204, /Shaper rate|your other/],
   ['does not credit the throttle for fewer retries', 'feedback-loops', 944_054, /Maximum retries..: clients sent/],
   ['names a step’s own button, pressed out of turn', 'distributed-lock', 800_021, /Pause the holder.. may/],
   ['names a fault whose backlog outlasted it', 'cascading-timeouts', 810_008, /Slow calls.. may/],

@@ -54,7 +54,7 @@ function describeDelay(lab: AnyLab, { oldFault, oldTimer }: ExperimentProgress):
 function describeStep(lab: AnyLab, progress: ExperimentProgress, isPlaying: boolean): string {
   const { done, gesture, isBlocked, isEnding, isOverdue, isRepeat, isRestoring, miss, oldFault, oldTimer } = progress
   const { steps } = lab.play!.experiment!
-  const watch = steps[done]!.watch + (progress.isUncertain ? '. Other changes may affect this' : '')
+  const { watch } = steps[done]!
   const count = `${done + 1} of ${steps.length}:`
   if (gesture && isBlocked) return `${count} ${describeObstacle(lab, gesture)} to continue.`
   if (oldFault || oldTimer || isOverdue)
