@@ -1,3 +1,4 @@
+import './import.css'
 import { FileUp } from 'lucide-react'
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
 import { formatParamValue } from '../../../../contract/display/text.ts'
