@@ -79,14 +79,18 @@ export interface Experiment<P extends Params = Params> {
   readonly steps: readonly ExperimentStep<P>[]
   /** The probe whose extremes the conclusion needs. */
   readonly rangeOf?: string
+  /** Marks a conclusion that implies a lasting recovery, which a stray setting could undo just after the last step. */
+  readonly claimsRecovery?: true
   /**
    * Answers the question in at most 135 characters. It gets what each step observed, and then what the whole experiment
    * did. It must check whatever it claims beyond the steps' conditions, and returns false if the run has not shown that.
    */
   conclude(...seen: Observation<P>[]): string | false
   /**
-   * Says only what was measured, as a clause of at most 90 characters that holds whatever else the user did. It replaces
-   * the answer if there is none, or if other changes may have affected the run.
+   * Says only what was measured, as a clause of at most 84 characters that holds whatever else the user did. It replaces
+   * the answer if there is none, or if other changes may have affected the run. It names no state that can be undone,
+   * such as "closed" or "settled". Its counts (`growth`) cover one observation, whose period the hint puts before the
+   * clause. Any other value must name its step.
    */
   report(...seen: Observation<P>[]): string
   /** One or two notes, from the same observations. */

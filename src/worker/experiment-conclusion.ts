@@ -40,22 +40,26 @@ function isReproduced(log: ExperimentLog, control: Scenario, seen: readonly Obse
   run.advance({ time: seen.at(-1)!.end + slack, event: Infinity }, { events: MAX_REPLAY_EVENTS })
   const again = replay.status.seen
   if (again.length < seen.length || !log.experiment.conclude(...again)) return false
+  const isStillChanged = (name: string): boolean => seen.at(-1)!.params[name] !== again.at(-1)!.params[name]
+  if (log.experiment.claimsRecovery && Object.keys(log.lab.params).some(isStillChanged)) return false
   const expected = listFigures(log.experiment, again)
   return listFigures(log.experiment, seen).every(
     (figure, index) => Math.abs(figure - expected[index]!) <= FIGURE_TOLERANCE * Math.abs(figure),
   )
 }
 
-/** The timeline counts from the start of the run, so a report whose totals leave something out says when they begin. */
+/** The run's totals start earlier and keep growing, so a report with counts gives the longest period that it reads. */
 function writeReport({ report }: Experiment, seen: readonly Observation[]): string {
-  const whole = seen.at(-1)!
-  let period = ''
-  const growth = (name: string): number => {
-    if (whole.growth(name) < whole.value(name)) period = `from ${formatEventTime(whole.span.start)}, `
-    return whole.growth(name)
-  }
-  const text = report(...seen.slice(0, -1), { ...whole, growth })
-  return period + text
+  let counted: Observation | undefined
+  const recording = seen.map((each) => ({
+    ...each,
+    growth(name: string) {
+      if (!counted || each.lasted > counted.lasted) counted = each
+      return each.growth(name)
+    },
+  }))
+  const text = report(...recording)
+  return counted ? `from ${formatEventTime(counted.span.start)} to ${formatEventTime(counted.end)}, ${text}` : text
 }
 
 /**

@@ -30,7 +30,7 @@ interface Attempt extends Pick<StepStanding, 'cause' | 'pressedAt'> {
   /** Where its observation begins. */
   readonly from: Reading
   /** The values before its gesture, which can have an effect before the next sample. */
-  readonly before: Reader
+  readonly before: Reading
 }
 
 /** The experiment's state from one sample on. */
@@ -188,7 +188,7 @@ export class ExperimentLog {
       return { ...entry, triedAt, attempt: { ...attempt, ...standing } }
     const range = entry.origin ? entry.range : OPENING.range
     const from = this.#snapshot(time)
-    const before = (this.#beforeActs ?? from).value
+    const before = this.#beforeActs ?? from
     return { ...entry, range, triedAt, attempt: { ...standing, start: time, from, before } }
   }
 
@@ -201,7 +201,7 @@ export class ExperimentLog {
   }
 
   #finishStep(entry: Entry, { before, cause, from, start }: Attempt, time: Millis): Entry {
-    const { origin = { time: start, value: before }, range } = entry
+    const { origin = before, range } = entry
     const end = this.#snapshot(time)
     const seen = [...entry.seen, this.#observe(entry, start, from, end)]
     if (seen.length === this.experiment.steps.length) seen.push(this.#observe(entry, seen[0]!.start, origin, end))

@@ -107,10 +107,9 @@ export function readProgress(log: ExperimentLog, scenario: Scenario): Experiment
   const { experiment, status } = log
   const { done, isEnding, isRestoring = false, miss, isPending, missing, seen, waited } = status
   if (done === experiment.steps.length) {
-    const { start, end } = seen.at(-1)!
     const notes = experiment.notes?.(...seen) ?? []
     if (!conclusions.has(seen)) conclusions.set(seen, drawConclusion(log, scenario, seen))
-    return { done, conclusion: conclusions.get(seen)!, period: { start, end }, notes }
+    return { done, conclusion: conclusions.get(seen)!, period: seen.at(-1)!.span, notes }
   }
   if (isEnding) return { done, isEnding }
   const obstacle = findObstacle(log, status)

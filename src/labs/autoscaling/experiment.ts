@@ -35,13 +35,14 @@ export const experiment: Experiment<typeof params> = {
         lasted >= 100_000 && upper - lower >= NARROW_GAP && value('capacity') > value('offered'),
     },
   ],
+  claimsRecovery: true,
   conclude: (_load, _close, { value }) =>
     value('flaps') > 0 &&
     value('ready') === value('desired') &&
     'Scaling pushed the CPU past the opposite threshold, so the count **flapped**. ' +
       `With a wider gap, it settled at ${formatCount(value('desired'), 'instances')}.`,
-  report: (_load, _close, { value }) =>
-    `the desired count flapped, and later stayed at ${formatCount(value('desired'), 'instances')}`,
+  report: (_load, _close, _apart, { growth }) =>
+    `the desired count reversed direction ${formatCount(growth('flaps'), 'times')}`,
   notes: (_load, close, apart) => [
     { row: 'response', text: 'flapping', start: close.span.start, end: Math.max(close.end, apart.start) },
     { row: 'response', text: `settled at ${apart.value('desired')}`, start: apart.end },

@@ -26,8 +26,8 @@ export const experiment: Experiment<typeof params> = {
     `A queue should slow its producers: this one paused them ${formatCount(growth('machine.presses'), 'times')}, ` +
       `and lost 0 of ${formatCount(growth('sent'), 'items')}.`,
   report: (_slow, _drained, { growth }) =>
-    `the producers were paused ${formatCount(growth('machine.presses'), 'times')}, ` +
-    `and ${formatNumber(growth('lost'))} of ${formatCount(growth('sent'), 'items')} got lost`,
+    `producers paused ${formatCount(growth('machine.presses'), 'times')}, ` +
+    `with ${formatNumber(growth('lost'))} of ${formatCount(growth('sent'), 'items')} lost`,
   notes: (_slow, _drained, { growth, span }) => [
     { row: 'response', text: `producers paused ${formatNumber(growth('machine.presses'))}×`, ...span },
     { row: 'result', text: `${formatNumber(growth('lost'))} lost`, ...span },

@@ -1,4 +1,4 @@
-import { formatNumber } from '../../base/units.ts'
+import { formatCount, formatNumber } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
@@ -32,11 +32,10 @@ export const experiment: Experiment<typeof params> = {
     overload.growth('wastedCalls') > 0 &&
     // The overload must have lasted until the deadline was propagated.
     cured.value('answered') - cured.growth('answered') - overload.value('answered') <= 1 &&
-    'C worked for callers that were about to give up, so no request succeeded. With the deadline propagated, ' +
-      `${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did.`,
-  report: (_light, overload, cured) =>
-    `successes fell to 0, and later rose to ${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second` +
-    (cured.params.arrivalRate < overload.params.arrivalRate ? ' at a lower load' : ''),
+    'C worked for callers about to give up, so no request succeeded. With the deadline propagated, ' +
+      `${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did on average.`,
+  report: (_light, _overload, { growth }) =>
+    `${formatCount(growth('offered'), 'requests')} arrived and ${formatNumber(growth('answered'))} succeeded`,
   notes: (_light, overload, cured) => [
     { row: 'signal', text: 'overestimated', start: overload.end },
     { row: 'result', text: 'no success', start: overload.end },

@@ -27,14 +27,15 @@ export const experiment: Experiment<typeof params> = {
         growth('machine.closes') > 0 || value('machine.closes') >= value('machine.opens') + value('machine.opensSlow'),
     },
   ],
+  claimsRecovery: true,
   conclude: (_outage, recovery, whole) =>
     whole.value('machine.opens') > 0 &&
     `After repeated failures, the breaker rejected ${describeRejected(whole)} without a wait. ` +
       (recovery.growth('machine.closes') > 0
         ? `Probes closed it ${formatRoundedDuration(recovery.end - recovery.start)} after the backend recovered.`
         : 'It closed once its probes succeeded.'),
-  report: (_outage, _recovery, whole) =>
-    `the breaker rejected ${describeRejected(whole)}, and closed once its probes succeeded`,
+  report: (_outage, _recovery, { growth }) =>
+    `the breaker rejected ${formatCount(growth('without.rejected'), 'calls')}`,
   notes(_outage, { end, growth, start }, whole) {
     const rejected = {
       row: 'result',

@@ -20,6 +20,8 @@ export const experiment: Experiment<typeof params> = {
   conclude: (_broken, fixed, { growth }) =>
     growth('machine.completes') === fixed.growth('machine.completes') &&
     growth('overCapacity') === 0 &&
+    // The release under way can still be rolled back for errors from before the fix.
+    growth('without.rolledBack') <= 1 &&
     'Test a release on a share of the traffic: the bad one was rolled back, and the fixed one promoted. ' +
       `Errors affected ${formatCount(growth('hurt'), 'users')}.`,
   report(_broken, fixed, { growth }) {
@@ -28,7 +30,9 @@ export const experiment: Experiment<typeof params> = {
       growth('overCapacity') > 0
         ? `overload hit ${formatCount(growth('overCapacity'), 'users')}`
         : `errors affected ${formatCount(growth('hurt'), 'users')}`
-    return `${missed > 0 ? `${formatCount(missed, 'releases')} got promoted before the fix` : 'a release was rolled back'}, and ${harm}`
+    if (missed > 0) return `${formatCount(missed, 'releases')} got promoted before the fix, and ${harm}`
+    const needless = growth('without.rolledBack')
+    return needless > 0 ? `${formatCount(needless, 'healthy releases')} got rolled back, and ${harm}` : harm
   },
   notes: (broken, fixed) => [
     { row: 'response', text: 'rolled back', start: broken.end },

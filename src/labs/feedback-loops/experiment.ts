@@ -38,14 +38,13 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, rate, value }) => lasted >= 5000 && rate('answered') > 0.9 * value('capacity'),
     },
   ],
+  claimsRecovery: true,
   // The throttle gets no credit for a storm that was already ending when it came.
   conclude: (_calm, _storm, cured, overload, whole) =>
     cured.growth('recent') > 0.5 &&
     `${formatNumber(whole.growth('repeated'))} retries amplified the failure, but a throttle stabilized ` +
-      `the service at ${overload.rate('answered')} successes per second, of a possible ${overload.value('capacity')}.`,
-  report: (_calm, _storm, _cured, overload, whole) =>
-    `clients sent ${formatNumber(whole.growth('repeated'))} retries, ` +
-    `and the last step had ${overload.rate('answered')} successes per second`,
+      `the service at a mean of ${overload.rate('answered')} successes/s, of a possible ${overload.value('capacity')}.`,
+  report: (_calm, _storm, _cured, _overload, { growth }) => `clients sent ${formatNumber(growth('repeated'))} retries`,
   notes: (_calm, storm, _cured, overload) => [
     { row: 'response', text: 'retry storm', start: storm.end },
     { row: 'response', text: 'excess throttled', ...overload.span },

@@ -6,13 +6,13 @@ import type { params } from './params/index.ts'
 /** Compares the median convergence time with that of the opening size, if rumors converge there. */
 function describeScaling({ params: values, value }: Observation<typeof params>): string {
   const time = value('medianTimeToAll')
-  const reached = `${formatNumber(values.nodes)} in ${formatRoundedDuration(time)}`
+  const reached = `${formatRoundedDuration(time)} for ${formatNumber(values.nodes)}`
   const small = simulateReference(values)?.age
-  if (small === undefined) return `A rumor reached all ${reached}`
+  if (small === undefined) return `Convergence took a median of ${reached} nodes`
   return (
     `${formatNumber(Math.round(values.nodes / OPENING_NODES))} ` +
     `times the nodes took ${(time / small).toFixed(1)} times as long: ` +
-    `a rumor reached ${OPENING_NODES} in ${formatRoundedDuration(small)} and ${reached}`
+    `a median of ${formatRoundedDuration(small)} for ${OPENING_NODES} and ${reached}`
   )
 }
 
@@ -51,9 +51,8 @@ export const experiment: Experiment<typeof params> = {
   // One rumor can miss two nodes and the next nearly all, so no single count describes the fault.
   conclude: (grown, lossy) =>
     lossy.value('lastMissed') > 0 && `${describeScaling(grown)}. During the fault, nodes missed rumors.`,
-  report: ({ params: { nodes }, value }) =>
-    `a rumor reached ${formatNumber(nodes)} nodes in ${formatRoundedDuration(value('medianTimeToAll'))}, ` +
-    'and later some nodes missed rumors',
+  report: ({ value }) =>
+    `median convergence was ${formatRoundedDuration(value('medianTimeToAll'))} in step 1, and a rumor missed nodes in step 2`,
   notes: ({ end, start, value }) => [
     { text: `median ${formatRoundedDuration(value('medianTimeToAll'))}`, row: 'result', start, end },
   ],

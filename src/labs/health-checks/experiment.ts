@@ -1,4 +1,4 @@
-import { formatRoundedDuration } from '../../base/units.ts'
+import { formatCount, formatRoundedDuration } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
@@ -44,15 +44,17 @@ export const experiment: Experiment<typeof params> = {
       until: ({ value }) => value('available') >= PODS,
     },
   ],
-  conclude: ({ end, params: { liveFall, readyFall }, start }) =>
+  // The step lasts until every pod is ready, which times the cure only if no other pod left or returned.
+  conclude: ({ end, growth, params: { liveFall, readyFall }, start }) =>
+    ['removals', 'restarts', 'container.readies'].every((name) => growth(name) === 1) &&
     (readyFall < liveFall
       ? 'Readiness takes a hung pod out of rotation, and liveness restarts it. '
       : 'Liveness restarts a hung pod. ') +
-    `That cured one hang in ${formatRoundedDuration(end - start)}, but not a recurring one.`,
-  report: ({ end, start }) =>
-    `all pods were ready ${formatRoundedDuration(end - start)} after a hang, but later hangs recurred`,
+      `That cured one hang in ${formatRoundedDuration(end - start)}, but not a recurring one.`,
+  report: (_hang, _recurring, _ended, { growth }) =>
+    `pods had ${formatCount(growth('restarts'), 'restarts')} and left the rotation ${formatCount(growth('removals'), 'times')}`,
   notes: ({ end, start }, recurring) => [
-    { row: 'response', text: `cured in ${formatRoundedDuration(end - start)}`, start, end },
+    { row: 'response', text: `all ready in ${formatRoundedDuration(end - start)}`, start, end },
     { row: 'response', text: 'hung after restart', ...recurring.span },
   ],
 }

@@ -35,14 +35,12 @@ export const experiment: Experiment<typeof params> = {
     return (
       gainOf(whole) > 0 &&
       growth('reports') < growth('questions') &&
-      `Admit locally: in step 1, leases served ${formatNumber(gainOf(hotspot))} more requests/s than static quotas, ` +
+      `Admit locally: in step 1, leases averaged ${formatNumber(gainOf(hotspot))} more requests/s than static quotas, ` +
         `and asked the parent ${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')} ` +
         `a second, not ${formatNumber(rate('questions'))}.`
     )
   },
   report: (_hotspot, _central, _leased, { growth }) =>
-    growth('byHanded') < growth('byOwn')
-      ? `leases beat static quotas in step 1, but served ${formatNumber(growth('byOwn') - growth('byHanded'))} fewer in all`
-      : `leases served ${formatCount(growth('byHanded'), 'requests')}, and static quotas ${formatNumber(growth('byOwn'))}`,
+    `leases served ${formatCount(growth('byHanded'), 'requests')}, and static quotas ${formatNumber(growth('byOwn'))}`,
   notes: (hotspot) => [{ row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more served`, ...hotspot.span }],
 }

@@ -26,8 +26,8 @@ export const experiment: Experiment<typeof params> = {
       `push had ${formatCount(value('wrongPush'), 'agents')} out of sync, ` +
       `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
   report: ({ value }) =>
-    `step 1 left ${formatCount(value('wrongPush'), 'agents')} out of sync with push, ` +
-    `${value('wrongPull')} with pull and ${value('wrongWatch')} with watch`,
+    `as step 1 ended, push had ${formatCount(value('wrongPush'), 'agents')} out of sync, ` +
+    `pull ${value('wrongPull')} and watch ${value('wrongWatch')}`,
   notes: ({ end, value }) => [
     { row: 'result', key: 'wrongPush', text: `${value('wrongPush')} left out of sync`, start: end },
   ],

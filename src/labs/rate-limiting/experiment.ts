@@ -27,10 +27,9 @@ export const experiment: Experiment<typeof params> = {
     'Both reject the excess, but a bucket spends saved tokens on a burst: ' +
       `it allowed up to ${formatCount(peak, 'calls')} in a window, and the sliding log ${formatNumber(log.value('most'))}.`,
   report: (_bucket, log, { range: [, peak] }) =>
-    `the bucket allowed up to ${formatCount(peak, 'calls')} in a window` +
-    (peak > log.value('bucketMost')
-      ? ' before its limits last changed'
-      : `, and the sliding log ${formatNumber(log.value('most'))}`),
+    peak > log.value('bucketMost')
+      ? `the bucket allowed up to ${formatCount(peak, 'calls')} in a window before its limits last changed`
+      : `as step 2 ended, the bucket’s peak was ${formatCount(peak, 'calls')} in a window, and the log’s ${formatNumber(log.value('most'))}`,
   // The peaks are those of the whole run, so the bucket's may precede the experiment.
   notes: (_bucket, log, { growth, range: [, peak], start }) => [
     {

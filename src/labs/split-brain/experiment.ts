@@ -30,8 +30,8 @@ export const experiment: Experiment<typeof params> = {
     return `Only a leader with a quorum can commit: ${outcome}. ${formatCount(growth('unanswered'), 'writes')} timed out.`
   },
   report: (_parted, _healed, { growth }) =>
-    `two nodes led, ${formatCount(growth('unanswered'), 'writes')} timed out, ` +
-    `and ${formatCount(growth('lost'), 'committed writes')} got lost`,
+    `${formatCount(growth('unanswered'), 'writes')} timed out, ${formatNumber(growth('refused'))} got rejected, ` +
+    `and ${formatCount(growth('lost'), 'commits')} got lost`,
   notes: (parted, _healed, { growth, span }) => [
     { row: 'response', text: `${parted.value('leaders')} leaders`, start: parted.end },
     {

@@ -27,8 +27,8 @@ export const experiment: Experiment<typeof params> = {
     'Replicas agree on a count, but keep a limit only if they divide it first: in one sale, merging oversold ' +
       `${formatCount(merged.value('bad'), 'tickets')}, and quotas ${quotas.value('bad')}.`,
   report: (merged, quotas) =>
-    `merging had oversold ${formatCount(merged.value('without.oversold'), 'tickets')} by the end of step 1, ` +
-    `and quotas ${quotas.value('without.oversold')}`,
+    `merging had oversold ${formatCount(merged.value('without.oversold'), 'tickets')} as step 1 ended, ` +
+    `and quotas ${quotas.value('without.oversold')} as step 2 did`,
   notes: (merged, quotas) => [
     { row: 'signal', text: `${merged.value('bad')} over the stock`, start: merged.end },
     { row: 'result', key: 'buyers', text: `${quotas.value('bad')} oversold`, start: quotas.end },
