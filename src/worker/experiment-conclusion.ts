@@ -1,4 +1,4 @@
-import { formatEventTime } from '../base/units.ts'
+import { capitalize, formatEventTime } from '../base/units.ts'
 import type { Experiment, Observation } from '../contract/experiment.ts'
 import { playSpeedOf } from '../contract/play.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -64,25 +64,18 @@ function writeReport({ report }: Experiment, seen: readonly Observation[]): stri
 
 /**
  * Draws the lab's lesson only from a fair run: one that compares steps under the same settings, and either has no strays or
- * is reproduced by a replay without them. Any other run gets its measurements, with the names of the strays and no claim
- * about causes.
+ * is reproduced by a replay without them. Any other run gets its measurements. They name no stray, because no replay has
+ * shown which one mattered.
  */
 export function drawConclusion(log: ExperimentLog, scenario: Scenario, seen: readonly Observation[]): string {
-  const { experiment, lab } = log
-  const { control, isComparable, names: strays } = findStrays(log, scenario, seen)
+  const { experiment } = log
+  const { control, hasStrays, isComparable } = findStrays(log, scenario, seen)
   const report = writeReport(experiment, seen)
   const lesson = isComparable && experiment.conclude(...seen)
-  if (lesson && (strays.length === 0 || isReproduced(log, control, seen))) return lesson
+  if (lesson && (!hasStrays || isReproduced(log, control, seen))) return lesson
 
-  // A substitute can be the reason for a figure too, so a stray must not be named alone.
-  const substitutes = experiment.steps.flatMap((_, index) => seen[index]!.substitute ?? [])
-  const names = [...new Set([...substitutes, ...strays])]
-  if (names.length === 0) return `In this experiment, ${report}.`
-  const labels = names.map((name) => `**${(lab.params[name] ?? lab.acts[name]).label}**`)
-  const verb = names.every((name) => name in lab.params) ? 'Changing' : 'Using'
-  const named = [
-    `${verb} ${labels.join(' or ')} may have affected this: ${report}.`,
-    `You also used ${labels.join(' and ')}: ${report}.`,
-  ]
-  return named.find((text) => text.replaceAll('**', '').length <= MAX_LENGTH) ?? `With your other changes, ${report}.`
+  if (!hasStrays) return `In this experiment, ${report}.`
+  const measured = `This run departed from the steps. ${capitalize(report)}.`
+  const advised = `${measured} **Start over** to try again.`
+  return advised.replaceAll('**', '').length <= MAX_LENGTH ? advised : measured
 }

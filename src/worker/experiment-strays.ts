@@ -6,11 +6,10 @@ import { type ExperimentLog, USUAL_STEP_TIME } from './experiment-log.ts'
 
 /** What a user did besides following an experiment. */
 interface Strays {
-  /** The keys of the settings and buttons. */
-  readonly names: readonly string[]
+  readonly hasStrays: boolean
   /** Whether the steps that the conclusion compares ended with the same settings, apart from their own. */
   readonly isComparable: boolean
-  /** The scenario without them. */
+  /** The scenario without the strays. */
   readonly control: Scenario
 }
 
@@ -46,7 +45,7 @@ export function findStrays(log: ExperimentLog, scenario: Scenario, seen: readonl
   const since = whole.start - USUAL_STEP_TIME * playSpeedOf(lab)
   const moves = listEpisodes(lab, { ...scenario, acts })
     .filter(({ control, end = Infinity }) => end >= since || whole.params[control] !== controls.opening[control])
-    .flatMap((episode) => episode.moves.map((move) => ({ ...move, episode, isStray: !isAskedFor(episode, move) })))
+    .flatMap((episode) => episode.moves.map((move) => ({ ...move, isStray: !isAskedFor(episode, move) })))
   const strays = moves.filter(({ isStray }) => isStray)
   // One press can end both a stray fault and a step's.
   const dropped = new Set(strays.flatMap((move) => move.acts))
@@ -62,10 +61,8 @@ export function findStrays(log: ExperimentLog, scenario: Scenario, seen: readonl
       (name) => isComparison && seen[index]!.params[name] !== seen[index - 1]!.params[name] && !belongsTo(index, name),
     ),
   )
-  // A dial can differ without being a stray, because an overshoot may be corrected.
-  const dials = unequal.filter((name) => lab.dials.includes(name))
   return {
-    names: [...new Set([...initial, ...strays.map(({ episode }) => episode.control), ...dials])],
+    hasStrays: [initial, strays, unequal].some(({ length }) => length > 0),
     isComparable: unequal.length === 0,
     control: { ...scenario, params, acts: acts.filter((_, index) => !dropped.has(index)) },
   }

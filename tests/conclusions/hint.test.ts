@@ -36,7 +36,7 @@ describe.each(labs.filter(({ play }) => play?.experiment))('the experiment of $i
   test.each(sampleOf(visits, 1))('reaches its conclusion at pace $pace (seed offset $offset)', ({ offset, pace }) => {
     const user = new HintFollower(lab, offset).followAll(pace)
     expectConclusion(user)
-    expect(user.progress.conclusion).not.toMatch(/may have affected|^In this experiment/)
+    expect(user.progress.conclusion).not.toMatch(/departed|^In this experiment/)
     // The hint suggests Without next, which must not contradict it.
     expect(new Visit(lab, user.frame.scenario, user.second).verdict.kind).not.toBe('worse')
   })
@@ -210,7 +210,7 @@ test.each([
     'hysteresis',
     '12000:band=0;16200:noise=0.07;32900:level=0.65',
     56_000,
-    /used ..Hysteresis/,
+    /departed.* 21 times/,
   ],
   ['gives the range that the chart shows', 'oscillation', '35500:delay=2000;72250:cure=waits', 97_250, /from 0 to 200/],
   [
@@ -239,7 +239,7 @@ test.each([
     'circuit-breaker',
     '5100:kill;11450:heal;13290:arrivalRate=300',
     15_000,
-    /Arrival rate.* calls\.$/,
+    /departed.* 22 calls\. ..Start over/,
   ],
   [
     'calls a mean a mean',
@@ -254,7 +254,7 @@ test.each([
     'oscillation',
     '35500:delay=2000;70000:gain=0.1;72250:cure=waits',
     300_000,
-    /Gain.. may .* during the two steps\.$/,
+    /departed.* during the two steps\./,
   ],
   [
     'says that a bad release got through',
@@ -282,7 +282,7 @@ test.each([
     'backpressure',
     '3000:slowdown=6;9000:capacity=5;10000:capacity=20;26000:slowdown=1',
     40_000,
-    /Capacity.. may/,
+    /departed/,
   ],
   [
     'does not hide failed reads',
@@ -303,7 +303,7 @@ test.each([
     'cascading-timeouts',
     '2000:passesDeadline=false;6000:arrivalRate=15;25000:arrivalRate=10;26000:passesDeadline=true',
     45_000,
-    /rate.. may .* from 00:26.\d to .* arrived and \d+ succeeded/,
+    /departed.* From 00:26.\d to .* arrived and \d+ succeeded/,
   ],
   [
     'credits the gap if another filter made no difference',
@@ -313,11 +313,11 @@ test.each([
     /^Noise rarely/,
   ],
   [
-    'names any setting that differs between compared steps',
+    'notices any setting that differs between compared steps',
     'traffic-shaper',
     '1000:uploads=6;4000:scheduler=fifo;10000:uploads=7;11000:scheduler=priority',
     18_000,
-    /may have affected this: voice’s p99 ended the FIFO step at/,
+    /departed.* Voice’s p99 ended the FIFO step at/,
   ],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
   [
@@ -339,39 +339,45 @@ test.each([
 })
 
 test.each([
-  ['times no cure while an earlier hang ends', 'health-checks', 105, /Hung pods.* 12 restarts/],
-  ['says when it compares two rates', 'traffic-shaper', 204, /Shaper rate|your other/],
-  ['does not credit the throttle for fewer retries', 'feedback-loops', 944_054, /Maximum retries.* clients sent/],
-  ['names a step’s own button, pressed out of turn', 'distributed-lock', 800_021, /used ..Pause the holder/],
-  ['names a fault whose backlog outlasted it', 'cascading-timeouts', 810_008, /Slow calls.. may/],
+  ['times no cure while an earlier hang ends', 'health-checks', 105, /departed.* 12 restarts/],
+  ['says when it compares two rates', 'traffic-shaper', 204, /departed/],
+  ['does not credit the throttle for fewer retries', 'feedback-loops', 944_054, /departed.* clients sent/],
+  ['notices a step’s own button, pressed out of turn', 'distributed-lock', 800_021, /departed/],
+  ['notices a fault whose backlog outlasted it', 'cascading-timeouts', 810_008, /departed/],
   ['ignores a change after its last figure', 'gossip', 810_005, /During the fault/],
-  ['does not blame the loss for a setting', 'gossip', 954_062, /may have affected/],
+  ['does not blame the loss for a setting', 'gossip', 954_062, /departed/],
   ['follows a missed press without waiting for an unrelated timer', 'distributed-lock', 830_021, /fencing rejected/],
-  ['names a substitute beside a stray', 'backpressure', 840_022, /Offered load.. and ..High/],
+  ['notices a substitute beside a stray', 'backpressure', 840_022, /departed/],
   ['does not round a short wait', 'distributed-lock', 944_097, /59 ms after a crash/],
-  ['does not blame the loss for another fault', 'gossip', 954_005, /Partition.. may/],
-  ['leaves earlier rejections out of its period', 'circuit-breaker', 954_057, /from 00:13.5 .* 25 calls/],
+  ['does not blame the loss for another fault', 'gossip', 954_005, /departed/],
+  ['leaves earlier rejections out of its period', 'circuit-breaker', 954_057, /From 00:13.5 .* 25 calls/],
   ['takes its rates from one load', 'hierarchical-control', 964_094, /step 1, leases averaged 61 more .* not 275/],
   [
     'says when leases lost their lead',
     'hierarchical-control',
     964_018,
-    /Message loss.* 7,655 requests, and static quotas 9,190/,
+    /departed.* 7,655 requests, and static quotas 9,190/,
   ],
   ['does not let one rumor stand for the fault', 'gossip', 964_062, /nodes missed rumors\.$/],
   ['counts the sales during a fault', 'without-consensus', 964_053, /72 tickets as step 1 ended/],
-  ['does not compare a peak from earlier limits', 'rate-limiting', 964_077, /Refill.* 23 calls in a window before/],
-  ['says when its totals begin', 'hierarchical-control', 880_075, /from 00:14.6 to 00:37.9, leases served 5,991/],
+  ['does not compare a peak from earlier limits', 'rate-limiting', 964_077, /departed.* 23 calls in a window before/],
+  ['says when its totals begin', 'hierarchical-control', 880_075, /From 00:14.6 to 00:37.9, leases served 5,991/],
   [
     'does not call a breaker closed that is about to reopen',
     'circuit-breaker',
     974_038,
-    /to 00:27.5, .* 2,302 calls\.$/,
+    /to 00:27.5, .* 2,302 calls\. ..Start over/,
   ],
-  ['does not time a cure by other pods', 'health-checks', 974_044, /Request rate.* 14 restarts/],
-  ['counts from the press, not from the next sample', 'backpressure', 974_079, /from 00:02.2 to 00:22.0, .* 85 items/],
+  ['does not time a cure by other pods', 'health-checks', 974_044, /departed.* 14 restarts/],
+  ['counts from the press, not from the next sample', 'backpressure', 974_079, /From 00:02.2 to 00:22.0, .* 85 items/],
   ['counts the rollbacks of healthy releases', 'deployment-controller', 974_011, /5 healthy releases/],
-  ['does not hide rejected writes', 'split-brain', 974_085, /Message loss.* 42 got rejected/],
+  ['does not hide rejected writes', 'split-brain', 974_085, /departed.* 42 got rejected/],
+  [
+    'blames no change that followed its figure',
+    'oscillation',
+    984_013,
+    /^This run departed from the steps\. The count/,
+  ],
   ['rounds a difference only once', 'hierarchical-control', 880_037, /37 more/],
   ['does not extend a count beyond its instant', 'push-or-pull', 880_014, /7 agents out of sync, against/],
   ['does not call frequent changes rare', 'hysteresis', 103, /^The gap must be wider/],
@@ -396,11 +402,11 @@ test('the lock’s last step waits for the crashed holder’s own expiry', () =>
   expectConclusion(user.wait(3))
 })
 
-test('the conclusion names a setting that the run started with', () => {
+test('the conclusion notices a setting that the run started with', () => {
   const user = open('split-brain').followAll()
   const { position, scenario } = user.frame
   user.send({ kind: 'open', scenario: { ...scenario, params: { ...scenario.params, copiesNeeded: 2 } }, position })
-  expect(user.wait(3).progress.conclusion).toMatch(/Write quorum.. may/)
+  expect(user.wait(3).progress.conclusion).toMatch(/departed/)
 })
 
 test('the hint names an ended fault whose backlog delays a step', () => {
