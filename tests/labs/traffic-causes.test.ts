@@ -110,6 +110,11 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
       never: /more requests/,
     },
   ],
+  [
+    'cascading-timeouts',
+    'play?acts=8837:callTimeout=200;17872:stop&at=23566',
+    { why: /none is waiting/, never: /stay in its queue/ },
+  ],
   // The load multiplies the harm, but the caption's event needs the stop.
   [
     'cascading-timeouts',

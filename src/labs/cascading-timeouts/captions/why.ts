@@ -106,8 +106,11 @@ const harms = [
 ] as const
 
 export const explanations = [
-  explainCaption(stopped, () => ({
-    rule: 'A stopped service takes no calls, so they stay in its queue while their callers time out.',
+  explainCaption(stopped, ({ line }) => ({
+    rule:
+      line > 0
+        ? 'A stopped service takes no calls, so they stay in its queue while their callers time out.'
+        : 'A stopped service takes no calls, but none is waiting for it now.',
   })),
   explainCaption(erring, (_, { present }) => ({
     causes: [FAULTS.errorShare],
