@@ -21,7 +21,7 @@ const hasRepeatedWindow = ({ configs, offset }: LimiterWorld): boolean =>
 export const invariants: readonly Invariant<typeof params, LimiterWorld>[] = [
   {
     key: 'bucketBound',
-    label: 'In any period, the token bucket allows at most its capacity plus that period’s refill',
+    label: 'In any period, the token bucket allows at most its capacity plus the refill',
     holds: ({ audit, designSlot }) => (designSlot?.code ? undefined : audit.tokenBucket.overruns === 0),
     unchecked: KEPT_BY_CODE,
   },
