@@ -348,7 +348,7 @@ test.each([
   ['does not blame the loss for a setting', 'gossip', 954_062, /departed/],
   ['follows a missed press without waiting for an unrelated timer', 'distributed-lock', 830_021, /fencing rejected/],
   ['notices a substitute beside a stray', 'backpressure', 840_022, /departed/],
-  ['does not round a short wait', 'distributed-lock', 944_097, /59 ms after a crash/],
+  ['counts every expiry of its period', 'distributed-lock', 994_040, /the lock expired 3 times/],
   ['does not blame the loss for another fault', 'gossip', 954_005, /departed/],
   ['leaves earlier rejections out of its period', 'circuit-breaker', 954_057, /From 00:13.5 .* 25 calls/],
   ['takes its rates from one load', 'hierarchical-control', 964_094, /step 1, leases averaged 61 more .* not 275/],
@@ -430,6 +430,11 @@ test('the first restarts of many hung pods are no recurring hang', () => {
   const user = openLink('health-checks', '6400:hang;29300:hungShare=1;31500:hungShare=0.5', 44_000)
   expect(user.progress.done).toBe(1)
   expect(user.wait(10).progress.done).toBe(2)
+})
+
+test('a note does not round a short wait', () => {
+  const { user } = deviate(labs.find(({ id }) => id === 'distributed-lock')!, 944_097)
+  expect(user.progress.notes).toMatchObject([{ text: 'expired 59 ms later' }])
 })
 
 test('a note marks the period that its sentence measures', () => {

@@ -32,7 +32,7 @@ export const experiment: Experiment<typeof params> = {
     overload.growth('wastedCalls') > 0 &&
     // The overload must have lasted until the deadline was propagated.
     cured.value('answered') - cured.growth('answered') - overload.value('answered') <= 1 &&
-    'C worked for callers about to give up, so no request succeeded. With the deadline propagated, ' +
+    'C worked for callers about to give up, until no request succeeded. With the deadline propagated, ' +
       `${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did on average.`,
   report: (_light, _overload, { growth }) =>
     `${formatCount(growth('offered'), 'requests')} arrived and ${formatNumber(growth('answered'))} succeeded`,

@@ -7,8 +7,8 @@ const formatWait = (wait: number): string =>
   wait < 1000 ? formatDuration(Math.round(wait)) : formatRoundedDuration(wait)
 
 /** The probe holds the longest wait of the run, which is this crash's only if it has grown. */
-const describeExpiry = ({ growth, value }: Observation<typeof params>, when = 'later'): string =>
-  growth('orphanTime') === 0 ? 'expired' : `expired ${formatWait(value('orphanTime'))} ${when}`
+const describeExpiry = ({ growth, value }: Observation<typeof params>): string =>
+  growth('orphanTime') === 0 ? 'expired' : `expired ${formatWait(value('orphanTime'))} later`
 
 export const experiment: Experiment<typeof params> = {
   steps: [
@@ -35,7 +35,7 @@ export const experiment: Experiment<typeof params> = {
   conclude: (_pause, crash, whole) =>
     `Only the newest token may write: fencing rejected ${formatCount(whole.growth('rejected'), 'writes')}. ` +
     `When its holder crashed, the lock’s TTL ${describeExpiry(crash)}.`,
-  report: (_pause, crash, { growth }) =>
-    `fencing rejected ${formatCount(growth('rejected'), 'writes')}, and a lock ${describeExpiry(crash, 'after a crash')}`,
+  report: (_pause, _crash, { growth }) =>
+    `fencing rejected ${formatCount(growth('rejected'), 'writes')}, and the lock expired ${formatCount(growth('life.expires'), 'times')}`,
   notes: (_pause, crash) => [{ row: 'response', text: describeExpiry(crash), ...crash.span }],
 }

@@ -52,7 +52,7 @@ export const experiment: Experiment<typeof params> = {
   conclude: (grown, lossy) =>
     lossy.value('lastMissed') > 0 && `${describeScaling(grown)}. During the fault, nodes missed rumors.`,
   report: ({ value }) =>
-    `median convergence was ${formatRoundedDuration(value('medianTimeToAll'))} in step 1, and a rumor missed nodes in step 2`,
+    `median convergence was ${formatRoundedDuration(value('medianTimeToAll'))} in step 1, and nodes missed rumors in step 2`,
   notes: ({ end, start, value }) => [
     { text: `median ${formatRoundedDuration(value('medianTimeToAll'))}`, row: 'result', start, end },
   ],
