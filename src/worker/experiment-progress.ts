@@ -99,6 +99,12 @@ function findObstacle(log: ExperimentLog, status: ExperimentStatus): ExperimentG
   return undo([...faults, ...suspects]) ?? (waited > SUSPICION_TIME ? (undo(settings) ?? inexact[0]) : undefined)
 }
 
+/** A button whose fault is still on must be released before it can be pressed again. */
+function askAgain({ controls }: ExperimentLog, step: ExperimentGesture): Partial<ExperimentProgress> {
+  const ending = 'press' in step && controls.listPressed().includes(step.press) && controls.findUndo(step.press)
+  return { gesture: ending || toPlain(step), isRepeat: !ending }
+}
+
 /** Every frame after the last step asks again, with the same observations. */
 const conclusions = new WeakMap<ExperimentStatus['seen'], string>()
 
@@ -118,7 +124,7 @@ export function readProgress(log: ExperimentLog, scenario: Scenario): Experiment
   const oldTimer = isLate && log.controls.findOldTimer(log.now)
   if (oldTimer) return { done, oldTimer }
   if (missing && !isPending) return { done, gesture: toPlain(missing), isRestoring, isRepeat: waited !== undefined }
-  if (miss) return { done, gesture: toPlain(experiment.steps[done]!), isRepeat: true, miss }
+  if (miss) return { done, miss, ...askAgain(log, experiment.steps[done]!) }
   const oldFault = isLate && log.controls.findEndedFault(seen.at(-1)?.end ?? 0)
   return { done, ...(oldFault && { oldFault }), isOverdue: (waited ?? 0) > STEP_TIMEOUT }
 }

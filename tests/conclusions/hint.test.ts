@@ -437,6 +437,13 @@ test('a note does not round a short wait', () => {
   expect(user.progress.notes).toMatchObject([{ text: 'expired 59 ms later' }])
 })
 
+test('the hint asks to heal and repeat a partition that isolated no leader', () => {
+  const { user } = deviate(labs.find(({ id }) => id === 'split-brain')!, 1_004_066)
+  const [, hint] = user.hints.find(([, each]) => each?.miss)!
+  expect(hint).toMatchObject({ done: 0, gesture: { press: 'heal' }, isRepeat: false })
+  expect(user.progress.conclusion).toBeDefined()
+})
+
 test('a note marks the period that its sentence measures', () => {
   const { conclusion, notes } = openLink('circuit-breaker', '5100:kill;11450:heal', 15_000).progress
   expect(conclusion).toMatch(/22 calls.* 1.8 s after/)

@@ -7,6 +7,8 @@ export const experiment: Experiment<typeof params> = {
     {
       press: 'part',
       or: ['faults'],
+      // A partition during an election isolates no leader. Other settings have been suspected by this time.
+      explainMiss: ({ lasted, value }) => lasted >= 35_000 && value('leaders') < 2 && 'One side has no leader.',
       watch: 'a second leader emerge',
       // Only a partition keeps two leaders for long enough to watch them.
       until: ({ growth, substitute, lasted, value }) =>
