@@ -100,7 +100,7 @@ function findObstacle(log: ExperimentLog, status: ExperimentStatus): ExperimentG
 }
 
 /** A button whose fault is still on must be released before it can be pressed again. */
-function askAgain({ controls }: ExperimentLog, step: ExperimentGesture): Partial<ExperimentProgress> {
+function findRetryGesture({ controls }: ExperimentLog, step: ExperimentGesture): Partial<ExperimentProgress> {
   const ending = 'press' in step && controls.listPressed().includes(step.press) && controls.findUndo(step.press)
   return { gesture: ending || toPlain(step), isRepeat: !ending }
 }
@@ -124,7 +124,7 @@ export function readProgress(log: ExperimentLog, scenario: Scenario): Experiment
   const oldTimer = isLate && log.controls.findOldTimer(log.now)
   if (oldTimer) return { done, oldTimer }
   if (missing && !isPending) return { done, gesture: toPlain(missing), isRestoring, isRepeat: waited !== undefined }
-  if (miss) return { done, miss, ...askAgain(log, experiment.steps[done]!) }
+  if (miss) return { done, miss, ...findRetryGesture(log, experiment.steps[done]!) }
   const oldFault = isLate && log.controls.findEndedFault(seen.at(-1)?.end ?? 0)
   return { done, ...(oldFault && { oldFault }), isOverdue: (waited ?? 0) > STEP_TIMEOUT }
 }

@@ -68,7 +68,8 @@ function describeReplay(lab: AnyLab, scenario: Scenario, time: number): readonly
     ...(reference ? [`Reference run of ${OPENING_NODES} nodes: median convergence in ${reference.age} ms`] : []),
     ...(whole && experiment.rangeOf
       ? [
-          `Range of “${labels.get(experiment.rangeOf)}” during the experiment: ${whole.range.map((each) => formatNumber(each)).join(' to ')}`,
+          `Range of “${labels.get(experiment.rangeOf)}” during the experiment: ` +
+            `${whole.range.map((each) => formatNumber(each)).join(' to ')}`,
         ]
       : []),
     `Replay (before | ${periods.join(' | ')}):`,

@@ -33,7 +33,8 @@ export const experiment: Experiment<typeof params> = {
       or: ['faults'],
       isComparison: true,
       watch: 'for a rumor that misses nodes',
-      // About 3% of rumors never leave their source at this loss, and some die beside it. They show nothing of how gossip spreads.
+      // About 3% of rumors never leave their source at this loss, and some die beside it.
+      // They show nothing of how gossip spreads.
       until: ({ growth, params: { nodes }, value }) =>
         growth('endedRumors') > 0 && value('lastMissed') > 0 && value('lastMissed') < 0.95 * nodes,
     },

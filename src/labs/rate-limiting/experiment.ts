@@ -29,7 +29,8 @@ export const experiment: Experiment<typeof params> = {
   report: (_bucket, log, { range: [, peak] }) =>
     peak > log.value('bucketMost')
       ? `the bucket allowed up to ${formatCount(peak, 'calls')} in a window before its limits last changed`
-      : `as step 2 ended, the bucket’s peak was ${formatCount(peak, 'calls')} in a window, and the log’s ${formatNumber(log.value('most'))}`,
+      : `as step 2 ended, the bucket’s peak was ${formatCount(peak, 'calls')} in a window, ` +
+        `and the log’s ${formatNumber(log.value('most'))}`,
   // The peaks are those of the whole run, so the bucket's may precede the experiment.
   notes: (_bucket, log, { growth, range: [, peak], start }) => [
     {
