@@ -1,4 +1,5 @@
 // A scenario's episodes as lines of a list.
+import type { Millis } from '../base/units.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { type EpisodeMove, listEpisodes, listMoves } from './episodes.ts'
@@ -10,6 +11,8 @@ type Played = Pick<Scenario, 'acts' | 'params'>
 interface ScheduleLine extends EpisodeMove {
   /** Stands for all of its acts: it has the time of the first, and the value of the last. */
   readonly act: PlannedAct
+  /** When that value was reached. */
+  readonly end: Millis
 }
 
 /** Lists a scenario's moves. An overshoot takes two lines, so that both its extreme and the value in force appear. */
@@ -20,6 +23,7 @@ export function listSchedule(lab: AnyLab, scenario: Played): readonly ScheduleLi
     acts,
     isBack,
     act: { ...scenario.acts[acts.at(-1)!]!, at: scenario.acts[acts[0]!]!.at },
+    end: scenario.acts[acts.at(-1)!]!.at,
   })
   const lines = listMoves(episodes).flatMap(({ acts, isBack }) => {
     const turn = acts.findIndex((index) => peaks.has(index)) + 1 || acts.length

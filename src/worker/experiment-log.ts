@@ -230,7 +230,7 @@ export class ExperimentLog {
 }
 
 /** Starts another run of a log's lab, with a log of its own. */
-export function startReplay({ experiment, lab }: ExperimentLog, scenario: Scenario) {
+export function startReplay({ experiment, lab }: Pick<ExperimentLog, 'experiment' | 'lab'>, scenario: Scenario) {
   const run = new Simulation(simulationSetup(lab, scenario))
   const log = new ExperimentLog(lab, experiment, run as never, () => scenario.acts)
   run.observer = log

@@ -1,5 +1,4 @@
 import { formatEventTime, formatNumber } from '../../src/base/units.ts'
-import { describeChange } from '../../src/contract/display/text.ts'
 import type { Experiment, ExperimentProgress, Observation } from '../../src/contract/experiment.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { figuresOf } from '../../src/contract/without.ts'
@@ -8,11 +7,11 @@ import { loadLabs } from '../../src/labs/catalog.ts'
 import { OPENING_NODES, simulateReference } from '../../src/labs/gossip/model/reference-run.ts'
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { listSchedule } from '../../src/scenario/schedule.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
 import { ExperimentLog } from '../../src/worker/experiment-log.ts'
 import { deviate } from '../conclusions/deviations.ts'
 import { linkTo } from '../contract/explaining/stories.ts'
+import { describeSchedule } from '../contract/explaining/visit-text.ts'
 
 const CASES = 100
 
@@ -102,7 +101,6 @@ function describeProgress({
 function describeDeviation(lab: AnyLab, seed: number): string {
   const { story, user } = deviate(lab, seed)
   const { params, position, scenario, why } = user.send({ kind: 'why' }).frame
-  const actions = listSchedule(lab, scenario).map(({ act }) => describeChange(lab, act, params))
   const hints = user.hints.flatMap(([time, each]) =>
     each && !each.conclusion && !each.isEnding ? `${formatEventTime(time)} ${describeProgress(each)}` : [],
   )
@@ -110,7 +108,7 @@ function describeDeviation(lab: AnyLab, seed: number): string {
   return [
     decodeURIComponent(linkTo(lab, scenario, position)),
     `Gestures (seed ${seed}): ${story.join(' ')}`,
-    `Actions: ${actions.join('; ')}`,
+    `Actions: ${describeSchedule(lab, scenario, params)}`,
     `Hint: ${hints.join('; ')}`,
     `Conclusion: ${user.progress.conclusion ?? `STALLED at ${describeProgress(user.progress)}`}`,
     ...describeReplay(lab, scenario, position.time),

@@ -27,8 +27,9 @@ export const experiment: Experiment<typeof params> = {
   ],
   conclude: (_broken, _flood, _calm, _healed, { growth }) =>
     growth('hurt') < 0.05 * growth('legitimateOk') &&
-    `Limit first, then balance over healthy backends: the gateway rate limited ${formatCount(growth('limited'), 'requests')}, ` +
-      `and ${formatNumber(growth('hurt'))} of ${formatNumber(growth('hurt') + growth('legitimateOk'))} legitimate ones failed.`,
+    `Limit first, then balance over healthy backends: in steps 1 to 4, ` +
+      `${formatCount(growth('limited'), 'requests')} hit a limit and ` +
+      `${formatNumber(growth('hurt'))} of ${formatNumber(growth('hurt') + growth('legitimateOk'))} legitimate ones failed.`,
   report: (_broken, _flood, _calm, _healed, { growth }) =>
     `${formatNumber(growth('hurt'))} of ${formatNumber(growth('hurt') + growth('legitimateOk'))} legitimate requests failed`,
   notes: (broken, _flood, _calm, _healed, { growth, span }) => [

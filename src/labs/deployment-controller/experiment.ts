@@ -8,7 +8,12 @@ export const experiment: Experiment<typeof params> = {
       press: 'breakVersion',
       or: ['newErrors', 'leakAfter', 'surprise'],
       watch: 'the canary roll back',
-      until: ({ growth, value }) => growth('hurt') > 0 && value('rolledBack') === 1,
+      // Overload also affects users and rolls back releases, so neither a healthy nor an earlier rollback counts.
+      steady: 'without.rolledBack',
+      until: ({ growth, value }) =>
+        growth('hurt') > 0 &&
+        value('rolledBack') === 1 &&
+        (growth('rolledBack') > 0 || growth('machine.releases') + growth('machine.retries') > 0),
     },
     {
       press: 'fixVersion',

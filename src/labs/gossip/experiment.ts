@@ -50,6 +50,7 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   // One rumor can miss two nodes and the next nearly all, so no single count describes the fault.
+  // It is still read, so that a replay without any stray actions has to reproduce it.
   conclude: (grown, lossy) =>
     lossy.value('lastMissed') > 0 && `${describeScaling(grown)}. During the fault, nodes missed rumors.`,
   report: ({ value }) =>

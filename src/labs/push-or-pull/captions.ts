@@ -202,11 +202,25 @@ function explainFleet(_: Fleet, { present }: Inquiry<typeof params, FleetWorld, 
   return { causes, rule: describeStrategy(present), present: describeRecovery(recorded, present) }
 }
 
+/** Loss breaks no open stream, but a lost request to reconnect replaces the setback that did. Replays find which it was. */
+function explainReconnecting(
+  fleet: Fleet,
+  inquiry: Inquiry<typeof params, FleetWorld, FleetEvent>,
+): Account<typeof params> {
+  const { world } = inquiry.present
+  const account = explainFleet(fleet, inquiry)
+  const delayed = world.setbacks[WATCH]!.filter((each, agent) => each === 'loss' && world.stream[agent] !== WATCHING)
+  const [commonest, ...others] = account.causes ?? []
+  if (delayed.length === 0 || !commonest?.blames.includes(setbacks.loss[0])) return account
+  const blames = (['loss', 'down', 'partition', 'restart'] as const).map((each) => setbacks[each][0])
+  const text = `Message loss breaks no open stream, but has kept ${formatCount(delayed.length, 'agents')} from reconnecting.`
+  return { ...account, causes: [{ blames, text }, ...others], rule: text }
+}
+
 export const explanations = [
   explainCaption(delivering, (_, { present }) => ({ rule: describeStrategy(present) })),
-  ...[controllerDown, losing, reconnecting, dying, drifting, repairing].map((kind) =>
-    explainCaption(kind, explainFleet),
-  ),
+  explainCaption(reconnecting, explainReconnecting),
+  ...[controllerDown, losing, dying, drifting, repairing].map((kind) => explainCaption(kind, explainFleet)),
   ...losses.map((parts, strategy) =>
     defineEvent(parts, {
       account({ values: { agent } }, { present, world }) {

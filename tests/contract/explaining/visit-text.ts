@@ -8,6 +8,7 @@ import { isHarm, listFigures, OCCURRENCES } from '../../../src/explain/effect.ts
 import { serializeActs } from '../../../src/scenario/act-text.ts'
 import { nameEpisode } from '../../../src/scenario/episode-text.ts'
 import { type Episode, listEpisodes } from '../../../src/scenario/episodes.ts'
+import type { Scenario } from '../../../src/scenario/scenario.ts'
 import { listSchedule } from '../../../src/scenario/schedule.ts'
 import { playParams } from '../play-session.ts'
 import { ask, measure } from './oracle.ts'
@@ -65,9 +66,7 @@ export function describeVisit(lab: AnyLab, visit: Visit): string {
   const events = why.part ? [`Event ${why.part}: ${totals.map((total) => total[OCCURRENCES]).join(' / ')}`] : []
   return [
     decodeURIComponent(link),
-    `Actions: ${listSchedule(lab, scenario)
-      .map(({ act }) => describeChange(lab, act, playParams(lab, params)))
-      .join('; ')}`,
+    `Actions: ${describeSchedule(lab, scenario, playParams(lab, params))}`,
     ...(link.includes('packed=') ? [`Acts: ${serializeActs(acts)}`] : []),
     `Caption at ${formatEventTime(time)} (${caption.tone}): ${caption.text}`,
     `Why: ${why.account?.join(' ')}`,
@@ -77,3 +76,12 @@ export function describeVisit(lab: AnyLab, visit: Visit): string {
     ...(why.moments ?? []).map(({ position, text }) => `  ${formatEventTime(position.time)} ${text}`),
   ].join('\n  ')
 }
+
+/** Lists a scenario's moves. A drag is dated by its start, and also says when it reached its value. */
+export const describeSchedule = (lab: AnyLab, scenario: Scenario, params: Scenario['params']): string =>
+  listSchedule(lab, scenario)
+    .map(
+      ({ act, end }) =>
+        describeChange(lab, act, params) + (end > act.at ? ` (reached at ${formatEventTime(end)})` : ''),
+    )
+    .join('; ')

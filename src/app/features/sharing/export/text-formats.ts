@@ -43,9 +43,10 @@ export function frameToMarkdown(lab: AnyLab, mermaid: string | undefined, frame:
   const { levels, totals, pending } = frame.detail?.samples.here ?? {}
   const metrics = formatMetrics(lab, frame.params, { ...levels, ...totals, ...pending }, frame.detail?.overdue)
   const past = { ...frame.scenario, acts: frame.scenario.acts.filter(({ at }) => at <= frame.position.time) }
-  const acts = listSchedule(lab, past).map(
-    ({ act }) => `- ${formatTimestamp(act.at)} ${escapeText(describeAct(lab, act, frame.params))}`,
-  )
+  const acts = listSchedule(lab, past).map(({ act, end }) => {
+    const period = formatTimestamp(act.at) + (end > act.at ? ` to ${formatTimestamp(end)}` : '')
+    return `- ${period} ${escapeText(describeAct(lab, act, frame.params))}`
+  })
   const heading =
     acts.length > MAX_LISTED ? `Timeline, the last ${MAX_LISTED} of ${formatNumber(acts.length)}:` : 'Timeline:'
   const blocks = [

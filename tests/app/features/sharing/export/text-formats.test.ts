@@ -49,3 +49,11 @@ test('exports include state populations and past actions', () => {
   expect(markdown).toMatch(/Timeline:\n\n- 00:08.000 database down\n$/)
   expect(logToCsv(lab, frame)).toMatch(/\n8000,,act,plain,database down\s+8[\d.]+,\d+,check.fails/)
 })
+
+test('a drag is exported with its period, because it reaches its value only at the end', () => {
+  const lab = labs.find(({ id }) => id === 'backpressure')!
+  const frame = frameAt(lab, 4000)
+  const acts = [2, 3].map((slowdown) => ({ at: 1000 * slowdown, set: { slowdown } }))
+  const dragged = { ...frame, scenario: { ...frame.scenario, acts } }
+  expect(frameToMarkdown(lab, undefined, dragged, 'https://example.org')).toMatch(/- 00:02.000 to 00:03.000 .*3×\n$/)
+})
