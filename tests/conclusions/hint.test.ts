@@ -465,3 +465,31 @@ test('the caption stops reporting flapping once the autoscaler has settled', () 
   expect(isCalm(user.frame.caption)).toBe(true)
   expect(user.wait(-10).frame.caption.kind).toBe('flapping')
 })
+
+test('the rollback of an overloaded, healthy release is not that of the broken one', () => {
+  const user = openLink('deployment-controller', '65000:arrivalRate=900;110102:breakVersion', 115_000)
+  expect(user.progress.done).toBe(0)
+  expect(user.wait(6).progress.done).toBe(1)
+})
+
+test('the hint forgets a miss as soon as the button is pressed again', () => {
+  const user = openLink('health-checks', '5000:hungShare=1;26000:hungShare=0;27000:hang', 50_000)
+  expect(user.make({ press: 'hang' }).progress).toEqual({ done: 0, isOverdue: false })
+})
+
+test('the hint asks for no other crash until the lock has expired', () => {
+  const { progress } = openLink('distributed-lock', '4100:pause;12000:ttl=20000;19800:crash', 31_000)
+  expect(progress).toEqual({ done: 1, isOverdue: false })
+})
+
+test.each(['autoscaling', 'feedback-loops', 'oscillation'])('%s claims no recovery while a stray remains', (id) => {
+  const user = open(id).followAll()
+  const { params, position, scenario } = user.frame
+  // A hidden setting changes no figure, so the replay without it agrees with the run.
+  const [name, { max }] = Object.entries<AnyLab['params'][string]>(labs.find((lab) => lab.id === id)!.params).find(
+    ([, { kind, shownWhen }]) =>
+      kind === 'number' && [params, scenario.params].every((each) => shownWhen?.(each) === false),
+  )!
+  user.send({ kind: 'open', scenario: { ...scenario, params: { ...scenario.params, [name]: max } }, position })
+  expect(user.progress.conclusion).toMatch(/departed/)
+})

@@ -60,3 +60,11 @@ test('a path through a flowchart gives the reason of its last deciding arrow', (
   expect(lost?.arrows.map(({ key }) => key)).toContain('walksIn')
   expect(lost?.reason).toContain('undid the update of another thread')
 })
+
+test('the frame that describes a step keeps the paused run’s digest', () => {
+  const session = new Session([circuitBreaker], () => 0)
+  const position = { time: 1000, event: Infinity }
+  session.handle({ id: 0, kind: 'open', scenario: presetScenario(circuitBreaker, 'outage'), position })
+  const { digest } = session.handle({ id: 0, kind: 'inspect' })
+  expect(session.handle({ id: 0, kind: 'step', diagram: overview })).toHaveProperty('digest', digest)
+})

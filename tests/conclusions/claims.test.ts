@@ -1,0 +1,122 @@
+// Each case gives a lab's experiment figures that support a claim, and then changes those that the claim depends on.
+import { expect, test } from 'vitest'
+import type { Observation } from '../../src/contract/experiment.ts'
+import type { Numbers } from '../../src/contract/run-state.ts'
+import { loadLabs } from '../../src/labs/catalog.ts'
+import { presetScenario } from '../../src/scenario/scenario.ts'
+import { startReplay } from '../../src/worker/experiment-log.ts'
+import { findStrays } from '../../src/worker/experiment-strays.ts'
+
+const labs = await loadLabs()
+const STEP_TIME = 20_000
+
+/** A figure is a setting, or both a value and its growth. `2:name` applies only to observation 2. Any other is 0. */
+function observe(id: string, figures: Numbers = {}) {
+  const lab = labs.find((each) => each.id === id)!
+  const experiment = lab.play!.experiment!
+  const { length } = experiment.steps
+  const scenario = presetScenario(lab, 'play')
+  const seen = Array.from({ length: length + 1 }, (_, index): Observation => {
+    const read = (name: string): number => figures[`${index}:${name}`] ?? figures[name] ?? 0
+    const span = { start: (index % length) * STEP_TIME, end: Math.min(index + 1, length) * STEP_TIME }
+    const params = { ...scenario.params, ...figures } as Observation['params']
+    const readers = { value: read, growth: read, rate: read }
+    return {
+      ...span,
+      ...readers,
+      span,
+      params,
+      lasted: span.end - span.start,
+      range: [0, read('peak')],
+      substitute: undefined,
+    }
+  })
+  return { experiment, lab, scenario, seen }
+}
+
+function conclude(id: string, figures: Numbers): string | false {
+  const { experiment, seen } = observe(id, figures)
+  return experiment.conclude(...seen)
+}
+
+test.each<[string, string, Numbers, Numbers]>([
+  ['api-gateway', 'many users were affected', { legitimateOk: 100 }, { hurt: 5 }],
+  ['autoscaling', 'nothing flapped', { flaps: 1 }, { flaps: 0 }],
+  ['autoscaling', 'instances are still starting', { flaps: 1 }, { desired: 1 }],
+  ['cascading-timeouts', 'no work was wasted', { wastedCalls: 1 }, { wastedCalls: 0 }],
+  ['circuit-breaker', 'no failures opened it', { 'machine.opens': 1 }, { 'machine.opens': 0 }],
+  ['deployment-controller', 'a bad release was promoted', {}, { '2:machine.completes': 1 }],
+  ['deployment-controller', 'pods were overloaded', {}, { overCapacity: 1 }],
+  ['deployment-controller', 'healthy releases failed', { 'without.rolledBack': 1 }, { 'without.rolledBack': 2 }],
+  ['feedback-loops', 'the storm was already ending', { recent: 0.9 }, { recent: 0.3 }],
+  ['gossip', 'no node missed a rumor', { lastMissed: 3 }, { lastMissed: 0 }],
+  ['health-checks', 'another pod restarted', { removals: 1, restarts: 1, 'container.readies': 1 }, { restarts: 2 }],
+  ['hierarchical-control', 'leases lost their lead', { byHanded: 900, questions: 9 }, { '3:byOwn': 1000 }],
+  ['hierarchical-control', 'leases saved no messages', { byHanded: 900, questions: 9 }, { reports: 9 }],
+  ['hysteresis', 'a gap within the noise helped', { singleChanges: 9, band: 0.2, noise: 0.1 }, { noise: 0.3 }],
+  ['hysteresis', 'a gap beyond the noise did not help', { changes: 9, band: 0.2, noise: 0.3 }, { noise: 0.1 }],
+  ['oscillation', 'the swing had already died down', { swing: -90 }, { swing: -5 }],
+  ['push-or-pull', 'pull did no better', { wrongPush: 8 }, { wrongPull: 8 }],
+  ['rate-limiting', 'the peak had other limits', { peak: 20, bucketMost: 20 }, { bucketMost: 15 }],
+  ['rate-limiting', 'the log allowed as much', { peak: 20, bucketMost: 20 }, { most: 20 }],
+  ['split-brain', 'a commit was lost', {}, { lost: 1 }],
+  ['thundering-herd', 'a read failed', {}, { 'without.failed': 1 }],
+  ['without-consensus', 'quotas oversold', { '0:bad': 5 }, { '1:bad': 1 }],
+])('%s draws no lesson if %s', (id, _, supporting, change) => {
+  expect(conclude(id, supporting)).toBeTypeOf('string')
+  expect(conclude(id, { ...supporting, ...change })).toBe(false)
+})
+
+test('the deadline gets no credit if requests succeeded again before it was propagated', () => {
+  const { experiment, seen } = observe('cascading-timeouts', { wastedCalls: 1 })
+  expect(experiment.conclude(...seen.with(2, { ...seen[2]!, value: () => 2 }))).toBe(false)
+})
+
+test('the gateway’s lesson says what its counts cover, and fits the hint after a long flood', () => {
+  const lesson = conclude('api-gateway', { limited: 99_000, hurt: 100, legitimateOk: 20_000 })
+  expect(lesson).toMatch(/^(?=.*steps 1 to 4).{1,135}$/)
+})
+
+test.each<[string, number, 'until' | 'explainMiss', Numbers, Numbers]>([
+  ['cascading-timeouts', 0, 'until', { line: 5 }, { line: 0 }],
+  ['feedback-loops', 0, 'until', { recent: 0 }, { recent: 0.5 }],
+  ['feedback-loops', 1, 'explainMiss', { recent: 1 }, { recent: 0.5 }],
+  ['gossip', 1, 'until', { nodes: 200, endedRumors: 1, lastMissed: 20 }, { lastMissed: 197 }],
+  ['health-checks', 0, 'explainMiss', { available: 1 }, { available: 0 }],
+  ['health-checks', 0, 'explainMiss', { available: 1 }, { removals: 1 }],
+  ['traffic-shaper', 0, 'until', { callP99: 10 }, { callP99: 200 }],
+])('in %s, step %i’s %s holds with %o, but not with %o', (id, index, rule, supporting, change) => {
+  const verdicts = [supporting, { ...supporting, ...change }]
+    .map((figures) => observe(id, figures))
+    .map(({ experiment, seen }) => Boolean(experiment.steps[index]![rule]!(seen[index]!)))
+  expect(verdicts).toEqual([true, false])
+})
+
+/** Finds the strays of a run in which a setting, by default the load, was doubled during one step. */
+function doubleDuring(id: string, index: number, setting?: string) {
+  const { experiment, lab, scenario, seen } = observe(id)
+  const step = seen[index]!
+  const name = setting ?? lab.dials[0]
+  const set = { [name]: 2 * Number(scenario.params[name]) }
+  const [, log] = startReplay({ experiment, lab }, scenario)
+  const changed = seen.with(index, { ...step, params: { ...step.params, ...set } })
+  return findStrays(log, { ...scenario, acts: [{ at: step.start + 1, set }] }, changed)
+}
+
+test.each([
+  ['autoscaling', 2],
+  ['feedback-loops', 2],
+  ['gossip', 1],
+  ['oscillation', 1],
+  ['thundering-herd', 1],
+  ['without-consensus', 1],
+])('%s compares no steps under different loads', (id, index) => {
+  expect(doubleDuring(id, index).isComparable).toBe(false)
+})
+
+test.each([
+  ['health-checks', 2, 'liveFall'],
+  ['push-or-pull', 1, 'pullEvery'],
+])('%s ignores a change after its last figure', (id, index, setting) => {
+  expect(doubleDuring(id, index, setting).hasStrays).toBe(false)
+})
