@@ -109,6 +109,8 @@ export interface ExperimentProgress {
   readonly isBlocked?: boolean
   /** Set if the step's gesture has been made before. */
   readonly isRepeat?: boolean
+  /** Set if the step's slider has been moved, and has come to rest short of the wanted value. */
+  readonly isShort?: true
   /** Why the step's button has to be pressed again. */
   readonly miss?: string
   /** Set if the step has waited much longer than usual, and nothing is left to restore. */

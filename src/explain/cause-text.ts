@@ -23,7 +23,7 @@ function tellContributor(source: CauseSource, named: readonly ControlUses[], { c
   const name = nameControl(source, contributor.uses)
   const isRepeat = named.some((uses) => nameControl(source, uses) === name)
   const when = isRepeat ? ` at ${formatEventTime(source.history.acts[contributor.uses[0]!]!.at)}` : ''
-  return ` (${name}${when} ${contributor.isLarger ? 'contributed more' : 'also contributed'})`
+  return ` (${name}${when} ${contributor.isLarger ? 'contributed more to that figure' : 'also contributed'})`
 }
 
 /** Tells some actions and what they changed, without a full stop. */

@@ -62,20 +62,37 @@ function writeReport({ report }: Experiment, seen: readonly Observation[]): stri
   return counted ? `from ${formatEventTime(counted.span.start)} to ${formatEventTime(counted.end)}, ${text}` : text
 }
 
+const fits = (text: string): boolean => text.replaceAll('**', '').length <= MAX_LENGTH
+
+/** The run's totals keep growing beside a lesson, so one that rests on them is dated if there is room. */
+function writeLesson({ conclude }: Experiment, seen: readonly Observation[]): string | false {
+  const whole = seen.at(-1)!
+  let readsTotal = false
+  function growth(name: string): number {
+    readsTotal = true
+    return whole.growth(name)
+  }
+  const lesson = conclude(...seen.slice(0, -1), { ...whole, growth })
+  if (!lesson || !readsTotal) return lesson
+  const dated = `${lesson.slice(0, -1)} (as of ${formatEventTime(whole.end)}).`
+  return fits(dated) ? dated : lesson
+}
+
 /**
  * Draws the lab's lesson only from a fair run: one that compares steps under the same settings, and either has no strays or
- * is reproduced by a replay without them. Any other run gets its measurements. They name no stray, because no replay has
- * shown which one mattered.
+ * is reproduced by a replay without them. Any other run gets its measurements. Of several strays they name none, because
+ * no replay has shown which one mattered.
  */
 export function drawConclusion(log: ExperimentLog, scenario: Scenario, seen: readonly Observation[]): string {
-  const { experiment } = log
-  const { control, hasStrays, isComparable } = findStrays(log, scenario, seen)
+  const { experiment, lab } = log
+  const { control, hasStrays, isComparable, onlyStray } = findStrays(log, scenario, seen)
   const report = writeReport(experiment, seen)
-  const lesson = isComparable && experiment.conclude(...seen)
+  const lesson = isComparable && writeLesson(experiment, seen)
   if (lesson && (!hasStrays || isReproduced(log, control, seen))) return lesson
 
   if (!hasStrays) return `In this experiment, ${report}.`
+  const stray = onlyStray && (lab.params[onlyStray] ?? lab.acts[onlyStray]).label
   const measured = `This run departed from the steps. ${capitalize(report)}.`
-  const advised = `${measured} **Start over** to try again.`
-  return advised.replaceAll('**', '').length <= MAX_LENGTH ? advised : measured
+  const wordings = stray ? [`Using **${stray}** departed from the steps. ${capitalize(report)}.`, measured] : [measured]
+  return wordings.flatMap((text) => [`${text} **Start over** to try again.`, text]).find(fits) ?? measured
 }

@@ -6,7 +6,7 @@ import type { ParamValues } from '../contract/param.ts'
 import { PLAY, playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { isEndingButton, isFaultValue } from '../scenario/controls.ts'
-import { type Episode, listEpisodes } from '../scenario/episodes.ts'
+import { type Episode, listEpisodes, REST } from '../scenario/episodes.ts'
 import { endOf, listButtons } from '../scenario/play-faults.ts'
 import { presetScenario } from '../scenario/scenario.ts'
 
@@ -118,6 +118,13 @@ export class ExperimentControls {
     return listEpisodes(this.#lab, { params: this.opening, acts: this.#acts.slice(0, this.#acted) }).findLast(
       ({ control, end = 0, isFault }) => isFault && end > since && !own.includes(control),
     )?.control
+  }
+
+  /** Whether a slider was last moved after `since`, and has come to rest by `time`. */
+  hasRested({ set }: SettingGesture, since: Millis, time: Millis): boolean {
+    const { at = -1 } =
+      this.#acts.findLast((act, index) => index < this.#acted && typeof act.set?.[set] === 'number') ?? {}
+    return at > since && time - at >= REST * playSpeedOf(this.#lab)
   }
 
   /** Lists the buttons whose faults wait to be ended. */

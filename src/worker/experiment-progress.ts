@@ -123,6 +123,9 @@ export function readProgress(log: ExperimentLog, scenario: Scenario): Experiment
   const isLate = missing ? isPending : (waited ?? 0) > USUAL_STEP_TIME
   const oldTimer = isLate && log.controls.findOldTimer(log.now)
   if (oldTimer) return { done, oldTimer }
+  const isUntried = missing === experiment.steps[done] && waited === undefined
+  if (missing && isUntried && 'set' in missing && log.controls.hasRested(missing, seen.at(-1)?.end ?? 0, log.now))
+    return { done, gesture: toPlain(missing), isShort: true }
   if (missing && !isPending) return { done, gesture: toPlain(missing), isRestoring, isRepeat: waited !== undefined }
   if (miss) return { done, miss, ...findRetryGesture(log, experiment.steps[done]!) }
   const oldFault = isLate && log.controls.findEndedFault(seen.at(-1)?.end ?? 0)

@@ -4,9 +4,14 @@ import { type Episode, type EpisodeMove, listEpisodes } from '../scenario/episod
 import type { Scenario } from '../scenario/scenario.ts'
 import { type ExperimentLog, USUAL_STEP_TIME } from './experiment-log.ts'
 
+/** A load within this factor of the opening one, chosen before the first step, is a fair condition for the experiment. */
+const LOAD_LATITUDE = 2
+
 /** What a user did besides following an experiment. */
 interface Strays {
   readonly hasStrays: boolean
+  /** The key of the setting or button with which all strays were made, if no step uses it. */
+  readonly onlyStray: string | undefined
   /** Whether the steps that the conclusion compares ended with the same settings, apart from their own. */
   readonly isComparable: boolean
   /** The scenario without the strays. */
@@ -25,7 +30,14 @@ export function findStrays(log: ExperimentLog, scenario: Scenario, seen: readonl
     if (step.ends !== undefined) return belongsTo(step.ends, name) || name === controls.listControls(step)[0]
     return name === seen[index]!.substitute || controls.listControls(step).includes(name)
   }
+  const isUnused = (name: string): boolean => steps.every((_, index) => !belongsTo(index, name))
+  const [load] = lab.dials
+  const hasFairLoad = (values: Scenario['params'] = {}): boolean => {
+    const factor = Number(values[load]) / Number(controls.opening[load])
+    return isUnused(load) && Math.max(factor, 1 / factor) <= LOAD_LATITUDE
+  }
   const isAskedFor = ({ back, control, end = Infinity, values }: Episode, move: EpisodeMove): boolean => {
+    if (move.acts.every((act) => acts[act]!.at < whole.span.start && hasFairLoad(acts[act]!.set))) return true
     const isAbandonedTry = back.length > 0 && end < whole.start
     if (isAbandonedTry) return false
     const { at } = acts[move.acts[0]!]!
@@ -45,7 +57,9 @@ export function findStrays(log: ExperimentLog, scenario: Scenario, seen: readonl
   const since = whole.start - USUAL_STEP_TIME * playSpeedOf(lab)
   const moves = listEpisodes(lab, { ...scenario, acts })
     .filter(({ control, end = Infinity }) => end >= since || whole.params[control] !== controls.opening[control])
-    .flatMap((episode) => episode.moves.map((move) => ({ ...move, isStray: !isAskedFor(episode, move) })))
+    .flatMap((episode) =>
+      episode.moves.map((move) => ({ ...move, control: episode.control, isStray: !isAskedFor(episode, move) })),
+    )
   const strays = moves.filter(({ isStray }) => isStray)
   // One press can end both a stray fault and a step's.
   const dropped = new Set(strays.flatMap((move) => move.acts))
@@ -53,7 +67,10 @@ export function findStrays(log: ExperimentLog, scenario: Scenario, seen: readonl
 
   // Tuning and restarts move a change into the starting values.
   const initial = Object.keys(lab.params).filter(
-    (name) => scenario.params[name] !== controls.opening[name] && !belongsTo(0, name),
+    (name) =>
+      scenario.params[name] !== controls.opening[name] &&
+      !belongsTo(0, name) &&
+      !(name === load && hasFairLoad(scenario.params)),
   )
   const params = { ...scenario.params, ...Object.fromEntries(initial.map((name) => [name, controls.opening[name]!])) }
   const unequal = steps.flatMap(({ isComparison }, index) =>
@@ -61,8 +78,10 @@ export function findStrays(log: ExperimentLog, scenario: Scenario, seen: readonl
       (name) => isComparison && seen[index]!.params[name] !== seen[index - 1]!.params[name] && !belongsTo(index, name),
     ),
   )
+  const names = [...new Set([...initial, ...strays.map(({ control }) => control), ...unequal])]
   return {
-    hasStrays: [initial, strays, unequal].some(({ length }) => length > 0),
+    hasStrays: names.length > 0,
+    onlyStray: names.length === 1 ? names.find(isUnused) : undefined,
     isComparable: unequal.length === 0,
     control: { ...scenario, params, acts: acts.filter((_, index) => !dropped.has(index)) },
   }

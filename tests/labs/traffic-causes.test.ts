@@ -230,7 +230,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'hysteresis',
     'play?seed=6729&acts=14600:level=0.8;26400:wild&at=37400',
-    { why: /Pool utilization.*80% is above 60%/, never: /outlier/ },
+    { why: /Pool utilization.*80%, above 60%/, never: /outlier/ },
   ],
   [
     'hierarchical-control',

@@ -14,9 +14,9 @@ const raise: ExperimentStep = { ...oneSecond, set: 'arrivalRate', to: 10, within
 const kill: ExperimentStep = { ...oneSecond, press: 'kill' }
 const heal: ExperimentStep = { ...oneSecond, press: 'heal', ends: 1 }
 
-function play(acts: string, own: Partial<Experiment> = {}, time = 30_000) {
+function play(acts: string, own: Partial<Experiment> = {}, time = 30_000, set = {}) {
   const experiment = { steps: [raise, kill, heal], conclude: () => 'Lesson', report: () => 'calls failed', ...own }
-  const scenario = { ...opening, acts: parseActs(acts) } as Scenario
+  const scenario = { ...opening, params: { ...opening.params, ...set }, acts: parseActs(acts) } as Scenario
   const [run, log] = startReplay({ experiment, lab }, scenario)
   run.advance({ time, event: Infinity })
   return {
@@ -118,4 +118,45 @@ test.each([
     steps,
   })
   expect(progress).toMatchObject({ gesture: { set: present }, isBlocked: true })
+})
+
+test.each([
+  ['a moderate load from before the first step is accepted', '500:arrivalRate=6;3000:kill', /^In this experiment/],
+  ['a much higher load is named', '500:arrivalRate=9;3000:kill', /^Using ..Arrival rate/],
+  ['a much lower load is named', '500:arrivalRate=1;3000:kill', /^Using ..Arrival rate/],
+  ['a load from during a step is named', '3000:kill;3500:arrivalRate=6', /^Using ..Arrival rate/],
+  ['neither of two strays is named', '500:arrivalRate=9;900:burst;3000:kill', /^This run/],
+  ['a step’s own button is not named', '500:kill;700:heal;3000:kill', /^This run/],
+])('%s', (_, acts, expected) => {
+  expect(play(acts, { steps: [kill], conclude: () => false }, 5000).progress.conclusion).toMatch(expected)
+})
+
+test('a moderate load is a stray if a step sets the load', () => {
+  expect(play('500:arrivalRate=6;900:arrivalRate=4;5000:arrivalRate=10', { steps: [raise] }).strays().hasStrays).toBe(
+    true,
+  )
+})
+
+test.each([
+  ['Opened', /0 \(as of 00:02\.\d\)\.$/],
+  ['x'.repeat(130), /x 0\.$/],
+])('a lesson with a total is dated if there is room (%#)', (words, expected) => {
+  const conclude = (_: Observation, { growth }: Observation) => `${words} ${growth('machine.opens')}.`
+  expect(play('1000:arrivalRate=10', { steps: [raise], conclude }, 3000).progress.conclusion).toMatch(expected)
+})
+
+test.each([
+  ['rests short of its value', '1000:kill;3000:arrivalRate=6', true],
+  ['is still moving', '1000:kill;6000:arrivalRate=6', undefined],
+  ['was moved before its step', '500:arrivalRate=6;1000:kill', undefined],
+  ['was taken back', '1000:kill;3000:arrivalRate=10;3500:arrivalRate=4', undefined],
+])('the hint tells whether a slider fell short if it %s', (_, acts, expected) => {
+  expect(play(acts, { steps: [kill, raise] }, 7000).progress.isShort).toBe(expected)
+})
+
+test.each([
+  [6, false],
+  [9, true],
+])('a starting load of %d is a stray: %s', (arrivalRate, expected) => {
+  expect(play('1000:kill', { steps: [kill] }, 3000, { arrivalRate }).strays().hasStrays).toBe(expected)
 })

@@ -97,7 +97,7 @@ function blameNeed({ params: values, world }: SwitchingRunState, verb: 'is' | 'w
     blames: [{ setting: 'level', harmless: 0 }],
     text:
       `The pool has turned on, and ${verb} needed: ` +
-      `the true utilization of ${percent(values.level)} ${verb} above ${percent(values.threshold)}.`,
+      `“Pool utilization” ${verb} set to ${percent(values.level)}, above ${percent(values.threshold)}.`,
   }
 }
 

@@ -28,7 +28,7 @@ export const experiment: Experiment<typeof params> = {
     const { band, noise } = whole.params
     const hasHelped = 3 * whole.growth('changes') <= whole.growth('singleChanges')
     return hasHelped
-      ? noise < band && `Noise rarely crosses the gap between two thresholds: ${describeChanges(whole)}.`
+      ? noise < band && `Noise rarely crosses the gap between thresholds: ${describeChanges(whole)}.`
       : noise >= band && `The gap must be wider for this noise: ${describeChanges(whole)}.`
   },
   report: (_noisy, _raised, whole) => describeChanges(whole),

@@ -88,7 +88,8 @@ export function caption({ latest, now, params, world }: LoopRunState): Caption {
       ? { ...swinging({ ...range, isDelayed: hasRepeated({ now, world }) }, miss), extent: measureSwing(range) }
       : adjusting({ needed, ready }, miss)
   if (Math.abs(needed - ready) > SETTLING_TOLERANCE) return adjusting({ needed, ready })
-  return settled({ needed }, latest(loopEdges.lacks, loopEdges.exceeds, loopEdges.fits, loopEdges.waits))
+  // Only a cooldown waits, so a wait as the event would credit it with any calm.
+  return settled({ needed }, latest(loopEdges.lacks, loopEdges.exceeds, loopEdges.fits))
 }
 
 /** Names the part of the last evaluation's control law that can carry the count past the demand. */
@@ -167,6 +168,14 @@ function describeCure({ params: { averaged, cure, rule, wait } }: LoopRunState):
   return `The controller acts on the mean of ${averaged} errors, which smooths noise but adds delay.`
 }
 
+/** A low gain can settle the count by itself, so it is told beside the mitigation. */
+function describeDamping(run: LoopRunState): string | undefined {
+  const { gain, rule } = run.params
+  const cure = describeCure(run)
+  if (!cure || rule !== 'share' || gain >= 0.5) return cure
+  return `${cure.slice(0, -1)}, and a “Gain” of only ${formatPercent(gain)} damps the swings.`
+}
+
 const NOISE: Cause<typeof params> = {
   blames: [{ setting: 'noise', harmless: 0 }],
   text: 'The controller corrects for the noise in its measurement of the demand.',
@@ -174,7 +183,7 @@ const NOISE: Cause<typeof params> = {
 
 export const explanations = [
   explainCaption(observed, (_, { present }) => ({ rule: describeEvaluation(present) })),
-  explainCaption(settled, (_, { present }) => ({ rule: describeCure(present) ?? describeEvaluation(present) })),
+  explainCaption(settled, (_, { present }) => ({ rule: describeDamping(present) ?? describeEvaluation(present) })),
   explainCaption(swinging, (_, { present }) => ({
     causes: listCauses(present),
     rule: describeCure(present) ?? describeCount(present),

@@ -233,6 +233,7 @@ test('the hint leads through the experiment, Without and the replay, and starts 
 test.each([
   [{ done: 0, isEnding: true }, 'Press **Play** to continue.'],
   [{ done: 1, isEnding: true }, 'Press **Play** to see the conclusion.'],
+  [{ done: 0, gesture: { set: 'slowdown', to: 6 }, isShort: true }, 'Not there yet. Set **Consumer slowdown**'],
   [{ done: 1 }, 'whether the queue drains.'],
 ] as const)('the hint of a run that is paused at %o says “%s”', (experiment, text) => {
   const paused = { ...session(), playing: false, frame: { ...session().frame!, experiment } }

@@ -38,6 +38,11 @@ const FAULTS: Readonly<Record<Fault, ChainCause>> = {
   },
 }
 
+const NO_PROPAGATION: ChainCause = {
+  blames: [{ setting: 'passesDeadline', harmless: true }],
+  text: 'Without deadline propagation, C could not tell when A would give up on a call.',
+}
+
 function blameRetries({ now, params: values, world }: ChainRunState): ChainCause | undefined {
   const perUser = probes.perUser.read(world, values, now)
   if (!(perUser >= AMPLIFIED)) return undefined
@@ -122,7 +127,9 @@ export const explanations = [
   explainCaption(rejectsAll, (_, { present }) => ({ rule: explainRejection(present).rule })),
   explainCaption(rejectsLate, (_, { present }) => explainRejection(present)),
   explainCaption(work, ({ capacity, line }, { caption, occurrence, present }) => {
-    const causes = isCalm(caption!) ? [] : listCauses(present)
+    const causes = isCalm(caption!)
+      ? []
+      : [...listCauses(present), present.params.passesDeadline ? undefined : NO_PROPAGATION]
     if (harms.some((part) => part === occurrence?.part)) return { causes }
     const queue = line > 0 ? `holds ${formatNumber(line)}` : 'is empty'
     return { causes, rule: `C can finish ${formatCount(capacity, 'calls')} per second, and its queue ${queue}.` }

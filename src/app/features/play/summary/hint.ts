@@ -60,6 +60,7 @@ function describeStep(lab: AnyLab, progress: ExperimentProgress, isPlaying: bool
   if (oldFault || oldTimer || isOverdue)
     return `${count} ${describeDelay(lab, progress)}. Keep playing, or press **Start over**.`
   if (gesture && isRestoring) return `${count} ${describeGesture(lab, gesture)} to continue the experiment.`
+  if (gesture && progress.isShort) return `${count} Not there yet. ${describeGesture(lab, gesture)}.`
   if (gesture && miss)
     return `${count} ${miss} ${describeGesture(lab, gesture)} ${isRepeat ? 'again' : 'to try again'}.`
   if (gesture) return `${count} ${describeGesture(lab, gesture)}${isRepeat ? ' again' : ''}, and watch ${watch}.`
