@@ -1,9 +1,10 @@
 import { formatParamValue, qualifiedLabel } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Param } from '../contract/param.ts'
+import { playSpeedOf } from '../contract/play.ts'
 import { findSelector } from '../contract/timeline.ts'
 import { nameEpisode } from '../scenario/episode-text.ts'
-import { type Episode, listEpisodes } from '../scenario/episodes.ts'
+import { type Episode, listEpisodes, REST } from '../scenario/episodes.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { TimelineMarker } from './protocol.ts'
 
@@ -16,20 +17,24 @@ const known = new WeakMap<
 >()
 
 /**
- * A slider that rested at several values is named by its first, its extreme and its last, because no one of them
+ * A slider that overshot, or rested at several values, is named by its first, its extreme and its last, because none
  * held throughout. If it went to its extreme first, its starting value leads, or the change would read as its opposite.
  */
 function nameBand(lab: AnyLab, scenario: Actions, episode: Episode): Pick<TimelineMarker, 'parts' | 'steps' | 'text'> {
   const { control, end, kind, moves, peak } = episode
   const param: Param | undefined = lab.params[control]
   const held = end !== undefined && moves.at(-1)?.isBack ? moves.slice(0, -1) : moves
-  if (kind !== 'setting' || param?.kind !== 'number' || held.length < 2)
-    return { text: nameEpisode(lab, scenario, episode) }
+  if (kind !== 'setting' || param?.kind !== 'number') return { text: nameEpisode(lab, scenario, episode) }
+  const read = (dated: number, valued: number) => {
+    const value = scenario.acts[valued]!.set?.[control]
+    return value === undefined ? [] : [{ at: scenario.acts[dated]!.at, value }]
+  }
   const [first, ...later] = held
     .filter(({ acts }, index) => index === 0 || index === held.length - 1 || acts.includes(peak))
     .flatMap(({ acts }) => {
-      const value = scenario.acts[acts.includes(peak) ? peak : acts.at(-1)!]!.set?.[control]
-      return value === undefined ? [] : { at: scenario.acts[acts[0]!]!.at, value }
+      const [start, rest] = [acts[0]!, acts.at(-1)!]
+      // A move that overshot came to rest short of its extreme.
+      return acts.includes(peak) ? [...read(start, peak), ...read(rest, rest)] : read(start, rest)
     })
     .filter(({ value }, index, all) => value !== all[index - 1]?.value)
   if (!first || later.length === 0) return { text: nameEpisode(lab, scenario, episode) }
@@ -47,6 +52,10 @@ function measureLoad({ group, values }: Episode): Pick<TimelineMarker, 'loadFact
   return group === 'load' && loadFactor > 1 && loadFactor < Infinity ? { loadFactor } : {}
 }
 
+/** Whether a slider only swung past its starting value on the way back from another episode, and did not rest there. */
+const isBackswing = (lab: AnyLab, { acts, end = Infinity, kind, start }: Episode, all: readonly Episode[]): boolean =>
+  kind === 'setting' && end - start < REST * playSpeedOf(lab) && all.some(({ back }) => back.at(-1) === acts[0])
+
 /**
  * Returns a marker for each episode, including future ones. Selecting an algorithm changes only what is shown, so it
  * has none.
@@ -55,11 +64,21 @@ export function listActionMarkers(lab: AnyLab, scenario: Actions): readonly Time
   const cached = known.get(scenario.acts)
   if (cached?.params === scenario.params) return cached.markers
   const selector = findSelector(lab)
-  const markers = listEpisodes(lab, scenario).flatMap((episode, index) => {
-    const { control, end = Infinity, isFault, start } = episode
+  const markers = listEpisodes(lab, scenario).flatMap((episode, index, all) => {
+    const { control, end = Infinity, isFault, peak, start } = episode
+    const claim = isBackswing(lab, episode, all) && { claim: -1 }
     return control === selector
       ? []
-      : { at: start, end, ...nameBand(lab, scenario, episode), ...measureLoad(episode), isFault, episode: index }
+      : {
+          at: start,
+          end,
+          ...nameBand(lab, scenario, episode),
+          ...measureLoad(episode),
+          ...claim,
+          isFault,
+          episode: index,
+          peak,
+        }
   })
   known.set(scenario.acts, { params: scenario.params, markers })
   return markers

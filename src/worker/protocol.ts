@@ -138,12 +138,16 @@ export interface TimelineMarker {
   readonly isFault?: boolean
   /** How many times a slider raised the load at its extreme. */
   readonly loadFactor?: number
+  /** In a full row, markers with a lower claim are folded first. The default is 0. */
+  readonly claim?: number
   /** When a slider moved on to each further value that the text names. */
   readonly steps?: readonly Millis[]
   /** The text, divided at its `steps`. */
   readonly parts?: readonly string[]
   /** Its index in `listEpisodes`. */
   readonly episode?: number
+  /** The index of its episode's press or extreme among the acts. */
+  readonly peak?: number
   readonly text: string
   /** Highlights the marker as a key point, such as a preset's pause point. */
   readonly isPausePoint?: true

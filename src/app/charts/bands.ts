@@ -98,7 +98,7 @@ function pack(markers: readonly TimelineMarker[], { lanes, overhang = 0, titleWi
 
 /**
  * Sorts markers by their claim to a place: the newest, a key moment, the latest fault and the highest load, because they
- * explain the rows, and then the others from new to old.
+ * explain the rows, and then the others from new to old. A marker's own `claim` overrides that order.
  */
 function sortByClaim(markers: readonly TimelineMarker[]): readonly TimelineMarker[] {
   const newest = markers.toReversed()
@@ -109,7 +109,9 @@ function sortByClaim(markers: readonly TimelineMarker[]): readonly TimelineMarke
     newest.find(({ isFault }) => isFault),
     highestLoad,
   ]
-  return [...new Set([...first.filter((marker) => marker !== undefined), ...newest])]
+  return [...new Set([...first.filter((marker) => marker !== undefined), ...newest])].sort(
+    (a, b) => (b.claim ?? 0) - (a.claim ?? 0),
+  )
 }
 
 /** Lays out the markers, which are sorted by time, each with its name. Those without room, or before the view, are folded. */

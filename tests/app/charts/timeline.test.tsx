@@ -2,6 +2,7 @@
 import '../../load-on-demand.ts'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
+import { markAnswer } from '../../../src/app/charts/answer-markers.ts'
 import Charts from '../../../src/app/charts/Charts.tsx'
 import type { ChartsProps } from '../../../src/app/charts/chart-props.ts'
 import { listTimelineRows, listVisibleCharts } from '../../../src/app/charts/rows.ts'
@@ -196,6 +197,31 @@ describe('rate limiting', () => {
   test('the band of an overshoot does not read as a decrease', () => {
     const { flags } = open('rate-limiting', 'acts=2000:background=50;9000:background=30', 12_000).detail
     expect(flags).toMatchObject([{ text: 'Request rate 2/s → 50/s → 30/s' }])
+  })
+
+  test.each([
+    ['', 'Request rate 2/s → 40/s → 20/s'],
+    [';10000:background=2', 'Request rate 2/s → 40/s → 20/s'],
+    [';10000:background=5', 'Request rate 2/s → 40/s → 20/s → 5/s'],
+  ])('the band of a corrected overshoot gives the value that was held%s', (later, text) => {
+    const drag = '5290:background=15;5800:background=40;6050:background=20'
+    expect(open('rate-limiting', `acts=${drag}${later}`, 12_000).detail.flags).toMatchObject([{ text }])
+  })
+
+  test('a swing past the starting value is folded before the change that it ended', () => {
+    const acts = 'acts=70000:rate=1500;260000:lower=0.77;440000:lower=0.21;455000:lower=0.42'
+    expect(open('autoscaling', acts, 610_000).texts('.chart-band text')).toEqual([
+      'Request rate 1,500/s',
+      'Scale-down threshold 77%',
+      'Scale-down threshold 42%',
+    ])
+  })
+
+  test('the action that Why names keeps its band', () => {
+    const acts = 'acts=70000:rate=1500;260000:lower=0.77'
+    const flags = markAnswer(open('autoscaling', acts, 420_000).detail.flags, 420_000, [1])
+    const { texts } = open('autoscaling', acts, 420_000, { flags, height: 190, rows: 'main' })
+    expect(texts('.chart-band text')).toEqual(['Scale-down threshold 77%', 'Why?'])
   })
 
   test('a band is divided where its slider moved on, and names a repeated value once', () => {

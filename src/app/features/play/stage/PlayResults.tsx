@@ -6,6 +6,7 @@ import type { ParamValues } from '../../../../contract/param.ts'
 import { PLAY } from '../../../../contract/play.ts'
 import { isSystem } from '../../../../contract/system/lab.ts'
 import { findSelector } from '../../../../contract/timeline.ts'
+import { markAnswer } from '../../../charts/answer-markers.ts'
 import { listTimelineRows, showsTotals } from '../../../charts/rows.ts'
 import { usePanels } from '../../../state/page/panels.ts'
 import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
@@ -72,10 +73,11 @@ export function MainChart({ lab }: { readonly lab: AnyLab }) {
   const markers = useTimelineMarkers()
   const isWhyOpen = usePanels((state) => state.isWhyOpen)
   const explained = useSession(({ why }) => why?.subject?.time ?? why?.taken?.position.time)
-  const flags = useMemo(() => {
-    if (!isWhyOpen || explained === undefined) return markers
-    return [...markers, { at: explained, text: 'Why?', isPausePoint: true as const }].sort((a, b) => a.at - b.at)
-  }, [markers, isWhyOpen, explained])
+  const causes = useSession(({ why }) => why?.causalActs)
+  const flags = useMemo(
+    () => (isWhyOpen && explained !== undefined ? markAnswer(markers, explained, causes) : markers),
+    [markers, isWhyOpen, explained, causes],
+  )
   return (
     <div className="main-chart">
       <FittedCharts lab={lab} rows="main" flags={flags} />
