@@ -9,7 +9,7 @@ import { SEED, sampleOf } from '../tests/sample.ts'
 import { catalog } from './catalog.ts'
 import { test } from './fixtures.ts'
 import { findCutParts, measureControls } from './in-view.ts'
-import { collectErrors, openAt, openLab, release, showFigure } from './page.ts'
+import { button, collectErrors, openAt, openLab, release, showFigure } from './page.ts'
 import { DESKTOP, HALF_SCREEN, LAPTOP, PHONE, TABLET } from './windows.ts'
 
 type Size = typeof LAPTOP
@@ -114,6 +114,11 @@ for (const [index, lab] of catalog.entries()) {
       await page.setViewportSize(LAPTOP)
       await page.locator('#left .play-hint').waitFor()
     }
+
+    await button(page, 'Why?').click()
+    await page.getByTestId('account').waitFor()
+    for (const size of [HALF_SCREEN, LAPTOP]) await expectInView(page, size, 'Why', ['[data-testid="account"]'])
+    await page.locator('#results-charts').click()
 
     await page.locator('.play-hint > .button').click()
     await page.locator('.without-account[data-kind]').waitFor()

@@ -12,6 +12,7 @@ import { showResultsTab, usePanels } from '../../state/page/panels.ts'
 import { useIsComparing } from '../../state/run/compare.ts'
 import { getTuning, useSession } from '../../state/session/session.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
+import { useLayout } from '../../ui/layout.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import { ScrollPane } from '../../ui/ScrollPane.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
@@ -39,6 +40,8 @@ export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
   const comparing = useIsComparing()
   // Without tabs, the buttons lie over the line of the metrics, which a comparison does not have.
   const hasButtons = isInStage ? tab === 'charts' && !tuned && !comparing : tab === 'charts' || isExpanded
+  // A phone or a tablet has no room for the chart and the answer at once, so the answer comes first.
+  const isShort = useLayout() !== 'laptop'
   const mainChart = (tab === 'why' || tab === 'details') && <MainChart lab={lab} />
   return (
     <section id="results-column" className="column" aria-label="Run results">
@@ -48,7 +51,7 @@ export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
         {hasButtons && <TimelineButtons />}
       </header>
       {comparing && tab !== 'charts' && <p className="run-label">Run A</p>}
-      {!isInStage && mainChart}
+      {!isShort && mainChart}
       <ScrollPane key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
         {tab === 'charts' && comparing && isInStage && <ComparisonResults lab={lab} />}
         {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
@@ -62,8 +65,7 @@ export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
         {tab === 'why' && <WhyPanel lab={lab} offersRecipe={!hasCourseItem} />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}
-        {/* A phone has no room for both at once, so the answer comes first. */}
-        {isInStage && mainChart}
+        {isShort && mainChart}
       </ScrollPane>
       {!isInStage && <NoticeDock />}
     </section>
