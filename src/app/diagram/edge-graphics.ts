@@ -45,11 +45,13 @@ export function decorateEdge(
   lineLength: number,
 ): EdgeGraphics {
   const line = arrowLine(found.line)
-  const group = withHead(found.line, line, gaps[kind])
+  const group = withHead(line, gaps[kind])
   group.prepend(svgElement('path', { class: 'd-hit', d: line.getAttribute('d') ?? '' }))
   const start = line.getPointAtLength(Math.min(9, line.getTotalLength() / 3))
   group.append(breakpointDot(start.x, start.y))
   if (kind === 'sequence') group.append(cross(line))
+  // Measuring a line that is in the document would lay the page out once for each arrow.
+  found.line.replaceWith(group)
   const words = found.label ? createEdgeLabel(found.label) : createMessageLabel(found.texts, start.y)
   group.setAttribute('class', words ? 'd-edge d-worded' : 'd-edge')
   const count = svgElement('text', { class: 'd-count-text' })
@@ -100,7 +102,9 @@ export function setEdgeCount({ pill, count }: EdgeGraphics, text: string): void 
 
 /** Styles the arrow from the start dot to the initial state, or a flowchart's feedback arrow. */
 export function decorateStaticEdge({ line, label }: SvgEdge, definition: DiagramDefinition): void {
-  withHead(line, arrowLine(line), gaps[definition.kind]).setAttribute('class', 'd-start')
+  const group = withHead(arrowLine(line), gaps[definition.kind])
+  group.setAttribute('class', 'd-start')
+  line.replaceWith(group)
   if (label && definition.kind === 'flow') setLabelLines(createEdgeLabel(label), [definition.feedback?.label ?? ''])
 }
 
@@ -112,7 +116,7 @@ function arrowLine(element: SVGElement): SVGPathElement {
 }
 
 /** Adds an arrowhead and ends the line inside it. SVG markers do not inherit the edge's colour in every browser. */
-function withHead(original: SVGElement, line: SVGPathElement, gap: number): SVGGElement {
+function withHead(line: SVGPathElement, gap: number): SVGGElement {
   const length = line.getTotalLength()
   const end = line.getPointAtLength(length)
   const before = line.getPointAtLength(Math.max(0, length - 4))
@@ -128,9 +132,7 @@ function withHead(original: SVGElement, line: SVGPathElement, gap: number): SVGG
     return `${roundToTenth(Number(lastX) - x * inside)}${comma}${roundToTenth(Number(lastY) - y * inside)}`
   })
   line.setAttribute('d', shorter)
-  const group = svgElement('g', {}, line, head)
-  original.replaceWith(group)
-  return group
+  return svgElement('g', {}, line, head)
 }
 
 /** The marker for a lost message. */
