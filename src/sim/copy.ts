@@ -25,12 +25,13 @@ export function copyForSimulation<T>(value: T): T {
   return new Copier((source) => {
     const keys = Object.keys(source)
     const known = shapes.get(keys[0]) ?? []
-    let shape = known.find((each) => hasShape(source, each))
+    const values = Object.values(source)
+    let shape = known.find((each) => hasShape(keys, values, each))
     if (!shape) {
-      shape = createShape(keys, Object.values(source).map(numericPlaceholder))
+      shape = createShape(keys, values.map(numericPlaceholder))
       shapes.set(keys[0], [shape, ...known].slice(0, MAX_SHAPES))
     }
-    return cloneWithShape(source, shape)
+    return cloneWithShape(values, shape)
   }).copy(value)
 }
 
@@ -41,7 +42,7 @@ export function copyForSimulation<T>(value: T): T {
 export function withStableShape<T>(value: T): T {
   if (isPrimitive(value)) return value
   const source = value as PlainRecord
-  return cloneWithShape(source, createShape(Object.keys(source))) as T
+  return cloneWithShape(Object.values(source), createShape(Object.keys(source))) as T
 }
 
 /** Makes one deep copy. */
@@ -64,7 +65,13 @@ class Copier {
       throw new Error('Simulation state must contain plain data only')
     const source = value as PlainRecord
     const result = this.#shallowCopy(source)
-    for (const key in source) if (!isPrimitive(source[key])) result[key] = this.copy(source[key])
+    // Reading `source[key]` in the loop makes V8 discard and recompile this method without end.
+    const fields = Object.values(source)
+    let index = 0
+    for (const key in source) {
+      const field = fields[index++]
+      if (!isPrimitive(field)) result[key] = this.copy(field)
+    }
     return result as T
   }
 
@@ -104,19 +111,14 @@ function createShape(keys: readonly string[], fields: readonly string[] = keys.m
   return { keys, fields, json: `{${keys.map((key, index) => `${JSON.stringify(key)}:${fields[index]}`).join()}}` }
 }
 
-function hasShape(source: PlainRecord, { keys, fields }: Shape): boolean {
-  let index = 0
-  for (const key in source) {
-    if (key !== keys[index] || numericPlaceholder(source[key]) !== fields[index]) return false
-    index += 1
-  }
-  return index === keys.length
-}
+const hasShape = (keys: readonly string[], values: readonly unknown[], shape: Shape): boolean =>
+  keys.length === shape.keys.length &&
+  keys.every((key, index) => key === shape.keys[index] && numericPlaceholder(values[index]) === shape.fields[index])
 
 /** Makes a shallow copy with the hidden class of a literal. */
-function cloneWithShape(source: PlainRecord, { json }: Shape): PlainRecord {
+function cloneWithShape(values: readonly unknown[], { json, keys }: Shape): PlainRecord {
   const result = JSON.parse(json) as PlainRecord
-  for (const key in source) result[key] = source[key]
+  for (let index = 0; index < keys.length; index += 1) result[keys[index]!] = values[index]
   return result
 }
 
