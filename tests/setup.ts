@@ -1,7 +1,12 @@
+import nodeModule from 'node:module'
 import fc from 'fast-check'
+import { afterAll } from 'vitest'
 import { readTestSeed } from '../src/tooling/test-seed.mjs'
 
 fc.configureGlobal({ seed: readTestSeed() })
+
+// Vitest kills its processes, so they never write the cache by themselves.
+afterAll(() => Reflect.get(nodeModule, 'flushCompileCache')?.())
 
 // Node.js 25 and later have their own Web Storage globals, which Vitest does not replace with the document's.
 if ('happyDOM' in globalThis) {

@@ -7,6 +7,12 @@ import { runTool } from './tool.mjs'
 const colors = process.stdout.isTTY ? 'force' : 'off'
 const folders = ['src', 'tests', 'e2e']
 
+/**
+ * For the two type checkers, which are written in Go. Each further thread would check the shared types again, on a core
+ * that another check is using.
+ */
+const GO_RUNTIME = { GOMAXPROCS: '1', GOGC: '300' }
+
 /** @typedef {{ name: string, tool: string, args: string[], isValidOutput?: (output: string) => boolean }} Check */
 
 /**
@@ -30,7 +36,7 @@ const linters = (paths) => [
 
 /** @type {readonly Check[]} */
 const checks = [
-  { name: 'types', tool: 'typescript tsc', args: ['--project', 'tsconfig.src.json'] },
+  { name: 'types', tool: 'typescript tsc', args: ['--project', 'tsconfig.src.json', '--checkers', '1'] },
   ...linters(),
   {
     name: 'layers',
@@ -61,7 +67,7 @@ async function runChecks(queue) {
   const tallies = []
   for (const { name, tool, args, isValidOutput = () => true } of queue) {
     const started = performance.now()
-    const { code, output } = await runTool(tool, args, { quiet: true })
+    const { code, output } = await runTool(tool, args, { quiet: true, env: GO_RUNTIME })
     const passed = code === 0 && isValidOutput(output)
     console.log(`${passed ? '✓' : '✗'} ${name} (${((performance.now() - started) / 1000).toFixed(1)} s)`)
     if (!passed) console.log(output)

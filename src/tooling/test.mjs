@@ -126,18 +126,16 @@ function guardQuickTier() {
 /** `npm test`: the quick tier of unit tests, the build, its size budget and the README's steps in a browser. */
 async function coreSuite() {
   const browserTests = prepareBrowserTests('core')
-  const [built, units] = await Promise.all([
-    buildIfStale(),
+  const testSite = async () => {
+    const built = await buildIfStale()
+    const size = await stepOnSite(built, 'size', () => tallyStep(reportSize('dist').length === 0))
+    return [built, size, await stepOnSite(built, 'browser tests', browserTests)]
+  }
+  const [site, units] = await Promise.all([
+    testSite(),
     step('unit tests', () => unitTests('vitest', [], { env: { SETPOINT_TIER: 'quick' } })),
   ])
-  const size = await stepOnSite(built, 'size', () => tallyStep(reportSize('dist').length === 0))
-  return [
-    built,
-    units,
-    size,
-    await stepOnSite(built, 'browser tests', browserTests),
-    await step('tiers', guardQuickTier),
-  ]
+  return [...site, units, await step('tiers', guardQuickTier)]
 }
 
 /**
@@ -228,6 +226,8 @@ function printSlowest() {
   console.log(['\nSlowest tests:', ...tests.map(({ name, seconds }) => `${seconds.toFixed(1)} s  ${name}`)].join('\n'))
 }
 
+// From Node.js 22, the test processes share their compiled modules.
+process.env['NODE_COMPILE_CACHE'] ??= resolve('node_modules/.cache/node')
 rmSync(join(REPORTS, suite), { recursive: true, force: true })
 const tally = sumTallies(await runSelection(process.argv.slice(2)))
 process.exitCode = tally.failed > 0 ? 1 : 0

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import nodeModule from 'node:module'
 import { BaseSequencer } from 'vitest/node'
 import { isInTier, listTestFiles, listUncommittedFiles, readDurations, toRecordKey } from './tiers.mjs'
 
@@ -53,13 +54,23 @@ const QUICK_FLAGS = [
   '--max-semi-space-size=64',
 ]
 
+/** Everything below the page. None of it needs Vite, or imports a module that does. */
+const HEADLESS = /\/src\/(?!(?:.*\/)?(?:app|src|tests)\/|worker\/client).*\.ts$/
+
+/**
+ * Vite compiles the page, and Node loads the rest, which `vi.resetModules` therefore keeps. Node.js 20 runs its hooks on
+ * another thread, which costs more than this saves.
+ */
+const withVite =
+  'registerHooks' in nodeModule ? { execArgv: native.execArgv, server: { deps: { external: [HEADLESS] } } } : {}
+
 /** Projects start in alphabetical order. */
 const projects = {
   alone: native,
   builder: nativeShared,
   // Components that are only rendered to text need Vite, but can share a process.
-  markup: { setupFiles, isolate: false },
-  page: {},
+  markup: { ...withVite, setupFiles, isolate: false },
+  page: withVite,
   // The other tests have no side effects, so they share a process and load each lab once.
   pure: nativeShared,
   quick: { ...nativeShared, execArgv: [...native.execArgv, ...QUICK_FLAGS] },
