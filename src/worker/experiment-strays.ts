@@ -79,9 +79,12 @@ export function findStrays(log: ExperimentLog, scenario: Scenario, seen: readonl
     ),
   )
   const names = [...new Set([...initial, ...strays.map(({ control }) => control), ...unequal])]
+  // A fair load can still do more harm than the stray, which would seem to be the cause.
+  const hasOtherLoad =
+    !names.includes(load) && hasFairLoad(whole.params) && whole.params[load] !== controls.opening[load]
   return {
     hasStrays: names.length > 0,
-    onlyStray: names.length === 1 ? names.find(isUnused) : undefined,
+    onlyStray: names.length === 1 && !hasOtherLoad ? names.find(isUnused) : undefined,
     isComparable: unequal.length === 0,
     control: { ...scenario, params, acts: acts.filter((_, index) => !dropped.has(index)) },
   }

@@ -370,7 +370,13 @@ test.each([
   ],
   ['does not time a cure by other pods', 'health-checks', 974_044, /departed.* 14 restarts/],
   ['counts from the press, not from the next sample', 'backpressure', 974_079, /From 00:02.2 to 00:22.0, .* 85 items/],
-  ['counts the rollbacks of healthy releases', 'deployment-controller', 974_011, /5 healthy releases/],
+  ['reports the rollbacks of healthy releases', 'deployment-controller', 974_011, /also hit healthy code/],
+  [
+    'does not call a release healthy that was fixed too late',
+    'deployment-controller',
+    1_024_011,
+    /04:58.0, errors affected 33/,
+  ],
   ['does not hide rejected writes', 'split-brain', 974_085, /departed.* 42 got rejected/],
   [
     'blames no change that followed its figure',

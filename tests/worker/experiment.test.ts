@@ -126,6 +126,7 @@ test.each([
   ['a much lower load is named', '500:arrivalRate=1;3000:kill', /^Using ..Arrival rate/],
   ['a load from during a step is named', '3000:kill;3500:arrivalRate=6', /^Using ..Arrival rate/],
   ['neither of two strays is named', '500:arrivalRate=9;900:burst;3000:kill', /^This run/],
+  ['a stray beside a moderate load is not named', '500:arrivalRate=6;900:burst;3000:kill', /^This run/],
   ['a step’s own button is not named', '500:kill;700:heal;3000:kill', /^This run/],
 ])('%s', (_, acts, expected) => {
   expect(play(acts, { steps: [kill], conclude: () => false }, 5000).progress.conclusion).toMatch(expected)

@@ -2,6 +2,9 @@ import { formatCount } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
+/** The release under way can still be rolled back for errors from before the fix, although it then counts as healthy. */
+const LATE_ROLLBACKS = 1
+
 export const experiment: Experiment<typeof params> = {
   steps: [
     {
@@ -25,8 +28,7 @@ export const experiment: Experiment<typeof params> = {
   conclude: (_broken, fixed, { growth }) =>
     growth('machine.completes') === fixed.growth('machine.completes') &&
     growth('overCapacity') === 0 &&
-    // The release under way can still be rolled back for errors from before the fix.
-    growth('without.rolledBack') <= 1 &&
+    growth('without.rolledBack') <= LATE_ROLLBACKS &&
     'Test a release on a share of the traffic: the bad one was rolled back, and the fixed one promoted. ' +
       `Errors affected ${formatCount(growth('hurt'), 'users')}.`,
   report(_broken, fixed, { growth }) {
@@ -36,8 +38,7 @@ export const experiment: Experiment<typeof params> = {
         ? `overload hit ${formatCount(growth('overCapacity'), 'users')}`
         : `errors affected ${formatCount(growth('hurt'), 'users')}`
     if (missed > 0) return `${formatCount(missed, 'releases')} got promoted before the fix, and ${harm}`
-    const needless = growth('without.rolledBack')
-    return needless > 0 ? `${formatCount(needless, 'healthy releases')} got rolled back, and ${harm}` : harm
+    return growth('without.rolledBack') > LATE_ROLLBACKS ? `rollbacks also hit healthy code, and ${harm}` : harm
   },
   notes: (broken, fixed) => [
     { row: 'response', text: 'rolled back', start: broken.end },
