@@ -108,17 +108,17 @@ for (const [index, lab] of catalog.entries()) {
       expect(firstTick.x).toBeGreaterThanOrEqual(reset.x + reset.width)
       await page.getByRole('button', { name: 'Whole run' }).click()
       await expect(page.getByRole('button', { name: 'Reset zoom' })).toHaveCount(0)
-      // The conclusion has also selected the charts as a phone's figure.
-      await page.setViewportSize(PHONE)
-      await showFigure(page, 'Diagram')
-      await page.setViewportSize(LAPTOP)
-      await page.locator('#left .play-hint').waitFor()
     }
 
     await button(page, 'Why?').click()
     await page.getByTestId('account').waitFor()
     for (const size of [HALF_SCREEN, LAPTOP]) await expectInView(page, size, 'Why', ['[data-testid="account"]'])
     await page.locator('#results-charts').click()
+    // That has also selected the charts as a phone's figure.
+    await page.setViewportSize(PHONE)
+    await showFigure(page, 'Diagram')
+    await page.setViewportSize(LAPTOP)
+    await page.locator('#left .play-hint').waitFor()
 
     await page.locator('.play-hint > .button').click()
     await page.locator('.without-account[data-kind]').waitFor()
