@@ -32,7 +32,8 @@ function nameBand(lab: AnyLab, scenario: Actions, episode: Episode): Pick<Timeli
   const [first, ...later] = held
     .filter(({ acts }, index) => index === 0 || index === held.length - 1 || acts.includes(peak))
     .flatMap(({ acts }) => {
-      const [start, rest] = [acts[0]!, acts.at(-1)!]
+      const start = acts[0]!
+      const rest = acts.at(-1)!
       // A move that overshot came to rest short of its extreme.
       return acts.includes(peak) ? [...read(start, peak), ...read(rest, rest)] : read(start, rest)
     })

@@ -1,6 +1,6 @@
 import type { Chart } from '../../contract/chart.ts'
 import type { Readings, Samples } from '../../worker/protocol.ts'
-import { isCounter } from './rates.ts'
+import { isCounter } from './counter.ts'
 import { gaugeValueAt } from './samples.ts'
 
 type Gauges = Readings['levels']

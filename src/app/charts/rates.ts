@@ -2,6 +2,7 @@ import { countStepsToRound } from '../../base/time-ticks.ts'
 import type { Millis } from '../../base/units.ts'
 import type { Samples } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
+import { isCounter } from './counter.ts'
 import { type ChartPoint, getSampleInterval } from './samples.ts'
 
 /** Rates per second in equal intervals, aligned to time 0. A gauge has its mean instead. */
@@ -25,8 +26,6 @@ const EPSILON = 1e-6
 export function chooseBarSpan({ from, to }: TimeRange): Millis {
   return Math.min(Math.ceil((to - from) / MAX_BARS / SECOND) * SECOND, (to - from) / MIN_BARS)
 }
-
-export const isCounter = ({ here }: Samples, probe: string): boolean => probe in here.totals
 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0)
 

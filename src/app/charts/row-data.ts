@@ -2,9 +2,10 @@ import type { Millis } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
 import type { Samples } from '../../worker/protocol.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
+import { isCounter } from './counter.ts'
 import { FLATTENING, omitOvershoots } from './overshoot.ts'
 import { type AxisRange, fitRange, updateAxisRange } from './range.ts'
-import { type BarChartData, barHeightAt, chooseBarSpan, isCounter, samplesToBars } from './rates.ts'
+import { type BarChartData, barHeightAt, chooseBarSpan, samplesToBars } from './rates.ts'
 import { type ChartPoint, getSampleInterval, pointAtEnd, samplesToPoints, samplesUntil } from './samples.ts'
 
 /** The data that a chart plots until its next redraw. */

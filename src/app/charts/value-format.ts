@@ -1,7 +1,8 @@
 import { formatNumber, type Millis, type Unit } from '../../base/units.ts'
 import type { Chart, Probe, Series } from '../../contract/chart.ts'
 import type { Samples } from '../../worker/protocol.ts'
-import { type BarChartData, isCounter, rateAt } from './rates.ts'
+import { isCounter } from './counter.ts'
+import { type BarChartData, rateAt } from './rates.ts'
 import { gaugeValueAt } from './samples.ts'
 
 type AnyProbe = Pick<Probe<never, never>, 'unit' | 'kind'>
