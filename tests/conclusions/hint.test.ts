@@ -473,7 +473,9 @@ test('the caption stops reporting flapping once the autoscaler has settled', () 
 })
 
 test('the rollback of an overloaded, healthy release is not that of the broken one', () => {
-  const user = openLink('deployment-controller', '65000:arrivalRate=900;110102:breakVersion', 115_000)
+  const load =
+    '57661:arrivalRate=50;61124:arrivalRate=90;63562:arrivalRate=300;65975:arrivalRate=700;68432:arrivalRate=900'
+  const user = openLink('deployment-controller', `${load};110102:breakVersion`, 122_000)
   expect(user.progress.done).toBe(0)
   expect(user.wait(6).progress.done).toBe(1)
 })
