@@ -71,7 +71,8 @@ export function tellCauses(source: CauseSource, causes: Causes, hadHarm: boolean
   const harmful = tellCulprits(source, causes)
   if (causes.kind !== 'fix') return { harmful }
   const episodes = source.episodes.filter(({ acts }) => causes.uses.includes(acts[0]!))
-  const helpful = `${tell({ ...source, episodes }, [causes.uses], causes.differences)}.`
+  // After “as a result”, the harm that remained would read as the fix's doing.
+  const helpful = `${tell({ ...source, episodes }, [causes.uses], causes.differences, 'that helped:')}.`
   // The sentence before it can be about the present, after which “later” would be wrong.
   const time = formatEventTime(source.history.acts[causes.uses[0]!]!.at)
   return { harmful, helpful: harmful ? introduce(`At ${time}`, helpful) : helpful }

@@ -193,7 +193,7 @@ test.each([
     'traffic-shaper',
     '6300:mislabel;10700:repair',
     12_600,
-    /Clear faults”, and as a result(?!.*, but)/,
+    /Clear faults”, and that helped:(?!.*, but)/,
   ],
   [
     'names a flood, and not only its end',

@@ -282,7 +282,7 @@ test.each([
     8,
     '9889:background=1000;12539:burst',
     13_758,
-    /^(?!.*burst”, and as a result).*Request rate/,
+    /^(?!.*burst”, and (as a result|that helped)).*Request rate/,
   ],
 ])('Why %s', async (_, id, seed, acts, time, told) => {
   const session = openPlay((await loadLab(id))!, parseActs(acts) as PlannedAct[], time, {}, seed)

@@ -45,7 +45,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?focus=distributed&acts=3000:cut;5000:mend&at=6000',
     {
       caption: /failed closed/,
-      why: /server was down.*“Restore server”, and as a result 4 calls were rejected instead of 6/,
+      why: /server was down.*“Restore server”, and that helped: 4 calls were rejected instead of 6/,
       never: /reached the \*\*limit/,
     },
   ],
@@ -89,7 +89,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'circuit-breaker',
     'play?acts=3200:kill;12000:heal&at=25000',
     {
-      why: /down”\. At [\d:.]+, you pressed “Restore backend”, and as a result 47 calls were rejected instead of 76/,
+      why: /down”\. At [\d:.]+, you pressed “Restore backend”, and that helped: 47 calls were rejected instead of 76/,
     },
   ],
   ['thundering-herd', 'play?acts=1400:recomputeTime=2000;3100:stampede&at=3310', { why: /read the key at once/ }],
@@ -157,7 +157,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'backpressure',
     'play?acts=2000:stop;3800:heal&at=9300',
-    { why: /^You pressed “Stop consumers”\. At [\d:.]+, you pressed “Clear faults”, and as a result/ },
+    { why: /^You pressed “Stop consumers”\. At [\d:.]+, you pressed “Clear faults”, and that helped:/ },
   ],
   // The hung pod changes only the event beside the condition.
   ['health-checks', 'play?acts=4000:hang;7800:dbDown&at=22800', { why: /database down/, never: /Hang/ }],
