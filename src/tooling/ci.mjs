@@ -4,7 +4,8 @@ import { createInterface } from 'node:readline'
 import { stripVTControlCharacters } from 'node:util'
 import { formatSummary, sumTallies, tallySummaryLine } from './tally.mjs'
 
-// Runs each argument as a shell command, even after a failure, and prints the sum of their summary lines.
+// Runs each argument as a shell command, even after a failure, and prints the sum of their summary lines. A command
+// that ends with `&` runs beside the later ones, and its output follows theirs.
 
 /** Lines on which Vitest, Playwright or a static check names a failure. */
 const FAILURE_LINE = /^\s*(FAIL|×|✘|✗) /
@@ -12,12 +13,15 @@ const FAILURE_LINE = /^\s*(FAIL|×|✘|✗) /
 /** @type {Set<string>} */
 const failures = new Set()
 
-/** @param {string} command */
-async function runSuite(command) {
+/**
+ * @param {string} command
+ * @param {(line: string) => void} print
+ */
+async function runSuite(command, print) {
   const child = spawn(command, { shell: true, stdio: ['ignore', 'pipe', 'inherit'] })
   let lastLine = ''
   createInterface(child.stdout).on('line', (line) => {
-    console.log(line)
+    print(line)
     if (line !== '') lastLine = line
     if (FAILURE_LINE.test(stripVTControlCharacters(line))) failures.add(line.trim())
   })
@@ -27,8 +31,16 @@ async function runSuite(command) {
 
 /** @type {import('./tally.mjs').Tally[]} */
 const tallies = []
-for (const command of process.argv.slice(2)) tallies.push(await runSuite(command))
-const total = sumTallies(tallies)
+/** @type {Promise<import('./tally.mjs').Tally>[]} */
+const background = []
+/** @type {string[]} */
+const backgroundOutput = []
+for (const command of process.argv.slice(2)) {
+  if (command.endsWith('&')) background.push(runSuite(command.slice(0, -1), (line) => backgroundOutput.push(line)))
+  else tallies.push(await runSuite(command, console.log))
+}
+const total = sumTallies([...tallies, ...(await Promise.all(background))])
+if (backgroundOutput.length > 0) console.log(['\n── background', ...backgroundOutput].join('\n'))
 // Repeated here, because a CI service may keep only the end of a long log.
 if (failures.size > 0) console.log(['\n── failures', ...failures].join('\n'))
 console.log(`\n── total\n${formatSummary(total)}`)
