@@ -39,6 +39,8 @@ test.describe('on a phone', () => {
       .evaluateAll((elements) => elements.map((element) => element.getBoundingClientRect().height))
     expect(sizes.length).toBeGreaterThan(8)
     expect(sizes.filter((height) => height < 43)).toEqual([])
+    await page.goto('./#/embed/circuit-breaker/play?at=0')
+    await expect(page.locator('.embed > footer').getByRole('slider').first()).toHaveCSS('height', '44px')
     expect(errors).toEqual([])
   })
 
