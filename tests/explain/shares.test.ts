@@ -35,6 +35,23 @@ test.each([
     /Arrival rate.*Deadline propagation/,
   ],
   [
+    'credits a restored setting of the mechanism while the overload lasts',
+    'cascading-timeouts',
+    '5370:passesDeadline=false;16950:arrivalRate=15;27000:passesDeadline=true',
+    45_000,
+    /^You raised “Arrival rate”.*“Deadline propagation” to on, and that helped: 294 requests .* instead of 393/,
+  ],
+  [
+    'does not replay a slider’s fault beyond the button that reset it',
+    'deployment-controller',
+    '79467:newErrors=0.002;82019:newErrors=0.006;85461:newErrors=0.015;87940:newErrors=0.04;91188:newErrors=0.06;' +
+      '93785:newErrors=0.05;97273:newErrors=0.04;99745:newErrors=0.03;102008:newErrors=0.02;104828:newErrors=0.012;' +
+      '108317:newErrors=0.01;117234:newErrors=0.012;119583:newErrors=0.02;123060:newErrors=0.03;126132:newErrors=0.05;' +
+      '128573:newErrors=0.06;131258:newErrors=0.08;160529:breakVersion;243871:fixVersion;297264:breakVersion',
+    324_186,
+    /^(?!.*alone 31 users).*48 users were affected instead of 18/,
+  ],
+  [
     'names the setting that makes the pool needed',
     'hysteresis',
     '14000:noise=0.07;30350:level=0.64',

@@ -75,13 +75,15 @@ export function endsCulprit(trial: Trial, found: Culprits, unfixed: Amounts): bo
 
 /**
  * If a fix takes back an episode that is not named, that episode's harm says more than what its end saved. Failing
- * that, the fix is left out beside culprits that have no amount of their own, which it would seem to have ended.
+ * that, the fix is left out beside culprits that have no amount of their own, which it would seem to have ended. A
+ * setting of the mechanism stays, because it acts on those culprits' harm.
  */
 export function preferUnnamedCause(trial: Trial, found: Culprits, measures: readonly Measure[], fixed: Causes): Causes {
   if (!trial.isComplete || takesBackOneOf(trial, trial.latest, found.controls)) return fixed
   const takenBack = trial.controls.filter((uses) => takesBackOneOf(trial, trial.latest, [uses]))
   const second = findSecondCause(trial, found, measures, 'total', takenBack)
   if (second) return { ...found, ...second }
-  const endsOther = takenBack.some(([first = -1]) => first < trial.latest[0]!)
+  const isMechanism = listTakenBack(trial, trial.latest).every(({ group }) => group === 'mechanism')
+  const endsOther = !isMechanism && takenBack.some(([first = -1]) => first < trial.latest[0]!)
   return endsOther && found.controls.length > 0 && !fixed.harm ? { ...found, kind: 'plain' } : fixed
 }

@@ -29,9 +29,14 @@ export interface Trial extends Inspected, Replays {
   readonly isComplete: boolean
 }
 
+/** Whether a button sets what a slider has moved. It then ends that fault too, even if another episode has taken over. */
+const resets = ({ history: { acts }, lab }: Inspected, [press = -1]: ControlUses, [move = -1]: ControlUses): boolean =>
+  Object.keys(lab.acts[acts[press]?.do ?? '']?.sets ?? {}).some((setting) => acts[move]?.set?.[setting] !== undefined)
+
 /** Removes every control but one. The button that ended its fault stays, or the fault would last longer than it did. */
 export function allBut(trial: Inspected & Pick<Trial, 'controls' | 'episodes'>, kept: ControlUses = []): Removal {
-  const endsKept = (uses: ControlUses): boolean => roleOf(trial, uses) === 'end' && takesBackOneOf(trial, uses, [kept])
+  const endsKept = (uses: ControlUses): boolean =>
+    roleOf(trial, uses) === 'end' && (takesBackOneOf(trial, uses, [kept]) || resets(trial, uses, kept))
   return { acts: trial.controls.filter((uses) => uses !== kept && !endsKept(uses)).flat() }
 }
 
