@@ -7,7 +7,7 @@ import { tellCauses } from '../../src/explain/cause-text.ts'
 import { type Causes, NO_CULPRITS } from '../../src/explain/counterfactual/causes.ts'
 import { preferUnnamedCause } from '../../src/explain/counterfactual/fix.ts'
 import { withContributor } from '../../src/explain/counterfactual/shares.ts'
-import { withConditionFault, withoutLatePresses } from '../../src/explain/counterfactual/subject.ts'
+import { withConditionCause, withoutLatePresses } from '../../src/explain/counterfactual/subject.ts'
 import type { Trial } from '../../src/explain/counterfactual/trial.ts'
 import { blame, findSecondCause } from '../../src/explain/counterfactual/weighing.ts'
 import { compare, type Effect, listFigures, type Measure } from '../../src/explain/effect.ts'
@@ -85,7 +85,7 @@ describe('the fault that a caption reports', () => {
   const trial = trialOf('workers=9 kill', table)
 
   test('is named apart from the amount, and counts as tested', () => {
-    const causes = withConditionFault(trial, { ...naming([0]), kind: 'tooFarBack' })
+    const causes = withConditionCause(trial, { ...naming([0]), kind: 'tooFarBack' })
     expect(causes).toMatchObject({ kind: 'plain', controls: [[1], [0]], bystanders: [[1]] })
   })
 
@@ -98,7 +98,7 @@ describe('the fault that a caption reports', () => {
     ['it has been cleared', trial, { ...NO_CULPRITS, kind: 'harmless', cleared: [[1]] }],
     ['it is the second cause', trial, { ...NO_CULPRITS, kind: 'second', uses: [1], added: harm, isAlone: false }],
   ])('is not added if %s', (_, tested, causes) => {
-    expect(withConditionFault(tested, causes)).toEqual(causes)
+    expect(withConditionCause(tested, causes)).toEqual(causes)
   })
 })
 

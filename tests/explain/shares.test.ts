@@ -52,6 +52,13 @@ test.each([
     /^(?!.*alone 31 users).*48 users were affected instead of 18/,
   ],
   [
+    'names the setting that the caption reports, although load did the harm',
+    'cascading-timeouts',
+    '9000:arrivalRate=150;19500:callTimeout=500;29000:arrivalRate=900',
+    37_000,
+    /lowered “Call timeout” from 2 s to 500 ms/,
+  ],
+  [
     'names the setting that makes the pool needed',
     'hysteresis',
     '14000:noise=0.07;30350:level=0.64',

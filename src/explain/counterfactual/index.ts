@@ -4,7 +4,7 @@ import { type Effect, listMeasures } from '../effect.ts'
 import type { Inspected } from '../replays.ts'
 import { explainCalm } from './calm.ts'
 import { type Causes, NO_CULPRITS } from './causes.ts'
-import { withConditionFault, withoutLatePresses } from './subject.ts'
+import { withConditionCause, withoutLatePresses } from './subject.ts'
 import { findUntested, runTrial } from './trial.ts'
 import { explainTrouble } from './trouble.ts'
 
@@ -20,6 +20,6 @@ export function* testCauses(
   if (!effect.caption) return explainTrouble(trial, measures)
   const causes = isCalm(effect.caption)
     ? explainCalm(trial, measures)
-    : withConditionFault(trial, explainTrouble(trial, measures))
+    : withConditionCause(trial, explainTrouble(trial, measures))
   return withoutLatePresses(trial, effect, causes)
 }

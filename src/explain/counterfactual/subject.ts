@@ -5,23 +5,23 @@ import type { Removal } from '../replays.ts'
 import type { Causes } from './causes.ts'
 import { allBut, hasActed, isStillOn, roleOf, type Trial } from './trial.ts'
 
-/** Lists the faults that are still on, and both necessary and sufficient for the kind of caption that the run has. */
-function listConditionFaults(trial: Trial): readonly ControlUses[] {
+/** Lists the faults and settings that are still on, and both necessary and sufficient for the run's kind of caption. */
+function listConditionCauses(trial: Trial): readonly ControlUses[] {
   const { actual, controls, without } = trial
   const keeps = (removal: Removal): boolean => without(removal)?.captionKind === actual.captionKind
   const loses = (removal: Removal): boolean => without(removal) !== undefined && !keeps(removal)
   if (!loses(allBut(trial))) return []
   return controls
-    .filter((uses) => ['fault', 'dial'].includes(roleOf(trial, uses)) && isStillOn(trial, uses))
+    .filter((uses) => ['fault', 'dial', 'other'].includes(roleOf(trial, uses)) && isStillOn(trial, uses))
     .filter((acts) => loses({ acts }) && keeps(allBut(trial, acts)))
 }
 
-/** Names the fault whose condition the caption reports, however small its share of the harm. */
-export function withConditionFault(trial: Trial, causes: Causes): Causes {
+/** Names the fault or setting whose condition the caption reports, however small its share of the harm. */
+export function withConditionCause(trial: Trial, causes: Causes): Causes {
   if (causes.kind === 'harmless') return causes
   const { bystanders = [], controls } = causes
   const named = [...controls.flat(), ...('uses' in causes ? causes.uses : [])]
-  const omitted = listConditionFaults(trial).filter((uses) => !uses.some((act) => named.includes(act)))
+  const omitted = listConditionCauses(trial).filter((uses) => !uses.some((act) => named.includes(act)))
   if (omitted.length === 0) return causes
   const widened = { ...causes, controls: [...omitted, ...controls], bystanders: [...bystanders, ...omitted] }
   return widened.kind === 'tooFarBack' ? { ...widened, kind: 'plain' } : widened
