@@ -8,6 +8,8 @@ export const COMPACT_HEIGHT = 140
 const MIN_ROW_WIDTH = 700
 /** A lower box, in pixels, has no room for a picture above a diagram. */
 const MIN_COLUMN_HEIGHT = 370
+/** On a phone, the labels of a picture's sliders wrap, which takes this many more pixels. */
+const WRAPPED_LABELS_HEIGHT = 24
 
 /** The picture above the diagram, beside it, or only one of them. */
 export type Arrangement = 'column' | 'row' | 'diagram' | 'picture'
@@ -44,7 +46,7 @@ export function findDesignColumns({ width, height, design }: Space): string | un
 export function arrangeFigures(space: Space): Arrangement {
   const { width, height, needed, figure } = space
   if (figure === 'picture') return 'picture'
-  if (figure) return height >= needed ? 'column' : 'diagram'
+  if (figure) return height >= needed + WRAPPED_LABELS_HEIGHT ? 'column' : 'diagram'
   if (findDesignColumns(space)) return 'row'
   return width >= MIN_ROW_WIDTH && height < MIN_COLUMN_HEIGHT ? 'row' : 'column'
 }
