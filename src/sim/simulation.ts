@@ -87,8 +87,8 @@ export class Simulation<Params, World, Event, Stream extends string = string>
     this.#rows = new Float64Array(setup.parts * TALLY_COLUMNS)
     this.world = setup.model.start(this)
     // Restoring now gives the state the same hidden classes as after a seek, so that the JIT compiles handlers only
-    // once.
-    this.restore(this.#snapshotWith(this.world))
+    // once. The snapshot's own copy looks redundant, but long runs of some labs are slower without it.
+    this.restore(this.snapshot())
   }
 
   get now(): Millis {
@@ -299,14 +299,10 @@ export class Simulation<Params, World, Event, Stream extends string = string>
   }
 
   snapshot(): Snapshot<Params, World, Event> {
-    return this.#snapshotWith(deepCopy(this.world))
-  }
-
-  #snapshotWith(world: World): Snapshot<Params, World, Event> {
     return {
       position: this.position,
       params: this.params,
-      world,
+      world: deepCopy(this.world),
       queue: this.#queue.snapshot(),
       streams: this.#streams.slice(),
       tally: this.#rows.slice(),
