@@ -80,12 +80,12 @@ test('a second cause has its contributor too', () => {
   expect(findSecondCause(trial, naming([0]), [timeouts], 'total')?.added.contributor?.uses).toEqual([0])
 })
 
-describe('the fault that a caption reports', () => {
+describe('the fault or setting that a caption reports', () => {
   const table = { played: 9, no0: 9, no1: 0, no01: 0 }
   const trial = trialOf('workers=9 kill', table)
 
-  test('is named apart from the amount, and counts as tested', () => {
-    const causes = withConditionCause(trial, { ...naming([0]), kind: 'tooFarBack' })
+  test.each(['workers=9 kill', SETTINGS])('is named apart from the amount, and counts as tested: %s', (made) => {
+    const causes = withConditionCause(trialOf(made, table), { ...naming([0]), kind: 'tooFarBack' })
     expect(causes).toMatchObject({ kind: 'plain', controls: [[1], [0]], bystanders: [[1]] })
   })
 
@@ -94,7 +94,7 @@ describe('the fault that a caption reports', () => {
     ['the caption needs no action', trialOf('workers=9 kill', { ...table, no01: 9 }), naming()],
     ['it is not necessary', trialOf('workers=9 kill', { ...table, no1: 9 }), naming()],
     ['it is not sufficient', trialOf('workers=9 kill', { ...table, no0: 0 }), naming()],
-    ['it is an ordinary setting', trialOf(SETTINGS, table), naming()],
+    ['it is the load', trialOf('workers=9 arrivalRate=9', table), naming()],
     ['it has been cleared', trial, { ...NO_CULPRITS, kind: 'harmless', cleared: [[1]] }],
     ['it is the second cause', trial, { ...NO_CULPRITS, kind: 'second', uses: [1], added: harm, isAlone: false }],
   ])('is not added if %s', (_, tested, causes) => {
