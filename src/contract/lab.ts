@@ -134,14 +134,6 @@ interface InactiveRule<P extends Params> {
   readonly set: Partial<Values<P>>
 }
 
-/** The fault or setting that a tab needs before it moves, where the lab's hint does not provide it. */
-export type TabOffer<P extends Params> = {
-  /** Whether the tab is still waiting. `taken` tells whether a part, named as `diagram.key`, has occurred. */
-  readonly when: (params: Values<P>, taken: (part: string) => boolean) => boolean
-  /** A sentence that says why nothing moves. */
-  readonly text: string
-} & ({ readonly act: string } | { readonly label: string; readonly set: Partial<Values<P>> })
-
 /** What the page shows first for a lab. */
 export interface LabLayout<P extends Params, DiagramKey extends string = string> {
   /** The mechanism's main settings, in display order. One to five may be visible in any preset. */
@@ -162,8 +154,6 @@ export interface LabLayout<P extends Params, DiagramKey extends string = string>
   readonly sweepTabs?: readonly { readonly key: string; readonly label: string; readonly kind: 'map' | 'curve' }[]
   /** Tabs that run only under some settings, by diagram or view key. */
   readonly inactive?: Readonly<Record<string, InactiveRule<P>>>
-  /** What tabs offer above their content, by diagram or view key. */
-  readonly offers?: Readonly<Record<string, TabOffer<P>>>
 }
 
 /** A correctness property that is checked after every event. */

@@ -1,7 +1,7 @@
 import { listButtonActs } from '../../src/contract/display/text.ts'
+import { isFreePlay } from '../../src/contract/example.ts'
 import type { Act, AnyLab } from '../../src/contract/lab.ts'
 import { type Param, type Params, validValue } from '../../src/contract/param.ts'
-import { PLAY } from '../../src/contract/play.ts'
 import type { Preset } from '../../src/contract/preset.ts'
 import { RESERVED_LINK_KEYS } from '../../src/scenario/sharing/link-text.ts'
 import type { ContractRule } from './rule.ts'
@@ -102,7 +102,7 @@ export const declarationRules: readonly ContractRule[] = [
     name: 'the lab has all required content',
     *violations({ lab }) {
       const counts: readonly (readonly [string, number, number, number])[] = [
-        ['presets', lab.presets.filter(({ key }) => key !== PLAY).length, 3, 10],
+        ['presets', lab.presets.filter(({ key }) => !isFreePlay(lab, key)).length, 3, 10],
         ['challenges', lab.challenges.length, 2, 4],
         ['diagrams', lab.diagrams.length, 1, 6],
         ['charts at once', Math.max(...lab.presets.map((preset) => chartsShown(lab, preset))), 1, 9],

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { hasBeenTaken } from '../../src/app/diagram/last-taken.ts'
-import { findTabOffer, isTabInactive, listActivatingSettings } from '../../src/contract/display/layout.ts'
+import { isTabInactive, listActivatingSettings } from '../../src/contract/display/layout.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
 import { HintFollower } from '../conclusions/hint-follower.ts'
-import { drag, type Gesture, openPlay, playParams, playScenario, playUntil, press } from '../contract/play-session.ts'
+import { drag, type Gesture, openPlay, playParams, playScenario, playUntil } from '../contract/play-session.ts'
 import { startRun } from '../contract/running.ts'
 
 /** Seconds of playback: when the user first acts, and how long they watch after their last gesture. */
@@ -80,8 +80,7 @@ function watch(lab: AnyLab, key: string, sign: Sign, ...gestures: readonly (read
         ? tally.counts[lab.partRegistry.names.indexOf(`${key}.${sign}`)]! > 0
         : sign.test(JSON.stringify(view!.read(world, params as never, now)))
   }
-  const { params, position, tally } = run
-  return { isShown, offer: findTabOffer(lab, key, { params, position, scenario, counts: tally.counts }) }
+  return { isShown }
 }
 
 describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
@@ -109,13 +108,6 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
       const hinted = watch(lab, key, shows, ...followHint)
       expect(calm.isShown).toBe(false)
       expect(hinted.isShown).toBe(!byOffer)
-      if (!byOffer) return
-      const offer = hinted.offer!
-      const accept = 'act' in offer ? press(lab, offer.act) : { name: offer.label, set: offer.set as ParamValues }
-      expect(watch(lab, key, shows, ...followHint, [followHint.at(-1)![0] + WATCHED, accept])).toMatchObject({
-        isShown: true,
-        offer: undefined,
-      })
     },
   )
 })

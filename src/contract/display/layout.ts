@@ -1,9 +1,8 @@
 import type { Machine } from '../../machine/machine.ts'
 import type { Drawable } from '../../machine/part.ts'
 import { DESIGN } from '../design/design-slot.ts'
-import type { AnyLab, TabOffer } from '../lab.ts'
-import type { Params, ParamValue, ParamValues } from '../param.ts'
-import type { PlannedAct } from '../preset.ts'
+import type { AnyLab } from '../lab.ts'
+import type { ParamValue, ParamValues } from '../param.ts'
 
 /** The key of the Code tab. */
 export const CODE = 'code'
@@ -64,27 +63,6 @@ export function listActivatingSettings(lab: AnyLab, key: string, params: ParamVa
   const isNeeded = ([name, value]: [string, ParamValue]): boolean =>
     params[name] !== value && lab.params[name].shownWhen?.(params) !== false
   return Object.entries(rule.set as ParamValues).filter(isNeeded)
-}
-
-/** What a tab's offer depends on. `counts` are those of the lab's parts. */
-interface OfferedRun {
-  readonly params: ParamValues
-  readonly counts: ArrayLike<number>
-  readonly position: { readonly time: number }
-  readonly scenario: { readonly acts: readonly PlannedAct[] }
-}
-
-/** Returns what a tab is waiting for. An offer that the user has taken is not made again. */
-export function findTabOffer(lab: AnyLab, key: string, run: OfferedRun): TabOffer<Params> | undefined {
-  const { counts, params, position, scenario } = run
-  const offer: TabOffer<Params> | undefined = lab.layout.offers?.[key]
-  const taken = (part: string): boolean => (counts[lab.partRegistry.names.indexOf(part)] ?? 0) > 0
-  if (!offer || isTabInactive(lab, key, params) || !offer.when(params as never, taken)) return undefined
-  const isPresent =
-    'act' in offer
-      ? scenario.acts.some((act) => act.do === offer.act && act.at <= position.time)
-      : Object.entries(offer.set).every(([name, value]) => params[name] === value)
-  return isPresent ? undefined : offer
 }
 
 /** Whether the Overview shows all of a view's diagram, either now or after one choice among the main settings. */

@@ -60,14 +60,6 @@ const lab = defineLab({
     overviewDiagram: (values) => (usesThresholds(values) ? 'machine' : 'policy'),
     systemHeight: 184,
     isScene: true,
-    offers: {
-      matrix: {
-        when: ({ policy }) => policy !== 'matrix',
-        text: 'Another policy decides in this run.',
-        label: 'Use the matrix',
-        set: { policy: 'matrix' },
-      },
-    },
     inactive: {
       decision: { when: ({ policy }) => policy === 'hpa', set: { policy: 'thresholds' } },
       policy: { when: usesThresholds, set: { policy: 'hpa' } },

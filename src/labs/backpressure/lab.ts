@@ -8,7 +8,6 @@ import { charts, metrics } from './charts.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { serviceRateOf, totalBaseRate } from './model/config.ts'
 import { corrections } from './model/corrections.ts'
 import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
@@ -55,14 +54,6 @@ const lab = defineLab({
     },
     isScene: true,
     systemHeight: 204,
-    offers: {
-      outbound: {
-        when: (values) => values.networkRate >= Math.min(totalBaseRate(values), serviceRateOf(values)),
-        text: 'These buffers come after the consumers, so they fill only if the network is the bottleneck.',
-        label: 'Slow only the network',
-        set: { networkRate: 1, slowdown: 1, consumerState: 'up' },
-      },
-    },
     inactive: {
       credit: {
         when: ({ limiter, reaction }) => reaction !== 'credit' && limiter === 'none',

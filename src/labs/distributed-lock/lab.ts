@@ -49,14 +49,6 @@ const lab = defineLab({
     overviewDiagram: ({ service }) => (service === 'election' ? 'election' : 'life'),
     systemHeight: 216,
     isScene: true,
-    offers: {
-      acquisition: {
-        when: ({ waiting }, taken) => waiting === 'line' && !taken('acquisition.retry'),
-        text: 'Clients wait in a queue, so none has had to retry.',
-        label: 'Use polling',
-        set: { waiting: 'none' },
-      },
-    },
     inactive: {
       election: { when: ({ service }) => service !== 'election', set: { service: 'election' } },
       client: { when: ({ service }) => service === 'election', set: { service: params.service.default } },

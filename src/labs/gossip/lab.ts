@@ -11,7 +11,7 @@ import { corrections } from './model/corrections.ts'
 import digestKeys from './model/digest-keys.json' with { type: 'json' }
 import { model } from './model/index.ts'
 import { invariants } from './model/invariants.ts'
-import { type GossipParams, params } from './params/index.ts'
+import { params } from './params/index.ts'
 import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
@@ -19,14 +19,6 @@ import { solutions } from './solution/index.ts'
 import { tracks } from './tracks.ts'
 import { views } from './view/data/index.ts'
 import { warnings } from './warnings.ts'
-
-/** Lost messages alone rarely change a membership list, because SWIM repeats a failed probe over TCP. */
-const offerCrash = {
-  when: ({ watch }: GossipParams, taken: (part: string) => boolean): boolean =>
-    watch !== 'off' &&
-    !['suspects', 'condemns', 'drops', 'quiets', 'convicts'].some((edge) => taken(`members.${edge}`)),
-  act: 'crash',
-}
 
 const lab = defineLab({
   id: 'gossip',
@@ -56,15 +48,6 @@ const lab = defineLab({
     overviewDiagram: ({ rumors }) => (rumors ? 'rumor' : 'members'),
     systemHeight: 220,
     isScene: true,
-    offers: {
-      spread: {
-        when: (_, taken) => !taken('rumor.begins'),
-        text: 'No rumor has begun yet.',
-        act: 'rumor',
-      },
-      merge: { ...offerCrash, text: 'The tables agree until a member is suspected.' },
-      detection: { ...offerCrash, text: 'No member has been suspected yet.' },
-    },
     inactive: { rumor: { when: ({ rumors }) => !rumors, set: { rumors: true } } },
   },
   play,

@@ -3,6 +3,7 @@ import { parseCondition, parseGoal } from '../../../contract/condition.ts'
 import { completeParams, labOf, runsDesign, SPEC, specOf } from '../../../contract/derive.ts'
 import { DESIGN, designOf } from '../../../contract/design/design-slot.ts'
 import { CODE } from '../../../contract/display/layout.ts'
+import { exampleOf } from '../../../contract/example.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import {
   applyDependentBounds,
@@ -91,7 +92,7 @@ export function openSession({
   system,
   comparison,
   study,
-  view,
+  view = guided ? exampleOf(named, preset)?.view : undefined,
   speed,
 }: OpenOptions): Promise<Frame> {
   unconfirmed = undefined

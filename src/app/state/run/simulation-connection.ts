@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { specOf, specOfLab } from '../../../contract/derive.ts'
 import { designOf } from '../../../contract/design/design-slot.ts'
-import { PLAY } from '../../../contract/play.ts'
+import { isFreePlay } from '../../../contract/example.ts'
 import { neededRunLength } from '../../../scenario/run-length.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { Command, Frame, Job, JobProgress } from '../../../worker/protocol.ts'
@@ -205,7 +205,7 @@ function viewAt({ position, end, underway, params }: Frame, before: Session): Se
     Math.max(Math.min(speed, slow), getPresetSpeed(before)),
     neededRunLength(lab, params),
   )
-  const least = before.preset === PLAY ? PLAY_AXIS * getPresetSpeed(before) : 0
+  const least = isFreePlay(before.lab, before.preset) ? PLAY_AXIS * getPresetSpeed(before) : 0
   const all = elapsedRange(Math.max(now, end.time, least), lab.sampleInterval)
   const next = underway || whole || all.to <= span ? all : slidingRange(view, now, span)
   return next.from === view.from && next.to === view.to ? view : next

@@ -1,5 +1,6 @@
 import { Fragment } from 'react'
 import { fillTemplate, formatParams, qualifiedLabel } from '../../../../contract/display/text.ts'
+import { exampleOf } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
 import { setSecondRunParam, useEditedRun } from '../../../state/run/compare.ts'
@@ -7,6 +8,7 @@ import { dragParam } from '../../../state/run/drag.ts'
 import { setParams } from '../../../state/run/run.ts'
 import { useDrag } from '../../../state/session/dragged.ts'
 import { useMarkedControl } from '../../../state/session/experiment.ts'
+import { useSession } from '../../../state/session/session.ts'
 import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { ImpliedParamsChoice } from '../../../ui/controls/ImpliedParamsChoice.tsx'
 import { NumberControl } from '../../../ui/controls/NumberControl.tsx'
@@ -81,9 +83,10 @@ export function SettingNotes({ lab, names }: Pick<ControlsProps, 'lab' | 'names'
 
 /** The main load and fault sliders, side by side. */
 export function LoadAndFaultSliders({ lab }: { readonly lab: AnyLab }) {
+  const dials = useSession(({ preset }) => exampleOf(lab, preset)?.dials) ?? lab.dials
   return (
     <section className="dials" aria-label="Load and faults">
-      <Controls lab={lab} names={lab.dials} qualified marksOnly />
+      <Controls lab={lab} names={dials} qualified marksOnly />
     </section>
   )
 }

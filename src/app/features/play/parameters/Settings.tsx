@@ -1,7 +1,9 @@
 import './main-controls.css'
 import { useRef } from 'react'
 import { listMainSettings } from '../../../../contract/display/layout.ts'
+import { exampleOf } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { useSession } from '../../../state/session/session.ts'
 import { FaultButtons } from '../playback/FaultButton.tsx'
 import { SendOne } from '../tracking/SendOne.tsx'
 import { TuningSwitch } from '../tuning/TuningSwitch.tsx'
@@ -37,8 +39,10 @@ function useMainSettings(lab: AnyLab): readonly string[] {
 /** Featured controls, load and faults, the mechanism's main settings, and the way to all others. Each appears once. */
 export function Settings({ lab, featured }: SettingsProps) {
   const { params = [] } = featured ?? {}
-  const main = useMainSettings(lab).filter((name) => !params.includes(name) && !lab.dials.includes(name))
-  const load = lab.dials.filter((name) => !params.includes(name))
+  const usual = useMainSettings(lab)
+  const { dials = lab.dials, settings = usual } = useSession(({ preset }) => exampleOf(lab, preset)) ?? {}
+  const main = settings.filter((name) => !params.includes(name) && !dials.includes(name))
+  const load = dials.filter((name) => !params.includes(name))
   return (
     <section className="settings play-settings" aria-label="Settings">
       {featured && <SettingsGroup lab={lab} {...featured} />}

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { PLAY } from '../../../../contract/play.ts'
+import { isFreePlay } from '../../../../contract/example.ts'
 import { useSameValue } from '../../../../view/memo-by-value.ts'
 import { useSize, useWidth } from '../../../../view/use-width.ts'
 import type { ChartsProps } from '../../../charts/chart-props.ts'
@@ -84,7 +84,7 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
   const playing = useDisplayedRun((state) => state.playing)
   const notes = useSameValue(useDisplayedRun((state) => selectExperiment(state)?.notes))
   const isLesson = useRunningStep() !== undefined
-  const isPlay = useSession(({ preset }) => preset === PLAY) && !isLesson
+  const isPlay = useSession(({ preset }) => isFreePlay(lab, preset)) && !isLesson
   const scope = useSelectedScope()
   const keys = typeof rest.rows === 'object' ? rest.rows : undefined
   useWatchedScope(...(keys ? lab.charts.filter(({ key }) => keys.includes(key)).map((chart) => chart.scope) : [scope]))

@@ -1,8 +1,8 @@
 import './figure.css'
 import { type ReactNode, useState } from 'react'
 import { listFirstMetrics } from '../../../../contract/display/first-screen.ts'
+import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { PLAY } from '../../../../contract/play.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
@@ -25,7 +25,7 @@ import { TabView } from './Views.tsx'
 /** Play's first metrics leave the height to its timeline. A guided scenario's text may cite any. */
 function FigureMetrics({ lab }: { readonly lab: AnyLab }) {
   const params = useDisplayedParams()
-  const isPlay = useSession(({ preset }) => preset === PLAY)
+  const isPlay = useSession(({ preset }) => isFreePlay(lab, preset))
   return <Metrics lab={isPlay && params ? { ...lab, metrics: listFirstMetrics(lab, params) } : lab} />
 }
 

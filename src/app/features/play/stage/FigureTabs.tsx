@@ -2,8 +2,8 @@ import { useEffect } from 'react'
 import { listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type PhoneFigure, showFigure, showResultsTab, usePanels } from '../../../state/page/panels.ts'
+import { openTab } from '../../../state/run/examples.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
-import { selectView } from '../../../state/storage/preferences.ts'
 import { Tabs } from '../../../ui/Tabs.tsx'
 import { listFigureParts } from './figure-parts.ts'
 import { useResultsTabs } from './use-results-tabs.ts'
@@ -43,7 +43,7 @@ export function FigureTabs({ lab, tab, views, figure }: FigureTabsProps) {
       return
     }
     const part = parts.find((each) => each.key === key)
-    selectView(lab.id, part ? overview.key : key.slice(OTHER.length))
+    openTab(lab, part ? overview.key : key.slice(OTHER.length))
     showFigure(part?.key ?? 'diagram')
   }
   const selected = figure === 'results' ? results.tab : other === undefined ? figure : OTHER + other

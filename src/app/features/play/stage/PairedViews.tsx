@@ -111,7 +111,7 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
               {!isTuning && other}
             </div>
           ) : (
-            <TabView lab={lab} tab={tab} natural={natural} />
+            <TabView lab={lab} tab={tab} natural={natural} offersExample />
           )}
           {diagram && (
             <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>

@@ -1,9 +1,9 @@
 import './play-results.css'
 import { type ReactNode, useMemo, useRef } from 'react'
 import { listFirstMetrics } from '../../../../contract/display/first-screen.ts'
+import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
-import { PLAY } from '../../../../contract/play.ts'
 import { isSystem } from '../../../../contract/system/lab.ts'
 import { findSelector } from '../../../../contract/timeline.ts'
 import { markAnswer } from '../../../charts/answer-markers.ts'
@@ -42,7 +42,7 @@ interface PlayResultsProps {
 /** The headline metrics above the timeline. Expand adds all others, and so does a guided scenario, whose text may cite any. */
 export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
   const params = useDisplayedParams()
-  const isGuided = useSession(({ preset }) => preset !== undefined && preset !== PLAY) && !isSystem(lab)
+  const isGuided = useSession(({ preset }) => preset !== undefined && !isFreePlay(lab, preset)) && !isSystem(lab)
   const showsAll = usePanels((state) => state.isExpanded) || isGuided
   // The totals have no counterpart for a design's reference run.
   const hasReference = useReferenceRun((state) => state.lab !== undefined)

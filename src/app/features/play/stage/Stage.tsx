@@ -1,14 +1,15 @@
 import { useRef } from 'react'
 import { hasOwnTab, isTabInactive, listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
+import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { PLAY } from '../../../../contract/play.ts'
 import { useIsCapturing } from '../../../state/page/dialogs.ts'
 import { selectFigure, usePanels } from '../../../state/page/panels.ts'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
+import { openTab } from '../../../state/run/examples.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession, useSessionItems } from '../../../state/session/session.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
-import { selectView, usePreferences } from '../../../state/storage/preferences.ts'
+import { usePreferences } from '../../../state/storage/preferences.ts'
 import type { Layout } from '../../../ui/layout.ts'
 import { ScrollPane } from '../../../ui/ScrollPane.tsx'
 import { Tabs } from '../../../ui/Tabs.tsx'
@@ -40,7 +41,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   const inactive = useSessionItems(({ frame }) =>
     listViewTabs(lab).flatMap(({ key }) => (isTabInactive(lab, key, frame?.params) ? key : [])),
   )
-  const isGuided = useSession(({ preset }) => preset !== undefined && preset !== PLAY)
+  const isGuided = useSession(({ preset }) => preset !== undefined && !isFreePlay(lab, preset))
   const comparing = useIsComparing()
   const pairing = usePairing()
   const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !pairing
@@ -83,13 +84,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
         {results ? (
           <FigureTabs lab={lab} tab={tab} views={listsAllViews ? tabs : [tab]} figure={chosen} />
         ) : (
-          <Tabs
-            label="Views"
-            panel="view"
-            tabs={shown}
-            selected={tab.key}
-            onSelect={(key) => selectView(lab.id, key)}
-          />
+          <Tabs label="Views" panel="view" tabs={shown} selected={tab.key} onSelect={(key) => openTab(lab, key)} />
         )}
         {!results && !listsAllViews && <MoreViewsMenu lab={lab} tabs={ownTabs} />}
         <ViewOptionsMenu />
@@ -103,7 +98,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
           <ViewGrid lab={lab} tabs={[tab, ...tabs.filter(({ key, kind }) => kind === 'diagram' && key !== tab.key)]} />
         )}
         {pairing && <PairedViews {...view} pairing={pairing} caption={caption} />}
-        {isSingle && !pairing && <TabView {...view} />}
+        {isSingle && !pairing && <TabView {...view} offersExample />}
       </ScrollPane>
       {!comparing && !pairing && caption}
     </section>

@@ -1,42 +1,32 @@
 import { useContext } from 'react'
-import { findTabOffer, isTabInactive } from '../../../../contract/display/layout.ts'
+import type { ViewTab } from '../../../../contract/display/layout.ts'
+import { exampleOf, findExamplePreset } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { leaveExample, openExample } from '../../../state/run/examples.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
-import { getViewEdits, useViewEdits } from '../../../state/session/view-edits.ts'
-import { acceptOffer, activateView, describeActivation } from './open-view.ts'
+import { activateView, describeActivation } from './open-view.ts'
 
 interface TabNoticeProps {
   readonly lab: AnyLab
-  readonly view: string
-  /** False where the user cannot inject faults. */
-  readonly makesOffers: boolean
+  readonly tab: ViewTab
+  readonly offersExample: boolean | undefined
 }
 
-/** Says why a view does not move, with a button for the setting or the fault that it needs. */
-export function TabNotice({ lab, view, makesOffers }: TabNoticeProps) {
-  const isMainRun = useContext(DisplayedRunContext) === useSession
-  const isInactive = useDisplayedRun(({ frame }) => isTabInactive(lab, view, frame?.params))
-  const change = useDisplayedRun(({ frame }) => describeActivation(lab, view, frame?.params))
-  const offer = useDisplayedRun(({ frame }) => frame && findTabOffer(lab, view, frame))
-  // An edited view no longer follows the run.
-  const isEdited = useViewEdits((all) => getViewEdits(lab.id, view, all) !== undefined)
-  if (isInactive)
-    return (
-      <Notice
-        text="This view does not run with these settings."
-        label={`Set ${change}`}
-        run={() => activateView(lab, view)}
-      />
-    )
-  if (!offer || !makesOffers || !isMainRun || isEdited) return null
-  return (
-    <Notice
-      text={offer.text}
-      label={'act' in offer ? lab.acts[offer.act]!.label : offer.label}
-      run={() => acceptOffer(offer)}
-    />
-  )
+/** One button for the run that a tab is about: its example, the run before the example, or this run with other settings. */
+export function TabNotice({ lab, tab: { key, kind }, offersExample }: TabNoticeProps) {
+  const canOpen = useContext(DisplayedRunContext) === useSession && offersExample
+  const running = useSession(({ preset }) => exampleOf(lab, preset))
+  const preset = findExamplePreset(lab, key)
+  const example = exampleOf(lab, preset)
+  const isShown = useSession(({ frame }) => !frame || example?.isShownBy?.(frame.params as never))
+  const change = useDisplayedRun(({ frame }) => describeActivation(lab, key, frame?.params))
+  if (canOpen && example && example !== running && !isShown)
+    return <Notice text={example.question} label="Open example" run={() => openExample(lab, preset!)} />
+  if (canOpen && running && kind === 'overview')
+    return <Notice text="This is your run of the example." label="Leave example" run={() => leaveExample(lab)} />
+  if (change === '') return null
+  return <Notice text="This view shows another mechanism." label={`Set ${change}`} run={() => activateView(lab, key)} />
 }
 
 function Notice({ text, label, run }: { readonly text: string; readonly label: string; readonly run: () => void }) {

@@ -1,7 +1,8 @@
 import { ChevronDown, Settings2 } from 'lucide-react'
-import { listViewTabs, repeatsOverview, type ViewTab } from '../../../../contract/display/layout.ts'
+import { hasOwnTab, listViewTabs, repeatsOverview, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { togglePanels } from '../../../state/page/panels.ts'
+import { openTab } from '../../../state/run/examples.ts'
 import { useSelectedTab } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { setPreferences, usePreferences } from '../../../state/storage/preferences.ts'
@@ -24,15 +25,19 @@ export function MoreViewsMenu({ lab, tabs, onOpen }: MoreViewsProps) {
     !tabs?.some(({ key }) => key === view.key) && !(params && repeatsOverview(lab, view, params))
   const items = listViewTabs(lab)
     .filter(isListed)
-    .map(({ key, label }) => {
-      const change = describeActivation(lab, key, params)
+    .map((view) => {
+      const { key, label } = view
+      // A phone lists the tabs here. A slide keeps its run.
+      const isTab = tabs !== undefined && hasOwnTab(lab, view)
+      const change = isTab ? '' : describeActivation(lab, key, params)
       return {
         key,
         label,
         ...(change !== '' && { note: `Sets ${change}` }),
         checked: key === selected.key,
         onSelect: () => {
-          openView(lab, key)
+          if (isTab) openTab(lab, key)
+          else openView(lab, key)
           onOpen?.()
         },
       }

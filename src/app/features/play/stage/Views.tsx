@@ -38,6 +38,8 @@ interface TabViewProps {
   readonly compact?: boolean
   /** The part of the Overview that a phone shows. */
   readonly figure?: PhoneFigure | undefined
+  /** Set in Play, where the user may open another run. */
+  readonly offersExample?: boolean
 }
 
 /** The content of one tab. The page must also call `useViewData` for it. */
@@ -46,7 +48,7 @@ export function TabView(props: TabViewProps) {
   const readOnly = useContext(ReadOnlyContext)
   return (
     <div className="tab-view" data-natural={natural}>
-      <TabNotice lab={lab} view={tab.key} makesOffers={!compact && !readOnly} />
+      <TabNotice lab={lab} tab={tab} offersExample={props.offersExample} />
       {workbenchOf(lab).hasGraph && (tab.kind === 'overview' || (tab.kind === 'custom' && (compact || readOnly))) ? (
         <SystemOverview hasEditBar={!props.figure} lab={lab} view={tab.key} natural={natural} />
       ) : tab.kind === 'overview' ? (

@@ -4,8 +4,7 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
 import { withSettings } from '../../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
-import { play } from '../../../state/run/playback.ts'
-import { setParam, setParams, triggerAction, varyRun } from '../../../state/run/run.ts'
+import { setParam, varyRun } from '../../../state/run/run.ts'
 import { dismissNoticesByTitle, showNotice, useSession } from '../../../state/session/session.ts'
 import { selectView } from '../../../state/storage/preferences.ts'
 
@@ -35,18 +34,7 @@ export function activateView(lab: AnyLab, key: string): boolean {
   return true
 }
 
-/** Injects the fault that a view offers, and plays the run to show its effect. */
-export function acceptOffer(offer: NonNullable<AnyLab['layout']['offers']>[string]): void {
-  if ('act' in offer) {
-    void triggerAction(offer.act).then(play)
-    return
-  }
-  const params = useSession.getState().frame?.params
-  const changes = Object.entries(offer.set as ParamValues).filter(([name, value]) => params?.[name] !== value)
-  void setParams(Object.fromEntries(changes)).then(play)
-}
-
-/** Shows a view, with the settings that its menu entry announced. A tab announces none, and so changes none. */
+/** Shows a view that has no tab, with the settings that its menu entry announced. */
 export function openView(lab: AnyLab, key: string): void {
   const change = describeActivation(lab, key, useSession.getState().frame?.params)
   // The undo step is taken first, so that it has the previous view.

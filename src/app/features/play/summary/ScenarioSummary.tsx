@@ -1,5 +1,5 @@
+import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { PLAY } from '../../../../contract/play.ts'
 import { findPreset } from '../../../state/session/scenario-edits.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
@@ -11,7 +11,8 @@ import { PlayHint } from './PlayHint.tsx'
 /** The lab's question and what to try. Any other scenario says what to watch, and its result at the pause point. */
 export function ScenarioSummary({ lab }: { readonly lab: AnyLab }) {
   const preset = useSession((state) => (state.design ? undefined : findPreset(lab, state.preset)))
-  const isGuided = preset !== undefined && preset.key !== PLAY
+  const isTuning = useSession(({ comparison }) => comparison.kind === 'tuning')
+  const isGuided = preset !== undefined && !isFreePlay(lab, preset.key)
   const [headline, text] = useScenarioSummary() ?? (isGuided ? [preset.watch, preset.description] : [])
   return (
     <div className="scenario-summary hint-box" data-guided={isGuided}>
@@ -25,6 +26,13 @@ export function ScenarioSummary({ lab }: { readonly lab: AnyLab }) {
           </ScrollPane>
           <PausePointActions />
         </>
+      ) : preset?.example && !isTuning ? (
+        <div className="play-hint" role="status">
+          <h3 className="headline">Example: {preset.example.question}</h3>
+          <p>
+            <Emphasis text={preset.watch ?? ''} />
+          </p>
+        </div>
       ) : (
         <PlayHint lab={lab} fallback={preset?.watch} />
       )}

@@ -1,0 +1,32 @@
+import type { Params, Values } from './param.ts'
+import { PLAY } from './play.ts'
+
+/**
+ * Makes a preset the example of a tab whose subject Play's run cannot show. Like Play, it schedules no act and never
+ * pauses. It shows the subject after one press of its `fault` button, which its `watch` names.
+ */
+export interface Example<P extends Params = Params> {
+  /** The key of the diagram or view. */
+  readonly view: string
+  /** Replaces the lab's question. It must fit one line above the view. */
+  readonly question: string
+  /** Replace the lab's load and fault sliders, and its main settings. */
+  readonly dials?: readonly (keyof P & string)[]
+  readonly settings?: readonly (keyof P & string)[]
+  /** Whether another run with these settings can show the subject too, so that the tab need not offer the example. */
+  isShownBy?(params: Values<P>): boolean
+}
+
+type HasPresets = { readonly presets: readonly { readonly key: string; readonly example?: Example }[] }
+
+/** Returns what a preset declares as an example, if it is one. */
+export const exampleOf = (lab: HasPresets | undefined, preset: string | undefined): Example | undefined =>
+  lab?.presets.find(({ key }) => key === preset)?.example
+
+/** Returns the key of the preset that is a view's example. */
+export const findExamplePreset = (lab: HasPresets, view: string): string | undefined =>
+  lab.presets.find(({ example }) => example?.view === view)?.key
+
+/** Whether a preset leaves the faults to the user, as Play and the examples do. Any other is guided. */
+export const isFreePlay = (lab: HasPresets | undefined, preset: string | undefined): boolean =>
+  preset === PLAY || exampleOf(lab, preset) !== undefined
