@@ -43,6 +43,7 @@ const CALLS = [
   RUN,
   `${RUN} --preset outage --seed=5 --set openWait=2000 --act 1s:kill --act 1500:backend=up --json`,
   `${RUN} --set arrivalRate=600/min`,
+  '--lab circuit-breaker --preset play --act 1s:kill --until 1500 --seeds 1 --goal unserved:atMost:0 --json',
   `${RUN} --preset unknown`,
   `${RUN} --set unknown=1`,
   `${RUN} --set openWait=-1`,

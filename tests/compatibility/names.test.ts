@@ -62,7 +62,9 @@ const current: object = Object.fromEntries(
   ]),
 )
 
-test.each(await loadFixtures('names', () => current))('every public name of %s still exists', (_, names) => {
+const releases = await loadFixtures('names', () => current)
+
+test.each(releases)('every public name of %s still exists', (_, names) => {
   const missing = missingLeaves(names, current)
   expect(missing.filter((name) => !ASSIGNMENT.test(name))).toEqual([])
   // Release 0.4.0 listed example assignments among a lab's words. They are statements, which must still compile.
@@ -76,3 +78,17 @@ test.each(await loadFixtures('names', () => current))('every public name of %s s
     expect(diagnostics.filter(({ severity }) => severity !== 'note')).toEqual([])
   }
 })
+
+/** Up to 0.10.0, a release could insert a probe between others. */
+const BEFORE_FIXED_ORDER = /cfa346f|3913a87|91b75473|9e5b097d|96526b0e|4faddf6c|cc897dc1|ee98d3ba|5ca2e570/
+
+test.each(releases.filter(([release]) => !BEFORE_FIXED_ORDER.test(release)))(
+  'the probes of %s keep their places, which are the columns of a series',
+  (_, names) => {
+    for (const lab of labs) {
+      const keys = Object.keys(lab.probes)
+      const released = (names[lab.id]?.probes ?? []).filter((key) => keys.includes(key))
+      expect(keys.slice(0, released.length), lab.id).toEqual(released)
+    }
+  },
+)

@@ -30,6 +30,7 @@ const current = {
   guideTabValues: guideTabs,
   displayLink: withDisplayOptions('/gossip', sampleDisplay),
   lessonLink: withDisplayOptions('/gossip', { lesson: 3 }),
+  expandedLink: withDisplayOptions('/gossip/play', { expanded: true }),
   viewLinks: sampleViews.map((view) => withDisplayOptions('/circuit-breaker/play?at=9000&without=true', view)),
   sequenceJson: JSON.parse(serializeSequenceFile(sampleSequence)) as unknown,
 }
@@ -48,6 +49,11 @@ describe.each(releases)('pages of %s', (_, { sequenceUrl, ...released }) => {
   if (released.viewLinks)
     test('playback and the subject of Why are read from a link', () => {
       expect(released.viewLinks.map(parseDisplayOptions)).toEqual(sampleViews)
+    })
+
+  if (released.expandedLink)
+    test('an expanded timeline is read from a link', () => {
+      expect(parseDisplayOptions(released.expandedLink)).toEqual({ expanded: true })
     })
 
   test('a sequence is read from a link and from a file', () => {

@@ -11,32 +11,15 @@ interface Column {
 /** Headings by lab, chart and probe. A lab whose charts differ under a user's design also has the entry `<lab>.design`. */
 type Headings = Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, string>>>>>>
 
-/** Scripts read these headings, so they stay when a series is renamed or leaves its chart. */
-const RELEASED: Headings = releasedColumns
-
-/** The headings that were different up to release 0.8.0. */
-const EARLIER: Headings = {
-  backpressure: {
-    depth: { depth: 'Queue depth: waiting (items)' },
-    served: { served: 'Served: processed (per second)' },
-  },
-  oscillation: {
-    off: { missing: 'Accumulated error: missing (instances × s)', idle: 'Accumulated error: idle (instances × s)' },
-  },
-  'without-consensus': {
-    sold: {
-      overwrite: 'Sold: overwrite (tickets)',
-      merge: 'Sold: merge (tickets)',
-      rights: 'Sold: quotas (tickets)',
-      majority: 'Sold: majority (tickets)',
-    },
-  },
-  hysteresis: { reading: { reading: 'Pool utilization: observed (%)' } },
-}
+/**
+ * The headings that each release added, in the order of the columns. Scripts read them, so they stay when a series is
+ * renamed or leaves its chart. Those of 0.8.0 were renamed in 0.9.0, and repeat a column under its old name.
+ */
+const RELEASES: readonly Headings[] = Object.values(releasedColumns)
 
 /**
  * Lists the CSV columns of a lab's charts: the released ones in their order, then one for each other series, named
- * after its labels, then the earlier headings. Equal names are told apart by their probes.
+ * after its labels. Equal names are told apart by their probes.
  */
 export function listColumns(lab: AnyLab, charts: readonly Chart[]): readonly Column[] {
   const hasDesign = lab.main === DESIGN || lab.project?.isRunning
@@ -46,10 +29,10 @@ export function listColumns(lab: AnyLab, charts: readonly Chart[]): readonly Col
     Object.entries(ofLab(headings))
       .filter(([chart]) => charts.some(({ key }) => key === chart))
       .flatMap(([, heads]) => Object.entries(heads).map(([probe, head]) => ({ probe, head })))
-  const fixed = listFixed(RELEASED)
+  const fixed = RELEASES.flatMap(listFixed)
   const others = charts.flatMap(({ key, scope, title, unit, series }) =>
     series
-      .filter(({ probe }) => ofLab(RELEASED)[key]?.[probe] === undefined)
+      .filter(({ probe }) => RELEASES.every((headings) => ofLab(headings)[key]?.[probe] === undefined))
       .map(({ probe, label, csvLabel = label }) => ({
         probe,
         head: `${scope === undefined ? '' : `${scope}: `}${title}: ${csvLabel}${unit ? ` (${unit})` : ''}`,
@@ -60,5 +43,5 @@ export function listColumns(lab: AnyLab, charts: readonly Chart[]): readonly Col
     probe,
     head: all.some((other) => other.head === head && other.probe !== probe) ? `${head} [${probe}]` : head,
   })
-  return [...fixed, ...others.map(distinguish), ...listFixed(EARLIER)]
+  return [...fixed, ...others.map(distinguish)]
 }
