@@ -73,7 +73,7 @@ export function readLabFiles(inputs: readonly string[], importers: readonly Impo
     // A file that is unreadable, too large or binary counts as empty, and so is named and skipped.
     return names.map((name) => {
       const text = tryReading(() => readTextFile(name, maxLength)) ?? ''
-      return { name, text: text.includes('\0') ? '' : text, wanted }
+      return { name, text: text.includes('\0') ? '' : text, wanted, isInFolder: true }
     })
   })
   if (files.length === 0)

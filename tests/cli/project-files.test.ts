@@ -12,20 +12,29 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 type Files = Readonly<Record<string, string>>
 
-function toImports(files: Files): readonly string[] {
+function toImports(files: Files, root = folder): readonly string[] {
   return Object.entries(files).flatMap(([name, text]) => {
-    const path = join(folder, name.replace(/#.*/, ''))
+    const path = join(root, name.replace(/#.*/, ''))
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, text)
-    return ['--import', join(folder, name)]
+    return ['--import', join(root, name)]
   })
 }
 
-async function read(lab: string, files: Files) {
-  const { status, stderr, stdout } = await runSimCommand(['--lab', lab, ...toImports(files), '--until', '1s', '--save'])
+const read = (lab: string, files: Files) => readImports(lab, toImports(files))
+
+/** Imports a new folder that has these files. */
+function readFolder(lab: string, files: Files) {
+  const root = mkdtempSync(join(folder, 'project-'))
+  toImports(files, root)
+  return readImports(lab, ['--import', root], root)
+}
+
+async function readImports(lab: string, imports: readonly string[], root = folder) {
+  const { status, stderr, stdout } = await runSimCommand(['--lab', lab, ...imports, '--until', '1s', '--save'])
   return {
     status,
-    messages: stderr.replaceAll(folder + sep, ''),
+    messages: stderr.replaceAll(root + sep, ''),
     params: status === 0 ? JSON.parse(stdout).params : undefined,
   }
 }
@@ -83,6 +92,79 @@ describe('Spring Boot files', () => {
       params: { openWait: 20_000 },
       messages: expect.stringContaining(`not imported: ${join(name)}.`),
     })
+  })
+
+  const imports = (locations: string) =>
+    `spring.config.import: ${locations}\nspring.profiles.active: dev\n${base('1s')}`
+  const dev = { 'application-dev.yml': `${key}.minimumNumberOfCalls: 3` }
+
+  test.each<[string, string, Files]>([
+    ['a file named like a profile', 'classpath:application-breaker.yml', { 'application-breaker.yml': base('7s') }],
+    ['the last of a list', '[z.yml, "optional:file:./a.yml"]', { 'a.yml': base('7s'), 'z.yml': base('2s') }],
+    ['a folder', 'classpath:/more/', { 'more/application.yml': base('7s') }],
+    ['a placeholder’s file', `a-\${spring.profiles.active}.yml`, { 'a-dev.yml': base('7s'), 'a-qa.yml': base('2s') }],
+    ['a file of variables', 'b.yml,a.yml', { 'a.yml': 'app.wait: 7s', 'b.yml': base(`\${app.wait:2s}`) }],
+    [
+      'a cycle once',
+      'x/b.yml',
+      { 'x/b.yml': imports('a.yml'), 'x/a.yml': `spring.config.import: b.yml\n${base('7s')}` },
+    ],
+    ['a file below the profile’s', 'z.yml', { 'z.yml': base('2s'), 'application-dev.yml': base('7s') }],
+    [
+      'the active variant last',
+      'a.yml',
+      { 'a.yml': base('2s'), 'a-dev.yml': base('7s'), 'a-qa.yml': base('3s'), 'application-dev.yml': base('4s') },
+    ],
+    [
+      'nothing for an inactive profile',
+      'a.yml',
+      { 'a.yml': base('7s'), 'application-qa.yml': 'spring.config.import: z.yml', 'z.yml': base('2s') },
+    ],
+  ])('spring.config.import loads %s', async (_, locations, more) => {
+    const files = { 'application.yml': imports(locations), ...dev, ...more }
+    const { messages, params } = await readFolder('circuit-breaker', files)
+    expect([params.openWait, messages]).toEqual([7000, expect.not.stringContaining('Not among')])
+  })
+
+  test('an import that was not given is named', async () => {
+    const { messages } = await read('circuit-breaker', { 'application.yml': imports('classpath:breaker.yml') })
+    expect(messages).toContain('loads it: classpath:breaker.yml')
+  })
+
+  const defaults = `resilience4j.circuitbreaker.configs.default.waitDurationInOpenState: 2s
+resilience4j.timelimiter.configs.default.timeoutDuration: 7s\n`
+  const instance = `${key}.slidingWindowSize: 100\n`
+  const named = (name: string) => `spring.application.name: ${name}\n`
+
+  test.each([
+    ['billing.yml', 'orders.yml', true],
+    ['billing.yml', 'orders.yml', false],
+    ['orders-billing.yml', 'orders.yml', true],
+    ['application.yml', 'orders.yml', true],
+    ['billing/application.yml', 'orders/application.yml', false],
+    ['billing/src/main/resources/application.yml', 'orders/src/main/resources/application.yml', false],
+  ])('%s gives %s no settings (names declared: %s)', async (other, own, hasNames) => {
+    const [billing, orders] = ['billing', 'orders'].map((name) => (hasNames ? named(name) : ''))
+    const { messages, params } = await readFolder('circuit-breaker', {
+      [other]: billing + defaults,
+      [own]: orders + instance,
+    })
+    expect(params).toEqual((await read('circuit-breaker', { 'application.yml': instance })).params)
+    expect([params.openWait, messages]).toEqual([60_000, expect.stringContaining(`not imported: ${join(other)}.`)])
+  })
+
+  test.each<[string, Files]>([
+    ['a nameless application.yml', { 'application.yml': defaults, 'orders.yml': instance, 'web.yml': named('web') }],
+    ['the file of its name', { 'app/application.yml': named('orders') + instance, 'repository/orders.yml': defaults }],
+    ['its config folder', { 'src/main/resources/application.yml': instance, 'config/application.yml': defaults }],
+  ])('an application includes %s', async (_, files) => {
+    const { params } = await read('circuit-breaker', { 'application.yml': defaults + instance })
+    expect((await readFolder('circuit-breaker', files)).params).toEqual(params)
+  })
+
+  test('an entry’s name selects its application', async () => {
+    const files = { 'a.yml#payments': named('a') + base('7s'), 'b.yml': named('b') + base('9s') }
+    expect((await read('circuit-breaker', files)).params.openWait).toBe(7000)
   })
 
   test('a damaged file is not skipped in favour of another format', async () => {

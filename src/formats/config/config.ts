@@ -5,13 +5,13 @@ import type { Construction } from '../syntax/javascript.ts'
 import { describeFailures, isUnreadableValue, type Notice } from '../syntax/notice.ts'
 import { cleanPastedText } from '../syntax/pasted.ts'
 import { withShellDefaults } from '../syntax/placeholders.ts'
-import { baseNameOf, formatOf, type ProjectFile, splitFiles, springProfileOf } from '../syntax/project.ts'
+import { formatOf, type ProjectFile, splitFiles } from '../syntax/project.ts'
 import { isProperties, readProperties } from '../syntax/properties.ts'
 import { collectNested } from '../syntax/source.ts'
 import { HELM_TEMPLATE, MAX_INPUT_LENGTH, readYaml } from '../syntax/yaml.ts'
 import { type Named, selectEntry } from './choose.ts'
 import { parseConstructions } from './constructions.ts'
-import { layerSpringFiles } from './spring.ts'
+import { layerSpringFiles } from './spring-files.ts'
 
 /** A parsed configuration file. Each format reader searches it for its own settings. */
 export interface Config {
@@ -74,11 +74,7 @@ async function parseSpringFiles(
   const parsed = await Promise.all(files.map((file) => parse('\n'.repeat(file.linesBefore) + file.text)))
   const [error] = parsed.flatMap(({ errors }) => errors)
   if (error) return { failed: error.failed }
-  const layers = files.map((file, index) => ({
-    name: baseNameOf(file),
-    profile: springProfileOf(file, files),
-    documents: parsed[index]!.documents,
-  }))
+  const layers = files.map((file, index) => ({ ...file, documents: parsed[index]!.documents }))
   return { text, errors: [], ...layerSpringFiles(layers) }
 }
 

@@ -36,7 +36,7 @@ function treeOf(documents: readonly unknown[]): Fields {
 }
 
 /** Returns the profile expression of a document. In a list, any one item suffices. */
-function profileOf(document: unknown): string | undefined {
+export function profileOf(document: unknown): string | undefined {
   const spring = fieldOf(treeOf([document]), 'spring')
   const written = fieldOf(spring, 'config', 'activate', 'onProfile') ?? fieldOf(spring, 'profiles')
   return (
@@ -47,7 +47,7 @@ function profileOf(document: unknown): string | undefined {
 }
 
 /** Lists the active profiles as Spring Boot's `Profiles` does: each group is followed by its members, and the last wins. */
-function listActiveProfiles(documents: readonly unknown[], notices = new Set<string>()): readonly string[] {
+export function listActiveProfiles(documents: readonly unknown[], notices = new Set<string>()): readonly string[] {
   const common = treeOf(documents.filter((document) => isFields(document) && profileOf(document) === undefined))
   const profiles = fieldOf(common, 'spring', 'profiles')
   const toNames = (value: unknown): readonly string[] =>
@@ -66,51 +66,21 @@ function listActiveProfiles(documents: readonly unknown[], notices = new Set<str
   return [...active]
 }
 
-interface SpringFile {
-  readonly name: string
-  /** The profile in its name. */
-  readonly profile: string | undefined
-  readonly documents: readonly unknown[]
+/** Bounds the time to resolve the imports of one document. */
+const MAX_IMPORTS = 50
+
+/** Lists the locations in a document's `spring.config.import`, with placeholders filled from `documents`. */
+export function listImports(document: unknown, documents: readonly unknown[]): readonly string[] {
+  const written = fieldOf(treeOf([document]), 'spring', 'config', 'import')
+  return itemsOf(written && resolvePlaceholders(written, treeOf(documents), new Set()))
+    .flatMap((locations) => (typeof locations === 'string' ? locations.split(/[,;]/) : []))
+    .flatMap((location) => location.trim() || [])
+    .slice(0, MAX_IMPORTS)
 }
 
-/** Makes the documents of a profile's file depend on that profile. */
-const toConditional = ({ documents, profile }: SpringFile): readonly unknown[] =>
-  documents
-    .filter(isFields)
-    .flatMap((own) => (profileOf(own) ? [] : { ...own, 'spring.config.activate.on-profile': profile }))
-
-/**
- * Lists the documents of several files, of which later ones win. Of several profiles, those that the base files activate
- * apply. A single profile, or any that come without a base, are the user's choice and become the active ones.
- */
-export function layerSpringFiles(files: readonly SpringFile[]): {
-  readonly documents: readonly unknown[]
-  readonly notices: readonly string[]
-} {
-  const documentsOf = (some: readonly SpringFile[]): readonly unknown[] => some.flatMap(({ documents }) => documents)
-  const namesOf = (some: readonly SpringFile[]): readonly string[] => some.map(({ name }) => name)
-  const bases = files.filter(({ profile }) => profile === undefined)
-  const given = [...new Set(files.flatMap(({ profile }) => profile ?? []))]
-  const activated = listActiveProfiles(documentsOf(bases))
-  const isChosen = bases.length === 0 || (given.length === 1 && !activated.includes(given[0]!))
-  const active = isChosen ? given : activated
-  const applied = [...bases, ...active.flatMap((name) => files.filter(({ profile }) => profile === name))]
-  const inactive = files.filter((file) => !applied.includes(file))
-  // Entries keep the order of their first mention. This copy, which changes no value, makes one of the last file the default.
-  const leading = structuredClone(applied.at(-1)?.documents ?? []).filter(
-    (document) => profileOf(document) === undefined,
-  )
-  const activation = isChosen ? [{ 'spring.profiles.active': given.join() }] : []
-  const notices = [
-    applied.length > 1 && `Each file overrides those before it: ${namesOf(applied).join(', ')}.`,
-    isChosen && bases.length > 0 && `The profile ${given[0]} was applied, although the base file does not activate it.`,
-    inactive.length > 0 &&
-      `The base file does not activate ${formatList(namesOf(inactive), 8)}. To use a profile, import only its file and the base.`,
-  ]
-  return {
-    documents: [...leading, ...documentsOf(applied), ...inactive.flatMap(toConditional), ...activation],
-    notices: notices.filter((notice) => notice !== false),
-  }
+export function readApplicationName(documents: readonly unknown[]): string | undefined {
+  const common = treeOf(documents.filter((document) => profileOf(document) === undefined))
+  return scalarText(resolvePlaceholders(fieldOf(common, 'spring', 'application', 'name'), common, new Set()))
 }
 
 const documentsWith = (documents: readonly unknown[], root: string): readonly Fields[] =>
@@ -125,6 +95,11 @@ const isActive = (expression: string, active: readonly string[]): boolean =>
     .some((terms) =>
       terms.split('&').every((term) => active.includes(term.replace('!', '').trim()) !== term.includes('!')),
     )
+
+export function appliesUnder(document: unknown, active: readonly string[]): boolean {
+  const profile = profileOf(document)
+  return profile === undefined || isActive(profile, active)
+}
 
 const PLACEHOLDER = /\$\{([^:{}]+)(?::([^{}]*))?\}/g
 const MAX_PLACEHOLDER_DEPTH = 8
@@ -170,10 +145,7 @@ export function readSpringSettings(documents: readonly unknown[], root: string):
   if (all.length === 0) return { settings: undefined, notices: [] }
   const notices = new Set<string>()
   const active = listActiveProfiles(documents, notices)
-  const applies = (document: unknown) => {
-    const profile = profileOf(document)
-    return profile === undefined || isActive(profile, active)
-  }
+  const applies = (document: unknown): boolean => appliesUnder(document, active)
   const used = new Set(all.some(applies) ? all.filter(applies) : all.slice(0, 1))
   const tree = treeOf([...documents.filter((document) => isFields(document) && applies(document)), ...used])
   for (const [verb, isUsed] of [
@@ -183,6 +155,9 @@ export function readSpringSettings(documents: readonly unknown[], root: string):
     const profiles = all.filter((item) => used.has(item) === isUsed).flatMap((item) => profileOf(item) ?? [])
     if (profiles.length > 0) notices.add(`${verb} settings for the profile ${profiles.slice(0, 8).join(', ')}.`)
   }
+  const unread = documents.filter(applies).flatMap((document) => listImports(document, []))
+  if (unread.length > 0)
+    notices.add(`Not among the imported files, although spring.config.import loads it: ${formatList(unread, 8)}.`)
   const settings = resolvePlaceholders(treeOf([...used])[root], tree, notices)
   return { settings, notices: [...notices] }
 }

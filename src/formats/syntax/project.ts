@@ -5,6 +5,8 @@ export interface ProjectFile {
   /** Its name or path. */
   readonly name: string
   readonly text: string
+  /** It came with its folder, so the user chose neither the file nor its position. */
+  readonly isInFolder?: boolean
 }
 
 type Format = 'kubernetes' | 'spring' | 'terraform' | 'envoy' | 'nginx'
@@ -16,7 +18,10 @@ const SAMPLE_LENGTH = 100_000
 
 export const baseNameOf = ({ name }: ProjectFile): string => name.split(/[\\/]/).at(-1) ?? name
 
-const stemOf = (file: ProjectFile): string => baseNameOf(file).replace(/\.\w+$/, '')
+export const stemOf = (file: ProjectFile): string => baseNameOf(file).replace(/\.\w+$/, '')
+
+/** Whether a file has a name that Spring Boot looks for, with or without a profile. */
+export const hasSpringName = (file: ProjectFile): boolean => SPRING_FILE.test(baseNameOf(file))
 
 /** The profile of a file such as `application-prod.yml`, or of `orders-prod.yml` if `orders.yml` is among the others. */
 export function springProfileOf(file: ProjectFile, others: readonly ProjectFile[] = []): string | undefined {
@@ -84,7 +89,7 @@ export function groupFiles<File extends ProjectFile>(files: readonly File[]): re
 
 /** In Spring Boot, a profile overrides the base files, among which properties override YAML. */
 function springRank(file: ProjectFile): number {
-  if (springProfileOf(file) || !SPRING_FILE.test(baseNameOf(file))) return 2
+  if (springProfileOf(file) || !hasSpringName(file)) return 2
   return file.name.endsWith('.properties') ? 1 : 0
 }
 
@@ -92,7 +97,7 @@ function springRank(file: ProjectFile): number {
 export function joinFiles(group: readonly ProjectFile[]): string {
   const [first, second] = group
   if (!first || !second) return first?.text ?? ''
-  const format = formatOf(first)
+  const format = group.some((file) => formatOf(file) === 'spring') ? 'spring' : formatOf(first)
   const ordered = format === 'spring' ? group.toSorted((a, b) => springRank(a) - springRank(b)) : group.toReversed()
   const separator = format === 'nginx' || format === 'terraform' ? '' : '--- '
   return ordered

@@ -1,6 +1,7 @@
 import { formatList } from '../../base/word-list.ts'
 import type { Params } from '../../contract/param.ts'
 import type { Importer } from '../../contract/tools.ts'
+import type { SpringApplication } from '../../formats/config/spring-applications.ts'
 import { findUnincluded } from '../../formats/syntax/nginx-includes.ts'
 import { formatOf, groupFiles, joinFiles, type ProjectFile } from '../../formats/syntax/project.ts'
 import { HELM_TEMPLATE } from '../../formats/syntax/yaml.ts'
@@ -48,14 +49,44 @@ async function applies(group: readonly ChosenFile[], importers: readonly Importe
   return read.cause !== 'format'
 }
 
+/** Applications never override each other. Takes those in which the user selected an entry, or else the last that applies. */
+async function chooseApplications<File extends ChosenFile>(
+  all: readonly SpringApplication<File>[],
+  importers: readonly Importer<Params>[],
+): Promise<readonly SpringApplication<File>[]> {
+  if (all.length === 1) return all
+  const selected = all
+    .flatMap(({ files }) => files.filter(({ wanted }) => wanted !== undefined))
+    .map((file) => all.findLast(({ own }) => own.includes(file)) ?? all.findLast(({ files }) => files.includes(file))!)
+  if (selected.length > 0) return [...new Set(selected)]
+  for (const part of ['own', 'files'] as const)
+    for (const application of all.toReversed()) if (await applies(application[part], importers)) return [application]
+  return []
+}
+
+/** Groups the files of each configuration. A group has the position of its last file. */
+async function listConfigurations<File extends ChosenFile>(
+  files: readonly File[],
+  importers: readonly Importer<Params>[],
+): Promise<readonly (readonly File[])[]> {
+  if (files.length < 2 || !files.some((file) => formatOf(file) === 'spring')) return groupFiles(files)
+  const { findSpringApplications } = await import('../../formats/config/spring-applications.ts')
+  const applications = await findSpringApplications(files)
+  const spring = new Set(applications.flatMap((application) => application.files))
+  return [
+    ...(await chooseApplications(applications, importers)).map((application) => application.files),
+    ...groupFiles(files.filter((file) => !spring.has(file))),
+  ].sort((a, b) => files.indexOf(a.at(-1)!) - files.indexOf(b.at(-1)!))
+}
+
 /** Skips the files that have nothing for these importers, if another has. Otherwise reading them gives the error. */
 export async function selectFiles<File extends ChosenFile>(
   files: readonly File[],
   importers: readonly Importer<Params>[],
 ): Promise<Selection<File>> {
   const deployed = files.length > 1 ? listDeployed(files) : files
-  const all = groupFiles(deployed)
-  if (all.length <= 1 && deployed.length === files.length) return { groups: all, skipped: [] }
+  const all = await listConfigurations(deployed, importers)
+  if (all.length <= 1 && all.flat().length === files.length) return { groups: all, skipped: [] }
   const applying: (readonly File[])[] = []
   for (const group of all) if (await applies(group, importers)) applying.push(group)
   const groups = applying.length > 0 ? applying : groupFiles(files)

@@ -75,9 +75,9 @@ export default function ImportDialog({ lab, source, initialText = '', skipped = 
     setText(next.length > limit ? '' : next)
     return next.length <= limit
   }
-  const take = (files: readonly File[]): void => {
+  const take = (files: readonly File[], isInFolder = true): void => {
     setFileError('')
-    readProject(files, [found]).then(
+    readProject(files, [found], isInFolder).then(
       (next) => {
         setProject(next)
         edit(next.text)
@@ -109,7 +109,7 @@ export default function ImportDialog({ lab, source, initialText = '', skipped = 
           <button
             type="button"
             className="button"
-            onClick={() => pickFiles((added) => take(addFiles({ ...project, text }, added)))}
+            onClick={() => pickFiles((added) => take(addFiles({ ...project, text }, added), false))}
           >
             Add files
           </button>

@@ -13,8 +13,14 @@ export interface Project {
 }
 
 /** Joins the files of one configuration. Among several that apply, it takes the one that has precedence. */
-export async function readProject(chosen: readonly File[], importers: readonly Importer<Params>[]): Promise<Project> {
-  const files = await Promise.all(chosen.map(async (file) => ({ name: file.name, text: await readFileText(file) })))
+export async function readProject(
+  chosen: readonly File[],
+  importers: readonly Importer<Params>[],
+  isInFolder = true,
+): Promise<Project> {
+  const files = await Promise.all(
+    chosen.map(async (file) => ({ name: file.name, text: await readFileText(file), isInFolder })),
+  )
   const group = (await selectFiles(files, importers)).groups.at(-1) ?? []
   return {
     text: joinFiles(group),
