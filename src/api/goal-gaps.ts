@@ -9,7 +9,6 @@ import { SettlingMonitor } from '../experiment/settling.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Budget } from '../sim/budget.ts'
 import { findFullLength } from './early-end.ts'
-import { findOmission, findWholeRunProbe, isMomentary } from './probe-scopes.ts'
 import type { RunRequest } from './request.ts'
 import { extendUntilSettled } from './run-length.ts'
 import { limitReplay, reachWithin } from './story-replays.ts'
@@ -21,7 +20,7 @@ import type { GoalGap } from './types.ts'
 function watchWorst(lab: AnyLab, run: AnyRun, goal: Goal) {
   const { atLeast = -Infinity, atMost = Infinity, probe } = goal
   // A goal with a duration states its own scope.
-  const applies = isMomentary(lab, probe) && goal.for === undefined
+  const applies = lab.probes[probe]!.covers === 'now' && goal.for === undefined
   let since: Millis | undefined
   let worst = { at: 0, value: NaN, excess: 0 }
   return {
@@ -34,21 +33,21 @@ function watchWorst(lab: AnyLab, run: AnyRun, goal: Goal) {
     },
     findGap(): GoalGap | undefined {
       if (since === undefined || worst.excess === 0) return undefined
-      const use = findWholeRunProbe(lab, probe) ?? serializeCondition({ ...goal, for: run.now - since })
+      const use = lab.probes[probe]!.wholeRun ?? serializeCondition({ ...goal, for: run.now - since })
       return { kind: 'earlier', at: worst.at, value: worst.value, use }
     },
   }
 }
 
 function findOmitted(lab: AnyLab, run: AnyRun, goal: Goal): GoalGap | undefined {
-  const { omits, total } = findOmission(lab, goal.probe) ?? {}
+  const { combined, omits } = lab.probes[goal.probe]!
   if (omits === undefined) return undefined
   const value = readProbe(lab, run, omits)
   if (!(value > 0)) return undefined
   // A count cannot be added to a ratio, so a ratio reports whatever it omits.
   const isRatio = lab.probes[goal.probe]!.unit === 'share'
   if (!isRatio && isWithinGoal(goal, readProbe(lab, run, goal.probe) + value)) return undefined
-  return { kind: 'omitted', at: run.now, value, omits, use: total ?? omits }
+  return { kind: 'omitted', at: run.now, value, omits, use: combined ?? omits }
 }
 
 /** Follows a run to its outcome, or for as many events as a replay may have. Returns false if it was stopped. */

@@ -1,9 +1,10 @@
 import type { Millis, Unit } from '../base/units.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Params, ParamValues, Scoped, Values } from './param.ts'
+import type { ProbeScope } from './probe-scope.ts'
 
 /** A metric sampled from the simulation state. Charts, goals, challenges and sweeps all read probes. */
-export interface Probe<P extends Params, World> extends Scoped {
+export interface Probe<P extends Params, World> extends Scoped, ProbeScope {
   readonly label: string
   readonly unit: Unit
   /** `level` is a gauge. `count` is a monotonic counter, which charts show as a rate per second. */

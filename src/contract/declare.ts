@@ -15,6 +15,7 @@ import type {
   TraceParam,
   Values,
 } from './param.ts'
+import type { ProbeScope } from './probe-scope.ts'
 
 // Builders for lab declarations. Each returns plain data as defined by the lab contract.
 
@@ -183,12 +184,32 @@ export function act<P extends Params, Event>(
   return { group: name, label, help, ...rest, ...(args && { args: group(name, args) }) }
 }
 
-/** Declares a gauge probe. `read` returns NaN when there is no value. */
-export const gauge = <P extends Params, World>(
-  label: string,
-  unit: Unit,
-  read: Probe<P, World>['read'],
-): Probe<P, World> => ({ label, unit, kind: 'level', read })
+const probeBuilder =
+  (kind: 'level' | 'count', covers: ProbeScope['covers']) =>
+  <P extends Params, World>(label: string, unit: Unit, read: Probe<P, World>['read']): Probe<P, World> => ({
+    label,
+    unit,
+    kind,
+    covers,
+    read,
+  })
+
+/** Declares a probe of the present or of a sliding window. `read` returns NaN when there is no value. */
+export const gauge = probeBuilder('level', 'now')
+/** Declares a ratio, mean, percentile or peak of the whole run. */
+export const runStatistic = probeBuilder('level', 'run')
+/** Declares a sum of failures or responses, which charts show as it is. */
+export const runTotal = probeBuilder('level', 'total')
+/** Declares a monotonic counter of failures or responses, which charts show as a rate per second. */
+export const counter = probeBuilder('count', 'total')
+/** Declares a monotonic counter that also grows in health, such as requests or messages. */
+export const usageCounter = probeBuilder('count', 'usage')
+
+/** States the parts of a probe's scope that its builder does not. */
+export const withScope = <P extends Params, World>(
+  scope: Partial<ProbeScope>,
+  probe: Probe<P, World>,
+): Probe<P, World> => ({ ...probe, ...scope })
 
 /** Marks a probe that reads whichever of several algorithms a choice parameter selects. */
 export const selectedBy = <P extends Params, World>(
@@ -204,14 +225,7 @@ export const timeUntil = <P extends Params, World>(
   label: string,
   read: Probe<P, World>['read'],
   unfinished: NonNullable<Probe<P, World>['unfinished']>,
-): Probe<P, World> => ({ ...gauge(label, 'ms', read), unfinished })
-
-/** Declares a monotonic counter probe, which charts show as a rate per second. */
-export const counter = <P extends Params, World>(
-  label: string,
-  unit: Unit,
-  read: Probe<P, World>['read'],
-): Probe<P, World> => ({ label, unit, kind: 'count', read })
+): Probe<P, World> => ({ ...gauge(label, 'ms', read), covers: 'latest', unfinished })
 
 type Dash = NonNullable<Series['dash']>
 const isDash = (style: Tone | Dash): style is Dash => ['solid', 'dashed', 'dotted', 'wide'].includes(style)

@@ -90,7 +90,13 @@ export const getDesignCounter = ({ designSlot }: HasDesignSlot, name: string): n
 
 /** Creates a probe for a cumulative design counter. */
 export const createDesignCounterProbe = (name: string, label: string, unit: Unit = '') =>
-  ({ label, unit, kind: 'count', read: (world: HasDesignSlot) => getDesignCounter(world, name) }) as const
+  ({
+    label,
+    unit,
+    kind: 'count',
+    covers: 'total',
+    read: (world: HasDesignSlot) => getDesignCounter(world, name),
+  }) as const
 
 /** What one event made an instance do. */
 export interface Dispatched {

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { run, toLink } from '../../src/api/index.ts'
-import { probeScopes } from '../../src/api/probe-scopes.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { simulate } from '../../src/cli/sim-run.ts'
 import { loadAllLabs } from '../../src/labs/catalog.ts'
@@ -73,13 +72,10 @@ describe('a passed goal', () => {
   )
 
   test('names only probes that exist', async () => {
-    const labs = [compile(throttled), ...(await loadAllLabs())]
-    for (const [id, { momentary, partial = {}, wholeRun = {} }] of Object.entries(probeScopes)) {
-      const keys = Object.keys(labs.find((lab) => lab.id === id)!.probes).map((key) => key.split('.').at(-1))
-      const omissions = Object.entries(partial).flatMap(([key, omission]) => [key, ...Object.values(omission)])
-      const named = [...momentary.split(' '), ...Object.entries(wholeRun).flat(), ...omissions]
+    for (const { id, probes } of [compile(throttled), ...(await loadAllLabs())]) {
+      const named = Object.values(probes).flatMap((own) => [own.wholeRun, own.omits, own.combined, own.percentile?.of])
       expect(
-        named.filter((key) => !keys.includes(key)),
+        named.filter((key) => key !== undefined && !(key in probes)),
         id,
       ).toEqual([])
     }

@@ -153,8 +153,8 @@ export const doorLab = defineLab({
   ],
   main: 'door',
   probes: {
-    inside: { label: 'inside', unit: '', kind: 'count', read: (world) => world.inside },
-    since: { label: 'since', unit: '', kind: 'level', read: (world) => world.since },
+    inside: { label: 'inside', unit: '', kind: 'count', covers: 'total', read: (world) => world.inside },
+    since: { label: 'since', unit: '', kind: 'level', covers: 'now', read: (world) => world.since },
   },
   charts: [],
   metrics: [],

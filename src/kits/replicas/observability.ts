@@ -1,4 +1,4 @@
-import { counter, gauge } from '../../contract/declare.ts'
+import { gauge, usageCounter } from '../../contract/declare.ts'
 import type { Invariant } from '../../contract/lab.ts'
 import type { Params } from '../../contract/param.ts'
 import type { ReplicaEvent } from './hooks.ts'
@@ -11,7 +11,7 @@ interface HasReplicas {
 /** Probes for the number of stopped nodes and sent messages. */
 export const replicaProbes = {
   down: gauge<Params, HasReplicas>('Nodes down', 'nodes', ({ replicas: { nodes, up } }) => nodes.used - up),
-  messages: counter<Params, HasReplicas>('Messages', 'messages', ({ replicas: { network } }) => network.sent),
+  messages: usageCounter<Params, HasReplicas>('Messages', 'messages', ({ replicas: { network } }) => network.sent),
 } as const
 
 /** Invariants shared by all labs that use `ReplicaKit`. */

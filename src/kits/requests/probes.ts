@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
-import { bars, counter, gauge, lines, series } from '../../contract/declare.ts'
+import { bars, counter, gauge, lines, series, usageCounter } from '../../contract/declare.ts'
 import type { Invariant } from '../../contract/lab.ts'
 import type { Params } from '../../contract/param.ts'
 import { percentile } from '../latencies.ts'
@@ -19,8 +19,8 @@ const latencyProbe = (share: number, label: string) =>
 
 /** Request counts by outcome, and latency percentiles over the last 10 s. */
 export const requestProbes = {
-  offered: counter<Params, HasRequests>('Requests', 'requests', ({ requests }) => requests.served.offered),
-  answered: counter<Params, HasRequests>('Succeeded', 'requests', ({ requests }) => requests.served.succeeded),
+  offered: usageCounter<Params, HasRequests>('Requests', 'requests', ({ requests }) => requests.served.offered),
+  answered: usageCounter<Params, HasRequests>('Succeeded', 'requests', ({ requests }) => requests.served.succeeded),
   refused: counter<Params, HasRequests>('Rejected', 'requests', ({ requests }) => requests.served.rejected),
   failed: counter<Params, HasRequests>('Failed', 'requests', ({ requests }) => requests.served.failed),
   late: counter<Params, HasRequests>('Late responses', 'calls', ({ requests }) => requests.served.late),

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
 import { fastFailureTrafficBound } from '../../engines/balance.ts'
 import { requestProbes } from '../../kits/requests/probes.ts'
 import { countInLastSecond, type GatewayWorld, pooledBackends, recentErrorRate } from './model/world.ts'
@@ -30,33 +30,43 @@ const { offered, answered, p50, p95, p99 } = requestProbes
 export const probes = {
   offered,
   answered,
-  p50,
-  p95,
-  p99,
+  p50: withScope({ wholeRun: 'slowShare', omits: 'hurt', percentile: { rank: 0.5, of: 'legitimateOk' } }, p50),
+  p95: withScope({ wholeRun: 'slowShare', omits: 'hurt', percentile: { rank: 0.95, of: 'legitimateOk' } }, p95),
+  p99: withScope({ wholeRun: 'slowShare', omits: 'hurt', percentile: { rank: 0.99, of: 'legitimateOk' } }, p99),
   denied: counter('401 and 403', 'requests', ({ counts }) => counts.responses.denied),
   limited: counter('Rate limited', 'requests', ({ counts }) => counts.responses.limited),
-  failed: counter('5xx', 'requests', ({ counts }) => counts.responses.failed),
+  failed: withScope(
+    { omits: 'limited', combined: 'hurt' },
+    counter('5xx', 'requests', ({ counts }) => counts.responses.failed),
+  ),
   hurt: counter('Failed legitimate requests', 'requests', ({ counts }) => counts.failed),
-  legitimateOk: counter(
+  legitimateOk: usageCounter(
     'Successful legitimate requests',
     'requests',
     ({ counts }) => counts.legitimate - counts.failed,
   ),
-  hurtNow: gauge('Error rate in the last second', 'share', recentErrorRate),
-  hurtShare: gauge('Error rate of legitimate requests', 'share', ({ counts }) => counts.failed / counts.legitimate),
-  slowShare: gauge('Legitimate requests over 250 ms', 'share', ({ counts }) => counts.slow / counts.legitimate),
+  hurtNow: withScope({ wholeRun: 'hurtShare' }, gauge('Error rate in the last second', 'share', recentErrorRate)),
+  hurtShare: runStatistic(
+    'Error rate of legitimate requests',
+    'share',
+    ({ counts }) => counts.failed / counts.legitimate,
+  ),
+  slowShare: runStatistic('Legitimate requests over 250 ms', 'share', ({ counts }) => counts.slow / counts.legitimate),
   recovery: timeUntil(
     'Length of the last incident',
     ({ incident }) => incident.lasted,
     ({ incident }) => incident.open,
   ),
-  cost: gauge('Attempts per request', '', ({ counts }) => counts.attempts / counts.firstAttempts),
-  costNow: gauge('Attempts per request in the last second', '', (world) => {
-    return (
-      countInLastSecond(world, ({ attempts }) => attempts) /
-      (countInLastSecond(world, ({ firstAttempts }) => firstAttempts) || NaN)
-    )
-  }),
+  cost: runStatistic('Attempts per request', '', ({ counts }) => counts.attempts / counts.firstAttempts),
+  costNow: withScope(
+    { wholeRun: 'cost' },
+    gauge('Attempts per request in the last second', '', (world) => {
+      return (
+        countInLastSecond(world, ({ attempts }) => attempts) /
+        (countInLastSecond(world, ({ firstAttempts }) => firstAttempts) || NaN)
+      )
+    }),
+  ),
   watchedShare: gauge('Traffic to the backend under test', 'share', (world) => trafficShares(world)[world.watched]!),
   mostShare: gauge('Maximum traffic share per backend', 'share', (world) => Math.max(...trafficShares(world))),
   leastShare: gauge('Minimum traffic share per backend', 'share', (world) => Math.min(...trafficShares(world))),

@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
+import { withScope } from '../../contract/declare.ts'
 import { countByPhase, type InstancePhase } from '../../engines/autoscaling/fleet.ts'
 import { predictLoad } from '../../engines/autoscaling/forecast.ts'
 import { forecastConfig } from './model/config.ts'
@@ -18,6 +19,7 @@ const requests = (name: 'arrived' | 'served' | 'refused' | 'gaveUp', label: stri
   label,
   unit: 'requests',
   kind: 'count',
+  covers: 'total',
   read: ({ traffic }) => traffic[name],
 })
 
@@ -25,6 +27,7 @@ const inPhase = (phase: InstancePhase, label: string): ScalingProbe => ({
   label,
   unit: 'instances',
   kind: 'level',
+  covers: 'now',
   read: ({ fleet }) => countByPhase(fleet)[phase],
 })
 
@@ -32,6 +35,7 @@ const latency = (share: number, label: string): ScalingProbe => ({
   label,
   unit: 'ms',
   kind: 'level',
+  covers: 'now',
   read: (world, _, now) => latencyQuantile(world.latency, share, now),
 })
 
@@ -39,6 +43,7 @@ const plainCount = (label: string, read: ScalingProbe['read']): ScalingProbe => 
   label,
   unit: '',
   kind: 'level',
+  covers: 'now',
   read,
 })
 
@@ -47,74 +52,101 @@ const ended = ({ served, refused, gaveUp }: Traffic): number => served + refused
 
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
 export const probes = {
-  arrived: requests('arrived', 'Requests'),
-  served: requests('served', 'Served'),
-  refused: requests('refused', 'Rejected'),
-  gaveUp: requests('gaveUp', 'Timed out'),
+  arrived: withScope({ covers: 'usage' }, requests('arrived', 'Requests')),
+  served: withScope({ covers: 'usage' }, requests('served', 'Served')),
+  refused: withScope({ omits: 'gaveUp' }, requests('refused', 'Rejected')),
+  gaveUp: withScope({ omits: 'refused' }, requests('gaveUp', 'Timed out')),
   offered: {
     label: 'Load',
     unit: '/s',
     kind: 'level',
+    covers: 'now',
     read: (world, values, now) => offeredLoad(world, values, now),
   },
   capacity: {
     label: 'Capacity',
     unit: '/s',
     kind: 'level',
+    covers: 'now',
     read: ({ traffic }, { burstCpu }) => traffic.capacity * burstCpu * 1000,
   },
   foreseen: {
     label: 'Forecast load',
     unit: '/s',
     kind: 'level',
+    covers: 'now',
     read: ({ autoscaler }, values, now) =>
       values.policy === 'predictive' ? predictLoad(autoscaler.forecast, forecastConfig(values), now) : NaN,
   },
-  waiting: { label: 'Queued', unit: 'requests', kind: 'level', read: ({ traffic }) => traffic.queue.waiting },
-  desired: { label: 'Desired', unit: 'instances', kind: 'level', read: ({ fleet }) => fleet.desired },
+  waiting: {
+    label: 'Queued',
+    unit: 'requests',
+    kind: 'level',
+    covers: 'now',
+    read: ({ traffic }) => traffic.queue.waiting,
+  },
+  desired: { label: 'Desired', unit: 'instances', kind: 'level', covers: 'now', read: ({ fleet }) => fleet.desired },
   pending: inPhase('pending', 'Pending'),
   starting: inPhase('starting', 'Starting'),
   warming: inPhase('warming', 'Warming up'),
   ready: inPhase('ready', 'Ready'),
   terminating: inPhase('terminating', 'Terminating'),
-  cpu: { label: 'CPU', unit: 'share', kind: 'level', read: ({ traffic }) => traffic.utilisation },
-  cpuSeen: { label: 'Observed CPU', unit: 'share', kind: 'level', read: ({ observed }) => observed.cpu },
-  memorySeen: { label: 'Observed memory', unit: 'share', kind: 'level', read: ({ observed }) => observed.memory },
-  p50: latency(0.5, 'p50'),
-  p95: latency(0.95, 'p95'),
-  p99: latency(0.99, 'p99'),
+  cpu: { label: 'CPU', unit: 'share', kind: 'level', covers: 'now', read: ({ traffic }) => traffic.utilisation },
+  cpuSeen: { label: 'Observed CPU', unit: 'share', kind: 'level', covers: 'now', read: ({ observed }) => observed.cpu },
+  memorySeen: {
+    label: 'Observed memory',
+    unit: 'share',
+    kind: 'level',
+    covers: 'now',
+    read: ({ observed }) => observed.memory,
+  },
+  p50: withScope({ wholeRun: 'slowShare' }, latency(0.5, 'p50')),
+  p95: withScope({ wholeRun: 'slowShare' }, latency(0.95, 'p95')),
+  p99: withScope({ wholeRun: 'slowShare' }, latency(0.99, 'p99')),
   fastShare: {
     label: 'Requests within the latency target',
     unit: 'share',
     kind: 'level',
+    covers: 'run',
     read: ({ latency, traffic }) => (ended(traffic) > 0 ? latency.fast / ended(traffic) : NaN),
   },
   slowShare: {
     label: 'Slow or failed requests',
     unit: 'share',
     kind: 'level',
+    covers: 'run',
     read: ({ latency, traffic }) => (ended(traffic) > 0 ? 1 - latency.fast / ended(traffic) : NaN),
   },
   servedShare: {
     label: 'Success rate',
     unit: 'share',
     kind: 'level',
+    covers: 'run',
     read: ({ traffic }) => (ended(traffic) > 0 ? traffic.served / ended(traffic) : NaN),
   },
-  instanceHours: plainCount('Billed instance-hours', ({ fleet }, _, now) => {
-    const { pending } = countByPhase(fleet)
-    return (fleet.billed + (fleet.instances.length - pending) * (now - fleet.billedUntil)) / HOUR
-  }),
-  actions: plainCount('Scaling actions', ({ decisionLog }) => decisionLog.actions),
-  actionsLastHour: plainCount(
-    'Actions in the last hour',
-    ({ decisionLog }, _, now) => actionsSince(decisionLog, now - HOUR).actions,
+  instanceHours: withScope(
+    { covers: 'usage' },
+    plainCount('Billed instance-hours', ({ fleet }, _, now) => {
+      const { pending } = countByPhase(fleet)
+      return (fleet.billed + (fleet.instances.length - pending) * (now - fleet.billedUntil)) / HOUR
+    }),
   ),
-  flapsLastHour: plainCount(
-    'Flaps in the last hour',
-    ({ decisionLog }, _, now) => actionsSince(decisionLog, now - HOUR).reversals,
+  actions: withScope(
+    { covers: 'total' },
+    plainCount('Scaling actions', ({ decisionLog }) => decisionLog.actions),
   ),
-  flaps: plainCount('Flaps', ({ autoscaler }) => autoscaler.scaler.reversals),
+  actionsLastHour: withScope(
+    { wholeRun: 'actions' },
+    plainCount('Actions in the last hour', ({ decisionLog }, _, now) => actionsSince(decisionLog, now - HOUR).actions),
+  ),
+  flapsLastHour: withScope(
+    { wholeRun: 'flaps' },
+    plainCount('Flaps in the last hour', ({ decisionLog }, _, now) => actionsSince(decisionLog, now - HOUR).reversals),
+  ),
+  flaps: withScope(
+    { covers: 'total' },
+    plainCount('Flaps', ({ autoscaler }) => autoscaler.scaler.reversals),
+  ),
 } as const satisfies Readonly<Record<string, ScalingProbe>>
 
 /** Sampling period of all probes. */

@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
+import { withScope } from '../../contract/declare.ts'
 import { type BufferChain, bufferedCount } from '../../engines/backpressure/chain/chain.ts'
 import type { BufferLayer } from '../../engines/backpressure/chain/config.ts'
 import { jainIndex } from '../../engines/backpressure/fairness.ts'
@@ -21,6 +22,7 @@ const countProbe = (label: string, read: (world: PressureWorld) => number): Pres
   label,
   unit: '',
   kind: 'count',
+  covers: 'total',
   read,
 })
 
@@ -28,6 +30,7 @@ const level = (label: string, read: PressureProbe['read'], unit: PressureProbe['
   label,
   unit,
   kind: 'level',
+  covers: 'now',
   read,
 })
 
@@ -55,18 +58,36 @@ const share = (chain: BufferChain, layer: BufferLayer, capacity: number): number
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
 export const probes = {
   depth: level('Queue depth', ({ queue }) => queue.fifo.size),
-  meanDepth: level('Mean depth since the last settings change', ({ averages, queue }, _, now) =>
-    now > averages.since ? meanDepth(averages, queue.fifo.size, now) : NaN,
+  meanDepth: withScope(
+    { covers: 'run', resets: true },
+    level('Mean depth since the last settings change', ({ averages, queue }, _, now) =>
+      now > averages.since ? meanDepth(averages, queue.fifo.size, now) : NaN,
+    ),
   ),
   expectedDepth: level('Expected depth (M/M/1/K)', (_, values) => {
     const law = mm1kOf(values)
     return law ? meanWaiting(law.load, law.capacity) : NaN
   }),
-  sent: countProbe('Items sent', ({ flows }) => total(flows.offered)),
-  accepted: countProbe('Items accepted', ({ audit }) => audit.accepted),
-  rejected: countProbe('Items rejected', ({ totals }) => totals.rejected + totals.tooMany + totals.overloaded),
-  dropped: countProbe('Items dropped', ({ totals }) => totals.dropped + totals.abandoned + totals.osDropped),
-  served: countProbe('Items served', ({ flows }) => total(flows.delivered)),
+  sent: withScope(
+    { covers: 'usage' },
+    countProbe('Items sent', ({ flows }) => total(flows.offered)),
+  ),
+  accepted: withScope(
+    { covers: 'usage' },
+    countProbe('Items accepted', ({ audit }) => audit.accepted),
+  ),
+  rejected: withScope(
+    { omits: 'dropped', combined: 'lost' },
+    countProbe('Items rejected', ({ totals }) => totals.rejected + totals.tooMany + totals.overloaded),
+  ),
+  dropped: withScope(
+    { omits: 'rejected', combined: 'lost' },
+    countProbe('Items dropped', ({ totals }) => totals.dropped + totals.abandoned + totals.osDropped),
+  ),
+  served: withScope(
+    { covers: 'usage' },
+    countProbe('Items served', ({ flows }) => total(flows.delivered)),
+  ),
   tooMany: countProbe('429 responses', ({ totals }) => totals.tooMany),
   overloaded: countProbe('503 responses', ({ totals }) => totals.overloaded),
   rate1: rateOf(0),
@@ -74,18 +95,21 @@ export const probes = {
   rate3: rateOf(2),
   rate4: rateOf(3),
   p50: latencyProbe(0.5, 'Latency, p50'),
-  p99: latencyProbe(0.99, 'Latency, p99'),
+  p99: withScope({ wholeRun: 'runP99' }, latencyProbe(0.99, 'Latency, p99')),
   outside: level('Blocked items', ({ queue }) => queue.blocked.size),
   fairness: level('Jain’s fairness index, last 10 s', ({ flows }, _, now) =>
     jainIndex(recentAmounts(flows.delivered, now)),
   ),
-  lossShare: level(
-    'Loss rate since the last settings change',
-    ({ audit, averages, totals }) => {
-      const offered = audit.offered - averages.offered
-      return offered > 0 ? (totalLost(totals) - averages.lost) / offered : NaN
-    },
-    'share',
+  lossShare: withScope(
+    { covers: 'run', resets: true, wholeRun: 'lost' },
+    level(
+      'Loss rate since the last settings change',
+      ({ audit, averages, totals }) => {
+        const offered = audit.offered - averages.offered
+        return offered > 0 ? (totalLost(totals) - averages.lost) / offered : NaN
+      },
+      'share',
+    ),
   ),
   expectedLoss: level(
     'Expected loss rate (M/M/1/K)',
@@ -95,12 +119,18 @@ export const probes = {
     },
     'share',
   ),
-  lost: level('Total items lost', ({ flows }) => total(flows.dropped)),
-  utilisation: level(
-    'Consumer utilization',
-    ({ busy, totals }, { consumers }, now) =>
-      now > 0 ? (totals.worked + busy * (now - totals.workedAt)) / (now * consumers) : NaN,
-    'share',
+  lost: withScope(
+    { covers: 'total' },
+    level('Total items lost', ({ flows }) => total(flows.dropped)),
+  ),
+  utilisation: withScope(
+    { covers: 'run' },
+    level(
+      'Consumer utilization',
+      ({ busy, totals }, { consumers }, now) =>
+        now > 0 ? (totals.worked + busy * (now - totals.workedAt)) / (now * consumers) : NaN,
+      'share',
+    ),
   ),
   inWork: level('Items in service', ({ busy }) => busy),
   limit: level('Concurrency limit', ({ limiter, limit }) => {
@@ -113,5 +143,8 @@ export const probes = {
   credit: level('Unused credit of all producers', ({ producers }, { reaction }) =>
     reaction === 'credit' ? producers.reduce((sum, { demand }) => sum + demand, 0) : NaN,
   ),
-  runP99: level('Latency p99, whole run', ({ latencies }) => runPercentile(latencies, 0.99), 'ms'),
+  runP99: withScope(
+    { covers: 'run' },
+    level('Latency p99, whole run', ({ latencies }) => runPercentile(latencies, 0.99), 'ms'),
+  ),
 } as const satisfies Readonly<Record<string, PressureProbe>>

@@ -1,7 +1,7 @@
 import { entryRow, oldest } from '../../base/circular-log.ts'
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
 import type { Params } from '../../contract/param.ts'
 import { retriesLeft, retryBudgetPolicies } from '../../engines/retry-budget.ts'
 import { requestProbes } from '../../kits/requests/probes.ts'
@@ -52,12 +52,19 @@ function wastedWorkRatio({ done }: ChainWorld, now: Millis): number {
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
 export const probes = {
   ...requestProbes,
-  atC: counter('Calls at C', 'calls', ({ requests: { services } }) => services.reached.at(-1)!),
-  users: counter('Users (requests excluding retries)', '', ({ arrivals }) => arrivals.total),
-  perUser: gauge('Calls at C per user, last 32 users', 'x', ({ arrivals, requests: { services } }) => {
-    const first = oldest(arrivals)
-    return (services.reached.at(-1)! - arrivals.atC[entryRow(arrivals, first)]!) / (arrivals.total - first)
-  }),
+  failed: withScope({ omits: 'refused' }, requestProbes.failed),
+  p50: withScope({ wholeRun: 'slowOrFailed' }, requestProbes.p50),
+  p95: withScope({ wholeRun: 'slowOrFailed' }, requestProbes.p95),
+  p99: withScope({ wholeRun: 'slowOrFailed' }, requestProbes.p99),
+  atC: usageCounter('Calls at C', 'calls', ({ requests: { services } }) => services.reached.at(-1)!),
+  users: usageCounter('Users (requests excluding retries)', '', ({ arrivals }) => arrivals.total),
+  perUser: withScope(
+    { wholeRun: 'extraCalls' },
+    gauge('Calls at C per user, last 32 users', 'x', ({ arrivals, requests: { services } }) => {
+      const first = oldest(arrivals)
+      return (services.reached.at(-1)! - arrivals.atC[entryRow(arrivals, first)]!) / (arrivals.total - first)
+    }),
+  ),
   inA: gauge('In flight at A', 'calls', (world) => callsAt(world, 0)),
   inB: gauge('In flight between A and C', 'calls', (world, { depth }) => {
     let between = 0
@@ -66,32 +73,45 @@ export const probes = {
   }),
   inC: gauge('In flight at C', 'calls', (world, { depth }) => callsAt(world, depth - 1)),
   line: gauge('Queue depth at C', 'calls', ({ requests: { services } }) => services.waiting.at(-1)!),
-  forNobody: gauge('Wasted work at C, last 10 s', 'share', (world, _, now) => wastedWorkRatio(world, now)),
-  wasted: gauge('Wasted work at C, whole run', 'share', ({ stats }) => stats.wasted / stats.worked),
+  forNobody: withScope(
+    { wholeRun: 'wasted' },
+    gauge('Wasted work at C, last 10 s', 'share', (world, _, now) => wastedWorkRatio(world, now)),
+  ),
+  wasted: runStatistic('Wasted work at C, whole run', 'share', ({ stats }) => stats.wasted / stats.worked),
   ...callerProbes,
-  goodRate: gauge('Successful requests per second, whole run', '/s', ({ requests: { served } }, _, now) =>
+  goodRate: runStatistic('Successful requests per second, whole run', '/s', ({ requests: { served } }, _, now) =>
     now > 0 ? (served.succeeded * 1000) / now : NaN,
   ),
-  failedBefore: gauge('Failure rate before the outage', 'share', ({ stats }) =>
-    stats.failedBefore < 0 ? NaN : stats.failedBefore,
+  failedBefore: withScope(
+    { covers: 'latest' },
+    gauge('Failure rate before the outage', 'share', ({ stats }) =>
+      stats.failedBefore < 0 ? NaN : stats.failedBefore,
+    ),
   ),
   recovery: timeUntil(
     'Time to 95% success after C is restored',
     ({ stats }, _, now) => (stats.restoredAt >= 0 ? now - stats.restoredAt : stats.recovery > 0 ? stats.recovery : NaN),
     ({ stats }, { service }) => stats.restoredAt >= 0 || service !== 'running',
   ),
-  slowUsers: gauge('Requests slower than 230 ms', 'share', ({ requests: { served }, stats }) => {
+  slowUsers: runStatistic('Requests slower than 230 ms', 'share', ({ requests: { served }, stats }) => {
     const ended = served.offered - served.waiting
     return ended > 0 ? stats.slow / ended : NaN
   }),
-  slowOrFailed: gauge('Requests failed or slower than 230 ms', 'share', ({ requests: { served }, stats }) => {
+  slowOrFailed: runStatistic('Requests failed or slower than 230 ms', 'share', ({ requests: { served }, stats }) => {
     const ended = served.offered - served.waiting
     return ended > 0 ? (stats.slow + stats.failedFast) / ended : NaN
   }),
-  extraCalls: gauge('Extra calls at C from retries and hedging', 'share', ({ requests: { served, services } }) =>
-    served.offered > 0 ? Math.max(0, services.reached.at(-1)! / served.offered - 1) : NaN,
+  extraCalls: runStatistic(
+    'Extra calls at C from retries and hedging',
+    'share',
+    ({ requests: { served, services } }) =>
+      served.offered > 0 ? Math.max(0, services.reached.at(-1)! / served.offered - 1) : NaN,
   ),
-  usefulCalls: counter('Calls that C finished in time', 'calls', ({ done, stats }) => done.total - stats.wastedCalls),
+  usefulCalls: usageCounter(
+    'Calls that C finished in time',
+    'calls',
+    ({ done, stats }) => done.total - stats.wastedCalls,
+  ),
   wastedCalls: counter('Abandoned calls on which C worked', 'calls', ({ stats }) => stats.wastedCalls),
   skippedCalls: counter('Calls that C’s deadline check rejected', 'calls', ({ stats }) => stats.skippedCalls),
   timeNeeded: gauge('Expected processing time at C', 'ms', ({ dequeued }) =>

@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
+import { withScope } from '../../contract/declare.ts'
 import { measureTripProgress } from '../../engines/circuit-breaker/statistics.ts'
 import { percentile, runPercentile } from '../../kits/latencies.ts'
 import { type BreakerTotals, type BreakerWorld, NEVER } from './model/world.ts'
@@ -14,6 +15,7 @@ const counted = (label: string, read: BreakerProbe['read']): BreakerProbe => ({
   label,
   unit: 'calls',
   kind: 'count',
+  covers: 'total',
   read,
 })
 
@@ -23,6 +25,7 @@ const times = (name: keyof BreakerTotals, label: string): BreakerProbe => ({
   label,
   unit: '',
   kind: 'level',
+  covers: 'total',
   read: ({ totals }) => totals[name],
 })
 
@@ -30,6 +33,7 @@ const latency = (share: number, label: string): BreakerProbe => ({
   label,
   unit: 'ms',
   kind: 'level',
+  covers: 'now',
   read: ({ requests }, _, now) => percentile(requests.latencies, share, now, LATENCY_WINDOW),
 })
 
@@ -46,11 +50,17 @@ const counting = ({ audit, breaker, designSlot }: BreakerWorld, now: Millis): bo
 
 /** Measurements for charts, metrics and challenge goals. */
 export const probes = {
-  calls: counted('Calls', ({ requests }) => requests.served.offered),
-  answered: counted('Succeeded', ({ requests }) => requests.served.succeeded),
-  failed: total('failed', 'Failed'),
+  calls: withScope(
+    { covers: 'usage' },
+    counted('Calls', ({ requests }) => requests.served.offered),
+  ),
+  answered: withScope(
+    { covers: 'usage' },
+    counted('Succeeded', ({ requests }) => requests.served.succeeded),
+  ),
+  failed: withScope({ omits: 'notPermitted', combined: 'unserved' }, total('failed', 'Failed')),
   fallback: total('fallback', 'Fallback'),
-  rejected: total('rejected', 'Rejected'),
+  rejected: withScope({ omits: 'fallback', combined: 'notPermitted' }, total('rejected', 'Rejected')),
   retries: total('retries', 'Retries'),
   late: total('late', 'Late responses'),
   probesSent: total('probes', 'Probes'),
@@ -58,6 +68,8 @@ export const probes = {
     label: 'Failures counted',
     unit: 'calls',
     kind: 'level',
+    covers: 'now',
+    wholeRun: 'failed',
     read: (world, _, now) =>
       counting(world, now) && world.config.trip !== 'rate'
         ? measureTripProgress(world.breaker, world.config, now).failures
@@ -67,6 +79,7 @@ export const probes = {
     label: 'Failure rate',
     unit: 'share',
     kind: 'level',
+    covers: 'now',
     read: (world, _, now) => {
       if (!counting(world, now) || world.config.trip !== 'rate') return NaN
       const { failures, calls } = measureTripProgress(world.breaker, world.config, now)
@@ -77,6 +90,7 @@ export const probes = {
     label: 'Slow-call rate',
     unit: 'share',
     kind: 'level',
+    covers: 'now',
     read: (world, _, now) => {
       if (!counting(world, now) || !world.config.slow) return NaN
       const { slow, calls } = measureTripProgress(world.breaker, world.config, now)
@@ -85,14 +99,33 @@ export const probes = {
   },
   p50: latency(0.5, 'p50'),
   p95: latency(0.95, 'p95'),
-  p99: latency(0.99, 'p99'),
-  inFlight: { label: 'Calls in flight', unit: 'calls', kind: 'level', read: ({ audit }) => audit.inFlight },
-  working: { label: 'In progress', unit: 'calls', kind: 'level', read: ({ requests }) => requests.services.busy[0]! },
-  waiting: { label: 'Queued', unit: 'calls', kind: 'level', read: ({ requests }) => requests.services.waiting[0]! },
+  p99: withScope({ wholeRun: 'runP99' }, latency(0.99, 'p99')),
+  inFlight: {
+    label: 'Calls in flight',
+    unit: 'calls',
+    kind: 'level',
+    covers: 'now',
+    read: ({ audit }) => audit.inFlight,
+  },
+  working: {
+    label: 'In progress',
+    unit: 'calls',
+    kind: 'level',
+    covers: 'now',
+    read: ({ requests }) => requests.services.busy[0]!,
+  },
+  waiting: {
+    label: 'Queued',
+    unit: 'calls',
+    kind: 'level',
+    covers: 'now',
+    read: ({ requests }) => requests.services.waiting[0]!,
+  },
   probesOut: {
     label: 'Probes in flight',
     unit: 'calls',
     kind: 'level',
+    covers: 'now',
     read: ({ audit }) => (audit.state === 'halfOpen' ? audit.probesInFlight : 0),
   },
   wasted: total('wasted', 'Calls wasted on an unhealthy backend'),
@@ -100,12 +133,14 @@ export const probes = {
     label: 'Percentage of calls wasted on an unhealthy backend',
     unit: 'share',
     kind: 'level',
+    covers: 'run',
     read: ({ requests: { served }, totals }) => (served.offered > 0 ? totals.wasted / served.offered : 0),
   },
   timeToRecover: {
     label: 'Maximum time from backend recovery to Closed',
     unit: 'ms',
     kind: 'level',
+    covers: 'run',
     read: ({ audit, milestones }, _, now) => {
       const held = audit.state === 'disabled' ? 0 : now - milestones.returnedAt
       const pending = milestones.returnedAt === NEVER ? NEVER : held
@@ -118,11 +153,12 @@ export const probes = {
   falseOpens: times('falseOpens', 'Times opened while the backend was up'),
   reopens: times('reopens', 'Times reopened'),
   extraProbes: times('extraProbes', 'Probes in excess of permits'),
-  lostUpdates: { label: 'Lost updates', unit: '', kind: 'level', read: ({ threads }) => threads.lost },
+  lostUpdates: { label: 'Lost updates', unit: '', kind: 'level', covers: 'total', read: ({ threads }) => threads.lost },
   longestWait: {
     label: 'Longest recovery timeout',
     unit: 'ms',
     kind: 'level',
+    covers: 'run',
     read: ({ milestones, totals }) => (totals.opens > 0 ? milestones.longestWait : NaN),
   },
   notPermitted: counted('Rejected with or without fallback', ({ totals }) => totals.rejected + totals.fallback),
@@ -131,6 +167,7 @@ export const probes = {
     label: 'Latency p99, whole run',
     unit: 'ms',
     kind: 'level',
+    covers: 'run',
     read: ({ requests }) => runPercentile(requests.latencies, 0.99),
   },
 } as const satisfies Readonly<Record<string, BreakerProbe>>

@@ -1,5 +1,5 @@
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, runTotal, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
 import { errorRate, logLikelihoodRatio } from '../../engines/canary-analysis/judge.ts'
 import { isReleasing } from '../../engines/rollout/rollout.ts'
 import * as exact from '../../sim/exact.ts'
@@ -28,11 +28,14 @@ export const isLatestPromoted = ({ release }: ReleaseWorld): boolean =>
 
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
 export const probes: Readonly<Record<string, Probe<typeof params, ReleaseWorld>>> = {
-  calls: counter('Requests', 'requests', ({ calls }) => calls.offered),
-  good: counter('Successful requests', 'requests', ({ calls }) => calls.good1 + calls.good2),
-  good1: counter('Successful requests to version 1', 'requests', ({ calls }) => calls.good1),
-  good2: counter('Successful requests to version 2', 'requests', ({ calls }) => calls.good2),
-  failed: counter('Failed requests', 'requests', ({ calls }) => calls.failed),
+  calls: usageCounter('Requests', 'requests', ({ calls }) => calls.offered),
+  good: usageCounter('Successful requests', 'requests', ({ calls }) => calls.good1 + calls.good2),
+  good1: usageCounter('Successful requests to version 1', 'requests', ({ calls }) => calls.good1),
+  good2: usageCounter('Successful requests to version 2', 'requests', ({ calls }) => calls.good2),
+  failed: withScope(
+    { omits: 'refused', combined: 'hurt' },
+    counter('Failed requests', 'requests', ({ calls }) => calls.failed),
+  ),
   refused: counter('Rejected requests', 'requests', ({ calls }) => calls.refused),
   badGateway: counter('Requests to stopped pods (502)', 'requests', ({ calls }) => calls.badGateway),
   overCapacity: counter(
@@ -40,13 +43,16 @@ export const probes: Readonly<Record<string, Probe<typeof params, ReleaseWorld>>
     'requests',
     ({ calls }) => calls.refused - calls.badGateway,
   ),
-  hurt: gauge('Affected users', '', ({ calls }) => calls.hurt),
-  expectedHurt: gauge('Expected affected users', '', ({ calls }) => calls.expectedHurt),
+  hurt: runTotal('Affected users', '', ({ calls }) => calls.hurt),
+  expectedHurt: runTotal('Expected affected users', '', ({ calls }) => calls.expectedHurt),
   available1: gauge('Available pods of version 1', '', (world) => getReplicaSet(world, 1).available),
   available2: gauge('Available pods of version 2', '', (world) => getReplicaSet(world, 2).available),
-  pods: gauge('Pods', '', ({ rollout }) => getRolloutStatus(rollout).pods),
-  mostPods: gauge('Peak pods', '', ({ totals }) => totals.mostPods),
-  extraPods: gauge('Peak extra pods', '', ({ totals }) => totals.extraPods),
+  pods: withScope(
+    { wholeRun: 'mostPods' },
+    gauge('Pods', '', ({ rollout }) => getRolloutStatus(rollout).pods),
+  ),
+  mostPods: runStatistic('Peak pods', '', ({ totals }) => totals.mostPods),
+  extraPods: runStatistic('Peak extra pods', '', ({ totals }) => totals.extraPods),
   share: gauge('Traffic to version 2', 'share', (world) => getTrafficShare(world, 2)),
   errors1: gauge('Measured error rate of version 1', 'share', (world) => measured(world, 1)),
   errors2: gauge('Measured error rate of version 2', 'share', (world) => measured(world, 2)),
@@ -55,24 +61,39 @@ export const probes: Readonly<Record<string, Probe<typeof params, ReleaseWorld>>
   evidence: gauge('Evidence of a fault', '', ({ judge }, set) =>
     set.judge === 'cusum' ? judge.cusum : logLikelihoodRatio(judge.cumulative.canary, set, exact),
   ),
-  goodChecks: gauge('Passed checks', '', ({ totals }) => totals.good),
-  badChecks: gauge('Failed checks', '', ({ totals }) => totals.bad),
-  unclearChecks: gauge('Checks without a verdict', '', ({ totals }) => totals.unclear),
+  goodChecks: withScope(
+    { covers: 'usage' },
+    gauge('Passed checks', '', ({ totals }) => totals.good),
+  ),
+  badChecks: runTotal('Failed checks', '', ({ totals }) => totals.bad),
+  unclearChecks: runTotal('Checks without a verdict', '', ({ totals }) => totals.unclear),
   untilBack: timeUntil('Time until rolled back', ({ release }) => release.undone - release.at, isRollingOut),
   untilDone: timeUntil('Time until complete', ({ release }) => release.promoted - release.at, isRollingOut),
-  rolledBack: gauge('Rolled back', 'share', ({ release }) => Number(release.undone >= 0)),
-  promoted: gauge('Passed', 'share', ({ release }) => Number(release.promoted >= 0)),
-  right: gauge('Correct verdict', 'share', (world, set) => {
-    const { promoted, undone } = world.release
-    const badAt = (time: number) => trueErrorRate(world, set, 2, time) > set.oldErrors
-    // A rollback before a leak has begun is a false alarm.
-    return Number(undone >= 0 ? badAt(undone) : promoted >= 0 && !badAt(Infinity))
-  }),
+  rolledBack: withScope(
+    { resets: true },
+    runTotal('Rolled back', 'share', ({ release }) => Number(release.undone >= 0)),
+  ),
+  promoted: withScope(
+    { resets: true },
+    runTotal('Passed', 'share', ({ release }) => Number(release.promoted >= 0)),
+  ),
+  right: withScope(
+    { covers: 'latest' },
+    gauge('Correct verdict', 'share', (world, set) => {
+      const { promoted, undone } = world.release
+      const badAt = (time: number) => trueErrorRate(world, set, 2, time) > set.oldErrors
+      // A rollback before a leak has begun is a false alarm.
+      return Number(undone >= 0 ? badAt(undone) : promoted >= 0 && !badAt(Infinity))
+    }),
+  ),
   errorLimit: gauge('Error rate above which a check fails', 'share', (_, { judge, limit }) =>
     judge === 'threshold' ? limit : NaN,
   ),
   // A pipeline renames a promoted version 2 to version 1, which moves no traffic.
-  latestShare: gauge('Traffic to the latest release', 'share', (world) =>
-    isLatestPromoted(world) ? 1 : getTrafficShare(world, 2),
+  latestShare: withScope(
+    { covers: 'latest' },
+    gauge('Traffic to the latest release', 'share', (world) =>
+      isLatestPromoted(world) ? 1 : getTrafficShare(world, 2),
+    ),
   ),
 }

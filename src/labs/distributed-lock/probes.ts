@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
+import { withScope } from '../../contract/declare.ts'
 import { percentile, runPercentile } from '../../kits/latencies.ts'
 import { hasTokens } from './model/config.ts'
 import type { LockTotals } from './model/counters.ts'
@@ -16,6 +17,7 @@ const total = (name: keyof LockTotals, label: string): LockProbe => ({
   label,
   unit: '',
   kind: 'count',
+  covers: 'total',
   read: ({ totals }) => totals[name],
 })
 
@@ -23,6 +25,7 @@ const wait = (share: number, label: string): LockProbe => ({
   label,
   unit: 'ms',
   kind: 'level',
+  covers: 'now',
   read: ({ waits }, _, now) => percentile(waits, share, now, WINDOW),
 })
 
@@ -32,6 +35,7 @@ const clientsInStates = (label: string, states: readonly string[]): LockProbe =>
   label,
   unit: '',
   kind: 'level',
+  covers: 'now',
   read: ({ actors }) => actors.filter(({ lock }) => states.includes(lock.state)).length,
 })
 
@@ -49,34 +53,55 @@ const ratio = (part: number, whole: number): number => (whole > 0 ? part / whole
 
 /** Values sampled for charts, metrics and goals. Token probes refer to the first lock. */
 export const probes = {
-  acquired: total('acquired', 'Locks acquired'),
+  acquired: withScope({ covers: 'usage' }, total('acquired', 'Locks acquired')),
   gaveUp: total('gaveUp', 'Acquire timeouts'),
   lost: total('lost', 'Lost locks detected by clients'),
-  requests: total('requests', 'Acquire requests'),
-  accepted: total('accepted', 'Writes accepted'),
+  requests: withScope({ covers: 'usage' }, total('requests', 'Acquire requests')),
+  accepted: withScope({ covers: 'usage' }, total('accepted', 'Writes accepted')),
   rejected: total('rejected', 'Writes rejected'),
   conflicts: total('conflicts', 'Stale writes accepted'),
-  conflictsSoFar: { label: 'Total stale writes', unit: '', kind: 'level', read: ({ totals }) => totals.conflicts },
-  acceptedSoFar: { label: 'Total accepted writes', unit: '', kind: 'level', read: ({ totals }) => totals.accepted },
+  conflictsSoFar: {
+    label: 'Total stale writes',
+    unit: '',
+    kind: 'level',
+    covers: 'total',
+    read: ({ totals }) => totals.conflicts,
+  },
+  acceptedSoFar: {
+    label: 'Total accepted writes',
+    unit: '',
+    kind: 'level',
+    covers: 'usage',
+    read: ({ totals }) => totals.accepted,
+  },
   rightWrites: {
     label: 'Valid writes',
     unit: '',
     kind: 'level',
+    covers: 'usage',
     read: ({ totals }) => totals.accepted - totals.conflicts,
   },
-  p50: wait(0.5, 'Median wait until a lock is granted'),
-  p95: wait(0.95, '95th percentile of the wait until a lock is granted'),
-  longestWait: { label: 'Longest recent wait for a lock', unit: 'ms', kind: 'level', read: longestWait },
+  p50: withScope(
+    { omits: 'gaveUp', percentile: { rank: 0.5, of: 'acquired' } },
+    wait(0.5, 'Median wait until a lock is granted'),
+  ),
+  p95: withScope(
+    { wholeRun: 'runP95', omits: 'gaveUp', percentile: { rank: 0.95, of: 'acquired' } },
+    wait(0.95, '95th percentile of the wait until a lock is granted'),
+  ),
+  longestWait: { label: 'Longest recent wait for a lock', unit: 'ms', kind: 'level', covers: 'now', read: longestWait },
   issued: {
     label: 'Latest token issued',
     unit: '',
     kind: 'level',
+    covers: 'usage',
     read: ({ groundTruth }, params) => (hasTokens(params) && groundTruth.issued[0] ? groundTruth.issued[0] : NaN),
   },
   seen: {
     label: 'Highest token that the storage accepted',
     unit: '',
     kind: 'level',
+    covers: 'usage',
     read: ({ unfenced, fenced }, params) => {
       const stored = (params.fencing === 'none' ? unfenced : fenced)[0]
       return stored && hasTokens(params) && stored.highestAccepted > 0 ? stored.highestAccepted : NaN
@@ -86,6 +111,7 @@ export const probes = {
     label: 'Token of the last accepted write',
     unit: '',
     kind: 'level',
+    covers: 'usage',
     read: ({ unfenced, fenced }, params) => {
       const stored = (params.fencing === 'none' ? unfenced : fenced)[0]
       return stored && hasTokens(params) && stored.token > 0 ? stored.token : NaN
@@ -97,12 +123,14 @@ export const probes = {
     label: 'Locks lost while in use',
     unit: 'share',
     kind: 'level',
+    covers: 'run',
     read: ({ totals }) => ratio(totals.falseExpiries, totals.acquired),
   },
   orphanTime: {
     label: 'Longest hold by a crashed client',
     unit: 'ms',
     kind: 'level',
+    covers: 'run',
     read: (world, _, now) => maxOrphanedLockTime(world, now),
     unfinished: ({ groundTruth }) => groundTruth.orphanedAt.some((since) => since >= 0),
   },
@@ -110,15 +138,25 @@ export const probes = {
     label: 'Requests per acquisition',
     unit: '',
     kind: 'level',
+    covers: 'run',
     read: ({ totals }) => (totals.acquired > 0 ? totals.requests / totals.acquired : NaN),
   },
   gaveUpShare: {
     label: 'Acquire timeout rate',
     unit: 'share',
     kind: 'level',
+    covers: 'run',
     read: ({ totals }) => ratio(totals.gaveUp, totals.started),
   },
-  runP95: { label: 'Wait p95, whole run', unit: 'ms', kind: 'level', read: ({ waits }) => runPercentile(waits, 0.95) },
+  runP95: {
+    label: 'Wait p95, whole run',
+    unit: 'ms',
+    kind: 'level',
+    covers: 'run',
+    omits: 'gaveUp',
+    percentile: { rank: 0.95, of: 'acquired' },
+    read: ({ waits }) => runPercentile(waits, 0.95),
+  },
 } as const satisfies Readonly<Record<string, LockProbe>>
 
 /** Sampling period of all probes. */

@@ -1,5 +1,5 @@
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, runTotal, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
 import { backlogSeconds, counterIncrease, countPending, type FeedbackWorld } from './model/index.ts'
 import type { params } from './params.ts'
 
@@ -12,26 +12,32 @@ const successRateOver = (evaluations: number) => (world: FeedbackWorld) =>
 
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
 export const probes = {
-  answered: counter('Succeeded', 'requests', ({ answered }) => answered),
+  answered: usageCounter('Succeeded', 'requests', ({ answered }) => answered),
   lost: counter('Failed', 'requests', ({ lost }) => lost),
-  calls: counter('Attempts', 'calls', ({ held, repeated, users }) => users - held + repeated),
-  users: counter('First attempts', 'calls', ({ held, users }) => users - held),
-  capacity: gauge('Capacity', '/s', ({ capacity }) => capacity),
-  most: gauge('Peak capacity', '/s', ({ peakCapacity }) => peakCapacity),
+  calls: usageCounter('Attempts', 'calls', ({ held, repeated, users }) => users - held + repeated),
+  users: usageCounter('First attempts', 'calls', ({ held, users }) => users - held),
+  capacity: withScope(
+    { wholeRun: 'most' },
+    gauge('Capacity', '/s', ({ capacity }) => capacity),
+  ),
+  most: runStatistic('Peak capacity', '/s', ({ peakCapacity }) => peakCapacity),
   work: gauge('Queued work', 'ms', (world) => backlogSeconds(world) * 1000),
-  share: gauge('Success rate', 'share', ({ answered, lost }) => answered / (answered + lost || NaN)),
+  share: runStatistic('Success rate', 'share', ({ answered, lost }) => answered / (answered + lost || NaN)),
   pending: gauge('Pending requests', '', countPending),
   lately: gauge('Success rate, last minute', 'share', successRateOver(EVALUATIONS_PER_MINUTE)),
   recent: gauge('Success rate, last 5 s', 'share', successRateOver(5 * EVALUATIONS_PER_SECOND)),
-  late: gauge('Total failed requests', '', ({ lost }) => lost),
-  repeated: gauge('Retries', '', ({ repeated }) => repeated),
+  late: runTotal('Total failed requests', '', ({ lost }) => lost),
+  repeated: runTotal('Retries', '', ({ repeated }) => repeated),
   recovery: timeUntil(
     'Recovery time',
     ({ recovery }) => recovery,
     ({ state }) => state === 'collapsed',
   ),
-  back: gauge('Time since the pause ended', 'ms', ({ resumeAt }, _, now) =>
-    resumeAt >= 0 && now >= resumeAt ? now - resumeAt : NaN,
+  back: withScope(
+    { covers: 'usage' },
+    gauge('Time since the pause ended', 'ms', ({ resumeAt }, _, now) =>
+      resumeAt >= 0 && now >= resumeAt ? now - resumeAt : NaN,
+    ),
   ),
   throttled: counter('Throttled by the clients', 'requests', ({ held }) => held),
   retries: counter('Retries sent', 'calls', ({ repeated }) => repeated),

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, runTotal, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
 import { percentile } from '../../kits/latencies.ts'
 import { replicaProbes } from '../../kits/replicas/observability.ts'
 import { agreementRatio } from './model/detection-stats.ts'
@@ -17,10 +17,13 @@ const isDetectionPending = ({ stats }: GossipWorld): boolean => stats.unknown.le
 
 /** A percentile of the detections so far, which omits the slowest observers until they have all detected a failure. */
 const detection = (share: number, label: string) =>
-  timeUntil<typeof params, GossipWorld>(
-    label,
-    ({ stats }, _, now) => percentile(stats.detections, share, now, DETECTION_WINDOW),
-    isDetectionPending,
+  withScope(
+    { covers: 'now' },
+    timeUntil<typeof params, GossipWorld>(
+      label,
+      ({ stats }, _, now) => percentile(stats.detections, share, now, DETECTION_WINDOW),
+      isDetectionPending,
+    ),
   )
 
 /** Returns the maximum detection time, including the time elapsed so far for undetected failures. */
@@ -60,56 +63,80 @@ const countMembershipMessages = ({ heartbeats, swim }: GossipWorld): number => {
 
 /** Measurements used by charts, metrics and challenges. */
 export const probes = {
-  informed: gauge('Percentage of nodes informed', 'share', ({ number, replicas: { up }, rumor }) =>
-    number > 0 && up > 0 ? rumor.informed / up : NaN,
+  informed: withScope(
+    { covers: 'latest' },
+    gauge('Percentage of nodes informed', 'share', ({ number, replicas: { up }, rumor }) =>
+      number > 0 && up > 0 ? rumor.informed / up : NaN,
+    ),
   ),
-  missed: gauge('Uninformed nodes', 'nodes', ({ number, replicas: { up }, rumor }) =>
-    number > 0 ? up - rumor.informed : NaN,
+  missed: withScope(
+    { covers: 'latest' },
+    gauge('Uninformed nodes', 'nodes', ({ number, replicas: { up }, rumor }) =>
+      number > 0 ? up - rumor.informed : NaN,
+    ),
   ),
-  expected: gauge('Predicted percentage informed', 'share', expected),
-  news: total('news', 'First deliveries'),
-  known: total('known', 'Duplicate deliveries'),
+  expected: withScope({ covers: 'latest' }, gauge('Predicted percentage informed', 'share', expected)),
+  news: withScope({ covers: 'usage' }, total('news', 'First deliveries')),
+  known: withScope({ covers: 'usage' }, total('known', 'Duplicate deliveries')),
   lost: total('lost', 'Lost rumor messages'),
-  messagesPerNode: gauge('Messages per node for this rumor', 'messages', ({ messages, replicas: { up } }) =>
-    up > 0 ? messages / up : NaN,
+  messagesPerNode: withScope(
+    { covers: 'latest' },
+    gauge('Messages per node for this rumor', 'messages', ({ messages, replicas: { up } }) =>
+      up > 0 ? messages / up : NaN,
+    ),
   ),
-  round: gauge('Round', '', ({ round }) => round.number),
+  round: withScope(
+    { covers: 'usage' },
+    gauge('Round', '', ({ round }) => round.number),
+  ),
   timeToAll: timeUntil(
     'Convergence time',
     ({ began, complete }) => (complete === NEVER ? NaN : complete - began),
     ({ number, complete }) => number > 0 && complete === NEVER,
   ),
-  rumorTraffic: counter(
+  rumorTraffic: usageCounter(
     'Rumor messages per node',
     'messages',
     ({ totals: { transmissions, pulls, replies, comparisons } }, { nodes }) =>
       (transmissions + pulls + replies + comparisons) / nodes,
   ),
-  memberTraffic: counter(
+  memberTraffic: usageCounter(
     'Membership messages per node',
     'messages',
     (world, { nodes }) => countMembershipMessages(world) / nodes,
   ),
   agreement: gauge('Membership agreement', 'share', ({ swim, stats }) => (swim ? agreementRatio(stats, swim) : NaN)),
-  suspected: gauge('Suspect members in the observer’s view', 'nodes', (world) => countInState(world, 1)),
-  dead: gauge('Dead members in the observer’s view', 'nodes', (world) => countInState(world, 2)),
+  suspected: withScope(
+    { wholeRun: 'falseSuspicions' },
+    gauge('Suspect members in the observer’s view', 'nodes', (world) => countInState(world, 1)),
+  ),
+  dead: withScope(
+    { wholeRun: 'falseDeaths' },
+    gauge('Dead members in the observer’s view', 'nodes', (world) => countInState(world, 2)),
+  ),
   down: replicaProbes.down,
   detected50: detection(0.5, 'p50'),
   detected95: detection(0.95, 'p95'),
   detected99: detection(0.99, 'p99'),
-  firstKnew: timeUntil(
-    'Maximum time to first detection',
-    (world, _, now) => maxDetectionTime(world.stats.maxFirstDetection, world.stats.undetected, world, now),
-    ({ stats }) => stats.undetected.length > 0,
+  firstKnew: withScope(
+    { covers: 'run' },
+    timeUntil(
+      'Maximum time to first detection',
+      (world, _, now) => maxDetectionTime(world.stats.maxFirstDetection, world.stats.undetected, world, now),
+      ({ stats }) => stats.undetected.length > 0,
+    ),
   ),
-  allKnew: timeUntil(
-    'Maximum time to detection by all nodes',
-    (world, _, now) => maxDetectionTime(world.stats.maxFullDetection, world.stats.unknown, world, now),
-    isDetectionPending,
+  allKnew: withScope(
+    { covers: 'run' },
+    timeUntil(
+      'Maximum time to detection by all nodes',
+      (world, _, now) => maxDetectionTime(world.stats.maxFullDetection, world.stats.unknown, world, now),
+      isDetectionPending,
+    ),
   ),
-  falseSuspicions: gauge('False suspicions', '', ({ stats }) => stats.falseSuspicions),
-  falseDeaths: gauge('Running nodes wrongly declared dead', '', ({ stats }) => stats.falseDeaths),
-  endedRumors: counter('Rumors that converged or stopped', '', ({ outcomeCount }) => outcomeCount),
+  falseSuspicions: runTotal('False suspicions', '', ({ stats }) => stats.falseSuspicions),
+  falseDeaths: runTotal('Running nodes wrongly declared dead', '', ({ stats }) => stats.falseDeaths),
+  endedRumors: usageCounter('Rumors that converged or stopped', '', ({ outcomeCount }) => outcomeCount),
   lastTimeToAll: gauge(
     'Latest convergence time',
     'ms',

@@ -1,5 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
+import { withScope } from '../../contract/declare.ts'
 import type { Check } from '../../engines/health/check.ts'
 import type { Rotation } from '../../engines/health/rotation.ts'
 import { percentile } from '../../kits/latencies.ts'
@@ -18,6 +19,7 @@ const total = (name: keyof HealthTotals, label: string): HealthProbe => ({
   label,
   unit: 'requests',
   kind: 'count',
+  covers: 'total',
   read: ({ totals }) => totals[name],
 })
 
@@ -25,6 +27,7 @@ const times = (name: keyof HealthTotals, label: string): HealthProbe => ({
   label,
   unit: '',
   kind: 'level',
+  covers: 'total',
   read: ({ totals }) => totals[name],
 })
 
@@ -33,6 +36,7 @@ const maxCheckLatency = (source: number, label: string): HealthProbe => ({
   label,
   unit: '',
   kind: 'level',
+  covers: 'now',
   read: ({ checkLatencies }, _, now) => {
     const runs = checkLatencies[source]
     return runs ? percentile(runs, 1, now, WINDOW) / SECOND : NaN
@@ -43,6 +47,7 @@ const receiving = (service: number, label: string): HealthProbe => ({
   label,
   unit: '',
   kind: 'level',
+  covers: 'now',
   read: ({ rotations }) => (rotations[service] as Rotation).size,
 })
 
@@ -51,6 +56,7 @@ const backlog = (dependency: number, label: string): HealthProbe => ({
   label,
   unit: '',
   kind: 'level',
+  covers: 'now',
   read: ({ freeAt }, _, now) => Math.max(0, (freeAt[dependency] as number) - now) / SECOND,
 })
 
@@ -77,8 +83,8 @@ function countFailuresInARow({ replicas, rules }: HealthWorld, source: number): 
 
 /** Measurements used by charts, metrics and challenges. */
 export const probes = {
-  requests: total('requests', 'Requests'),
-  served: total('served', 'Served'),
+  requests: withScope({ covers: 'usage' }, total('requests', 'Requests')),
+  served: withScope({ covers: 'usage' }, total('served', 'Served')),
   dependencyErrors: total('dependency', 'Failed at a dependency'),
   refused: total('refused', 'Rejected: no pod in rotation'),
   replicaErrors: total('replica', 'Failed at a pod'),
@@ -86,6 +92,7 @@ export const probes = {
     label: 'Requests that failed',
     unit: 'requests',
     kind: 'level',
+    covers: 'total',
     read: ({ totals }) => totals.dependency + totals.refused + totals.replica,
   },
   needless: total('needless', 'Avoidable failures'),
@@ -93,6 +100,7 @@ export const probes = {
     label: 'Avoidable failure rate',
     unit: 'share',
     kind: 'level',
+    covers: 'run',
     read: ({ totals }) => (totals.requests > 0 ? totals.needless / totals.requests : 0),
   },
   auth: receiving(0, 'Pods of Auth that get traffic'),
@@ -102,6 +110,7 @@ export const probes = {
     label: 'Available pods',
     unit: '',
     kind: 'level',
+    covers: 'now',
     read: ({ rotations }) => rotations.reduce((sum, { available }) => sum + available, 0),
   },
   restarts: times('restarts', 'Restarts'),
@@ -113,12 +122,14 @@ export const probes = {
     label: 'Ejections',
     unit: '',
     kind: 'level',
+    covers: 'total',
     read: ({ outliers }) => outliers.reduce((sum, { ejections }) => sum + ejections, 0),
   },
   detection: {
     label: 'Maximum time to remove a faulty pod',
     unit: 'ms',
     kind: 'level',
+    covers: 'run',
     read: (world, _, now) => getMaxDetectionTime(world, now),
     unfinished: ({ replicas }) => replicas.some(({ undetected }) => undetected),
   },
@@ -131,18 +142,21 @@ export const probes = {
     label: 'Failing checks',
     unit: '',
     kind: 'level',
+    covers: 'now',
     read: (world) => verdicts(world, 'fail'),
   },
   unknowns: {
     label: 'Checks with unknown status',
     unit: '',
     kind: 'level',
+    covers: 'now',
     read: (world) => verdicts(world, 'unknown'),
   },
   verdictChanges: {
     label: 'Check status changes',
     unit: '',
     kind: 'level',
+    covers: 'total',
     read: ({ replicas }) =>
       replicas.reduce((sum, { checks }) => sum + checks.reduce((each, { changes }) => each + changes, 0), 0),
   },
@@ -150,12 +164,14 @@ export const probes = {
     label: 'Consecutive liveness failures, up to the threshold',
     unit: '',
     kind: 'level',
+    covers: 'now',
     read: (world) => countFailuresInARow(world, LIVENESS_PROBE),
   },
   readinessFailures: {
     label: 'Consecutive readiness or active check failures, up to the threshold',
     unit: '',
     kind: 'level',
+    covers: 'now',
     read: (world, { rotationBy }) =>
       countFailuresInARow(world, rotationBy === 'active' ? BALANCER_CHECK : READINESS_PROBE),
   },

@@ -1,6 +1,15 @@
 import { oldest } from '../../base/circular-log.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, selectedBy, timeUntil } from '../../contract/declare.ts'
+import {
+  counter,
+  gauge,
+  runStatistic,
+  runTotal,
+  selectedBy,
+  timeUntil,
+  usageCounter,
+  withScope,
+} from '../../contract/declare.ts'
 import type { BudgetWorld } from './model/index.ts'
 import { cellArrivalRate } from './model/index.ts'
 import type { params, QuotaStrategy } from './params.ts'
@@ -20,38 +29,43 @@ const limitOf = (cell: number) =>
 const rejected = (way: QuotaStrategy, label: string) =>
   counter<typeof params, BudgetWorld>(label, 'requests', ({ calls, served }) => calls - served[way])
 const share = (way: QuotaStrategy, label: string) =>
-  gauge<typeof params, BudgetWorld>(label, 'share', (world) => servedRatio(world, way))
+  runStatistic<typeof params, BudgetWorld>(label, 'share', (world) => servedRatio(world, way))
 const admitted = (way: QuotaStrategy, label: string) =>
-  counter<typeof params, BudgetWorld>(label, 'requests', ({ served }) => served[way])
+  usageCounter<typeof params, BudgetWorld>(label, 'requests', ({ served }) => served[way])
 
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
 export const probes = {
-  served: gauge('Throughput, compared with an ideal limiter', 'share', (world, { way }) => servedRatio(world, way)),
+  served: runStatistic('Throughput, compared with an ideal limiter', 'share', (world, { way }) =>
+    servedRatio(world, way),
+  ),
   missed: selectedBy(
     'way',
-    gauge('Rejected despite spare budget', 'requests', ({ possible, served }, { way }) => possible - served[way]),
+    runTotal('Rejected despite spare budget', 'requests', ({ possible, served }, { way }) => possible - served[way]),
   ),
   followed: timeUntil(
     'Rebalance time',
     ({ followed }, { way }) => (way !== 'handed' || followed < 0 ? NaN : followed),
     ({ behind }, { way }) => way === 'handed' && behind,
   ),
-  messages: gauge('Messages per second', '', (world, { way }, now) => messageRate(world, way, now)),
-  over: gauge('Requests over budget', 'requests', ({ over }) => over),
+  messages: runStatistic('Messages per second', '', (world, { way }, now) => messageRate(world, way, now)),
+  over: runTotal('Requests over budget', 'requests', ({ over }) => over),
   handed: share('handed', 'Served with leased quotas'),
   own: share('own', 'Served with static quotas'),
   central: share('central', 'Served with centralized limiting'),
-  gain: gauge(
+  gain: runStatistic(
     'Improvement over static quotas',
     'share',
     (world) => servedRatio(world, 'handed') - servedRatio(world, 'own'),
   ),
-  recent: gauge('Served with leased quotas, last 10 s', 'share', ({ possible, seconds, served }) => {
-    const at = oldest(seconds) % seconds.capacity
-    return Math.min(1, (served.handed - seconds.handed[at]!) / (possible - seconds.possible[at]! || NaN))
-  }),
-  reports: counter('Reports to the parent', 'messages', ({ reports }) => reports),
-  questions: counter('Centralized limit checks', 'messages', ({ calls }) => calls),
+  recent: withScope(
+    { wholeRun: 'handed' },
+    gauge('Served with leased quotas, last 10 s', 'share', ({ possible, seconds, served }) => {
+      const at = oldest(seconds) % seconds.capacity
+      return Math.min(1, (served.handed - seconds.handed[at]!) / (possible - seconds.possible[at]! || NaN))
+    }),
+  ),
+  reports: usageCounter('Reports to the parent', 'messages', ({ reports }) => reports),
+  questions: usageCounter('Centralized limit checks', 'messages', ({ calls }) => calls),
   byHanded: admitted('handed', 'Leased quotas'),
   byOwn: admitted('own', 'Static quotas'),
   byCentral: admitted('central', 'Centralized'),
@@ -67,6 +81,6 @@ export const probes = {
   handedRejected: rejected('handed', 'Rejected with leased quotas'),
   ownRejected: rejected('own', 'Rejected with static quotas'),
   centralRejected: rejected('central', 'Rejected with centralized limiting'),
-  leaseMessages: counter('Reports and replies with leased quotas', 'messages', ({ reports }) => 2 * reports),
-  centralMessages: counter('Checks and replies with a centralized limit', 'messages', ({ calls }) => 2 * calls),
+  leaseMessages: usageCounter('Reports and replies with leased quotas', 'messages', ({ reports }) => 2 * reports),
+  centralMessages: usageCounter('Checks and replies with a centralized limit', 'messages', ({ calls }) => 2 * calls),
 } as const satisfies Readonly<Record<string, Probe<typeof params, BudgetWorld>>>

@@ -1,6 +1,6 @@
 import { entryRow } from '../../base/circular-log.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, runTotal, timeUntil } from '../../contract/declare.ts'
 import { isSparePoolNeeded, type SwitchingWorld } from './model/index.ts'
 import type { params } from './params.ts'
 
@@ -16,15 +16,15 @@ export const probes = {
   level: gauge('Actual utilization', 'share', (_, params) => params.level),
   times: counter('State changes, your switch', '', ({ own }) => own.switch.changeCount),
   singleTimes: counter('State changes, one threshold', '', ({ single }) => single.switch.changeCount),
-  changes: gauge('Total changes, your switch', '', ({ own }) => own.switch.changeCount),
-  singleChanges: gauge('Total changes, one threshold', '', ({ single }) => single.switch.changeCount),
-  right: gauge('Time in the correct state', 'share', ({ own }) => right(own)),
-  wrong: gauge('Time in the wrong state', 'ms', ({ own }) => own.wrong),
+  changes: runTotal('Total changes, your switch', '', ({ own }) => own.switch.changeCount),
+  singleChanges: runTotal('Total changes, one threshold', '', ({ single }) => single.switch.changeCount),
+  right: runStatistic('Time in the correct state', 'share', ({ own }) => right(own)),
+  wrong: runTotal('Time in the wrong state', 'ms', ({ own }) => own.wrong),
   delay: timeUntil(
     'Detection delay',
     ({ own }) => own.delay,
     ({ own }, values) => own.late && own.switch.on !== isSparePoolNeeded(values),
   ),
-  cost: gauge('Accumulated error, your switch', '', ({ own }) => own.cost),
-  singleCost: gauge('Accumulated error, one threshold', '', ({ single }) => single.cost),
+  cost: runTotal('Accumulated error, your switch', '', ({ own }) => own.cost),
+  singleCost: runTotal('Accumulated error, one threshold', '', ({ single }) => single.cost),
 } satisfies Readonly<Record<string, Probe<typeof params, SwitchingWorld>>>

@@ -1,6 +1,6 @@
 import { entryRow } from '../../base/circular-log.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, runTotal, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
 import { CONTROL_PERIOD, recentHistoryRows } from '../../kits/control/loop.ts'
 import type { LoopWorld } from './model/index.ts'
 import { type LoopParams, type params, requiredInstances } from './params.ts'
@@ -39,21 +39,20 @@ export const probes = {
     'instances',
     (world, values) => observedInstances(world, values) + observedShortfall(world, values),
   ),
-  difference: gauge(
-    'Actual shortfall',
-    'instances',
-    ({ ready }, values, now) => requiredInstances(values, now) - ready,
+  difference: withScope(
+    { wholeRun: 'missing' },
+    gauge('Actual shortfall', 'instances', ({ ready }, values, now) => requiredInstances(values, now) - ready),
   ),
   ordered: counter('Instances added', 'instances', ({ ordered }) => ordered),
   returned: counter('Instances removed', 'instances', ({ returned }) => returned),
-  served: counter('Served', 'requests', ({ served }) => served),
+  served: usageCounter('Served', 'requests', ({ served }) => served),
   refused: counter('Rejected', 'requests', ({ refused }) => refused),
-  good: gauge(
+  good: runStatistic(
     'Success rate',
     'share',
     unlessHidden(({ refused, served }) => (served + refused > 0 ? served / (served + refused) : NaN)),
   ),
-  lostRequests: gauge(
+  lostRequests: runTotal(
     'Total rejected',
     'requests',
     unlessHidden(({ refused }) => refused),
@@ -64,17 +63,17 @@ export const probes = {
     unlessHidden(({ recovery }) => recovery),
     ({ state }, { blind }) => !blind && state !== 'enough',
   ),
-  waste: gauge(
+  waste: runTotal(
     'Total idle capacity',
     '',
     unlessHidden(({ idle }) => idle),
   ),
-  idle: gauge('Accumulated surplus', '', ({ idle }) => idle),
-  missing: gauge('Accumulated shortfall', '', ({ missing }) => missing),
-  off: gauge('Accumulated error', '', ({ idle, missing }) => idle + missing),
-  moved: gauge('Instances added or removed', 'instances', ({ ordered, returned }) => ordered + returned),
-  turns: gauge('Direction reversals', '', ({ turns }) => turns),
-  beyond: gauge('Peak overshoot', 'instances', ({ beyond }) => beyond),
+  idle: runTotal('Accumulated surplus', '', ({ idle }) => idle),
+  missing: runTotal('Accumulated shortfall', '', ({ missing }) => missing),
+  off: runTotal('Accumulated error', '', ({ idle, missing }) => idle + missing),
+  moved: runTotal('Instances added or removed', 'instances', ({ ordered, returned }) => ordered + returned),
+  turns: runTotal('Direction reversals', '', ({ turns }) => turns),
+  beyond: runStatistic('Peak overshoot', 'instances', ({ beyond }) => beyond),
   swing: gauge('Amplitude, last 10 s', 'instances', ({ loop }) =>
     recentHistoryRows(loop, AMPLITUDE_WINDOW).reduce(
       (max, at) => Math.max(max, Math.abs(loop.history.needed[at]! - loop.history.ready[at]!)),

@@ -1,6 +1,14 @@
 import { sum } from '../../base/math.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, selectedBy, timeUntil } from '../../contract/declare.ts'
+import {
+  gauge,
+  runStatistic,
+  runTotal,
+  selectedBy,
+  timeUntil,
+  usageCounter,
+  withScope,
+} from '../../contract/declare.ts'
 import { totalOutOfSyncTime } from '../../engines/reconciliation/fleet.ts'
 import { ACK, type FleetWorld, PULL, PUSH, strategies, WATCH } from './model/world.ts'
 import type { FleetParams, params } from './params.ts'
@@ -11,7 +19,11 @@ export const selectedStrategy = ({ way }: FleetParams): number => strategies.ind
 const wrong = (way: number, label: string) =>
   gauge<typeof params, FleetWorld>(`Agents out of sync with ${label}`, '', ({ fleets }) => fleets[way]!.outOfSync)
 const sent = (way: number, label: string) =>
-  counter<typeof params, FleetWorld>(`Messages sent with ${label}`, 'messages', ({ fleets }) => fleets[way]!.messages)
+  usageCounter<typeof params, FleetWorld>(
+    `Messages sent with ${label}`,
+    'messages',
+    ({ fleets }) => fleets[way]!.messages,
+  )
 
 const convergence = (key: 'convergenceTime' | 'convergenceP95' | 'convergenceP50', who: string) =>
   timeUntil<typeof params, FleetWorld>(
@@ -30,9 +42,12 @@ export const probes = {
     '',
     ({ fleets, unacked }, values) => unacked.length - fleets[selectedStrategy(values)]!.outOfSync,
   ),
-  wrong: selectedBy(
-    'way',
-    gauge('Agents out of sync', '', ({ fleets }, values) => fleets[selectedStrategy(values)]!.outOfSync),
+  wrong: withScope(
+    { wholeRun: 'wrongShare' },
+    selectedBy(
+      'way',
+      gauge('Agents out of sync', '', ({ fleets }, values) => fleets[selectedStrategy(values)]!.outOfSync),
+    ),
   ),
   reached: selectedBy('way', convergence('convergenceTime', 'all')),
   reachedMost: selectedBy('way', convergence('convergenceP95', '95%')),
@@ -43,24 +58,27 @@ export const probes = {
   ),
   repaired: selectedBy(
     'way',
-    gauge('Agents repaired so far', '', ({ fleets }, values) => fleets[selectedStrategy(values)]!.repaired),
+    runTotal('Agents repaired so far', '', ({ fleets }, values) => fleets[selectedStrategy(values)]!.repaired),
   ),
   sent: selectedBy(
     'way',
-    counter('Messages sent', 'messages', ({ fleets }, values) => fleets[selectedStrategy(values)]!.messages),
+    usageCounter('Messages sent', 'messages', ({ fleets }, values) => fleets[selectedStrategy(values)]!.messages),
   ),
-  messageRate: gauge('Mean message rate', '/s', ({ fleets }, values, now) =>
+  messageRate: runStatistic('Mean message rate', '/s', ({ fleets }, values, now) =>
     now > 0 ? Math.round((fleets[selectedStrategy(values)]!.messages * 10_000) / now) / 10 : NaN,
   ),
-  wrongShare: gauge('Agents out of sync on average', 'share', ({ fleets, unacked }, values, now) =>
+  wrongShare: runStatistic('Agents out of sync on average', 'share', ({ fleets, unacked }, values, now) =>
     now > 0 ? totalOutOfSyncTime(fleets[selectedStrategy(values)]!, now) / now / unacked.length : NaN,
   ),
   peak: selectedBy(
     'way',
-    gauge('Peak requests per second', '', ({ peak }, values) => peak[selectedStrategy(values)]!),
+    runStatistic('Peak requests per second', '', ({ peak }, values) => peak[selectedStrategy(values)]!),
   ),
-  sinceChange: gauge('Time since the last change', 'ms', ({ changedAt, desired }, _, now) =>
-    desired.revision > 0 ? now - changedAt : NaN,
+  sinceChange: withScope(
+    { covers: 'usage' },
+    gauge('Time since the last change', 'ms', ({ changedAt, desired }, _, now) =>
+      desired.revision > 0 ? now - changedAt : NaN,
+    ),
   ),
   wrongPush: wrong(PUSH, 'push'),
   wrongAck: wrong(ACK, 'acknowledged push'),
@@ -70,6 +88,6 @@ export const probes = {
   sentAck: sent(ACK, 'acknowledged push'),
   sentPull: sent(PULL, 'pull'),
   sentWatch: sent(WATCH, 'watch'),
-  askedPull: counter('Poll requests', 'requests', ({ requests }) => requests[PULL]!),
-  askedWatch: counter('Watch requests', 'requests', ({ requests }) => requests[WATCH]!),
+  askedPull: usageCounter('Poll requests', 'requests', ({ requests }) => requests[PULL]!),
+  askedWatch: usageCounter('Watch requests', 'requests', ({ requests }) => requests[WATCH]!),
 } as const satisfies Readonly<Record<string, Probe<typeof params, FleetWorld>>>

@@ -1,5 +1,6 @@
 import type { RingBuffer } from '../../base/ring-buffer.ts'
 import type { Probe } from '../../contract/chart.ts'
+import { withScope } from '../../contract/declare.ts'
 import { type KeyedStore, peekState } from '../../engines/rate-limit/keyed-store.ts'
 import type { LimiterConfig, LimiterState } from '../../engines/rate-limit/limiter.ts'
 import { nominalLimit } from './model/bounds.ts'
@@ -18,6 +19,7 @@ const total = (name: Counts, label: string): LimiterProbe => ({
   label,
   unit: 'calls',
   kind: 'count',
+  covers: 'total',
   read: ({ totals }) => totals[name],
 })
 
@@ -28,6 +30,7 @@ const level = (lane: LaneKey, label: string, unit: 'tokens' | 'calls'): LimiterP
   label,
   unit,
   kind: 'level',
+  covers: 'now',
   read: (world, { limiting }, now) =>
     limiting ? limiterLevel(world, configOf(world, limiterIndex[lane]), limiterIndex[lane], world.key, now) : NaN,
 })
@@ -37,6 +40,7 @@ const tokensOf = (user: number): LimiterProbe => ({
   label: `Tokens of user ${user}`,
   unit: 'tokens',
   kind: 'level',
+  covers: 'now',
   read: (world, settings, now) =>
     user > settings.users || !settings.limiting
       ? NaN
@@ -53,6 +57,7 @@ const ofLane = (column: 'admitted' | 'refused', lane: LaneKey, label: string): L
   label,
   unit: 'calls',
   kind: 'count',
+  covers: 'total',
   read: ({ totals }) => totals[column][limiterIndex[lane]] as number,
 })
 
@@ -60,6 +65,8 @@ const max = (lane: LaneKey, label: string): LimiterProbe => ({
   label,
   unit: 'calls',
   kind: 'level',
+  covers: 'run',
+  resets: true,
   read: ({ stats }) => stats.peak[limiterIndex[lane]] as number,
 })
 
@@ -84,6 +91,7 @@ const refusedBy = (label: string, ofHybrid: Reason | undefined, ofGates?: Reason
   label,
   unit: 'calls',
   kind: 'count',
+  covers: 'total',
   selectedBy: 'focus',
   read({ totals }, { focus }) {
     const reason = focus === 'hybrid' ? ofHybrid : ofGates
@@ -96,30 +104,40 @@ const decisions = (label: string, count: (totals: LimiterTotals, lane: number) =
   label: `${label} by the charted limiter`,
   unit: 'calls',
   kind: 'count',
+  covers: 'total',
   selectedBy: 'focus',
   read: ({ totals }, { focus }) => count(totals, limiterIndex[focus]),
 })
 
 /** Measurements for charts, metrics and challenge goals. */
 export const probes = {
-  calls: total('calls', 'Calls'),
-  followedFirst: total('followedFirst', 'Allowed calls from user 1'),
-  followedOthers: total('followedOthers', 'Allowed calls from other users'),
+  calls: withScope({ covers: 'usage' }, total('calls', 'Calls')),
+  followedFirst: withScope({ covers: 'usage' }, total('followedFirst', 'Allowed calls from user 1')),
+  followedOthers: withScope({ covers: 'usage' }, total('followedOthers', 'Allowed calls from other users')),
   droppedFirst: total('droppedFirst', 'Rejected calls from user 1'),
   droppedOthers: total('droppedOthers', 'Rejected calls from other users'),
-  allowedFirst: decisions('User 1’s calls allowed', (totals, lane) => totals.admittedFirst[lane]!),
+  allowedFirst: withScope(
+    { covers: 'usage' },
+    decisions('User 1’s calls allowed', (totals, lane) => totals.admittedFirst[lane]!),
+  ),
   rejectedFirst: decisions('User 1’s calls rejected', (totals, lane) => totals.refusedFirst[lane]!),
-  allowedOthers: decisions(
-    'Other calls allowed',
-    (totals, lane) => totals.admitted[lane]! - totals.admittedFirst[lane]!,
+  allowedOthers: withScope(
+    { covers: 'usage' },
+    decisions('Other calls allowed', (totals, lane) => totals.admitted[lane]! - totals.admittedFirst[lane]!),
   ),
   rejectedOthers: decisions(
     'Other calls rejected',
     (totals, lane) => totals.refused[lane]! - totals.refusedFirst[lane]!,
   ),
-  released: total('released', 'Released by the leaky queue'),
+  released: withScope({ covers: 'usage' }, total('released', 'Released by the leaky queue')),
   waited: total('waited', 'Had to wait for a token'),
-  waiting: { label: 'Waiting for a token', unit: 'calls', kind: 'level', read: ({ waiting }) => waiting },
+  waiting: {
+    label: 'Waiting for a token',
+    unit: 'calls',
+    kind: 'level',
+    covers: 'now',
+    read: ({ waiting }) => waiting,
+  },
   tokensFirst: tokensOf(1),
   tokensSecond: tokensOf(2),
   tokensThird: tokensOf(3),
@@ -131,6 +149,7 @@ export const probes = {
     label: 'Entries in the shared set',
     unit: 'calls',
     kind: 'level',
+    covers: 'now',
     selectedBy: 'focus',
     read: (world, { focus, limiting, showDistributed }, now) =>
       limiting && (showDistributed || focus === 'distributed') ? distributedLevel(world, false, world.key, now) : NaN,
@@ -139,18 +158,25 @@ export const probes = {
     label: 'Allowed by the charted limiter',
     unit: 'calls',
     kind: 'level',
+    covers: 'usage',
+    resets: true,
     read: ({ stats }, { focus }) => stats.admitted[limiterIndex[focus]] as number,
   },
   refused: {
     label: 'Rejected by the charted limiter',
     unit: 'calls',
     kind: 'level',
+    covers: 'total',
+    resets: true,
+    wholeRun: 'runRefused',
     read: ({ stats }, { focus }) => stats.refused[limiterIndex[focus]] as number,
   },
   tooMany: {
     label: 'Peak calls over the limit in any window',
     unit: 'calls',
     kind: 'level',
+    covers: 'run',
+    resets: true,
     read: ({ stats }, settings) =>
       Math.max(
         0,
@@ -161,12 +187,16 @@ export const probes = {
     label: 'Values stored per user by the charted limiter',
     unit: '',
     kind: 'level',
+    covers: 'now',
     read: (world, { focus }) => countStoredValues(world, limiterIndex[focus]),
   },
   refusedShare: {
     label: 'Rejection rate of the charted limiter',
     unit: 'share',
     kind: 'level',
+    covers: 'run',
+    resets: true,
+    wholeRun: 'runRefused',
     selectedBy: 'focus',
     read: ({ stats }, { focus }) => {
       const refused = stats.refused[limiterIndex[focus]] as number
@@ -177,6 +207,7 @@ export const probes = {
     label: 'Theoretical rejection rate',
     unit: 'share',
     kind: 'level',
+    covers: 'now',
     selectedBy: 'focus',
     read: (_, settings) => expectedRejectionRate(settings),
   },
@@ -188,18 +219,21 @@ export const probes = {
     label: 'User 1’s share of allowed calls',
     unit: 'share',
     kind: 'level',
+    covers: 'run',
     read: ({ totals }) => share(totals.followedFirst, totals.followedFirst + totals.followedOthers),
   },
   offeredShare: {
     label: 'User 1’s share of all calls',
     unit: 'share',
     kind: 'level',
+    covers: 'run',
     read: ({ totals }) => share(totals.first, totals.calls),
   },
   othersRefused: {
     label: 'Multi-tier rejection rate for other users',
     unit: 'share',
     kind: 'level',
+    covers: 'run',
     read: ({ totals }) => {
       const lane = limiterIndex.gates
       const refused = (totals.refused[lane] as number) - (totals.refusedFirst[lane] as number)
@@ -210,19 +244,27 @@ export const probes = {
     label: 'Calls from user 1 allowed by the multi-tier limiter',
     unit: 'calls',
     kind: 'count',
+    covers: 'usage',
     read: ({ totals }) => totals.admittedFirst[limiterIndex.gates] as number,
   },
-  sharedAdmitted: ofLane('admitted', 'distributed', 'Allowed by the distributed limiter'),
+  sharedAdmitted: withScope(
+    { covers: 'usage' },
+    ofLane('admitted', 'distributed', 'Allowed by the distributed limiter'),
+  ),
   most: {
     label: 'Peak calls in any window',
     unit: 'calls',
     kind: 'level',
+    covers: 'run',
+    resets: true,
     read: ({ stats }, { focus }) => stats.peak[limiterIndex[focus]] ?? NaN,
   },
   overload: {
     label: 'Peak calls beyond the backend’s capacity',
     unit: 'calls',
     kind: 'level',
+    covers: 'run',
+    resets: true,
     read: ({ stats }, { backendLimit, focus, users }) =>
       backendLimit > 0 && users === 1 ? Math.max(0, stats.peak[limiterIndex[focus]]! - backendLimit) : 0,
   },
@@ -235,6 +277,7 @@ export const probes = {
     label: 'Level of the charted limiter',
     unit: '',
     kind: 'level',
+    covers: 'now',
     selectedBy: 'focus',
     read: (world, { focus, limiting }, now) =>
       !limiting || focus === 'hybrid' || focus === 'gates' ? NaN : levelNow(world, limiterIndex[focus], now),
@@ -243,6 +286,8 @@ export const probes = {
     label: 'Allowed by the charted limiter in the last window',
     unit: 'calls',
     kind: 'level',
+    covers: 'now',
+    wholeRun: 'most',
     selectedBy: 'focus',
     read: ({ earlierStats, stats }, { focus, window }, now) =>
       [...earlierStats, stats].reduce(
@@ -250,4 +295,5 @@ export const probes = {
         0,
       ),
   },
+  runRefused: decisions('All calls rejected', (totals, lane) => totals.refused[lane]!),
 } as const satisfies Readonly<Record<string, LimiterProbe>>

@@ -1,5 +1,5 @@
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, runTotal, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
 import { isLeader } from '../../engines/raft/node.ts'
 import { hasSafeQuorums } from '../../engines/raft/quorums.ts'
 import { percentile, runPercentile } from '../../kits/latencies.ts'
@@ -19,41 +19,67 @@ function countReached({ nodes, replicas }: ClusterWorld, rank: number): number {
 
 /** Values sampled for charts, metrics and goals. */
 export const probes: Readonly<Record<string, Probe<typeof params, ClusterWorld>>> = {
-  asked: counter('Writes requested', '', ({ writes }) => writes.asked),
-  decided: counter('Writes committed', '', ({ writes }) => writes.decided),
-  largeSide: counter('Committed on the majority side', '', ({ counts, writes }) => writes.decided - counts.minority),
+  asked: usageCounter('Writes requested', '', ({ writes }) => writes.asked),
+  decided: usageCounter('Writes committed', '', ({ writes }) => writes.decided),
+  largeSide: usageCounter(
+    'Committed on the majority side',
+    '',
+    ({ counts, writes }) => writes.decided - counts.minority,
+  ),
   smallSide: counter('Committed on a minority side', '', ({ counts }) => counts.minority),
-  refused: counter('Writes rejected', '', ({ writes }) => writes.refused),
-  unanswered: counter('Writes timed out', '', ({ writes }) => writes.unanswered),
+  refused: withScope(
+    { omits: 'unanswered' },
+    counter('Writes rejected', '', ({ writes }) => writes.refused),
+  ),
+  unanswered: withScope(
+    { omits: 'refused' },
+    counter('Writes timed out', '', ({ writes }) => writes.unanswered),
+  ),
   queued: gauge('Queued writes', '', ({ queued }) => queued.reduce((sum, { length }) => sum + length, 0)),
-  changed: gauge('Queued writes renumbered', '', ({ counts }) => counts.changed),
-  confirmed: gauge('Write success rate', 'share', ({ writes }) => writes.decided / writes.asked),
-  lost: gauge('Committed writes lost', '', ({ ledger }) => ledger.population.lost),
-  contradicted: gauge('Conflicting commits', '', ({ ledger }) => ledger.contradicted),
+  changed: runTotal('Queued writes renumbered', '', ({ counts }) => counts.changed),
+  confirmed: runStatistic('Write success rate', 'share', ({ writes }) => writes.decided / writes.asked),
+  lost: runTotal('Committed writes lost', '', ({ ledger }) => ledger.population.lost),
+  contradicted: runTotal('Conflicting commits', '', ({ ledger }) => ledger.contradicted),
   safe: gauge('Quorums overlap (1) or not (0)', '', (_, values) => Number(hasSafeQuorums(values))),
-  fresh: counter('Fresh reads', '', ({ reads }) => reads.fresh),
+  fresh: usageCounter('Fresh reads', '', ({ reads }) => reads.fresh),
   stale: counter('Stale reads', '', ({ reads }) => reads.stale),
-  answered: gauge('Read success rate', 'share', ({ reads }) => (reads.fresh + reads.stale) / reads.asked),
+  answered: runStatistic('Read success rate', 'share', ({ reads }) => (reads.fresh + reads.stale) / reads.asked),
   readP95: gauge('Read latency, p95', 'ms', ({ readTimes }, _, now) => percentile(readTimes, 0.95, now, Infinity)),
-  p50: gauge('Commit latency, p50', 'ms', ({ writeTimes }, _, now) => percentile(writeTimes, 0.5, now, 2000)),
-  p95: gauge('Commit latency, p95', 'ms', ({ writeTimes }, _, now) => percentile(writeTimes, 0.95, now, 2000)),
+  p50: withScope(
+    { omits: 'unanswered', percentile: { rank: 0.5, of: 'decided' } },
+    gauge('Commit latency, p50', 'ms', ({ writeTimes }, _, now) => percentile(writeTimes, 0.5, now, 2000)),
+  ),
+  p95: withScope(
+    { wholeRun: 'runP95', omits: 'unanswered', percentile: { rank: 0.95, of: 'decided' } },
+    gauge('Commit latency, p95', 'ms', ({ writeTimes }, _, now) => percentile(writeTimes, 0.95, now, 2000)),
+  ),
   leaders: gauge('Concurrent leaders', '', ({ leaders }) => leaders.count),
-  term: gauge('Highest term', '', ({ nodes }) => nodes.reduce((max, { term }) => Math.max(max, term), 0)),
+  term: runTotal('Highest term', '', ({ nodes }) => nodes.reduce((max, { term }) => Math.max(max, term), 0)),
   takeover: timeUntil(
     'Failover time',
     ({ failoverTime }) => failoverTime,
     ({ faultAt, leaders }) => !Number.isNaN(faultAt) && leaders.count === 0,
   ),
-  leaderless: gauge(
+  leaderless: runTotal(
     'Time without a leader',
     'ms',
     ({ leaders }, _, now) => leaders.without + (leaders.count === 0 ? now - leaders.since : 0),
   ),
-  needless: gauge('Unnecessary elections', '', ({ counts }) => counts.needless),
-  agreed: gauge('Time since the logs converged', 'ms', ({ convergedAt }, _, now) => now - convergedAt),
+  needless: runTotal('Unnecessary elections', '', ({ counts }) => counts.needless),
+  agreed: withScope(
+    { covers: 'usage' },
+    gauge('Time since the logs converged', 'ms', ({ convergedAt }, _, now) => now - convergedAt),
+  ),
   messages: replicaProbes.messages,
-  traffic: gauge('Mean message rate', '/s', ({ replicas }, _, now) => (1000 * replicas.network.sent) / (now || NaN)),
+  traffic: runStatistic(
+    'Mean message rate',
+    '/s',
+    ({ replicas }, _, now) => (1000 * replicas.network.sent) / (now || NaN),
+  ),
   leaderReach: gauge('Nodes that the newest leader reaches', 'nodes', (world) => countReached(world, 0)),
   oldLeaderReach: gauge('Nodes that an older leader reaches', 'nodes', (world) => countReached(world, 1)),
-  runP95: gauge('Commit latency p95, whole run', 'ms', ({ writeTimes }) => runPercentile(writeTimes, 0.95)),
+  runP95: withScope(
+    { omits: 'unanswered', percentile: { rank: 0.95, of: 'decided' } },
+    runStatistic('Commit latency p95, whole run', 'ms', ({ writeTimes }) => runPercentile(writeTimes, 0.95)),
+  ),
 }

@@ -1,7 +1,7 @@
 import { sum } from '../../base/math.ts'
 import type { Millis } from '../../base/units.ts'
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, timeUntil, usageCounter, withScope } from '../../contract/declare.ts'
 import { jainIndex } from '../../engines/backpressure/fairness.ts'
 import { fairShares } from '../../engines/leasing-budget.ts'
 import { rateOf } from '../../kits/flows/counter.ts'
@@ -87,7 +87,7 @@ const homeRate = (label: string, home: number): ShaperProbe =>
   gauge(label, 'Mbit/s', ({ byHousehold }, _, now) => rateOf(byHousehold, home, 5000, now) / MBIT)
 export const deliveredProbes = [...trafficTypes, 'mislabelled'].map((name, type): [string, ShaperProbe] => [
   `${name}Mbit`,
-  counter(`${trafficNames[type]}: Mbit delivered`, '', ({ flows }) => flows.delivered.totals[type]! / MBIT / 1000),
+  usageCounter(`${trafficNames[type]}: Mbit delivered`, '', ({ flows }) => flows.delivered.totals[type]! / MBIT / 1000),
 ])
 
 /** Metrics sampled from the simulation for charts, goals and sweeps. */
@@ -104,7 +104,10 @@ export const probes: Readonly<Record<string, ShaperProbe>> = {
   homeA: homeRate('Household A, last 5 s', 0),
   homeB: homeRate('Household B, last 5 s', 1),
   callP50: wait('Voice delay, p50', CALLS, 0.5),
-  callP99: gauge('Voice delay, p99', 'ms', ({ calls }) => calls.wait),
+  callP99: withScope(
+    { wholeRun: 'runCallP99' },
+    gauge('Voice delay, p99', 'ms', ({ calls }) => calls.wait),
+  ),
   filmP50: wait('Video delay, p50', VIDEO, 0.5),
   filmP99: wait('Video delay, p99', VIDEO, 0.99),
   quality: gauge('Call quality', '', ({ calls }) => calls.quality),
@@ -113,12 +116,15 @@ export const probes: Readonly<Record<string, ShaperProbe>> = {
     ({ calls }) => calls.recovery,
     ({ calls }) => calls.state !== 'good',
   ),
-  sent: counter('Packets sent', 'packets', ({ packets }) => packets.sent),
+  sent: usageCounter('Packets sent', 'packets', ({ packets }) => packets.sent),
   dropped: counter('Packets dropped', 'packets', totalDropped),
   full: counter('Dropped: queue full', 'packets', ({ packets }) => packets.full + packets.modemFull),
   overLimit: counter('Dropped: over the limit', 'packets', ({ packets }) => packets.overLimit),
   late: counter('Dropped: CoDel', 'packets', ({ packets }) => packets.late),
-  lost: counter('Lost in the network', 'packets', ({ packets }) => packets.lost),
+  lost: withScope(
+    { omits: 'dropped' },
+    counter('Lost in the network', 'packets', ({ packets }) => packets.lost),
+  ),
   queued: gauge('Queued in the router, at link speed', 'ms', routerDelay),
   drainTime: gauge('Time to drain the router at the shaped rate', 'ms', drainTime),
   inModem: gauge('Queued in the modem', 'ms', modemDelay),
@@ -131,7 +137,7 @@ export const probes: Readonly<Record<string, ShaperProbe>> = {
     const windows = transfers.flatMap((transfer) => (transfer?.remaining === Infinity ? [transfer.window] : []))
     return sum(windows) / windows.length
   }),
-  runCallP99: gauge('Voice delay p99, whole run', 'ms', ({ waits }) => runPercentile(waits[CALLS]!, 0.99)),
+  runCallP99: runStatistic('Voice delay p99, whole run', 'ms', ({ waits }) => runPercentile(waits[CALLS]!, 0.99)),
   callWait: latestWait('Queue delay of the latest voice packet', CALLS),
   uploadWait: latestWait('Queue delay of the latest upload packet', UPLOADS),
 }

@@ -1,5 +1,5 @@
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge, selectedBy, timeUntil } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, runTotal, selectedBy, timeUntil, withScope } from '../../contract/declare.ts'
 import { counterValue } from '../../engines/crdt/counter.ts'
 import {
   evaluateRun,
@@ -32,11 +32,14 @@ function countOf(world: ShopWorld, way: ReplicationStrategy, values: ShopParams)
 }
 
 const sold = (way: ReplicationStrategy, label: string) =>
-  gauge<typeof params, ShopWorld>(label, '', (world, values) => countOf(world, way, values))
+  withScope(
+    { covers: 'usage' },
+    gauge<typeof params, ShopWorld>(label, '', (world, values) => countOf(world, way, values)),
+  )
 
 /** Creates a probe for the stale read rate of the strict (0) or sloppy (1) quorum. */
 const stale = (kind: 0 | 1, label: string) =>
-  gauge<typeof params, ShopWorld>(
+  runStatistic<typeof params, ShopWorld>(
     label,
     'share',
     ({ registers }) => registers[kind]!.stale / (registers[kind]!.reads || NaN),
@@ -53,19 +56,31 @@ const buyers = (result: keyof StrategyResult, label: string): Probe<typeof param
 
 /** Values sampled for charts, metrics and goals. */
 export const probes = {
-  sold: gauge(
-    'Requests accepted by the selected strategy',
-    '',
-    (world, values) => world.accepted[selectedStrategy(values)],
+  sold: withScope(
+    { covers: 'usage' },
+    gauge(
+      'Requests accepted by the selected strategy',
+      '',
+      (world, values) => world.accepted[selectedStrategy(values)],
+    ),
   ),
-  good: gauge('Correct results', '', (world, values) => selectedResult(world, values).correct),
-  bad: selectedBy(
-    'way',
-    gauge('Incorrect results', '', (world, values) => selectedResult(world, values).incorrect),
+  good: withScope(
+    { covers: 'usage' },
+    gauge('Correct results', '', (world, values) => selectedResult(world, values).correct),
   ),
-  refused: selectedBy(
-    'way',
-    gauge('Avoidable rejections', '', (world, values) => selectedResult(world, values).rejected),
+  bad: withScope(
+    { resets: true, wholeRun: 'badInRun' },
+    selectedBy(
+      'way',
+      runTotal('Incorrect results', '', (world, values) => selectedResult(world, values).incorrect),
+    ),
+  ),
+  refused: withScope(
+    { resets: true, wholeRun: 'refusedInRun' },
+    selectedBy(
+      'way',
+      runTotal('Avoidable rejections', '', (world, values) => selectedResult(world, values).rejected),
+    ),
   ),
   agreed: timeUntil(
     'Time to converge',
@@ -77,33 +92,54 @@ export const probes = {
   merge: sold('merge', 'Count with CRDT merge'),
   rights: sold('rights', 'Count with quotas'),
   majority: sold('majority', 'Count with majority approval'),
-  least: selectedBy(
-    'way',
-    gauge('Minimum replica value', '', (world, values) => sortedLocalValues(world, values)[0] ?? NaN),
+  least: withScope(
+    { covers: 'latest' },
+    selectedBy(
+      'way',
+      gauge('Minimum replica value', '', (world, values) => sortedLocalValues(world, values)[0] ?? NaN),
+    ),
   ),
-  most: selectedBy(
-    'way',
-    gauge('Maximum replica value', '', (world, values) => sortedLocalValues(world, values).at(-1) ?? NaN),
+  most: withScope(
+    { covers: 'latest' },
+    selectedBy(
+      'way',
+      gauge('Maximum replica value', '', (world, values) => sortedLocalValues(world, values).at(-1) ?? NaN),
+    ),
   ),
-  rightsRefused: gauge('Avoidable rejections with quotas', '', ({ rejected }, { shared }) =>
-    shared === 'tickets' ? rejected.rights : NaN,
+  rightsRefused: withScope(
+    { resets: true },
+    runTotal('Avoidable rejections with quotas', '', ({ rejected }, { shared }) =>
+      shared === 'tickets' ? rejected.rights : NaN,
+    ),
   ),
-  majorityRefused: gauge('Avoidable rejections with majority approval', '', ({ rejected }) => rejected.majority),
+  majorityRefused: withScope(
+    { resets: true },
+    runTotal('Avoidable rejections with majority approval', '', ({ rejected }) => rejected.majority),
+  ),
   staleHomes: stale(0, 'Stale reads, strict quorum'),
   staleStandIns: stale(1, 'Stale reads, sloppy quorum'),
-  readTime: gauge('Read latency', 'ms', ({ registers: [register] }) => register!.readTime / (register!.reads || NaN)),
-  writeTaken: gauge(
+  readTime: runStatistic(
+    'Read latency',
+    'ms',
+    ({ registers: [register] }) => register!.readTime / (register!.reads || NaN),
+  ),
+  writeTaken: runStatistic(
     'Write latency',
     'ms',
     ({ registers: [register] }) => register!.writeTime / (register!.writes || NaN),
   ),
-  count: selectedBy(
-    'way',
-    gauge('Count with the selected strategy', '', (world, values) => countOf(world, selectedStrategy(values), values)),
+  count: withScope(
+    { covers: 'usage' },
+    selectedBy(
+      'way',
+      gauge('Count with the selected strategy', '', (world, values) =>
+        countOf(world, selectedStrategy(values), values),
+      ),
+    ),
   ),
   badInRun: selectedBy(
     'way',
-    gauge(
+    runTotal(
       'Incorrect results, whole run',
       '',
       (world, values) => evaluateRun(world, selectedStrategy(values), values).incorrect,
@@ -111,16 +147,19 @@ export const probes = {
   ),
   refusedInRun: selectedBy(
     'way',
-    gauge(
+    runTotal(
       'Avoidable rejections, whole run',
       '',
       (world, values) => evaluateRun(world, selectedStrategy(values), values).rejected,
     ),
   ),
-  leastKnown: gauge('Merged count at the shop that knows least', '', ({ states }) =>
-    Math.min(...states.map((state) => counterValue(state.counter))),
+  leastKnown: withScope(
+    { covers: 'usage' },
+    gauge('Merged count at the shop that knows least', '', ({ states }) =>
+      Math.min(...states.map((state) => counterValue(state.counter))),
+    ),
   ),
-  buyersServed: buyers('correct', 'Buyers with a valid ticket'),
+  buyersServed: withScope({ covers: 'usage' }, buyers('correct', 'Buyers with a valid ticket')),
   buyersOversold: buyers('incorrect', 'Buyers with an oversold ticket'),
   buyersRejected: buyers('rejected', 'Buyers rejected with tickets left'),
 } as const satisfies Readonly<Record<string, Probe<typeof params, ShopWorld>>>

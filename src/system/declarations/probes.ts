@@ -1,5 +1,5 @@
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge } from '../../contract/declare.ts'
+import { counter, gauge, runStatistic, usageCounter, withScope } from '../../contract/declare.ts'
 import type { Params } from '../../contract/param.ts'
 import { logQuantile } from '../../kits/log-histogram.ts'
 import { requestProbes } from '../../kits/requests/probes.ts'
@@ -21,32 +21,41 @@ const recentLatency = ({ recent }: Measured): number => recent.latency / recent.
 const completed = ({ clients: { total } }: SystemWorld): number => total.succeeded + total.failed
 
 const wholeRun = (label: string, fraction: number): SystemProbe =>
-  gauge(`Latency ${label}, whole run`, 'ms', ({ health }) => logQuantile(health.latencies, fraction))
+  runStatistic(`Latency ${label}, whole run`, 'ms', ({ health }) => logQuantile(health.latencies, fraction))
 
 const clientProbes = (countOverdue: SystemProbe['read']): Probes => ({
-  requests: counter('Requests', 'requests', ({ clients }) => clients.total.requests),
-  succeeded: counter('Succeeded', 'requests', ({ clients }) => clients.total.succeeded),
-  failed: counter('Failed', 'requests', ({ clients }) => clients.total.failed),
+  requests: usageCounter('Requests', 'requests', ({ clients }) => clients.total.requests),
+  succeeded: usageCounter('Succeeded', 'requests', ({ clients }) => clients.total.succeeded),
+  failed: withScope(
+    { omits: 'messagesLost', combined: 'lostWork' },
+    counter('Failed', 'requests', ({ clients }) => clients.total.failed),
+  ),
   inFlight: requestProbes.inFlight,
-  successRate: gauge(
-    'Success rate',
-    'share',
-    (world, params, now) => world.clients.total.succeeded / (completed(world) + countOverdue(world, params, now)),
+  successRate: withScope(
+    { omits: 'messagesLost', combined: 'lostWork' },
+    runStatistic(
+      'Success rate',
+      'share',
+      (world, params, now) => world.clients.total.succeeded / (completed(world) + countOverdue(world, params, now)),
+    ),
   ),
-  recentSuccessRate: gauge(
-    'Success rate in the last second',
-    'share',
-    ({ clients: { recent } }) => recent.succeeded / (recent.succeeded + recent.failed),
+  recentSuccessRate: withScope(
+    { wholeRun: 'successRate' },
+    gauge(
+      'Success rate in the last second',
+      'share',
+      ({ clients: { recent } }) => recent.succeeded / (recent.succeeded + recent.failed),
+    ),
   ),
-  meanLatency: gauge('Mean latency', 'ms', (world) => world.totalLatency / completed(world)),
-  meanSuccessLatency: gauge(
+  meanLatency: runStatistic('Mean latency', 'ms', (world) => world.totalLatency / completed(world)),
+  meanSuccessLatency: runStatistic(
     'Mean latency of successes',
     'ms',
     ({ clients: { total } }) => total.latency / total.succeeded,
   ),
-  p50: requestProbes.p50,
-  p95: requestProbes.p95,
-  p99: requestProbes.p99,
+  p50: withScope({ wholeRun: 'runP50' }, requestProbes.p50),
+  p95: withScope({ wholeRun: 'runP95' }, requestProbes.p95),
+  p99: withScope({ wholeRun: 'runP99' }, requestProbes.p99),
   overLimit: counter('Rejected at the simulation’s limit', 'calls', ({ overLimit }) => overLimit),
   runP50: wholeRun('p50', 0.5),
   runP95: wholeRun('p95', 0.95),
@@ -75,11 +84,20 @@ function serviceProbes(system: System, node: ServiceNode): Probes {
     incoming.reduce((sum, edge) => sum + edges[edge.index]!.rejected, 0),
   )
   return {
-    requests: count('requests', ({ total }) => total.requests),
-    succeeded: count('succeeded', ({ total }) => total.succeeded),
+    requests: withScope(
+      { covers: 'usage' },
+      count('requests', ({ total }) => total.requests),
+    ),
+    succeeded: withScope(
+      { covers: 'usage' },
+      count('succeeded', ({ total }) => total.succeeded),
+    ),
     failed: count('failed', ({ total }) => total.failed),
     rejected: count('rejected', ({ limited, overflowed, shed }) => limited + overflowed + shed),
-    awaited: count('responses that were still awaited', ({ total, wasted }) => total.succeeded - wasted),
+    awaited: withScope(
+      { covers: 'usage' },
+      count('responses that were still awaited', ({ total, wasted }) => total.succeeded - wasted),
+    ),
     wasted: count('responses to abandoned requests', ({ wasted }) => wasted),
     queue: level('queued requests', 'requests', ({ queued }) => queued),
     busy: level('busy workers', 'workers', ({ calling, processing }) => calling + processing),
@@ -99,9 +117,19 @@ function edgeProbes(system: System, edge: Edge): Probes {
     counter(`${title}: ${label}`, 'calls', ({ edges }) => read(edges[index]!))
   const latency: SystemProbe = gauge(`${title}: latency`, 'ms', ({ edges }) => recentLatency(edges[index]!))
   return {
-    requests: count('attempts sent', ({ total }) => total.requests),
-    succeeded: count('succeeded', ({ total }) => total.succeeded),
-    failed: count('failed', ({ total }) => total.failed),
+    requests: withScope(
+      { covers: 'usage' },
+      count('attempts sent', ({ total }) => total.requests),
+    ),
+    succeeded: withScope(
+      { covers: 'usage' },
+      count('succeeded', ({ total }) => total.succeeded),
+    ),
+    // A call that its breaker or bulkhead rejects is never sent, so it is no failed attempt.
+    failed: withScope(
+      { omits: `${edge.key}.rejected` },
+      count('failed', ({ total }) => total.failed),
+    ),
     timeouts: count('timeouts', ({ timeouts }) => timeouts),
     rejected: count('not sent', ({ rejected }) => rejected),
     retries: count('retries', ({ retries }) => retries),

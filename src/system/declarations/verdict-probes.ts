@@ -1,5 +1,5 @@
 import type { Probe } from '../../contract/chart.ts'
-import { counter, gauge } from '../../contract/declare.ts'
+import { counter, gauge, runTotal, usageCounter } from '../../contract/declare.ts'
 import type { Params } from '../../contract/param.ts'
 import { sumWork } from '../../contract/system/harm.ts'
 import { countStalled, latencyBound } from '../model/harm.ts'
@@ -10,8 +10,8 @@ import { scoped } from './acts.ts'
 type Probes = Readonly<Record<string, Probe<Params, SystemWorld>>>
 
 const workProbes = (title: string, unit: Probe<Params, SystemWorld>['unit'], ledger: number): Probes => ({
-  usefulWork: counter(`${title}: useful work`, unit, ({ ledgers }) => ledgers[ledger]!.useful),
-  lostWork: gauge(`${title}: lost work`, unit, ({ ledgers }) => ledgers[ledger]!.lost),
+  usefulWork: usageCounter(`${title}: useful work`, unit, ({ ledgers }) => ledgers[ledger]!.useful),
+  lostWork: runTotal(`${title}: lost work`, unit, ({ ledgers }) => ledgers[ledger]!.lost),
 })
 
 const causeProbes = (title: string, read: (diagnosis: SystemWorld['diagnosis']) => number): Probes => ({
@@ -28,14 +28,14 @@ export function createVerdictProbes({ planOf, spec, topology: { edges, queues, s
       services.reduce((sum, { index }) => sum + countStalled(world, planOf(params), index, now), 0),
   )
   return {
-    usefulWork: counter('Useful work', 'requests', ({ ledgers }) => sumWork(ledgers).useful),
-    lostWork: gauge('Lost work', 'requests', ({ ledgers }) => sumWork(ledgers).lost),
+    usefulWork: usageCounter('Useful work', 'requests', ({ ledgers }) => sumWork(ledgers).useful),
+    lostWork: runTotal('Lost work', 'requests', ({ ledgers }) => sumWork(ledgers).lost),
     stalledReplicas,
     ...Object.fromEntries([
       ...edges.slice(0, sources).flatMap(({ index, key, scope, title }) =>
         scoped<Probe<Params, SystemWorld>>(key, scope, {
           ...workProbes(title, 'requests', index),
-          stalledWork: gauge(`${title}: stalled work`, 'requests', ({ ledgers }) => {
+          stalledWork: runTotal(`${title}: stalled work`, 'requests', ({ ledgers }) => {
             const { ended, lost, stalled } = ledgers[index]!
             const hanging = Math.max(0, lost - ended.lost)
             return stalled + hanging
@@ -46,7 +46,11 @@ export function createVerdictProbes({ planOf, spec, topology: { edges, queues, s
       ...queues.flatMap(({ index, name, title }) =>
         scoped<Probe<Params, SystemWorld>>(name, name, {
           ...workProbes(title, 'messages', sources + index),
-          stalledWork: gauge(`${title}: stalled work`, 'messages', ({ ledgers }) => ledgers[sources + index]!.stalled),
+          stalledWork: runTotal(
+            `${title}: stalled work`,
+            'messages',
+            ({ ledgers }) => ledgers[sources + index]!.stalled,
+          ),
         }),
       ),
       ...[...services, ...queues].flatMap(({ name, title }, node) =>

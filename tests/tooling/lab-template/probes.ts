@@ -1,12 +1,12 @@
 import type { Probe } from '../../../src/contract/chart.ts'
-import { counter, gauge } from '../../../src/contract/declare.ts'
+import { counter, counter, gauge, gauge, runStatistic, usageCounter } from '../../../src/contract/declare.ts'
 import type { BulkheadWorld } from './model/world.ts'
 import type { params } from './params.ts'
 
 /** The metrics that charts, scores and challenges refer to by key. NaN means that there is no data yet. */
 export const probes: Readonly<Record<string, Probe<typeof params, BulkheadWorld>>> = {
-  succeeded: counter('Succeeded', 'requests', (world) => world.succeeded),
+  succeeded: usageCounter('Succeeded', 'requests', (world) => world.succeeded),
   rejected: counter('Rejected', 'requests', (world) => world.rejected),
-  rejectionRate: gauge('Rejection rate', 'share', (world) => world.rejected / world.requests),
+  rejectionRate: runStatistic('Rejection rate', 'share', (world) => world.rejected / world.requests),
   inFlight: gauge('In flight', 'requests', (world) => world.inFlight),
 }

@@ -136,15 +136,18 @@ export const designSlot: DesignSlotDeclaration<PressureWorld, PressureParams> = 
       label: 'Backpressure signal on',
       unit: '',
       kind: 'level',
+      covers: 'now',
       read: (world) => Number(currentSignal(world) !== 'green'),
     },
     signalDepth: {
       ...createDesignCounterProbe('signalDepth', 'Depth at which green last ended before a loss'),
       kind: 'level',
+      covers: 'latest',
     },
     lossDepth: {
       ...createDesignCounterProbe('lossDepth', 'Depth at the first loss, if the signal was not green'),
       kind: 'level',
+      covers: 'latest',
     },
   },
   causes: {

@@ -216,6 +216,7 @@ export const designSlot: DesignSlotDeclaration<BreakerWorld, BreakerParams> = {
       label: RECENT_FAILURES,
       unit: 'calls',
       kind: 'level',
+      covers: 'now',
       read: ({ designSlot, history }) =>
         designSlot?.code ? NaN : countRecentResults({ ...history, from: 0 }, { windowCalls: RESULTS }, false)!.bad,
     },
@@ -223,6 +224,7 @@ export const designSlot: DesignSlotDeclaration<BreakerWorld, BreakerParams> = {
       label: 'Calls rejected while the backend was up',
       unit: 'share',
       kind: 'level',
+      covers: 'run',
       read: (world) => getDesignCounter(world, 'needless') / Math.max(1, world.requests.served.offered),
     },
     undecided: createDesignCounterProbe('undecided', 'Calls that reached no decision'),
@@ -235,6 +237,7 @@ export const designSlot: DesignSlotDeclaration<BreakerWorld, BreakerParams> = {
       label: 'Variables that are not zero',
       unit: '',
       kind: 'level',
+      covers: 'now',
       read: ({ designSlot: running }) => running?.instances[0]?.variables.filter((value) => value !== 0).length ?? 0,
     },
   },

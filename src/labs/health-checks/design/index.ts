@@ -119,6 +119,7 @@ export const designSlot: DesignSlotDeclaration<HealthWorld, HealthParams> = {
       label: 'Time at which the displayed pod entered its state',
       unit: 'ms',
       kind: 'level',
+      covers: 'latest',
       read: ({ designSlot: running }) => running?.instances[0]?.since ?? 0,
     },
   },

@@ -117,6 +117,8 @@ const measured = (column: 'admitted' | 'refused' | 'peak', label: string) =>
     label,
     unit: 'calls',
     kind: 'level',
+    covers: probes[column === 'peak' ? 'most' : column].covers,
+    resets: true,
     read: ({ designStats }: LimiterWorld) => designStats?.[column][0] ?? 0,
   }) as const
 
@@ -204,7 +206,7 @@ export const designSlot: DesignSlotDeclaration<LimiterWorld, LimiterParams> = {
     admitted: measured('admitted', 'Allowed'),
     refused: measured('refused', 'Rejected'),
     most: measured('peak', 'Peak calls in any window'),
-    designTokens: { label: 'Tokens in your design', unit: 'tokens', kind: 'level', read: readTokens },
+    designTokens: { label: 'Tokens in your design', unit: 'tokens', kind: 'level', covers: 'now', read: readTokens },
     kept: {
       ...probes.kept,
       read: (world) => (world.designSlot?.code ? NaN : designDriver.getDesign(world).variables.length),

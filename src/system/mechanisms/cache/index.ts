@@ -1,5 +1,5 @@
 import { formatPercent, type Millis } from '../../../base/units.ts'
-import { act, bars, counter, series } from '../../../contract/declare.ts'
+import { act, bars, counter, series, usageCounter } from '../../../contract/declare.ts'
 import type { Curves, SideEffect } from '../../../contract/system/fault-response.ts'
 import { populationOf } from '../../../engines/cache/cache.ts'
 import { edgeDiagramKey } from '../../model/machines/parts.ts'
@@ -49,8 +49,8 @@ function sideEffects(plan: Plan, edge: EdgePlan): readonly SideEffect[] {
 export const cache: EdgeMechanism = {
   isIn: (call) => call.cache !== undefined,
   probes: (_, { index, title }) => ({
-    cacheHits: counter(`${title}: cache hits`, 'calls', ({ edges }) => edges[index]!.cacheHits),
-    cacheMisses: counter(`${title}: cache misses`, 'calls', ({ edges }) => edges[index]!.cacheMisses),
+    cacheHits: usageCounter(`${title}: cache hits`, 'calls', ({ edges }) => edges[index]!.cacheHits),
+    cacheMisses: usageCounter(`${title}: cache misses`, 'calls', ({ edges }) => edges[index]!.cacheMisses),
     coalesced: counter(`${title}: coalesced misses`, 'calls', ({ edges }) => edges[index]!.coalesced),
   }),
   outcomes: ({ key }) => [series(`${key}.cacheHits`, 'cache hits', 'idle')],

@@ -1,5 +1,5 @@
 import type { Chart, Probe } from '../../../contract/chart.ts'
-import { bars, counter, gauge, lines, series } from '../../../contract/declare.ts'
+import { bars, counter, gauge, lines, series, withScope } from '../../../contract/declare.ts'
 import type { Params } from '../../../contract/param.ts'
 import { logQuantile } from '../../../kits/log-histogram.ts'
 import type { System } from '../../model/system.ts'
@@ -28,14 +28,26 @@ export function operationProbes({ index, isEntry, title }: OperationNode): Reado
     read: (state: OperationState) => number,
   ): OperationProbe => gauge(`${title}: ${label}`, unit, ({ operations }) => read(operations[index]!))
   const percentile = (label: string, fraction: number): OperationProbe =>
-    level(`latency ${label}, whole run`, 'ms', ({ latencies }) => logQuantile(latencies!, fraction))
+    withScope(
+      { covers: 'run' },
+      level(`latency ${label}, whole run`, 'ms', ({ latencies }) => logQuantile(latencies!, fraction)),
+    )
   return {
-    requests: count('requests', ({ requests }) => requests),
-    succeeded: count('succeeded', ({ succeeded }) => succeeded),
+    requests: withScope(
+      { covers: 'usage' },
+      count('requests', ({ requests }) => requests),
+    ),
+    succeeded: withScope(
+      { covers: 'usage' },
+      count('succeeded', ({ succeeded }) => succeeded),
+    ),
     failed: count('failed', ({ failed }) => failed),
     limited: count('rejected by its rate limit', ({ limited }) => limited),
     busy: level('busy workers', 'workers', ({ busy }) => busy),
-    meanLatency: level('mean latency of successes', 'ms', ({ latency, succeeded }) => latency / succeeded),
+    meanLatency: withScope(
+      { covers: 'run' },
+      level('mean latency of successes', 'ms', ({ latency, succeeded }) => latency / succeeded),
+    ),
     ...(isEntry && {
       runP50: percentile('p50', 0.5),
       runP95: percentile('p95', 0.95),

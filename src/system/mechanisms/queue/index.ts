@@ -1,7 +1,16 @@
 import { NONE } from '../../../base/linked-list.ts'
 import type { Millis } from '../../../base/units.ts'
 import type { Chart, Probe } from '../../../contract/chart.ts'
-import { bars, counter, gauge, lines, referenceLine, series } from '../../../contract/declare.ts'
+import {
+  bars,
+  counter,
+  gauge,
+  lines,
+  referenceLine,
+  series,
+  usageCounter,
+  withScope,
+} from '../../../contract/declare.ts'
 import type { Diagram } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import { queueDiagramKey } from '../../model/machines/parts.ts'
@@ -30,9 +39,15 @@ export function queueProbes({ index, name, title }: QueueNode): Probes {
     read: (state: QueueState, now: Millis) => number,
   ): QueueProbe => gauge(`${title}: ${label}`, unit, ({ messaging }, _, now) => read(messaging.queues[index]!, now))
   return {
-    published: count('published', ({ broker }) => broker.published),
+    published: withScope(
+      { covers: 'usage' },
+      count('published', ({ broker }) => broker.published),
+    ),
     rejected: count('rejected', ({ rejected }) => rejected),
-    processed: count('processed', ({ processed }) => processed),
+    processed: withScope(
+      { covers: 'usage' },
+      count('processed', ({ processed }) => processed),
+    ),
     redelivered: count('redelivered', ({ redelivered }) => redelivered),
     duplicates: count('processed again', ({ duplicates }) => duplicates),
     killed: count('killed while being processed', ({ killed }) => killed),
@@ -65,10 +80,10 @@ export const messageProbes = ({ planOf }: System): Probes => ({
     'requests',
     ({ health, messaging }) => health.late + sumQueues(messaging, ({ late }) => late),
   ),
-  messages: counter('Messages', 'messages', ({ messaging }) =>
+  messages: usageCounter('Messages', 'messages', ({ messaging }) =>
     sumQueues(messaging, ({ broker, dropped }) => broker.published + dropped),
   ),
-  messagesProcessed: counter('Messages processed', 'messages', ({ messaging }) =>
+  messagesProcessed: usageCounter('Messages processed', 'messages', ({ messaging }) =>
     sumQueues(messaging, ({ processed }) => processed),
   ),
   messagesLost: counter('Messages lost', 'messages', ({ messaging }) =>
