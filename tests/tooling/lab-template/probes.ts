@@ -1,5 +1,5 @@
 import type { Probe } from '../../../src/contract/chart.ts'
-import { counter, counter, gauge, gauge, runStatistic, usageCounter } from '../../../src/contract/declare.ts'
+import { counter, gauge, runStatistic, usageCounter } from '../../../src/contract/declare.ts'
 import type { BulkheadWorld } from './model/world.ts'
 import type { params } from './params.ts'
 
