@@ -51,7 +51,7 @@ export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
   readonly ends?: number
   /** Marks a last step on which the conclusion does not rest, so that nothing done during it can affect that. */
   readonly isCleanup?: true
-  /** Marks a step that the conclusion compares with the previous one, so that only its own setting may differ between them. */
+  /** Marks a step that the conclusion compares with the previous one, so that no other setting may differ much between them. */
   readonly isComparison?: true
   /** For a step that waits for something to stop: the observation starts again whenever this value changes. */
   readonly steady?: string
@@ -79,20 +79,13 @@ export interface Experiment<P extends Params = Params> {
   readonly steps: readonly ExperimentStep<P>[]
   /** The probe whose extremes the conclusion needs. */
   readonly rangeOf?: string
-  /** Marks a conclusion that implies a lasting recovery, which a stray setting could undo just after the last step. */
-  readonly claimsRecovery?: true
   /**
-   * Answers the question in at most 135 characters. It gets what each step observed, and then what the whole experiment
-   * did. It must check whatever it claims beyond the steps' conditions, and returns false if the run has not shown that.
+   * Checks whatever `conclude` claims beyond the steps' conditions. If the run has not shown that, it returns a sentence
+   * that says what did not happen. It gets what each step observed, and then what the whole experiment did.
    */
-  conclude(...seen: Observation<P>[]): string | false
-  /**
-   * Says only what was measured, as a clause of at most 84 characters that holds whatever else the user did. It replaces
-   * the answer if there is none, or if other changes may have affected the run. It names no state that can be undone,
-   * such as "closed" or "settled". Its counts (`growth`) cover one observation, whose period the hint puts before the
-   * clause. Any other value must name its step.
-   */
-  report(...seen: Observation<P>[]): string
+  explainMiss?(...seen: Observation<P>[]): string | false
+  /** Answers the question from the same observations. About 100 characters leave room to name a setting that differs. */
+  conclude(...seen: Observation<P>[]): string
   /** One or two notes, from the same observations. */
   notes?(...seen: Observation<P>[]): readonly ConclusionNote[]
 }
@@ -122,6 +115,8 @@ export interface ExperimentProgress {
   /** Set if the step's condition has come true since the last sample, which a pause on a transition can show. */
   readonly isEnding?: true
   readonly conclusion?: string
+  /** Set if the run did not show the lesson, so that `conclusion` says what did not happen. */
+  readonly isMissed?: true
   /** The part of the run that the conclusion is about. */
   readonly period?: Period
   readonly notes?: readonly ConclusionNote[]

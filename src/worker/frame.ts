@@ -7,10 +7,10 @@ import { readOutcome } from '../contract/without.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { runDigest } from '../experiment/run-digest.ts'
 import { readCaption } from '../explain/caption.ts'
+import { readProgress } from '../explain/hint/progress.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Timeline } from '../sim/timeline.ts'
 import { listActionMarkers } from './action-markers.ts'
-import { readProgress } from './experiment-progress.ts'
 import type {
   ChartWindow,
   CommandProgress,
@@ -79,7 +79,7 @@ export function buildFrame(
     ...(without
       ? { outcome: readOutcome(without, simulation as never, lab.interceptions?.(simulation.world), caption) }
       : {}),
-    ...(recorder.experiment && { experiment: readProgress(recorder.experiment, { ...scenario, acts }) }),
+    ...(recorder.experiment && { experiment: readProgress(recorder.experiment) }),
     behind: done.behind ?? false,
     ...(tracked.length > 0 ? { tracked: [...tracked] } : {}),
     ...(underway ? { underway } : {}),

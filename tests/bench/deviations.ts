@@ -2,14 +2,14 @@ import { formatEventTime, formatNumber } from '../../src/base/units.ts'
 import type { Experiment, ExperimentProgress, Observation } from '../../src/contract/experiment.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { figuresOf } from '../../src/contract/without.ts'
+import { ExperimentLog } from '../../src/explain/hint/log.ts'
 import { loadExplainer } from '../../src/explain/why-loader.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { OPENING_NODES, simulateReference } from '../../src/labs/gossip/model/reference-run.ts'
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
-import { ExperimentLog } from '../../src/worker/experiment-log.ts'
-import { deviate } from '../conclusions/deviations.ts'
+import { deviate, nudge } from '../conclusions/deviations.ts'
 import { linkTo } from '../contract/explaining/stories.ts'
 import { describeSchedule } from '../contract/explaining/visit-text.ts'
 
@@ -19,13 +19,11 @@ const LEGEND = `Each case follows a lab's hint with drags, but strays once or tw
 "Gestures" are in seconds of playback: [strays], and "(obstacle)" where the hint named a setting in the way.
 "Replay" gives values where each step's observation began and ended. Counts are totals since the start of the run.
 "Before" is the value just before the first step’s gesture, from which a conclusion counts its totals.
-A conclusion that does not mention a stray has been reproduced within 10% by a replay without it, unless it used the step’s own
-control, produced the step’s outcome by itself, or ended over 15 s of playback before the first step.
 Changing the number of nodes restarts gossip and discards the earlier gestures: "Actions" lists those that count.`
 
 /** Lists the names of the values that an experiment reads. */
 function listReadNames(
-  { conclude, rangeOf, report, steps }: Experiment,
+  { conclude, explainMiss, rangeOf, steps }: Experiment,
   seen: readonly Observation[],
 ): ReadonlySet<string> {
   const names = new Set<string>(rangeOf ? [rangeOf] : [])
@@ -36,7 +34,7 @@ function listReadNames(
     growth: record(each.growth),
     rate: record(each.rate),
   }))
-  if (seen.length > steps.length) for (const word of [conclude, report]) word(...recording)
+  if (seen.length > steps.length) for (const word of [conclude, explainMiss]) word?.(...recording)
   for (const [index, each] of recording.entries()) steps[index]?.until(each)
   return names
 }
@@ -98,8 +96,8 @@ function describeProgress({
   return `${step}, ${asked}${isRestoring ? ' to continue' : ''}${isRepeat ? ' again' : ''}${miss ? ` (“${miss}”)` : ''}`
 }
 
-function describeDeviation(lab: AnyLab, seed: number): string {
-  const { story, user } = deviate(lab, seed)
+function describeDeviation(lab: AnyLab, seed: number, isNudged: boolean): string {
+  const { story, user } = deviate(lab, seed, isNudged ? nudge : undefined)
   const { params, position, scenario, why } = user.send({ kind: 'why' }).frame
   const hints = user.hints.flatMap(([time, each]) =>
     each && !each.conclusion && !each.isEnding ? `${formatEventTime(time)} ${describeProgress(each)}` : [],
@@ -118,11 +116,11 @@ function describeDeviation(lab: AnyLab, seed: number): string {
 }
 
 /** Prints how deviations from the labs' experiments end, each beside its replay. Each has a seed of its own. */
-export async function reportDeviations(first: number): Promise<void> {
+export async function reportDeviations(first: number, isNudged = false): Promise<void> {
   if (!Number.isInteger(first)) throw new Error('--deviations needs a whole number as its seed')
   await loadExplainer()
   const labs = await loadLabs()
   console.log(`${CASES} cases, seed ${first}\n${LEGEND}`)
   for (let index = 0; index < CASES; index += 1)
-    console.log(`\nCase ${index + 1}: ${describeDeviation(labs[index % labs.length]!, first + index)}`)
+    console.log(`\nCase ${index + 1}: ${describeDeviation(labs[index % labs.length]!, first + index, isNudged)}`)
 }

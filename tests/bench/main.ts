@@ -15,7 +15,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --playback checkout [route…]
        npm run bench -- --editing [lab…]
        npm run bench -- --dragging [lab…]
-       npm run bench -- --deviations FIRST_SEED
+       npm run bench -- --deviations FIRST_SEED [--nudged]
        npm run bench -- --tuning [lab…]
        npm run bench -- --recipes [lab…]
        npm run bench -- --why seed
@@ -49,7 +49,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
   --editing the time from a move of a dragged band to the redrawn timeline
   --dragging  the cost of a frame while the load slider is dragged, beside plain playback
-  --deviations  how 100 deviations from the labs' experiments end
+  --deviations  how 100 deviations from the labs' experiments end; with --nudged, each only moves a slider by a stop or two
   --tuning  the time to a trade-off curve and to a slider's replay, and the frame rate with both runs
   --recipes the time from selecting each Overview arrow to its recipe
   --why     Why's answers after 100 drawn gesture sequences, each beside its replays, for a reader to label
@@ -116,6 +116,7 @@ const { values, positionals } = parseArgs({
     editing: { type: 'boolean', default: false },
     dragging: { type: 'boolean', default: false },
     deviations: { type: 'string' },
+    nudged: { type: 'boolean' },
     tuning: { type: 'boolean', default: false },
     recipes: { type: 'boolean', default: false },
     why: { type: 'string' },
@@ -165,7 +166,8 @@ if (values.measure !== undefined) {
 } else if (values.tuning) await (await import('./tuning.ts')).reportTuning(positionals)
 else if (values.editing) await (await import('./editing.ts')).reportEditing(positionals)
 else if (values.dragging) await (await import('./dragging.ts')).reportDragging(Number(values.rounds ?? 3), positionals)
-else if (values.deviations) await (await import('./deviations.ts')).reportDeviations(Number(values.deviations))
+else if (values.deviations)
+  await (await import('./deviations.ts')).reportDeviations(Number(values.deviations), values.nudged)
 else if (values.recipes) await (await import('./recipes.ts')).reportRecipes(positionals)
 else if (values.why) await (await import('./why.ts')).reportWhy(Number(values.why))
 else if (values.soak) await (await import('./soak.ts')).reportSoak(positionals)

@@ -2,10 +2,10 @@
 import { expect, test } from 'vitest'
 import type { Observation } from '../../src/contract/experiment.ts'
 import type { Numbers } from '../../src/contract/run-state.ts'
+import { drawConclusion } from '../../src/explain/hint/conclusion.ts'
+import { startReplay } from '../../src/explain/hint/log.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
-import { startReplay } from '../../src/worker/experiment-log.ts'
-import { findStrays } from '../../src/worker/experiment-strays.ts'
 
 const labs = await loadLabs()
 const STEP_TIME = 20_000
@@ -36,7 +36,7 @@ function observe(id: string, figures: Numbers = {}) {
 
 function conclude(id: string, figures: Numbers): string | false {
   const { experiment, seen } = observe(id, figures)
-  return experiment.conclude(...seen)
+  return !experiment.explainMiss?.(...seen) && experiment.conclude(...seen)
 }
 
 test.each<[string, string, Numbers, Numbers]>([
@@ -49,11 +49,8 @@ test.each<[string, string, Numbers, Numbers]>([
   ['deployment-controller', 'pods were overloaded', {}, { overCapacity: 1 }],
   ['deployment-controller', 'healthy releases failed', { 'without.rolledBack': 1 }, { 'without.rolledBack': 2 }],
   ['feedback-loops', 'the storm was already ending', { recent: 0.9 }, { recent: 0.3 }],
-  ['gossip', 'no node missed a rumor', { lastMissed: 3 }, { lastMissed: 0 }],
-  ['health-checks', 'another pod restarted', { removals: 1, restarts: 1, 'container.readies': 1 }, { restarts: 2 }],
   ['hierarchical-control', 'leases lost their lead', { byHanded: 900, questions: 9 }, { '3:byOwn': 1000 }],
   ['hierarchical-control', 'leases saved no messages', { byHanded: 900, questions: 9 }, { reports: 9 }],
-  ['hysteresis', 'a gap within the noise helped', { singleChanges: 9, band: 0.2, noise: 0.1 }, { noise: 0.3 }],
   ['hysteresis', 'a gap beyond the noise did not help', { changes: 9, band: 0.2, noise: 0.3 }, { noise: 0.1 }],
   ['oscillation', 'the swing had already died down', { swing: -90 }, { swing: -5 }],
   ['push-or-pull', 'pull did no better', { wrongPush: 8 }, { wrongPull: 8 }],
@@ -67,14 +64,22 @@ test.each<[string, string, Numbers, Numbers]>([
   expect(conclude(id, { ...supporting, ...change })).toBe(false)
 })
 
-test('the deadline gets no credit if requests succeeded again before it was propagated', () => {
-  const { experiment, seen } = observe('cascading-timeouts', { wastedCalls: 1 })
-  expect(experiment.conclude(...seen.with(2, { ...seen[2]!, value: () => 2 }))).toBe(false)
+test.each<[string, RegExp, Numbers, Numbers]>([
+  ['health-checks', /one hang in/, { removals: 1, restarts: 1, 'container.readies': 1 }, { restarts: 2 }],
+  ['hysteresis', /rarely crosses/, { singleChanges: 9, band: 0.2, noise: 0.1 }, { noise: 0.3 }],
+])('the lesson of %s claims %s with %o, but not with %o', (id, claim, supporting, change) => {
+  expect(conclude(id, supporting)).toMatch(claim)
+  expect(conclude(id, { ...supporting, ...change })).not.toMatch(claim)
 })
 
-test('the gateway’s lesson says what its counts cover, and fits the hint after a long flood', () => {
+test('the deadline gets no credit if requests succeeded again before it was propagated', () => {
+  const { experiment, seen } = observe('cascading-timeouts', { wastedCalls: 1 })
+  expect(experiment.explainMiss!(...seen.with(2, { ...seen[2]!, value: () => 2 }))).toMatch(/already succeeding/)
+})
+
+test('the gateway’s lesson fits the hint after a long flood', () => {
   const lesson = conclude('api-gateway', { limited: 99_000, hurt: 100, legitimateOk: 20_000 })
-  expect(lesson).toMatch(/^(?=.*steps 1 to 4).{1,135}$/)
+  expect(lesson).toMatch(/^.{1,135}$/)
 })
 
 test.each<[string, number, 'until' | 'explainMiss', Numbers, Numbers]>([
@@ -82,6 +87,7 @@ test.each<[string, number, 'until' | 'explainMiss', Numbers, Numbers]>([
   ['feedback-loops', 0, 'until', { recent: 0 }, { recent: 0.5 }],
   ['feedback-loops', 1, 'explainMiss', { recent: 1 }, { recent: 0.5 }],
   ['gossip', 1, 'until', { nodes: 200, endedRumors: 1, lastMissed: 20 }, { lastMissed: 197 }],
+  ['gossip', 1, 'until', { nodes: 200, endedRumors: 1, lastMissed: 3 }, { lastMissed: 0 }],
   ['health-checks', 0, 'explainMiss', { available: 1 }, { available: 0 }],
   ['health-checks', 0, 'explainMiss', { available: 1 }, { removals: 1 }],
   ['traffic-shaper', 0, 'until', { callP99: 10 }, { callP99: 200 }],
@@ -92,7 +98,7 @@ test.each<[string, number, 'until' | 'explainMiss', Numbers, Numbers]>([
   expect(verdicts).toEqual([true, false])
 })
 
-/** Finds the strays of a run in which a setting, by default the load, was doubled during one step. */
+/** Concludes from a run in which a setting, by default the load, was doubled during one step. */
 function doubleDuring(id: string, index: number, setting?: string) {
   const { experiment, lab, scenario, seen } = observe(id)
   const step = seen[index]!
@@ -100,7 +106,7 @@ function doubleDuring(id: string, index: number, setting?: string) {
   const set = { [name]: 2 * Number(scenario.params[name]) }
   const [, log] = startReplay({ experiment, lab }, scenario)
   const changed = seen.with(index, { ...step, params: { ...step.params, ...set } })
-  return findStrays(log, { ...scenario, acts: [{ at: step.start + 1, set }] }, changed)
+  return drawConclusion(log, changed)
 }
 
 test.each([
@@ -111,12 +117,12 @@ test.each([
   ['thundering-herd', 1],
   ['without-consensus', 1],
 ])('%s compares no steps under different loads', (id, index) => {
-  expect(doubleDuring(id, index).isComparable).toBe(false)
+  expect(doubleDuring(id, index).conclusion).toMatch(/changed too/)
 })
 
 test.each([
   ['health-checks', 2, 'liveFall'],
   ['push-or-pull', 1, 'pullEvery'],
 ])('%s ignores a change after its last figure', (id, index, setting) => {
-  expect(doubleDuring(id, index, setting).hasStrays).toBe(false)
+  expect(doubleDuring(id, index, setting).conclusion).not.toMatch(/^With/)
 })

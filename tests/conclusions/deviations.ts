@@ -1,6 +1,8 @@
 import { listMainSettings } from '../../src/contract/display/layout.ts'
+import { sliderStops } from '../../src/contract/display/slider-stops.ts'
 import type { ExperimentGesture } from '../../src/contract/experiment.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
+import { withDependentBounds } from '../../src/contract/param.ts'
 import { listButtons } from '../../src/scenario/play-faults.ts'
 import { withFreedSettings } from '../../src/scenario/run.ts'
 import { AWKWARD_SHAPES, Hand } from '../gestures.ts'
@@ -10,12 +12,26 @@ import { HintFollower } from './hint-follower.ts'
 const MAX_GESTURES = 14
 const MAX_WAIT = 240
 
-/** Uses a control that the hint has not asked for, or drags the right slider to the wrong value. */
-function stray(lab: AnyLab, hand: Hand, asked: ExperimentGesture): void {
-  const sliders = [...lab.dials, ...listMainSettings(lab, hand.params)].filter((name) => {
+const listSliders = (lab: AnyLab, { params }: Hand): readonly string[] =>
+  [...lab.dials, ...listMainSettings(lab, params)].filter((name) => {
     const { kind, replays, restarts, shownWhen } = lab.params[name]
-    return kind === 'number' && !restarts && !replays && shownWhen?.(hand.params) !== false
+    return kind === 'number' && !restarts && !replays && shownWhen?.(params) !== false
   })
+
+/** Wiggles a slider, and leaves it one or two stops away. */
+export function nudge(lab: AnyLab, hand: Hand): void {
+  const name = hand.pick(listSliders(lab, hand))
+  const value = Number(hand.params[name])
+  const stops = sliderStops(withDependentBounds(lab.params[name], hand.params), [value])
+  const nearby = [-2, -1, 1, 2]
+    .map((by) => stops.indexOf(value) + by)
+    .filter((index) => index >= 0 && index <= stops.last)
+  hand.drag(name, 'wiggle', stops.valueAt(hand.pick(nearby)))
+}
+
+/** Uses a control that the hint has not asked for, or drags the right slider to the wrong value. */
+function strayFar(lab: AnyLab, hand: Hand, asked: ExperimentGesture): void {
+  const sliders = listSliders(lab, hand)
   const way = hand.pick(['button', 'value', 'slider', 'slider'])
   if (way === 'button') hand.press(hand.pick(listButtons(lab))[0])
   else if (way === 'value' && 'set' in asked && sliders.includes(asked.set)) hand.drag(asked.set, 'ramp')
@@ -23,7 +39,7 @@ function stray(lab: AnyLab, hand: Hand, asked: ExperimentGesture): void {
 }
 
 /** Follows the hint with drags, but strays once or twice. `story` lists the gestures, with those that stray in brackets. */
-export function deviate(lab: AnyLab, seed: number): { user: HintFollower; story: readonly string[] } {
+export function deviate(lab: AnyLab, seed: number, stray = strayFar): { user: HintFollower; story: readonly string[] } {
   const user = new HintFollower(lab)
   const hand = new Hand(lab, seed)
   const turns = [...lab.play!.experiment!.steps.keys()]

@@ -16,9 +16,10 @@ const visits = SEEDS.flatMap((offset) => [0.5, 1, 2].map((pace) => ({ offset, pa
 
 function expectConclusion({ progress }: HintFollower): void {
   expect(progress).toHaveProperty('conclusion', expect.stringMatching(/\d/))
-  expect(progress.conclusion).not.toMatch(/NaN|Infinity|undefined|[–—]|[-−]\d/)
+  expect(progress.conclusion).not.toMatch(/NaN|Infinity|undefined|[–—]|[-−]\d|as of|step \d/)
   // The hint's box and the timeline have room for this much.
-  expect(progress.conclusion!.replaceAll('**', '').length, progress.conclusion).toBeLessThanOrEqual(135)
+  const lesson = progress.conclusion!.replaceAll('**', '')
+  expect(lesson.length, lesson).toBeLessThanOrEqual(135)
   for (const { text, start, end = start } of progress.notes!) {
     expect(text).toMatch(/^(?!.*NaN).{1,24}$/)
     expect(progress.period!.start <= start && start <= end && end <= progress.period!.end, text).toBe(true)
@@ -36,7 +37,7 @@ describe.each(labs.filter(({ play }) => play?.experiment))('the experiment of $i
   test.each(sampleOf(visits, 1))('reaches its conclusion at pace $pace (seed offset $offset)', ({ offset, pace }) => {
     const user = new HintFollower(lab, offset).followAll(pace)
     expectConclusion(user)
-    expect(user.progress.conclusion).not.toMatch(/departed|^In this experiment/)
+    expect(user.progress.isMissed).toBeUndefined()
     // The hint suggests Without next, which must not contradict it.
     expect(new Visit(lab, user.frame.scenario, user.second).verdict.kind).not.toBe('worse')
   })
@@ -49,7 +50,7 @@ describe.each(labs.filter(({ play }) => play?.experiment))('the experiment of $i
 const deviations = labs.slice(0, -1).flatMap((lab) => [1, 2, 3].map((seed) => ({ id: lab.id, lab, seed })))
 
 test.each(sampleOf(deviations, 6))('the hint of $id leads from deviation $seed to a conclusion', ({ lab, seed }) => {
-  expect(deviate(lab, seed).user.progress.conclusion).toMatch(/^(?!.*(NaN|Infinity|undefined)).*\d/)
+  expect(deviate(lab, seed).user.progress.conclusion).toMatch(/^(?!.*(NaN|Infinity|undefined)).*\.$/)
 })
 
 describe('a step', () => {
@@ -210,15 +211,15 @@ test.each([
     'hysteresis',
     '12000:band=0;16200:noise=0.07;32900:level=0.65',
     56_000,
-    /departed.* 21 times/,
+    /must be wider.* 21 times/,
   ],
   ['gives the range that the chart shows', 'oscillation', '35500:delay=2000;72250:cure=waits', 97_250, /from 0 to 200/],
   [
     'counts what a press did before the next sample',
     'backpressure',
-    '4150:burst(items=20);7700:slowdown=6;20000:slowdown=1',
+    '4150:burst(items=20);6700:slowdown=6;20000:slowdown=1',
     30_000,
-    /paused 3 times/,
+    /paused them 2 times.* of 62 items/,
   ],
   [
     'counts the duplicates up to the cure',
@@ -235,11 +236,11 @@ test.each([
     /up to 23 calls/,
   ],
   [
-    'claims no recovery while a stray setting remains',
+    'names a setting that changed during the recovery',
     'circuit-breaker',
     '5100:kill;11450:heal;13290:arrivalRate=300',
     15_000,
-    /departed.* 22 calls\. ..Start over/,
+    /^With Arrival rate changed midway: .* 22 calls/,
   ],
   [
     'calls a mean a mean',
@@ -248,13 +249,13 @@ test.each([
     45_000,
     /on average/,
   ],
-  ['names no minority without a partition', 'split-brain', '3000:stall', 20_000, /two nodes led at once/],
+  ['names no minority without a partition', 'split-brain', '3000:stall', 20_000, /^(?!.*minority)Two nodes led/],
   [
     'does not credit the cooldown alone after a lower gain',
     'oscillation',
     '35500:delay=2000;70000:gain=0.1;72250:cure=waits',
     300_000,
-    /departed.* during the two steps\./,
+    /Gain.. changed too/,
   ],
   [
     'says that a bad release got through',
@@ -275,14 +276,14 @@ test.each([
     'hierarchical-control',
     '5000:crowd=6;14000:loss=0.7;15500:loss=0;16000:way=central;22000:way=handed',
     30_000,
-    /^Admit locally/,
+    /^Leases averaged/,
   ],
   [
-    'says that another change came and went',
+    'tells the loss from a change that came and went',
     'backpressure',
     '3000:slowdown=6;9000:capacity=5;10000:capacity=20;26000:slowdown=1',
     40_000,
-    /departed/,
+    /lost 1 of 49/,
   ],
   [
     'does not hide failed reads',
@@ -303,7 +304,7 @@ test.each([
     'cascading-timeouts',
     '2000:passesDeadline=false;6000:arrivalRate=15;25000:arrivalRate=10;26000:passesDeadline=true',
     45_000,
-    /departed.* From 00:26.\d to .* arrived and \d+ succeeded/,
+    /Arrival rate.. changed too/,
   ],
   [
     'credits the gap if another filter made no difference',
@@ -313,11 +314,11 @@ test.each([
     /^Noise rarely/,
   ],
   [
-    'notices any setting that differs between compared steps',
+    'accepts a nudge between compared steps',
     'traffic-shaper',
     '1000:uploads=6;4000:scheduler=fifo;10000:uploads=7;11000:scheduler=priority',
     18_000,
-    /departed.* Voice’s p99 ended the FIFO step at/,
+    /^Voice must go first/,
   ],
   ['counts every rollback', 'deployment-controller', '51000:breakVersion;92000:fixVersion', 254_500, /27 users/],
   [
@@ -339,51 +340,36 @@ test.each([
 })
 
 test.each([
-  ['times no cure while an earlier hang ends', 'health-checks', 105, /departed.* 12 restarts/],
-  ['says when it compares two rates', 'traffic-shaper', 204, /departed/],
-  ['does not credit the throttle for fewer retries', 'feedback-loops', 944_054, /departed.* clients sent/],
-  ['notices a step’s own button, pressed out of turn', 'distributed-lock', 800_021, /departed/],
-  ['notices a fault whose backlog outlasted it', 'cascading-timeouts', 810_008, /departed/],
+  ['times no cure while an earlier hang ends', 'health-checks', 105, /one hang, but/],
+  ['says when it compares two rates', 'traffic-shaper', 204, /changed too/],
+  ['does not credit the throttle for fewer retries', 'feedback-loops', 944_054, /retries.. changed too/],
+  ['counts a step’s own button, pressed out of turn', 'distributed-lock', 800_021, /rejected 2 writes/],
+  ['stands after a fault whose backlog outlasted it', 'cascading-timeouts', 810_008, /5 of 15/],
   ['ignores a change after its last figure', 'gossip', 810_005, /During the fault/],
-  ['does not blame the loss for a setting', 'gossip', 954_062, /departed/],
+  ['does not blame the loss for a setting', 'gossip', 954_062, /^(?!.*loss)/],
   ['follows a missed press without waiting for an unrelated timer', 'distributed-lock', 830_021, /fencing rejected/],
-  ['notices a substitute beside a stray', 'backpressure', 840_022, /departed/],
-  ['counts every expiry of its period', 'distributed-lock', 994_040, /the lock expired 3 times/],
-  ['does not blame the loss for another fault', 'gossip', 954_005, /departed/],
-  ['leaves earlier rejections out of its period', 'circuit-breaker', 954_057, /From 00:13.5 .* 25 calls/],
-  ['takes its rates from one load', 'hierarchical-control', 964_094, /step 1, leases averaged 61 more .* not 275/],
-  [
-    'says when leases lost their lead',
-    'hierarchical-control',
-    964_018,
-    /departed.* 7,655 requests, and static quotas 9,190/,
-  ],
+  ['tells the loss from a substitute', 'backpressure', 840_022, /lost 209/],
+  ['times no expiry by an earlier one', 'distributed-lock', 994_040, /the lock expired\.$/],
+  ['does not blame the loss for another fault', 'gossip', 954_005, /^(?!.*loss)/],
+  ['leaves earlier rejections out of its period', 'circuit-breaker', 954_057, /25 more calls/],
+  ['takes its rates from one load', 'hierarchical-control', 964_094, /Leases averaged 61 more .* not 275/],
+  ['says when leases lost their lead', 'hierarchical-control', 964_018, /7,655 requests, and static quotas 9,190/],
   ['does not let one rumor stand for the fault', 'gossip', 964_062, /nodes missed rumors\.$/],
-  ['counts the sales during a fault', 'without-consensus', 964_053, /72 tickets as step 1 ended/],
-  ['does not compare a peak from earlier limits', 'rate-limiting', 964_077, /departed.* 23 calls in a window before/],
-  ['says when its totals begin', 'hierarchical-control', 880_075, /From 00:14.6 to 00:37.9, leases served 5,991/],
+  ['counts one sale after a fault', 'without-consensus', 964_053, /one sale, merging oversold 8/],
+  ['does not compare a peak from earlier limits', 'rate-limiting', 964_077, /23 calls in a window before/],
+  ['stands after earlier play', 'hierarchical-control', 880_075, /41 more/],
   [
-    'does not call a breaker closed that is about to reopen',
+    'says that settings differed when a breaker closed under overload',
     'circuit-breaker',
     974_038,
-    /to 00:27.5, .* 2,302 calls\. ..Start over/,
+    /^With .* 2,302 calls/,
   ],
-  ['does not time a cure by other pods', 'health-checks', 974_044, /departed.* 14 restarts/],
-  ['counts from the press, not from the next sample', 'backpressure', 974_079, /From 00:02.2 to 00:22.0, .* 85 items/],
+  ['does not time a cure by other pods', 'health-checks', 974_044, /one hang, but/],
+  ['counts from the gesture, not from an earlier press', 'backpressure', 974_079, /of 37 items/],
   ['reports the rollbacks of healthy releases', 'deployment-controller', 974_011, /also hit healthy code/],
-  [
-    'does not call a release healthy that was fixed too late',
-    'deployment-controller',
-    1_024_011,
-    /04:58.0, errors affected 33/,
-  ],
-  ['does not hide rejected writes', 'split-brain', 974_085, /departed.* 42 got rejected/],
-  [
-    'blames no change that followed its figure',
-    'oscillation',
-    984_013,
-    /^This run departed from the steps\. The count/,
-  ],
+  ['does not call a release healthy that was fixed too late', 'deployment-controller', 1_024_011, /Errors hit 33/],
+  ['does not hide rejected writes', 'split-brain', 974_085, /42 got rejected/],
+  ['blames no change that followed its figure', 'oscillation', 984_013, /Old metrics cause/],
   ['rounds a difference only once', 'hierarchical-control', 880_037, /37 more/],
   ['does not extend a count beyond its instant', 'push-or-pull', 880_014, /7 agents out of sync, against/],
   ['does not call frequent changes rare', 'hysteresis', 103, /^The gap must be wider/],
@@ -412,7 +398,7 @@ test('the conclusion notices a setting that the run started with', () => {
   const user = open('split-brain').followAll()
   const { position, scenario } = user.frame
   user.send({ kind: 'open', scenario: { ...scenario, params: { ...scenario.params, copiesNeeded: 2 } }, position })
-  expect(user.wait(3).progress.conclusion).toMatch(/departed/)
+  expect(user.wait(3).progress.conclusion).toMatch(/^With Write quorum at 2: .* lost/)
 })
 
 test('the hint names an ended fault whose backlog delays a step', () => {
@@ -490,14 +476,37 @@ test('the hint asks for no other crash until the lock has expired', () => {
   expect(progress).toEqual({ done: 1, isOverdue: false })
 })
 
-test.each(['autoscaling', 'feedback-loops', 'oscillation'])('%s claims no recovery while a stray remains', (id) => {
-  const user = open(id).followAll()
-  const { params, position, scenario } = user.frame
-  // A hidden setting changes no figure, so the replay without it agrees with the run.
-  const [name, { max }] = Object.entries<AnyLab['params'][string]>(labs.find((lab) => lab.id === id)!.params).find(
-    ([, { kind, shownWhen }]) =>
-      kind === 'number' && [params, scenario.params].every((each) => shownWhen?.(each) === false),
-  )!
-  user.send({ kind: 'open', scenario: { ...scenario, params: { ...scenario.params, [name]: max } }, position })
-  expect(user.progress.conclusion).toMatch(/departed/)
+test.each([
+  [
+    'autoscaling',
+    '70000:upper=0.81;174000:rate=1500;360000:lower=0.75;530000:lower=0.35',
+    660_000,
+    /^With Scale-up threshold at 81%: .*flapped/,
+  ],
+  [
+    'circuit-breaker',
+    '6000:failuresToOpen=6;16400:kill;28000:heal',
+    34_000,
+    /^With Failures to open at 6 calls: .*closed it/,
+  ],
+  ['without-consensus', '4000:gossipEvery=1200;14400:rate=10;30000:way=rights', 38_000, /^With .* 1.2 s: .*oversold 5/],
+  [
+    'hierarchical-control',
+    '6600:crowd=2;16400:crowd=6;26500:way=central;38000:way=handed',
+    41_500,
+    /averaged [34]\d more/,
+  ],
+  [
+    'push-or-pull',
+    '7000:loss=0.02;16800:kill;28000:resume;34000:loss=0',
+    40_000,
+    /^With .* 2%: Let agents reconcile: after/,
+  ],
+])('%s gives its lesson after %s', (id, acts, at, expected) => {
+  expect(openLink(id, acts, at).progress.conclusion).toMatch(expected)
+})
+
+test('a leftover value does not finish a step whose fault ended too soon', () => {
+  const { progress } = openLink('push-or-pull', '7000:loss=0.02;16800:kill;26000:resume;34000:loss=0', 40_000)
+  expect(progress).toMatchObject({ done: 0, gesture: { press: 'kill' } })
 })

@@ -1,6 +1,9 @@
 import { formatCount, formatNumber } from '../../base/units.ts'
-import type { Experiment } from '../../contract/experiment.ts'
+import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
+
+const describeFailed = ({ growth }: Observation<typeof params>): string =>
+  `${formatNumber(growth('hurt'))} of ${formatNumber(growth('hurt') + growth('legitimateOk'))}`
 
 export const experiment: Experiment<typeof params> = {
   steps: [
@@ -25,13 +28,12 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 2000 && value('usable') === 4,
     },
   ],
-  conclude: (_broken, _flood, _calm, _healed, { growth }) =>
-    growth('hurt') < 0.05 * growth('legitimateOk') &&
-    `Limit first, then balance over healthy backends: in steps 1 to 4, ` +
-      `${formatCount(growth('limited'), 'requests')} hit a limit and ` +
-      `${formatNumber(growth('hurt'))} of ${formatNumber(growth('hurt') + growth('legitimateOk'))} legitimate ones failed.`,
-  report: (_broken, _flood, _calm, _healed, { growth }) =>
-    `${formatNumber(growth('hurt'))} of ${formatNumber(growth('hurt') + growth('legitimateOk'))} legitimate requests failed`,
+  explainMiss: (_broken, _flood, _calm, _healed, whole) =>
+    whole.growth('hurt') >= 0.05 * whole.growth('legitimateOk') &&
+    `The gateway did not protect its users: ${describeFailed(whole)} legitimate requests failed.`,
+  conclude: (_broken, _flood, _calm, _healed, whole) =>
+    `Limit first, then avoid bad backends: ${formatCount(whole.growth('limited'), 'requests')} hit a limit, ` +
+    `and ${describeFailed(whole)} legitimate ones failed.`,
   notes: (broken, _flood, _calm, _healed, { growth, span }) => [
     { row: 'response', text: 'faulty backend avoided', start: broken.end },
     { row: 'result', text: `${formatNumber(growth('hurt'))} failed`, ...span },

@@ -1,4 +1,3 @@
-import { formatCount } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
@@ -35,14 +34,16 @@ export const experiment: Experiment<typeof params> = {
         lasted >= 100_000 && upper - lower >= NARROW_GAP && value('capacity') > value('offered'),
     },
   ],
-  claimsRecovery: true,
+  explainMiss(_load, _close, { value }) {
+    if (value('flaps') === 0) return 'The instance count did not flap.'
+    return (
+      value('ready') !== value('desired') &&
+      'The count flapped, and the ready instances had not yet settled at the desired number.'
+    )
+  },
   conclude: (_load, _close, { value }) =>
-    value('flaps') > 0 &&
-    value('ready') === value('desired') &&
-    'Scaling pushed the CPU past the opposite threshold, so the count **flapped**. ' +
-      `With a wider gap, it settled at ${formatCount(value('desired'), 'instances')}.`,
-  report: (_load, _close, _apart, { growth }) =>
-    `the desired count reversed direction ${formatCount(growth('flaps'), 'times')}`,
+    'Each step crossed the other threshold, so the count **flapped**. ' +
+    `A wider gap settled it at ${value('desired')}.`,
   notes: (_load, close, apart) => [
     { row: 'response', text: 'flapping', start: close.span.start, end: Math.max(close.end, apart.start) },
     { row: 'response', text: `settled at ${apart.value('desired')}`, start: apart.end },

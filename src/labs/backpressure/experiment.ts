@@ -21,13 +21,12 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted, value }) => lasted >= 2000 && value('depth') <= 1 && growth('sent') > 0,
     },
   ],
+  explainMiss: (_slow, _drained, { growth }) =>
+    growth('lost') > 0 &&
+    `Pausing the producers did not prevent loss: the queue lost ${formatNumber(growth('lost'))} of ${formatCount(growth('sent'), 'items')}.`,
   conclude: (_slow, _drained, { growth }) =>
-    growth('lost') === 0 &&
     `A queue should slow its producers: this one paused them ${formatCount(growth('machine.presses'), 'times')}, ` +
-      `and lost 0 of ${formatCount(growth('sent'), 'items')}.`,
-  report: (_slow, _drained, { growth }) =>
-    `producers paused ${formatCount(growth('machine.presses'), 'times')}, ` +
-    `with ${formatNumber(growth('lost'))} of ${formatCount(growth('sent'), 'items')} lost`,
+    `and lost 0 of ${formatCount(growth('sent'), 'items')}.`,
   notes: (_slow, _drained, { growth, span }) => [
     { row: 'response', text: `producers paused ${formatNumber(growth('machine.presses'))}×`, ...span },
     { row: 'result', text: `${formatNumber(growth('lost'))} lost`, ...span },

@@ -1,4 +1,4 @@
-import { formatCount, formatNumber } from '../../base/units.ts'
+import { formatNumber } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
@@ -28,14 +28,18 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, rate }) => lasted >= 6000 && rate('answered') >= 4,
     },
   ],
-  conclude: (_light, overload, cured) =>
-    overload.growth('wastedCalls') > 0 &&
-    // The overload must have lasted until the deadline was propagated.
-    cured.value('answered') - cured.growth('answered') - overload.value('answered') <= 1 &&
-    'C worked for callers about to give up, until no request succeeded. With the deadline propagated, ' +
-      `${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))} per second did on average.`,
-  report: (_light, _overload, { growth }) =>
-    `${formatCount(growth('offered'), 'requests')} arrived and ${formatNumber(growth('answered'))} succeeded`,
+  explainMiss(_light, overload, cured) {
+    if (overload.growth('wastedCalls') === 0)
+      return 'Requests timed out, but C did not finish work for callers that had given up.'
+    const succeededMeanwhile = cured.value('answered') - cured.growth('answered') - overload.value('answered')
+    return (
+      succeededMeanwhile > 1 &&
+      'Requests were already succeeding again, so this run does not show that the deadline helped.'
+    )
+  },
+  conclude: (_light, _overload, cured) =>
+    'C wasted its work until nothing succeeded. With a shared deadline, ' +
+    `${cured.rate('answered')} of ${formatNumber(cured.rate('offered'))}/s did on average.`,
   notes: (_light, overload, cured) => [
     { row: 'signal', text: 'overestimated', start: overload.end },
     { row: 'result', text: 'no success', start: overload.end },

@@ -27,15 +27,13 @@ export const experiment: Experiment<typeof params> = {
         growth('machine.closes') > 0 || value('machine.closes') >= value('machine.opens') + value('machine.opensSlow'),
     },
   ],
-  claimsRecovery: true,
+  explainMiss: (_outage, _recovery, { value }) =>
+    value('machine.opens') === 0 && 'The breaker rejected calls, but it was not failures that opened it.',
   conclude: (_outage, recovery, whole) =>
-    whole.value('machine.opens') > 0 &&
-    `After repeated failures, the breaker rejected ${describeRejected(whole)} without a wait. ` +
-      (recovery.growth('machine.closes') > 0
-        ? `Probes closed it ${formatRoundedDuration(recovery.end - recovery.start)} after the backend recovered.`
-        : 'It closed once its probes succeeded.'),
-  report: (_outage, _recovery, { growth }) =>
-    `the breaker rejected ${formatCount(growth('without.rejected'), 'calls')}`,
+    `The open breaker rejected ${describeRejected(whole)} without a wait. ` +
+    (recovery.growth('machine.closes') > 0
+      ? `Probes closed it ${formatRoundedDuration(recovery.end - recovery.start)} after the recovery.`
+      : 'It closed once its probes succeeded.'),
   notes(_outage, { end, growth, start }, whole) {
     const rejected = {
       row: 'result',

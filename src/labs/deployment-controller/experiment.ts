@@ -25,21 +25,18 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth }) => growth('machine.completes') > 0,
     },
   ],
-  conclude: (_broken, fixed, { growth }) =>
-    growth('machine.completes') === fixed.growth('machine.completes') &&
-    growth('overCapacity') === 0 &&
-    growth('without.rolledBack') <= LATE_ROLLBACKS &&
-    'Test a release on a share of the traffic: the bad one was rolled back, and the fixed one promoted. ' +
-      `Errors affected ${formatCount(growth('hurt'), 'users')}.`,
-  report(_broken, fixed, { growth }) {
+  explainMiss(_broken, fixed, { growth }) {
     const missed = growth('machine.completes') - fixed.growth('machine.completes')
-    const harm =
-      growth('overCapacity') > 0
-        ? `overload hit ${formatCount(growth('overCapacity'), 'users')}`
-        : `errors affected ${formatCount(growth('hurt'), 'users')}`
-    if (missed > 0) return `${formatCount(missed, 'releases')} got promoted before the fix, and ${harm}`
-    return growth('without.rolledBack') > LATE_ROLLBACKS ? `rollbacks also hit healthy code, and ${harm}` : harm
+    if (missed > 0)
+      return `The canary did not stop every release: ${formatCount(missed, 'releases')} got promoted before the fix.`
+    const overload = growth('overCapacity') > 0 && `overload hit ${formatCount(growth('overCapacity'), 'users')}`
+    if (growth('without.rolledBack') > LATE_ROLLBACKS)
+      return `Rollbacks also hit healthy code${overload ? `, and ${overload}` : ''}.`
+    return overload && `The bad release was not the only harm: ${overload}.`
   },
+  conclude: (_broken, _fixed, { growth }) =>
+    'Test on some traffic first: the bad release was rolled back, and the fix promoted. ' +
+    `Errors hit ${formatCount(growth('hurt'), 'users')}.`,
   notes: (broken, fixed) => [
     { row: 'response', text: 'rolled back', start: broken.end },
     { row: 'response', text: 'promoted', start: fixed.end },

@@ -34,9 +34,6 @@ export const experiment: Experiment<typeof params> = {
   ],
   conclude: (_pause, crash, whole) =>
     `Only the newest token may write: fencing rejected ${formatCount(whole.growth('rejected'), 'writes')}. ` +
-    `When its holder crashed, the lock’s TTL ${describeExpiry(crash)}.`,
-  report: (_pause, _crash, { growth }) =>
-    `fencing rejected ${formatCount(growth('rejected'), 'writes')}, ` +
-    `and the lock expired ${formatCount(growth('life.expires'), 'times')}`,
+    `After the crash, the lock ${describeExpiry(crash)}.`,
   notes: (_pause, crash) => [{ row: 'response', text: describeExpiry(crash), ...crash.span }],
 }

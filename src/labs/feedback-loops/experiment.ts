@@ -38,13 +38,12 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, rate, value }) => lasted >= 5000 && rate('answered') > 0.9 * value('capacity'),
     },
   ],
-  claimsRecovery: true,
-  // The throttle gets no credit for a storm that was already ending when it came.
-  conclude: (_calm, _storm, cured, overload, whole) =>
-    cured.growth('recent') > 0.5 &&
-    `${formatNumber(whole.growth('repeated'))} retries amplified the failure, but a throttle stabilized ` +
-      `the service at a mean of ${overload.rate('answered')} successes/s, of a possible ${overload.value('capacity')}.`,
-  report: (_calm, _storm, _cured, _overload, { growth }) => `clients sent ${formatNumber(growth('repeated'))} retries`,
+  explainMiss: (_calm, _storm, cured) =>
+    cured.growth('recent') <= 0.5 &&
+    'The retry storm was already ending, so this run does not show that the throttle ended it.',
+  conclude: (_calm, _storm, _cured, overload, whole) =>
+    `${formatNumber(whole.growth('repeated'))} retries amplified the failure, but a throttle restored ` +
+    `about ${overload.rate('answered')} of ${overload.value('capacity')} possible successes/s.`,
   notes: (_calm, storm, _cured, overload) => [
     { row: 'response', text: 'retry storm', start: storm.end },
     { row: 'response', text: 'excess throttled', ...overload.span },

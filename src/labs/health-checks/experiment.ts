@@ -1,4 +1,4 @@
-import { formatCount, formatRoundedDuration } from '../../base/units.ts'
+import { formatRoundedDuration } from '../../base/units.ts'
 import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
@@ -45,14 +45,15 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   // The step lasts until every pod is ready, which times the cure only if no other pod left or returned.
-  conclude: ({ end, growth, params: { liveFall, readyFall }, start }) =>
-    ['removals', 'restarts', 'container.readies'].every((name) => growth(name) === 1) &&
-    (readyFall < liveFall
-      ? 'Readiness takes a hung pod out of rotation, and liveness restarts it. '
-      : 'Liveness restarts a hung pod. ') +
-      `That cured one hang in ${formatRoundedDuration(end - start)}, but not a recurring one.`,
-  report: (_hang, _recurring, _ended, { growth }) =>
-    `pods had ${formatCount(growth('restarts'), 'restarts')} and left the rotation ${formatCount(growth('removals'), 'times')}`,
+  conclude({ end, growth, params: { liveFall, readyFall }, start }) {
+    const isOnlyPod = ['removals', 'restarts', 'container.readies'].every((name) => growth(name) === 1)
+    const duration = isOnlyPod ? ` in ${formatRoundedDuration(end - start)}` : ''
+    const rule =
+      readyFall < liveFall
+        ? 'Readiness isolates a hung pod, and liveness restarts it.'
+        : 'Liveness restarts a hung pod.'
+    return `${rule} That cured one hang${duration}, but no recurring one.`
+  },
   notes: ({ end, start }, recurring) => [
     { row: 'response', text: `all ready in ${formatRoundedDuration(end - start)}`, start, end },
     { row: 'response', text: 'hung after restart', ...recurring.span },

@@ -30,17 +30,21 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   // All strategies run side by side, so one step gives every figure at the same load.
-  conclude(hotspot, _central, _leased, whole) {
-    const { growth, lasted, rate } = hotspot
+  explainMiss({ growth }, _central, _leased, whole) {
+    if (gainOf(whole) <= 0)
+      return `Leases did not keep their lead: they served ${formatCount(whole.growth('byHanded'), 'requests')}, and static quotas ${formatNumber(whole.growth('byOwn'))}.`
     return (
-      gainOf(whole) > 0 &&
-      growth('reports') < growth('questions') &&
-      `Admit locally: in step 1, leases averaged ${formatNumber(gainOf(hotspot))} more requests/s than static quotas, ` +
-        `and asked the parent ${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')} ` +
-        `a second, not ${formatNumber(rate('questions'))}.`
+      growth('reports') >= growth('questions') &&
+      'Leases saved no messages: they asked the parent at least as often as central control did.'
     )
   },
-  report: (_hotspot, _central, _leased, { growth }) =>
-    `leases served ${formatCount(growth('byHanded'), 'requests')}, and static quotas ${formatNumber(growth('byOwn'))}`,
+  conclude(hotspot) {
+    const { growth, lasted, rate } = hotspot
+    return (
+      `Leases averaged ${formatNumber(gainOf(hotspot))} more requests/s than static quotas, ` +
+      `and asked the parent ${formatCount(rate('reports') || (1000 * growth('reports')) / lasted, 'times')} ` +
+      `a second, not ${formatNumber(rate('questions'))}.`
+    )
+  },
   notes: (hotspot) => [{ row: 'result', key: 'outcomes', text: `${gainOf(hotspot)}/s more served`, ...hotspot.span }],
 }

@@ -3,8 +3,12 @@ import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 const describeChanges = ({ growth }: Observation<typeof params>): string =>
-  `your switch changed state ${formatCount(growth('changes'), 'times')}, ` +
+  `your switch changed ${formatCount(growth('changes'), 'times')}, ` +
   `and a single threshold ${formatCount(growth('singleChanges'), 'times')}`
+
+const hasHelped = ({ growth }: Observation<typeof params>): boolean => 3 * growth('changes') <= growth('singleChanges')
+
+const isGapNarrow = ({ params: { band, noise } }: Observation<typeof params>): boolean => band <= noise
 
 export const experiment: Experiment<typeof params> = {
   steps: [
@@ -24,14 +28,13 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 16_000 && value('changes') % 2 === 1,
     },
   ],
+  explainMiss: (_noisy, _raised, whole) =>
+    !hasHelped(whole) && !isGapNarrow(whole) && `The gap did not help much: ${describeChanges(whole)}.`,
   conclude(_noisy, _raised, whole) {
-    const { band, noise } = whole.params
-    const hasHelped = 3 * whole.growth('changes') <= whole.growth('singleChanges')
-    return hasHelped
-      ? noise < band && `Noise rarely crosses the gap between thresholds: ${describeChanges(whole)}.`
-      : noise >= band && `The gap must be wider for this noise: ${describeChanges(whole)}.`
+    if (!hasHelped(whole)) return `The gap must be wider for this noise: ${describeChanges(whole)}.`
+    const lesson = isGapNarrow(whole) ? 'Even with a narrow gap, it flapped less' : 'Noise rarely crosses the gap'
+    return `${lesson}: ${describeChanges(whole)}.`
   },
-  report: (_noisy, _raised, whole) => describeChanges(whole),
   notes: (_noisy, _raised, { growth, span }) => [
     { row: 'response', text: `switched ${formatCount(growth('changes'), 'times')}`, ...span },
     { row: 'response', key: 'singleLane', text: `switched ${formatCount(growth('singleChanges'), 'times')}`, ...span },

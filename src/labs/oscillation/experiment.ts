@@ -20,15 +20,13 @@ export const experiment: Experiment<typeof params> = {
       until: ({ value }) => value('swing') < 2,
     },
   ],
-  claimsRecovery: true,
   rangeOf: 'ready',
-  // The cooldown gets no credit for a swing that had already died down.
-  conclude: (_delayed, { growth, range }) =>
-    growth('swing') < -25 &&
-    'With old metrics, the controller corrects one error repeatedly: ' +
-      `the count swung from ${range.map(formatRounded).join(' to ')}, until a cooldown settled it.`,
-  report: (_delayed, { range }) =>
-    `the count ranged from ${range.map(formatRounded).join(' to ')} during the two steps`,
+  explainMiss: (_delayed, { growth }) =>
+    growth('swing') >= -25 &&
+    'The swing had already died down, so this run does not show that the cooldown settled it.',
+  conclude: (_delayed, { range }) =>
+    'Old metrics cause overcorrection: ' +
+    `the count swung from ${range.map(formatRounded).join(' to ')}, until a cooldown settled it.`,
   notes: (delayed, { end, range, start }) => [
     { row: 'signal', text: `swung ${range.map(formatRounded).join(' to ')}`, start: delayed.start, end: start },
     { row: 'signal', text: 'settled', start: end },

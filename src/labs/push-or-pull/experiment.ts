@@ -20,14 +20,13 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 2000 && value('wrongPush') === 0,
     },
   ],
-  conclude: ({ end, params: { loss }, start, value }) =>
-    value('wrongPull') < value('wrongPush') &&
-    `Let agents reconcile: ${loss > 0 ? 'with message loss' : `after ${formatRoundedDuration(end - start)}`}, ` +
-      `push had ${formatCount(value('wrongPush'), 'agents')} out of sync, ` +
-      `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
-  report: ({ value }) =>
-    `as step 1 ended, push had ${formatCount(value('wrongPush'), 'agents')} out of sync, ` +
-    `pull ${value('wrongPull')} and watch ${value('wrongWatch')}`,
+  explainMiss: ({ value }) =>
+    value('wrongPull') >= value('wrongPush') &&
+    `Pull did no better than push: it had ${formatCount(value('wrongPull'), 'agents')} out of sync, against ${value('wrongPush')} with push and ${value('wrongWatch')} with watch.`,
+  conclude: ({ end, start, substitute, value }) =>
+    `Let agents reconcile: ${substitute === 'loss' ? 'with message loss' : `after ${formatRoundedDuration(end - start)}`}, ` +
+    `push had ${formatCount(value('wrongPush'), 'agents')} out of sync, ` +
+    `against ${value('wrongPull')} with pull and ${value('wrongWatch')} with watch.`,
   notes: ({ end, value }) => [
     { row: 'result', key: 'wrongPush', text: `${value('wrongPush')} left out of sync`, start: end },
   ],

@@ -21,17 +21,18 @@ export const experiment: Experiment<typeof params> = {
   ],
   // A peak restarts when its limits change.
   rangeOf: 'bucketMost',
+  explainMiss(_bucket, log, { range: [, peak] }) {
+    const allowed = `up to ${formatCount(peak, 'calls')} in a window`
+    if (peak !== log.value('bucketMost'))
+      return `The bucket allowed ${allowed} before its limits changed, so the two cannot be compared.`
+    return (
+      peak <= log.value('most') &&
+      `The bucket allowed no larger burst than the sliding log: ${allowed}, against ${formatNumber(log.value('most'))}.`
+    )
+  },
   conclude: (_bucket, log, { range: [, peak] }) =>
-    peak === log.value('bucketMost') &&
-    peak > log.value('most') &&
-    'Both reject the excess, but a bucket spends saved tokens on a burst: ' +
-      `it allowed up to ${formatCount(peak, 'calls')} in a window, and the sliding log ${formatNumber(log.value('most'))}.`,
-  report: (_bucket, log, { range: [, peak] }) =>
-    peak > log.value('bucketMost')
-      ? `the bucket allowed up to ${formatCount(peak, 'calls')} in a window before its limits last changed`
-      : `as step 2 ended, the bucket’s peak was ${formatCount(peak, 'calls')} in a window, ` +
-        `and the log’s ${formatNumber(log.value('most'))}`,
-  // The peaks are those of the whole run, so the bucket's may precede the experiment.
+    'A bucket spends saved tokens on a burst: ' +
+    `it allowed up to ${formatCount(peak, 'calls')} in a window, and the log ${formatNumber(log.value('most'))}.`,
   notes: (_bucket, log, { growth, range: [, peak], start }) => [
     {
       row: 'response',

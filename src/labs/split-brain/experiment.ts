@@ -21,19 +21,13 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 3000 && value('leaders') === 1,
     },
   ],
-  conclude({ substitute }, _healed, { growth }) {
-    const byMinority = growth('smallSide')
-    if (growth('lost') > 0) return false
-    // Another fault makes no minority side, and a write that arrived on one can commit safely after the healing.
-    const outcome =
-      substitute || byMinority > 0
-        ? 'two nodes led at once, but no committed write was lost'
-        : 'the minority side committed nothing, so nothing was lost'
-    return `Only a leader with a quorum can commit: ${outcome}. ${formatCount(growth('unanswered'), 'writes')} timed out.`
+  explainMiss: (_parted, _healed, { growth }) =>
+    growth('lost') > 0 &&
+    `The quorum did not keep the data safe: ${formatCount(growth('lost'), 'committed writes')} got lost.`,
+  conclude(_parted, _healed, { growth }) {
+    const rejected = growth('refused') > 0 ? `, and ${formatNumber(growth('refused'))} got rejected` : ''
+    return `Two nodes led, but a commit needs a quorum, so none was lost. ${formatCount(growth('unanswered'), 'writes')} timed out${rejected}.`
   },
-  report: (_parted, _healed, { growth }) =>
-    `${formatCount(growth('unanswered'), 'writes')} timed out, ${formatNumber(growth('refused'))} got rejected, ` +
-    `and ${formatCount(growth('lost'), 'commits')} got lost`,
   notes: (parted, _healed, { growth, span }) => [
     { row: 'response', text: `${parted.value('leaders')} leaders`, start: parted.end },
     {

@@ -23,14 +23,13 @@ export const experiment: Experiment<typeof params> = {
       until: ({ growth, lasted }) => lasted >= 3000 && growth('queries') > 0,
     },
   ],
+  explainMiss: (_herd, _locked, { growth }) =>
+    growth('without.failed') > 0 &&
+    `The shared lock stopped the duplicate queries, but not every reader was served: ${formatCount(growth('without.failed'), 'reads')} failed.`,
   conclude: (_herd, locked, whole) =>
-    whole.growth('without.failed') === 0 &&
-    `One reader should recompute a key: the servers ran ` +
-      `${formatNumber(whole.growth('duplicates'))} duplicate queries, but with a shared lock, ` +
-      `${formatCount(locked.growth('served'), 'reads')} needed ${describeQueries(locked.growth('queries'))}.`,
-  report: (_herd, _locked, { growth }) =>
-    `the servers ran ${formatNumber(growth('duplicates'))} duplicate queries, ` +
-    `and ${formatCount(growth('without.failed'), 'reads')} failed`,
+    `The servers ran ` +
+    `${formatNumber(whole.growth('duplicates'))} duplicate queries, but with a shared lock, ` +
+    `${formatCount(locked.growth('served'), 'reads')} needed ${describeQueries(locked.growth('queries'))}.`,
   notes: (_herd, locked, whole) => [
     {
       row: 'response',

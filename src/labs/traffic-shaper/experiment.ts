@@ -26,11 +26,8 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   conclude: (_, fifo, priority) =>
-    `Uploads should wait, because voice cannot: its p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
+    `Voice must go first: its p99 delay was ${formatDuration(fifo.value('callP99'))} ` +
     `in one shared queue, and ${formatDuration(priority.value('callP99'))} with priority.`,
-  report: (_, fifo, priority) =>
-    `voice’s p99 ended the FIFO step at ${formatDuration(fifo.value('callP99'))}, ` +
-    `and the last step at ${formatDuration(priority.value('callP99'))}`,
   notes: (_, fifo, priority) => [
     { row: 'result', text: `FIFO: ${formatDuration(fifo.value('callP99'))}`, start: fifo.end },
     { row: 'result', text: `fell to ${formatDuration(priority.value('callP99'))}`, start: priority.end },

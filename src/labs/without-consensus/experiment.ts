@@ -22,13 +22,11 @@ export const experiment: Experiment<typeof params> = {
       until: ({ lasted, value }) => lasted >= 4000 && value('rights') >= 58,
     },
   ],
+  explainMiss: (_merged, { value }) =>
+    value('bad') !== 0 && `Quotas did not keep the limit: they oversold ${formatCount(value('bad'), 'tickets')}.`,
   conclude: (merged, quotas) =>
-    quotas.value('bad') === 0 &&
-    'Replicas agree on a count, but keep a limit only if they divide it first: in one sale, merging oversold ' +
-      `${formatCount(merged.value('bad'), 'tickets')}, and quotas ${quotas.value('bad')}.`,
-  report: (merged, quotas) =>
-    `merging had oversold ${formatCount(merged.value('without.oversold'), 'tickets')} as step 1 ended, ` +
-    `and quotas ${quotas.value('without.oversold')} as step 2 did`,
+    'Replicas keep a limit only by dividing it: in one sale, merging oversold ' +
+    `${formatCount(merged.value('bad'), 'tickets')}, and quotas ${quotas.value('bad')}.`,
   notes: (merged, quotas) => [
     { row: 'signal', text: `${merged.value('bad')} over the stock`, start: merged.end },
     { row: 'result', key: 'buyers', text: `${quotas.value('bad')} oversold`, start: quotas.end },

@@ -22,6 +22,5 @@ export const experiment: Experiment<typeof params> = {
   ],
   conclude: (_slow, _fast, { growth }) =>
     `The bulkhead rejected ${formatCount(growth('rejected'), 'requests')} instead of letting them pile up.`,
-  report: (_slow, _fast, { growth }) => `the bulkhead rejected ${formatCount(growth('rejected'), 'requests')}`,
   notes: (_slow, _fast, { growth, span }) => [{ row: 'result', text: `${growth('rejected')} rejected`, ...span }],
 }

@@ -1,25 +1,21 @@
-import type { ExperimentGesture, ExperimentProgress, SettingGesture } from '../contract/experiment.ts'
-import type { AnyLab } from '../contract/lab.ts'
-import { type ParamValue, type ParamValues, withDependentBounds } from '../contract/param.ts'
-import { PLAY, playSpeedOf } from '../contract/play.ts'
-import type { PlannedAct } from '../contract/preset.ts'
-import { pressButton } from '../scenario/play-faults.ts'
-import { toInterventions } from '../scenario/run.ts'
-import { presetScenario, type Scenario } from '../scenario/scenario.ts'
-import { drawConclusion } from './experiment-conclusion.ts'
-import {
-  type ExperimentLog,
-  type ExperimentStatus,
-  MAX_REPLAY_EVENTS,
-  startReplay,
-  USUAL_STEP_TIME,
-} from './experiment-log.ts'
+import type { ExperimentGesture, ExperimentProgress, SettingGesture } from '../../contract/experiment.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import { type ParamValue, type ParamValues, withDependentBounds } from '../../contract/param.ts'
+import { PLAY, playSpeedOf } from '../../contract/play.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
+import { pressButton } from '../../scenario/play-faults.ts'
+import { toInterventions } from '../../scenario/run.ts'
+import { presetScenario } from '../../scenario/scenario.ts'
+import { type Conclusion, drawConclusion } from './conclusion.ts'
+import { type ExperimentLog, type ExperimentStatus, startReplay, USUAL_STEP_TIME } from './log.ts'
 
 /** After this much playback, any change is suspected, also one that does not stall a rehearsal by itself. */
 const SUSPICION_TIME = 2 * USUAL_STEP_TIME
 const STEP_TIMEOUT = 3 * USUAL_STEP_TIME
 /** A rehearsal holds up a frame, so only this many settings get one. */
 const MAX_REHEARSALS = 6
+/** For the same reason, a rehearsal gives up after this many events. */
+const MAX_REPLAY_EVENTS = 50_000
 
 /** A step has functions, which cannot be sent to the page. */
 const toPlain = (gesture: ExperimentGesture): ExperimentGesture =>
@@ -106,16 +102,16 @@ function findRetryGesture({ controls }: ExperimentLog, step: ExperimentGesture):
 }
 
 /** Every frame after the last step asks again, with the same observations. */
-const conclusions = new WeakMap<ExperimentStatus['seen'], string>()
+const conclusions = new WeakMap<ExperimentStatus['seen'], Conclusion>()
 
 /** Returns what the hint shows at the run's position. */
-export function readProgress(log: ExperimentLog, scenario: Scenario): ExperimentProgress {
+export function readProgress(log: ExperimentLog): ExperimentProgress {
   const { experiment, status } = log
   const { done, isEnding, isRestoring = false, miss, isPending, missing, seen, waited } = status
   if (done === experiment.steps.length) {
     const notes = experiment.notes?.(...seen) ?? []
-    if (!conclusions.has(seen)) conclusions.set(seen, drawConclusion(log, scenario, seen))
-    return { done, conclusion: conclusions.get(seen)!, period: seen.at(-1)!.span, notes }
+    if (!conclusions.has(seen)) conclusions.set(seen, drawConclusion(log, seen))
+    return { done, ...conclusions.get(seen)!, period: seen.at(-1)!.span, notes }
   }
   if (isEnding) return { done, isEnding }
   const obstacle = findObstacle(log, status)

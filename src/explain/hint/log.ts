@@ -1,22 +1,21 @@
-import type { Millis } from '../base/units.ts'
-import type { Experiment, Observation } from '../contract/experiment.ts'
-import type { AnyLab } from '../contract/lab.ts'
-import type { ParamValues } from '../contract/param.ts'
-import { playSpeedOf } from '../contract/play.ts'
-import type { PlannedAct } from '../contract/preset.ts'
-import { figuresOf } from '../contract/without.ts'
-import { simulationSetup, toInterventions } from '../scenario/run.ts'
-import type { Scenario } from '../scenario/scenario.ts'
-import { Simulation } from '../sim/simulation.ts'
-import { ExperimentControls, type StepStanding } from './experiment-controls.ts'
+import type { Millis } from '../../base/units.ts'
+import type { Experiment, Observation } from '../../contract/experiment.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import { playSpeedOf } from '../../contract/play.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
+import { figuresOf } from '../../contract/without.ts'
+import { REST } from '../../scenario/episodes.ts'
+import { simulationSetup, toInterventions } from '../../scenario/run.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import { Simulation } from '../../sim/simulation.ts'
+import { ExperimentControls, type StepStanding } from './controls.ts'
 
 type AnySimulation = Simulation<unknown, unknown, unknown>
 type Reader = Observation['value']
 
 /** With the opening settings, most steps end within this much playback at Play's speed. */
 export const USUAL_STEP_TIME: Millis = 15_000
-/** A replay holds up a frame, so it gives up after this many events. */
-export const MAX_REPLAY_EVENTS = 50_000
 
 /** A run's values at one sample. */
 interface Reading {
@@ -111,7 +110,7 @@ export class ExperimentLog {
     this.#unseenFrom = time + 1
     const last = this.#entries.at(-1)!
     if (last.substituted.length === this.experiment.steps.length) return
-    const next = this.#advance(this.#widenRange(last, time), time)
+    const next = this.#advance(this.#widenRange(this.#reopenStep(last, time), time), time)
     if (next !== last) this.#entries.push({ ...next, time })
   }
 
@@ -133,7 +132,7 @@ export class ExperimentLog {
   /** A gesture counts at once, also while the run is paused. */
   get status(): ExperimentStatus {
     const { now } = this
-    const entry = this.#entries.findLast(({ time }) => time < now)!
+    const entry = this.#reopenStep(this.#entries.findLast(({ time }) => time < now)!, now)
     const { attempt, seen, triedAt } = entry
     const done = entry.substituted.length
     const step = this.experiment.steps[done]
@@ -152,6 +151,20 @@ export class ExperimentLog {
 
   #judge({ seen, substituted }: Entry, time: Millis): StepStanding {
     return this.controls.judge(substituted, seen.at(-1)?.start ?? 0, time)
+  }
+
+  /** Takes back the latest step if a substitute finished it, and the user then makes its own gesture before the next one's. */
+  #reopenStep(entry: Entry, time: Millis): Entry {
+    const { origin, seen, substituted, triedAt } = entry
+    if (!substituted.at(-1) || triedAt !== undefined || seen.length > substituted.length) return entry
+    const reopened: Entry = {
+      ...entry,
+      seen: seen.slice(0, -1),
+      substituted: substituted.slice(0, -1),
+      origin: seen.length > 1 ? origin : undefined,
+      attempt: undefined,
+    }
+    return this.#judge(reopened, time).cause === 'gesture' ? reopened : entry
   }
 
   #widenRange(entry: Entry, time: Millis): Entry {
@@ -184,7 +197,10 @@ export class ExperimentLog {
     const { attempt } = entry
     const triedAt = entry.triedAt ?? (standing.cause === 'gesture' ? time : undefined)
     // A slider is a substitute on its way to the wanted value, and the outcome may already have begun there.
-    if (attempt && attempt.pressedAt === standing.pressedAt && !this.#isLong(time - attempt.start))
+    // A value on which it has rested is no part of the gesture.
+    const longest = (standing.cause === 'gesture' ? REST : USUAL_STEP_TIME) * playSpeedOf(this.lab)
+    const isSlider = 'set' in this.experiment.steps[entry.substituted.length]!
+    if (attempt && isSlider && time - attempt.start <= longest)
       return { ...entry, triedAt, attempt: { ...attempt, ...standing } }
     const range = entry.origin ? entry.range : OPENING.range
     const from = this.#snapshot(time)

@@ -1,0 +1,74 @@
+import { formatParamValue } from '../../contract/display/text.ts'
+import type { ExperimentProgress, Observation } from '../../contract/experiment.ts'
+import type { ParamValue } from '../../contract/param.ts'
+import type { ExperimentLog } from './log.ts'
+
+/** A slider that moves by this factor between two compared steps could explain their difference by itself. */
+const CONFOUNDING_FACTOR = 1.5
+/** The hint's box has room for this many characters. */
+const MAX_LENGTH = 135
+
+export type Conclusion = Pick<ExperimentProgress, 'conclusion' | 'isMissed'>
+
+/** Whether a step asks for a setting, has accepted it as a substitute, or ends a step that did either. */
+function belongsTo(log: ExperimentLog, seen: readonly Observation[], index: number, name: string): boolean {
+  const step = log.experiment.steps[index]!
+  if (name === seen[index]!.substitute || log.controls.listControls(step).includes(name)) return true
+  return step.ends !== undefined && belongsTo(log, seen, step.ends, name)
+}
+
+function differsClearly(a: ParamValue, b: ParamValue): boolean {
+  if (a === b) return false
+  return typeof a !== 'number' || typeof b !== 'number' || Math.max(a / b, b / a) >= CONFOUNDING_FACTOR
+}
+
+/** Says which other setting changed between two steps that the lesson compares, if one did. */
+function describeConfounder(log: ExperimentLog, seen: readonly Observation[]): string | undefined {
+  const { params } = log.lab
+  for (const [index, step] of log.experiment.steps.entries()) {
+    if (!step.isComparison || !('set' in step)) continue
+    const other = Object.keys(params).find(
+      (name) =>
+        differsClearly(seen[index]!.params[name]!, seen[index - 1]!.params[name]!) &&
+        !belongsTo(log, seen, index, name),
+    )
+    if (other)
+      return `**${params[other].label}** changed too, so this run does not show what **${params[step.set].label}** did by itself.`
+  }
+  return undefined
+}
+
+/** Lists the settings that no step uses and that differed from Play's opening, such as "Failures to open at 6 calls". */
+function listDifferences(log: ExperimentLog, seen: readonly Observation[]): readonly string[] {
+  const { controls, experiment, lab } = log
+  const measured = experiment.steps.flatMap(({ isCleanup }, index) => (isCleanup ? [] : seen[index]!.params))
+  return Object.keys(lab.params).flatMap((name) => {
+    const param = lab.params[name]
+    const values = new Set(measured.map((params) => params[name]!))
+    const isUnchanged = values.size === 1 && values.has(controls.opening[name]!)
+    const isHidden = measured.every((params) => param.shownWhen?.(params) === false)
+    if (isUnchanged || isHidden || experiment.steps.some((_, index) => belongsTo(log, seen, index, name))) return []
+    if (values.size > 1) return `${param.label} changed midway`
+    return `${param.label} ${param.kind === 'switch' ? '' : 'at '}${formatParamValue(param, measured[0]![name]!)}`
+  })
+}
+
+/** Opens a sentence with as many of the differences as fit. */
+function withDifferences(sentence: string, differences: readonly string[]): string {
+  const [first, second] = differences
+  if (first === undefined) return sentence
+  const wordings = [differences.join(' and '), ...(second ? [`${first} and more`] : []), 'these settings'].map(
+    (condition) => `With ${condition}: ${sentence}`,
+  )
+  return wordings.find((text) => text.replaceAll('**', '').length <= MAX_LENGTH) ?? wordings.at(-1)!
+}
+
+/** Gives the lab's lesson if this run shows it, and otherwise says what did not happen. Both name the settings that differ. */
+export function drawConclusion(log: ExperimentLog, seen: readonly Observation[]): Conclusion {
+  const confounder = describeConfounder(log, seen)
+  if (confounder) return { conclusion: confounder, isMissed: true }
+  const differences = listDifferences(log, seen)
+  const miss = log.experiment.explainMiss?.(...seen)
+  if (miss) return { conclusion: withDifferences(miss, differences), isMissed: true }
+  return { conclusion: withDifferences(log.experiment.conclude(...seen), differences) }
+}
