@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path'
 import { build, isBuilt } from './build.mjs'
 import { lint } from './check.mjs'
 import { ensureInstalled } from './install.mjs'
+import { listSharedTestFiles } from './lab-tests.mjs'
 import { reportSize } from './size.mjs'
 import { formatSummary, slowest, sumTallies, tallyPlaywright, tallyStep, tallyVitest } from './tally.mjs'
 import { describeTestSeed } from './test-seed.mjs'
@@ -162,18 +163,6 @@ async function releaseSuite(options) {
   return [await stepOnSite(await buildIfStale(), 'release browser tests', () => browserTests(options))]
 }
 
-/** Test files that cover every lab and name it in their titles. */
-const sharedByLabs = [
-  'golden',
-  'lab-layout',
-  'log',
-  'wide-ranges',
-  'lessons/lessons',
-  'scenario/codec',
-  ...['challenges', 'digests', 'presets', 'ranges', 'scenarios', 'tasks'].map((name) => `compatibility/${name}`),
-  ...['learners', 'code/mutants', 'challenge/generated', 'challenge/verdicts'].map((name) => `tasks/${name}`),
-].map((name) => `tests/${name}.test.ts`)
-
 /**
  * `npm test -- <lab>`: the lab's lint, its own test files of both tiers, its tests in the shared files, and its browser
  * tests. A name that is not a lab's selects the test files whose path contains it.
@@ -186,7 +175,7 @@ async function labSuite(name) {
     return [await step(`tests matching ${name}`, () => unitTests('vitest', [name]))]
   const browserTests = prepareBrowserTests('lab')
   const paths = [`src/${folder}`, `tests/${folder}`, `e2e/${name}.spec.ts`].filter(existsSync)
-  const shared = [...sharedByLabs, '--maxWorkers=1', '-t', name]
+  const shared = [...listSharedTestFiles(name), '--maxWorkers=1', '-t', name]
   const [built, ...others] = await Promise.all([
     buildIfStale(),
     step('lint', () => lint(paths)),
