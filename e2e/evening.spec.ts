@@ -53,7 +53,7 @@ test('the main button leads from the home page through the evening to a link tha
   await saveProgress(page)
   await page.goto('./')
   const start = page.getByRole('link', { name: 'Start the course' })
-  await expect(start).toHaveAccessibleDescription(/two-hour evening/)
+  await expect(start).toHaveAccessibleDescription(/one evening/)
   await start.click()
   const main = page.locator('.task-check .primary')
   for (const [index, [lab, task]] of Object.entries(TASKS).entries()) {

@@ -38,7 +38,7 @@ export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
           <EveningButton />
         </div>
         <p className="hero-note">
-          <span id="evening">The course teaches four mechanisms in a two-hour evening.</span> Already know them?{' '}
+          <span id="evening">The course teaches four mechanisms in one evening.</span> Already know them?{' '}
           <a href="#/drill">Take an on-call drill</a>.
         </p>
         <LastRun listed={listed} />
