@@ -58,6 +58,7 @@ const layers = {
     'experiment',
     'course',
     'explain',
+    'labs/beat-catalog.ts',
     'labs/catalog.ts',
     'labs/task-catalog.ts',
     'system/import/read-input.ts',

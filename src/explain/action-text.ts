@@ -32,7 +32,7 @@ export interface ActionSource {
 type Clause = readonly [verb: string, object: string, rest: string]
 
 /** Lists the acts that the user did not make. A click in Play can coincide with an act of another preset. */
-function listPlanned({ history, lab }: ActionSource): readonly PlannedAct[] {
+export function listPlanned({ history, lab }: ActionSource): readonly PlannedAct[] {
   // Reading the acts of the builder's presets would compile them all.
   const system = asSystem(lab)
   if (system) return system.plannedActs
@@ -86,7 +86,8 @@ export function nameControl(source: ActionSource, uses: ControlUses): string {
   return swing ? `changing “${qualifiedLabel(lab.params[swing.setting])}”` : `“${nameButton(source, uses[0]!)}”`
 }
 
-function describeHits({ history, interceptions }: ActionSource, uses: ControlUses): string | undefined {
+/** Says which message in flight some acts dropped or delayed, if any. */
+export function describeHits({ history, interceptions }: ActionSource, uses: ControlUses): string | undefined {
   const hits = interceptions.filter(
     ({ event, message }) => message !== undefined && uses.some((index) => history.events[index] === event),
   )
@@ -134,7 +135,8 @@ function listClauses(
 const findToldStart = ({ acts }: ActHistory, { end, moves, start }: Episode): number =>
   end === undefined ? acts[moves[0]!.acts[0]!]!.at : start
 
-function nameButton({ history, lab }: ActionSource, index: number): string {
+/** Returns the label of an act's button or, if it has other arguments, its marker. */
+export function nameButton({ history, lab }: ActionSource, index: number): string {
   const act = history.acts[index]!
   const params = readSettingsBefore(lab, history, index)
   return findButtonLabel(lab, act, lab.acts[act.do!]?.targetArgs?.(params as never)) ?? describeAct(lab, act, params)

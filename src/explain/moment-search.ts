@@ -26,17 +26,25 @@ export const toActionSource = ({ history, lab, run }: RecordedRun, scheduled?: S
   interceptions: lab.interceptions?.(run.simulation.world) ?? [],
 })
 
-function toMomentSource(recorded: RecordedRun, log: MomentLog, scheduled?: Scheduled): MomentSource {
-  const { lab, run, violations } = recorded
-  function findRoutine(): Routine {
-    if (!routines.has(run)) {
-      const undisturbed = run.replayFrom(() => false)
-      undisturbed.plan([])
-      routines.set(run, observeRoutine(lab, undisturbed))
-    }
-    return routines.get(run)!
+/** Returns what occurs in a run's normal operation. The first call can be slow. */
+export function findRoutine({ lab, run }: RecordedRun): Routine {
+  if (!routines.has(run)) {
+    const undisturbed = run.replayFrom(() => false)
+    undisturbed.plan([])
+    routines.set(run, observeRoutine(lab, undisturbed))
   }
-  return { ...toActionSource(recorded, scheduled), log, end: run.end, violations, findRoutine }
+  return routines.get(run)!
+}
+
+function toMomentSource(recorded: RecordedRun, log: MomentLog, scheduled?: Scheduled): MomentSource {
+  const { run, violations } = recorded
+  return {
+    ...toActionSource(recorded, scheduled),
+    log,
+    end: run.end,
+    violations,
+    findRoutine: () => findRoutine(recorded),
+  }
 }
 
 /** Lists the moments up to the furthest position played. */

@@ -55,3 +55,28 @@ export interface WhyExplanation {
     readonly followUpStats: FollowUpStats
   }
 }
+
+/** One step of a walkthrough. */
+export interface Beat {
+  /** The `outcome` comes last, and tells the recovery or how things stand. */
+  readonly role: 'action' | 'harm' | 'response' | 'outcome'
+  readonly position: Position
+  readonly tone: Tone
+  /** Its line in the list of beats. */
+  readonly title: string
+  /** What is true at its position. It may contain one `**bold**` span. */
+  readonly text: string
+  /** The name of its arrow. */
+  readonly part?: string | undefined
+  /** A word of a `data-object` in the picture. */
+  readonly object?: string | undefined
+  /** The key of its row in the timeline, or `actions`. */
+  readonly row?: string | undefined
+}
+
+/** An incident's beats in order, and a range of time that holds them. It has none if nothing happened. */
+export interface Incident {
+  readonly beats: readonly Beat[]
+  readonly from: Millis
+  readonly to: Millis
+}

@@ -7,6 +7,7 @@ import { loadInterpreter, loadLabCore } from '../labs/catalog.ts'
 import { decodeText } from '../scenario/encoding.ts'
 import type { ReadRequest } from '../system/import/read-input.ts'
 import type { TraceEvidence } from '../system/import/trace-evidence.ts'
+import { loadNarrator } from './beats-loader.ts'
 import type { DrillJob, Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
 import { omitUnchangedSettings } from './sharing.ts'
@@ -45,6 +46,7 @@ async function respond(request: Request): Promise<void> {
     if (request.kind === 'open') await fetchLab(request.scenario.lab)
     if (request.kind === 'open' || request.kind === 'act') await fetchRunners(request)
     if (request.kind === 'why' || request.kind === 'recipe') await loadExplainer().catch(failToLoad)
+    if (request.kind === 'beats' && newest) await loadNarrator(newest.scenario.lab).catch(failToLoad)
     if (request.kind === 'open') post({ id: request.id, begun: true })
     const frame = session.handle(request)
     post(omitUnchangedSettings(frame, newest))

@@ -35,7 +35,8 @@ export interface ActiveRun {
 }
 
 /** The command-specific fields of a response frame. */
-export interface CommandOutcome extends Pick<Frame, 'recipe' | 'requests' | 'trace' | 'step' | 'moment' | 'moments'> {
+export interface CommandOutcome
+  extends Pick<Frame, 'recipe' | 'requests' | 'trace' | 'step' | 'moment' | 'moments' | 'incident'> {
   /** Whether to include the digest in the frame. */
   readonly digest: boolean
   readonly behind?: boolean
@@ -90,6 +91,7 @@ export function buildFrame(
     ...(done.step ? { step: done.step } : {}),
     ...(done.moment ? { moment: done.moment } : {}),
     ...(done.moments ? { moments: done.moments } : {}),
+    ...(done.incident ? { incident: done.incident } : {}),
     ...(done.why ? { why: done.why } : {}),
     ...(done.recipe ? { recipe: done.recipe } : {}),
     ...(done.requests ? { requests: done.requests } : {}),

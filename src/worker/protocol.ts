@@ -19,8 +19,9 @@ import type { RunDifferences, RunPair } from '../experiment/difference.ts'
 import type { WarningDemonstration } from '../experiment/proof.ts'
 import type { SearchProgress } from '../experiment/search.ts'
 import type { TheoryPoint } from '../experiment/theory-check.ts'
+import type { BeatsQuery } from '../explain/beats/index.ts'
 import type { Recipe, RecipeQuestion } from '../explain/recipe/types.ts'
-import type { Moment, WhyExplanation } from '../explain/types.ts'
+import type { Incident, Moment, WhyExplanation } from '../explain/types.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../scenario/sweep/sweep.ts'
@@ -39,7 +40,7 @@ export type { CausalChainEntry } from '../contract/system/tracing.ts'
 export type { PresetResult } from '../course/check/preset-result.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
 export type { Recipe, RecipeQuestion, RecipeTarget } from '../explain/recipe/types.ts'
-export type { Moment, WhyExplanation } from '../explain/types.ts'
+export type { Beat, Incident, Moment, WhyExplanation } from '../explain/types.ts'
 export type { Position } from '../sim/model.ts'
 
 /** The charted range of virtual time and the maximum number of points per series. */
@@ -100,6 +101,8 @@ export type Command =
    * the frame has its result. Other commands may come in between.
    */
   | ({ readonly kind: 'recipe'; readonly search: number; readonly budget: Millis } & RecipeQuestion)
+  /** Tells an incident in beats, without moving the run. */
+  | ({ readonly kind: 'beats' } & BeatsQuery)
   /** Lists the requests that completed shortly before the current position, if the lab has a tracer. */
   | { readonly kind: 'requests' }
   /** Traces one request up to the furthest position played, if the lab has a tracer. */
@@ -280,6 +283,8 @@ export interface Frame {
   readonly moment?: Moment
   /** The run's moments, told for someone who did not act. In responses to `act` and `cancel` that have `detail`. */
   readonly moments?: readonly Moment[]
+  /** The response to `beats`. */
+  readonly incident?: Incident
   /** The path so far of the latest request or message that the user sent by hand. */
   readonly tracked?: readonly TrackedStop[]
   /** The values of the shown probes, so that metrics and legends describe the same instant as the picture. */

@@ -21,6 +21,7 @@ import { withSpec } from '../scenario/spec-positions.ts'
 import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
 import { Timeline } from '../sim/timeline.ts'
+import { narrate } from './beats-loader.ts'
 import { type ActiveRun, buildFrame, type CommandOutcome } from './frame.ts'
 import type { Command, CommandProgress, Frame, Moment, Recipe, Request, StopReason } from './protocol.ts'
 import { Recorder } from './recorder.ts'
@@ -58,6 +59,7 @@ const findingCause: CommandProgress = { what: 'Looking for the setting that make
 
 const findingTransition = (share: number): CommandProgress => ({ what: 'Looking for a transition', share })
 const tracingCauses = (share: number): CommandProgress => ({ what: 'Tracing the causes', share })
+const replayingIncident = (share: number): CommandProgress => ({ what: 'Replaying the incident', share })
 const replayingRequests = (share: number): CommandProgress => ({ what: 'Replaying requests', share })
 
 /** A resumable command that yields its progress whenever its time slice ends. */
@@ -139,6 +141,8 @@ export class Session {
         return this.#begin(this.#restore())
       case 'why':
         return this.#ask('why', this.#why(command))
+      case 'beats':
+        return this.#ask('beats', this.#tellIncident(command))
       case 'recipe':
         return this.#findRecipe(command)
       case 'requests':
@@ -401,6 +405,10 @@ export class Session {
     const history = createRunHistory(this.#current, this.#acts, this.#budget)
     const traced = yield* mapProgress(lab.tracer.explain(history, why.part!, why.taken.position.event), tracingCauses)
     return { digest: false, why: traced ? { ...why, taken: { ...why.taken, traced } } : why }
+  }
+
+  *#tellIncident(command: Extract<Command, { kind: 'beats' }>): Work {
+    return { digest: false, incident: yield* mapProgress(narrate(this.#recorded, command), replayingIncident) }
   }
 
   #findRecipe({ search, ...question }: Extract<Command, { kind: 'recipe' }>): CommandOutcome {

@@ -1,0 +1,108 @@
+import type { Caption, CaptionKind, CaptionTone, Figures } from './caption.ts'
+import type { Params } from './param.ts'
+import type { Numbers, OccurrenceOf, RunState } from './run-state.ts'
+import type { RowRole } from './timeline.ts'
+
+/** A run at one instant of an incident. A beat sees nothing later, so it cannot tell the future. */
+export interface Instant<P extends Params, World> extends RunState<P, World> {
+  /** The world just before the incident. */
+  readonly before: World
+  readonly caption: () => Caption
+  /** Returns the caption's figures, if it is of this kind. */
+  readonly shows: <Given extends Figures>(kind: CaptionKind<Given>) => Given | undefined
+  /** Counts the occurrences of these parts since the incident began. */
+  readonly since: (...parts: readonly number[]) => number
+  /** Whether one of these parts occurred in the last two seconds of playback. */
+  readonly isRecent: (...parts: readonly number[]) => boolean
+  /** Whether the rule with this key has applied in this incident. */
+  readonly follows: (key: string) => boolean
+}
+
+/** What a beat points at, besides its arrow. */
+export interface Subject {
+  /** A word of a `data-object` in the picture. */
+  readonly object?: string | undefined
+  /** Which row of the timeline. Defaults to `response` for a response, and otherwise to `result`. */
+  readonly row?: RowRole
+}
+
+/**
+ * A line for the list of beats, and what the beat says: what happened, why, and what that means for callers, in at most 25
+ * words and three numbers. `object` replaces the rule's.
+ */
+export type Wording = readonly [title: string, text: string, object?: string]
+
+type MaybeWording = Wording | false | undefined
+
+interface RuleHead extends Subject {
+  readonly role: 'harm' | 'response' | 'recovery'
+  readonly key?: string
+  /** The key of a rule that must have applied earlier. */
+  readonly after?: string
+  /** It is told only if there is room to spare. */
+  readonly isDetail?: true
+}
+
+/** One thing that can happen in an incident. It is told where it first applies. */
+export interface BeatRule<P extends Params, World> extends RuleHead {
+  /** Without parts, it is tested five times per second of playback. */
+  readonly parts?: readonly number[]
+  tell(run: Instant<P, World>, values: Numbers): MaybeWording
+}
+
+/** How a button is told: "took the backend down", "the backend went down", and a sentence on what that means. */
+type ButtonWording = readonly [done: string, happened: string, meaning: string, object: string]
+
+/** How things stand. `fine` means that the incident is over, unless trouble returns. */
+export type Standing = readonly [tone: CaptionTone, ...Wording]
+
+/** How a lab tells what its built-in mechanism does. */
+export interface MechanismBeats<P extends Params, World> {
+  /** The object that a beat points at unless it names another. */
+  readonly object: string | undefined
+  /** What the mechanism is waiting for. It is told if an action has had no effect. */
+  purpose(run: Instant<P, World>): Wording
+  /** The most important first. Each must make sense without the others, because any can be left out. */
+  readonly rules: readonly BeatRule<P, World>[]
+  standing(run: Instant<P, World>): Standing
+}
+
+/** The sentences from which a lab's incidents are told. A lab's `beats.ts` exports them as `beats`. */
+export interface LabBeats<P extends Params = Params, World = unknown> {
+  /** By act. Any other button is told by its label. These also serve a user's design, so they promise no response. */
+  readonly buttons: Readonly<Record<string, ButtonWording>>
+  /** What the sliders stand for. */
+  readonly settings: { readonly [Name in keyof P]?: readonly [meaning: string, object: string] }
+  /** Without it, an incident is told from the main diagram's arrows and the lab's figures, as for a user's design. */
+  readonly mechanism?: MechanismBeats<P, World>
+}
+
+/** The builders of a lab's rules, typed with its parameters and world. */
+interface RuleBuilders<P extends Params, World> {
+  /** Applies just after an event that recorded one of these parts. */
+  readonly onEvent: <const Parts extends readonly number[]>(
+    parts: Parts,
+    head: RuleHead,
+    tell: (values: OccurrenceOf<Parts[number]>['values'], run: Instant<P, World>) => MaybeWording,
+  ) => BeatRule<P, World>
+  /** Applies while the caption is of this kind. */
+  readonly onCaption: <Given extends Figures>(
+    kind: CaptionKind<Given>,
+    head: RuleHead,
+    tell: (figures: Given, run: Instant<P, World>) => MaybeWording,
+  ) => BeatRule<P, World>
+  /** Applies whenever `tell` has something to say. */
+  readonly onState: (head: RuleHead, tell: (run: Instant<P, World>) => MaybeWording) => BeatRule<P, World>
+}
+
+export const createBeatRules = <P extends Params, World>(): RuleBuilders<P, World> => ({
+  onEvent: (parts, head, tell) => ({ ...head, parts, tell: (run, values) => tell(values as never, run) }),
+  onCaption: (kind, head, tell) => ({
+    ...head,
+    tell(run) {
+      const figures = run.shows(kind)
+      return figures && tell(figures, run)
+    },
+  }),
+  onState: (head, tell) => ({ ...head, tell }),
+})

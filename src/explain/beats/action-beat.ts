@@ -1,0 +1,45 @@
+import { capitalize } from '../../base/units.ts'
+import type { Position } from '../../sim/model.ts'
+import { comparePositions } from '../moments.ts'
+import type { Beat } from '../types.ts'
+
+const MAX_WORDS = 25
+const MAX_NUMBERS = 3
+
+/** A press, or one movement of a slider. */
+export interface Action {
+  /** The key of its act or setting. */
+  readonly control: string
+  /** Where each of its acts was applied. */
+  readonly positions: readonly Position[]
+  /** Whether its clauses need "you" before them. */
+  readonly isYours: boolean
+  /** What was done: in full, while a drag is still under way, and directly after a use of the same control. */
+  readonly clauses: Readonly<Record<'whole' | 'begun' | 'further', string>>
+  readonly meaning: string | undefined
+  readonly object: string | undefined
+  /** A `cause` is a fault or a change of load. A `nudge` hardly changes a value. */
+  readonly kind: 'cause' | 'back' | 'tuning' | 'nudge'
+}
+
+/** Whether a text is short enough for a beat. */
+export const fitsBeat = (text: string): boolean =>
+  text.split(/\s+/).length <= MAX_WORDS && (text.match(/\b\d[\d.,]*/g) ?? []).length <= MAX_NUMBERS
+
+/** Tells successive actions as one beat. A drag that is still under way at the `next` beat is told as begun. */
+export function tellActions(actions: readonly Action[], next: Position | undefined): Beat {
+  const last = actions.at(-1)!
+  const position = last.positions.findLast((each) => !next || comparePositions(each, next) <= 0) ?? last.positions[0]!
+  const phrases = actions.map((action, index) => {
+    const { clauses, control, isYours, positions } = action
+    const previous = actions[index - 1]
+    const finished = previous?.control === control ? clauses.further : clauses.whole
+    const clause = action === last && position !== positions.at(-1) ? clauses.begun : finished
+    return isYours && !previous?.isYours ? `you ${clause}` : clause
+  })
+  const sentence = `${capitalize(phrases.join(', then '))}.`
+  const { meaning = '' } = actions.every(({ control }) => control === last.control) ? actions[0]! : last
+  const explained = `${sentence} ${meaning}`.trim()
+  const text = fitsBeat(explained) ? explained : sentence
+  return { role: 'action', position, tone: 'plain', title: sentence, text, object: last.object, row: 'actions' }
+}

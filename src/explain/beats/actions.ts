@@ -1,0 +1,110 @@
+import type { LabBeats } from '../../contract/beats.ts'
+import { formatParamValue, qualifiedLabel } from '../../contract/display/text.ts'
+import type { Param } from '../../contract/param.ts'
+import { argumentsOf, trackDistance } from '../../scenario/controls.ts'
+import { listSwings, readSettingsBefore, type Swing } from '../../scenario/episode-text.ts'
+import { type Episode, TURN } from '../../scenario/episodes.ts'
+import { pressButton } from '../../scenario/play-faults.ts'
+import { isSameAct } from '../../scenario/scenario.ts'
+import { type ControlUses, isSameDrag } from '../act-history.ts'
+import { type ActionSource, describeHits, listPlanned, nameButton } from '../action-text.ts'
+import type { Action } from './action-beat.ts'
+
+type Told = Pick<Action, 'clauses' | 'control' | 'meaning' | 'object'>
+
+const VERBS = {
+  up: ['raised', 'began raising', 'rose', 'began rising'],
+  down: ['lowered', 'began lowering', 'fell', 'began falling'],
+  other: ['set', 'began moving', 'changed', 'began moving'],
+} as const
+
+/** Splits acts into presses and drags. A drag that turned back is two: to its extreme, and from there to where it rested. */
+function listGestures({ history, lab }: ActionSource, episodes: readonly Episode[]): readonly ControlUses[] {
+  const controls = new Map(episodes.flatMap(({ acts, control }) => acts.map((act) => [act, control] as const)))
+  const drags: number[][] = []
+  for (const act of [...controls.keys()].sort((a, b) => a - b)) {
+    const previous = drags.at(-1)?.at(-1) ?? -1
+    const isSame =
+      controls.get(previous) === controls.get(act) && isSameDrag(lab, history.acts[previous]!, history.acts[act]!)
+    if (isSame) drags.at(-1)!.push(act)
+    else drags.push([act])
+  }
+  return drags.flatMap((uses) => {
+    const [swing] = listSwings(lab, history, uses)
+    if (!swing || swing.extreme === swing.last) return [uses]
+    const turn = uses.findLastIndex((act) => history.acts[act]!.set?.[swing.setting] === swing.extreme) + 1
+    return [uses.slice(0, turn), uses.slice(turn)]
+  })
+}
+
+function tellPress(source: ActionSource, { buttons }: LabBeats, index: number, isYours: boolean): Told {
+  const { history, lab } = source
+  const act = history.acts[index]!
+  const control = act.do!
+  // The lab's wording describes the button, and other arguments can change what the act does.
+  const usual = argumentsOf(lab, { at: 0, ...pressButton(lab, control, readSettingsBefore(lab, history, index)) })
+  const isUsual = Object.entries(argumentsOf(lab, act)).every(([name, value]) => value === usual[name])
+  const label = `“${nameButton(source, index)}”`
+  const hit = describeHits(source, [index])
+  const plain = hit ? [hit, `a user ${hit}`] : [`triggered ${label}`, `${label} was triggered`]
+  const [done, happened, meaning] = (isUsual ? buttons[control] : undefined) ?? plain
+  const whole = (isYours ? done : happened)!
+  const further = isYours ? 'did so again' : 'that happened again'
+  return { control, clauses: { whole, begun: whole, further }, meaning, object: buttons[control]?.[3] }
+}
+
+function tellMove(
+  { lab }: ActionSource,
+  { settings }: LabBeats,
+  { from, last, setting }: Swing,
+  isYours: boolean,
+): Told {
+  const param: Param = lab.params[setting]
+  // A named value, such as “Never”, need not be where its number is.
+  const isOrdered = param.kind === 'number' && !param.valueNames?.[Number(last)] && !param.valueNames?.[Number(from)]
+  const direction = last > from ? 'up' : 'down'
+  const [moved, beganMoving, went, beganGoing] = VERBS[isOrdered ? direction : 'other']
+  const label = `“${qualifiedLabel(param)}”`
+  const to = `to ${formatParamValue(param, last)}`
+  const clauses = isYours
+    ? { whole: `${moved} ${label} ${to}`, begun: `${beganMoving} ${label} ${to}`, further: `${moved} it ${to}` }
+    : { whole: `${label} ${went} ${to}`, begun: `${label} ${beganGoing} ${to}`, further: `${went} ${to}` }
+  const [meaning, object] = settings[setting] ?? []
+  return { control: setting, clauses, meaning, object }
+}
+
+function classify({ lab }: ActionSource, episode: Episode, act: number, swing: Swing | undefined): Action['kind'] {
+  const { acts, end, group, out, values } = episode
+  if (
+    swing &&
+    values?.setting === swing.setting &&
+    swing.from !== values.from &&
+    (end === undefined || act !== acts.at(-1))
+  ) {
+    const param = lab.params[swing.setting]
+    const share = trackDistance(param, swing.from, swing.last) / trackDistance(param, values.from, values.extreme)
+    if (Math.abs(share) < TURN) return 'nudge'
+  }
+  if (!out.includes(act)) return 'back'
+  return group === 'mechanism' ? 'tuning' : 'cause'
+}
+
+/** Lists what was done in some episodes, in order. What a control stands for is said at its first use. */
+export function listActions(source: ActionSource, declared: LabBeats, episodes: readonly Episode[]): readonly Action[] {
+  const { history, lab, scheduled = [] } = source
+  const planned = scheduled === 'unknown' ? history.acts : [...scheduled, ...listPlanned(source)]
+  const explained = new Set<string>()
+  return listGestures(source, episodes).flatMap((uses) => {
+    const last = uses.at(-1)!
+    const isPress = history.acts[last]!.do !== undefined
+    const [swing] = isPress ? [] : listSwings(lab, history, uses)
+    if (!isPress && !swing) return []
+    const isYours = !planned.some((act) => isSameAct(act, history.acts[last]!))
+    const told = swing ? tellMove(source, declared, swing, isYours) : tellPress(source, declared, last, isYours)
+    const meaning = explained.has(told.control) ? undefined : told.meaning
+    explained.add(told.control)
+    const kind = classify(source, episodes.findLast(({ acts }) => acts.includes(last))!, last, swing)
+    const positions = uses.map((act) => ({ time: history.acts[act]!.at, event: history.events[act]! }))
+    return { ...told, meaning, kind, isYours, positions }
+  })
+}

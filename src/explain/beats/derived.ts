@@ -1,0 +1,121 @@
+import { capitalize, type Millis } from '../../base/units.ts'
+import type { BeatRule, Instant, MechanismBeats, Standing } from '../../contract/beats.ts'
+import { DESIGN } from '../../contract/design/design-slot.ts'
+import { describeAmount } from '../../contract/display/without-text.ts'
+import type { Params, ParamValues } from '../../contract/param.ts'
+import { playSpeedOf } from '../../contract/play.ts'
+import type { Figure } from '../../contract/without.ts'
+import type { Flow } from '../../machine/flow.ts'
+import { type Machine, topLevelState } from '../../machine/machine.ts'
+import type { Drawable } from '../../machine/part.ts'
+import { listToldFigures } from '../effect.ts'
+import { findRoutine, type RecordedRun } from '../moment-search.ts'
+import { MIN_CALM } from '../moments.ts'
+import { leavesState } from '../outer-targets.ts'
+import { fitsBeat } from './action-beat.ts'
+
+type Rule = BeatRule<Params, unknown>
+type Run = Instant<Params, unknown>
+
+/** Longer labels of a user's diagram are cut to this many words. */
+const MAX_LABEL_WORDS = 6
+
+const toPlain = (text: string): string => text.replaceAll('<br/>', ' ').replaceAll('**', '')
+
+function quote(label: string): string {
+  const words = toPlain(label).split(/\s+/)
+  return `“${words.slice(0, MAX_LABEL_WORDS).join(' ')}${words.length > MAX_LABEL_WORDS ? '…' : ''}”`
+}
+
+/** Says where an arrow leads, if that is another state or a decision. */
+function describeTarget(diagram: Drawable, key: string): string | undefined {
+  if (diagram.kind === 'flow') {
+    const { label, tone = 'plain' } = (diagram as Flow).nodes[(diagram as Flow).edges[key]!.to]!
+    return tone === 'plain' ? undefined : `reached ${quote(label)}`
+  }
+  const { edges, states } = diagram as Machine
+  return leavesState(diagram, key) ? `entered ${quote(states[topLevelState(edges[key]!.to)]!.label)}` : undefined
+}
+
+/** Makes a rule of each arrow of the main diagram that normal operation does not take. */
+function listArrowRules(recorded: RecordedRun, actor: string): readonly Rule[] {
+  const { main, partRegistry } = recorded.lab
+  return partRegistry.names.flatMap((name, part): readonly Rule[] => {
+    const [diagram = '', key = ''] = name.split('.')
+    const target = diagram === main && describeTarget(partRegistry.diagrams[diagram], key)
+    if (!target || findRoutine(recorded).parts.has(part)) return []
+    const { label, tone } = partRegistry.texts[part]!
+    const title = `${actor} ${target}.`
+    const tell: Rule['tell'] = (run) => {
+      const reason = toPlain(run.tell(run.latest(part)!)).replace(/\.$/, '')
+      const texts = label ? [`${title} It took the arrow “${reason}”.`] : []
+      return [title, texts.find(fitsBeat) ?? title]
+    }
+    return [{ role: tone === 'fine' ? 'recovery' : 'response', parts: [part], tell }]
+  })
+}
+
+/**
+ * Tells a mechanism that has no sentences of its own, such as a user's design, from its arrows, the lab's invariants and
+ * the figures that count harm. `start` is when the incident began.
+ */
+export function deriveMechanism(
+  recorded: RecordedRun,
+  start: Millis,
+  object: string | undefined,
+  isYours: boolean,
+): MechanismBeats<Params, unknown> {
+  const { lab, log, violations } = recorded
+  const owner = isYours ? 'Your' : 'The'
+  const actor = lab.main === DESIGN ? `${owner} design` : 'The mechanism'
+  const figures = listToldFigures(lab)
+  const harms = figures.filter((figure) => !findRoutine(recorded).figures.has(figure))
+  const readAt = (figure: Figure, time: Millis): number =>
+    log?.readings.findLast(({ position }) => position.time < time)?.values[figures.indexOf(figure)] ?? 0
+  function describeRise(figure: Figure, { now, params, world }: Run, from: Millis): string | undefined {
+    const value = figure.read(world, params, now)
+    const rise = value - readAt(figure, from)
+    return rise >= (figure.margin ?? 1)
+      ? describeAmount(lab, figure, figure.isPeak ? value : rise, params as ParamValues)
+      : undefined
+  }
+  const tellHarm = (figure: Figure): Rule => ({
+    role: 'harm',
+    tell(run) {
+      const clause = describeRise(figure, run, start)
+      return clause !== undefined && [`${capitalize(clause)}.`, `So far in this incident, **${clause}**.`]
+    },
+  })
+  const broken = lab.invariants.flatMap(({ key, label }): readonly Rule[] => {
+    const time = violations.get(key)?.time ?? -1
+    const wording = ['A guarantee was broken.', `This should always hold, but was **violated**: “${label}”.`] as const
+    return time < start ? [] : [{ role: 'harm', tell: ({ now }) => now >= time && wording }]
+  })
+  function standing(run: Run): Standing {
+    const clauses = harms.flatMap((figure) => describeRise(figure, run, start) ?? [])
+    if (clauses.length === 0)
+      return ['fine', 'No harm was counted.', 'None of the lab’s measures has counted new harm in this incident.']
+    const isOngoing = harms.some((figure) =>
+      describeRise(figure, run, Math.max(start, run.now - MIN_CALM * playSpeedOf(lab))),
+    )
+    const title = isOngoing ? 'The harm has not stopped yet.' : 'The harm has stopped growing.'
+    const [longer = '', shorter = ''] = [[clauses[0], clauses.at(-1)], [clauses[0]]].map(
+      (told) => `${title} In this incident, ${[...new Set(told)].join(', and ')}.`,
+    )
+    return [isOngoing ? 'failed' : 'fine', title, fitsBeat(longer) ? longer : shorter]
+  }
+  return {
+    object,
+    purpose: () => [
+      `${actor} is in control.`,
+      `${actor} makes the decisions here. The diagram shows which arrows it takes.`,
+    ],
+    rules: [
+      ...broken,
+      ...harms.slice(0, 1).map(tellHarm),
+      ...listArrowRules(recorded, actor),
+      ...harms.slice(1).map(tellHarm),
+    ],
+    standing,
+  }
+}

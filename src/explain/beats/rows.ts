@@ -1,0 +1,15 @@
+import type { Chart } from '../../contract/chart.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import { type RowDeclaration, type RowRole, STATE_ROW } from '../../contract/timeline.ts'
+
+/** Returns the key of the timeline's first row that has this role under these settings, or else that of its result. */
+export function findRow({ charts, play, tracks = [] }: AnyLab, params: ParamValues, role: RowRole): string | undefined {
+  const applies = ({ shownWhen }: Pick<Chart, 'shownWhen'>): boolean => shownWhen?.(params as never) ?? true
+  const exists = ({ key }: RowDeclaration): boolean =>
+    key === STATE_ROW || [...charts, ...tracks].some((each) => each.key === key && applies(each))
+  return [role, 'result' as const]
+    .flatMap((each) => play?.timeline[each] ?? [])
+    .map((row): RowDeclaration => (typeof row === 'string' ? { key: row } : row))
+    .find((row) => applies(row) && exists(row))?.key
+}

@@ -1,0 +1,177 @@
+import { formatCount, formatDuration, formatNumber } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing, type Wording } from '../../contract/beats.ts'
+import { TIMEOUT } from '../../kits/faults.ts'
+import { overloadCycle } from './captions/index.ts'
+import { probeHangs } from './captions/tripped.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import { DOWN, LATE, QUEUED, rankObstacles, SLOWED } from './model/obstacles.ts'
+import type { BreakerWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+type Run = Instant<typeof params, BreakerWorld>
+
+const { flow, machine } = partRegistry.parts
+const { onCaption, onEvent } = createBeatRules<typeof params, BreakerWorld>()
+
+const obstacles: Readonly<Record<number, string>> = {
+  [DOWN]: 'the backend was down',
+  [SLOWED]: 'the backend was slow',
+  [QUEUED]: 'the backend was overloaded',
+  [LATE]: 'its work took too long',
+}
+
+/** Gives the recorded cause of the call that has just failed. */
+function because({ world }: Run): string {
+  const obstacle = obstacles[rankObstacles(world, 1)[0] ?? -1]
+  if (obstacle) return `because ${obstacle}`
+  return world.failedWith === TIMEOUT ? 'because no response came' : 'with an error'
+}
+
+const rejection = (run: Run): string => (run.params.fallback ? 'a fallback response' : 'an error')
+const isFaulty = (run: Run): boolean => run.params.backend !== 'up' || run.params.connectionErrors > 0
+
+const opened = (run: Run, cause: string): Wording => [
+  'The breaker opened.',
+  `${cause}, so the breaker **opened**: it stops calling the backend. Callers get ${rejection(run)} at once.`,
+]
+
+function standing(run: Run): Standing {
+  const { audit, totals } = run.world
+  const { arrivalRate, backend, serviceTime, workers } = run.params
+  if (run.shows(overloadCycle))
+    return [
+      'failed',
+      'The backend cannot keep up.',
+      'More calls arrive than the backend can serve. It is **overloaded** whenever the breaker closes, and callers are rejected whenever it opens.',
+      'backend',
+    ]
+  if (audit.state === 'forcedOpen')
+    return [
+      'failed',
+      'The breaker stays open.',
+      `The breaker is **forced open**. Every caller gets ${rejection(run)} until it is reset.`,
+    ]
+  if (audit.state === 'halfOpen')
+    return [
+      'caution',
+      'The breaker is testing the backend.',
+      'The breaker is **half-open**: only test calls, called probes, reach the backend. Other callers are rejected until the probes succeed.',
+    ]
+  if (audit.state === 'open')
+    return [
+      'failed',
+      'The breaker is open.',
+      `The breaker is **open**${backend === 'down' ? ', and the backend is still down' : ''}. Callers get ${rejection(run)} at once, until test calls to the backend succeed.`,
+    ]
+  const state = audit.state === 'disabled' ? 'The breaker is **disabled**' : 'The breaker is **closed**'
+  if (backend === 'down')
+    return [
+      'failed',
+      'Calls still go to the backend.',
+      `${state}, so calls still go to the backend, which is down and cannot serve them.`,
+    ]
+  if (run.isRecent(flow.fails, flow.uncounted))
+    return [
+      'caution',
+      'Some calls are failing.',
+      `Some calls have just failed. ${state}${audit.state === 'closed' ? ', because it has not counted enough failures to open' : ''}. Every call goes to the backend.`,
+    ]
+  if (arrivalRate * serviceTime > 1000 * workers)
+    return [
+      'caution',
+      'The backend is falling behind.',
+      `More calls arrive than the backend can serve. ${state} and lets them all through, since none is failing now.`,
+      'backend',
+    ]
+  if (isFaulty(run))
+    return [
+      'caution',
+      'The breaker lets calls through.',
+      `The fault remains, but no call has failed lately. ${state}, so every call goes to the backend.`,
+    ]
+  return totals.failed > run.before.totals.failed
+    ? ['fine', 'Calls succeed again.', `Calls have stopped failing. ${state}, so every call goes to the backend.`]
+    : ['fine', 'No call has failed.', `No call has failed. ${state}, so every call goes to the backend.`]
+}
+
+export const beats: LabBeats<typeof params, BreakerWorld> = {
+  buttons: {
+    kill: [
+      'took the backend down',
+      'the backend went down',
+      'It can no longer serve calls, but nothing tells the callers that.',
+      'backend',
+    ],
+    heal: [
+      'restored the backend',
+      'the backend was restored',
+      'The breaker is not told: it learns only from the calls that it lets through.',
+      'backend',
+    ],
+    burst: ['sent a burst of calls', 'a burst of calls arrived', 'They all arrive at the same instant.', 'users'],
+  },
+  settings: {
+    arrivalRate: ['That is how often users call the backend.', 'users'],
+    connectionErrors: ['That share of calls cannot connect to the backend.', 'backend'],
+    openWait: ['An open breaker waits that long before it tests the backend.', 'breaker'],
+  },
+  mechanism: {
+    object: 'breaker',
+    purpose: () => [
+      'The breaker watches for failures.',
+      'A **circuit breaker** counts the calls that fail. It stops calling the backend only when too many do.',
+    ],
+    rules: [
+      onEvent([machine.opens], { role: 'response', row: 'signal' }, ({ failures, seen }, run) =>
+        opened(
+          run,
+          run.world.milestones.openedBy === 'consecutive'
+            ? `${formatCount(failures, 'calls')} in a row failed`
+            : `${formatNumber(failures)} of the last ${formatCount(seen, 'calls')} failed`,
+        ),
+      ),
+      onEvent([machine.opensSlow], { role: 'response', row: 'signal' }, (_, run) =>
+        opened(run, 'Too many recent calls were slow'),
+      ),
+      onEvent([flow.fails, flow.uncounted], { role: 'harm', object: 'users' }, (_, run) => {
+        if (run.world.audit.state === 'open' && run.last(machine.opens) < run.now) return undefined
+        const counts =
+          run.last(flow.fails) === run.now && run.world.audit.state === 'closed'
+            ? ' The breaker counts such failures.'
+            : ''
+        return run.world.failedWith === TIMEOUT
+          ? [
+              'A caller waited, and then failed.',
+              `A caller waited ${formatDuration(run.params.callTimeout)} and **timed out**, ${because(run)}.${counts}`,
+            ]
+          : ['Calls began to fail.', `A call **failed** ${because(run)}.${counts}`]
+      }),
+      onEvent([machine.closes], { role: 'recovery' }, ({ successes }) => [
+        'The breaker closed.',
+        `${formatCount(successes, 'test calls')} succeeded, so the breaker **closed**. Every call goes to the backend again.`,
+      ]),
+      onCaption(probeHangs, { role: 'harm' }, () => [
+        'A probe is hanging.',
+        'A test call, called a probe, has had **no response**. The breaker rejects every other call while it waits.',
+      ]),
+      onEvent([machine.reopens], { role: 'response' }, ({ wait }, run) => [
+        'The breaker tried again, and reopened.',
+        `The breaker let a test call through. ${run.last(flow.probeFails) === run.now && !run.params.slow && run.world.failedAt === run.now ? `It failed ${because(run)}` : 'The test did not pass'}, so the breaker **reopened** for ${formatDuration(Math.round(wait))}.`,
+      ]),
+      onEvent([machine.givesUp, machine.presumes], { role: 'response' }, (_, { world }) => [
+        'The test took too long.',
+        `The test calls gave no verdict in time, so the breaker ${world.audit.state === 'open' ? '**reopened**, and keeps rejecting calls' : '**closed**, and lets every call through'}.`,
+      ]),
+      onEvent(
+        [machine.halfOpens],
+        { role: 'response', isDetail: true },
+        ({ wait }, run) =>
+          !isFaulty(run) && [
+            'The breaker tried again.',
+            `After waiting ${formatDuration(Math.round(wait))}, the breaker is **half-open**: it lets test calls, called probes, through to see whether the backend has recovered.`,
+          ],
+      ),
+    ],
+    standing,
+  },
+}
