@@ -9,7 +9,7 @@ import { without } from './without.ts'
 export const play: Playground<typeof params, ScalingWorld> = {
   buttons: [['surge']],
   timeline,
-  metrics: ['slowShare', 'instanceHours'],
+  metrics: ['slowShare', 'actions'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off(values) {
     if (!canScale(values))

@@ -14,10 +14,16 @@ test('a faulty version that is promoted keeps failing until a healthy release re
   expect(at(10).view('system')).toHaveProperty('versions.0.name', 'Version 1')
   expect(at(160).probe('true1')).toBe(0.3)
   expect(at(160).caption.tone).toBe('failed')
-  expect(at(160).view('system')).toHaveProperty('versions.0.name', 'Promoted v2')
+  expect(at(160).view('system')).toHaveProperty('versions.0.name', 'Stable v2')
   expect(at(300).probe('true1')).toBe(0)
   expect(at(300).view('system')).toMatchObject({
-    versions: [{ name: 'Promoted v2', isFaulty: false }, { name: 'Next release' }],
+    versions: [{ name: 'Stable v2.1', isFaulty: false }, { name: 'Next release' }],
+  })
+})
+
+test('a promoted release keeps its number during the next release', () => {
+  expect(watchPlay(lab, {})(200).view('system')).toMatchObject({
+    versions: [{ name: 'Stable v2' }, { name: 'Version 2.1' }],
   })
 })
 

@@ -43,3 +43,14 @@ test('two compared runs draw the backend against one limit, so a larger bucket d
   )
   expect(markup).toContain(`other run’s limit <span>${small!.rows[0]!.bound} in`)
 })
+
+test('under sustained overload, the backend is at the bucket’s steady limit, and the burst is given apart', () => {
+  const set = { focus: 'tokenBucket', pattern: 'none', background: 20, capacity: 9, refill: 4, window: 3000 } as const
+  const run = play(begin(set), 12_100)
+  const markup = renderToStaticMarkup(
+    <PictureControlsContext value={{ ...NO_CONTROLS, hasSliders: true }}>
+      <Backend system={readSystem(run.world, run.params, run.now)} allowed={0} other={undefined} isShort={false} />
+    </PictureControlsContext>,
+  )
+  expect(markup).toMatch(/Last 3\ss: 12.*steady <span>12 in.*burst of 9/)
+})

@@ -127,6 +127,8 @@ export interface ScalingWorld extends HasTimers<'sample' | 'evaluate' | 'crash'>
   config: AutoscalerConfig
   trace: Trace
   readonly fleet: Fleet
+  /** The instances that were already running at the start. */
+  readonly initialInstances: number
   readonly instanceHistory: InstanceHistory
   readonly traffic: Traffic
   /** Its id is the request's number among all that have entered the queue, or `NOT_QUEUED`. */
@@ -181,6 +183,7 @@ export function createWorld(params: ScalingParams, now: Millis): ScalingWorld {
     config,
     trace: parseLoadTrace(params),
     fleet,
+    initialInstances: fleet.launched,
     instanceHistory: createInstanceHistory(fleet),
     traffic: createTraffic(now),
     tracking: createTracking(),

@@ -14,6 +14,7 @@ export function adoptPromotedVersion(world: ReleaseWorld, { now, params }: Relea
   pods[1] = createPods(replicas, now)
   pods[2] = createPods(0, now)
   Object.assign(world.staleEndpoints, { 1: world.staleEndpoints[2], 2: [] })
+  world.adopted += 1
   world.checks = []
   world.statusBefore = getRolloutStatus(rollout)
 }

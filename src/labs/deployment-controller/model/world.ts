@@ -85,6 +85,8 @@ export interface ReleaseWorld extends HasDesignSlot, HasCode {
   release: Record<'at' | 'undone' | 'promoted', Millis>
   /** Randomly drawn quality of version 2, used when the `surprise` parameter is on. */
   surprise: Quality | undefined
+  /** How many promoted releases have taken version 1's place. */
+  adopted: number
   /** The error rate that version 1 took over from a promoted release, if it differs from `oldErrors`. */
   inheritedErrors: number | undefined
   /** Requests that the user has sent by hand in the current second. */
@@ -128,6 +130,7 @@ export function createWorld(params: ReleaseParams): ReleaseWorld {
     failedChecks: [],
     missedDeadline: params.deadline,
     failures: { 1: createFailures(), 2: createFailures() },
+    adopted: 0,
     release: { at: NaN, undone: NaN, promoted: NaN },
     surprise: undefined,
     inheritedErrors: undefined,

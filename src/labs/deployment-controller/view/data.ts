@@ -83,11 +83,14 @@ function describeDuration({ release: { at, promoted, undone } }: ReleaseWorld, n
   return { words, time: wholeSeconds(end - at), fraction: (end - at) / (now - at) || 0 }
 }
 
-/** A promoted release takes version 1's place. It keeps its name until the next release, or for as long as it is faulty. */
-function nameVersion({ inheritedErrors, release, rollout }: ReleaseWorld, version: Version): string {
+/** The releases of version 2 are 2, 2.1, 2.2 and so on. */
+const numberRelease = (index: number): string => (index === 0 ? '2' : `2.${index}`)
+
+/** A promoted release takes version 1's place, and keeps its own number there. */
+function nameVersion({ adopted, release, rollout }: ReleaseWorld, version: Version): string {
+  if (version === 1) return adopted === 0 ? 'Version 1' : `Stable v${numberRelease(adopted - 1)}`
   const isBetweenReleases = release.promoted >= 0 && rollout.state === 'stable' && rollout.stable.version === 1
-  if (version === 2) return isBetweenReleases ? 'Next release' : 'Version 2'
-  return isBetweenReleases || inheritedErrors !== undefined ? 'Promoted v2' : 'Version 1'
+  return isBetweenReleases ? 'Next release' : `Version ${numberRelease(adopted)}`
 }
 
 const readVersion = (world: ReleaseWorld, set: ReleaseParams, version: Version, now: Millis) => ({

@@ -219,6 +219,8 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
     hasBuckets: hasTiers ? !isCustom : params.focus === 'tokenBucket' && !world.designSlot,
     senders: readSenders(world, params, now),
     received: countReceived(world, params, now),
+    /** The part of the nominal limit that is available only once, until the bucket has recovered. */
+    burst: ['tokenBucket', 'leakyMeter', 'gcra'].includes(params.focus) && !world.designSlot ? params.capacity : 0,
     capacity: backendCapacity(params),
     isUnlimited: isUnlimited(params),
     isLimiting: params.limiting,
