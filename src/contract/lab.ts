@@ -60,6 +60,8 @@ export interface Highlight {
   readonly since?: Millis
   /** Main diagram only: overrides the preset's `fault` button while this state is active. */
   readonly act?: string
+  /** Set while an incident makes this diagram the Overview's, in place of `layout.overviewDiagram`. */
+  readonly takesOverview?: boolean
   /** States that cannot be reached with the current settings. */
   readonly unreachable?: readonly string[]
   /** Live annotations by node key. */

@@ -17,6 +17,8 @@ export interface RowDeclaration<P extends Params = Params>
   describeRule?(params: Values<P>): string | undefined
   /** The lab's own quantity. It gets extra height, and stays where only one row fits. Defaults to the first row. */
   readonly isMain?: boolean
+  /** Shown only under Expand. The narrow timeline has room for three rows. */
+  readonly isDetail?: boolean
 }
 
 type Rows<P extends Params> = readonly (string | RowDeclaration<P>)[]

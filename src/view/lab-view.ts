@@ -29,6 +29,8 @@ export interface LabViewProps {
   readonly onAct: (name: string, numbers?: Readonly<Record<string, number>>) => void
   /** Explains a transition at an event in the Why panel. Undefined where that panel is unavailable. */
   readonly onWhy?: ((part: string, event: number) => void) | undefined
+  /** The live diagram that has the view's key, if there is one. */
+  readonly diagram?: ReactNode
   /** Renders one of the lab's sweep heat maps for embedding in the view. */
   readonly map: (name: string) => ReactNode
 }

@@ -56,6 +56,8 @@ export const ACTIONS_TITLE_END = 60
 const MIN_WIDTH = 80
 /** The main row takes this many shares of the spare height. */
 const MAIN_WEIGHT = 1.6
+/** Overlaid curves need the most height to be told apart. */
+const APART_WEIGHT = 6
 /** In a column that scrolls: the spare height per share, and the number of rows after which the axis is repeated. */
 const SCROLLING_SHARE = 56
 const MIN_SCROLLING_SHARE = 8
@@ -103,7 +105,7 @@ function rankOf({ isApart, row }: RowNeeds, all: readonly RowNeeds[]): number {
   return row.kind === 'state' ? RANKS.strip : RANKS.further
 }
 
-const weightOf = ({ isApart, row }: RowNeeds): number => (row.isMain || isApart ? MAIN_WEIGHT : 1)
+const weightOf = ({ isApart, row }: RowNeeds): number => (isApart ? APART_WEIGHT : row.isMain ? MAIN_WEIGHT : 1)
 
 /** The spare height per unit of weight. What a row cannot use goes to the others. */
 function shareOf(spare: number, rows: readonly RowNeeds[]): number {

@@ -28,6 +28,7 @@ interface CommonRow {
   readonly aside?: string | undefined
   readonly role?: RowRole | undefined
   readonly isMain?: boolean | undefined
+  readonly isDetail?: boolean | undefined
   readonly source: RowSource
 }
 
@@ -79,8 +80,16 @@ function resolveRow(
 ): TimelineRow[] {
   const declaration: RowDeclaration = typeof declared === 'string' ? { key: declared } : declared
   if (!applies(declaration, params)) return []
-  const { key, id = key, aside, describeRule, isMain, shownWhen: _, ...changes } = declaration
-  const common = { id, key, aside: describeRule?.(params as never) ?? aside, role, isMain, source: 'own' } as const
+  const { key, id = key, aside, describeRule, isDetail, isMain, shownWhen: _, ...changes } = declaration
+  const common = {
+    id,
+    key,
+    aside: describeRule?.(params as never) ?? aside,
+    role,
+    isDetail,
+    isMain,
+    source: 'own',
+  } as const
   if (key === STATE_ROW) {
     const hasStates = getMainStateMachine(lab) !== undefined && !isTabInactive(lab, lab.main!, params)
     return hasStates ? [{ ...common, kind: 'state', title: changes.title ?? (isSystem(lab) ? 'System' : 'State') }] : []
@@ -131,7 +140,7 @@ function listStoryRows(lab: AnyLab, context: RowContext): readonly TimelineRow[]
   const hasState = [...signal, ...response, ...result].some(({ kind }) => kind === 'state')
   const needsState = !hasState && (lab.main === DESIGN || context.followsNode)
   const rows = [...signal, ...(needsState ? resolveRow(lab, context.params, STATE_ROW) : []), ...response, ...result]
-  const main = rows.find(({ isMain }) => isMain) ?? rows.find(({ kind }) => kind !== 'state')
+  const main = rows.find(({ isMain }) => isMain) ?? rows.find(({ isDetail, kind }) => kind !== 'state' && !isDetail)
   return rows.map((row) => ({ ...row, isMain: row === main }))
 }
 
@@ -181,7 +190,7 @@ function selectRows(lab: AnyLab, selection: RowSelection, context: RowContext): 
   const resolve = (key: string) => resolveRow(lab, context.params, key)
   if (typeof selection !== 'string') return [STATE_ROW, ...selection].flatMap(resolve)
   const story = listStoryRows(lab, context)
-  if (selection === 'story') return story
+  if (selection === 'story') return story.filter(({ isDetail }) => !isDetail)
   if (selection === 'main') return story.filter(({ isMain }) => isMain)
   const probesOf = (row: TimelineRow) => (row.kind === 'chart' ? row.chart.series.map(({ probe }) => probe) : [])
   const isInStory = (row: TimelineRow): boolean =>

@@ -1,7 +1,7 @@
 import type { Machine } from '../../machine/machine.ts'
 import type { Drawable } from '../../machine/part.ts'
 import { DESIGN } from '../design/design-slot.ts'
-import type { AnyLab } from '../lab.ts'
+import type { AnyLab, Highlight } from '../lab.ts'
 import type { ParamValue, ParamValues } from '../param.ts'
 
 /** The key of the Code tab. */
@@ -15,8 +15,18 @@ export interface ViewTab {
   readonly kind: 'overview' | 'diagram' | 'custom' | 'map' | 'curve' | 'design' | 'code'
 }
 
+/** A view embeds the diagram that has its key. */
+export const embedsDiagram = ({ diagrams, views = [] }: AnyLab, key: string): boolean =>
+  [diagrams, views].every((list) => list.some((each) => each.key === key))
+
+type Highlights = Readonly<Record<string, Highlight>>
+
+/** Returns the diagram that an incident has brought into the Overview. */
+export const findIncidentDiagram = (highlights: Highlights = {}): string | undefined =>
+  Object.keys(highlights).find((key) => highlights[key]!.takesOverview)
+
 /**
- * Lists a lab's views in display order. Skips scoped and `statusOnly` diagrams.
+ * Lists a lab's views in display order. Skips scoped and `statusOnly` diagrams, and those that a view embeds.
  */
 export function listViewTabs(lab: AnyLab): readonly [ViewTab, ...ViewTab[]] {
   const { views = [], designSlot, layout } = lab
@@ -31,6 +41,7 @@ export function listViewTabs(lab: AnyLab): readonly [ViewTab, ...ViewTab[]] {
     ...leading.map(toTab('custom')),
     ...lab.diagrams
       .filter(({ key, scope }) => scope === undefined && !layout.statusOnly?.includes(key))
+      .filter(({ key }) => !embedsDiagram(lab, key))
       .map(toTab('diagram')),
     ...views.filter(({ first }) => !first).map(toTab('custom')),
     ...(layout.sweepTabs ?? []),
@@ -77,9 +88,17 @@ export function repeatsOverview(lab: AnyLab, { key, kind }: ViewTab, params: Par
 }
 
 /** Returns the key of the diagram that a tab shows. The Overview shows the user's design while one runs. */
-export function findTabDiagram(lab: AnyLab, tab: ViewTab, params: ParamValues | undefined): string | undefined {
-  if (tab.kind !== 'overview') return tab.kind === 'diagram' || tab.kind === 'design' ? tab.key : undefined
-  return lab.main === DESIGN ? DESIGN : params && lab.layout.overviewDiagram(params as never)
+export function findTabDiagram(
+  lab: AnyLab,
+  tab: ViewTab,
+  params: ParamValues | undefined,
+  highlights?: Highlights,
+): string | undefined {
+  if (tab.kind !== 'overview')
+    return tab.kind === 'diagram' || tab.kind === 'design' || embedsDiagram(lab, tab.key) ? tab.key : undefined
+  return lab.main === DESIGN
+    ? DESIGN
+    : (findIncidentDiagram(highlights) ?? (params && lab.layout.overviewDiagram(params as never)))
 }
 
 /** Returns the keys of the main settings for these parameter values. */

@@ -40,7 +40,7 @@ export const memberMachine = defineMachine({
     suspects: {
       from: 'alive',
       to: 'suspect',
-      label: 'probe failed',
+      label: 'if no ack',
       description: 'Direct and indirect probes got no ack, or another node reported the member as suspect.',
       numbers: ['member', 'observer', 'incarnation', 'accuser'],
       rule: 'suspected incarnation {incarnation} ≥ known incarnation; reported by node {accuser}',
@@ -50,7 +50,7 @@ export const memberMachine = defineMachine({
     accuses: {
       from: 'suspect',
       to: 'suspect',
-      label: 'confirmed',
+      label: 'if confirmed',
       description:
         'Another node also suspects the member. Each independent confirmation shortens the suspicion timeout.',
       reason: 'Another node suspects it too, which leaves {left} to refute that',
@@ -62,7 +62,7 @@ export const memberMachine = defineMachine({
     refutes: {
       from: 'suspect',
       to: 'alive',
-      label: 'refuted',
+      label: 'if refuted',
       description:
         'The member broadcast an alive message with a higher incarnation number, which overrides the suspicion.',
       numbers: ['member', 'observer', 'incarnation'],
@@ -75,7 +75,7 @@ export const memberMachine = defineMachine({
       hasProgress: true,
       from: 'suspect',
       to: 'dead',
-      label: 'timeout',
+      label: 'after timeout',
       description: 'The observer’s suspicion timeout expired without a refutation.',
       numbers: ['member', 'observer', 'incarnation'],
       rule: 'suspicion timeout expired for incarnation {incarnation}',
@@ -85,7 +85,7 @@ export const memberMachine = defineMachine({
     condemns: {
       from: ['alive', 'suspect'],
       to: 'dead',
-      label: 'reported dead',
+      label: 'if told dead',
       description: 'Another node declared the member dead before this observer did.',
       numbers: ['member', 'observer', 'incarnation', 'accuser'],
       rule: 'dead incarnation {incarnation} ≥ known incarnation; declared by node {accuser}',
@@ -95,7 +95,7 @@ export const memberMachine = defineMachine({
     drops: {
       from: 'alive',
       to: 'dead',
-      label: 'probe failed',
+      label: 'if no ack',
       description: 'A probe got no ack. Suspicion is disabled, so the member is declared dead immediately.',
       numbers: ['member', 'observer', 'incarnation'],
       rule: 'probe failed and suspicion is disabled',
@@ -106,7 +106,7 @@ export const memberMachine = defineMachine({
       hasProgress: true,
       from: 'alive',
       to: 'suspect',
-      label: 'no heartbeat',
+      label: 'if no heartbeat',
       description: 'The time since the last heartbeat reached the suspect timeout.',
       numbers: ['member', 'observer', 'silent:ms', 'limit:ms'],
       rule: 'no heartbeat for {silent} ≥ {limit}',
@@ -118,7 +118,7 @@ export const memberMachine = defineMachine({
       hasProgress: true,
       from: 'suspect',
       to: 'dead',
-      label: 'dead timeout',
+      label: 'after timeout',
       description: 'No heartbeat arrived while the member was suspect.',
       numbers: ['member', 'observer', 'silent:ms', 'limit:ms'],
       rule: 'no heartbeat for {silent} ≥ {limit}',
@@ -130,7 +130,7 @@ export const memberMachine = defineMachine({
       hasProgress: true,
       from: 'alive',
       to: 'dead',
-      label: 'phi',
+      label: 'if phi high',
       description:
         'The heartbeat is so overdue, compared with past intervals, ' +
         'that the suspicion level phi reached its threshold.',

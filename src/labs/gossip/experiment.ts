@@ -6,14 +6,11 @@ import type { params } from './params/index.ts'
 /** Compares the median convergence time with that of the opening size, if rumors converge there. */
 function describeScaling({ params: values, value }: Observation<typeof params>): string {
   const time = value('medianTimeToAll')
-  const reached = `${formatRoundedDuration(time)} for ${formatNumber(values.nodes)}`
   const small = simulateReference(values)?.age
-  if (small === undefined) return `Convergence took a median of ${reached} nodes`
-  return (
-    `${formatNumber(Math.round(values.nodes / OPENING_NODES))} ` +
-    `times the nodes took ${(time / small).toFixed(1)} times as long: ` +
-    `a median of ${formatRoundedDuration(small)} for ${OPENING_NODES} and ${reached}`
-  )
+  if (small === undefined)
+    return `Rumors took a median of ${formatRoundedDuration(time)} for ${formatNumber(values.nodes)} nodes`
+  const growth = formatNumber(Math.round(values.nodes / OPENING_NODES))
+  return `With ${growth} times the nodes, rumors took ${(time / small).toFixed(1)} times as long`
 }
 
 export const experiment: Experiment<typeof params> = {
@@ -43,10 +40,14 @@ export const experiment: Experiment<typeof params> = {
       to: 0,
       within: [0, 0.2],
       ends: 1,
-      isCleanup: true,
       watch: 'a rumor reach every node',
       // By then, the run without gossip has also counted the last rumor that began during the fault.
       until: ({ growth, lasted, value }) => lasted >= 6000 && growth('endedRumors') > 0 && value('lastMissed') === 0,
+    },
+    {
+      press: 'crash',
+      watch: 'it become suspect, then dead',
+      until: ({ value }) => value('down') > 0 && value('allKnew') > 0 && value('unfinished.allKnew') === 0,
     },
   ],
   // One rumor can miss two nodes and the next nearly all, so no single count describes the fault.

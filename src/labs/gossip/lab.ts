@@ -25,7 +25,7 @@ const lab = defineLab({
   number: 6,
   title: 'Gossip membership',
   question: 'How does an update reach every node without a leader?',
-  semantics: 11,
+  semantics: 12,
   corrections,
   digestKeys,
   params,

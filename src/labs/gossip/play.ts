@@ -27,12 +27,20 @@ export const play: Playground<typeof params, GossipWorld> = {
   buttons: [['partition', 'heal']],
   timeline: {
     signal: [
-      { key: 'rumorStarts', describeRule: describeSpreading },
-      { key: 'rumorCurves', aside: '(one curve per rumor)' },
+      { key: 'memberStates', shownWhen: ({ rumors }) => rumors },
+      { key: 'rumorStarts', describeRule: describeSpreading, isDetail: true },
       withoutRumors('members'),
     ],
-    response: [{ key: 'tellings', title: 'Messages', describeRule: describeStopping }, withoutRumors('agreement')],
-    result: [{ key: 'rumorDots', isMain: true }, withoutRumors('mistakes'), withoutRumors('traffic')],
+    response: [
+      { key: 'rumorCurves', aside: '(nodes informed of each rumor)' },
+      { key: 'tellings', title: 'Messages', describeRule: describeStopping, isDetail: true },
+      withoutRumors('agreement'),
+    ],
+    result: [
+      { key: 'rumorDots', isMain: true },
+      withoutRumors('mistakes'),
+      { ...withoutRumors('traffic'), isDetail: true },
+    ],
   },
   metrics: ['informed', 'lastTimeToAll', 'timeToAll'],
   off: ({ rumors, watch }) =>

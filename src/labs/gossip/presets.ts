@@ -12,6 +12,9 @@ const flaps = (node: number, from: number, every: number, slow: number, count: n
     { at: from + i * every + slow, do: 'recover', with: { node } },
   ]).flat()
 
+/** What the two examples of membership share. Without rumors, the captions, metrics and timeline are about members. */
+const membership = { rumors: false, observer: 0, loss: 0, suspicionMultiplier: 3, exchangeInterval: 5000 } as const
+
 /** Scenarios. The first is the default. */
 export const presets: readonly GossipPreset[] = [
   {
@@ -176,5 +179,42 @@ export const presets: readonly GossipPreset[] = [
     seed: 1,
     fault: ['crash', 'restart'],
     shows: { by: 17_000, parts: { 'rumor.begins': 3, 'rumor.hears': 33, 'rumor.tires': 24 } },
+  },
+  {
+    key: 'merging',
+    title: 'Membership tables merge',
+    watch: 'Press **Crash a node**, then **Restart**, and watch which entry wins.',
+    description:
+      'Five nodes gossip their membership entries. A restarted node overrides its death with a higher version.',
+    example: {
+      view: 'merge',
+      question: 'Which entry wins when two tables disagree?',
+      dials: ['loss'],
+      settings: ['probeInterval', 'suspicionMultiplier'],
+      isShownBy: ({ watch }) => watch === 'swim',
+    },
+    params: { ...membership, nodes: 5 },
+    acts: [],
+    seed: 1,
+    fault: ['crash', 'restart'],
+    shows: { by: 10_000, parts: {} },
+  },
+  {
+    key: 'detecting',
+    title: 'Six peers detect a crash',
+    watch: 'Press **Crash a node**, and watch its peers suspect it, then mark it dead.',
+    description:
+      'Seven nodes probe each other with SWIM. A suspicion spreads by gossip, so their views change at different times.',
+    example: {
+      view: 'detection',
+      question: 'When does each node learn of a crash?',
+      dials: ['loss'],
+      isShownBy: ({ watch }) => watch !== 'off',
+    },
+    params: { ...membership, nodes: 7, latency: 200 },
+    acts: [],
+    seed: 1,
+    fault: ['crash', 'restart'],
+    shows: { by: 10_000, parts: {} },
   },
 ]

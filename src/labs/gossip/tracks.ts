@@ -1,10 +1,12 @@
 import { formatCount, formatDuration, formatRoundedDuration, type Millis } from '../../base/units.ts'
 import { UNFINISHED } from '../../contract/chart.ts'
 import type { AgeCurve, CurvesTrack, DotsTrack, LanesTrack, Track } from '../../contract/track.ts'
+import { ALIVE, DEAD, memberStates, SUSPECT } from '../../engines/gossip/member.ts'
 import { findMedian, measureSpread } from './model/outcomes.ts'
 import { OPENING_NODES, simulateReference } from './model/reference-run.ts'
-import type { GossipWorld, RumorOutcome } from './model/world.ts'
+import { type GossipWorld, getActiveDetector, type RumorOutcome } from './model/world.ts'
 import type { GossipParams, params } from './params/index.ts'
+import { memberLooks } from './view/member-looks.ts'
 
 const markLooks = {
   clean: { label: 'no loss', shape: 'dot', tone: 'fine' },
@@ -70,10 +72,29 @@ const starts: LanesTrack<typeof params, GossipWorld> = {
   countMarks: ({ concurrentBegun, number }) => number + concurrentBegun,
 }
 
+/** A suspicion comes first, because an earlier death would hide it. */
+const findNotableState = ({ stats: { stateCounts } }: GossipWorld): number =>
+  stateCounts[SUSPECT]! > 0 ? SUSPECT : stateCounts[DEAD]! > 0 ? DEAD : ALIVE
+
+/** The observer's suspect or dead members, with their number. */
+const members: LanesTrack<typeof params, GossipWorld> = {
+  kind: 'lanes',
+  key: 'memberStates',
+  title: 'Members',
+  looks: { alive: memberLooks.alive, dead: memberLooks.dead, suspect: memberLooks.suspect },
+  markLooks: { known: { label: 'all know', shape: 'triangle', tone: 'plain' } },
+  shownWhen: (values) => getActiveDetector(values) !== 'off',
+  count: () => 1,
+  name: () => 'seen as',
+  state: (world) => memberStates[findNotableState(world)],
+  tag: (world) => world.stats.stateCounts[findNotableState(world)]!,
+  countMarks: ({ stats }) => stats.fullDetections,
+}
+
 const byAge: CurvesTrack<typeof params, GossipWorld> = {
   kind: 'curves',
   key: 'rumorCurves',
-  title: 'Nodes informed',
+  title: 'Convergence',
   axisLabel: 'age of the rumor',
   markLooks: {
     reference: { shape: 'dot', tone: 'idle' },
@@ -107,4 +128,4 @@ const times: DotsTrack<typeof params, GossipWorld> = {
   },
 }
 
-export const tracks: readonly Track<typeof params, GossipWorld>[] = [starts, byAge, times]
+export const tracks: readonly Track<typeof params, GossipWorld>[] = [starts, byAge, times, members]

@@ -4,14 +4,15 @@ import type { Lane, Lanes } from '../../contract/lanes.ts'
 import { Legend } from '../Legend.tsx'
 import { TimeAxis } from '../TimeAxis.tsx'
 import { AXIS_RIGHT_MARGIN, AXIS_TOP_MARGIN, createTimeScale, type TimeScale } from '../time-scale.ts'
-import { useWidth } from '../use-width.ts'
+import { useSize } from '../use-width.ts'
 import { LaneRow } from './LaneRow.tsx'
 import { listSigns } from './signs.tsx'
 
-/** Sizes in pixels. The lanes share `LANES_HEIGHT`, unless each would be lower than its name. */
-const LANES_HEIGHT = 280
+/** Sizes in pixels. The lanes share the height that the axis and the legend leave, unless each would be lower than its name. */
+const MIN_LANES_HEIGHT = 210
+const LEGEND_HEIGHT = 56
 const MIN_PITCH = 15
-const MAX_PITCH = 30
+const MAX_PITCH = 80
 const GROUP_GAP = 8
 const FLAG_HEIGHT = 18
 const FLAG_SPACING = 46
@@ -25,11 +26,11 @@ const widthOf = (texts: readonly (string | undefined)[]): number =>
 /** Draws a view whose data are lanes, with their axis, legend and text alternative. */
 export default function LanesView({ data, title }: { readonly data: Lanes; readonly title: string }) {
   const container = useRef<HTMLElement>(null)
-  const width = useWidth(container)
+  const [width, height] = useSize(container)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be reachable by keyboard
     <section className="lanes-view" ref={container} tabIndex={0} aria-label={title}>
-      {width > 0 && <Drawing {...data} width={width} />}
+      {width > 0 && <Drawing {...data} width={width} height={height} />}
       <Legend items={listSigns(data)} {...(data.note !== undefined && { note: data.note })} />
       <ul className="unseen">
         {data.lanes.map((lane) => (
@@ -40,12 +41,23 @@ export default function LanesView({ data, title }: { readonly data: Lanes; reado
   )
 }
 
-function Drawing({ flags, from, lanes, looks, markLooks, now, to, width }: Lanes & { readonly width: number }) {
+function Drawing({
+  flags,
+  from,
+  height,
+  lanes,
+  looks,
+  markLooks,
+  now,
+  to,
+  width,
+}: Lanes & Readonly<Record<'width' | 'height', number>>) {
   const left = 20 + widthOf(lanes.map(({ name }) => name))
   const x = createTimeScale(from, to, width, left, AXIS_RIGHT_MARGIN + widthOf(lanes.map(({ endText }) => endText)))
-  const pitch = Math.floor(Math.min(MAX_PITCH, Math.max(MIN_PITCH, LANES_HEIGHT / lanes.length)))
   const groups = [...new Set(lanes.map(({ group }) => group))]
   const top = AXIS_TOP_MARGIN + 4 + (flags ? FLAG_HEIGHT : 0)
+  const room = Math.max(MIN_LANES_HEIGHT, height - top - groups.length * GROUP_GAP - LEGEND_HEIGHT)
+  const pitch = Math.floor(Math.min(MAX_PITCH, Math.max(MIN_PITCH, room / lanes.length)))
   const bottom = top + lanes.length * pitch + (groups.length - 1) * GROUP_GAP
   return (
     <svg className="timeline" width={width} height={bottom + 4} aria-hidden>

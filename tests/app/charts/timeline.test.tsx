@@ -154,7 +154,7 @@ test.each(labs.filter(({ designSlot }) => designSlot))('a design in $id has a si
 })
 
 test('gossip marks the start of each rumor, and states the rules that its settings give', () => {
-  const { detail, texts } = open('gossip', 'fanout=3&k=4', 13_000)
+  const { detail, texts } = open('gossip', 'fanout=3&k=4', 13_000, { rows: 'all', height: undefined })
   expect(detail.tracks!['rumorStarts']!.lanes![0]!.marks!.map(({ at }) => at)).toEqual([0, 6000, 12_000])
   expect(texts('.chart-title').join()).toMatch(/tell 3 peers.*stop after 4 sends/)
 })

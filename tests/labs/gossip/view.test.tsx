@@ -4,9 +4,9 @@ import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { gossip } from '../../../src/labs/gossip/lab.ts'
 import View from '../../../src/labs/gossip/View.tsx'
+import { readMerge } from '../../../src/labs/gossip/view/data/merge.ts'
 import { readPropagationFrame } from '../../../src/labs/gossip/view/data/propagation.ts'
 import { readRumorRounds } from '../../../src/labs/gossip/view/data/rounds.ts'
-import { readMembershipTables } from '../../../src/labs/gossip/view/data/tables.ts'
 import { parseDisplayOptions, withDisplayOptions } from '../../../src/scenario/sharing/bookmark.ts'
 import { readLink } from '../../../src/scenario/sharing/codec.ts'
 import { play, playPreset } from './run.ts'
@@ -60,7 +60,7 @@ const press = (name: string) =>
   act(() => [...page.querySelectorAll('button')].find(({ textContent }) => textContent === name)?.click())
 
 test('without membership lists, the merge view shows the example tables and their result', () => {
-  show('merge', { local: '' })
+  show('merge', {})
   expect(rows()).toEqual([
     { member: 'A', merged: 'alive v5', rule: 'higher version (local)' },
     { member: 'B', merged: 'dead v4', rule: 'higher version (remote)' },
@@ -70,7 +70,7 @@ test('without membership lists, the merge view shows the example tables and thei
 })
 
 test('an edited entry is merged by the selected rule', () => {
-  show('merge', { local: '' })
+  show('merge', {})
   choose('Version of A, remote', '5')
   choose('State of A, remote', 'suspect')
   expect(rows()[0]).toEqual({ member: 'A', merged: 'suspect v5', rule: 'state precedence (remote)' })
@@ -84,7 +84,7 @@ test('an edited entry is merged by the selected rule', () => {
 })
 
 test('only the table’s owner refutes a claim about itself', () => {
-  show('merge', { local: '' })
+  show('merge', {})
   const owner = page.querySelectorAll('select.menu')[1] as HTMLSelectElement
   act(() => {
     owner.value = 'B'
@@ -95,32 +95,28 @@ test('only the table’s owner refutes a claim about itself', () => {
 })
 
 test('merging an applied result again changes nothing', () => {
-  show('merge', { local: '' })
+  show('merge', {})
   press('Apply merge')
   expect(rows().map(({ merged }) => merged)).toEqual(['alive v5', 'dead v4', 'dead v2', 'alive v1'])
 })
 
-test('the merge view follows the run until the user changes its tables', () => {
-  const showAt = (time: number): void => {
-    const run = playPreset('death', time)
-    show('merge', readMembershipTables(run.world, run.params, run.now))
-  }
-  const crashed = () => rows().find(({ member }) => member === 'n3')?.merged
-  showAt(1000)
-  expect(crashed()).toBe('alive v0')
+test('the merge view follows the run until the user edits its latest merge', () => {
+  const showAt = (time: number): void => show('merge', readMerge(playPreset('death', time).world))
   showAt(15_000)
-  expect(crashed()).toBe('dead v0')
-  press('Swap tables')
+  expect(page.textContent).toContain('For n3, the versions are equal, so dead overrides suspect.')
+  press('Edit tables')
   showAt(1000)
-  expect(crashed()).toBe('dead v0')
+  expect(rows()).toContainEqual({ member: 'n3', merged: 'dead v0', rule: 'state precedence (remote)' })
   press('Follow the run')
-  expect(crashed()).toBe('alive v0')
+  expect(rows()).toEqual([])
+  expect(page.textContent).toContain('No merge has changed')
 })
 
 test('a link shows its recipient the edited tables', () => {
   const run = playPreset('death', 1000)
-  const live = readMembershipTables(run.world, run.params, run.now)
+  const live = readMerge(run.world)
   show('merge', live)
+  press('Edit tables')
   press('Load example')
   choose('Version of A, remote', '7')
   const sent = rows()
@@ -139,7 +135,7 @@ test('edits in a link are not mistaken for a parameter', () => {
 test.each(['document', 'incarnation-dead--A.asleep.1-', 'incarnation-dead--A.alive.1'])(
   'damaged edits are reported: %s',
   (edits) => {
-    show('merge', { local: '' }, edits)
+    show('merge', {}, edits)
     expect(page.textContent).toContain('damaged')
   },
 )
@@ -157,7 +153,7 @@ test('the propagation pattern lists the rounds until every node is informed', ()
 
 test('the tables of two nodes on opposite sides of a partition are shown at once', () => {
   const run = play(30_000, { nodes: 7, observer: 2, rumors: false }, [{ at: 1000, do: 'partition' }])
-  show('merge', readMembershipTables(run.world, run.params, run.now))
+  show('merge', readMerge(run.world), 'incarnation-dead-n2')
   expect(rows()[0]).toEqual({ member: 'n0', merged: 'dead v0', rule: 'state precedence (remote)' })
 })
 
@@ -170,7 +166,7 @@ test('the legend counts the nodes in each state', () => {
   const { informed } = run.world.rumor
   const counts = reported.map((text) => Number(/\d+$/.exec(text ?? '')?.[0]))
   expect(counts[0]).toBe(informed)
-  expect(reported).toContain(`susceptible${99 - informed}`)
+  expect(reported).toContain(`not heard${99 - informed}`)
   expect(reported).toContain('actually down1')
 })
 
@@ -186,7 +182,7 @@ test('the legend has no entry for sending nodes once all have stopped', () => {
   const run = play(8000, { watch: 'off', nodes: 200, interest: 'counter', response: 'blind', k: 2 })
   show('propagation', readPropagationFrame(run.world, run.params, run.now))
   expect(page.querySelector('[data-object="knows"]')).toBeNull()
-  expect(page.querySelector('[data-object="silent"]')?.textContent).toBe(`removed (stopped)${run.world.rumor.informed}`)
+  expect(page.querySelector('[data-object="silent"]')?.textContent).toBe(`done${run.world.rumor.informed}`)
 })
 
 test('a large cluster shows a bounded sample of the current round’s messages', () => {

@@ -160,7 +160,7 @@ export const explanations = [
   }),
   explainCaption(spreading, ({ fanout, isPush, phase, source }, { present, world: then }) => {
     const { params: values, world } = present
-    const sender = isPush ? 'infective node' : 'node'
+    const sender = isPush ? 'spreading node' : 'node'
     const isIdle = phase === 'complete' && world.concurrentBegun === then.concurrentBegun
     const isLossUntried = isIdle && values.loss > 0 && !then.lostBy.loss
     return {

@@ -3,7 +3,7 @@ import type { TableDeclaration, TableRow } from '../../../course/model/table-tas
 import { type MembershipEntry, mergeReasons, mergeTables } from '../../../engines/gossip/merge.ts'
 import type { GossipWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
-import { type MembershipTablePair, readMembershipTables } from '../view/data/tables.ts'
+import { readMembershipTables } from '../view/data/tables.ts'
 
 const MERGE_TIME: Millis = 11_000
 /** The last node on the smaller side of the partition. The next node, whose table is the remote one, is on the other. */
@@ -19,8 +19,8 @@ const memberRow = (name: string): TableRow<typeof params, GossipWorld> => ({
   readings: [
     {
       at: MERGE_TIME,
-      read: ({ world, params, now }) => {
-        const { localTable, remoteTable } = readMembershipTables(world, params, now) as MembershipTablePair
+      read: ({ world }) => {
+        const { localTable, remoteTable } = readMembershipTables(world)!
         const rows = mergeTables(localTable, remoteTable, { rule: 'incarnation', remoteDead: 'dead' })
         const { local, merged, reason, remote } = rows.find(({ member }) => member === name)!
         const { description } = mergeReasons[reason]

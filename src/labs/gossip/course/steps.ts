@@ -46,8 +46,8 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 4900 },
       screen: { pictureHeight: 280, metrics: ['informed'], chart: 'informed', series: ['informed'] },
       result:
-        'After {round} rounds, **{informed} of the nodes are informed**. As in an epidemic, an uninformed node is ' +
-        'called [Susceptible](rumor.ignorant), and one that spreads the rumor is [Infective](rumor.telling).',
+        'After {round} rounds, **{informed} of the nodes are informed**. As in an epidemic, a node that has ' +
+        '[not heard](rumor.ignorant) is called susceptible, and a [spreading](rumor.telling) one infective.',
       claims: [{ value: 'informed', above: 0.25, below: 1 }],
     },
     {
@@ -55,7 +55,7 @@ export const lesson: Lesson<P> = {
       title: 'Without repetition, the rumor dies',
       text:
         'Why not send each message only once? Here every node forwards the rumor to one peer and then stops. A node ' +
-        'that has stopped is called [Removed](rumor.silent). The network loses {loss} of messages.',
+        'that has stopped is [Done](rumor.silent), or removed. The network loses {loss} of messages.',
       scenario: rumor({ ...dozen, ...stopAfter(1) }),
       speed: 2,
       pauseAt: { at: 12_000 },

@@ -1,8 +1,9 @@
-import { formatCount } from '../../../base/units.ts'
+import { formatCount, type Millis } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { GossipWorld } from '../model/world.ts'
 import type { GossipParams, params } from '../params/index.ts'
 import { memberGuards, rumorGuards } from './guards.ts'
+import { mergeHighlight } from './merge-notes.ts'
 import { describeMemberMove, describeRumorMove } from './moves.ts'
 
 function rumorHighlight({ replicas, rumor, sources }: GossipWorld, { forwards, interest }: GossipParams): Highlight {
@@ -25,6 +26,17 @@ function membersHighlight({ replicas, sources, stats }: GossipWorld): Highlight 
     population: { alive, suspect, dead, left, ...(unknown > 0 ? { unknown } : {}) },
     notes: { alive: `as n${stats.observer} sees it` },
   }
+}
+
+/** How long the Overview stays on membership after a member's return, so that the return can be seen. */
+const RECOVERY_TIME: Millis = 6000
+
+/** Whether a crash, a partition or a death is the news. A scenario that replays one rumor at an interval is about that rumor. */
+function hasMembershipIncident(world: GossipWorld, { rumorEvery, rumorRate }: GossipParams, now: Millis): boolean {
+  const { detector, replicas, stats } = world
+  if (detector === 'off' || (rumorRate === 0 && rumorEvery > 0)) return false
+  const [, suspect = 0, dead = 0] = stats.stateCounts
+  return replicas.partitioned || stats.unknown.length + suspect + dead > 0 || now - stats.revivedAt < RECOVERY_TIME
 }
 
 /** Hides the crash and restart edges until they occur, and the stop if there is no stop rule. */
@@ -67,7 +79,7 @@ const membersOmits = (params: GossipParams): readonly string[] => {
   ]
 }
 
-/** State diagrams that show how many nodes are in each membership and rumor state. */
+/** How many nodes are in each membership and rumor state, and the flow that the merge view embeds. */
 export const diagrams: readonly Diagram<typeof params, GossipWorld>[] = [
   {
     key: 'members',
@@ -78,7 +90,11 @@ export const diagrams: readonly Diagram<typeof params, GossipWorld>[] = [
       deadAfter: ['expires'],
     },
     tab: 'Member states',
-    highlight: (world, values, now) => ({ ...membersHighlight(world), guards: memberGuards(world, values, now) }),
+    highlight: (world, values, now) => ({
+      ...membersHighlight(world),
+      guards: memberGuards(world, values, now),
+      takesOverview: hasMembershipIncident(world, values, now),
+    }),
     omits: membersOmits,
     describeMove: describeMemberMove,
     reserves: ['suspects', 'refutes', 'accuses', 'confirms', 'drops', 'rejoins', 'renews'],
@@ -93,4 +109,5 @@ export const diagrams: readonly Diagram<typeof params, GossipWorld>[] = [
     reserves: ['tires'],
     describeMove: describeRumorMove,
   },
+  { key: 'merge', tab: 'Membership merge', highlight: mergeHighlight },
 ]

@@ -6,11 +6,19 @@ export const rumorMachine = defineMachine({
   rows: { folded: ['ignorant telling', '. silent'] },
   initial: 'ignorant',
   states: {
-    ignorant: { label: 'Susceptible', description: 'The node has not received the rumor yet.', tone: 'idle' },
-    telling: { label: 'Infective', description: 'The node has the rumor and is spreading it.', tone: 'fine' },
+    ignorant: {
+      label: 'Not heard',
+      description: 'The node has not received the rumor yet. The literature calls it susceptible.',
+      tone: 'idle',
+    },
+    telling: {
+      label: 'Spreading',
+      description: 'The node has the rumor and is spreading it. The literature calls it infective.',
+      tone: 'fine',
+    },
     silent: {
-      label: 'Removed',
-      description: 'The node has the rumor but has stopped spreading it.',
+      label: 'Done',
+      description: 'The node has the rumor but has stopped spreading it. The literature calls it removed.',
       tone: 'fine',
     },
     down: { label: 'Down', description: 'The node has crashed or left, and has lost its state.', tone: 'failed' },
@@ -49,7 +57,7 @@ export const rumorMachine = defineMachine({
     lost: {
       from: 'telling',
       to: 'telling',
-      label: 'message lost',
+      label: 'if lost',
       description: 'The message was dropped, blocked by a partition, or sent to a node that is down.',
       reason: 'Its message to n{told} did not arrive',
       numbers: ['node', 'told', 'round'],

@@ -37,6 +37,7 @@ export function recordMembershipChange(world: GossipWorld, ctx: GossipContext, c
   }
   if (observer !== stats.observer) return
   updateStateCounts(stats, before, after)
+  if (state === ALIVE && before !== UNKNOWN && stateOf(before) !== ALIVE) stats.revivedAt = ctx.now
   if (state === ALIVE && isRunning(world.replicas, member)) stats.faults[member] = 0
   if (world.designSlot) return
   if (world.heartbeats) recordHeartbeatEdges(world, ctx, change)

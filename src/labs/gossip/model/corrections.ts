@@ -56,4 +56,9 @@ export const corrections: readonly Correction<typeof params>[] = [
     description: 'With a number of rumors per minute, a new rumor no longer erases one that is still spreading.',
     affects: (run) => run.ever(({ rumorRate }) => rumorRate > 0),
   },
+  {
+    semantics: 12,
+    description: 'Changing the rate or interval of rumors no longer restarts the wait for the next one.',
+    affects: (run) => run.changes('rumorRate', 'rumorEvery'),
+  },
 ]

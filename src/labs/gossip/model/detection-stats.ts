@@ -46,6 +46,10 @@ export interface DetectionStats {
   /** Maximum time from a failure to its first detection. */
   maxFirstDetection: Millis
   maxFullDetection: Millis
+  /** The failures that every running node has learned of. */
+  fullDetections: number
+  /** When the observer last saw a suspect, dead or departed member alive again, or NaN. */
+  revivedAt: Millis
   suspicions: number
   falseSuspicions: number
   falseDeaths: number
@@ -83,6 +87,8 @@ export const createDetectionStats = (capacity: number): DetectionStats => ({
   detections: createLatencies(),
   maxFirstDetection: NEVER,
   maxFullDetection: NEVER,
+  fullDetections: 0,
+  revivedAt: NaN,
   suspicions: 0,
   falseSuspicions: 0,
   falseDeaths: 0,
@@ -190,6 +196,7 @@ export function recordFullDetection(stats: DetectionStats, member: number, now: 
   const downAt = stats.downAt[member] as number
   if (downAt === NEVER || !stats.unknown.includes(member)) return
   remove(stats.unknown, member)
+  stats.fullDetections += 1
   stats.maxFullDetection = Math.max(stats.maxFullDetection, now - downAt)
 }
 

@@ -322,10 +322,17 @@ export function handleAntiEntropy(world: GossipWorld, event: GossipEventOfType<'
   }
 }
 
-/** Schedules the next automatic rumor, invalidating any pending one. */
-export function scheduleNextRumor(world: GossipWorld, ctx: GossipContext): void {
+/** Schedules the next automatic rumor after this share of its interval, invalidating any pending one. */
+export function scheduleNextRumor(world: GossipWorld, ctx: GossipContext, share = 1): void {
   world.rumorGeneration += 1
   const { rumorEvery, rumorRate, rumors } = ctx.params
   const interval = rumorRate > 0 ? 60_000 / rumorRate : rumorEvery
-  if (rumors && interval > 0) ctx.after(interval, { type: 'next', generation: world.rumorGeneration })
+  world.nextRumor = rumors && interval > 0 ? { at: ctx.now + share * interval, interval } : undefined
+  if (world.nextRumor) ctx.after(share * interval, { type: 'next', generation: world.rumorGeneration })
+}
+
+/** Applies a new rate to the rest of the wait. Restarting the wait would let repeated changes suppress every rumor. */
+export function rescheduleNextRumor(world: GossipWorld, ctx: GossipContext): void {
+  const { nextRumor } = world
+  scheduleNextRumor(world, ctx, nextRumor && Math.max(0, nextRumor.at - ctx.now) / nextRumor.interval)
 }

@@ -15,6 +15,7 @@ import {
   handleFeedback,
   handlePull,
   handleRumor,
+  rescheduleNextRumor,
   runAntiEntropy,
   scheduleNextRumor,
   takeTurn,
@@ -126,7 +127,7 @@ function changed(world: GossipWorld, before: GossipParams, ctx: GossipContext): 
   kit.changed(world, before, ctx)
   if (differs('roundPeriod') || differs('clocks')) beginRounds(world, ctx)
   if (differs('antiEntropy')) scheduleAntiEntropy(world, ctx)
-  if (differs('rumorEvery') || differs('rumorRate')) scheduleNextRumor(world, ctx)
+  if (differs('rumorEvery') || differs('rumorRate')) rescheduleNextRumor(world, ctx)
   if (differs('observer')) selectObserver(world, ctx)
   reconfigureSwim(world, ctx)
 }

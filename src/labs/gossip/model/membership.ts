@@ -32,6 +32,7 @@ import { recordDelivery } from './faults.ts'
 import { MAX_CIRCLE_NODES } from './geometry.ts'
 import { announceLeave, recountHeartbeatStates, restartHeartbeats, startHeartbeats } from './heartbeats.ts'
 import { ACTUAL_STATE_UP, appendHistory, MEMBER_UNKNOWN, TRACKED_OBSERVER_COUNT } from './history.ts'
+import { recordMerge } from './merges.ts'
 import { type GossipContext, type GossipWorld, MAX_JOINS, MEMBERSHIP_MESSAGE } from './world.ts'
 
 const math = { log, exp }
@@ -58,6 +59,7 @@ export function handleSwimMessage(world: GossipWorld, event: GossipEventOfType<'
   const { swim } = world
   if (!swim) return
   deliverMessage(swim, ctx.params, event.slot, ctx.now)
+  if (swim.out.changes > 0) recordMerge(world, swim, event.slot, ctx)
   flushOutbox(world, swim, ctx)
   if (world.designSlot) forwardToDesign(world, ctx, syncUserDetectorTimeouts(world))
 }

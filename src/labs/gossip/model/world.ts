@@ -95,6 +95,18 @@ export interface RumorOutcome {
   readonly shares: readonly number[]
 }
 
+/** One member in a merge. Its entries are encoded as in the engine, and `UNKNOWN` where a side has none. */
+export type MergedEntry = Readonly<Record<'member' | 'local' | 'remote' | 'merged', number>>
+
+/** A merge of entries from `peer` into the table of `node`. The entries that changed come first. */
+interface MergeRecord {
+  readonly number: number
+  readonly at: Millis
+  readonly node: number
+  readonly peer: number
+  readonly entries: readonly MergedEntry[]
+}
+
 /** Complete simulation state of the lab. It is itself the current rumor, which the page draws. */
 export interface GossipWorld extends HasDesignSlot, RumorSpread {
   /** Per member, when a design is active: its last decision and the reference suspicion timeout. */
@@ -129,6 +141,9 @@ export interface GossipWorld extends HasDesignSlot, RumorSpread {
   /** Defined only for the heartbeat and phi accrual detectors. */
   readonly heartbeats: HeartbeatState | undefined
   readonly stats: DetectionStats
+  latestMerge: MergeRecord | undefined
+  /** When the next automatic rumor is due, and the interval that it was scheduled with. */
+  nextRumor: { readonly at: Millis; readonly interval: Millis } | undefined
   readonly totals: RumorTotals
   /** The messages of the current rumor and of the previous one that did not arrive. */
   lostBy: FaultCounts
@@ -229,6 +244,8 @@ export function createWorld(params: GossipParams, now: Millis, swim: Swim | unde
     swim,
     heartbeats: detector === 'heartbeat' || detector === 'phi' ? createHeartbeatState(capacity) : undefined,
     stats: createDetectionStats(capacity),
+    latestMerge: undefined,
+    nextRumor: undefined,
     totals: createTotals(),
     ownTotals: createTotals(),
     lostBy: {},

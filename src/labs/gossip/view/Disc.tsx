@@ -15,8 +15,10 @@ const outcomes: Readonly<Record<number, string>> = {
   [LOST_MESSAGE]: 'lost',
 }
 
-/** With more messages than this, their lines are fainter. */
-const CROWD = 600
+/** With more messages than this in a round, only first deliveries and faint losses are drawn. */
+const CROWD = 60
+const opacities = { other: 0.7, known: 0.7, news: 0.7, lost: 0.7 }
+const crowdedOpacities = { lost: 0.15, news: 0.4 }
 /** In a larger cluster, the lines would bury the nodes. */
 const MAX_NODES_WITH_LINES = 400
 
@@ -64,8 +66,8 @@ export function Disc({ frame, layout }: { readonly frame: PropagationFrame; read
       onPointerLeave={() => setPointed(-1)}
     >
       <svg aria-hidden>
-        {Object.entries(lines).map(([outcome, path]) => (
-          <path key={outcome} data-line={outcome} strokeOpacity={recent.length > CROWD ? 0.3 : 0.7} d={path} />
+        {Object.entries(recent.length > CROWD ? crowdedOpacities : opacities).map(([outcome, opacity]) => (
+          <path key={outcome} data-line={outcome} strokeOpacity={opacity} d={lines[outcome]} />
         ))}
         <NodeMarks flags={new TextDecoder().decode(flags)} layout={layout} source={rumor > 0 ? source : -1} />
       </svg>

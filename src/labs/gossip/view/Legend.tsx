@@ -13,7 +13,7 @@ interface LegendEntry {
   readonly count: number
 }
 
-/** Builds the legend with the diagram's names. Rare states appear only while present. Newly informed nodes are infective. */
+/** Builds the legend with the diagram's names. Rare states appear only while present. Newly informed nodes are spreading. */
 function legendEntries({
   condemned,
   counts,
@@ -25,14 +25,14 @@ function legendEntries({
   const count = (status: NodeStatus): number => counts[nodeStatuses.indexOf(status)] ?? 0
   const active = count('knows') + count('fresh')
   const informed: readonly LegendEntry[] = [
-    { shape: 'knows', text: 'infective (sending)', count: active },
-    { shape: 'silent', text: 'removed (stopped)', count: count('silent') },
+    { shape: 'knows', text: 'spreading', count: active },
+    { shape: 'silent', text: 'done', count: count('silent') },
   ]
   const spreading: readonly LegendEntry[] = [
     ...informed.filter((entry) => entry.count > 0),
     count('missed') > 0
       ? { shape: 'missed', text: 'never reached', count: count('missed') }
-      : { shape: 'ignorant', text: 'susceptible', count: count('ignorant') },
+      : { shape: 'ignorant', text: 'not heard', count: count('ignorant') },
   ]
   const rare: readonly LegendEntry[] = [
     { shape: 'fresh', text: 'new this round', count: count('fresh') },

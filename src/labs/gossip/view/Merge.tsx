@@ -9,7 +9,7 @@ import {
 } from '../../../engines/gossip/merge.ts'
 import type { LabViewProps } from '../../../view/lab-view.ts'
 import { ToneShape } from '../../../view/ToneShape.tsx'
-import type { MembershipTablePair } from './data/tables.ts'
+import type { MergeData } from './data/merge.ts'
 import { MergeSettings } from './MergeSettings.tsx'
 import { memberLooks } from './member-looks.ts'
 import { decodeMergeEdits, encodeMergeEdits, MAX_ROWS, MAX_VERSION, NO_EDITS, type TablePair } from './merge-edits.ts'
@@ -23,15 +23,40 @@ const example = {
   remote: { A: alive(4), B: dead(4), D: alive(1) },
 } as const
 
-/** Merges the membership tables of two running nodes, with the deciding rule for each member. An edit freezes them. */
-export function Merge({ data, edits, onEdit }: LabViewProps) {
-  const live = data as MembershipTablePair
+/** The run's latest merge as a flow, or the tables that the user edits. A task asks about two whole tables, and shows those. */
+export function Merge(props: LabViewProps) {
+  const { compact, data, diagram, edits, onEdit } = props
+  const { latest, live } = data as MergeData
+  const isEditing = compact || !live || edits !== undefined
+  const toggle = (): void =>
+    onEdit?.(edits === undefined ? encodeMergeEdits({ ...NO_EDITS, tables: latest?.tables ?? example }) : undefined)
+  return (
+    <>
+      {live && (!compact || edits !== undefined) && (
+        <p className="gossip-merge-bar">
+          <span>
+            {isEditing
+              ? 'Change an entry to see which rule decides.'
+              : (latest?.text ?? 'No merge has changed a table yet. Crash a node to see one.')}
+          </span>
+          <button type="button" className="button small" data-picture="out" onClick={toggle}>
+            {isEditing ? 'Follow the run' : 'Edit tables'}
+          </button>
+        </p>
+      )}
+      {isEditing ? <MergeEditor {...props} /> : diagram}
+    </>
+  )
+}
+
+/** Merges two tables, with the deciding rule for each member. Until an edit, they are those of two running nodes. */
+function MergeEditor({ data, edits, onEdit }: LabViewProps) {
+  const { live } = data as MergeData
   const decoded = edits === undefined ? NO_EDITS : decodeMergeEdits(edits)
   const { config, tables: edited } = decoded ?? NO_EDITS
-  const setDraft = (tables: TablePair | undefined): void => onEdit?.(encodeMergeEdits({ config, tables }))
+  const setDraft = (tables: TablePair): void => onEdit?.(encodeMergeEdits({ config, tables }))
   const setConfig = (next: MergeConfig): void => onEdit?.(encodeMergeEdits({ config: next, tables: edited }))
-  const hasLiveTables = live.local !== ''
-  const isLive = hasLiveTables && !edited
+  const isLive = live !== undefined && !edited
   const draft: TablePair = isLive ? { local: live.localTable, remote: live.remoteTable } : (edited ?? example)
   const rows = mergeTables(draft.local, draft.remote, config)
   const back = mergeTables(draft.remote, draft.local, config)
@@ -39,7 +64,7 @@ export function Merge({ data, edits, onEdit }: LabViewProps) {
     const { [member]: _, ...rest } = draft[side]
     setDraft({ ...draft, [side]: entry ? { ...rest, [member]: entry } : rest })
   }
-  const button = (label: string, next: TablePair | undefined) => (
+  const button = (label: string, next: TablePair) => (
     <button type="button" className="button small" data-picture="out" onClick={() => setDraft(next)}>
       {label}
     </button>
@@ -78,7 +103,6 @@ export function Merge({ data, edits, onEdit }: LabViewProps) {
         {button('Add a member', withMember(draft))}
         {button('Swap tables', { local: draft.remote, remote: draft.local })}
         {button('Apply merge', { ...draft, local: toMembershipTable(rows) })}
-        {hasLiveTables && edited && button('Follow the run', undefined)}
       </p>
       <MergeSettings config={config} members={rows.map(({ member }) => member)} onChange={setConfig} />
     </div>

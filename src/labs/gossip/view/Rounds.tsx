@@ -13,8 +13,8 @@ const HEADING = 38
 const GAP = 6
 const MIN_WIDTH = 88
 const MIN_NAMED_RADIUS = 8
-/** The grid keeps places for this many rounds, so that it is not rearranged while a usual rumor spreads. */
-const RESERVED_ROUNDS = 8
+/** The grid has places for a multiple of this many rounds, so that it is rarely rearranged while a rumor spreads. */
+const RESERVED_ROUNDS = 6
 
 /** The kinds of messages, with the most important drawn last. */
 const lines = [
@@ -26,8 +26,15 @@ const lines = [
 const statusLabels: Readonly<Record<RoundStatus, string>> = {
   fresh: 'newly informed',
   knows: 'informed',
-  ignorant: 'susceptible',
+  ignorant: 'not heard',
   down: 'down now',
+}
+
+/** What the place of a round that has not happened says. */
+const laterLabels: Readonly<Record<RumorRounds['phase'], string>> = {
+  spreading: 'to come',
+  complete: 'not needed',
+  stopped: 'no sender left',
 }
 
 /** Returns the grid with the largest pictures, and how many of the rounds it holds. */
@@ -35,9 +42,13 @@ function arrangeGrid(rounds: number, width: number, height: number): { columns: 
   const sizeIn = (columns: number, count: number): number =>
     Math.floor(Math.min(width / columns, height / Math.ceil(count / columns) - HEADING) - GAP)
   const most = Math.max(1, Math.floor(width / MIN_WIDTH))
-  const count = Math.max(RESERVED_ROUNDS, Math.min(rounds, most * Math.floor(height / MIN_WIDTH)))
+  const count = Math.max(
+    RESERVED_ROUNDS,
+    Math.min(RESERVED_ROUNDS * Math.ceil(rounds / RESERVED_ROUNDS), most * Math.floor(height / MIN_WIDTH)),
+  )
   let columns = 1
-  for (let other = 2; other <= most; other += 1) if (sizeIn(other, count) > sizeIn(columns, count)) columns = other
+  for (let other = 2; other <= most; other += 1)
+    if (count % other === 0 && sizeIn(other, count) > sizeIn(columns, count)) columns = other
   return { columns, size: Math.max(0, sizeIn(columns, count)), count }
 }
 
@@ -58,6 +69,8 @@ export function Rounds({ data }: LabViewProps) {
   const spread = data as RumorRounds
   const grid = useRef<HTMLOListElement>(null)
   const { columns, count, size } = arrangeGrid(spread.rounds.length, ...useSize(grid))
+  const last = spread.rounds.at(-1)
+  const later = last ? Array.from({ length: count - spread.rounds.length }, (_, index) => last.number + index + 1) : []
   const isRing = spread.rounds.some(({ statuses }) => statuses.length > 0)
   const hasDown = spread.rounds.some(({ statuses }) => statuses.includes('down'))
   const nodeSigns = (Object.keys(statusLabels) as RoundStatus[])
@@ -77,6 +90,26 @@ export function Rounds({ data }: LabViewProps) {
                 <RoundRing round={round} size={size} />
               ) : (
                 <RoundDisc round={round} size={size} up={spread.up} />
+              )}
+            </svg>
+          </li>
+        ))}
+        {later.map((number) => (
+          <li key={number} className="gossip-later" aria-hidden>
+            <span>Round {formatNumber(number)}</span>
+            <span>{laterLabels[spread.phase]}</span>
+            <svg width={size} height={size} aria-hidden>
+              {isRing ? (
+                <RoundRing
+                  round={{
+                    ...last!,
+                    deliveries: [],
+                    statuses: last!.statuses.map((status) => (status === 'fresh' ? 'knows' : status)),
+                  }}
+                  size={size}
+                />
+              ) : (
+                <RoundDisc round={{ ...last!, news: 0 }} size={size} up={spread.up} />
               )}
             </svg>
           </li>
@@ -104,7 +137,7 @@ function drawArrow(from: Point, to: Point, radius: number, reach: number): strin
 }
 
 function RoundRing({ round: { deliveries, statuses }, size }: RoundProps) {
-  const radius = Math.min(10, (1.1 * size) / Math.max(10, statuses.length))
+  const radius = Math.min(16, (1.1 * size) / Math.max(10, statuses.length))
   const reach = size / 2 - radius - 5
   const points = arrangeRing(statuses.length, [size / 2, size / 2], reach, reach)
   if (reach <= 0) return null

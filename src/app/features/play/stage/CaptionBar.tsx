@@ -28,7 +28,7 @@ interface CaptionBarProps {
 
 /** Explains the current state of the run. */
 export function CaptionBar({ tab, withSummary = false, prefersStep = false, children }: CaptionBarProps) {
-  const diagram = useSession(({ lab, frame }) => lab && findTabDiagram(lab, tab, frame?.params))
+  const diagram = useSession(({ lab, frame }) => lab && findTabDiagram(lab, tab, frame?.params, frame?.highlight))
   const tone = useDisplayedRun(({ frame }) => frame?.caption.tone)
   const text = useDisplayedRun(({ frame }) => frame?.caption.unqualified ?? frame?.caption.text)
   const live = tone && text !== undefined ? { tone, text } : undefined

@@ -1,11 +1,12 @@
 import { type ComponentType, useContext, useMemo } from 'react'
 import type { XYPlot } from '../../../../contract/chart.ts'
+import { embedsDiagram } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Lanes } from '../../../../contract/lanes.ts'
 import type { LabViewProps } from '../../../../view/lab-view.ts'
 import { PlaybackSpeedContext } from '../../../../view/motion.ts'
 import { NO_CONTROLS, type PictureControls, PictureControlsContext } from '../../../../view/touch/controls.ts'
-import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
+import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { showResultsTab } from '../../../state/page/panels.ts'
 import { createPictureControls } from '../../../state/page/picture-controls.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
@@ -113,6 +114,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
           onSet={onSet}
           onAct={onAct}
           onWhy={first && maps && !readOnly ? explain : undefined}
+          diagram={embedsDiagram(lab, view) && <LiveDiagram lab={lab} name={view} idle={!first} />}
           map={(name) => maps && <SweepMapView lab={lab} name={name} />}
         />
       </PlaybackSpeedContext>

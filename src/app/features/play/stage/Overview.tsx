@@ -46,7 +46,7 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
   const [needed, setNeeded] = useState(USUAL_DIAGRAM)
   const [override, setOverride] = useState<boolean>()
   const [isUsed, setUsed] = useState(false)
-  const diagram = useDisplayedRun(({ frame }) => findTabDiagram(lab, tab, frame?.params))
+  const diagram = useDisplayedRun(({ frame }) => findTabDiagram(lab, tab, frame?.params, frame?.highlight))
   const isRunB = useContext(DisplayedRunContext) !== useSession
   const usual = lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT
   const hasSystemView = lab.views?.some(({ key }) => key === tab.key)

@@ -51,7 +51,7 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
   const name = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never)) ?? 'it'
   const isOff = useSession(({ frame }) => frame?.outcome?.isOff)
   const diagram = useSession(({ frame }) =>
-    tab.kind === 'overview' ? findTabDiagram(lab, tab, frame?.params) : undefined,
+    tab.kind === 'overview' ? findTabDiagram(lab, tab, frame?.params, frame?.highlight) : undefined,
   )
   const [needed, setNeeded] = useState(USUAL_DIAGRAM)
   const root = useRef<HTMLDivElement>(null)

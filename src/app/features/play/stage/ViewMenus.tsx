@@ -1,5 +1,11 @@
 import { ChevronDown, Settings2 } from 'lucide-react'
-import { hasOwnTab, listViewTabs, repeatsOverview, type ViewTab } from '../../../../contract/display/layout.ts'
+import {
+  findIncidentDiagram,
+  hasOwnTab,
+  listViewTabs,
+  repeatsOverview,
+  type ViewTab,
+} from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { togglePanels } from '../../../state/page/panels.ts'
 import { openTab } from '../../../state/run/examples.ts'
@@ -21,8 +27,9 @@ interface MoreViewsProps {
 export function MoreViewsMenu({ lab, tabs, onOpen }: MoreViewsProps) {
   const selected = useSelectedTab(lab)
   const params = useSession((state) => state.frame?.params)
+  const incident = useSession(({ frame }) => findIncidentDiagram(frame?.highlight))
   const isListed = (view: ViewTab): boolean =>
-    !tabs?.some(({ key }) => key === view.key) && !(params && repeatsOverview(lab, view, params))
+    !tabs?.some(({ key }) => key === view.key) && !(params && !incident && repeatsOverview(lab, view, params))
   const items = listViewTabs(lab)
     .filter(isListed)
     .map((view) => {

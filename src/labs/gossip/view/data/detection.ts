@@ -30,7 +30,7 @@ const SPAN: Millis = 60_000
 const BEFORE: Millis = 40_000
 const MAX_SPAN: Millis = 180_000
 /** The axis starts at this length, and grows in steps. */
-const MIN_SPAN: Millis = 25_000
+const MIN_SPAN: Millis = 10_000
 const SPAN_STEP: Millis = 5000
 /** Detections closer together than this are labeled as simultaneous. */
 const TOGETHER: Millis = 10

@@ -2,14 +2,14 @@ import type { View } from '../../../../contract/lab.ts'
 import type { GossipWorld } from '../../model/world.ts'
 import type { params } from '../../params/index.ts'
 import { readDetectionTimeline } from './detection.ts'
+import { readMerge } from './merge.ts'
 import { readPropagationFrame } from './propagation.ts'
 import { readRumorRounds } from './rounds.ts'
-import { readMembershipTables } from './tables.ts'
 
 /** Custom views, rendered by `View.tsx`. */
 export const views: readonly View<typeof params, GossipWorld>[] = [
   { key: 'propagation', tab: 'Propagation', read: readPropagationFrame, first: true },
   { key: 'spread', tab: 'Propagation pattern', read: readRumorRounds },
   { key: 'detection', tab: 'Detection timeline', read: readDetectionTimeline, lanes: true },
-  { key: 'merge', tab: 'Membership merge', read: readMembershipTables },
+  { key: 'merge', tab: 'Membership merge', read: readMerge },
 ]
