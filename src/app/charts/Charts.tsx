@@ -125,10 +125,15 @@ export default function Charts(props: ChartsProps) {
   )
 }
 
-function useMarkers({ flags, isPlay, lab, scenario }: ChartsProps) {
+function useMarkers({ flags, lab, playPreset, scenario }: ChartsProps) {
   const actions = useSameValue(flags)
-  const opening = isPlay ? scenario?.params : undefined
-  const restarts = useSameValue(useMemo(() => (opening ? listRestartMarkers(lab, opening) : []), [lab, opening]))
+  const opening = scenario?.params
+  const restarts = useSameValue(
+    useMemo(
+      () => (opening && playPreset ? listRestartMarkers(lab, opening, playPreset) : []),
+      [lab, opening, playPreset],
+    ),
+  )
   return useMemo(() => [...restarts, ...actions], [restarts, actions])
 }
 

@@ -54,8 +54,8 @@ export interface ChartsProps {
   readonly goals?: readonly string[] | undefined
   /** Timeline markers for actions and for the point at which guided playback pauses. */
   readonly flags: readonly TimelineMarker[]
-  /** The run began as Play's, so a setting that differs from its start is the user's action too. */
-  readonly isPlay?: boolean | undefined
+  /** The key of Play or of the example as which the run began. A setting that differs from it is the user's action too. */
+  readonly playPreset?: string | undefined
   /** The playback position. */
   readonly position: Millis
   /** The furthest time played on this branch. It is later than `position` after a rewind. */

@@ -1,15 +1,14 @@
 import { formatParamValue, qualifiedLabel } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Param, ParamValues } from '../../contract/param.ts'
-import { PLAY } from '../../contract/play.ts'
 import type { TimelineMarker } from '../../worker/protocol.ts'
 
 /**
  * A change that restarts the run, such as a cluster's size, leaves no act. Returns a band over the whole run for each such
- * number in which the run's first settings differ from Play's.
+ * number in which the run's first settings differ from its preset's.
  */
-export function listRestartMarkers(lab: AnyLab, opening: ParamValues): readonly TimelineMarker[] {
-  const preset = lab.presets.find(({ key }) => key === PLAY)
+export function listRestartMarkers(lab: AnyLab, opening: ParamValues, presetKey: string): readonly TimelineMarker[] {
+  const preset = lab.presets.find(({ key }) => key === presetKey)
   return Object.entries<Param>(lab.params).flatMap(([name, param]) => {
     if (!param.restarts || param.kind !== 'number' || param.shownWhen?.(opening) === false) return []
     const from = Number(preset?.params?.[name] ?? param.default)

@@ -31,7 +31,7 @@ function bound(values: ScalingParams, which: 'upper' | 'lower'): number | undefi
 /** Headline metrics for a run. */
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Served', 'servedShare', 'of {arrived}', { tone: 'fine', none: 'no requests yet' }),
-  metric('Slow or failed', 'slowShare', 'whole run, >{latencyGoal}', { tone: 'failed', none: 'no requests yet' }),
+  metric('Slow or failed', 'slowShare', 'in the whole run', { tone: 'failed', none: 'no requests yet' }),
   metric('Scaling actions', 'actions', 'instance starts: {started}'),
   metric('Compute used', 'instanceHours', 'instance-hours'),
 ]

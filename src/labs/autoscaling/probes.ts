@@ -147,7 +147,10 @@ export const probes = {
     { covers: 'total' },
     plainCount('Flaps', ({ autoscaler }) => autoscaler.scaler.reversals),
   ),
-  started: withScope({ covers: 'total' }, plainCount('Instances started', ({ fleet, initialInstances }) => fleet.launched - initialInstances)),
+  started: withScope(
+    { covers: 'total' },
+    plainCount('Instances started', ({ fleet, initialInstances }) => fleet.launched - initialInstances),
+  ),
 } as const satisfies Readonly<Record<string, ScalingProbe>>
 
 /** Sampling period of all probes. */

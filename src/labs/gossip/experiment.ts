@@ -10,7 +10,7 @@ function describeScaling({ params: values, value }: Observation<typeof params>):
   if (small === undefined)
     return `Rumors took a median of ${formatRoundedDuration(time)} for ${formatNumber(values.nodes)} nodes`
   const growth = formatNumber(Math.round(values.nodes / OPENING_NODES))
-  return `With ${growth} times the nodes, rumors took ${(time / small).toFixed(1)} times as long`
+  return `Rumors took ${(time / small).toFixed(1)}× as long for ${growth}× the nodes`
 }
 
 export const experiment: Experiment<typeof params> = {
@@ -51,7 +51,9 @@ export const experiment: Experiment<typeof params> = {
     },
   ],
   // One rumor can miss two nodes and the next nearly all, so no single count describes the fault.
-  conclude: (grown) => `${describeScaling(grown)}. During the fault, nodes missed rumors.`,
+  conclude: (grown, _lossy, _healed, { value }) =>
+    `${describeScaling(grown)}, and missed some in the fault. ` +
+    `All knew of the crash within ${formatRoundedDuration(value('allKnew'))}.`,
   notes: ({ end, start, value }) => [
     { text: `median ${formatRoundedDuration(value('medianTimeToAll'))}`, row: 'result', start, end },
   ],

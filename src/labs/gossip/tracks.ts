@@ -72,9 +72,9 @@ const starts: LanesTrack<typeof params, GossipWorld> = {
   countMarks: ({ concurrentBegun, number }) => number + concurrentBegun,
 }
 
-/** A suspicion comes first, because an earlier death would hide it. */
+/** The more common of suspect and dead, or alive if no member is either. */
 const findNotableState = ({ stats: { stateCounts } }: GossipWorld): number =>
-  stateCounts[SUSPECT]! > 0 ? SUSPECT : stateCounts[DEAD]! > 0 ? DEAD : ALIVE
+  stateCounts[DEAD]! > stateCounts[SUSPECT]! ? DEAD : stateCounts[SUSPECT]! > 0 ? SUSPECT : ALIVE
 
 /** The observer's suspect or dead members, with their number. */
 const members: LanesTrack<typeof params, GossipWorld> = {

@@ -154,8 +154,9 @@ test('a name reaches into the gutter rather than stand on its band', () => {
 test('a change that restarts the run is a band over all of it', async () => {
   const lab = (await loadLab('gossip'))!
   const { params } = presetScenario(lab, 'play')
-  expect(listRestartMarkers(lab, { ...params, loss: 0.5 })).toEqual([])
-  expect(listRestartMarkers(lab, { ...params, nodes: 200 })).toEqual([
+  expect(listRestartMarkers(lab, { ...params, loss: 0.5 }, 'play')).toEqual([])
+  expect(listRestartMarkers(lab, presetScenario(lab, 'merging').params, 'merging')).toEqual([])
+  expect(listRestartMarkers(lab, { ...params, nodes: 200 }, 'play')).toEqual([
     { at: 0, end: Infinity, text: 'Nodes raised from 12 to 200' },
   ])
 })

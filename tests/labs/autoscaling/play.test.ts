@@ -20,3 +20,14 @@ test('the caption names a crash until the replacement is ready', () => {
   expect(at(10).caption.text).toContain('crash')
   expect(at(20).caption.text).not.toContain('crash')
 })
+
+test('Play’s metrics count the instances that flapping starts', () => {
+  const startsAfterSettling = (lower: number): number => {
+    const at = watchPlay(lab, { rate: 1500 }, { at: 200_000, set: { lower } })
+    expect(at(0).probe('started')).toBe(0)
+    const settled = at(200).probe('started')
+    return at(500).probe('started') - settled
+  }
+  expect(startsAfterSettling(0.35)).toBe(0)
+  expect(startsAfterSettling(0.75)).toBeGreaterThan(5)
+})

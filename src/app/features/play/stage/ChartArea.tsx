@@ -84,7 +84,7 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
   const playing = useDisplayedRun((state) => state.playing)
   const notes = useSameValue(useDisplayedRun((state) => selectExperiment(state)?.notes))
   const isLesson = useRunningStep() !== undefined
-  const isPlay = useSession(({ preset }) => isFreePlay(lab, preset)) && !isLesson
+  const playPreset = useSession(({ preset }) => (isFreePlay(lab, preset) && !isLesson ? preset : undefined))
   const scope = useSelectedScope()
   const keys = typeof rest.rows === 'object' ? rest.rows : undefined
   useWatchedScope(...(keys ? lab.charts.filter(({ key }) => keys.includes(key)).map((chart) => chart.scope) : [scope]))
@@ -100,7 +100,7 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
       reference={reference}
       goals={goals}
       flags={flags}
-      isPlay={isPlay}
+      playPreset={playPreset}
       notes={notes}
       scope={scope}
       position={frame.position.time}
