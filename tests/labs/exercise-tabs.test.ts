@@ -51,8 +51,8 @@ const exercises: Record<string, Record<string, Expectation>> = {
   },
   gossip: {
     spread: { shows: /"lost":[1-9]/ },
-    merge: { shows: /"state":"dead"/, byOffer: true },
-    detection: { shows: /"state":"dead"/, byOffer: true },
+    merge: { shows: /"state":"dead"/ },
+    detection: { shows: /"state":"dead"/ },
   },
   'health-checks': {
     flow: { shows: 'silent' },
