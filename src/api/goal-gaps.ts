@@ -3,51 +3,81 @@ import { describeGoal, serializeCondition } from '../contract/condition.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Goal } from '../contract/preset.ts'
 import { isSystem } from '../contract/system/lab.ts'
-import { type AnyRun, isWithinGoal, readProbe, startRun, watchGoals } from '../experiment/condition.ts'
+import {
+  type AnyRun,
+  GoalTracker,
+  isWithinGoal,
+  readProbe,
+  readVerdictValue,
+  startRun,
+  watchGoals,
+} from '../experiment/condition.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import { SettlingMonitor } from '../experiment/settling.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Budget } from '../sim/budget.ts'
-import { findFullLength } from './early-end.ts'
+import { watchEarlierMiss } from './earlier-misses.ts'
+import { watchLaterMiss } from './later-misses.ts'
+import { followRun, PERIODS, planLookAhead } from './look-ahead.ts'
 import type { RunRequest } from './request.ts'
 import { extendUntilSettled } from './run-length.ts'
 import { limitReplay, reachWithin } from './story-replays.ts'
 import type { GoalGap } from './types.ts'
 
-// What a passed goal did not cover. Each gap is a miss that a replay showed, so a goal that covers its run has none.
+// What a passed goal did not cover. Gaps come from a replay, so a goal that covers its run has none.
 
-/** Follows a momentary probe, and keeps the sample that is farthest outside the goal's bounds. */
-function watchWorst(lab: AnyLab, run: AnyRun, goal: Goal) {
-  const { atLeast = -Infinity, atMost = Infinity, probe } = goal
-  // A goal with a duration states its own scope.
-  const applies = lab.probes[probe]!.covers === 'now' && goal.for === undefined
-  let since: Millis | undefined
-  let worst = { at: 0, value: NaN, excess: 0 }
-  return {
-    sample(at: Millis): void {
-      const value = applies ? readProbe(lab, run, probe, at) : NaN
-      // A level that is still rising to its lower bound has not missed it.
-      if (value >= atLeast) since ??= at
-      const excess = Math.max(value - atMost, atLeast - value)
-      if (since !== undefined && excess > worst.excess) worst = { at, value, excess }
-    },
-    findGap(): GoalGap | undefined {
-      if (since === undefined || worst.excess === 0) return undefined
-      const use = lab.probes[probe]!.wholeRun ?? serializeCondition({ ...goal, for: run.now - since })
-      return { kind: 'earlier', at: worst.at, value: worst.value, use }
-    },
-  }
-}
+/** A bucket or a queue can take far longer to fill than any timer. A run with few events is followed for this long. */
+const MIN_LOOK_AHEAD: Millis = 24 * 3_600_000
+/** The time since a recovery is measured on the trial's seeds until they have had this many events. */
+const RECOVERY_EVENTS = 1_000_000
 
 function findOmitted(lab: AnyLab, run: AnyRun, goal: Goal): GoalGap | undefined {
-  const { combined, omits } = lab.probes[goal.probe]!
+  const { combined, omits, percentile, unit } = lab.probes[goal.probe]!
   if (omits === undefined) return undefined
   const value = readProbe(lab, run, omits)
-  if (!(value > 0)) return undefined
-  // A count cannot be added to a ratio, so a ratio reports whatever it omits.
-  const isRatio = lab.probes[goal.probe]!.unit === 'share'
-  if (!isRatio && isWithinGoal(goal, readProbe(lab, run, goal.probe) + value)) return undefined
-  return { kind: 'omitted', at: run.now, value, omits, use: combined ?? omits }
+  // A percentile tolerates omissions that fit above its rank. A ratio reports all, because no count can be added to it.
+  const matters = percentile
+    ? goal.atMost !== undefined && value > (1 - percentile.rank) * (value + readProbe(lab, run, percentile.of))
+    : unit === 'share' || !isWithinGoal(goal, readProbe(lab, run, goal.probe) + value)
+  return value > 0 && matters ? { kind: 'omitted', at: run.now, value, omits, use: combined ?? omits } : undefined
+}
+
+/**
+ * Returns the goal with a duration. After an injected fault, which the goal must not forbid, that is the time since the
+ * slowest seed recovered. Otherwise it is the time since the goal was first met.
+ */
+function* suggestDuration(
+  { lab, shared: { trial } }: RunRequest,
+  scenarios: readonly Scenario[],
+  goal: Goal,
+  missedAt: Millis,
+  budget: Budget,
+): Resumable<string | undefined> {
+  const followsAct = scenarios[0]!.acts.some(({ at }) => at <= missedAt)
+  let events = 0
+  let latest: Millis = 0
+  let firstMet: Millis | undefined
+  for (const scenario of scenarios) {
+    const run = startRun(lab, scenario)
+    const tracker = new GoalTracker(goal)
+    run.observer = {
+      sampled(time) {
+        if (tracker.sample(time, readVerdictValue(lab, run, goal, time))) firstMet ??= time
+      },
+    }
+    if (!(yield* reachWithin(run, { time: trial.until, event: Infinity }, budget))) return undefined
+    latest = Math.max(latest, tracker.since ?? trial.until)
+    events += run.number
+    if (!followsAct || events > RECOVERY_EVENTS) break
+  }
+  const sinceRecovery = followsAct ? 1000 * Math.floor((trial.until - latest) / 1000) : 0
+  return serializeCondition({ ...goal, for: sinceRecovery || trial.until - (firstMet ?? 0) })
+}
+
+/** A bound on usage is a budget for the trial's length, and a sum that has reached its lower bound stays there. */
+function canBeMissedLater(lab: AnyLab, { atMost, probe }: Goal): boolean {
+  const { covers, resets } = lab.probes[probe]!
+  return covers !== 'usage' && (covers !== 'total' || atMost !== undefined || resets === true)
 }
 
 /** Follows a run to its outcome, or for as many events as a replay may have. Returns false if it was stopped. */
@@ -58,58 +88,91 @@ function* reachOutcome(run: AnyRun, times: Iterable<Millis>, budget: Budget): Re
   return yield* reachWithin(run, { time: 1000 * Math.ceil(run.now / 1000), event: Infinity }, budget)
 }
 
-/** Replays one seed of the trial, goes on to `printedEnd` and to its outcome, and returns the gaps of each goal. */
+/** Replays the first of the trial's seeds, goes on to `printedEnd` and to its outcome, and returns the gaps of each goal. */
 export function* findGoalGaps(
   request: RunRequest,
-  scenario: Scenario,
+  scenarios: readonly Scenario[],
   goals: readonly Goal[],
   printedEnd: Millis,
   budget: Budget,
 ): Resumable<readonly (readonly GoalGap[])[]> {
   const { lab, shared } = request
+  const scenario = scenarios[0]!
   const run = startRun(lab, scenario)
   const measure = watchGoals(lab, run, goals)
   const tracker = run.observer
-  const watches = goals.map((goal) => watchWorst(lab, run, goal))
+  const watches = goals.map((goal) => watchEarlierMiss(lab, run, goal))
   const monitor = isSystem(lab) ? new SettlingMonitor(lab, scenario.acts, run) : undefined
   run.observer = {
     sampled(time) {
       tracker?.sampled?.(time)
       monitor?.sample(time)
-      for (const watch of watches) watch.sample(time)
+      for (const watch of watches) watch?.sample(time)
     },
   }
   const reach = (time: Millis) => reachWithin(run, { time, event: Infinity }, budget)
   if (!(yield* reach(shared.trial.until))) return []
 
   const hasOwnGoal = ({ omits, use }: GoalGap): boolean => goals.some(({ probe }) => [use, omits].includes(probe))
-  const gaps = goals.map((goal, i) =>
-    [watches[i]!.findGap() ?? [], findOmitted(lab, run, goal) ?? []].flat().filter((gap) => !hasOwnGoal(gap)),
-  )
-  function addLaterMisses(): void {
-    for (const [i, { passed, unfinished, value }] of measure().entries())
-      if (!passed && gaps[i]!.every(({ kind }) => kind !== 'later'))
-        gaps[i]!.unshift({ kind: 'later', at: run.now, value: unfinished || !Number.isFinite(value) ? null : value })
+  const gaps: GoalGap[][] = []
+  for (const [i, goal] of goals.entries()) {
+    const { covers, wholeRun } = lab.probes[goal.probe]!
+    const earlier = measure()[i]!.passed ? watches[i]?.findGap() : undefined
+    const needsDuration = earlier && covers === 'now' && !wholeRun
+    const use = needsDuration ? yield* suggestDuration(request, scenarios, goal, earlier.at, budget) : wholeRun
+    const found = [earlier && { ...earlier, ...(use && { use }) }, findOmitted(lab, run, goal)]
+    gaps.push(found.flatMap((gap) => (gap && !hasOwnGoal(gap) ? gap : [])))
+  }
+
+  const { lastAct, presetEnd, timer, timerEnd } = planLookAhead(request, scenario)
+  const horizon = Math.max(timerEnd, PERIODS * Math.max(run.now, printedEnd, presetEnd))
+  const open = new Map(goals.map((goal, i) => [i, watchLaterMiss(lab, run, goal, horizon)]))
+  function addLaterMisses(indices: readonly number[] = [...open.keys()]): void {
+    for (const i of indices) {
+      const { passed, unfinished, value } = measure()[i]!
+      if (passed) continue
+      gaps[i]!.unshift({ kind: 'later', at: run.now, value: unfinished || !Number.isFinite(value) ? null : value })
+      open.delete(i)
+    }
   }
   if (printedEnd > run.now && (yield* reach(printedEnd))) addLaterMisses()
-  const isOpen = monitor ? monitor.findUnsettled() !== undefined : findFullLength(request) > run.now
-  const times = monitor ? extendUntilSettled(lab, scenario, run, monitor) : [findFullLength(request)]
-  if (isOpen && (yield* reachOutcome(run, times, budget))) addLaterMisses()
+  for (const [i, goal] of goals.entries()) if (!canBeMissedLater(lab, goal)) open.delete(i)
+  if (open.size === 0) return gaps
+
+  const events = run.number
+  const isUnsettled = monitor ? monitor.findUnsettled() !== undefined : presetEnd > run.now
+  const times = monitor ? extendUntilSettled(lab, scenario, run, monitor) : [presetEnd]
+  if (isUnsettled && (yield* reachOutcome(run, times, budget))) addLaterMisses()
+  if (monitor || open.size === 0) return gaps
+
+  run.observer = undefined
+  yield* followRun(run, { events, timerEnd, until: Math.max(horizon, MIN_LOOK_AHEAD) }, budget, () => {
+    addLaterMisses([...open].flatMap(([i, isMissed]) => (isMissed() ? i : [])))
+    return open.size === 0
+  })
+  if (timer && run.now < lastAct + timer.value)
+    for (const i of open.keys())
+      gaps[i]!.push({ kind: 'unreached', at: run.now, value: timer.value, setting: timer.name })
   return gaps
 }
 
 /** States a gap, and the option or probe that closes it. */
 export function describeGoalGap({ lab, notation, shared }: RunRequest, goal: Goal, gap: GoalGap): string {
-  const { at, kind, omits, use = '', value } = gap
+  const { at, kind, omits, setting, use, value } = gap
   const passed = `“${describeGoal(lab, goal)}” passed`
+  const { until } = notation.options
+  if (kind === 'unreached')
+    return `${passed}, but ${setting} is ${formatDuration(value!)}, and the run was followed only for ${formatDuration(at)}. Use ${until} for a longer run.`
   const amount = value === null ? 'no result' : formatQuantity(value, lab.probes[omits ?? goal.probe]!.unit)
-  const advice = Object.hasOwn(lab.probes, use) ? `Add a goal on ${use} (${lab.probes[use]!.label})` : `Use ${use}`
+  const advice =
+    use === undefined
+      ? `Use ${until} ${notation.writeTime(at)}`
+      : Object.hasOwn(lab.probes, use)
+        ? `Add a goal on ${use} (${lab.probes[use]!.label})`
+        : `To require that it holds for longer, use ${use}`
   if (kind === 'later')
-    return (
-      `${passed} after ${formatDuration(shared.trial.until)}, but is missed after ${formatDuration(at)}, with ${amount}. ` +
-      `Use ${notation.options.until} ${notation.writeTime(at)}.`
-    )
-  if (kind === 'earlier')
-    return `${passed}, but ${goal.probe} covers only the end of the run. It was ${amount} at ${formatTimestamp(at)}. ${advice}.`
-  return `${passed}, but ${goal.probe} leaves out ${amount}, which ${omits} counts. ${advice}.`
+    return `${passed} after ${formatDuration(shared.trial.until)}, but is missed after ${formatDuration(at)}, with ${amount}. ${advice}.`
+  if (kind === 'omitted') return `${passed}, but ${goal.probe} leaves out ${amount}, which ${omits} counts. ${advice}.`
+  const scope = lab.probes[goal.probe]!.resets ? 'was reset during the run' : 'covers only the end of the run'
+  return `${passed}, but ${goal.probe} ${scope}. It was ${amount} at ${formatTimestamp(at)}. ${advice}.`
 }

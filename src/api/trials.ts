@@ -39,7 +39,7 @@ export async function checkGoals(request: RunRequest, measured: GoalTrial, execu
     (_, i) => results.length === trial.seeds && results.every(({ goals }) => goals[i]!.passed),
   )
   const gaps = passes.includes(true)
-    ? await execution.drive(findGoalGaps(request, sweep.scenarios[0]!, sweep.goals, printedEnd, execution.budget))
+    ? await execution.drive(findGoalGaps(request, sweep.scenarios, sweep.goals, printedEnd, execution.budget))
     : []
   const verdicts = sweep.goals.map((goal, i) => {
     const seeds = results.map(({ run, goals }) => ({

@@ -169,11 +169,13 @@ export interface GoalGap {
   /**
    * `later`: a run of length `at` misses the goal. `earlier`: the probe describes only the end of the run, and missed
    * the goal at `at`. `omitted`: the probe leaves out `value` outcomes, which the probe `omits` counts.
+   * `unreached`: the search for a later miss stopped at `at`, before the duration `value` of `setting` had elapsed.
    */
-  readonly kind: 'later' | 'earlier' | 'omitted'
+  readonly kind: 'later' | 'earlier' | 'omitted' | 'unreached'
   readonly at: number
   readonly value: number | null
   readonly omits?: string
+  readonly setting?: string
   /** The probe or goal that covers it. */
   readonly use?: string
 }

@@ -8,6 +8,8 @@ import { compile } from '../system/run.ts'
 
 const sim = (options: string) => runSimCommand([...options.split(' '), '--jobs=1'])
 const LIMITER = '--lab rate-limiting --preset play --set background=5 --goal refused:atMost:0'
+const play = (lab: string) => `--lab ${lab} --preset play`
+const gapsOf = async (options: string) => JSON.parse((await sim(`${options} --json`)).stdout).goals[0].uncovered
 const SPIKE = '--lab autoscaling --preset spike'
 const QUEUE = await toLink({ system: throttled })
 
@@ -45,16 +47,65 @@ describe('a passed goal', () => {
       '--goal slowShare:atMost:0.01',
     ],
     [
-      'an earlier queue',
-      `${SPIKE} --until 10m --goal waiting:atMost:100`,
-      { kind: 'earlier', use: expect.stringMatching(/^waiting:atMost:100:for:(599|600)000$/) },
-      '--goal waiting:atMost:100:for:599000',
+      'a count before its reset',
+      `${play('rate-limiting')} --act 5s:burst --act 20s:capacity=50 --goal refused:atMost:0`,
+      { kind: 'earlier', value: 14, use: 'runRefused' },
+      '--goal runRefused:atMost:0',
+    ],
+    [
+      'a ratio before its reset',
+      `${play('backpressure')} --set reaction=ignore --act 2s:offered=500 --act 10s:offered=5 --until 40s --goal lossShare:atMost:0.05`,
+      { kind: 'earlier', use: 'lost' },
+      '--goal lost:atMost:0',
+    ],
+    [
+      'waits that timed out',
+      `${play('distributed-lock')} --set ttl=60s --act 10s:crash --until 1m --goal runP95:atMost:2000`,
+      { kind: 'omitted', value: 20, use: 'gaveUp' },
+      '--goal gaveUp:atMost:0',
     ],
   ])('says that it did not cover %s, and its advice misses', async (_, options, gap, advice) => {
     const { status, stdout } = await sim(`${options} --seeds 1 --json`)
     expect([status, JSON.parse(stdout).goals]).toMatchObject([0, [{ passed: true, uncovered: [gap] }]])
     const kept = advice.startsWith('--until') ? options.replace(/ --until \w+/, '') : options
     expect((await sim(`${kept} ${advice} --seeds 1`)).status).toBe(5)
+  })
+
+  test.each([
+    ['rate-limiting', '--set focus=fixedWindow --set limit=100 --set window=15m --set background=12/min', 'refused'],
+    ['rate-limiting', '--set capacity=100 --set refill=1', 'refused'],
+    ['rate-limiting', '--set capacity=2000 --set refill=1', 'refused'],
+    ['health-checks', '--set liveReads=critical --set livePeriod=30s --set liveFall=3 --act 5s:dbDown', 'restarts'],
+    ['circuit-breaker', '--set callTimeout=60s --act 5s:kill', 'opens'],
+  ])('is followed as far as the settings need: %s %s', async (lab, settings, probe) => {
+    const options = `${play(lab)} ${settings} --goal ${probe}:atMost:0 --seeds 1`
+    const [{ at, kind }] = await gapsOf(options)
+    expect([kind, (await sim(`${options} --until ${at}`)).status]).toEqual(['later', 5])
+  })
+
+  test('says so if a timer is beyond the budget', async () => {
+    const options = `${play('circuit-breaker')} --set openWait=1h --set arrivalRate=200 --set serviceTime=5 --until 1s`
+    expect(await gapsOf(`${options} --goal opens:atMost:0 --seeds 1`)).toMatchObject([
+      { kind: 'unreached', setting: 'openWait' },
+    ])
+  })
+
+  test.each([
+    [`${play('health-checks')} --act 5s:hang --until 1m`, 'available:atLeast:6'],
+    [`${SPIKE} --until 10m`, 'waiting:atMost:100'],
+  ])('after a fault, is offered the time since every seed recovered: %s', async (scenario, goal) => {
+    const [{ kind, use }] = await gapsOf(`${scenario} --seeds 2 --goal ${goal}`)
+    const longer = use.replace(/\d+$/, (time: string) => Number(time) + 1000)
+    const check = async (own: string) => (await sim(`${scenario} --seeds 2 --goal ${own}`)).status
+    expect([kind, await check(use), await check(longer)]).toEqual(['earlier', 0, 5])
+  })
+
+  test.each([
+    '--lab autoscaling --preset hpa --until 5m --goal instanceHours:atMost:1',
+    `${play('circuit-breaker')} --act 5s:kill --until 1m --goal unserved:atMost:300`,
+    `${play('rate-limiting')} --goal refused:atMost:0`,
+  ])('is not faulted for what the run’s length alone adds: %s', async (options) => {
+    expect(await sim(`${options} --seeds 1`)).toMatchObject({ status: 0, stderr: '' })
   })
 
   test('says so below the verdict, on stderr and in a sweep', async () => {

@@ -1,0 +1,45 @@
+import type { Millis } from '../base/units.ts'
+import { UNFINISHED } from '../contract/chart.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { Goal } from '../contract/preset.ts'
+import { type AnyRun, isWithinGoal, readVerdictValue } from '../experiment/condition.ts'
+
+// A long enough run misses almost any goal, by chance or by its length alone. These rules keep the misses that show a change.
+
+/** Checkpoints in a row at which a level must miss its goal, before and after the horizon. */
+const STREAK = { near: 3, far: 10 }
+/** A total has changed its pace if it grows this many times as fast as before. */
+const SPEED_UP = 2
+/** After the horizon, fewer outcomes than this can be chance. */
+const MIN_OUTCOMES = 10
+
+/**
+ * Call this at the end of the trial, and the result at each later checkpoint. It tells whether the goal is missed for a
+ * reason that the trial did not show. `horizon` is the time within which the settings are expected to act.
+ */
+export function watchLaterMiss(lab: AnyLab, run: AnyRun, goal: Goal, horizon: Millis): () => boolean {
+  const { covers, unfinished, unit } = lab.probes[goal.probe]!
+  const read = () => ({ at: run.now, value: readVerdictValue(lab, run, goal) })
+  const trial = read()
+  const history = [trial]
+  let streak = 0
+
+  function hasSpedUp(value: number): boolean {
+    const isNear = run.now <= horizon
+    const before = (isNear ? trial : history.findLast(({ at }) => at <= run.now / 2)) ?? trial
+    const expected = (before.value * run.now) / Math.max(1, before.at)
+    return value > SPEED_UP * expected + (isNear ? 0 : MIN_OUTCOMES)
+  }
+  return () => {
+    history.push(read())
+    const { value } = history.at(-1)!
+    // The latest occurrence counts only once it is over.
+    const isKnown = covers === 'latest' ? unfinished && Number.isFinite(value) : !Number.isNaN(value)
+    streak = isKnown && !isWithinGoal(goal, value) ? streak + 1 : 0
+    if (streak === 0) return false
+    if (covers === 'total') return hasSpedUp(value)
+    if (run.now <= horizon) return streak >= STREAK.near
+    // A peak keeps every chance event.
+    return streak >= STREAK.far && (covers === 'now' || unit === 'share' || value === UNFINISHED)
+  }
+}
