@@ -59,7 +59,7 @@ export type ImportResult<P extends Params> =
 export interface ImportFailure {
   readonly failed: string
   /** Identifies the failures that callers treat differently. */
-  readonly code?: 'invalidYaml' | 'helmTemplate'
+  readonly code?: 'invalidYaml' | 'otherData' | 'helmTemplate'
   /** Set if the text has nothing for this importer, so that another importer's error or another lab takes precedence. */
   readonly unrecognized?: true
   /** Strings that occur in the text in this order. The error is reported on the line of the last one. */

@@ -78,6 +78,7 @@ const normalizeNumbers = (text: string): string =>
     .replace(/\b\d+ ?x (?=cool|wait|time|back|delay)/g, 'doubled ')
     .replace(/\b0 (?=fail|error)/g, 'no ')
     .replace(/\b(?:5xx|429|50[234])\b(?! ?(?:ms|s)\b)|(?<=(?:http|status|returns?) )500\b/g, 'error')
+    .replace(/\b500(?=(?: or|,| ?\/) ?error\b)|(?<=\berror(?: or|,| ?\/) ?)500(?= ?[,)])/g, 'error')
     .replace(/\b(?:5xx|429|50[234])s\b/g, 'errors')
     .replace(/\b2xx\b|\b200 ok\b|(?<=(?:http|status|returns?) )200\b/g, 'ok')
     .replace(/(?:\/ ?|\bper |\b(?:in|within|for|after) an? )(sec(?:ond)?|s|min(?:ute)?|hour)\b/g, ' in 1 $1')
@@ -162,9 +163,12 @@ const ALTERNATIVE = anyOf(
   /(?<=\d (?:\w+ )?(?:failures|errors)) or (?=.*\d)/,
 )
 
-/** Splits "5 failures or a 50% error rate" into alternatives. "Errors or timeouts" and "5 or more" stay whole. */
+/** Ends inside parentheses that follow a condition. In "trip (5 errors or 50%)", they hold the condition itself. */
+const IN_REMARK = /(?:\d|fail|error|succe)[^()]{0,80}\([^()]{0,80}/
+
+/** Splits "5 failures or a 50% error rate" into alternatives. "Errors or timeouts", "5 or more" and a remark in parentheses stay whole. */
 export const splitAlternatives = (label: string): readonly string[] =>
   label
     .replace(/<br ?\/?>|\\n/gi, ' ')
-    .split(new RegExp(ALTERNATIVE, 'i'))
+    .split(new RegExp(`(?:${ALTERNATIVE.source})(?<!${IN_REMARK.source})`, 'i'))
     .map((part) => part.trim())

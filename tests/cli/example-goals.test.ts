@@ -22,12 +22,7 @@ const examples = [
   ['timeToRecover:atMost:8000', BREAKER, '', 'openWait=10m'],
   ['runP99:atMost:300', BREAKER, '', 'callTimeout=5s'],
   ['p99:atMost:300:for:5000', BREAKER, '', 'callTimeout=5s --set serviceTime=400'],
-  [
-    'waiting:atMost:19',
-    `${BREAKER} --preset overload --set windowCalls=100 --until 9.5s`,
-    'failuresToOpen=5',
-    'failuresToOpen=100',
-  ],
+  ['wasted:atMost:100', `${BREAKER} --preset overload --set windowCalls=100`, 'failuresToOpen=5', 'failuresToOpen=100'],
   ['timeToRecover:atMost:8000', WORKFLOW, '', 'openWait=1m'],
   ['opens:atLeast:1', WORKFLOW, '', 'countsTimeouts=false'],
   [

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { run, toLink } from '../../src/api/index.ts'
 import { runSimCommand } from '../../src/cli/sim-command.ts'
 import { simulate } from '../../src/cli/sim-run.ts'
-import { loadAllLabs } from '../../src/labs/catalog.ts'
+import { loadAllLabs, loadLabs } from '../../src/labs/catalog.ts'
 import { throttled } from '../system/analysis/slow-incidents.ts'
 import { compile } from '../system/run.ts'
 
@@ -59,10 +59,10 @@ describe('a passed goal', () => {
       '--goal lost:atMost:0',
     ],
     [
-      'waits that timed out',
-      `${play('distributed-lock')} --set ttl=60s --act 10s:crash --until 1m --goal runP95:atMost:2000`,
-      { kind: 'omitted', value: 20, use: 'gaveUp' },
-      '--goal gaveUp:atMost:0',
+      'an earlier queue',
+      `${SPIKE} --until 10m --goal waiting:atMost:100`,
+      { kind: 'earlier', use: expect.stringMatching(/^waiting:atMost:100:for:(599|600)000$/) },
+      '--goal waiting:atMost:100:for:599000',
     ],
   ])('says that it did not cover %s, and its advice misses', async (_, options, gap, advice) => {
     const { status, stdout } = await sim(`${options} --seeds 1 --json`)
@@ -83,6 +83,17 @@ describe('a passed goal', () => {
     expect([kind, (await sim(`${options} --until ${at}`)).status]).toEqual(['later', 5])
   })
 
+  test('on a percentile names the waits that timed out', async () => {
+    const options = `${play('distributed-lock')} --set ttl=60s --act 10s:crash --until 1m --goal runP95:atMost:2000`
+    expect(await gapsOf(`${options} --seeds 1`)).toContainEqual({
+      kind: 'omitted',
+      at: 60_000,
+      value: 20,
+      omits: 'gaveUp',
+      use: 'gaveUp',
+    })
+  })
+
   test('says so if a timer is beyond the budget', async () => {
     const options = `${play('circuit-breaker')} --set openWait=1h --set arrivalRate=200 --set serviceTime=5 --until 1s`
     expect(await gapsOf(`${options} --goal opens:atMost:0 --seeds 1`)).toMatchObject([
@@ -92,7 +103,7 @@ describe('a passed goal', () => {
 
   test.each([
     [`${play('health-checks')} --act 5s:hang --until 1m`, 'available:atLeast:6'],
-    [`${SPIKE} --until 10m`, 'waiting:atMost:100'],
+    ['--lab circuit-breaker --preset overload --set windowCalls=100 --set failuresToOpen=5', 'waiting:atMost:19'],
   ])('after a fault, is offered the time since every seed recovered: %s', async (scenario, goal) => {
     const [{ kind, use }] = await gapsOf(`${scenario} --seeds 2 --goal ${goal}`)
     const longer = use.replace(/\d+$/, (time: string) => Number(time) + 1000)
@@ -123,7 +134,7 @@ describe('a passed goal', () => {
   )
 
   test('names only probes that exist', async () => {
-    for (const { id, probes } of [compile(throttled), ...(await loadAllLabs())]) {
+    for (const { id, probes } of [compile(throttled), ...(await loadLabs())]) {
       const named = Object.values(probes).flatMap((own) => [own.wholeRun, own.omits, own.combined, own.percentile?.of])
       expect(
         named.filter((key) => key !== undefined && !(key in probes)),

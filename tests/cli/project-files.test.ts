@@ -162,6 +162,17 @@ resilience4j.timelimiter.configs.default.timeoutDuration: 7s\n`
     expect((await readFolder('circuit-breaker', files)).params).toEqual(params)
   })
 
+  test.each([
+    ['', 60_000],
+    [defaults, 2000],
+  ])('seconds under a duration is ignored (%#)', async (inherited, openWait) => {
+    const text = `${inherited}${key}:\n  wait-duration-in-open-state:\n    seconds: 5`
+    expect(await read('circuit-breaker', { 'application.yml': text })).toMatchObject({
+      params: { openWait },
+      messages: expect.stringContaining('Spring Boot ignores'),
+    })
+  })
+
   test('an entry’s name selects its application', async () => {
     const files = { 'a.yml#payments': named('a') + base('7s'), 'b.yml': named('b') + base('9s') }
     expect((await read('circuit-breaker', files)).params.openWait).toBe(7000)
@@ -372,9 +383,49 @@ spec:
     const files = { 'hpa.yaml': base, 'patch.yaml': patch }
     await expectLike('autoscaling', files, base)
     expect(await read('autoscaling', files)).toMatchObject({
-      params: { target: 0.5 },
+      params: { hpaCpu: 0.5 },
       messages: expect.stringContaining('kubectl kustomize'),
     })
+  })
+
+  const hpa = (spec: string) =>
+    `apiVersion: autoscaling/v1\nkind: HorizontalPodAutoscaler\nmetadata: { name: shop }\nspec: { ${spec} }`
+  const whole = hpa(
+    'scaleTargetRef: { name: shop }, minReplicas: 2, maxReplicas: 8, targetCPUUtilizationPercentage: 50',
+  )
+  const change = hpa('scaleTargetRef: { name: shop }, maxReplicas: 20')
+
+  test.each(['patches: [{ path: hpa.yaml }]', 'patchesStrategicMerge: [./hpa.yaml]', '# patches: [hpa.yaml]'])(
+    'a file that is no resource is named and left out: %s',
+    async (list) => {
+      const files = {
+        'base/hpa.yaml': whole,
+        'prod/hpa.yaml': change,
+        'prod/kustomization.yaml': `resources: [../base]\n${list}`,
+      }
+      expect(await readFolder('autoscaling', files)).toMatchObject({
+        params: { minInstances: 2, maxInstances: 8, hpaCpu: 0.5 },
+        messages: expect.stringMatching(/left out.*: prod.hpa.yaml\./i),
+      })
+    },
+  )
+
+  test.each<[Files, string]>([
+    [
+      { 'patch.yaml': hpa('maxReplicas: 20') },
+      'is a patch. Assumed in place of its base’s values: minReplicas 1, a CPU target of 80%',
+    ],
+    [{ 'patch.yaml': change, 'kustomization.yaml': 'patches: [{ path: patch.yaml }]' }, 'read without their base'],
+  ])('a patch without its base says what it assumes (%#)', async (files, notice) => {
+    expect(await read('autoscaling', files)).toMatchObject({
+      params: { hpaCpu: 0.8 },
+      messages: expect.stringContaining(notice),
+    })
+  })
+
+  test('an HPA without behavior replaces the preset’s scale-down window with the controller’s', async () => {
+    const { params } = await readImports('autoscaling', ['--preset', 'play', ...toImports({ 'hpa.yaml': whole })])
+    expect(params.hpaDownWindow).toBe(300_000)
   })
 
   test('a patch without its base’s namespace is no second service', async () => {
@@ -469,6 +520,16 @@ test.each(['istio', 'envoy'])('a call’s load balancer returns from its %s expo
   expect((await importCall(stdout)).stdout).toContain('balancer: least-request')
   expect((await importCall(destinationRule)).stdout).toContain('balancer: least-request')
   expect((await importCall(stdout.replaceAll('LEAST_REQUEST', 'MAGLEV'))).stderr).toContain('MAGLEV is not simulated')
+})
+
+test('a download of another metric is named and skipped', async () => {
+  const download = (label: string) =>
+    `Full label,AWS/Lambda ${label} 60\n2026/03/02 09:00:00,600\n2026/03/02 09:01:00,1200`
+  const files = { 'duration.csv': download('Duration Average'), 'invocations.csv': download('Invocations Sum') }
+  expect(await readFolder('autoscaling', files)).toMatchObject({
+    params: { trace: '0:10,60:20' },
+    messages: expect.stringContaining('not imported: duration.csv.'),
+  })
 })
 
 test('a column that is taken as the total of the others is named', async () => {

@@ -56,6 +56,12 @@ describe('breaker labels', () => {
       'Closed --> Open : 2 errors in a row or 9 errors',
       'failure [failures in a row >= 2] or failure [recent failures >= 9]',
     ],
+    ['Closed --> Open : 3 consecutive failures (500 or 503)', 'failure [failures in a row >= 3]'],
+    ['Closed --> Open : 3 consecutive failures (timeout or 5xx)', 'failure [failures in a row >= 3]'],
+    [
+      'Closed --> Open : trip (2 errors in a row or 9 errors)',
+      'failure [failures in a row >= 2] or failure [recent failures >= 9]',
+    ],
     ['Closed --> Open : failure if calls > 3', 'failure [calls > 3]'],
     ['Closed --> Open : 3 errors / wait = 2 s', 'failure [recent failures >= 3] / wait = 2 s'],
     ['Closed --> Open', 'failure [recent failures >= failuresToOpen]'],

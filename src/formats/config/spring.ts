@@ -6,10 +6,21 @@ import { collectNested, fieldOf, itemsOf, scalarText } from '../syntax/source.ts
 
 type Tree = Record<string, unknown>
 
+/** Editors suggest the getters of `Duration` as keys, but Spring binds a duration only from a single value. */
+const DURATION_PART =
+  /^(?:resilience4j|management)\..*(?:duration|period|time-?to-?live)[\w-]*\.(?:nanos?|millis|(?:milli)?seconds|minutes|hours)$/i
+const MAX_KEY_LENGTH = 300
+
 /** Sets a value at a dotted path. `list[0]` starts a list, and other indices append to it. */
-function put(tree: Tree, path: readonly string[], value: unknown): void {
+function put(tree: Tree, path: readonly string[], value: unknown, notices?: Set<string>): void {
   if (isFields(value) && Object.keys(value).length > 0) {
-    for (const [key, inner] of Object.entries(value)) put(tree, [...path, ...key.split('.', 20)], inner)
+    for (const [key, inner] of Object.entries(value)) put(tree, [...path, ...key.split('.', 20)], inner, notices)
+    return
+  }
+  const name = path.join('.').slice(0, MAX_KEY_LENGTH)
+  if (DURATION_PART.test(name)) {
+    notices?.add(`Spring Boot ignores ${name}, and so does this import. Write the duration as one value, such as 5s.`)
+    put(tree, path.slice(0, -2), null)
     return
   }
   let node = tree
@@ -29,9 +40,9 @@ function put(tree: Tree, path: readonly string[], value: unknown): void {
   node[key] = index === undefined ? leaf : [index === '0]' ? [] : (before ?? []), leaf].flat()
 }
 
-function treeOf(documents: readonly unknown[]): Fields {
+function treeOf(documents: readonly unknown[], notices?: Set<string>): Fields {
   const tree: Tree = Object.create(null)
-  for (const document of documents) put(tree, [], document)
+  for (const document of documents) put(tree, [], document, notices)
   return tree
 }
 
@@ -158,7 +169,7 @@ export function readSpringSettings(documents: readonly unknown[], root: string):
   const unread = documents.filter(applies).flatMap((document) => listImports(document, []))
   if (unread.length > 0)
     notices.add(`Not among the imported files, although spring.config.import loads it: ${formatList(unread, 8)}.`)
-  const settings = resolvePlaceholders(treeOf([...used])[root], tree, notices)
+  const settings = resolvePlaceholders(treeOf([...used], notices)[root], tree, notices)
   return { settings, notices: [...notices] }
 }
 

@@ -2,9 +2,10 @@ import type { ImportFailure } from '../../contract/tools.ts'
 import { parseNumberColumn } from '../syntax/numbers.ts'
 import type { Row } from '../syntax/table.ts'
 import { parseTimeColumn, type TimeColumn } from '../syntax/times.ts'
+import { selectLoadColumns } from './load-columns.ts'
 import { parseRequestTable } from './load-log.ts'
-import { inferQuantity, isDerivedRate, parseCloudWatchLabel, statedTimeUnit } from './quantity-name.ts'
-import { type Column, quoteNames, type RecordedSeries, type Series } from './series.ts'
+import { inferQuantity, statedTimeUnit } from './quantity-name.ts'
+import { type Column, describeLeftOut, quoteNames, type RecordedSeries, type Series } from './series.ts'
 
 /** Rows and column names. `names` is empty if there is no header. */
 export interface Table {
@@ -117,7 +118,7 @@ function timesOf(
     if ('failed' in times || mostly(column.cells, (_, i) => !Number.isNaN(times.seconds[i])))
       return { ...times, columns: [column] }
   }
-  return { failed: describeMissingTimes(named) }
+  return { failed: describeMissingTimes(named), ...(named.length === 0 && { code: 'otherData' }) }
 }
 
 function describeMissingTimes([named]: readonly Column[]): string {
@@ -126,47 +127,6 @@ function describeMissingTimes([named]: readonly Column[]): string {
     ? `The column ${quoteNames([named.name])} has values such as “${first.slice(0, 40)}”, which are not times`
     : 'No time column was found'
   return `${cause}. Use seconds, dates such as 2024-05-31 10:00, or times of day.`
-}
-
-/** Flags, calendar fields and row numbers, which describe a row and must not be added to its load. */
-const DESCRIPTIVE =
-  /^(is|has)[ _]|flag$|holiday|week(day|end)|^(hour|day)[ _]?of[ _]?\w+$|^(id|index|day|week|month|quarter|year|unnamed: \d+)$/i
-
-/** Whether a column is named as the load, and not after a service or a path such as `query-service`. */
-const isNamedAsLoad = ({ name, quantity }: Column): boolean =>
-  quantity.kind === 'rate' || (quantity.kind === 'requests' && !/[-/]|service/i.test(name))
-
-/** Selects the request columns by the unit in their cells, or else by name. Several columns of the same kind are summed later. */
-function requestsOf(columns: readonly Column[], separator: string): readonly Column[] | ImportFailure {
-  const numeric = columns.filter(
-    ({ name, quantity, cells }) =>
-      !(quantity.kind === 'unknown' && DESCRIPTIVE.test(name)) &&
-      mostly(cells, (cell) => looksNumeric(cell) && !DATED.test(cell)),
-  )
-  const rates = numeric.some(isNamedAsLoad)
-    ? []
-    : numeric.filter(({ cells, name }) => !isDerivedRate(name) && parseNumberColumn(cells, separator).perSecond)
-  if (rates.length > 0) return rates
-  for (const kind of ['rate', 'requests', 'count', 'counter'] as const) {
-    const found = numeric.filter(({ quantity }) => quantity.kind === kind)
-    if (found.length > 0) return found
-  }
-  if (numeric.length === 0) return { failed: 'No numeric column was found besides the time column.' }
-  const values = numeric.filter(({ name, quantity }) => quantity.kind === 'unknown' && /^_?value$/i.test(name))
-  if (values.length === 1) return values
-  const named = numeric.every(({ name }) => name !== '')
-  if (numeric.every(({ quantity }) => quantity.kind === 'unknown') && (named || numeric.length === 1)) return numeric
-  if (!named)
-    return {
-      failed: `The table has ${numeric.length + 1} unnamed columns. Add a header such as “time,requests/s”.`,
-    }
-  const [label] = numeric.flatMap(({ name }) => parseCloudWatchLabel(name) ?? [])
-  if (label)
-    return {
-      failed: `The ${label.statistic} of ${label.metric} is no request count. Download the Sum of a metric such as RequestCount.`,
-    }
-  const names = numeric.map(({ name }) => name.slice(0, 40)).slice(0, 6)
-  return { failed: `The request column could not be identified among: ${names.join(', ')}. Name it “requests/s”.` }
 }
 
 /** Returns each row's series name. If timestamps repeat, the text columns distinguish the interleaved series. */
@@ -200,7 +160,7 @@ export function extractSeries(table: Table, separator: string): RecordedSeries |
     return { failed: 'The table has one row, and no column is named as a time or a request rate.', unrecognized: true }
   if (!isData(table, separator)) return 'failed' in read ? { ...read, unrecognized: true } : { ...read, doubtful: true }
   const line = separator === '' ? undefined : (table.header ?? table.rows[0]?.location)
-  return 'failed' in read && line ? { failed: `${line.replace('line', 'Line')}: ${read.failed}` } : read
+  return 'failed' in read && line ? { ...read, failed: `${line.replace('line', 'Line')}: ${read.failed}` } : read
 }
 
 function seriesIn(table: Table, separator: string): RecordedSeries | ImportFailure {
@@ -212,7 +172,8 @@ function seriesIn(table: Table, separator: string): RecordedSeries | ImportFailu
   const times = timesOf(columns, separator)
   if ('failed' in times) return times
   const rest = columns.filter((column) => !times.columns.includes(column))
-  const requests = requestsOf(rest, separator)
+  const numeric = rest.filter(({ cells }) => mostly(cells, (cell) => looksNumeric(cell) && !DATED.test(cell)))
+  const requests = selectLoadColumns(numeric, separator)
   if ('failed' in requests) return requests
   const names = seriesNames(rest, times.seconds)
   const series = new Map<string, Series & { readonly points: Series['points'][number][] }>()
@@ -224,12 +185,14 @@ function seriesIn(table: Table, separator: string): RecordedSeries | ImportFailu
       `${quoteNames([timeName]) || 'The time column'} was treated as seconds, because no unit is given. ` +
         'For another unit, name the column “minutes” or “time (ms)”.',
     )
-  if (requests.length < rest.filter(({ cells }) => cells.some(looksNumeric)).length)
+  const leftOut = rest.filter(({ cells }) => cells.some(looksNumeric) && !requests.some((used) => used.cells === cells))
+  if (leftOut.length > 0)
     notices.push(
       `Imported columns: ${requests
         .map(({ name }) => name)
         .slice(0, 6)
         .join(', ')}.`,
+      describeLeftOut(leftOut),
     )
   for (const column of requests) {
     const { values, ambiguity, perSecond } = parseNumberColumn(column.cells, separator)

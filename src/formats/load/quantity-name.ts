@@ -152,9 +152,16 @@ function multiplierOf(query: string): number {
   return product > 0 && Number.isFinite(product) ? Number(product.toPrecision(12)) : 1
 }
 
-/** Whether a series in requests per second is a part or a statistic of the load, and so must not be added to it. */
-export const isDerivedRate = (name: string): boolean =>
-  FAILED.test(name) || /\b(mean|min|max|avg|average|median|peak|limit|capacity|p\d\d)\b/i.test(wordsOf(name))
+/** Whether a series is a statistic of the load or a bound on it, and so must not be added to it. */
+export const isStatistic = (name: string): boolean =>
+  /\b(mean|(?<!\/ ?|per )min|max|avg|average|median|peak|limit|capacity|p\d\d)\b/i.test(wordsOf(name))
+
+/** Returns the outcome that a series counts, by its name or its labels. */
+export function outcomeOf(name: string): 'success' | 'failure' | undefined {
+  const text = name.slice(0, MAX_NAME_LENGTH).replaceAll('_', ' ')
+  if (FAILED.test(text) || /[Uu]nsuccess|\bKO\b/.test(text)) return 'failure'
+  return /succe[se]|erfolg|\b(ok|passed|2xx|200)\b/i.test(text) ? 'success' : undefined
+}
 
 /** CloudWatch's full label ends in the metric, the statistic and the period in seconds. The rest names the resource. */
 export function parseCloudWatchLabel(name: string) {
@@ -162,7 +169,13 @@ export function parseCloudWatchLabel(name: string) {
     /(\S+) (Sum|SampleCount|Average|Minimum|Maximum|p[\d.]+) ([1-9]\d*)$/.exec(name.slice(-MAX_NAME_LENGTH)) ?? []
   if (statistic === undefined) return undefined
   const isLoad = inferQuantity(metric).kind !== 'other' && !/throttle|connection|host|consumed|[1-5]xx/i.test(metric)
-  return { metric, statistic, period: Number(period), isLoad }
+  return {
+    metric,
+    statistic,
+    period: Number(period),
+    isLoad,
+    dimensions: name.slice(-MAX_NAME_LENGTH).split(' ').slice(0, -3),
+  }
 }
 
 /** Infers what a column or metric measures from its name. */

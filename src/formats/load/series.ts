@@ -1,4 +1,5 @@
 import { formatDuration, formatNumber } from '../../base/units.ts'
+import { formatList } from '../../base/word-list.ts'
 import { type Quantity, statedInterval } from './quantity-name.ts'
 
 /** A raw data point and its location in the input. */
@@ -27,6 +28,17 @@ export function quoteNames(names: readonly string[]): string {
   const known = [...new Set(names)].filter((name) => name !== '')
   const listed = known.slice(0, 3).map((name) => `“${name.slice(0, 80)}”`)
   return listed.join(', ') + (known.length > 3 ? ` and ${formatNumber(known.length - 3)} more` : '')
+}
+
+/** More names do not fit in a notice. */
+const MAX_LEFT_OUT = 40
+
+/** Names the columns or series that are not part of the load. A long name keeps its end, where CloudWatch has the metric. */
+export function describeLeftOut(items: readonly { readonly name: string }[]): string {
+  const names = items.map(({ name }) =>
+    name ? `“${name.length > 80 ? `…${name.slice(-80)}` : name}”` : 'an unnamed column',
+  )
+  return `Left out: ${formatList(names, MAX_LEFT_OUT)}.`
 }
 
 /** The series found in a table, with per-row errors and general notices. */
@@ -205,15 +217,18 @@ const inOrder = (points: readonly Point[]): boolean =>
 export function ratesOf({ errors, notices, series }: RecordedSeries): Rates {
   const filled = series.filter(({ points }) => points.length > 0)
   const totals = filled.filter(isTotal)
-  const taken = totals.length === 1 ? totals : filled
+  // The AWS CLI returns each metric as a series. This one is an average of the requests that RequestCount counts.
+  const counted = filled.filter(({ name }) => !name.includes('RequestCountPerTarget'))
+  const taken = totals.length === 1 ? totals : counted.length > 0 ? counted : filled
   const messages = [...notices]
   if (!taken.every(({ points }) => inOrder(points))) messages.push('Times were not in order: the points were sorted.')
   const rates = taken.map((item) =>
     toRates({ ...item, points: [...item.points].sort((a, b) => a.seconds - b.seconds) }),
   )
   const names = quoteNames(taken.map(({ name }) => name))
-  if (taken.length < filled.length)
+  if (taken.length < filled.length && totals.length === 1)
     messages.push(`Only ${names} was imported, as the total of the other series. Rename it to add them all up.`)
+  if (taken.length < filled.length) messages.push(describeLeftOut(filled.filter((item) => !taken.includes(item))))
   if (taken.length > 1) messages.push(`${taken.length} series were added up${names && `: ${names}`}.`)
   const points = rates.length === 1 ? (rates[0]?.points ?? []) : sumSeries(rates.map((item) => item.points))
   return { points, errors, notices: [...messages, ...describeReadings(taken, rates)] }

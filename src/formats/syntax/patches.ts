@@ -1,6 +1,8 @@
 import { groupBy } from '../../base/group-by.ts'
 import { formatList } from '../../base/word-list.ts'
 import { type Fields, isFields } from './fields.ts'
+import { findNonResources } from './kustomization.ts'
+import { splitFiles } from './project.ts'
 import { fieldOf, scalarText } from './source.ts'
 import { readYaml } from './yaml.ts'
 
@@ -37,7 +39,22 @@ export function describePatches(patches: readonly Fields[]): readonly string[] {
 const PATCHED_KIND =
   /^kind: *["']?(?:Deployment|StatefulSet|DaemonSet|Rollout|Canary|HorizontalPodAutoscaler|ScaledObject)\b/m
 
-/** Blanks the patches among YAML documents. Comments and line numbers stay. */
+/** Blanks the files of a joined text that its kustomizations do not list as resources. Line numbers stay. */
+export async function withoutNonResources(
+  text: string,
+): Promise<{ readonly text: string; readonly patches: readonly string[]; readonly unlisted: readonly string[] }> {
+  const { patches, unlisted } = await findNonResources(splitFiles(text))
+  const lines = text.split('\n')
+  for (const file of [...patches, ...unlisted])
+    lines.fill('', file.linesBefore, file.linesBefore + file.text.trimEnd().split('\n').length)
+  return {
+    text: lines.join('\n'),
+    patches: patches.map(({ name }) => name),
+    unlisted: unlisted.map(({ name }) => name),
+  }
+}
+
+/** Blanks the patches that come without their kustomization. Comments and line numbers stay. */
 export async function withoutPatches(
   text: string,
 ): Promise<{ readonly text: string; readonly notices: readonly string[] }> {

@@ -4,13 +4,14 @@ interface NamedFile {
   readonly name: string
 }
 
-/** Splits a path with either separator, and resolves `.` and `..`. */
+/** Splits a path at either kind of slash, and resolves `.` and `..`. */
 export function splitPath(path: string): readonly string[] {
-  const parts: string[] = []
-  for (const part of path.split(/[\\/]/))
-    if (part === '..') parts.pop()
-    else if (part !== '' && part !== '.') parts.push(part)
-  return parts
+  const segments: string[] = []
+  for (const [index, segment] of path.split(/[\\/]/).entries()) {
+    if (segment === '..' && segments.length > 0 && segments.at(-1) !== '..') segments.pop()
+    else if (segment !== '.' && (segment !== '' || index === 0)) segments.push(segment)
+  }
+  return segments
 }
 
 export const folderOf = ({ name }: NamedFile): string => splitPath(name).slice(0, -1).join('/')
@@ -36,7 +37,7 @@ export function findRelative<File extends NamedFile>(
   from: NamedFile,
   path: string,
 ): File | undefined {
-  const parts = splitPath(`${folderOf(from)}/${path}`)
+  const parts = splitPath(`${from.name}/../${path}`)
   const named = files.filter((file) => file.name !== from.name && file.name.endsWith(parts.at(-1) ?? '/'))
   return (
     named.find(({ name }) => splitPath(name).join('/') === parts.join('/')) ??

@@ -36,9 +36,12 @@ export function springProfileOf(file: ProjectFile, others: readonly ProjectFile[
 /** Whether a text has a directive that ends as those of NGINX do. */
 export const isNginxText = (text: string): boolean => /\S;[ \t]*(?:$|[#}])/m.test(text)
 
+export const isKustomization = ({ name, text }: ProjectFile): boolean =>
+  /(?:kustomization\.ya?ml|\bKustomization)$/.test(name) || /^kind: *Kustomization\b/m.test(text)
+
 /** Whether a file is a kustomization that can change the settings of its resources. */
 export const isOverlay = ({ name, text }: ProjectFile): boolean =>
-  (/kustomization\.ya?ml$/.test(name) || /^(?:kind: *Kustomization\b|resources:|bases:)/m.test(text)) &&
+  (isKustomization({ name, text }) || /^(?:resources|bases):/m.test(text)) &&
   /^(?:patches\w*|replacements|components|transformers|replicas):(?![ \t]*(?:\d|\[\]))/m.test(text)
 
 /** Returns a file's format, if it is one whose files refer to each other. */
@@ -50,7 +53,7 @@ export function formatOf(file: ProjectFile): Format | undefined {
     /\.(?:java|[cm]?[jt]s|go|cs|py|scala|sh|csv|log|[jt]sx|s?css|sql|php|rs|c|h|cpp)$/i.test(name)
   )
     return undefined
-  if (/\bkind["']?: *["']?[A-Z]/.test(text) || isOverlay(file)) return 'kubernetes'
+  if (/\bkind["']?: *["']?[A-Z]/.test(text) || isKustomization(file) || isOverlay(file)) return 'kubernetes'
   if (SPRING_FILE.test(name) || /^(?:resilience4j|management|spring|bucket4j)[.:]/m.test(text)) return 'spring'
   if (name.endsWith('.tf')) return 'terraform'
   if (/\.(?:ya?ml|json)$/i.test(name)) return text.includes('type.googleapis.com/envoy.') ? 'envoy' : undefined

@@ -5,7 +5,7 @@ import { outOfRange, roundToValid } from '../../contract/range.ts'
 import type { Importer, ImportFailure, ImportResult, LabTools } from '../../contract/tools.ts'
 import { lineAt } from '../../formats/syntax/json-error.ts'
 import { capNotices, type NoticeLimit } from '../../formats/syntax/notice.ts'
-import { formatOf, isOverlay, splitFiles } from '../../formats/syntax/project.ts'
+import { formatOf, isKustomization, isOverlay, splitFiles } from '../../formats/syntax/project.ts'
 import { sizeLimitNotice } from '../notice.ts'
 import { findValueOffset } from './import-line.ts'
 
@@ -35,6 +35,8 @@ export interface ImportError {
    * text is malformed or in a format that no lab supports. `format`: none of these importers recognised it.
    */
   readonly cause: 'size' | 'content' | 'syntax' | 'format'
+  /** The text is sound, but records something else, such as latency instead of load. */
+  readonly isOtherData?: true
 }
 
 /** An importer that can read a given text, and its lab. */
@@ -85,6 +87,29 @@ export async function importText(
   input: string,
   wanted?: string,
 ): Promise<readonly ImportSuccess[] | ImportError> {
+  if (input.length > DEFAULT_MAX_LENGTH || !splitFiles(input).some(isKustomization))
+    return readText(importers, input, wanted, [])
+  const { patches, text, unlisted } = await (await import('../../formats/syntax/patches.ts')).withoutNonResources(input)
+  const name = (lead: string, files: readonly string[]): readonly string[] =>
+    files.length > 0 ? [`${lead}: ${formatList(files)}.`] : []
+  const read = await readText(importers, text, wanted, [
+    ...name('Patches that were left out', patches),
+    ...name('Left out, because no kustomization lists them as resources', unlisted),
+  ])
+  if (!('failed' in read) || text === input || (read.cause === 'content' && wanted === undefined)) return read
+  // The resources lack what is wanted, as in an overlay that comes without its base.
+  return readText(importers, input, wanted, [
+    ...name('Patches that were read without their base, with defaults for what they omit', patches),
+    ...name('Read, although no kustomization lists them as resources', unlisted),
+  ])
+}
+
+async function readText(
+  importers: readonly AnyImporter[],
+  input: string,
+  wanted: string | undefined,
+  fileNotices: readonly string[],
+): Promise<readonly ImportSuccess[] | ImportError> {
   const damage = await findDamagedFile(input)
   if (damage) return { failed: damage, cause: 'content' }
   const hasManifests = input.length <= DEFAULT_MAX_LENGTH && /^kind:/m.test(input)
@@ -103,12 +128,17 @@ export async function importText(
   if (imported.length > 0 && !isPastLimit)
     return imported.map((result) => ({
       ...result,
-      notices: capNotices([...overlays, ...notices, ...result.notices].map(shortened), NOTICE_LIMIT),
+      notices: capNotices([...overlays, ...fileNotices, ...notices, ...result.notices].map(shortened), NOTICE_LIMIT),
     }))
   const failures = results.filter((result) => 'failed' in result)
   const rejection =
     failures.find(({ value }) => value !== undefined) ?? failures.find(({ unrecognized }) => !unrecognized)
-  if (rejection) return { failed: shortened(withLine(rejection, text)), cause: 'content' }
+  if (rejection)
+    return {
+      failed: shortened(withLine(rejection, text)),
+      cause: 'content',
+      ...(rejection.code === 'otherData' && { isOtherData: true }),
+    }
   if (exceeded.length > 0) return { failed: sizeLimitNotice(Math.max(...exceeded)), cause: 'size' }
   const diagnosis = await (await import('../../formats/syntax/diagnosis.ts')).diagnoseText(text)
   if (diagnosis) return { failed: diagnosis, cause: 'syntax' }

@@ -46,7 +46,7 @@ async function applies(group: readonly ChosenFile[], importers: readonly Importe
   const read = await importText(importers, joinFiles(group))
   if (!('failed' in read)) return true
   if (read.cause === 'syntax') return group.some((file) => STRUCTURED.test(file.name) && formatOf(file) !== undefined)
-  return read.cause !== 'format'
+  return read.cause !== 'format' && !read.isOtherData
 }
 
 /** Applications never override each other. Takes those in which the user selected an entry, or else the last that applies. */
@@ -94,5 +94,8 @@ export async function selectFiles<File extends ChosenFile>(
   return { groups, skipped: files.filter((file) => !used.has(file)) }
 }
 
+/** A whole repository can have a thousand files. */
+const MAX_NAMED = 50
+
 export const describeSkipped = (names: readonly string[]): string =>
-  `Not part of this configuration, and not imported: ${formatList(names, 12)}.`
+  `Not part of this configuration, and not imported: ${formatList(names, MAX_NAMED)}.`

@@ -2,11 +2,12 @@ import { formatNumber } from '../../base/units.ts'
 import { isEnvFile, MAX_SOURCE_LENGTH } from '../../contract/system/spec-import.ts'
 import type { ImportFailure } from '../../contract/tools.ts'
 import { noticeIf } from '../../formats/config/config.ts'
+import { findNonResources } from '../../formats/syntax/kustomization.ts'
 import { HELM_TEMPLATE, MAX_INPUT_LENGTH } from '../../formats/syntax/yaml.ts'
 import { hasServices } from './compose/files.ts'
 import { chooseDescriptions, type Description } from './descriptions.ts'
 import { detectTopology, type SourceKind } from './detect.ts'
-import { baseNameOf, folderOf, resolvePath } from './file-names.ts'
+import { baseNameOf, folderOf } from './file-names.ts'
 import type { ImportedGraph } from './graph.ts'
 import type { ReadOptions, SourceFile } from './reader.ts'
 import { sources } from './sources.ts'
@@ -63,23 +64,9 @@ const isComposePart = (file: SourceFile, composeFiles: readonly SourceFile[]): b
       (file.name !== '' && text.includes(baseNameOf(file.name))),
   )
 
-const KUSTOMIZATION = /kustomization\.ya?ml$/
-
-/** Lists the paths of a kustomization's patches. They look like manifests, but would replace the objects that they amend. */
-function listPatches({ name, text }: SourceFile): readonly string[] {
-  if (!KUSTOMIZATION.test(name)) return []
-  return text
-    .replace(/#.*/g, '')
-    .split(/^(?=\w)/m)
-    .filter((section) => section.startsWith('patches'))
-    .flatMap((section) => section.split(/[\s"',[\]{}]+/))
-    .filter((word) => /\.(?:ya?ml|json)$/.test(word))
-    .map((path) => resolvePath(folderOf(name), path))
-}
-
 /** Whether a manifest must be rendered by Helm or Kustomize first. */
 const isUnrendered = ({ name, text }: SourceFile): boolean =>
-  (/templates[\\/]/.test(name) && HELM_TEMPLATE.test(text)) || KUSTOMIZATION.test(name)
+  (/templates[\\/]/.test(name) && HELM_TEMPLATE.test(text)) || /kustomization\.ya?ml$/.test(name)
 
 function describeSkipped(files: readonly SourceFile[]): string {
   const advice = files.some(isUnrendered) ? ' Render Helm charts and Kustomize overlays first.' : ''
@@ -102,8 +89,8 @@ export async function readSourceFiles(
   if (totalLength(input) > MAX_SOURCE_LENGTH) return { failed: describeTooLong(MAX_SOURCE_LENGTH) }
   if (input.length === 0) return { failed: 'There is no file to import.' }
   const files = sortFiles(input)
-  const patches = new Set(files.flatMap(listPatches))
-  const needsRendering = (file: SourceFile): boolean => isUnrendered(file) || patches.has(resolvePath('', file.name))
+  const patches = new Set((await findNonResources(files)).patches)
+  const needsRendering = (file: SourceFile): boolean => isUnrendered(file) || patches.has(file)
   const detected = files.map((file) =>
     file.isInFolder && needsRendering(file) ? undefined : detectTopology(file.text),
   )

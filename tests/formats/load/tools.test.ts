@@ -14,6 +14,38 @@ const load = (text: string): string => serializeTrace(read(text).trace)
 
 const lines = (...all: readonly string[]): string => all.join('\n')
 
+describe('each request is counted once', () => {
+  const table = (names: string, row: string) => lines(names, `2026-03-02 09:00:00,${row}`, `2026-03-02 09:01:00,${row}`)
+  const leftOut = (text: string) => read(text).notices.find((notice) => notice.startsWith('Left out')) ?? ''
+
+  test.each([
+    ['Success,Errors', '40 req/s,60 req/s', ''],
+    ['successful requests/min,failed requests/min', '2400,3600', ''],
+    ['Successful requests,5xx', '60 req/s,40 req/s', ''],
+    ['ok,failed,error rate', '40,60,0.6', '“error rate”'],
+    ['Success,Errors,Throttled', '40 req/s,50 req/s,10 req/s', ''],
+    ['Requests,Success,Errors', '100 req/s,40 req/s,60 req/s', '“Success” and “Errors”'],
+    ['Total,Success,Errors', '100 req/s,40 req/s,60 req/s', '“Success” and “Errors”'],
+    ['Requests,Errors,Cached', '100 req/s,5 req/s,60 req/s', '“Errors” and “Cached”'],
+    ['accounts,transactions,cards', '89 req/s,10 req/s,1 req/s', ''],
+    ['accounts,transactions,cards', '10 req/s,89 req/s,1 req/s', ''],
+    ['accounts,transactions,cards', '60 req/s,100 req/s,40 req/s', '“accounts” and “cards”'],
+  ])('%s with %s', (names, row, omitted) => {
+    const text = table(`Time,${names}`, row)
+    expect([read(text).trace.rates, leftOut(text)]).toEqual([[100, 100], omitted && `Left out: ${omitted}.`])
+  })
+
+  test.each([
+    ['LoadBalancer:a RequestCountPerTarget Sum 60', 100],
+    ['LoadBalancer:a RequestCount SampleCount 60', 100],
+    ['LoadBalancer:a TargetGroup:x RequestCount Sum 60', 100],
+    ['LoadBalancer:b RequestCount Sum 60', 150],
+  ])('%s beside a’s RequestCount gives %i/s', (label, rate) => {
+    const text = table(`Full label,${label},LoadBalancer:a RequestCount Sum 60`, '3000,6000')
+    expect([read(text).trace.rates[0], leftOut(text).includes(label)]).toEqual([rate, rate === 100])
+  })
+})
+
 describe('tables exported by tools', () => {
   const locust =
     'Timestamp,User Count,Type,Name,Requests/s,Failures/s,50%,95%,Total Request Count,Total Failure Count,' +

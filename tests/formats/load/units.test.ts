@@ -144,6 +144,7 @@ describe('autoscaler metrics', () => {
     readHpa(`apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 spec:
+  scaleTargetRef: { name: web }
   maxReplicas: "10"
   metrics: [{ type: Pods, pods: { metric: { name: ${name} }, target: { type: AverageValue, averageValue: 120 } } }]`)
 

@@ -88,6 +88,7 @@ describe('imports settings from realistic manifests', () => {
       note: "${'x'.repeat(1400)}"
     name: web-${i}
   spec:
+    scaleTargetRef: { name: web }
     maxReplicas: ${i + 7}
 `
     const list = `apiVersion: v1\nkind: List\nitems:\n${Array.from({ length: 70 }, (_, i) => item(i)).join('')}`
@@ -128,7 +129,7 @@ spec:
 test('imports a paused ScaledObject with a notice', async () => {
   const paused = `kind: ScaledObject
 metadata: { annotations: { autoscaling.keda.sh/paused-replicas: "3" } }
-spec: { minReplicaCount: 2, maxReplicaCount: 20, triggers: [{ type: cpu, metadata: { value: "70" } }] }
+spec: { scaleTargetRef: { name: web }, minReplicaCount: 2, maxReplicaCount: 20, triggers: [{ type: cpu, metadata: { value: "70" } }] }
 `
   expect(await read(paused)).toMatchObject({
     set: { minInstances: 2, hpaCpu: 0.7 },

@@ -1,3 +1,4 @@
+import { formatList } from '../../../base/word-list.ts'
 import type { ImportResult } from '../../../contract/tools.ts'
 import { type Named, selectEntry } from '../../../formats/config/choose.ts'
 import { podSpecOf, readObjects } from '../../../formats/config/kubernetes.ts'
@@ -26,6 +27,25 @@ interface Candidate extends Named {
 const metadataOf = (object: unknown, key: string): string | undefined => scalarText(fieldOf(object, 'metadata', key))
 const targetOf = (scaler: Fields): string | undefined => scalarText(fieldOf(scaler, 'spec', 'scaleTargetRef', 'name'))
 
+/** The API server requires a target, so an autoscaler without one only changes another. */
+function describeLonePatch({ kind, spec }: Fields): readonly string[] {
+  const lacks = (...keys: readonly string[]): boolean => keys.every((key) => fieldOf(spec, key) === undefined)
+  const defaults =
+    kind === 'ScaledObject'
+      ? [lacks('minReplicaCount') && 'minReplicaCount 0', lacks('maxReplicaCount') && 'maxReplicaCount 100']
+      : [
+          lacks('minReplicas') && 'minReplicas 1',
+          lacks('metrics', 'targetCPUUtilizationPercentage') && 'a CPU target of 80%',
+          lacks('behavior') && 'the default behavior',
+        ]
+  const assumed = formatList(defaults.filter((text) => text !== false))
+  if (!lacks('scaleTargetRef')) return []
+  return [
+    `This ${kind} has no scaleTargetRef, so it is a patch.${assumed && ` Assumed in place of its base’s values: ${assumed}.`} ` +
+      'Import the output of `kubectl kustomize`.',
+  ]
+}
+
 /** Lists the autoscalers in manifests or, if there are none, the enabled ones in Helm values. */
 function findCandidates(objects: readonly Fields[]): readonly Candidate[] {
   const scalers = objects.filter(({ kind }) => kind === 'HorizontalPodAutoscaler' || kind === 'ScaledObject')
@@ -46,7 +66,7 @@ function findCandidates(objects: readonly Fields[]): readonly Candidate[] {
       name,
       aliases: [name, ...prefixes.map((prefix) => `${prefix}/${name}`), targetOf(object)],
       object,
-      notices: [],
+      notices: describeLonePatch(object),
       locate: () => scalers.slice(0, index + 1).map(({ kind }) => String(kind)),
     }
   })

@@ -1,4 +1,10 @@
-import type { HpaSpec, MetricSpec, ScalingPolicy, ScalingRules } from '../../../engines/autoscaling/hpa/spec.ts'
+import {
+  defaultHpaBehavior,
+  type HpaSpec,
+  type MetricSpec,
+  type ScalingPolicy,
+  type ScalingRules,
+} from '../../../engines/autoscaling/hpa/spec.ts'
 import { ImportedSettings } from '../../../formats/config/settings.ts'
 import { inferQuantity, statedInterval } from '../../../formats/load/quantity-name.ts'
 import { HPA_SYNC_PERIOD } from '../params/control.ts'
@@ -47,7 +53,7 @@ export function hpaToSettings(spec: HpaSpec, pods = unknown, plan: readonly Cron
   if (behavior) {
     putRules(settings, behavior.up, 'Up')
     putRules(settings, behavior.down, 'Down')
-  }
+  } else settings.put('hpaDownWindow', defaultHpaBehavior.down.stabilization)
   return settings
 }
 

@@ -9,4 +9,5 @@ kind: HorizontalPodAutoscaler
 metadata:
   name: web
 spec:
+  scaleTargetRef: { kind: Deployment, name: web }
   maxReplicas: 5
