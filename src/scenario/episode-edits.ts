@@ -1,31 +1,25 @@
-// Moves, resizes, changes and removes one episode of a scenario, and leaves the others as they were.
-import type { Millis } from '../base/units.ts'
+// Moves, resizes, changes and removes one episode of a scenario. The others stay, apart from a boundary that they share.
+import type { EditedAct } from '../contract/edited-act.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { PlannedAct } from '../contract/preset.ts'
-import { clampToValid, describeLimit, validRange } from '../contract/range.ts'
+import { describeLimit, validRange } from '../contract/range.ts'
+import { flatten, listBody, listEndings, type Placement, retime, toSingleAct } from './episode-shapes.ts'
 import { nameEpisode } from './episode-text.ts'
 import { type Episode, listEpisodes } from './episodes.ts'
-import { endOf, type Gesture } from './play-faults.ts'
-import { paramsAt } from './run.ts'
-import { type Scenario, sortActs } from './scenario.ts'
+import type { Scenario } from './scenario.ts'
 import { MAX_RUN_DURATION } from './valid-values.ts'
 
-type Acts = readonly PlannedAct[]
+type Acts = readonly EditedAct[]
 
-export interface EpisodeEdit {
-  readonly start: Millis
-  /** Undefined leaves it in force. An episode without a length ignores it. */
-  readonly end: Millis | undefined
-  /** Another value or other arguments. They replace a drag by one act, and give a timed fault its length. */
-  readonly gesture?: Gesture | undefined
-}
+export type EpisodeEdit = Omit<Placement, 'episode'>
 
-type RefusalKind = 'message' | 'time' | 'length' | 'value' | 'passes' | 'disturbs'
+type RefusalKind = 'missing' | 'message' | 'time' | 'length' | 'value' | 'passes' | 'disturbs'
 
-/** The scenario's new acts, or why the edit cannot be made. */
+/** The scenario's new acts in order, or why the edit cannot be made. */
 export type EditResult =
   | { readonly kind: 'edited'; readonly acts: Acts }
   | { readonly kind: RefusalKind; readonly reason: string }
+
+const MISSING: EditResult = { kind: 'missing', reason: 'This action is no longer in the run.' }
 
 /** An episode in its scenario. */
 interface Subject {
@@ -35,12 +29,14 @@ interface Subject {
   readonly others: readonly Episode[]
 }
 
-function findSubject(lab: AnyLab, scenario: Scenario, index: number): Subject {
+function findSubject(lab: AnyLab, scenario: Scenario, key: string): Subject | undefined {
   const episodes = listEpisodes(lab, scenario)
-  const episode = episodes[index]
-  if (!episode) throw new RangeError(`the scenario has no episode ${index}`)
-  return { lab, scenario, episode, others: episodes.toSpliced(index, 1) }
+  const episode = episodes.find((each) => each.key === key)
+  return episode && { lab, scenario, episode, others: episodes.filter((other) => other !== episode) }
 }
+
+const readBack = ({ lab, scenario }: Subject, acts: Acts): readonly Episode[] =>
+  listEpisodes(lab, { ...scenario, acts: acts.map(({ act }) => act) })
 
 /** Whether no other act ends it: it has no length, or it is a timed fault. */
 export const endsByItself = ({ back, end }: Episode): boolean => end !== undefined && back.length === 0
@@ -48,30 +44,51 @@ export const endsByItself = ({ back, end }: Episode): boolean => end !== undefin
 /** An act that the episode shares stays, so that the others still begin and end. */
 function listOtherActs({ episode: { acts, values }, others, scenario }: Subject): Acts {
   const shared = new Set(others.flatMap((other) => other.acts))
-  return scenario.acts.flatMap((act, index) => {
-    if (!acts.includes(index)) return act
-    if (!shared.has(index)) return []
-    if (index !== acts[0]) return act
-    return values ? { at: act.at, set: { [values.setting]: values.from } } : []
+  return scenario.acts.flatMap((act, origin) => {
+    if (!acts.includes(origin)) return { act, origin }
+    if (!shared.has(origin)) return []
+    if (origin !== acts[0]) return { act, origin }
+    return values ? { act: { at: act.at, set: { [values.setting]: values.from } }, origin } : []
   })
 }
 
-/** Removes the episode with this index in `listEpisodes`. */
-export function removeEpisode(lab: AnyLab, scenario: Scenario, index: number): EditResult {
-  const subject = findSubject(lab, scenario, index)
+/** Removes the episode with this key. */
+export function removeEpisode(lab: AnyLab, scenario: Scenario, key: string): EditResult {
+  const subject = findSubject(lab, scenario, key)
+  if (!subject) return MISSING
   const acts = listOtherActs(subject)
-  return findDisturbance(subject, listEpisodes(lab, { ...scenario, acts })) ?? { kind: 'edited', acts }
+  return findDisturbance(subject, [], readBack(subject, acts)) ?? { kind: 'edited', acts }
 }
 
-/** Gives the episode with this index in `listEpisodes` other times, or another value. */
-export function editEpisode(lab: AnyLab, scenario: Scenario, index: number, edit: EpisodeEdit): EditResult {
-  const subject = findSubject(lab, scenario, index)
-  const obstacle = findObstacle(subject, edit)
+/** Gives the episode with this key other times, or another value. */
+export function editEpisode(lab: AnyLab, scenario: Scenario, key: string, edit: EpisodeEdit): EditResult {
+  const subject = findSubject(lab, scenario, key)
+  if (!subject) return MISSING
+  const neighbours = placeNeighbours(subject, edit)
+  const obstacle = findObstacle(subject, edit) ?? findCovered(subject, neighbours)
   if (obstacle) return obstacle
-  const rest = listOtherActs(subject)
-  const forms = endsByItself(subject.episode) ? [[toSingleAct(subject, edit)]] : listForms(subject, edit)
-  const results = forms.map((own) => checkActs(subject, edit, sortActs([...rest, ...own])))
+  const results = listCandidates(subject, edit, neighbours).map((acts) => checkActs(subject, edit, neighbours, acts))
   return results.find(({ kind }) => kind === 'edited') ?? results.at(-1)!
+}
+
+/** Where one act ends an episode and begins the next, that boundary moves for both. */
+function placeNeighbours({ episode, others }: Subject, { end, start }: EpisodeEdit): readonly Placement[] {
+  const leadsTo = (first: Episode, second: Episode): boolean =>
+    first.back.at(-1) === second.acts[0] && !endsByItself(second)
+  return others.flatMap((other): Placement | [] => {
+    if (leadsTo(other, episode)) return { episode: other, start: other.start, end: start }
+    return leadsTo(episode, other) && end !== undefined ? { episode: other, start: end, end: other.end } : []
+  })
+}
+
+function findCovered({ lab, scenario }: Subject, neighbours: readonly Placement[]): EditResult | undefined {
+  const covered = neighbours.find(({ end = Infinity, episode, start }) => end <= start && episode.end !== episode.start)
+  return (
+    covered && {
+      kind: 'passes',
+      reason: `That would leave no time for “${nameEpisode(lab, scenario, covered.episode)}”. Move or remove it first.`,
+    }
+  )
 }
 
 function findObstacle(
@@ -98,7 +115,7 @@ function findObstacle(
     return { kind: 'length', reason: 'An action must end after it starts.' }
 
   const passed = others.find(
-    (other) => other.control === control && (other.start - episode.start) * (other.start - start) < 0,
+    (other) => other.control === control && (other.acts[0]! - episode.acts[0]!) * (other.start - start) < 0,
   )
   return (
     passed && {
@@ -108,53 +125,54 @@ function findObstacle(
   )
 }
 
-function toSingleAct({ episode, lab, scenario }: Subject, { end, gesture, start }: EpisodeEdit): PlannedAct {
-  const act = { ...(gesture ?? scenario.acts[episode.peak]!), at: start }
-  const { control, duration } = episode
-  if (gesture || duration === undefined || end === undefined || end - start === episode.end! - episode.start) return act
-  return { ...act, with: { ...act.with, [duration]: clampToValid(lab.acts[control]!.args![duration]!, end - start) } }
+/** Lists the sets of acts that could make the edited scenario, the most faithful first. */
+function listCandidates(subject: Subject, edit: EpisodeEdit, neighbours: readonly Placement[]): readonly Acts[] {
+  const { episode, scenario } = subject
+  const replaced = new Set([episode.acts[0], ...neighbours.flatMap((neighbour) => listBody(neighbour.episode))])
+  const rest = listOtherActs(subject).filter(({ origin }) => !replaced.has(origin))
+  const surroundings = [neighbours.flatMap((neighbour) => retime(scenario, neighbour, 0))]
+  if (neighbours.length > 0) surroundings.push(neighbours.map((neighbour) => flatten(scenario, neighbour)))
+  const forms = listForms(subject, { ...edit, episode })
+  // Acts at one instant keep their order, and so episodes keep their keys.
+  const rankOf = ({ ends, origin }: EditedAct): number => origin ?? ends!
+  return surroundings.flatMap((around) =>
+    forms.map((own) => [...rest, ...around, ...own].sort((a, b) => a.act.at - b.act.at || rankOf(a) - rankOf(b))),
+  )
 }
 
-/**
- * Lists the acts that could make the edited episode, the most faithful first. Its own ending may not do, because a
- * button such as Heal also ends other faults.
- */
-function listForms(subject: Subject, edit: EpisodeEdit): readonly Acts[] {
-  const { episode, lab, scenario } = subject
-  const { end, gesture, start } = edit
-  const peak = gesture ?? scenario.acts[episode.peak]!
-  const plain = [{ ...peak, at: start }]
-  const bodies = gesture ? [plain] : [retime(subject, edit), plain]
+/** Lists the sets of acts that could make the edited episode itself. */
+function listForms({ lab, others, scenario }: Subject, placement: Placement): readonly Acts[] {
+  const { end, episode, gesture, start } = placement
+  if (endsByItself(episode)) return [[toSingleAct(lab, scenario, placement)]]
+  const keepsEnd = end !== undefined && end === episode.end
+  const flat = [flatten(scenario, placement)]
+  const bodies = gesture ? [flat] : [retime(scenario, placement, keepsEnd ? 0 : start - episode.start), flat]
   if (end === undefined) return bodies
 
-  const { values } = episode
-  const restored = values && { [values.setting]: values.from }
-  const before = paramsAt(lab, { ...scenario, acts: scenario.acts.slice(0, episode.acts[0]) }, Infinity)
-  const endings = [
-    episode.end === undefined ? undefined : scenario.acts[episode.acts.at(-1)!],
-    endOf(lab, peak, { ...before, ...restored }),
-    restored && { set: restored },
-  ].flatMap((ending) => (ending ? { ...ending, at: end } : []))
-  // An ending that it shares is already among the other acts.
-  return bodies.flatMap((body) => [body, ...endings.map((ending) => [...body, ending])])
-}
-
-/** Returns an episode's acts, except for its ending, at their new times. A drag keeps its ramps as long as they fit. */
-function retime({ episode, scenario }: Subject, { end, start }: EpisodeEdit): Acts {
-  const shift = (indices: readonly number[], by: Millis): Acts =>
-    indices.map((index) => ({ ...scenario.acts[index]!, at: Math.round(scenario.acts[index]!.at + by) }))
-  const [first, ...later] = shift(episode.end === undefined ? episode.acts : episode.out, start - episode.start)
-  const out = [{ ...first!, at: start }, ...later.filter(({ at }) => at >= start && at < (end ?? Infinity))]
-  if (episode.end === undefined || end === undefined) return out
-  const back = shift(episode.back.slice(0, -1), end - episode.end)
-  return [...out, ...back.filter(({ at }) => at >= out.at(-1)!.at && at <= end)]
+  const last = episode.acts.at(-1)!
+  const ownsEnding = episode.end !== undefined && !others.some(({ acts }) => acts.includes(last))
+  const source = ownsEnding ? { origin: last } : { ends: episode.peak }
+  const endings = listEndings(lab, scenario, placement).map((ending) => ({ act: { ...ending, at: end }, ...source }))
+  return bodies.flatMap((body) => {
+    const ended = endings.map((ending) => [...body, ending])
+    // An ending that it shares is already among the other acts.
+    return ownsEnding ? [...ended.slice(0, 1), body, ...ended.slice(1)] : [body, ...ended]
+  })
 }
 
 const isSame = (a: Episode, b: Episode): boolean =>
   a.control === b.control && a.start === b.start && a.end === b.end && a.values?.extreme === b.values?.extreme
 
-function findDisturbance({ lab, others, scenario }: Subject, after: readonly Episode[]): EditResult | undefined {
-  const changed = others.find((other) => !after.some((episode) => isSame(episode, other)))
+function findDisturbance(
+  { lab, others, scenario }: Subject,
+  neighbours: readonly Placement[],
+  after: readonly Episode[],
+): EditResult | undefined {
+  const changed = others.find((other) => {
+    const { end, start } = neighbours.find(({ episode }) => episode === other) ?? other
+    const expected = { ...other, start, end }
+    return !after.some((episode) => isSame(episode, expected))
+  })
   return (
     changed && {
       kind: 'disturbs',
@@ -164,15 +182,20 @@ function findDisturbance({ lab, others, scenario }: Subject, after: readonly Epi
 }
 
 /** Accepts acts only if they read back as the edited episode and the same others. */
-function checkActs(subject: Subject, { end, gesture, start }: EpisodeEdit, acts: Acts): EditResult {
-  const { episode, lab, others, scenario } = subject
-  const after = listEpisodes(lab, { ...scenario, acts })
+function checkActs(
+  subject: Subject,
+  { end, gesture, start }: EpisodeEdit,
+  neighbours: readonly Placement[],
+  acts: Acts,
+): EditResult {
+  const { episode, others } = subject
+  const after = readBack(subject, acts)
   const isEdited = (read: Episode): boolean =>
     read.control === episode.control &&
     read.start === start &&
     (endsByItself(episode) ? endsByItself(read) : read.end === end) &&
     (gesture !== undefined || read.values?.extreme === episode.values?.extreme)
-  const disturbance = findDisturbance(subject, after)
+  const disturbance = findDisturbance(subject, neighbours, after)
   if (disturbance) return disturbance
   if (after.length === others.length + 1 && after.some(isEdited)) return { kind: 'edited', acts }
   return { kind: 'disturbs', reason: 'Another action would end it at a different time. Move or remove that one first.' }

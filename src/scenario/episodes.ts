@@ -33,6 +33,8 @@ export interface EpisodeMove {
  * are given by their index in the scenario, in order.
  */
 export interface Episode {
+  /** Its control and its place among that control's episodes, such as `kill 2`. Moving or resizing changes no key. */
+  readonly key: string
   /** The key of the button's act or of the setting. */
   readonly control: string
   readonly kind: 'button' | 'setting'
@@ -106,7 +108,13 @@ class EpisodeReader {
       Object.assign(this.#params, changes)
     }
     const begun = new Set(this.#drafts.flatMap(({ acts, leadIn = [] }) => [...leadIn, acts[0]!]))
-    return this.#drafts.map((draft) => this.#finish(draft, begun))
+    const counts = new Map<string, number>()
+    return this.#drafts.map((draft) => {
+      const episode = this.#finish(draft, begun)
+      const count = (counts.get(episode.control) ?? 0) + 1
+      counts.set(episode.control, count)
+      return { ...episode, key: `${episode.control} ${count}` }
+    })
   }
 
   #readPress(index: number, button: string, changes: ParamValues): void {
@@ -266,7 +274,7 @@ class EpisodeReader {
   }
 
   /** `begun` has the acts with which the episodes' first moves begin. */
-  #finish({ acts, end, leadIn = [], outCount, peak, values }: Draft, begun: ReadonlySet<number>): Episode {
+  #finish({ acts, end, leadIn = [], outCount, peak, values }: Draft, begun: ReadonlySet<number>): Omit<Episode, 'key'> {
     const lab = this.#lab
     const { at: start, do: button } = this.#acts[acts[0]!]!
     const out = acts.slice(0, outCount)

@@ -129,11 +129,15 @@ export function withDesign(lab: AnyLab, scenario: Scenario, design: string): Sce
   return withSettings({ ...scenario, acts }, { ...needsOf(lab, design), [DESIGN]: design })
 }
 
-/** Returns what remains of the acts after a new one: all but the later changes of the settings that it has moved. */
-export const listActsAfter = (acts: readonly PlannedAct[], added: PlannedAct): readonly PlannedAct[] =>
+/** Returns what remains of the acts after a new one: all but the later changes of the settings that it has moved, unless `kept`. */
+export const listActsAfter = (
+  acts: readonly PlannedAct[],
+  added: PlannedAct,
+  kept: readonly PlannedAct[] = [],
+): readonly PlannedAct[] =>
   acts.flatMap((act) => {
     if (act.at <= added.at) return []
-    if (added.do !== undefined || act.do !== undefined) return [act]
+    if (added.do !== undefined || act.do !== undefined || kept.some((other) => isSameAct(act, other))) return [act]
     const others = Object.entries(act.set ?? {}).filter(([name]) => !Object.hasOwn(added.set ?? {}, name))
     return others.length > 0 ? [{ ...act, set: Object.fromEntries(others) }] : []
   })

@@ -13,6 +13,7 @@ import { createExporters } from './declarations/exporters.ts'
 import { createOverdue } from './declarations/overdue.ts'
 import { createParams } from './declarations/params.ts'
 import { createProbes } from './declarations/probes.ts'
+import { editFaults } from './fault-edits.ts'
 import { confirmGuesses, findGuesses, findMismatches } from './format/guesses.ts'
 import { parseSystem } from './format/parse.ts'
 import { applyParams } from './format/settings.ts'
@@ -83,5 +84,10 @@ export function compileText(text: string): Derivation<CompiledLab> {
   if (!spec) return { diagnostics }
   const specWarnings = (params: ParamValues) => listWarnings(text, applyParams(spec, params))
   const confirm = (keys: readonly string[]) => confirmGuesses(text, keys)
-  return { lab: { ...compileSystem(spec), specWarnings, confirm }, diagnostics }
+  const lab = compileSystem(spec)
+  const file = { text, spec, acts: lab.acts }
+  return {
+    lab: { ...lab, specWarnings, confirm, editFaults: (before, after) => editFaults(file, before, after) },
+    diagnostics,
+  }
 }

@@ -65,7 +65,7 @@ export function listActionMarkers(lab: AnyLab, scenario: Actions): readonly Time
   const cached = known.get(scenario.acts)
   if (cached?.params === scenario.params) return cached.markers
   const selector = findSelector(lab)
-  const markers = listEpisodes(lab, scenario).flatMap((episode, index, all) => {
+  const markers = listEpisodes(lab, scenario).flatMap((episode, _, all) => {
     const { control, end = Infinity, isFault, peak, start } = episode
     const claim = isBackswing(lab, episode, all) && { claim: -1 }
     return control === selector
@@ -77,7 +77,7 @@ export function listActionMarkers(lab: AnyLab, scenario: Actions): readonly Time
           ...measureLoad(episode),
           ...claim,
           isFault,
-          episode: index,
+          episode: episode.key,
           peak,
         }
   })

@@ -58,6 +58,8 @@ export type Command =
       readonly budget?: Millis
       readonly scenario: Scenario
       readonly position?: Position
+      /** The run is simulated up to this time first, so that a rewound run keeps its timeline. */
+      readonly furthest?: Millis | undefined
       readonly breakpoints?: readonly string[]
     }
   /** Moves to a position. Used for playback, stepping and scrubbing. With `jump`, breakpoints are ignored. */
@@ -147,8 +149,8 @@ export interface TimelineMarker {
   readonly steps?: readonly Millis[]
   /** The text, divided at its `steps`. */
   readonly parts?: readonly string[]
-  /** Its index in `listEpisodes`. */
-  readonly episode?: number
+  /** The key of its episode. */
+  readonly episode?: string
   /** The index of its episode's press or extreme among the acts. */
   readonly peak?: number
   readonly text: string

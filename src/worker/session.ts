@@ -16,7 +16,7 @@ import { findNextStep, findPreviousStep, type SearchResult } from '../explain/tr
 import { explainer } from '../explain/why-loader.ts'
 import { stepsToPosition } from '../scenario/position.ts'
 import { simulationSetup, toIntervention, toInterventions } from '../scenario/run.ts'
-import { listActsAfter, type Scenario, withAct } from '../scenario/scenario.ts'
+import { listActsAfter, type Scenario } from '../scenario/scenario.ts'
 import { withSpec } from '../scenario/spec-positions.ts'
 import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
@@ -121,7 +121,7 @@ export class Session {
   #execute(command: Command): CommandOutcome {
     switch (command.kind) {
       case 'open':
-        return this.#begin(this.#open(command.scenario, command.position, command.breakpoints))
+        return this.#begin(this.#open(command.scenario, command.position, command.breakpoints, command.furthest))
       case 'go':
         return this.#go(command.to, command.jump === true)
       case 'transition':
@@ -180,7 +180,12 @@ export class Session {
     return { digest: false }
   }
 
-  *#open(scenario: Scenario, position: Position = START, breakpoints: readonly string[] = []): Work {
+  *#open(
+    scenario: Scenario,
+    position: Position = START,
+    breakpoints: readonly string[] = [],
+    furthest: Millis = 0,
+  ): Work {
     const named = this.#labs.find((candidate) => candidate.id === scenario.lab)
     if (!named) throw new Error(`Unknown lab ${scenario.lab}`)
     const lab = labOf(named, scenario.params)
@@ -193,6 +198,7 @@ export class Session {
     this.#step = undefined
     this.#moment = undefined
     this.#stopAt(breakpoints)
+    if (furthest > position.time) yield* this.#seek({ time: furthest, event: Infinity })
     for (const step of stepsToPosition(position, run.simulation)) yield* this.#seek(position, step)
     return yield* this.#finish({ digest: true })
   }
@@ -358,11 +364,13 @@ export class Session {
     if (dragging) this.#acts = this.#acts.toSpliced(simulation.acted, 1)
     recorder.truncate(simulation.position)
     const added = { ...act, at: simulation.now }
-    const later = listActsAfter(this.#acts, added).map((each) => ({ ...toIntervention(lab, each), at: each.at }))
+    // A system's file still schedules its faults, whatever setting is changed before them.
+    const remaining = listActsAfter(this.#acts, added, asSystem(lab)?.plannedActs)
+    const later = remaining.map((each) => ({ ...toIntervention(lab, each), at: each.at }))
     if (!run.act(toIntervention(lab, act), later)) return this.#begin(this.#finish({ digest: true }))
     if (dragging) run.abandoned = left
     else this.#abandoned = run.abandoned ? this.#acts : []
-    this.#acts = withAct(this.#acts, added)
+    this.#acts = [...this.#acts.filter(({ at }) => at <= added.at), added, ...remaining]
     return simulation.halted ? this.#begin(this.#finish({ digest: true })) : { digest: true }
   }
 

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { parseActs, serializeActs } from '../../src/scenario/act-text.ts'
-import { type EditResult, editEpisode, removeEpisode } from '../../src/scenario/episode-edits.ts'
-import { listEpisodes } from '../../src/scenario/episodes.ts'
+import { type EditResult, type EpisodeEdit, editEpisode, removeEpisode } from '../../src/scenario/episode-edits.ts'
+import { type Episode, listEpisodes } from '../../src/scenario/episodes.ts'
 import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
 import { encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { LAST_EVENT } from '../../src/scenario/valid-values.ts'
@@ -14,8 +14,16 @@ import { SEED, sampleSize } from '../sample.ts'
 const labs = await loadLabs()
 const [breaker, , lock] = labs as readonly [AnyLab, AnyLab, AnyLab]
 const play = (lab: AnyLab, acts: string) => ({ ...presetScenario(lab, 'play'), acts: parseActs(acts) }) as Scenario
-const show = (result: EditResult) => (result.kind === 'edited' ? serializeActs(result.acts) : result.kind)
-const errors = (text: string) => text.replaceAll(':E', ':connectionErrors')
+const show = (result: EditResult) =>
+  result.kind === 'edited' ? serializeActs(result.acts.map(({ act }) => act)) : result.kind
+
+/** Edits the episode with this index, or removes it if there is no edit. */
+function apply(lab: AnyLab, scenario: Scenario, index: number, edit?: EpisodeEdit): EditResult {
+  const { key } = listEpisodes(lab, scenario)[index]!
+  return edit ? editEpisode(lab, scenario, key, edit) : removeEpisode(lab, scenario, key)
+}
+
+const errors = (text: string) => text.replaceAll(':E', ':connectionErrors').replaceAll(':R', ':arrivalRate')
 const DRAG = '5000:E=0.6;5700:E=1;6400:E=0.5;7100:E=0'
 
 test.each([
@@ -26,13 +34,53 @@ test.each([
   ['a fault without an end stays on', '3000:kill;5000:heal', 3000, undefined, '3000:kill'],
   ['an ending spares other faults', '1000:kill;2000:E=1', 1000, 4000, '1000:kill;2000:E=1;4000:backend=up'],
   ['a shared ending is not repeated', '1000:kill;2000:E=1;4000:heal', 500, 4000, '500:kill;2000:E=1;4000:heal'],
+  [
+    'a shared ending stays for the others',
+    '1000:kill;2000:E=1;4000:heal',
+    1000,
+    3000,
+    '1000:kill;2000:E=1;3000:backend=up;4000:heal',
+  ],
+  ['its own ending is preferred', '3000:kill;5000:backend=up', 3000, 6000, '3000:kill;6000:backend=up'],
+  [
+    'a new start leaves later steps in place',
+    '1000:E=0.5;9000:E=1;15000:E=0',
+    2000,
+    15_000,
+    '2000:E=0.5;9000:E=1;15000:E=0',
+  ],
+  [
+    'a new end leaves earlier steps in place',
+    '1000:E=1;9000:E=0.5;15000:E=0',
+    1000,
+    14_000,
+    '1000:E=1;9000:E=0.5;14000:E=0',
+  ],
+  ['steps move with the whole', '1000:E=0.5;9000:E=1;15000:E=0', 2000, 16_000, '2000:E=0.5;10000:E=1;16000:E=0'],
+  [
+    'a step that no longer fits is left out',
+    '1000:E=0.5;5000:E=1;9000:E=0.5',
+    1000,
+    8000,
+    '1000:E=0.5;5000:E=1;8000:E=0',
+  ],
+  ['a mark ignores its end', '1000:burst', 2000, 5000, '2000:burst'],
+  [
+    'acts at one instant keep their order',
+    '1000:burst(calls=9);2000:burst',
+    2000,
+    2000,
+    '2000:burst(calls=9);2000:burst',
+  ],
+  ['and cannot pass each other from there', '2000:burst(calls=9);2000:burst', 3000, 3000, 'passes'],
+  ['an edit that reads back with another end is rejected', '1000:kill;2000:E=1;4000:heal', 1000, 6000, 'disturbs'],
   ['a mark moves', '1000:burst', 2000, 2000, '2000:burst'],
   ['an episode cannot pass its like', '1000:burst;2000:burst', 3000, 3000, 'passes'],
   ['nor reach into it', '1000:kill;2000:heal;6000:kill;8000:heal', 1000, 7000, 'disturbs'],
   ['nor end before its start', '3000:kill;5000:heal', 3000, 3000, 'length'],
   ['nor start before the run', '3000:kill', -1, undefined, 'time'],
 ])('%s', (_, acts, start, end, expected) => {
-  expect(show(editEpisode(breaker, play(breaker, errors(acts)), 0, { start, end }))).toBe(errors(expected))
+  expect(show(apply(breaker, play(breaker, errors(acts)), 0, { start, end }))).toBe(errors(expected))
 })
 
 test.each([
@@ -40,7 +88,7 @@ test.each([
   [0, 'value'],
 ])('a drag that is changed to %d gives %s', (connectionErrors, expected) => {
   const edit = { start: 5000, end: 7100, gesture: { set: { connectionErrors } } }
-  expect(show(editEpisode(breaker, play(breaker, errors(DRAG)), 0, edit))).toBe(errors(expected))
+  expect(show(apply(breaker, play(breaker, errors(DRAG)), 0, edit))).toBe(errors(expected))
 })
 
 test.each([
@@ -48,7 +96,7 @@ test.each([
   ['within its range', '3000:pause', 3000, 2000, 'length'],
   ['a dropped message cannot move', '3000:dropMessage', 4000, 4000, 'message'],
 ])('%s', (_, acts, start, end, expected) => {
-  expect(show(editEpisode(lock, play(lock, acts), 0, { start, end }))).toBe(expected)
+  expect(show(apply(lock, play(lock, acts), 0, { start, end }))).toBe(expected)
 })
 
 test.each([
@@ -56,12 +104,35 @@ test.each([
   ['1000:E=1;2000:kill;3000:heal', 1, '1000:E=1;3000:heal'],
   ['1000:arrivalRate=90;6000:arrivalRate=1', 1, '1000:arrivalRate=90;6000:arrivalRate=4'],
 ])('%s without episode %i is “%s”', (acts, index, left) => {
-  expect(show(removeEpisode(breaker, play(breaker, errors(acts)), index))).toBe(errors(left))
+  expect(show(apply(breaker, play(breaker, errors(acts)), index))).toBe(errors(left))
+})
+
+const OVERSHOOT = '3000:R=20;10000:R=3'
+
+test.each([
+  [OVERSHOOT, 0, 3000, 8000, '3000:R=20;8000:R=3'],
+  [OVERSHOOT, 0, 5000, 12_000, '5000:R=20;12000:R=3'],
+  [OVERSHOOT, 1, 8000, undefined, '3000:R=20;8000:R=3'],
+  [OVERSHOOT, 1, 12_000, undefined, '3000:R=20;12000:R=3'],
+  [`${OVERSHOOT};15000:R=30`, 1, 11_000, 16_000, '3000:R=20;11000:R=3;16000:R=30'],
+  [`${OVERSHOOT};15000:R=1`, 0, 3000, 8000, '3000:R=20;8000:R=3;15000:R=1'],
+  ['3000:R=20;9800:R=9;10000:R=2;10200:R=1', 0, 3000, 8000, '3000:R=20;7800:R=9;8000:R=2;8200:R=1'],
+  [`${OVERSHOOT};15000:R=4`, 0, 3000, 15_000, 'passes'],
+])('a shared boundary moves for both: in %s, episode %i from %i to %s', (acts, index, start, end, expected) => {
+  expect(show(apply(breaker, play(breaker, errors(acts)), index, { start, end }))).toBe(errors(expected))
+})
+
+test('new arguments give a timed fault its length', () => {
+  const edit = { start: 3000, end: 3100, gesture: { do: 'pause', with: { time: 900 } } }
+  expect(show(apply(lock, play(lock, '3000:pause'), 0, edit))).toBe('3000:pause(time=900)')
+})
+
+test('the key of a removed episode edits no other', () => {
+  expect(show(removeEpisode(breaker, play(breaker, '1000:burst'), 'kill 1'))).toBe('missing')
 })
 
 describe.each(labs)('$id', (lab) => {
-  const outline = (scenario: Scenario) =>
-    listEpisodes(lab, scenario).map(({ control, start, end, values }) => [control, start, end, values?.extreme].join())
+  const outline = ({ control, start, end, values }: Episode) => [control, start, end, values?.extreme].join()
 
   /** Moves, shortens or removes one episode of a hand's sequence. */
   function drawEdit(seed: number) {
@@ -75,19 +146,28 @@ describe.each(labs)('$id', (lab) => {
       { start: start + shift, end: end && end + shift },
       { start, end: start + Math.ceil(hand.between(0.2, 1) * ((end ?? time) - start)) },
     ][seed % 3]
-    const result = edit ? editEpisode(lab, scenario, index, edit) : removeEpisode(lab, scenario, index)
-    return result.kind === 'edited' ? [{ scenario, edited: { ...scenario, acts: result.acts }, index, edit }] : []
+    const result = apply(lab, scenario, index, edit)
+    return result.kind === 'edited'
+      ? [{ scenario, edited: { ...scenario, acts: result.acts.map(({ act }) => act) }, index, edit }]
+      : []
   }
   const count = sampleSize(30, 900)
   const drawEdits = () => Array.from({ length: count }, (_, offset) => drawEdit(SEED + offset)).flat()
 
-  test('most edits can be made, and leave the other episodes as they were', () => {
+  test('most edits can be made, and leave the other episodes as they were, apart from a shared boundary', () => {
     const made = drawEdits()
     expect(made.length).toBeGreaterThan(0.8 * count)
     for (const { scenario, edited, index, edit } of made) {
-      const others = outline(scenario).toSpliced(index, 1)
-      expect(outline(edited)).toEqual(expect.arrayContaining(others))
-      expect(outline(edited)).toHaveLength(others.length + (edit ? 1 : 0))
+      const episodes = listEpisodes(lab, scenario)
+      const own = episodes[index]!
+      const others = episodes.toSpliced(index, 1).map((other) => ({
+        ...other,
+        ...(edit && other.back.at(-1) === own.acts[0] && { end: edit.start }),
+        ...(edit && own.back.at(-1) === other.acts[0] && { start: edit.end! }),
+      }))
+      const after = listEpisodes(lab, edited).map(outline)
+      expect(after).toEqual(expect.arrayContaining(others.map(outline)))
+      expect(after).toHaveLength(others.length + (edit ? 1 : 0))
       expect(readLink(encodeShortLink({ scenario: edited, breakpoints: [] }, lab), labs)).toMatchObject({
         shared: { scenario: edited },
         errors: [],

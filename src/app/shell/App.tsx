@@ -168,7 +168,9 @@ function CurrentDialog() {
       {dialog.shown === 'system-import' && isSystem(lab) && (
         <SystemImportDialog lab={lab} initialText={dialog.text} initialFiles={dialog.files} onClose={closeDialog} />
       )}
-      {dialog.shown === 'plan' && lab && <PlanDialog key={lab.id} lab={lab} act={dialog.act} onClose={closeDialog} />}
+      {dialog.shown === 'plan' && lab && (
+        <PlanDialog key={lab.id} lab={lab} act={dialog.act} episode={dialog.episode} onClose={closeDialog} />
+      )}
       {dialog.shown === 'sweep' && lab && <SweepDialog key={lab.id} lab={lab} onClose={closeDialog} />}
       {dialog.shown === 'weak-points' && isSystem(lab) && <WeakPointsDialog lab={lab} onClose={closeDialog} />}
       {dialog.shown === 'theory' && lab && <TheoryDialog lab={lab} law={dialog.law} onClose={closeDialog} />}

@@ -1,3 +1,4 @@
+import type { EditedAct } from '../edited-act.ts'
 import type { AnyLab } from '../lab.ts'
 import type { ParamValues } from '../param.ts'
 import type { PlannedAct } from '../preset.ts'
@@ -21,6 +22,9 @@ export interface Derivation<Result = SystemLab> {
   readonly diagnostics: readonly SpecDiagnostic[]
 }
 
+/** A system's text and its run's acts after an edit, or why that text would be invalid. */
+export type FaultEdit = { readonly text: string; readonly acts: readonly PlannedAct[] } | { readonly problem: string }
+
 /** The builder's lab, which is derived from the text of a system. `defineDerivedLab` creates it. */
 export interface SystemLab extends AnyLab {
   /** Returns the lab that another specification describes. Never throws. */
@@ -29,6 +33,8 @@ export interface SystemLab extends AnyLab {
   readonly importSpec?: SpecImporter
   /** The acts that the specification schedules, sorted by time. */
   readonly plannedActs: readonly PlannedAct[]
+  /** Carries an edit of a run's acts over to the entries of `faults` that scheduled them. */
+  readonly editFaults?: (before: readonly PlannedAct[], after: readonly EditedAct[]) => FaultEdit
   /** The builder shows its exporters and challenges at once, so they need no loading. */
   readonly exporters: Awaited<ReturnType<AnyLab['loadTools']>>['exporters']
   readonly challenges: Awaited<ReturnType<AnyLab['loadChallenges']>>

@@ -4,7 +4,7 @@ import { faultSection } from './fields.ts'
 import { MAX_FAULTS } from './limits.ts'
 import { parseSystem } from './parse.ts'
 import { listSettings } from './settings.ts'
-import { toYamlValue } from './write.ts'
+import { toSettingValue, toYamlValue } from './write.ts'
 
 /** Joins changes to the next until `room` are left. Turning points are kept first, and then the values that lasted longest. */
 function condense(
@@ -45,8 +45,7 @@ export function writeChanges(text: string, acts: readonly PlannedAct[], turningP
     const values = Object.entries(set).flatMap(([key, value]): readonly (readonly [string, Value])[] => {
       const setting = settings.get(key)
       if (!setting) notices.add(`The YAML cannot express a change of ${key} during the run, so it is left out.`)
-      const typed = typeof setting?.value === 'object' ? { ...setting.value, value: Number(value) } : value
-      return setting ? [[key, toYamlValue(setting.field, typed)]] : []
+      return setting ? [[key, toSettingValue(setting, value)]] : []
     })
     return values.length > 0 ? { at: toYamlValue(faultSection.fields['at']!, at), set: Object.fromEntries(values) } : []
   })

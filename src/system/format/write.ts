@@ -1,4 +1,4 @@
-import type { ParamValues } from '../../contract/param.ts'
+import type { ParamValue, ParamValues } from '../../contract/param.ts'
 import { impliedKey, listUndecided } from '../mechanisms/deadline/format.ts'
 import { type Path, parseKey, toYamlPath } from './address.ts'
 import { listDerivedDefaults } from './derived-defaults.ts'
@@ -26,6 +26,10 @@ export function toYamlValue(field: Field, value: FieldValue): Value {
   if (field.kind === 'size') return `${value}Mi`
   return field.kind === 'ratio' ? percentage(value) : value
 }
+
+/** Returns a parameter's value as it is written for a setting. A percentage of replicas stays a percentage. */
+export const toSettingValue = ({ field, value: declared }: SpecSetting, value: ParamValue): Value =>
+  toYamlValue(field, typeof declared === 'object' ? { ...declared, value: Number(value) } : value)
 
 function findDifferences(spec: SystemSpec, wanted: readonly SpecSetting[]): readonly SpecSetting[] {
   const declared = new Map(listSettings(spec).map(({ key, value }) => [key, JSON.stringify(value)]))

@@ -24,6 +24,7 @@ const load = async () => ({
   ...(await page((call) => void frameCallbacks.push(call))),
   ...(await import('../../../src/app/features/play/plan/episode-drag.ts')),
   ...(await import('../../../src/app/features/play/plan/actions.ts')),
+  ...(await import('../../../src/app/features/play/plan/band-keys.ts')),
   ...(await import('../../../src/app/features/play/stage/open-view.ts')),
   ...(await import('../../../src/app/state/page/panels.ts')),
   ...(await import('../../../src/app/state/routing/choose-preset.ts')),
@@ -82,7 +83,7 @@ const edits = {
   load: (start: Start) => drag(start.load),
   fault: ({ fault }: Start) => app.triggerAction(fault),
   'delete an act': () =>
-    frame().scenario.acts.length > 0 && app.removeAction(listEpisodes(lab(), frame().scenario).length - 1),
+    frame().scenario.acts.length > 0 && app.removeAction(listEpisodes(lab(), frame().scenario).at(-1)!.key),
   Replay: () => (readScreen().tuning ? app.stopComparing() : app.startTuning()),
   Keep: () => readScreen().tuning && app.keepTuning(),
   Without: () => app.setWithout(!readScreen().without),
@@ -256,14 +257,55 @@ test.each([
   'the drag of a band shows its newest position, and %s ends the outage at %i ms',
   async (how, end, steps) => {
     await perform(BREAKER, ['go to 9 s'])
-    const drag = app.startEpisodeDrag(0, 'end')!
+    const drag = app.startEpisodeDrag('kill 1', 'end')!
     for (const time of [10_000, 8000, 6000]) drag.moveTo(time)
     expect(drag.moveTo(2000)).toBeTypeOf('string')
     await showFrames(4)
-    expect([frame().scenario.acts[1]!.at, frame().position.time]).toEqual([6000, 25_000])
+    expect([frame().scenario.acts[1]!.at, frame().end.time]).toEqual([6000, 25_000])
     drag[how]()
     await showFrames(8)
     expect([frame().scenario.acts[1]!.at, frame().position.time, frame().end.time]).toEqual([end, 9000, 25_000])
     expect(app.state().past).toHaveLength(steps)
   },
 )
+
+const VIEW = { from: 0, to: 20_000 }
+const listTimes = () => frame().scenario.acts.map(({ at }) => at)
+
+test.each([
+  ['the form', () => app.changeAction('kill 1', { start: 10_000, end: 14_000 })],
+  ['Remove', () => app.removeAction('kill 1')],
+  ['two keys in a row', () => ['PageUp', 'ArrowLeft'].map((key) => app.moveByKey('kill 1', 'end', key, VIEW))],
+])('after a rewind, an edit by %s, its Undo and its Redo keep the whole timeline', async (_, edit) => {
+  await perform(BREAKER, ['go to 9 s'])
+  for (const step of [edit, app.undo, app.redo]) {
+    const before = listTimes()
+    step()
+    await showFrames(4)
+    expect(listTimes()).not.toEqual(before)
+    expect([frame().position.time, frame().end.time]).toEqual([9000, 25_000])
+  }
+})
+
+test('a held key keeps moving its own action after it passes another', async () => {
+  await perform(
+    { ...BREAKER, link: '#/circuit-breaker/play?acts=3000:kill;4000:arrivalRate=20;9000:heal&at=20000' },
+    [],
+  )
+  for (let repeat = 0; repeat < 20; repeat += 1) app.moveByKey('kill 1', 'whole', 'ArrowRight', VIEW)
+  await showFrames(4)
+  expect(listTimes()).toEqual([4000, 7000, 13_000])
+  expect(app.state().past).toHaveLength(1)
+})
+
+test.each([
+  ['Home', 'start', [0, 12_000]],
+  ['End', 'start', [11_800, 12_000]],
+  ['Home', 'end', [3000, 3200]],
+  ['End', 'end', [3000, 20_000]],
+] as const)('%s moves a band’s %s as far as it can go', async (key, part, times) => {
+  await perform(BREAKER, [])
+  expect(app.moveByKey('kill 1', part, key, VIEW)).toBe(true)
+  await showFrames(4)
+  expect(listTimes()).toEqual(times)
+})

@@ -12,7 +12,7 @@ import {
   useSecondRun,
 } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
-import { pause, seek } from '../../../src/app/state/run/playback.ts'
+import { pause, play, seek } from '../../../src/app/state/run/playback.ts'
 import { openSession, redo, restartRun, setParams, triggerAction, undo } from '../../../src/app/state/run/run.ts'
 import { connectSimulation, refreshFrameDetail, sendCommand } from '../../../src/app/state/run/simulation-connection.ts'
 import { updateStudy, useSession } from '../../../src/app/state/session/session.ts'
@@ -76,6 +76,23 @@ test('an edit replays the run, keeps what still exists and names the rest', asyn
   expect(frame?.scenario.acts).toEqual([{ at: 3000, do: 'web.slow' }, ...(small.plannedActs ?? [])])
   expect(study.goals).toEqual(['failed:atMost:9'])
   expect(notices.map(({ lines }) => lines)).toEqual([['Actions: 目录.slow.', 'Goals: 目录.requests:atLeast:1.']])
+})
+
+test.each([
+  ['while it plays', [{ at: 0, do: 'a.slow' }]],
+  ['if only the start is replayed', []],
+])('an edit without an effect reports equal failures %s', async (_, acts) => {
+  const text = 'traffic: { to: a, rate: 100 }\nservices:\n  a: { errorRate: 100% }\n'
+  void openSession({ lab: system, scenario: { ...specScenario(derive(text)), acts }, play: false })
+  await settle()
+  seek(8000)
+  await settle()
+  play()
+  await settle()
+  runSystem(`${text}  unconnected: {}\n`, 'adding a service')
+  await settle()
+  pause()
+  expect(useEditReport.getState().replay).toMatch(/: (\d+) requests failed, against \1 before/)
 })
 
 test('an edit keeps the clock, and reports its replay with the failures before and after', async () => {

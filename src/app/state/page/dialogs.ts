@@ -5,7 +5,7 @@ export type DialogState =
   | { readonly shown: 'help' | 'switcher' | 'sequence' | 'sweep' | 'weak-points' | 'none' }
   | { readonly shown: 'share'; readonly expanded?: true }
   | { readonly shown: 'export'; readonly target?: string }
-  | { readonly shown: 'plan'; readonly act?: number | string }
+  | { readonly shown: 'plan'; readonly act?: string; readonly episode?: string | undefined }
   | { readonly shown: 'theory'; readonly law: string }
   | { readonly shown: 'system-import'; readonly text?: string; readonly files?: readonly File[] }
   | { readonly shown: 'import'; readonly source: string; readonly text?: string; readonly skipped?: readonly string[] }

@@ -174,7 +174,7 @@ export function saveCurrentRun(): void {
   const { playing, past, future, breakpoints, study, isReplaying } = useSession.getState()
   const snapshot = takeSnapshot()
   if (!snapshot || activeEntry === undefined || isReplaying) return
-  const { scenario, position, system: _, ...shown } = snapshot
+  const { scenario, position, system: _system, furthest: _furthest, ...shown } = snapshot
   const run = encodeRun({ scenario, position, breakpoints, ...study, ...toLinkFields(shown.comparison) })
   recordLastRun({ lab: scenario.lab, link: run, at: position.time })
   const lessonStep = useLesson.getState().active?.index

@@ -12,5 +12,6 @@ export function takeSnapshot(): Snapshot | undefined {
   const { time = 0, event = 0 } = (target && target.time < Infinity ? target : run.position) ?? {}
   const position = { time, event: Math.min(event, LAST_EVENT) }
   const view = usePreferences.getState().diagram[run.scenario.lab] ?? ''
-  return { scenario: run.scenario, position, preset, system, comparison, view, speed }
+  const furthest = Math.max(time, 'end' in run ? run.end.time : (run.furthest ?? 0))
+  return { scenario: run.scenario, position, furthest, preset, system, comparison, view, speed }
 }

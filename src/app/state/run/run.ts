@@ -53,7 +53,7 @@ const MAX_UNDO_STEPS = 100
 const ACT_DELAY: Millis = 20
 
 /** A replay that takes less wall-clock time than this shows only its end, so that the picture holds still in a drag. */
-const TUNING_BUDGET: Millis = 400
+export const VARIATION_BUDGET: Millis = 400
 
 /** The latest change of a setting, until a frame has it. A slider can return to its old value before then. */
 let unconfirmed: ParamValues | undefined
@@ -88,6 +88,7 @@ export function openSession({
   play,
   guided = false,
   position = guided ? getPresetStart(named, preset) : undefined,
+  furthest,
   undoable,
   system,
   comparison,
@@ -125,7 +126,7 @@ export function openSession({
     opened: { guided, undone: undoable === true, system },
   })
   if (!same && !undoable) useSession.setState({ past: [], future: [] })
-  const opened = sendOpenCommand({ kind: 'open', scenario, breakpoints, ...(position && { position }) })
+  const opened = sendOpenCommand({ kind: 'open', scenario, breakpoints, ...(position && { position, furthest }) })
   const { pinned } = useSession.getState()
   if (pinned !== undefined) void sendCommand({ kind: 'why', part: pinned })
   return opened
@@ -161,7 +162,7 @@ export function varyRun(change: string, vary: (shown: Snapshot) => Partial<OpenO
   const shown = takeSnapshot()
   if (!lab || !shown) return
   pushUndoStep(change, { separate })
-  void openSession({ ...shown, lab, breakpoints, play: playing, ...vary(shown) })
+  void openSession({ ...shown, furthest: 0, lab, breakpoints, play: playing, ...vary(shown) })
 }
 
 /** Pauses, and schedules acts at or after the current time as one undo step. Resolves once the run has them. */
@@ -266,7 +267,7 @@ function getRunBeforeChange({ position, scenario }: Frame, name: string): Scenar
  * Replaces the run with a variation of it, by default at the same position. It preserves the automatic pause and the
  * chart zoom.
  */
-function replay(scenario: Scenario, options: Pick<OpenCommand, 'position' | 'budget'> = {}): void {
+export function replay(scenario: Scenario, options: Pick<OpenCommand, 'position' | 'furthest' | 'budget'> = {}): void {
   const { breakpoints, pinned, frame } = useSession.getState()
   const position = (getPendingOpenCommand() ?? frame)?.position
   useSession.setState({ pinnedEvent: undefined, why: undefined })
@@ -281,7 +282,7 @@ export function showVariation(
   time = takeSnapshot()?.position.time ?? 0,
 ): void {
   useSession.setState({ playing: false, stop: undefined, pauseAt: undefined })
-  replay(scenario, { position: { time, event: LAST_EVENT }, budget: TUNING_BUDGET })
+  replay(scenario, { position: { time, event: LAST_EVENT }, budget: VARIATION_BUDGET })
   useSession.setState({ comparison })
 }
 

@@ -125,7 +125,7 @@ export class SecondaryRun {
     const { frame: second } = this.#store.getState()
     if (!this.#shown || !second || !isScenarioPrefix(this.#shown, wanted)) {
       this.#shown = wanted
-      return { kind: 'open', scenario: wanted, position: atTime(first) }
+      return { kind: 'open', scenario: wanted, position: atTime(first), furthest: frame.end.time }
     }
     if (second.underway) return { kind: 'resume' }
     // A run that hit a limit waits until the settings change or the primary run is rewound.
@@ -135,7 +135,7 @@ export class SecondaryRun {
       // Replay actions in order. One outside the catch-up interval means that the schedule changed, so reopen the run.
       if (act.at < second.position.time || act.at > first.position.time) {
         this.#shown = wanted
-        return { kind: 'open', scenario: wanted, position: atTime(first) }
+        return { kind: 'open', scenario: wanted, position: atTime(first), furthest: frame.end.time }
       }
       if (act.at > second.position.time) return goTo({ position: { time: act.at, event: 0 } })
       const { at: _, ...action } = act

@@ -18,6 +18,7 @@ import {
   useSession,
 } from '../session/session.ts'
 import { elapsedRange, maxAutoChartSpan, slidingRange, toChartWindow } from '../session/time-range.ts'
+import { useBandDrag } from './band-drag.ts'
 import { FrameScheduler, type SchedulerHost, type SimulationClient } from './frame-scheduler.ts'
 import { getPresetSpeed, measurePlaybackSpeed, trackSlowOperation } from './playback-rate.ts'
 import { withWatchdog } from './watchdog.ts'
@@ -170,7 +171,8 @@ function handleFrame(frame: Frame): void {
   }
   // Drop a stale frame from the previous lab, design or system, whose parameters and parts no longer match.
   if (frame.scenario.lab !== before.lab?.id || designOf(frame.scenario.params) !== before.design) return
-  if (specOf(frame.scenario.params) !== specOfLab(before.lab)) return
+  // The texts that a band's drag passes through differ only in the times of their faults.
+  if (specOf(frame.scenario.params) !== specOfLab(before.lab) && !useBandDrag.getState().isDragging) return
   useSession.setState({
     frame,
     actualSpeed: measurePlaybackSpeed(frame, before),

@@ -22,6 +22,8 @@ export interface Notice {
 export interface Snapshot {
   readonly scenario: Scenario
   readonly position: Frame['position']
+  /** The end of the timeline, which is later than the position in a rewound run. Only edits and Undo restore it. */
+  readonly furthest: Millis
   readonly preset: string | undefined
   readonly system?: string | undefined
   readonly comparison: Comparison

@@ -1,32 +1,37 @@
 import { formatCount, formatDuration, formatNumber, type Millis } from '../../../../base/units.ts'
-import { type Session, subscribeToRun } from '../../../state/session/session.ts'
+import type { Frame } from '../../../../worker/protocol.ts'
+import { getPendingOpenCommand, sendCommand } from '../../../state/run/simulation-connection.ts'
+import { type Session, subscribeToRun, useSession } from '../../../state/session/session.ts'
 import { useEditReport } from './store.ts'
 
-/** How many requests had failed by a time. */
-interface Failures {
-  readonly time: Millis
-  readonly count: number
+/** An edit waits at most this long, in wall-clock time, for the figures of the run that it replaces. */
+const READ_BUDGET: Millis = 100
+
+/** Returns the frame at `time` of a run that is about to be replaced. */
+export function readRunAt(time: Millis): Promise<Frame> {
+  const { frame } = useSession.getState()
+  if (frame?.position.time === time && !getPendingOpenCommand()) return Promise.resolve(frame)
+  return sendCommand({ kind: 'go', to: { time, event: Infinity }, jump: true, budget: READ_BUDGET })
 }
 
-/** Two failure counts this close in time cover the same period. During playback, a count can lag or lead this much. */
-const SAME_TIME: Millis = 500
+const countFailed = ({ readings }: Frame): number => readings.totals['failed'] ?? 0
 
-export const readFailures = ({ detail }: Session): Failures | undefined =>
-  detail && { time: detail.samples.here.time, count: detail.samples.here.totals['failed'] ?? 0 }
-
-function describeReplay(time: Millis, before: Failures | undefined, after: Failures): string {
-  const replayed = `Replayed the first ${formatDuration(time)} with this change`
-  if (!before || before.count + after.count === 0) return `${replayed}.`
-  const period = Math.abs(before.time - after.time) > SAME_TIME ? ` in ${formatDuration(before.time)}` : ''
-  return `${replayed}: ${formatCount(after.count, 'requests')} failed, against ${formatNumber(before.count)}${period} before.`
+function describeReplay(before: Frame, after: Frame): string {
+  const replayed = `Replayed the first ${formatDuration(after.position.time)} with this change`
+  // A seek that runs out of its budget resolves with the frame of the next command.
+  const isComparable = before !== after && before.position.time === after.position.time
+  if (!isComparable || countFailed(before) + countFailed(after) === 0) return `${replayed}.`
+  return `${replayed}: ${formatCount(countFailed(after), 'requests')} failed, against ${formatNumber(countFailed(before))} before.`
 }
 
 /** The replay whose result has not arrived yet. */
-let awaited: { readonly time: Millis; readonly before: Failures | undefined } | undefined
+let awaited: Promise<Frame> | undefined
 
-/** Says that the run which has just been opened is a replay up to `time`, and compares it with the previous one. */
-export function reportReplay(time: Millis, before: Failures | undefined): void {
-  awaited = time > 0 ? { time, before } : undefined
+/** Says that the run which has just been opened is a replay, and compares it with the previous one over the same period. */
+export async function reportReplay(previous: Promise<Frame>, replay: Promise<Frame>): Promise<void> {
+  awaited = replay
+  const [before, after] = await Promise.all([previous, replay])
+  if (awaited === replay && after.position.time > 0) useEditReport.setState({ replay: describeReplay(before, after) })
 }
 
 export const reportEdit = (outcome: string): void => useEditReport.setState({ outcome, isRejected: false })
@@ -54,8 +59,4 @@ subscribeToRun((session, before) => {
     useEditReport.setState({ outcome: (session.opened.undone && lastMove) || '', replay: '', isRejected: false })
   }
   lastMove = describeUndo(session, before)
-  const after = awaited && readFailures(session)
-  if (!awaited || !after || after.time < awaited.time) return
-  useEditReport.setState({ replay: describeReplay(awaited.time, awaited.before, after) })
-  awaited = undefined
 })

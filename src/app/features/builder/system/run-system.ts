@@ -11,7 +11,7 @@ import { type Positions, setPositions } from '../../../../system/format/position
 import { compareWith, selectCompared, selectOverrides } from '../../../state/run/compare.ts'
 import { openSession, pushUndoStep, replacePositions } from '../../../state/run/run.ts'
 import { showNotice, useSession } from '../../../state/session/session.ts'
-import { readFailures, reportReplay } from './edit-report.ts'
+import { readRunAt, reportReplay } from './edit-report.ts'
 import { type CurrentRun, getCurrentRun, toSystemText, withChanges } from './system-text.ts'
 
 /** An edited system is replayed up to this long after its last action, which bounds the wait. */
@@ -55,10 +55,10 @@ export function runSystem(text: string, change: string, rename: KeyMap = (key) =
     Goals: (study.goals ?? []).filter((goal) => !parseGoal(lab, goal)),
     Breakpoints: breakpoints.filter((condition) => !parseCondition(lab, condition)),
   }).flatMap(([kind, keys]) => (keys.length > 0 ? [`${kind}: ${keys.join(', ')}.`] : []))
-  const failures = readFailures(useSession.getState())
+  const previous = readRunAt(time)
   pushUndoStep(change, { separate: true })
   const preset = findMatchingPreset(lab, scenario)
-  void openSession({
+  const replay = openSession({
     lab,
     scenario,
     position: { time, event: LAST_EVENT },
@@ -68,7 +68,7 @@ export function runSystem(text: string, change: string, rename: KeyMap = (key) =
     system,
     speed,
   })
-  reportReplay(time, failures)
+  void reportReplay(previous, replay)
   if (lost.length > 0) showNotice('Removed what the edited system no longer supports.', lost)
   return undefined
 }

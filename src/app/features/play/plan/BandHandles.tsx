@@ -1,50 +1,24 @@
 import './band-handles.css'
 import { useEffect, useMemo, useRef } from 'react'
 import { formatEventTime } from '../../../../base/units.ts'
-import { listEpisodes } from '../../../../scenario/episodes.ts'
 import { isUnderName } from '../../../charts/bands.ts'
 import type { BandHandlesProps } from '../../../charts/chart-props.ts'
 import { useBeforeDrag } from '../../../charts/use-before-drag.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { useBandDrag } from '../../../state/run/band-drag.ts'
-import { showTextNotice, useSession } from '../../../state/session/session.ts'
+import { showTextNotice } from '../../../state/session/session.ts'
 import type { TimeRange } from '../../../state/session/time-range.ts'
 import { removeAction } from './actions.ts'
-import { findTimeStep, type Handle, listHandles } from './band-parts.ts'
-import { startEpisodeDrag } from './episode-drag.ts'
+import { moveByKey } from './band-keys.ts'
+import { type Handle, listHandles } from './band-parts.ts'
 import { useBandPointer } from './use-band-pointer.ts'
-
-const STEPS_BY_KEY: Readonly<Record<string, number>> = {
-  ArrowLeft: -1,
-  ArrowDown: -1,
-  ArrowRight: 1,
-  ArrowUp: 1,
-  PageDown: -10,
-  PageUp: 10,
-}
-
-/** Names each episode by its control and its place among that control's, which no move changes, so that it keeps the focus. */
-function listEpisodeKeys(): readonly string[] {
-  const { frame, lab } = useSession.getState()
-  const counts = new Map<string, number>()
-  return (lab && frame ? listEpisodes(lab, frame.scenario) : []).map(({ control }) => {
-    counts.set(control, (counts.get(control) ?? 0) + 1)
-    return `${control} ${counts.get(control)}`
-  })
-}
 
 /** Makes the timeline's bands editable: each is a button that moves, and its ends are sliders. */
 export default function BandHandles({ bands, left, view, width }: BandHandlesProps) {
-  const current = useMemo(() => {
-    const keys = listEpisodeKeys()
-    return bands
-      .filter(({ marker }) => marker.episode !== undefined)
-      .flatMap((band) => listHandles(band, view))
-      .map((handle) => ({
-        ...handle,
-        key: `${keys[handle.band.marker.episode!] ?? handle.band.marker.episode} ${handle.part}`,
-      }))
-  }, [bands, view])
+  const current = useMemo(
+    () => bands.filter(({ marker }) => marker.episode !== undefined).flatMap((band) => listHandles(band, view)),
+    [bands, view],
+  )
   // A touch ends if its element is removed.
   const handles = useBeforeDrag(current) ?? current
   const { aim, handlers } = useBandPointer(handles, view, width)
@@ -53,7 +27,7 @@ export default function BandHandles({ bands, left, view, width }: BandHandlesPro
   return (
     <div className="band-handles" data-picture="out" data-dragging={aim && true} style={{ left, width }} {...handlers}>
       {handles.map((handle) => (
-        <BandHandle key={handle.key} handle={handle} view={view} />
+        <BandHandle key={`${handle.band.marker.episode} ${handle.part}`} handle={handle} view={view} />
       ))}
       {isPointedAt && <Invitation />}
       {aim && (
@@ -90,21 +64,14 @@ function Invitation() {
 
 function BandHandle({ handle, view }: { readonly handle: Handle; readonly view: TimeRange }) {
   const { band, left, part, right, y } = handle
-  const { at, end = at, episode = 0, text } = band.marker
+  const { at, end = at, episode = '', text } = band.marker
   const onKeyDown = (event: React.KeyboardEvent<HTMLElement>): void => {
-    const steps = STEPS_BY_KEY[event.key]
     if (event.key === 'Delete' || event.key === 'Backspace') {
       event.currentTarget.closest('.charts')?.querySelector<HTMLElement>('.chart-pointer')?.focus()
       const refusal = removeAction(episode)
       if (refusal) showTextNotice(refusal)
     }
-    const drag = steps && !event.altKey && startEpisodeDrag(episode, part)
-    if (!drag) return
-    event.preventDefault()
-    const step = findTimeStep(view)
-    const refusal = drag.moveTo(Math.max(0, Math.min(view.to, (Math.round(drag.origin / step) + steps) * step)))
-    drag.finish()
-    if (refusal) showTextNotice(refusal)
+    if (!event.altKey && moveByKey(episode, part, event.key, view)) event.preventDefault()
   }
   const shared = { onKeyDown, style: { left: (left + right) / 2, top: y, width: right - left } }
   if (part === 'whole')
@@ -117,7 +84,7 @@ function BandHandle({ handle, view }: { readonly handle: Handle; readonly view: 
         aria-description={text}
         aria-keyshortcuts="ArrowLeft ArrowRight Delete"
         data-hint="Drag it or its ends, and the run follows. Press it to change or remove it."
-        onClick={({ detail }) => detail === 0 && openDialog({ shown: 'plan', act: episode })}
+        onClick={({ detail }) => detail === 0 && openDialog({ shown: 'plan', episode })}
       />
     )
   const time = part === 'start' ? at : end

@@ -26,13 +26,15 @@ const SETTING = '='
 
 interface PlanDialogProps {
   readonly lab: AnyLab
-  /** The index of an episode to edit, or the name of an action to add. */
-  readonly act: number | string | undefined
+  /** The name of an action to add. */
+  readonly act: string | undefined
+  /** The key of an episode to edit. */
+  readonly episode: string | undefined
   readonly onClose: () => void
 }
 
 /** Schedules, edits and lists the run's actions. Playback pauses while the dialog is open. */
-export default function PlanDialog({ lab, act, onClose }: PlanDialogProps) {
+export default function PlanDialog({ lab, act, episode, onClose }: PlanDialogProps) {
   const [wasPlaying] = useState(useSession.getState().playing)
   const [halted, setHalted] = useState(false)
   const frame = useSession((state) => state.frame)
@@ -45,7 +47,7 @@ export default function PlanDialog({ lab, act, onClose }: PlanDialogProps) {
   }
   return (
     <Dialog title="Schedule actions" onClose={close}>
-      {halted && frame && <Plan lab={lab} frame={frame} act={act} onClose={close} />}
+      {halted && frame && <Plan lab={lab} frame={frame} act={act} episode={episode} onClose={close} />}
     </Dialog>
   )
 }
@@ -57,17 +59,17 @@ function findFirstAct({ acts, presets }: AnyLab, scope: string | undefined): str
   return ofSelection ?? names.find((name) => name === presets[0]?.fault?.[0]) ?? names[0] ?? ''
 }
 
-function Plan({ lab, frame, act, onClose }: PlanDialogProps & { readonly frame: Frame }) {
-  const [index, setIndex] = useState(typeof act === 'number' ? act : -1)
+function Plan({ lab, frame, act, episode: pressed, onClose }: PlanDialogProps & { readonly frame: Frame }) {
+  const [key, setKey] = useState(pressed ?? '')
   const [refusal, setRefusal] = useState<string>()
-  const episode = listEpisodes(lab, frame.scenario)[index]
+  const episode = listEpisodes(lab, frame.scenario).find((each) => each.key === key)
   const edited = episode && { ...frame.scenario.acts[episode.peak]!, at: episode.start }
   const scope = useSelectedScope()
-  const [chosen, choose] = useState(typeof act === 'string' ? act : findFirstAct(lab, scope))
+  const [chosen, choose] = useState(act ?? findFirstAct(lab, scope))
   const form = useRef<HTMLElement>(null)
   const focus = (): void =>
-    form.current?.querySelector<HTMLElement>(act || index >= 0 ? 'form :is(input, select)' : 'select')?.focus()
-  useEffect(focus, [act, index])
+    form.current?.querySelector<HTMLElement>(act || key ? 'form :is(input, select)' : 'select')?.focus()
+  useEffect(focus, [act, key])
   const now = frame.position.time
   const setting = chosen.slice(SETTING.length)
   const action = chosen.startsWith(SETTING)
@@ -85,11 +87,11 @@ function Plan({ lab, frame, act, onClose }: PlanDialogProps & { readonly frame: 
   const save = (submitted: PlannedAct, end: PlannedAct | undefined): void => {
     // A drag keeps its shape unless its value is changed.
     const keepsShape = !episode!.duration && isSameAct({ ...edited!, at: submitted.at }, submitted)
-    closeUnless(changeAction(index, { start: submitted.at, end: end?.at, gesture: keepsShape ? undefined : submitted }))
+    closeUnless(changeAction(key, { start: submitted.at, end: end?.at, gesture: keepsShape ? undefined : submitted }))
   }
-  const remove = (removed: number): void => {
+  const remove = (removed: string): void => {
     setRefusal(removeAction(removed))
-    setIndex(-1)
+    setKey('')
     focus()
   }
   return (
@@ -110,10 +112,10 @@ function Plan({ lab, frame, act, onClose }: PlanDialogProps & { readonly frame: 
         >
           {edited && (
             <>
-              <button type="button" className="button" onClick={() => closeUnless(removeAction(index))}>
+              <button type="button" className="button" onClick={() => closeUnless(removeAction(key))}>
                 Remove
               </button>
-              <button type="button" className="button" onClick={() => setIndex(-1)}>
+              <button type="button" className="button" onClick={() => setKey('')}>
                 Add another instead
               </button>
             </>
@@ -125,7 +127,7 @@ function Plan({ lab, frame, act, onClose }: PlanDialogProps & { readonly frame: 
           </p>
         )}
       </section>
-      <ActList lab={lab} frame={frame} onEdit={setIndex} onRemove={remove} />
+      <ActList lab={lab} frame={frame} onEdit={setKey} onRemove={remove} />
     </>
   )
 }
@@ -169,8 +171,8 @@ function ActMenu({ lab, frame, chosen, choose }: ActMenuProps) {
 interface ActListProps {
   readonly lab: AnyLab
   readonly frame: Frame
-  readonly onEdit: (index: number) => void
-  readonly onRemove: (index: number) => void
+  readonly onEdit: (key: string) => void
+  readonly onRemove: (key: string) => void
 }
 
 function ActList({ lab, frame: { scenario, position, params }, onEdit, onRemove }: ActListProps) {
@@ -181,7 +183,7 @@ function ActList({ lab, frame: { scenario, position, params }, onEdit, onRemove 
     <section className="plan-part">
       <h3>In this run</h3>
       <ol className="act-list">
-        {episodes.slice(from, from + MAX_LISTED).map(({ back, end, peak, start }, index) => {
+        {episodes.slice(from, from + MAX_LISTED).map(({ back, end, key, peak, start }, index) => {
           const length = end !== undefined && back.length > 0 ? ` for ${formatDuration(end - start)}` : ''
           const text = describeAct(lab, scenario.acts[peak]!, params) + length
           const name = `${text} at ${formatTimestamp(start)}`
@@ -190,20 +192,10 @@ function ActList({ lab, frame: { scenario, position, params }, onEdit, onRemove 
               <span className="mono">{formatTimestamp(start)}</span>
               <span>{text}</span>
               <small>{from + index < passed ? 'done' : 'scheduled'}</small>
-              <button
-                type="button"
-                className="icon-button"
-                aria-label={`Change ${name}`}
-                onClick={() => onEdit(from + index)}
-              >
+              <button type="button" className="icon-button" aria-label={`Change ${name}`} onClick={() => onEdit(key)}>
                 <Pencil size={14} strokeWidth={1.75} aria-hidden />
               </button>
-              <button
-                type="button"
-                className="icon-button"
-                aria-label={`Remove ${name}`}
-                onClick={() => onRemove(from + index)}
-              >
+              <button type="button" className="icon-button" aria-label={`Remove ${name}`} onClick={() => onRemove(key)}>
                 <X size={16} strokeWidth={1.75} aria-hidden />
               </button>
             </li>

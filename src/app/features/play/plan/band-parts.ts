@@ -36,7 +36,7 @@ export function findHandle(handles: readonly Handle[], x: number, y: number, rea
   return near.find(({ band, part }) => band === near[0]!.band && part !== 'whole') ?? near[0]
 }
 
-/** The grid of a drag and the step of a key: a round time of which a view has 100 to 250. */
+/** The grid of a drag and the step of a key: a round interval that divides the visible range into 100 to 250 steps. */
 export function findTimeStep({ from, to }: TimeRange): Millis {
   const most = Math.max(1, (to - from) / 100)
   const power = 10 ** Math.floor(Math.log10(most))

@@ -54,7 +54,7 @@ export function useBandPointer(handles: readonly Handle[], view: TimeRange, widt
   }, [])
 
   const onPointerDown = (event: React.PointerEvent<HTMLElement>): void => {
-    if (event.button !== 0 || !event.isPrimary) return
+    if (event.button !== 0 || !event.isPrimary || press.current?.drag) return
     const { reach, slip } = event.pointerType === 'touch' ? FINGER : MOUSE
     const { left, top } = event.currentTarget.getBoundingClientRect()
     const handle = findHandle(handles, event.clientX - left, event.clientY - top, reach)
@@ -78,7 +78,7 @@ export function useBandPointer(handles: readonly Handle[], view: TimeRange, widt
     setAim(held.aim)
   }
   const onClick = ({ detail }: React.MouseEvent): void => {
-    if (press.current && detail > 0) openDialog({ shown: 'plan', act: press.current.handle.band.marker.episode! })
+    if (press.current && detail > 0) openDialog({ shown: 'plan', episode: press.current.handle.band.marker.episode })
     press.current = undefined
   }
   return {
@@ -88,6 +88,8 @@ export function useBandPointer(handles: readonly Handle[], view: TimeRange, widt
       onPointerMove,
       onClick,
       onPointerUp: () => end('finish'),
+      // After a click of another button, the browser sends no `pointerup` here.
+      onLostPointerCapture: () => end('finish'),
       onPointerCancel: () => end('cancel'),
     },
   }

@@ -33,37 +33,10 @@ import {
   triggerAction,
   undo,
 } from '../../../../../src/app/state/run/run.ts'
-import { connectSimulation } from '../../../../../src/app/state/run/simulation-connection.ts'
 import { useSession } from '../../../../../src/app/state/session/session.ts'
 import { presetScenario, withSettings } from '../../../../../src/scenario/scenario.ts'
-import { Session } from '../../../../../src/worker/session.ts'
 import { system as builder } from '../../../../system/shop.ts'
-
-const frames: ((wall: number) => void)[] = []
-
-connectSimulation(
-  () => {
-    const session = new Session([builder], () => 0)
-    return {
-      send: async (command) => session.handle({ ...command, id: 0 }),
-      run: () => Promise.reject(new Error('no jobs here')),
-      close: () => undefined,
-    }
-  },
-  (call) => void frames.push(call),
-)
-
-/** Performs the user's steps in turn, and lets the paused simulation respond to each. */
-async function perform(...steps: readonly (() => unknown)[]): Promise<void> {
-  for (const step of steps) {
-    step()
-    for (let turn = 0; turn < 6; turn += 1) {
-      useSession.setState({ playing: false })
-      for (const call of frames.splice(0)) call(0)
-      await new Promise((resolve) => setImmediate(resolve))
-    }
-  }
-}
+import { perform } from './perform.ts'
 
 const keyOf = (id: string): string => `setpoint.system / ${id}`
 const stored = (id: string): SavedSystem => JSON.parse(localStorage.getItem(keyOf(id))!)

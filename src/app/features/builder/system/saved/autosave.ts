@@ -8,6 +8,7 @@ import type { ParamValues } from '../../../../../contract/param.ts'
 import { isSystem } from '../../../../../contract/system/lab.ts'
 import { parseSystem } from '../../../../../system/format/parse.ts'
 import { getHistoryEntryId } from '../../../../state/page/history.ts'
+import { useBandDrag } from '../../../../state/run/band-drag.ts'
 import { currentScenario } from '../../../../state/run/simulation-connection.ts'
 import { isEmbedded } from '../../../../state/session/embedded.ts'
 import {
@@ -148,6 +149,8 @@ function findFinalChanges(lab: AnyLab): ParamValues {
 }
 
 function followRun(): void {
+  // A drag can still be cancelled, so it is saved on release.
+  if (useBandDrag.getState().isDragging) return
   const { drill, lab, opened } = useSession.getState()
   if (drill || !isSystem(lab) || !currentScenario()) {
     seen = undefined
@@ -191,6 +194,7 @@ export function saveDraft(draft: string | undefined): void {
 
 if (!isEmbedded) {
   followRun()
+  useBandDrag.subscribe(followRun)
   subscribeToRun(({ frame, opened, requested }, before) => {
     if (requested && requested !== before.requested) saveSettings(requested)
     // The scenario of an opening run is known only after the current task has sent its command.

@@ -1,0 +1,97 @@
+// The one path by which the pointer, the keys and the form change a run's actions.
+import { formatNumber, type Millis } from '../../../../base/units.ts'
+import { completeParams, labOf, SPEC } from '../../../../contract/derive.ts'
+import type { EditedAct } from '../../../../contract/edited-act.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { asSystem } from '../../../../contract/system/lab.ts'
+import { MAX_ACTS } from '../../../../scenario/acts.ts'
+import type { EditResult } from '../../../../scenario/episode-edits.ts'
+import { findMatchingPreset, isSameAct, type Scenario } from '../../../../scenario/scenario.ts'
+import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
+import { takeSnapshot } from '../../../state/page/snapshot.ts'
+import { pushUndoStep, replay, VARIATION_BUDGET } from '../../../state/run/run.ts'
+import type { Comparison } from '../../../state/session/comparison.ts'
+import { type Snapshot, useSession } from '../../../state/session/session.ts'
+
+/** A run B with its own text gets the same acts, so its faults must follow too. */
+function editComparison(lab: AnyLab, { comparison, scenario }: Snapshot, edited: readonly EditedAct[]): Comparison {
+  if (comparison.kind !== 'settings' || !(SPEC in comparison.overrides)) return comparison
+  const file = asSystem(labOf(lab, comparison.overrides))?.editFaults?.(scenario.acts, edited)
+  return file && 'text' in file
+    ? { ...comparison, overrides: { ...comparison.overrides, [SPEC]: file.text } }
+    : comparison
+}
+
+/** Returns the snapshot with edited acts, or why it cannot have them. A system's text follows its faults. */
+function applyEdit(lab: AnyLab, before: Snapshot, edited: readonly EditedAct[]): Snapshot | string {
+  if (edited.length > MAX_ACTS) return `A run can have at most ${formatNumber(MAX_ACTS)} actions. Nothing was changed.`
+  const system = asSystem(lab)
+  const file = system?.editFaults?.(before.scenario.acts, edited)
+  if (!system || !file) return { ...before, scenario: { ...before.scenario, acts: edited.map(({ act }) => act) } }
+  if ('problem' in file) return `The system’s YAML cannot express this change. ${file.problem}`
+  const { diagnostics, lab: next } = system.derive(file.text)
+  if (!next) return diagnostics[0]!.message
+  const params = completeParams(next, { ...before.scenario.params, [SPEC]: file.text })
+  const scenario = { ...before.scenario, params, acts: file.acts }
+  const preset = file.text === before.scenario.params[SPEC] ? before.preset : findMatchingPreset(next, scenario)
+  return { ...before, scenario, preset, comparison: editComparison(lab, before, edited) }
+}
+
+function hasSameActs(a: Scenario, b: Scenario, until: Millis): boolean {
+  const first = a.acts.filter(({ at }) => at <= until)
+  const second = b.acts.filter(({ at }) => at <= until)
+  return first.length === second.length && first.every((act, index) => isSameAct(act, second[index]!))
+}
+
+/** Replaces the run with an edit of `original`. The position, the timeline's length and the charts' zoom stay. */
+function showRun(named: AnyLab, original: Scenario, edited: Snapshot): void {
+  const { comparison, furthest, position, preset, scenario, system } = edited
+  // Changing the past renumbers events, so seek by time instead.
+  const event = hasSameActs(original, scenario, position.time) ? position.event : LAST_EVENT
+  replay(scenario, { position: { ...position, event }, furthest, budget: VARIATION_BUDGET })
+  const lab = asSystem(labOf(named, scenario.params))
+  const rewritten = lab && lab !== useSession.getState().lab && { lab, preset, opened: { guided: false, system } }
+  useSession.setState({ comparison, stop: undefined, pauseAt: undefined, moments: undefined, ...rewritten })
+}
+
+export interface RunEdit {
+  readonly lab: AnyLab
+  /** The run when the edit began. Each proposal starts from it. */
+  readonly before: Snapshot
+  /** Accepts a result in place of any earlier one, or returns why it is impossible. */
+  propose(result: EditResult): string | undefined
+  /** Replays the run with the latest accepted result. */
+  show(): void
+  cancel(): void
+}
+
+/** Starts the undo step `change`. Unless it is `separate`, the repeats of a held key join it. */
+export function startRunEdit(change: string, separate: boolean): RunEdit | undefined {
+  const { future, lab, past } = useSession.getState()
+  const before = takeSnapshot()
+  if (!lab || !before) return undefined
+  let wanted = before
+  let shown = before
+  const show = (): void => {
+    if (hasSameActs(wanted.scenario, shown.scenario, Infinity)) return
+    if (shown === before) pushUndoStep(change, { separate })
+    shown = wanted
+    showRun(lab, before.scenario, shown)
+  }
+  return {
+    lab,
+    before,
+    show,
+    propose(result) {
+      const outcome = result.kind === 'edited' ? applyEdit(lab, before, result.acts) : result.reason
+      if (typeof outcome === 'string') return outcome
+      wanted = outcome
+      return undefined
+    },
+    cancel() {
+      wanted = before
+      show()
+      useSession.setState({ past, future })
+    },
+  }
+}
