@@ -50,6 +50,9 @@ export async function readConfig(
   }
 }
 
+/** More names would bury the notice that follows them. */
+const MAX_LABEL_FILES = 6
+
 type ConfigFile = ProjectFile & Pick<ConfigText, 'wanted'>
 type ConfigResult = Awaited<ReturnType<typeof readConfig>>
 
@@ -76,7 +79,8 @@ export async function readConfigFiles(
     const results: ConfigResult[] = []
     for (const { name, wanted } of selecting.length > 0 ? selecting : group.slice(-1)) {
       const distinct = [...new Map(group.map((file) => [file.name, file])).values()]
-      const label = distinct.map((file) => file.name).join(', ')
+      const names = distinct.map((file) => file.name)
+      const label = names.length > MAX_LABEL_FILES ? formatList(names, 2) : names.join(', ')
       // Among entries of one name, that of the selecting file takes precedence.
       const text = joinFiles(distinct.toSorted((a, b) => Number(a.name === name) - Number(b.name === name)))
       const read = await readConfig(request, { text, label, wanted }, loadAllLabs)

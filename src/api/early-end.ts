@@ -3,7 +3,7 @@ import { isHarm } from '../contract/without.ts'
 import { type AnyRun, startRun } from '../experiment/condition.ts'
 import type { Resumable } from '../experiment/resumable.ts'
 import type { Budget } from '../sim/budget.ts'
-import { followRun, planLookAhead } from './look-ahead.ts'
+import { planLookAhead } from './look-ahead.ts'
 import type { RunRequest } from './request.ts'
 import { limitReplay, reachWithin } from './story-replays.ts'
 import type { EarlyEnd } from './types.ts'
@@ -26,16 +26,12 @@ const isHarmed = ({ lab }: RunRequest, { now, params, world }: AnyRun): boolean 
 /** A run ends early if its preset has not shown its effect, or if it has done no harm while a longer replay does. */
 export function* findEarlyEnd(request: RunRequest, run: AnyRun, budget: Budget): Resumable<EarlyEnd | undefined> {
   const { lab, shared } = request
-  const { presetEnd, timerEnd } = planLookAhead(request, shared.scenario)
-  if (precedesEffect(request, run)) return { before: 'effect', until: presetEnd }
-  if (run.now >= Math.max(presetEnd, timerEnd) || !lab.play || isHarmed(request, run)) return undefined
+  const until = planLookAhead(request, shared.scenario).presetEnd
+  if (precedesEffect(request, run)) return { before: 'effect', until }
+  if (run.now >= until || !lab.play || isHarmed(request, run)) return undefined
   const longer = startRun(lab, shared.scenario)
-  const showsHarm = (): boolean => longer.now > run.now && isHarmed(request, longer)
-  yield* reachWithin(longer, { time: presetEnd, event: limitReplay(run.number) }, budget)
-  if (showsHarm()) return { before: 'harm', until: presetEnd }
-  // Every run pays for this search, so it gets no further events for its timers.
-  yield* followRun(longer, { events: run.number, timerEnd: 0, until: timerEnd }, budget, showsHarm)
-  return showsHarm() ? { before: 'harm', until: 1000 * Math.ceil(longer.now / 1000) } : undefined
+  yield* reachWithin(longer, { time: until, event: limitReplay(run.number) }, budget)
+  return longer.now > run.now && isHarmed(request, longer) ? { before: 'harm', until } : undefined
 }
 
 export function describeEarlyEnd({ notation }: RunRequest, { before, until }: EarlyEnd): string {

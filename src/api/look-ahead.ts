@@ -23,7 +23,7 @@ interface Timer {
   readonly value: Millis
 }
 
-export interface LookAhead {
+interface LookAhead {
   /** The time that the preset needs to show its effect, counted from the user's last act if there is one. */
   readonly presetEnd: Millis
   readonly lastAct: Millis

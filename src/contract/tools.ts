@@ -58,7 +58,7 @@ export type ImportResult<P extends Params> =
 /** The reason why an import failed. */
 export interface ImportFailure {
   readonly failed: string
-  /** Identifies the failures that callers treat differently. */
+  /** Identifies the failures that callers treat differently. `otherData` is a sound table of something else. */
   readonly code?: 'invalidYaml' | 'otherData' | 'helmTemplate'
   /** Set if the text has nothing for this importer, so that another importer's error or another lab takes precedence. */
   readonly unrecognized?: true

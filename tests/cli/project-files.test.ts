@@ -173,6 +173,19 @@ resilience4j.timelimiter.configs.default.timeoutDuration: 7s\n`
     })
   })
 
+  test('a file with the name of an application is no profile of another', async () => {
+    const files = { 'app/application.yml': named('shop-api'), 'all/shop.yml': defaults, 'all/shop-api.yml': instance }
+    const { messages } = await readFolder('circuit-breaker', files)
+    expect(messages).toMatch(/not imported: all.shop\.yml\./)
+  })
+
+  test('the ConfigMaps of two applications stay apart', async () => {
+    const text = [named('billing') + defaults, named('orders') + instance]
+      .map((file) => `kind: ConfigMap\ndata: ${JSON.stringify({ 'application.yml': file })}`)
+      .join('\n---\n')
+    expect((await read('circuit-breaker', { 'maps.yaml#payments': text })).params.openWait).toBe(60_000)
+  })
+
   test('an entry’s name selects its application', async () => {
     const files = { 'a.yml#payments': named('a') + base('7s'), 'b.yml': named('b') + base('9s') }
     expect((await read('circuit-breaker', files)).params.openWait).toBe(7000)
@@ -426,6 +439,14 @@ spec:
   test('an HPA without behavior replaces the preset’s scale-down window with the controller’s', async () => {
     const { params } = await readImports('autoscaling', ['--preset', 'play', ...toImports({ 'hpa.yaml': whole })])
     expect(params.hpaDownWindow).toBe(300_000)
+  })
+
+  test('a damaged kustomization fails the import', async () => {
+    const files = { 'hpa.yaml': whole, 'kustomization.yaml': 'patches:\n\t- path: patch.yaml', 'patch.yaml': change }
+    expect(await read('autoscaling', files)).toMatchObject({
+      status: 2,
+      messages: expect.stringContaining('Line 2 of kustomization.yaml'),
+    })
   })
 
   test('a patch without its base’s namespace is no second service', async () => {

@@ -11,7 +11,7 @@ import { collectNested } from '../syntax/source.ts'
 import { HELM_TEMPLATE, MAX_INPUT_LENGTH, readYaml } from '../syntax/yaml.ts'
 import { type Named, selectEntry } from './choose.ts'
 import { parseConstructions } from './constructions.ts'
-import { layerSpringFiles } from './spring-files.ts'
+import { layerSpringFiles, separateApplications } from './spring-files.ts'
 
 /** A parsed configuration file. Each format reader searches it for its own settings. */
 export interface Config {
@@ -19,6 +19,8 @@ export interface Config {
   readonly text: string
   /** YAML, JSON, HCL or Java properties as plain values. */
   readonly documents: readonly unknown[]
+  /** The documents of each further Spring Boot application among ConfigMaps, which must be read apart. */
+  readonly otherApplications?: readonly (readonly unknown[])[]
   /** One error per invalid YAML document. */
   readonly errors: readonly ReadFailure[]
   /** The `new` expressions, if the text is JavaScript or TypeScript. */
@@ -89,15 +91,22 @@ export async function parseConfig(input: string): Promise<Config | ReadFailure> 
   if (project.some((file) => formatOf(file) === 'spring')) return parseSpringFiles(text, project)
   const filled = withShellDefaults(text)
   const outer = await parse(filled.text)
-  const files = collectNested(outer.documents, ({ kind, data }) =>
-    kind === 'ConfigMap' && isFields(data) ? Object.values(data).filter((file) => typeof file === 'string') : undefined,
-  ).filter((file) => file.includes('\n'))
-  const all = [outer, ...(await Promise.all(files.map(parse)))]
+  const configMaps = collectNested(outer.documents, ({ kind, data }) =>
+    kind === 'ConfigMap' && isFields(data)
+      ? [Object.values(data).filter((file) => typeof file === 'string')]
+      : undefined,
+  ).map((values) => values.filter((file) => file.includes('\n')))
+  const files = configMaps.flat()
+  const embedded = await Promise.all(configMaps.map((own) => Promise.all(own.map(parse))))
+  const [first = [], ...otherApplications] = separateApplications(
+    embedded.map((own) => own.flatMap(({ documents }) => documents)),
+  )
   return {
     text: files.length > 0 ? files.join('\n') : filled.text,
     constructions: await parseConstructions(text),
-    documents: all.flatMap(({ documents }) => documents),
-    errors: all.flatMap(({ errors }) => errors),
+    documents: [...outer.documents, ...first],
+    ...(otherApplications.length > 0 && { otherApplications }),
+    errors: [outer, ...embedded.flat()].flatMap(({ errors }) => errors),
     notices: [...filled.notices, ...(outer.notices ?? [])],
   }
 }
@@ -114,7 +123,8 @@ export async function readFirst<T extends ConfigEntry>(
 ): Promise<(T & { readonly names?: readonly string[] }) | ReadFailure> {
   const config = await parseConfig(text)
   if ('failed' in config) return config
-  const all = find(config)
+  const others = (config.otherApplications ?? []).map((documents) => ({ text: '', documents, errors: [] }))
+  const all = [config, ...others].flatMap((own) => find(own))
   const errors = [...all.filter((item): item is ReadFailure => 'failed' in item), ...config.errors].slice(0, 5)
   const found = all.filter((item): item is T => !('failed' in item))
   if (found.length === 0)

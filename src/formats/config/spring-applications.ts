@@ -61,12 +61,13 @@ function listFamilies<File extends ProjectFile>(
   declarations: ReadonlyMap<File, Declarations<File>>,
 ): readonly Family<File>[] {
   const nameOf = (file: File): string | undefined => declarations.get(file)!.name
+  const names = new Set(files.map(nameOf))
   const shortestFirst = files.toSorted((a, b) => a.name.length - b.name.length)
   function keyOf(file: File): string {
     if (hasSpringName(file)) return `module ${moduleOf(file)}`
     const isBase = (other: File): boolean =>
       isVariantOf(file, other) && [undefined, nameOf(other) ?? stemOf(other)].includes(nameOf(file))
-    const base = shortestFirst.findLast(isBase)
+    const base = names.has(stemOf(file)) ? undefined : shortestFirst.findLast(isBase)
     return base ? keyOf(base) : `name ${nameOf(file) ?? stemOf(file)}`
   }
   return [...groupBy(shortestFirst, keyOf).values()].map((members) => ({
@@ -121,11 +122,14 @@ export async function findSpringApplications<File extends ProjectFile>(
     .map((family) => {
       const parts = [family, ...findShared(family, applications)]
       const added = layers.flatMap(({ layer, owners }) => (owners.some((one) => parts.includes(one)) ? layer : []))
-      const own = filesOf([family])
+      const modules = parts.slice(1).filter(({ declared }) => declared !== undefined)
+      const own = filesOf([family, ...modules])
+      // The server's files override those of the module.
+      const all = [...new Set([...filesOf(modules), ...filesOf([...parts, ...added])])]
       const isStray = family.stem !== undefined && family.declared === undefined && parts.length === 1
       const isIncluded = shared.has(family) || family.files.every((file) => imported.has(file))
       const position = spring.findLastIndex((file) => family.files.includes(file))
-      return { files: filesOf([...parts, ...added]), own, isFallback: isStray || isIncluded, position }
+      return { files: all, own, isFallback: isStray || isIncluded, position }
     })
     .sort((a, b) => Number(b.isFallback) - Number(a.isFallback) || a.position - b.position)
 }

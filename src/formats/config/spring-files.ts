@@ -2,11 +2,11 @@ import { formatList } from '../../base/word-list.ts'
 import { type Fields, isFields } from '../syntax/fields.ts'
 import { findByEnding, findRelative, folderOf } from '../syntax/paths.ts'
 import { baseNameOf, hasSpringName, type ProjectFile, springProfileOf } from '../syntax/project.ts'
-import { appliesUnder, listActiveProfiles, listImports, profileOf } from './spring.ts'
+import { appliesUnder, listActiveProfiles, listImports, profileOf, readApplicationName } from './spring.ts'
 
 // The order in which Spring Boot loads the files of one application.
 
-export interface SpringFile extends ProjectFile {
+interface SpringFile extends ProjectFile {
   readonly documents: readonly unknown[]
 }
 
@@ -120,4 +120,12 @@ export function layerSpringFiles(files: readonly SpringFile[]): {
     documents: [...leading, ...documents, ...conditional, ...activation],
     notices: notices.filter((notice) => notice !== false),
   }
+}
+
+/** Lists the documents of each application, given those of each ConfigMap. One that declares no name serves them all. */
+export function separateApplications(configMaps: readonly (readonly unknown[])[]): readonly (readonly unknown[])[] {
+  const names = configMaps.length > 1 ? configMaps.map(readApplicationName) : []
+  const declared = [...new Set(names)].filter((name) => name !== undefined)
+  if (declared.length < 2) return [configMaps.flat()]
+  return declared.map((name) => configMaps.filter((_, index) => (names[index] ?? name) === name).flat())
 }

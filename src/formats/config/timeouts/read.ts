@@ -23,7 +23,8 @@ export async function readCallPolicy(
   const read = await parseConfig(extractConfig(text))
   if ('failed' in read) return read
   const proxies = readNginxPolicies(read)
-  const all = [...proxies, ...(proxies.length > 0 ? [] : clients), ...readCallPolicies(read.documents)]
+  const policies = [read.documents, ...(read.otherApplications ?? [])].flatMap((own) => readCallPolicies(own))
+  const all = [...proxies, ...(proxies.length > 0 ? [] : clients), ...policies]
   if (all.length === 0 && read.documents.length === 0 && read.errors[0])
     return { ...read.errors[0], unrecognized: true }
   if (all.length === 0)
