@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { button, collectErrors, findViolations, openAt, showFigure } from './page.ts'
+import { button, clockOf, collectErrors, findViolations, openAt, showFigure } from './page.ts'
 import { TOUCH_PHONE } from './windows.ts'
 
 const endOfBand = (page: Page) => page.getByRole('slider', { name: /^End of / })
@@ -103,4 +103,54 @@ test('the run without the mechanism follows a drag, and Escape cancels it', asyn
   await release()
   await expect(verdict).toHaveText(before)
   await expect(button(page, /^Undo /).or(page.getByRole('dialog'))).toHaveCount(0)
+})
+
+test('a drag ends after a click of the right button, and Home moves the focused end', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play?acts=3000:kill', 20_000)
+  const { to, y } = await findPath(page, 9000)
+  const release = await hands.mouse(page, 9000)
+  await page.mouse.move(to, y + 80)
+  await page.mouse.down({ button: 'right' })
+  await page.mouse.up({ button: 'right' })
+  await page.mouse.move(to, y + 81)
+  await release()
+  await expect(page.locator('.band-aim')).toHaveCount(0)
+  await expect(endOfBand(page)).toHaveAttribute('aria-valuenow', '9000')
+  await endOfBand(page).press('Home')
+  await expect(endOfBand(page)).toHaveAttribute('aria-valuenow', '3200')
+  expect(await clockOf(page)).toBe(20_000)
+})
+
+test('in the builder, editing a band edits its fault in the saved system', async ({ page }) => {
+  const errors = collectErrors(page)
+  const spec = `traffic: { to: web, rate: 20 }
+services:
+  web: { replicas: 4, workers: 2 }
+faults:
+  - { at: 10s, set: { web.replicas: 1 } } # a bad rollout
+`
+  const readSaved = () =>
+    page.evaluate(() =>
+      Object.keys(localStorage).flatMap((key) => (key.startsWith('setpoint.system ') ? JSON.parse(localStorage[key]).text : [])),
+    )
+  await openAt(page, `/system?spec=${encodeURIComponent(spec)}`, 30_000)
+  await page.screenshot({path:'/tmp/edits/a.png'})
+  const start = page.getByRole('slider', { name: /^Start of / })
+  await start.hover()
+  const { to, y } = await findPath(page, 13_000)
+  await page.mouse.down()
+  await page.mouse.move(to, y, { steps: 6 })
+  await expect(page.locator('.chart-earlier').first()).toBeVisible()
+  await page.screenshot({path:'/tmp/edits/b.png'})
+  await page.mouse.up()
+  await expect.poll(readSaved).toEqual([spec.replace('10s', '13s')])
+  await start.press('PageUp')
+  await expect.poll(readSaved).toEqual([spec.replace('10s', '15s')])
+  await expect(start).toBeFocused()
+  await page.keyboard.press('Control+z')
+  await expect(start).toHaveAttribute('aria-valuenow', '13000')
+  await page.reload()
+  await page.getByRole('tab', { name: 'YAML' }).click()
+  await expect(page.getByRole('textbox', { name: 'System as YAML' })).toContainText(/replicas: 4.*at: 13s.*a bad rollout/)
+  expect(errors).toEqual([])
 })

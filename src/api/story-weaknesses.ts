@@ -114,9 +114,12 @@ async function testPeriod(
     return results
   }
   const measureWhole = (suspects: readonly SuspectedWeakness[]) => replayWhole(toVariant(request, rules, suspects)!)
-  const { lastResort, likely } = rules.listSuspects(specOfLab(request.lab), record)
-  const confirmed = await confirmGroups(likely, screen, measureWhole)
-  return confirmed.length > 0 ? confirmed : await confirmGroups(lastResort, screen, measureWhole)
+  const { combined, lastResort, likely } = rules.listSuspects(specOfLab(request.lab), record)
+  for (const groups of [likely, lastResort, combined]) {
+    const confirmed = await confirmGroups(groups, screen, measureWhole)
+    if (confirmed.length > 0) return confirmed
+  }
+  return []
 }
 
 /** The periods of one incident often have the same suspects, so each result is kept. */

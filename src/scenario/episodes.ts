@@ -81,6 +81,23 @@ interface Draft {
 
 type SettingDraft = Draft & { readonly values: Excursion }
 
+/** What a slider's next value does to its episode. In the examples, it has gone from 40 to 80 on a track from 0 to 100. */
+type Movement =
+  /** To 90, which is the new extreme. */
+  | 'further'
+  /** To 75 without a rest, or to 80 again. It is still on its way out. */
+  | 'correction'
+  /** To 60, on its way back. */
+  | 'retreat'
+  /** To 41, which is near enough to the start to end the episode. */
+  | 'return'
+  /** To 20, which ends the episode and begins one on the other side. */
+  | 'crossing'
+  /** To 90, if it was a button that set 80. The slider begins an episode of its own. */
+  | 'takeover'
+  /** To 20, if grabbing the thumb had only just moved it to 41. The episode changes its direction. */
+  | 'slip'
+
 /** Reads acts in order, and assigns each to the episodes that it begins, continues or ends. */
 class EpisodeReader {
   readonly #lab: AnyLab
@@ -166,34 +183,48 @@ class EpisodeReader {
     else this.#takeOver(open, index, value)
   }
 
-  /** Follows a slider, by how far along the episode's way out it now is: 0 at the start, and 1 at the extreme. */
-  #drag(draft: SettingDraft, index: number, value: ParamValue): void {
-    const { acts, values } = draft
+  /** Classifies a value by its progress along the episode's way out: 0 at the start, and 1 at the extreme. */
+  #classify({ acts, outCount, peak, values }: SettingDraft, index: number, value: ParamValue): Movement {
     const param: Param = this.#lab.params[values.setting]
     const way = trackDistance(param, values.from, values.extreme)
     const progress = trackDistance(param, values.from, value) / way
-    const isPressed = this.#acts[draft.peak]!.do !== undefined
-    const hasCrossed = progress < (this.#restsAfter(index, values.setting) ? -SLACK : -TURN)
-    // Grabbing the thumb can move it a little in the wrong direction.
-    const wasSlip = hasCrossed && !isPressed && Math.abs(way) < SLACK && !this.#isRest(acts[0]!, index)
-    if ((hasCrossed && !wasSlip) || (isPressed && progress > 1)) {
+    const isPressed = this.#acts[peak]!.do !== undefined
+    if (progress > 1) return isPressed ? 'takeover' : 'further'
+    if (progress === 1) return 'correction'
+    // A slider that is still moving may swing further past its start than one that comes to rest.
+    if (progress < (this.#restsAfter(index, values.setting) ? -SLACK : -TURN))
+      return !isPressed && Math.abs(way) < SLACK && !this.#isRest(acts[0]!, index) ? 'slip' : 'crossing'
+    // Zero is easy to hit, and any more than none is still a fault.
+    if (progress <= (values.from === 0 ? 0 : SLACK)) return 'return'
+    const isMovingOut = outCount === acts.length && !isPressed && !this.#isRest(acts.at(-1)!, index)
+    return isMovingOut && progress > 1 - TURN ? 'correction' : 'retreat'
+  }
+
+  #drag(draft: SettingDraft, index: number, value: ParamValue): void {
+    const movement = this.#classify(draft, index, value)
+    if (movement === 'crossing' || movement === 'takeover') {
       this.#takeOver(draft, index, value)
       return
     }
-
-    const isGoingOut = draft.outCount === acts.length
-    const isCorrection = isGoingOut && !isPressed && progress > 1 - TURN && !this.#isRest(acts.at(-1)!, index)
+    const { acts, values } = draft
+    const wasGoingOut = draft.outCount === acts.length
     acts.push(index)
     values.last = value
-    if (progress > 1 || wasSlip) {
-      draft.peak = index
-      values.extreme = value
+    draft.end = movement === 'return' ? this.#acts[index]!.at : undefined
+    switch (movement) {
+      case 'further':
+      case 'slip':
+        draft.peak = index
+        values.extreme = value
+        draft.outCount = acts.length
+        break
+      case 'correction':
+        draft.outCount = acts.length
+        break
+      case 'retreat':
+      case 'return':
+        if (wasGoingOut) this.#turn(draft)
     }
-    if (progress >= 1 || wasSlip || isCorrection) draft.outCount = acts.length
-    else if (isGoingOut) this.#turn(draft)
-    // Zero is easy to hit, and any more than none is still a fault.
-    const hasReturned = !wasSlip && progress <= (values.from === 0 ? 0 : SLACK)
-    draft.end = hasReturned ? this.#acts[index]!.at : undefined
   }
 
   /** Starts the way back where the latest movement left the extreme. */

@@ -13,7 +13,7 @@ export const system = defineDerivedLab({
   number: 20,
   title: 'System builder',
   question: 'How do timeouts, retries, breakers and autoscalers interact in your own architecture?',
-  semantics: 7,
+  semantics: 8,
   corrections,
   digestKeys,
   example,

@@ -166,11 +166,14 @@ export interface RemedyRules {
     /** The changes to keep if the format cannot hold them all. */
     turningPoints?: readonly PlannedAct[],
   ) => { readonly spec: string; readonly notices: readonly string[] }
-  /** Lists suspects in groups that may act together, the most specific first. `lastResort` is for when all of them fail. */
+  /**
+   * Lists suspects in groups that may act together, the most specific first. `lastResort` is for when all of them fail,
+   * and `combined`, whose suspects each need two changes, for when those fail too.
+   */
   readonly listSuspects: (
     text: string,
     record: PeriodRecord,
-  ) => Readonly<Record<'likely' | 'lastResort', readonly (readonly SuspectedWeakness[])[]>>
+  ) => Readonly<Record<'likely' | 'lastResort' | 'combined', readonly (readonly SuspectedWeakness[])[]>>
   /** Writes values into a text without checking them. */
   readonly edit: (text: string, set: Remedy['set']) => string
   readonly inspect: (text: string) => Inspection

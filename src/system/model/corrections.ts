@@ -96,4 +96,10 @@ export const corrections: readonly Correction<Params>[] = [
       'and a run has not settled while messages are hidden.',
     affects: () => false,
   },
+  {
+    semantics: 8,
+    description:
+      'A service whose workers only waited for a dependency is no longer diagnosed as overloaded once they are released.',
+    affects: () => false,
+  },
 ]

@@ -297,3 +297,9 @@ describe('the graph’s data', () => {
     expect(kinds).toEqual(['service', 'service', 'cache', 'database'])
   })
 })
+
+test('a caller that an open breaker has relieved is not overloaded', () => {
+  // In this run, the last slow calls of web end while its rejections are still in the evidence.
+  const run = start(example, { seed: 2, acts: [{ at: 1660, do: 'database.slow' }] })
+  expect(listDiagnoses(run, 7, 15)).toEqual(['database: slow'])
+})

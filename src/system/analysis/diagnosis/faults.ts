@@ -67,6 +67,17 @@ export function findOwnErrors(world: SystemWorld, plan: Plan, complaint: Complai
     : undefined
 }
 
+/**
+ * Whether a service's workers were blocked in calls and have been released, as when a breaker opens. Its queue and
+ * rejections stay in the evidence for some seconds, although the delay that explained them is gone.
+ */
+function wasReleased({ diagnosis, health, services }: SystemWorld, service: number): boolean {
+  const earlier = diagnosis.services[service]!
+  const { calling, queued } = services[service]!
+  const { overflowed, shed } = health.services[service]!.recent
+  return queued + overflowed + shed === 0 && earlier.calling > Math.max(earlier.processing, calling)
+}
+
 /** Finds why a service lacks capacity, assuming that it is not blocked on its dependencies. */
 export function findShortage(world: SystemWorld, plan: Plan, complaint: Complaint): CauseKind | undefined {
   const { errors, hasBacklog, isBlind, isLate, operation } = complaint
@@ -75,7 +86,8 @@ export function findShortage(world: SystemWorld, plan: Plan, complaint: Complain
   const { pool, workload } = world.services[service]!
   // A consumer takes messages whether or not it is ready.
   if (pool.readySlots.length === 0 && (loss || !hasBacklog || workload.desired === 0)) return loss ?? 'noReplica'
-  const isShort = hasBacklog || overflowed >= MIN_FAILURES || (isLate && isSaturated(world, plan, service))
+  const wasFull = overflowed >= MIN_FAILURES || (isLate && isSaturated(world, plan, service))
+  const isShort = hasBacklog || (wasFull && (isOutOfCpu(world, plan, service) || !wasReleased(world, service)))
   if (isSlowed(world, plan, service) && (isShort || isLate || isBlind)) return 'slow'
   if (loss && (isShort || errors >= MIN_FAILURES)) return loss
   if (isShort && overflowed >= limited) return isOutOfCpu(world, plan, service) ? 'outOfCpu' : 'overloaded'

@@ -1,9 +1,11 @@
 import { formatList } from '../../../base/word-list.ts'
 import type { Outage, Remedy } from '../../../contract/system/remedies.ts'
+import { inferStores } from '../../format/kinds.ts'
 import type { FaultSpec } from '../../format/types.ts'
 import { linkName } from '../../mechanisms/names.ts'
 import { isCall, limitTime, type RemedyEvidence, safeTimeout } from '../../mechanisms/remedy.ts'
-import type { Plan } from '../../model/plan.ts'
+import { expectedLatencies } from '../../model/expected.ts'
+import type { EdgePlan, Plan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
 
 function describeOutage({ services }: Plan, fault: FaultSpec): string | undefined {
@@ -24,13 +26,24 @@ export const listOutages = (plan: Plan): readonly Outage[] =>
     return condition ? { from: fault.at, to: fault.at + (fault.for ?? Infinity), condition } : []
   })
 
-/** Lets the callers of a dependency that is wholly down fail fast, and respond without it. */
+/** Whether a fault makes a typical call take longer than any healthy one. Hardly any request can do without its database. */
+function hangs(plan: Plan, edge: EdgePlan, { kind, replicas = Infinity, set = {}, targets, value }: FaultSpec): boolean {
+  const { name, spec } = plan.services[edge.to]!
+  const { key, timing } = plan.operations[edge.operation]!
+  const isSlowed = kind === 'slow' && replicas >= spec.replicas && (targets.includes(name) || targets.includes(key))
+  const serviceTime = isSlowed ? value * timing.serviceTime : Number(set[`${key}.serviceTime`] ?? 0)
+  const time = serviceTime + 2 * Number(set[`${edge.key}.latency`] ?? 0)
+  return time > expectedLatencies(plan)[edge.index]!.longest && inferStores(plan.spec)[edge.to] !== 'database'
+}
+
+/** Lets the callers of a dependency that is wholly down, or that hangs, fail fast, and respond without it. */
 export function proposeFallback(evidence: RemedyEvidence): Remedy | undefined {
   const { plan } = evidence
   const down = plan.spec.faults.flatMap((fault) => (describeOutage(plan, fault) ? fault.targets : []))
   const calls = plan.edges.filter((edge) => {
     const places = [edge.key, plan.services[edge.to]!.name, plan.operations[edge.operation]!.key]
-    return isCall(edge) && !edge.optional && places.some((key) => down.includes(key))
+    const isUnavailable = places.some((key) => down.includes(key)) || plan.spec.faults.some((fault) => hangs(plan, edge, fault))
+    return isCall(edge) && !edge.optional && isUnavailable
   })
   if (calls.length === 0) return undefined
   const listServices = (end: 'from' | 'to'): string =>

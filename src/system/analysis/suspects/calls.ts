@@ -148,6 +148,20 @@ const requiredCall: Rule<EdgePlan> = (edge, recorded) => {
   )
 }
 
+/** When a required call hangs, a timeout alone turns late requests into failed ones, and a fallback alone is never used. */
+const hungRequiredCall: Rule<EdgePlan> = (edge, recorded) => {
+  const timeout = longTimeout(edge, recorded)
+  const fallback = requiredCall(edge, recorded)
+  if (!timeout || !fallback) return false
+  return {
+    // A timeout that is longer than the hang records nothing, so the diagnosis is the evidence.
+    evidence: 1 + timeout.evidence,
+    text: `${timeout.text}, and ${fallback.text}`,
+    replay: `a fallback and ${timeout.replay}`,
+    set: { ...timeout.set, ...fallback.set },
+  }
+}
+
 /** Pools that exceed the connection limit would fail in another way, so the replay stays within it if there is room. */
 const smallPool: Rule<EdgePlan> = (edge, { count, plan }) => {
   if (!edge.pool) return false
@@ -190,4 +204,5 @@ export const callRules = {
   ],
   missing: [fewAttempts, missingBreaker],
   lastResort: [missingEjection, requiredCall],
+  combined: [hungRequiredCall],
 }

@@ -61,5 +61,6 @@ export const listSuspects: RemedyRules['listSuspects'] = (text, { counts, diagno
       ...callRules.missing.map(atCalls),
     ],
     lastResort: [...callRules.lastResort.map(atCalls), atServices(serviceRules.lastResort)],
+    combined: callRules.combined.map(atCalls),
   }
 }
