@@ -91,7 +91,7 @@ test('Open scenario plays to an arrow that the present run cannot reach', async 
 test('a guard shows its value in a lesson', async ({ page }) => {
   await page.goto('./#/circuit-breaker?lesson=4')
   await runUntil(page, page.locator('.step-stage .d-value', { hasText: /s left/ }))
-  await expect(page.locator('.step-stage .d-next.d-guarded')).toContainText('elapsed')
+  await expect(page.locator('.step-stage .d-next.d-guarded')).toContainText('after')
 })
 
 test('the accessible name of an arrow contains the current parameter value', async ({ page }) => {
@@ -118,7 +118,7 @@ test('switching the theme restyles a diagram without re-rendering it', async ({ 
 test('stepping highlights the transition that was just taken', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 9000)
   const highlighted = page.locator('#view .d-label.d-last')
-  await expect(highlighted).toContainText('5 of last 10')
+  await expect(highlighted).toContainText('if 5 of 10')
   const line = page.locator('#view .d-last > .d-line')
   await expect(line).toHaveCSS('stroke-width', '1.25px')
   await expect(page.getByRole('slider', { name: 'Chart cursor' })).toHaveAttribute('aria-valuetext', /Breaker: Open/)

@@ -39,7 +39,7 @@ export const callQualityMachine = defineMachine({
     suffers: {
       from: 'good',
       to: 'suffering',
-      label: 'late or lost',
+      label: 'if late or lost',
       description: 'Voice packet delay or loss was too high in the last second.',
       rule: `p99 delay is {wait}, with a limit of ${DEGRADED_DELAY} ms; quality is {quality}, with a minimum of ${GOOD_MOS}`,
       message: 'Voice calls degraded because packets were late or lost',

@@ -53,7 +53,7 @@ export const entryMachine = defineMachine({
     empties: {
       from: 'absent.filling',
       to: 'absent.empty',
-      label: 'refresh failed',
+      label: 'if refresh fails',
       description: 'The last running refresh failed or crashed, and the entry is still empty.',
       message: 'Refresh of key {key} ended without a value',
       tone: 'failed',
@@ -72,7 +72,7 @@ export const entryMachine = defineMachine({
     keeps: {
       from: 'fresh.renewing',
       to: 'fresh.quiet',
-      label: 'failed',
+      label: 'if it fails',
       description: 'The early refresh failed. The cached value is unchanged.',
       message: 'Early refresh of key {key} failed; the cached value is unchanged',
       tone: 'caution',
@@ -90,7 +90,7 @@ export const entryMachine = defineMachine({
     staysOld: {
       from: 'stale.replacing',
       to: 'stale.served',
-      label: 'refresh failed',
+      label: 'if refresh fails',
       description: 'The refresh failed, so the cache keeps serving the stale value.',
       message: 'Refresh of key {key} failed; still serving the stale value',
       tone: 'caution',
@@ -137,7 +137,7 @@ export const entryMachine = defineMachine({
     expires: {
       from: 'fresh',
       to: 'absent',
-      label: 'TTL expired',
+      label: 'after TTL',
       description: 'The TTL expired, and the value can no longer be served.',
       message: 'Key {key} has expired',
       tone: 'failed',

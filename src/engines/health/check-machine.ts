@@ -102,7 +102,7 @@ export const checkMachine = defineMachine({
     fails: {
       from: 'running.validate',
       to: 'failed',
-      label: 'fails',
+      label: 'if it fails',
       description: 'The run returned an error. The check fails once consecutive failures reach the failure threshold.',
       reason: 'It got an error after {took}. That makes {inRow} failures in a row, and the threshold is {needed}',
       numbers: ['check', 'took:ms', 'inRow', 'needed'],

@@ -159,7 +159,7 @@ export const clientMachine = defineMachine({
     refused: {
       from: 'holding',
       to: 'lost',
-      label: 'token rejected',
+      label: 'if rejected',
       description: 'The client’s token was rejected because it is no longer current.',
       numbers: ['client', 'token', 'held:ms'],
       rule: 'token {token} rejected after {held}',

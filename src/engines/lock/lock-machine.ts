@@ -194,7 +194,7 @@ export const lockMachine = defineMachine({
       hasProgress: true,
       from: ['acquired', 'extended'],
       to: 'expired',
-      label: 'TTL expired',
+      label: 'after TTL',
       description: 'The deadline has been reached on the service’s clock.',
       numbers: ['client', 'lock', 'token', 'held:ms'],
       rule: 'deadline reached: held for {held}',

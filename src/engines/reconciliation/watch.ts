@@ -82,13 +82,13 @@ export const watchMachine = defineMachine({
     lost: {
       from: 'watching',
       to: 'behind',
-      label: 'event<br/>lost',
+      label: 'if event<br/>is lost',
       description: 'The network drops an event. TCP retransmits it with exponential backoff, and later events wait.',
     },
     workerDies: {
       from: 'watching',
       to: 'behind',
-      label: 'worker<br/>dies',
+      label: 'if worker<br/>dies',
       description: 'The desired state has not changed, so no event follows.',
     },
     repairs: {

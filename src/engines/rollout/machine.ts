@@ -2,7 +2,7 @@ import { defineMachine } from '../../machine/machine.ts'
 
 const analysisFailed = {
   to: 'rollingBack',
-  label: 'analysis failed',
+  label: 'if analysis fails',
   description: 'More checks failed than the failure limit allows. They need not be consecutive.',
   numbers: ['version', 'bad'],
   rule: 'failed checks {bad} > failure limit {failureLimit}',

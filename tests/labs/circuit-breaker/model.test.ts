@@ -147,12 +147,12 @@ describe('captions and labels', () => {
 
   test('the transition to Open shows the trip condition', () => {
     const label = (set: Parameters<typeof begin>[0]) => machineLabels(begin(set).params)['opens']
-    expect(label({})).toBe('5 of last 10<br/>failed')
-    expect(label({ trip: 'consecutive' })).toBe('5 failed<br/>in a row')
-    expect(label({ trip: 'total' })).toBe('5 failed<br/>in total')
-    expect(label({ trip: 'rate', window: 'time' })).toBe('50% of<br/>last 10 s failed')
-    expect(label({ profile: 'gobreaker', trip: 'consecutive' })).toBe('over 5 failed<br/>in a row')
-    expect(label({ profile: 'opossum' })).toBe('over 50% of<br/>last 10 s failed')
+    expect(label({})).toBe('if 5 of 10<br/>fail')
+    expect(label({ trip: 'consecutive' })).toBe('if 5 fail<br/>in a row')
+    expect(label({ trip: 'total' })).toBe('if 5 fail<br/>in total')
+    expect(label({ trip: 'rate', window: 'time' })).toBe('if 50% of<br/>last 10 s fail')
+    expect(label({ profile: 'gobreaker', trip: 'consecutive' })).toBe('if over 5 fail<br/>in a row')
+    expect(label({ profile: 'opossum' })).toBe('if over 50% of<br/>last 10 s fail')
   })
 })
 

@@ -262,7 +262,7 @@ const users = defineMachine({
     suffer: {
       from: ['served', 'slow'],
       to: 'hurt',
-      label: '5% fail',
+      label: 'if 5% fail',
       description: 'An incident begins.',
       rule: '{hurt} ≥ 5%',
       tone: 'failed',
@@ -279,7 +279,7 @@ const users = defineMachine({
       ...slowShare,
       from: 'served',
       to: 'slow',
-      label: 'half are slow',
+      label: 'if half are slow',
       description: 'Requests have become slow, or are still slow after an incident.',
       tone: 'caution',
     },

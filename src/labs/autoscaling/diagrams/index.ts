@@ -92,8 +92,8 @@ function cooldownLabels(params: ScalingParams): Labels {
 const machineLabels = (params: ScalingParams): Labels => ({
   ...cooldownLabels(params),
   ...(params.policy === 'thresholds' && {
-    exceeds: `CPU > ${share(params.upper)}`,
-    underuses: `CPU < ${share(params.lower)}`,
+    exceeds: `if CPU > ${share(params.upper)}`,
+    underuses: `if CPU < ${share(params.lower)}`,
   }),
 })
 

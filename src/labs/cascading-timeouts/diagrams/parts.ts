@@ -76,7 +76,7 @@ const use = defineMachine({
     fallsShort: {
       from: 'users',
       to: 'unserved',
-      label: 'requests fail',
+      label: 'if requests fail',
       description: 'More than half of the last 20 requests were rejected or failed.',
       numbers: ['failures'],
       rule: '{failures} of the last 20 > 10',

@@ -37,7 +37,7 @@ function threadsHighlight({ breaker, config, threads, totals }: BreakerWorld, { 
 }
 
 function window(config: BreakerConfig): string {
-  if (config.window === 'calls') return `last ${config.windowCalls}`
+  if (config.window === 'calls') return `${config.windowCalls}`
   return config.windowTime === 0 ? 'all' : `last ${formatDuration(config.windowTime)}`
 }
 
@@ -47,14 +47,14 @@ function openLabel(config: BreakerConfig): string {
   const count = above ? `over ${config.failuresToOpen}` : `${config.failuresToOpen}`
   switch (config.trip) {
     case 'total':
-      return `${count} failed<br/>in total`
+      return `if ${count} fail<br/>in total`
     case 'consecutive':
-      return `${count} failed<br/>in a row`
+      return `if ${count} fail<br/>in a row`
     case 'count':
-      return `${count} of ${window(config)}<br/>failed`
+      return `if ${count} of ${window(config)}<br/>fail`
     case 'rate': {
       const share = formatQuantity(config.failureRateToOpen, 'share')
-      return `${above ? 'over ' : ''}${share} of<br/>${window(config)} failed`
+      return `if ${above ? 'over ' : ''}${share} of<br/>${window(config)} fail`
     }
   }
 }
@@ -64,13 +64,13 @@ export function machineLabels(params: BreakerParams): Readonly<Record<string, st
   const config = breakerConfigOf(params)
   const grows = config.openWaitGrowth > 1 ? ' or more' : ''
   const byRate = config.halfOpenPolicy === 'rate'
-  const probes = config.probesToClose === 1 ? '1 probe' : `${config.probesToClose} probes`
+  const probes = config.probesToClose === 1 ? '1 probe<br/>succeeds' : `${config.probesToClose} probes<br/>succeed`
   return {
     opens: openLabel(config),
-    opensSlow: `${formatQuantity(config.slowRateToOpen, 'share')} of<br/>${window(config)} slow`,
-    halfOpens: `${formatDuration(config.openWait)}${grows}<br/>elapsed`,
-    closes: byRate ? 'enough probes<br/>succeeded' : `${probes}<br/>succeeded`,
-    reopens: byRate ? 'too many probes<br/>failed' : 'a probe<br/>failed',
+    opensSlow: `if ${formatQuantity(config.slowRateToOpen, 'share')} of<br/>${window(config)} are slow`,
+    halfOpens: `after<br/>${formatDuration(config.openWait)}${grows}`,
+    closes: byRate ? 'if enough<br/>probes succeed' : `if ${probes}`,
+    reopens: byRate ? 'if too many<br/>probes fail' : 'if a probe<br/>fails',
   }
 }
 
@@ -164,7 +164,7 @@ function explainDecision(move: BreakerMove): string | undefined {
       const failed = decided?.part === machine.reopens ? numbers(machine.reopens) : numbers(machine.opens)
       const values = decided?.part === machine.opensSlow ? numbers(machine.opensSlow) : failed
       return (
-        `That makes ${'slow' in values ? `${values.slow} slow` : `${values.failures} failed`} out of ` +
+        `That makes ${'slow' in values ? `${values.slow} are slow` : `${values.failures} failed`} out of ` +
         `${formatCount(values.seen, key === 'tooManyBad' ? 'probes' : 'calls')}, and the threshold is ${values.limit}.`
       )
     }

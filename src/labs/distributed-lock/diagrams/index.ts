@@ -131,7 +131,7 @@ const electionOmits = ({ releaseOnCancel }: LockParams, taken: (part: string) =>
 
 /** Adds the configured TTL to the label of the expiry transition. */
 const machineLabels = ({ ttl }: LockParams): Readonly<Record<string, string>> => ({
-  expires: `TTL expired<br/>${formatDuration(ttl)}`,
+  expires: `after TTL<br/>of ${formatDuration(ttl)}`,
 })
 
 type LockMove = Move<typeof params, LockWorld>

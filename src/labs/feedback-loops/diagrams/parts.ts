@@ -19,7 +19,7 @@ export const condition = defineMachine({
     strains: {
       from: 'steady',
       to: 'strained',
-      label: 'queue grows',
+      label: 'if queue grows',
       description: 'The queueing delay exceeds half the timeout.',
       numbers: ['work:ms'],
       rule: '{work} > {timeout} ÷ 2',
@@ -30,7 +30,7 @@ export const condition = defineMachine({
     eases: {
       from: 'strained',
       to: 'steady',
-      label: 'queue drains',
+      label: 'if queue drains',
       description: 'The queueing delay is back within half the timeout.',
       numbers: ['work:ms'],
       message: 'The queue drained to {work} of work',
@@ -40,7 +40,7 @@ export const condition = defineMachine({
     collapses: {
       from: ['steady', 'strained'],
       to: 'collapsed',
-      label: 'few succeed',
+      label: 'if few succeed',
       description: 'Fewer than half of the requests in the last 2 s succeeded.',
       numbers: ['answered:share', 'work:ms'],
       message: 'Only {answered} of requests succeeded, and the queue held {work} of work',
@@ -50,7 +50,7 @@ export const condition = defineMachine({
     recovers: {
       from: 'collapsed',
       to: 'strained',
-      label: 'most succeed',
+      label: 'if most succeed',
       description: 'At least half of the requests in the last 2 s succeeded.',
       numbers: ['lasted:ms'],
       message: 'The service recovered after {lasted}',

@@ -106,7 +106,7 @@ function timeoutOf(params: HealthParams): number | undefined {
 function checkLabels(params: HealthParams): Readonly<Record<string, string>> {
   const timeout = timeoutOf(params)
   return {
-    timesOut: timeout === undefined ? 'timed out' : `${formatDuration(timeout)} elapsed`,
+    timesOut: timeout === undefined ? 'after timeout' : `after ${formatDuration(timeout)}`,
     repeats: 'next run',
   }
 }
@@ -117,11 +117,11 @@ const checkOmits = (): readonly string[] => ['exceeds', 'ignores', 'breaksOff', 
 /** Narrow labels, with which the diagram fits below the picture in a lesson. */
 const containerLabels = (values: HealthParams): Readonly<Record<string, string>> => ({
   starts: 'start',
-  startsUp: 'startup<br/>passes',
-  readies: getEnabledProbes(values).readiness ? `readiness<br/>passes ${values.readyRise}×` : 'ready',
-  unreadies: `readiness<br/>fails ${values.readyFall}×`,
-  startupKills: `startup<br/>fails ${values.startupFall}×`,
-  livenessKills: `liveness<br/>fails ${values.liveFall}×`,
+  startsUp: 'if startup<br/>passes',
+  readies: getEnabledProbes(values).readiness ? `if readiness<br/>passes ${values.readyRise}×` : 'ready',
+  unreadies: `if readiness<br/>fails ${values.readyFall}×`,
+  startupKills: `if startup<br/>fails ${values.startupFall}×`,
+  livenessKills: `if liveness<br/>fails ${values.liveFall}×`,
 })
 
 /** Hides the edges of disabled probes, and the crash edge until a crash occurs. */

@@ -85,7 +85,7 @@ const lease = defineMachine({
     expires: {
       from: ['held', 'waiting'],
       to: 'alone',
-      label: 'lease expires',
+      label: 'if lease expires',
       description: 'The lease was not renewed in time, so the cell applies its fallback.',
       message: 'Cell {cell}’s lease expired, and its limit fell back to {limit}',
       tone: 'failed',

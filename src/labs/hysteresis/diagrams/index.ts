@@ -9,8 +9,8 @@ import { describeReading } from './reading-text.ts'
 
 function labels(values: SwitchingParams): Readonly<Record<string, string>> {
   const { high, low } = userSwitchRules(values)
-  const above = `above ${formatQuantity(high, 'share')}`
-  const below = `below ${formatQuantity(low, 'share')}`
+  const above = `if above ${formatQuantity(high, 'share')}`
+  const below = `if below ${formatQuantity(low, 'share')}`
   return { turnsOn: above, asksOn: above, turnsOff: below, asksOff: below }
 }
 

@@ -15,7 +15,7 @@ const single = defineMachine({
     rises: {
       from: 'off',
       to: 'on',
-      label: 'above {threshold}',
+      label: 'if above {threshold}',
       description: 'A single reading above the threshold turns the switch on.',
       rule: '{read} > {threshold}',
       message: 'Single-threshold switch turned on at {read} (change {time})',
@@ -24,7 +24,7 @@ const single = defineMachine({
     falls: {
       from: 'on',
       to: 'off',
-      label: 'below {threshold}',
+      label: 'if below {threshold}',
       description: 'A single reading below the threshold turns the switch off.',
       rule: '{read} < {threshold}',
       message: 'Single-threshold switch turned off at {read} (change {time})',

@@ -42,7 +42,7 @@ const leaders = defineMachine({
     vacant: {
       from: 'one',
       to: 'none',
-      label: 'leader lost',
+      label: 'if leader is lost',
       description: 'The only leader crashed or stepped down.',
       message: 'The cluster lost its only leader',
     },

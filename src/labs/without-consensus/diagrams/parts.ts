@@ -201,7 +201,7 @@ const rights = defineMachine({
     runsOut: {
       from: 'inHand',
       to: 'out',
-      label: 'quota used up',
+      label: 'if quota runs out',
       description: 'The shop’s quota reaches zero, so it will reject the next buyer.',
       message: 'A shop exhausted its quota',
       tone: 'refused',
@@ -230,7 +230,7 @@ const rights = defineMachine({
     none: {
       from: 'asking',
       to: 'out',
-      label: 'request failed',
+      label: 'if request fails',
       description: 'The peer had no quota left, or did not respond within one second.',
       message: 'A shop’s request for more quota failed',
       tone: 'refused',

@@ -42,7 +42,7 @@ export const statusMachine = defineMachine({
     degrades: {
       from: ['healthy', 'failing', 'unknown'],
       to: 'degraded',
-      label: 'slow, or 5% fail',
+      label: 'if slow, or 5% fail',
       description:
         'Most client requests succeeded, but some failed or were late, or latency or the backlog is far above the usual.',
       message: `The system is degraded: ${LAST_SECOND}, with a mean latency of {latency} and {inFlight} in flight`,
@@ -51,7 +51,7 @@ export const statusMachine = defineMachine({
     fails: {
       from: ['healthy', 'degraded', 'unknown'],
       to: 'failing',
-      label: '50% or more fail',
+      label: 'if 50% or more fail',
       description: 'At least half of the client requests failed or were late in the last second, or none completed.',
       message: `The system is failing: ${LAST_SECOND}`,
       tone: 'failed',
@@ -67,7 +67,7 @@ export const statusMachine = defineMachine({
     losesWork: {
       from: ['healthy', 'failing', 'unknown'],
       to: 'degraded',
-      label: 'one part is down',
+      label: 'if a part is down',
       description:
         'Most work succeeds, but one traffic source or queue loses much of its own, or a rollout has stalled.',
       message: 'The system is degraded: a traffic source or queue loses much of its work, or a rollout has stalled',
