@@ -1,5 +1,5 @@
 import type { Millis } from '../base/units.ts'
-import type { Drawable, PartRegistry } from '../machine/part.ts'
+import type { Drawable, PartRegistry, Tone } from '../machine/part.ts'
 import type { Model } from '../sim/model.ts'
 import type { Explanation } from './account.ts'
 import type { Caption } from './caption.ts'
@@ -70,6 +70,8 @@ export interface Highlight {
   readonly totals?: readonly string[]
   /** Flowcharts only: how full each `cell` node is, from 0 to 1. */
   readonly levels?: Readonly<Record<string, number>>
+  /** Flowcharts only: the condition of each check or other input, by node key. One that is not `fine` is filled. */
+  readonly inputs?: Readonly<Record<string, Tone>>
   /** State machines only: the counts, levels and timers of the transitions that declare `hasProgress`. */
   readonly guards?: Guards
   /** Designs only: the variables and the values that conditions compare, as text by name. */
@@ -89,6 +91,8 @@ export interface Diagram<P extends Params, World> extends Scoped {
   readonly tab: string
   /** Key of a choice parameter that selects the node or client to follow. It is shown above the diagram. */
   readonly chooser?: string
+  /** For a flowchart with several kinds of traffic: whether a part that the model's `event` took is of the kind shown. */
+  readonly follows?: (params: Values<P>, part: string, event: unknown) => boolean
   readonly highlight: (world: World, params: Values<P>, now: Millis) => Highlight
   /**
    * Edge labels with current parameter values, by part key. Layout is computed ahead of time, so each must be about as

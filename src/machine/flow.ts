@@ -32,6 +32,8 @@ export interface FlowEdge<Node extends string> extends PartText {
   readonly outcome?: string
   /** Gives the reason of any path that takes it. By default, the answer to the path's last question does. */
   readonly decides?: true
+  /** It reads or writes a store beside the path, so it is never drawn as traffic. */
+  readonly isData?: true
 }
 
 /** An arrow from a group back to a node, which closes a control loop. No subject takes it, so it is not a part. */
@@ -53,6 +55,10 @@ export interface FlowDeclaration<N extends string, E extends string, G extends s
   readonly nodes: Readonly<Record<N, FlowNode & { readonly group?: G }>>
   readonly edges: Readonly<Record<E, FlowEdge<N>>>
   readonly feedback?: NoInfer<Feedback<N, G>>
+  /** The nodes that show their shares of the traffic, if those are not its ends. No subject may reach two of them. */
+  readonly outcomes?: readonly NoInfer<N>[]
+  /** Each pass is a decision that replaces the one before. */
+  readonly isControlLoop?: true
   /** Defaults for every edge. */
   readonly each?: Partial<PartText>
 }
@@ -67,6 +73,8 @@ export interface Flow<N extends string = string, E extends string = string> exte
   readonly nodes: Readonly<Record<N, FlowNode>>
   readonly edges: Readonly<Record<E, FlowEdge<N>>>
   readonly feedback?: Feedback<N, string> | undefined
+  readonly outcomes?: readonly string[] | undefined
+  readonly isControlLoop?: true | undefined
   readonly partNames: readonly E[]
 }
 
@@ -96,6 +104,8 @@ export function defineFlow<N extends string, E extends string>(declaration: Flow
     nodes: declaration.nodes,
     edges,
     feedback: declaration.feedback,
+    outcomes: declaration.outcomes,
+    isControlLoop: declaration.isControlLoop,
     partNames,
     partKeys: partNames,
     partText: (key) => edges[key as E],

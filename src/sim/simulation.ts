@@ -100,6 +100,11 @@ export class Simulation<Params, World, Event, Stream extends string = string>
     return fillTally(this.#tally, this.#rows)
   }
 
+  /** How often a part has occurred. */
+  countOf(part: number): number {
+    return this.#rows[part * TALLY_COLUMNS] as number
+  }
+
   get position(): Position {
     return { time: this.now, event: this.number }
   }

@@ -8,7 +8,7 @@ export interface WorkerClient {
    * Sends a command. `detail` requests data for a chart window, `view` requests a lab view's data, and `scopes`
    * limits diagrams and chart data. Rejects with the worker's error message.
    */
-  send(command: Command, detail?: ChartWindow, view?: string, scopes?: readonly string[]): Promise<Frame>
+  send(command: Command, detail?: ChartWindow, view?: string, scopes?: readonly string[], speed?: number): Promise<Frame>
   /** Runs a job in a separate worker. Calls `onProgress` for each update and resolves with the last one. */
   run(job: Job, onProgress: (progress: JobProgress) => void, signal?: AbortSignal): Promise<JobProgress>
   /** Preloads a lab in the worker. */
@@ -66,7 +66,7 @@ export function createWorkerClient(): WorkerClient {
     waiting.clear()
   }
   return {
-    send(command, detail, view, scopes) {
+    send(command, detail, view, scopes, speed) {
       sent += 1
       const request: Request = {
         ...command,
@@ -74,6 +74,7 @@ export function createWorkerClient(): WorkerClient {
         ...(detail && { detail }),
         ...(view !== undefined && { view }),
         ...(scopes && { scopes }),
+        ...(speed !== undefined && { speed }),
       }
       // An `open` command may need to load its lab first, so the worker reports when it starts.
       if (command.kind !== 'open') begun = sent

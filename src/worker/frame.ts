@@ -61,7 +61,7 @@ export function buildFrame(
   const caption = readCaption(lab, simulation)
   const without = lab.play?.without
   const tracked = lab.play?.sendOne?.stops(simulation.world) ?? []
-  const latestPart = latest(running)
+  const { speed = 1 } = request
   return {
     id: request.id,
     scenario: { ...scenario, acts },
@@ -73,8 +73,10 @@ export function buildFrame(
     lastEvent: tally.lastEvent.slice(),
     numbers: tally.numbers.slice(),
     highlight: highlightOf(running, isShown),
-    latest: latestPart,
-    latestSource: recorder.stateBefore(tally.lastEvent[latestPart] ?? 0),
+    latest: latest(running),
+    sources: recorder.sources(tally),
+    traffic: recorder.traffic.read(speed),
+    speed,
     caption,
     readings: recorder.history.read(simulation.now, simulation.world, simulation.params, probes),
     ...(without

@@ -35,6 +35,7 @@ import type {
   PlaceVerdict,
   WeaknessTopic,
 } from '../system/drills/exercise.ts'
+import type { EdgeTraffic } from './traffic-log.ts'
 
 export type { CausalChainEntry } from '../contract/system/tracing.ts'
 export type { PresetResult } from '../course/check/preset-result.ts'
@@ -123,6 +124,8 @@ export type Request = Command & {
   readonly view?: string
   /** The scopes whose diagrams and chart data to include, besides the unscoped ones. Defaults to all. */
   readonly scopes?: readonly string[]
+  /** The selected playback speed, which decides what diagrams show as recent. Defaults to 1. */
+  readonly speed?: number
 }
 
 /** A line of the event log: one occurrence of a transition and its message. */
@@ -276,8 +279,11 @@ export interface Frame {
   readonly highlight: Readonly<Record<string, Highlight>>
   /** The part index of the main diagram's latest top-level transition, or −1 if there has been none. */
   readonly latest: number
-  /** The main state machine's top-level state before the event of that transition. */
-  readonly latestSource?: string | undefined
+  /** By part index, the top-level state that a transition with several sources last left, where that is recorded. */
+  readonly sources: Readonly<Record<number, string | undefined>>
+  /** By part index, what each flowchart edge has carried in the last seconds of playback at `speed`. */
+  readonly traffic: Readonly<Record<number, EdgeTraffic>>
+  readonly speed: number
   readonly caption: Caption
   /** The step at which the run is paused, after a `transition` or `step` command. */
   readonly step?: Step

@@ -14,12 +14,14 @@ import type { Flow } from '../machine/flow.ts'
 import { type Machine, topLevelState } from '../machine/machine.ts'
 import type { PartText } from '../machine/part.ts'
 import type { ModelNote, Observer, Position } from '../sim/model.ts'
-import type { Simulation } from '../sim/simulation.ts'
+import { type Simulation, VALUES_PER_PART } from '../sim/simulation.ts'
+import type { Tally } from '../sim/tally.ts'
 import { type BreakpointHit, Breakpoints } from './breakpoints.ts'
 import { FlowPaths } from './flow-paths.ts'
 import { SampleHistory } from './history.ts'
-import type { FlowPath, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
+import type { FlowPath, Frame, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
 import { TrackRecorder } from './tracks/track-recorder.ts'
+import { TrafficLog } from './traffic-log.ts'
 
 /** When the log exceeds this many lines, the oldest quarter is dropped. */
 const MAX_LINES = 20_000
@@ -51,6 +53,10 @@ export class Recorder implements Observer<unknown> {
   readonly #flows: readonly (string | undefined)[]
   /** 1 for each part that leaves no record. One dense table keeps a system's thousands of parts in the CPU's cache. */
   readonly #unrecorded: Uint8Array
+  readonly #withSeveralSources: readonly number[]
+  readonly traffic: TrafficLog
+  /** The model's event that is being handled. */
+  #modelEvent: unknown
   readonly history: SampleHistory
   readonly tracks: TrackRecorder | undefined
   #lines: Line[] = []
@@ -98,6 +104,8 @@ export class Recorder implements Observer<unknown> {
       Number(quiet === true && !isResponse && this.#flows[part] === undefined && this.#nodeTargets[part] === undefined),
     )
     this.#anyFails = anyFails(lab.invariants.map(({ holds }) => holds))
+    this.#withSeveralSources = this.#texts.flatMap((text, part) => (this.outer[part] ?? this.#nodeTargets[part]) && 'from' in text && Array.isArray(text.from) ? [part] : [])
+    this.traffic = new TrafficLog(lab, simulation)
     this.history = new SampleHistory(lab)
     this.tracks = lab.tracks && new TrackRecorder(lab.tracks, simulation)
     this.moments = isSystem(lab) ? undefined : new MomentLog(lab, simulation)
@@ -127,6 +135,7 @@ export class Recorder implements Observer<unknown> {
     const role = this.#nodeTargets[part]
     if (role !== undefined && event > this.#known) this.#enter(this.#nodeSpans[a]!, role)
     if (event <= this.#known) return
+    if (flow !== undefined) this.traffic.add(part, this.#modelEvent)
     this.moments?.onPart(part, a, b, c, d)
     if (this.#texts[part]?.quiet) return
     const { now: time, params } = this.#simulation
@@ -153,7 +162,8 @@ export class Recorder implements Observer<unknown> {
     if (spans.length > MAX_SPANS) spans.splice(0, MAX_SPANS / 4)
   }
 
-  handling(number: number, now: Millis, cause: number): void {
+  handling(number: number, now: Millis, cause: number, event?: unknown): void {
+    this.#modelEvent = event
     this.experiment?.handling(number, now, cause)
     this.tracks?.beforeEvent()
   }
@@ -217,6 +227,7 @@ export class Recorder implements Observer<unknown> {
     this.#nodeSpans = this.#nodeSpans.map((spans) => spans.filter(stays))
     for (const [key, at] of this.#broken) if (at.event > position.event) this.#broken.delete(key)
     this.#paths.truncate(position)
+    this.traffic.truncate(position)
     while ((this.actEvents.at(-1) ?? 0) > position.event) this.actEvents.pop()
     this.history.truncate(position.time)
     this.tracks?.truncate(position)
@@ -274,9 +285,14 @@ export class Recorder implements Observer<unknown> {
     return { spans: visible(this.#spans), nodeSpans: this.#nodeSpans.map(visible) }
   }
 
-  /** Returns the main machine's top-level state before an event, if the history reaches back that far. */
-  stateBefore(event: number): string | undefined {
-    return this.#spans.findLast((span) => span.event < event)?.state
+  /** Returns the top-level state that each transition with several sources last left, if the history reaches back that far. */
+  sources({ counts, lastEvent, numbers }: Tally): Frame['sources'] {
+    const sources: Record<number, string | undefined> = {}
+    for (const part of this.#withSeveralSources) {
+      const spans = this.#nodeTargets[part] ? this.#nodeSpans[numbers[part * VALUES_PER_PART]!] : this.#spans
+      if (counts[part]) sources[part] = spans?.findLast(({ event }) => event < lastEvent[part]!)?.state
+    }
+    return sources
   }
 
   /** Returns the recent flow paths as of `position`, oldest first. */

@@ -60,7 +60,7 @@ const withoutActivity =
   (subscribe: DiagramProps['subscribe']): DiagramProps['subscribe'] =>
   (show) =>
     subscribe(({ params, position }) =>
-      show({ params, position, counts: NONE, lastTime: NONE, lastEvent: NONE, highlight: {}, latest: -1 }),
+      show({ params, position, counts: NONE, lastTime: NONE, lastEvent: NONE, highlight: {} }),
     )
 
 /** Passes on frames without the notes that give a diagram's running totals. */

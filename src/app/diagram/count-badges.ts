@@ -13,7 +13,7 @@ const OFFSETS = [
   [0, 0.6],
 ] as const
 
-const overlapArea = (a: DOMRect, b: DOMRect): number =>
+export const overlapArea = (a: DOMRect, b: DOMRect): number =>
   Math.max(0, Math.min(a.right, b.right) - Math.max(a.left, b.left)) *
   Math.max(0, Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top))
 

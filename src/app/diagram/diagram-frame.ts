@@ -5,8 +5,8 @@ import type { Frame } from '../../worker/protocol.ts'
 /** The fields of a worker frame that a diagram reads. */
 export type DiagramFrame = Pick<
   Frame,
-  'position' | 'params' | 'counts' | 'lastTime' | 'lastEvent' | 'highlight' | 'latest' | 'latestSource' | 'step'
->
+  'position' | 'params' | 'counts' | 'lastTime' | 'lastEvent' | 'highlight' | 'step'
+> & Partial<Pick<Frame, 'sources' | 'speed' | 'traffic'>>
 
 /** UI state that affects a diagram. Transition keys omit the `diagram.` prefix. */
 export interface LiveDiagramSettings {

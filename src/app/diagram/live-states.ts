@@ -3,11 +3,13 @@ import type { Highlight } from '../../contract/lab.ts'
 import { topLevelState } from '../../machine/machine.ts'
 import type { DiagramDefinition } from '../../machine/mermaid.ts'
 import type { DiagramGraphics } from './decorate.ts'
+import type { Emphasis, NodeMark } from './emphasis/marks.ts'
 import { formatNodeNotes } from './notes.ts'
 import { nodeInfo } from './topology.ts'
 
 /** Updates the highlights and notes of nodes. */
 export interface LiveStates {
+  fill(nodes: Emphasis['nodes']): void
   show(highlight: Highlight, time: Millis): void
   /** The states that were active at the chart cursor. They get a dashed ring. */
   mark(cursor: readonly string[]): void
@@ -22,10 +24,18 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
   const cursor = new NodeClassToggle(graphics, 'd-cursor')
   const occupied = new NodeClassToggle(graphics, 'd-occupied')
   const unreachable = new NodeClassToggle(graphics, 'd-unreachable')
-  let shown: string | undefined
-  const setActive = (keys: readonly string[]) => {
-    for (const key of current.keys) graphics.nodes.get(key)?.time?.replaceChildren()
-    current.set(withOuter(keys))
+  const passed = new NodeClassToggle(graphics, 'd-passed')
+  const fill = (nodes: Emphasis['nodes']): void => {
+    const listWith = (wanted: NodeMark['fill']): string[] => [...nodes.keys()].filter((key) => nodes.get(key)?.fill === wanted)
+    for (const key of current.keys) if (nodes.get(key)?.fill !== 'solid') graphics.nodes.get(key)?.time?.replaceChildren()
+    current.set(listWith('solid'))
+    occupied.set(listWith('tint'))
+    passed.set(listWith('passed'))
+    for (const [key, { group }] of graphics.nodes) {
+      const wanted = `d-tone-${nodes.get(key)?.tone ?? nodeInfo(definition, key).tone}`
+      const shown = [...group.classList].find((name) => name.startsWith('d-tone-'))
+      if (shown && shown !== wanted) group.classList.replace(shown, wanted)
+    }
     for (const [box, elements] of graphics.contents) {
       const tint = current.keys.includes(box) ? tints[nodeInfo(definition, box).tone] : ''
       for (const element of elements) element.style.setProperty('--ground', tint)
@@ -35,8 +45,6 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
     const { since, population } = highlight
     const notes = formatNodeNotes(highlight)
     graphics.svg.classList.toggle('d-population', population !== undefined)
-    const counted = Object.keys(population ?? {}).filter((key) => population?.[key])
-    occupied.set(withOuter(population ? [...counted, ...highlight.current] : []))
     for (const node of graphics.nodes.values()) {
       node.setNote(notes[node.key] ?? '')
       node.setLevel?.(highlight.levels?.[node.key] ?? 0)
@@ -49,11 +57,8 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
   }
   return {
     mark: (keys) => cursor.set(withOuter(keys)),
+    fill,
     show(highlight, time) {
-      const wanted = highlight.population ? [] : highlight.current
-      const signature = wanted.join(' ')
-      if (signature !== shown) setActive(wanted)
-      shown = signature
       unreachable.set(highlight.unreachable ?? [])
       write(highlight, time)
     },

@@ -1,4 +1,4 @@
-import { listActiveStates } from '../../contract/display/next-transitions.ts'
+import type { Millis } from '../../base/units.ts'
 import type { Highlight } from '../../contract/lab.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { topLevelState } from '../../machine/machine.ts'
@@ -8,6 +8,10 @@ import { highlightBranches } from './branch-graphics.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './diagram-frame.ts'
 import { setEdgeLabel } from './edge-graphics.ts'
+import { toFlowGraph } from './emphasis/flow-graph.ts'
+import { createEmphasis } from './emphasis/index.ts'
+import type { Emphasis, SinglePath } from './emphasis/marks.ts'
+import { createShareLabels, formatShare } from './share-labels.ts'
 import { createFlashLimiter } from './flash-limiter.ts'
 import { createLiveEdges } from './live-edges.ts'
 import { createLiveGuards } from './live-guards.ts'
@@ -15,11 +19,14 @@ import { createLiveStates, formatTimeInState } from './live-states.ts'
 import { setSelfTransition } from './self-transition.ts'
 import { getEdgeEndpoints, nodeInfo } from './topology.ts'
 
+/** Wall-clock time between updates of widths, shares and counts during playback. Faster ones cannot be read. */
+const REDRAW_INTERVAL: Millis = 334
+
 export interface LiveDrawing {
   /** Updates the diagram for a frame without laying it out again. */
   show(frame: DiagramFrame): void
   set(settings: LiveDiagramSettings): void
-  /** The element to follow: a machine's current state, or else the edge taken last. */
+  /** The element to follow: a machine's current state, or else the edge taken last or the prevailing outcome. */
   activeElement(): Element | undefined
   /** The last frame shown. */
   frame(): DiagramFrame | undefined
@@ -32,7 +39,9 @@ export function createLiveDrawing(
   first: LiveDiagramSettings,
   onLabelsChange: (labelOf: (part: string, from: string) => string) => void,
 ): LiveDrawing {
-  const { definition } = options
+  const { definition, offset } = options
+  const emphasize = createEmphasis(first.diagram, definition, offset, graphics.lines)
+  const showShares = definition.kind === 'flow' ? createShareLabels(graphics, toFlowGraph(definition, offset, graphics.lines).outcomes) : undefined
   const states = createLiveStates(graphics, definition)
   const labels = createLiveLabels(graphics, options)
   const edges = createLiveEdges(graphics, options, labels.of)
@@ -43,32 +52,40 @@ export function createLiveDrawing(
   let settings = first
   let frame: DiagramFrame | undefined
   let retryTimer: ReturnType<typeof setTimeout> | undefined
+  let drawn = { colours: '', at: Number.NEGATIVE_INFINITY }
   let summarizedAt = Number.NEGATIVE_INFINITY
   const show = (next: DiagramFrame) => {
     frame = next
     const now = readDisplayClock()
     const highlight = next.highlight[settings.diagram] ?? { current: [] }
     if (labels.show(next.params)) onLabelsChange(labelWithValue)
-    const highlighted = edges.select(next, settings)
-    const active = new Set(listActiveStates(highlight).map((state) => toDrawn(graphics, state)))
+    const emphasis = emphasize(next, findSinglePath(graphics, next, settings))
+    const colours = describeColours(graphics, emphasis)
     clearTimeout(retryTimer)
     // A change that would flash holds back the whole drawing, so that its highlights and text show one instant.
-    if (!limiter.tryShow([...active, highlighted.signature].join(), now)) {
+    if (!limiter.tryShow(colours, now)) {
       edges.travel(next, settings)
       retryTimer = setTimeout(() => show(next), limiter.wait(now) + 1)
       return
     }
+    const isDue = !settings.playing || colours !== drawn.colours || now - drawn.at >= REDRAW_INTERVAL
+    if (isDue) {
+      drawn = { colours, at: now }
+      states.fill(emphasis.nodes)
+      edges.show(emphasis, next, settings)
+    }
     states.show(highlight, next.position.time)
-    edges.show(highlighted, next, settings, now)
+    if (isDue) showShares?.(emphasis.shares)
     edges.travel(next, settings)
-    guards?.show(highlight, settings.playing, now)
+    guards?.show(emphasis.next, highlight, settings.playing, now)
     highlightBranches(graphics.branches, edges.latest())
     for (const { keys, group } of graphics.lines)
       group.classList.toggle('d-lost', highlight.lost?.some((key) => keys.includes(key)) ?? false)
     if (!settings.playing || now - summarizedAt > 1000) {
       summarizedAt = now
       if (highlight.guards) onLabelsChange(labelWithValue)
-      const text = describeState(graphics, definition, highlight, next.position.time, edges.latest())
+      const state = describeState(graphics, definition, highlight, next.position.time, edges.latest())
+      const text = `${state} ${describeShares(definition, emphasis)}`.trim()
       if (options.summary.textContent !== text) options.summary.textContent = text
     }
   }
@@ -87,7 +104,7 @@ export function createLiveDrawing(
     },
     activeElement() {
       const state = mainState(frame?.highlight[settings.diagram])
-      if (definition.kind !== 'machine' || state === undefined) return edgeElement(graphics, edges.latest())
+      if (definition.kind !== 'machine' || state === undefined) return edgeElement(graphics, edges.latest()) ?? graphics.svg.querySelector('.d-current') ?? undefined
       return (graphics.nodes.get(state) ?? graphics.nodes.get(topLevelState(state)))?.group
     },
     frame: () => frame,
@@ -96,6 +113,23 @@ export function createLiveDrawing(
       edges.dispose()
     },
   }
+}
+
+/** The path of the step at which the run is paused, or else of the request that the user has sent. */
+function findSinglePath({ edges }: DiagramGraphics, { step }: DiagramFrame, { diagram, playing, tracked }: LiveDiagramSettings): SinglePath | undefined {
+  if (!playing && step?.diagram === diagram) return step.arrows
+  return tracked.some((key) => edges.has(key)) ? tracked.map((key) => ({ key })) : undefined
+}
+
+/** A text that changes whenever something in the drawing changes its colour, which could be seen as a flash. */
+function describeColours(graphics: DiagramGraphics, { arrows, nodes }: Emphasis): string {
+  const fills = [...graphics.nodes.keys()].map((key) => `${nodes.get(key)?.fill} ${nodes.get(key)?.tone}`)
+  return [...fills, ...graphics.lines.map((line) => arrows.get(line)?.tone)].join()
+}
+
+function describeShares(definition: DiagramDefinition, { shares }: Emphasis): string {
+  const outcomes = [...shares].map(([key, share]) => `${nodeInfo(definition, key).label} ${formatShare(share)}`)
+  return outcomes.length === 0 ? '' : `Recent outcomes: ${outcomes.join(', ')}.`.replaceAll('<br/>', ' ')
 }
 
 /** Applies the classes that depend on the user's selections and on the lesson. */

@@ -97,24 +97,25 @@ export function findAdjacentTransition(
 
 /**
  * The state that a single machine last left by a transition with several sources. Unless the frame records it, this is
- * the source that was entered last.
+ * the source that was entered last before it.
  */
 export function findLastSource(
   definition: DiagramDefinition,
   key: string,
-  { counts, lastEvent, latest, latestSource }: Pick<DiagramFrame, 'counts' | 'lastEvent' | 'latest' | 'latestSource'>,
+  { counts, lastEvent, sources }: Pick<DiagramFrame, 'counts' | 'lastEvent' | 'sources'>,
   offset: number,
 ): string | undefined {
   if (definition.kind !== 'machine') return undefined
   const { from } = getEdgeEndpoints(definition, key)
   if (from.length === 1) return from[0]
-  const isMain = definition.partKeys[latest - offset] !== undefined
-  const isLatest = isMain && lastEvent[offset + definition.partKeys.indexOf(key)] === lastEvent[latest]
-  if (isLatest && latestSource !== undefined && from.includes(latestSource)) return latestSource
+  const own = offset + definition.partKeys.indexOf(key)
+  const recorded = from.filter((source) => topLevelState(source) === sources?.[own])
+  if (recorded.length === 1) return recorded[0]
   const entries = definition.partKeys.flatMap((other, part) => {
     const { to } = getEdgeEndpoints(definition, other)
     const entersSource = from.some((source) => to === source || to.startsWith(`${source}.`))
     return other !== key && entersSource && counts[offset + part] ? [{ to, event: lastEvent[offset + part] ?? 0 }] : []
   })
-  return entries.sort((a, b) => b.event - a.event)[0]?.to ?? definition.initial
+  const earlier = entries.filter(({ event }) => event <= (lastEvent[own] ?? 0))
+  return earlier.sort((a, b) => b.event - a.event)[0]?.to ?? definition.initial
 }

@@ -46,7 +46,7 @@ export function useScrollToActiveState(
     const unsubscribe = subscribe((frame) => {
       // A population is in several states, so the frame follows the one that was entered last.
       const before = occupied
-      occupied = [...drawing.querySelectorAll('.d-occupied')]
+      occupied = [...drawing.querySelectorAll('.d-population .d-occupied')]
       const entered = occupied.find((state) => !before.includes(state)) ?? occupied.find((state) => state === followed)
       const active =
         findStepOutcome(mounted, definition, frame) ?? drawing.querySelector('.d-current') ?? entered ?? occupied[0]

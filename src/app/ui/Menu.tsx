@@ -25,10 +25,12 @@ interface MenuProps {
   readonly align?: 'start' | 'end'
   /** Checked items are independent toggles rather than one selection. */
   readonly multiple?: boolean
+  /** Text below the items, which describes the menu. */
+  readonly footer?: React.ReactNode
 }
 
 /** A menu button. Arrow keys move focus; Escape or an outside click closes it. */
-export function Menu({ label, button, className = 'button', items, align = 'start', multiple = false }: MenuProps) {
+export function Menu({ label, button, className = 'button', items, align = 'start', multiple = false, footer }: MenuProps) {
   const [open, setOpen] = useState(false)
   const id = useId()
   const root = useRef<HTMLDivElement>(null)
@@ -55,18 +57,18 @@ export function Menu({ label, button, className = 'button', items, align = 'star
       >
         {button}
       </button>
-      {open && <MenuList id={id} label={label} items={items} align={align} multiple={multiple} onClose={close} />}
+      {open && <MenuList id={id} label={label} items={items} align={align} multiple={multiple} footer={footer} onClose={close} />}
     </div>
   )
 }
 
-interface MenuListProps extends Pick<MenuProps, 'label' | 'items' | 'multiple'> {
+interface MenuListProps extends Pick<MenuProps, 'label' | 'items' | 'multiple' | 'footer'> {
   readonly id: string
   readonly align: 'start' | 'end'
   readonly onClose: () => void
 }
 
-function MenuList({ id, label, items, align, multiple, onClose }: MenuListProps) {
+function MenuList({ id, label, items, align, multiple, footer, onClose }: MenuListProps) {
   const list = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const chosen = list.current?.querySelector<HTMLElement>('[aria-checked="true"]')
@@ -102,6 +104,7 @@ function MenuList({ id, label, items, align, multiple, onClose }: MenuListProps)
       id={id}
       className={`menu-list ${align}`}
       role="menu"
+      aria-describedby={footer ? `${id}-footer` : undefined}
       aria-label={label}
       tabIndex={-1}
       onKeyDown={(event) => {
@@ -125,6 +128,7 @@ function MenuList({ id, label, items, align, multiple, onClose }: MenuListProps)
           )
         )
       })}
+      {footer && <div id={`${id}-footer`}>{footer}</div>}
     </div>
   )
 }

@@ -18,6 +18,7 @@ export const decisionFlow = defineFlow({
   },
   direction: 'LR',
   subject: 'Evaluation',
+  isControlLoop: true,
   nodes: decisionNodes,
   edges: decisionEdges,
 })

@@ -7,6 +7,7 @@ export const hpaFlow = defineFlow({
   title: 'Horizontal Pod Autoscaler',
   direction: 'LR',
   subject: 'Evaluation',
+  isControlLoop: true,
   rows: {
     tall: ['. replicas . keep', 'unknown ratio . outcome rescale', '. largest . policies', '. . window'],
     narrow: [],

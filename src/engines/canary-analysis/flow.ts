@@ -7,6 +7,7 @@ export const judgeFlow = defineFlow({
   title: 'Canary analysis check',
   direction: 'LR',
   subject: 'Check',
+  isControlLoop: true,
   nodes: {
     query: { label: 'Query', description: 'The controller queries the metrics of both versions.', shape: 'start' },
     data: {

@@ -7,6 +7,7 @@ export const reconcileFlow = defineFlow({
   title: 'Reconcile pass',
   direction: 'LR',
   subject: 'Pass',
+  isControlLoop: true,
   nodes: {
     see: { label: 'Count pods', description: 'Each pass starts from the observed pod counts.', shape: 'start' },
     up: {

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
-import { createRateTracker, edgeWidthForRate } from '../../../src/app/diagram/activity.ts'
 import { centerCamera, clampCamera, fitCamera, zoomCamera } from '../../../src/app/diagram/camera.ts'
 import { fitScale } from '../../../src/app/diagram/fit.ts'
 import { createFlashLimiter } from '../../../src/app/diagram/flash-limiter.ts'
-import { chooseArrowLabel, findLatestTransitions, isSuperseded } from '../../../src/app/diagram/last-taken.ts'
+import { chooseArrowLabel } from '../../../src/app/diagram/last-taken.ts'
 import { formatTimeInState } from '../../../src/app/diagram/live-states.ts'
 import {
   findLastEntryTransition,
@@ -16,43 +15,6 @@ import { distributedLock } from '../../../src/labs/distributed-lock/lab.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { breaker, lock, request } from '../../machine/samples.ts'
-
-test('the rate converges under steady traffic for any update interval', () => {
-  for (const step of [80, 100, 250]) {
-    const heat = createRateTracker(1, 0)
-    for (let now = 0; now < 6000; now += step) heat.update([Math.floor(now / 50)], now, true)
-    expect(heat.rates[0]).toBeGreaterThan(17)
-    expect(heat.rates[0]).toBeLessThan(23)
-  }
-})
-
-test('the rate decays below a tenth within one second', () => {
-  const heat = createRateTracker(1, 0)
-  for (let now = 0; now <= 3000; now += 100) heat.update([now / 10], now, true)
-  const before = heat.rates[0] ?? 0
-  for (let now = 3100; now <= 4000; now += 100) heat.update([300], now, true)
-  expect(heat.rates[0]).toBeLessThan(before / 10)
-})
-
-test('pausing freezes rates, and stepping or seeking resets them', () => {
-  const heat = createRateTracker(2, 1)
-  for (let now = 0; now <= 2000; now += 100) heat.update([0, now / 10, 0], now, true)
-  heat.update([0, 203, 0], 2030, false)
-  heat.update([0, 203, 0], 9000, false)
-  expect(heat.rates[0]).toBeGreaterThan(50)
-  heat.update([0, 204, 0], 9100, false)
-  expect([...heat.rates]).toEqual([0, 0])
-})
-
-test('initial counts do not contribute to the rate', () => {
-  const heat = createRateTracker(1, 0)
-  heat.update([10_000], 0, true)
-  expect(heat.rates[0]).toBe(0)
-})
-
-test('line width is logarithmic in the rate', () => {
-  expect([0.1, 1, 10, 100, 10_000].map(edgeWidthForRate)).toEqual([1.75, 1.75, 3.375, 5, 5])
-})
 
 test('highlights change at most three times per second and end on the latest value', () => {
   const limiter = createFlashLimiter()
@@ -124,20 +86,6 @@ test('the parts of one event are sorted into a path', () => {
   expect(sortByPath(breaker, ['ends', 'below'])).toHaveLength(2)
 })
 
-test('the latest parts are those of the most recent event', () => {
-  const lastEvent = [Number.NaN, 7, 9, 9, 12]
-  const frame = { lastEvent: Float64Array.from(lastEvent), lastTime: Float64Array.from(lastEvent) }
-  expect(findLatestTransitions(['a', 'b', 'c', 'd'], frame, 1, () => true)).toEqual(['d'])
-  expect(findLatestTransitions(['a', 'b', 'c', 'd'], frame, 1, (part) => part < 3)).toEqual(['b', 'c'])
-  expect(findLatestTransitions(['a'], frame, 0, () => true)).toEqual([])
-})
-
-test('a path is superseded once another has fired for a while of playback', () => {
-  const lastTimes = [1000, 4000, Number.NaN]
-  expect([1, 10].map((speed) => isSuperseded(lastTimes, 0, [0, 1, 2], speed))).toEqual([true, false])
-  expect(isSuperseded(lastTimes, 1, [0, 1, 2], 1)).toBe(false)
-})
-
 test('time in state has two decimals below one minute', () => {
   expect([0, 3405, 59_999, 125_000].map(formatTimeInState)).toEqual(['0.00 s', '3.40 s', '60.00 s', '2 min 5 s'])
 })
@@ -155,7 +103,7 @@ test('after a seek, a transition with several sources starts in the one that was
   const key = breaker.partKeys.find((part) => getEdgeEndpoints(breaker, part).from.length > 1)!
   const sourceAfter = (events: Readonly<Record<string, number>>) => {
     const lastEvent = Float64Array.from(breaker.partKeys, (part) => events[part] ?? 0)
-    return findLastSource(breaker, key, { counts: lastEvent, lastEvent, latest: -1 }, 0)
+    return findLastSource(breaker, key, { counts: lastEvent, lastEvent }, 0)
   }
   expect(sourceAfter({ [key]: 30 })).toBe('closed.monitoring')
   expect(sourceAfter({ ends: 5, opens: 10, [key]: 30 })).toBe('open')

@@ -3,7 +3,7 @@ import type { ChartWindow, Command, Frame, Job, JobProgress } from '../../../wor
 
 /** Executes simulation commands, either in a worker or in the same thread. */
 export interface SimulationClient {
-  send(command: Command, detail?: ChartWindow, view?: string, scopes?: readonly string[]): Promise<Frame>
+  send(command: Command, detail?: ChartWindow, view?: string, scopes?: readonly string[], speed?: number): Promise<Frame>
   /** Preloads a lab. */
   prepare?(lab: string): void
   /** Returns true while a command is being processed. Assumed true if not implemented. */
@@ -32,6 +32,8 @@ export interface SchedulerHost {
   readonly view: () => string | undefined
   /** The scopes whose diagrams and charts are displayed. Defaults to all. */
   readonly scopes?: () => readonly string[]
+  /** The selected playback speed. */
+  readonly speed?: () => number
   readonly onFrame: (frame: Frame) => void
   /** Called when the connection fails. Queued commands are dropped, and the next command reconnects. */
   readonly onDisconnect: (failure: unknown) => void
@@ -212,7 +214,7 @@ export class FrameScheduler {
     this.#client ??= this.#host.connect()
     const client = this.#client
     const send = (sent: Command, window?: ChartWindow): Promise<Frame> =>
-      client.send(sent, window, this.#host.view(), this.#host.scopes?.())
+      client.send(sent, window, this.#host.view(), this.#host.scopes?.(), this.#host.speed?.())
     const response = change
       ? send(change).then((frame) => (canContinue(frame, command) ? send(command, detail) : frame))
       : send(command, detail)

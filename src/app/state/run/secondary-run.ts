@@ -62,8 +62,9 @@ export class SecondaryRun {
   /** The scenario that the worker currently has. */
   #shown: Scenario | undefined
   #detailed = Number.NEGATIVE_INFINITY
-  /** The scopes that the latest frame covers. */
+  /** The scopes and the speed that the latest frame covers. */
   #scopes: Session['scopes'] | undefined
+  #speed: number | undefined
 
   constructor(store: typeof useSession, options: SecondaryRunOptions) {
     this.#store = store
@@ -118,7 +119,7 @@ export class SecondaryRun {
   }
 
   /** Returns the next command needed to catch up with the primary run, or undefined if in sync. */
-  #due({ frame, playing, view, scopes }: Session): Command | undefined {
+  #due({ frame, playing, view, scopes, speed }: Session): Command | undefined {
     if (!frame) return undefined
     const first = settled(frame)
     const wanted = this.#options.vary(first.scenario)
@@ -147,7 +148,7 @@ export class SecondaryRun {
     const known = this.#store.getState().detail?.window
     const moved = !known || !isSameWindow(known, toChartWindow(view))
     const stale = playing ? !second.detail && moved && this.#isDetailDue() : !second.detail || moved
-    return stale || scopes !== this.#scopes ? { kind: 'inspect' } : undefined
+    return stale || scopes !== this.#scopes || speed !== this.#speed ? { kind: 'inspect' } : undefined
   }
 
   #isDetailDue(): boolean {
@@ -163,9 +164,10 @@ export class SecondaryRun {
     if (!command) return
     this.#busy = true
     this.#scopes = first.scopes
+    this.#speed = first.speed
     const detail = this.#isDetailDue() ? toChartWindow(first.view) : undefined
     if (detail) this.#detailed = performance.now()
-    this.#client.send(command, detail, first.labView, first.scopes).then(
+    this.#client.send(command, detail, first.labView, first.scopes, first.speed).then(
       (frame) => {
         if (this.#closed) return
         this.#arrived(frame)

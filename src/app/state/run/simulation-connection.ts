@@ -68,6 +68,7 @@ export function connectSimulation(
     onDisconnect: handleDisconnect,
     view: () => useSession.getState().labView,
     scopes: () => useSession.getState().scopes,
+    speed: () => useSession.getState().speed,
     window: () => toChartWindow(useSession.getState().view),
   }
   scheduler = new FrameScheduler(host)

@@ -13,6 +13,7 @@ export const bucketEdges = {
   },
   reads: {
     from: 'bucket',
+    isData: true,
     to: 'refill',
     description: 'The limiter reads the stored token count and last update time.',
     numbers: ['request', 'tokens:tokens', 'elapsed:ms'],
@@ -82,6 +83,7 @@ export const bucketEdges = {
   owes: {
     from: 'hold',
     to: 'bucket',
+    isData: true,
     description: 'Reserved tokens make the balance negative, so the next request waits longer.',
     numbers: ['request', 'left:tokens'],
     rule: '{left} stored',
@@ -118,6 +120,7 @@ export const bucketEdges = {
   stores: {
     from: 'update',
     to: 'bucket',
+    isData: true,
     description: 'The token count and timestamp are stored together.',
     numbers: ['request', 'left:tokens'],
     rule: '{left} stored',
@@ -155,6 +158,7 @@ export const bucketEdges = {
   overwrites: {
     from: 'updateAnyway',
     to: 'bucket',
+    isData: true,
     description: 'After a clock rollback the refill is negative, so this write removes tokens.',
     numbers: ['request', 'tokens:tokens'],
     rule: '{tokens} stored',

@@ -11,6 +11,7 @@ export const multiTierEdges = {
   asks: { from: 'request', to: 'user', description: 'A request arrives.', numbers: ['request'], quiet: true },
   readsUser: {
     from: 'userLimits',
+    isData: true,
     to: 'user',
     description: 'Reads this user’s quota.',
     ...tierDecision,
@@ -25,6 +26,7 @@ export const multiTierEdges = {
   },
   readsAddress: {
     from: 'addressLimits',
+    isData: true,
     to: 'address',
     description: 'Reads this IP address’s quota.',
     ...tierDecision,
@@ -39,6 +41,7 @@ export const multiTierEdges = {
   },
   readsGlobal: {
     from: 'globalLimit',
+    isData: true,
     to: 'global',
     description: 'Reads the global quota.',
     ...tierDecision,

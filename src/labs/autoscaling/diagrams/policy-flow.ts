@@ -92,6 +92,7 @@ export const policyFlow = defineFlow({
   title: 'Scaling policy',
   direction: 'LR',
   subject: 'Evaluation',
+  isControlLoop: true,
   nodes,
   edges,
   each: { numbers: ['evaluation'], quiet: true },

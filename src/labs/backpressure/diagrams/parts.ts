@@ -30,6 +30,7 @@ const pressureFlow = defineFlow({
   },
   direction: 'LR',
   subject: 'Item',
+  outcomes: ['done', 'lost'],
   groups: { producers: { label: 'Producers' } },
   nodes: pressureNodes,
   edges: { ...itemEdges, ...signalEdges },

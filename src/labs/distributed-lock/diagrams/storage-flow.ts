@@ -88,6 +88,7 @@ export const storageFlow = defineFlow({
     raises: {
       from: 'compares',
       to: 'highest',
+      isData: true,
       label: 'if higher',
       description: 'The storage records the write’s token as the new highest.',
       numbers: compared,

@@ -107,6 +107,7 @@ const call = defineFlow({
       from: 'line',
       to: 'late',
       label: 'timed out',
+tone: 'failed',
       description: 'The client timed out. The service still processes the request, which wastes capacity.',
       decides: true,
       reason: 'No response came within the timeout of {timeout}.',
@@ -115,6 +116,7 @@ const call = defineFlow({
       from: 'line',
       to: 'late',
       label: 'error or queue full',
+tone: 'failed',
       description: 'The client receives an error response.',
       decides: true,
     },
@@ -122,6 +124,7 @@ const call = defineFlow({
       from: 'late',
       to: 'line',
       label: 'retry',
+tone: 'caution',
       description: 'The retry joins the back of the queue.',
     },
     leaves: {

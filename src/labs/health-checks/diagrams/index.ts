@@ -7,6 +7,9 @@ import { type Check, isStale } from '../../../engines/health/check.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { selectedReplica } from '../model/checks.ts'
 import { getEnabledProbes } from '../model/config.ts'
+import type { HealthEvent } from '../model/events.ts'
+import { endpointOf } from '../model/kubelet-probes.ts'
+import type { Tone } from '../../../machine/part.ts'
 import { CHECK_COUNT, checkNames, checkLabels as checkTitles, hostName } from '../model/topology.ts'
 import type { HealthWorld, Replica } from '../model/world.ts'
 import type { HealthParams, params } from '../params/index.ts'
@@ -16,13 +19,18 @@ import { partRegistry } from './parts.ts'
 /** Annotates the flowchart with the counts of passing checks, available replicas and restarts. */
 function flowHighlight({ replicas, rotations, rules, totals }: HealthWorld, _: HealthParams, now: number): Highlight {
   const notes: Record<string, string> = {}
+  const inputs: Record<string, Tone> = {}
   checkNames.forEach((name, source) => {
     let passing = 0
+    let failing = 0
     for (const { checks } of replicas) {
       const check = checks[source] as Check
       const config = rules.checks[source]
       if (check.verdict === 'pass' && !(config && isStale(check, config, now))) passing += 1
+      else if (check.verdict !== 'unknown') failing += 1
     }
+    if (failing > 0) inputs[name] = rules.critical[source] ? 'failed' : 'caution'
+    else if (passing > 0) inputs[name] = 'fine'
     notes[name] = `${passing} of ${replicas.length} pass`
   })
   let receiving = 0
@@ -33,7 +41,16 @@ function flowHighlight({ replicas, rotations, rules, totals }: HealthWorld, _: H
   }
   notes['joins'] = `${receiving} of ${replicas.length}`
   notes['restarts'] = `${formatNumber(totals.restarts)} so far`
-  return { current: panic ? ['panic'] : [], notes }
+  const current = [...(receiving < replicas.length ? ['leaves'] : []), ...(panic ? ['panic'] : [])]
+  return { current, inputs, notes }
+}
+
+/** Every change of the rotation belongs with readiness, whatever caused it. */
+function isShownProbe({ probesShown }: HealthParams, part: string, cause: unknown): boolean {
+  const event = cause as HealthEvent | undefined
+  if (event?.type === 'watch') return probesShown === 'detailed'
+  const isRouting = ['letsIn', 'takesOut', 'panics', 'calms'].includes(part)
+  return probesShown === (event && 'source' in event && !isRouting ? endpointOf(event.source) : 'ready')
 }
 
 function checkHighlight(world: HealthWorld, values: HealthParams, now: Millis): Highlight {
@@ -178,6 +195,8 @@ export const diagrams: readonly Diagram<typeof params, HealthWorld>[] = [
   {
     key: 'flow',
     tab: 'Check architecture',
+    chooser: 'probesShown',
+    follows: isShownProbe,
     highlight: flowHighlight,
     labels: flowLabels,
     omits: flowOmits,

@@ -90,6 +90,7 @@ export const responseFlow = defineFlow({
   },
   direction: 'TB',
   subject: 'Response',
+  outcomes: ['unhealthy', 'degraded', 'healthy', 'nothing'],
   groups: responseGroups,
   nodes: responseNodes,
   edges: { ...readingEdges, ...actionEdges },

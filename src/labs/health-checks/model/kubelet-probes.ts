@@ -43,7 +43,7 @@ const REFUSED = 3
 /** The diagram edge for each probe outcome. */
 const responseParts: readonly Part[] = [flow.saysUnhealthy, flow.saysHealthy, flow.saysDegraded, flow.silent]
 
-const endpointOf = (source: number): Endpoint =>
+export const endpointOf = (source: number): Endpoint =>
   source === STARTUP_PROBE ? 'startup' : source === LIVENESS_PROBE ? 'live' : 'ready'
 
 /** Handles a periodic tick of a kubelet probe or load balancer check. */

@@ -31,4 +31,16 @@ export const displayParams = group('mechanism', {
     'The pod’s number on the dashboard. If it is out of range, the last pod is shown.',
     { min: 0, max: 23, advanced: true, shownWhen: (params: ParamValues) => params['follow'] !== 'all' },
   ),
+  probesShown: choice(
+    'ready',
+    'Probes shown',
+    'The kind of probe whose traffic the “Check architecture” diagram shows.',
+    {
+      ready: ['Readiness', 'Readiness probes and the load balancer’s checks, which decide whether a pod gets traffic.'],
+      live: ['Liveness', 'Liveness probes, which decide whether a container is restarted.'],
+      startup: ['Startup', 'Startup probes, which run until a container has started.'],
+      detailed: ['Dashboard', 'The dashboard’s polls, which read every check and change nothing.'],
+    },
+    { advanced: true, replays: true },
+  ),
 })

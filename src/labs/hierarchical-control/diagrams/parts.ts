@@ -184,6 +184,7 @@ const call = defineFlow({
   title: 'Admission of one request',
   direction: 'LR',
   subject: 'Request',
+  outcomes: ['admitted', 'refused'],
   nodes: {
     cell: { label: 'Request', description: 'A request arrives at one of the cells.', shape: 'start' },
     limit: {

@@ -137,6 +137,7 @@ const reading = defineFlow({
   title: 'Decision flow',
   direction: 'TB',
   subject: 'Reading',
+  isControlLoop: true,
   nodes: {
     comes: { label: 'Reading', description: 'A noisy utilization reading arrives every 500 ms.', shape: 'start' },
     beyond: {

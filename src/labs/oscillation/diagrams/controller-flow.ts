@@ -18,6 +18,7 @@ export const controllerFlow = defineFlow({
   direction: 'LR',
   wideWrap: 18,
   subject: 'Evaluation',
+  isControlLoop: true,
   groups: { actual: { label: 'Actual count' } },
   feedback: { from: 'actual', to: 'error', label: 'metrics' },
   nodes: {

@@ -77,6 +77,7 @@ const loop = defineFlow({
   title: 'Control loop',
   direction: 'TB',
   subject: 'Evaluation',
+  isControlLoop: true,
   nodes: {
     picture: {
       label: 'Observed instances',

@@ -83,6 +83,7 @@ export const schedulerFlow = defineFlow({
   direction: 'LR',
   wideWrap: 18,
   subject: 'Packet',
+  outcomes: ['line', 'drop'],
   nodes,
   edges,
   each: { numbers: ['packet', 'waited:ms'], quiet: true, reason: 'It has been in the router for {waited}.' },

@@ -9,10 +9,11 @@ const statesOf = (world: ShopWorld) => world.states.map((_, shop) => quotaStateO
 
 function replicaHighlight(world: ShopWorld, values: ShopParams): Highlight {
   const peer = world.wasPartitioned ? 'same side only' : 'no partition'
-  if (values.shared !== 'tickets') return { current: [], notes: { peer } }
+  const current = world.wasPartitioned ? ['unheard'] : []
+  if (values.shared !== 'tickets') return { current, notes: { peer } }
   const { correct, incorrect } = evaluateStrategy(world, optimisticStrategy(values), values)
   const local = `${formatCount(correct + incorrect, 'tickets')} sold`
-  return { current: [], notes: { peer, local, oversold: formatCount(incorrect, 'tickets') }, totals: ['oversold'] }
+  return { current, notes: { peer, local, oversold: formatCount(incorrect, 'tickets') }, totals: ['oversold'] }
 }
 
 const priceEdges = ['asksHomes', 'answersYes', 'answersOld', 'answersNo']
@@ -54,6 +55,7 @@ export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
     governs: { writeAnswers: ['answersYes', 'answersNo'], readAnswers: ['answersYes', 'answersOld', 'answersNo'] },
     tab: 'Request path',
     isUnlogged: isOtherStrategy,
+    follows: (values, edge) => !isOtherStrategy(values, edge),
     highlight: () => ({ current: [] }),
     omits: unusedRequestEdges,
     describeMove: describeRequest,

@@ -10,6 +10,7 @@ export const replicationFlow = defineFlow({
   },
   direction: 'LR',
   subject: 'Shop',
+  outcomes: [],
   nodes: {
     check: {
       label: 'Replica allows the request?',

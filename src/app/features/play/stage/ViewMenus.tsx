@@ -13,8 +13,11 @@ import { useSelectedTab } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { setPreferences, usePreferences } from '../../../state/storage/preferences.ts'
 import { setFullScreen } from '../../../ui/full-screen.ts'
+import { lazyComponent } from '../../../ui/lazy.tsx'
 import { Menu } from '../../../ui/Menu.tsx'
 import { describeActivation, openView } from './open-view.ts'
+
+const DiagramKey = lazyComponent('The diagram key', () => import('../../../diagram/DiagramKey.tsx'))
 
 interface MoreViewsProps {
   readonly lab: AnyLab
@@ -74,5 +77,5 @@ export function ViewOptionsMenu() {
     { key: 'screen', label: 'Toggle full screen', onSelect: () => void setFullScreen(!document.fullscreenElement) },
   ]
   const icon = <Settings2 size={16} strokeWidth={1.75} aria-hidden />
-  return <Menu label="View options" className="icon-button" align="end" multiple button={icon} items={items} />
+  return <Menu label="View options" className="icon-button" align="end" multiple button={icon} items={items} footer={<DiagramKey />} />
 }

@@ -25,7 +25,6 @@ export function createStillFrame(lab: AnyLab, text: string, settings: ParamValue
         notes: Object.fromEntries(noted.map(({ key, note }) => [key, withValues(note, lab.params, params)])),
       },
     },
-    latest: -1,
   }
 }
 
