@@ -8,7 +8,13 @@ export interface WorkerClient {
    * Sends a command. `detail` requests data for a chart window, `view` requests a lab view's data, and `scopes`
    * limits diagrams and chart data. Rejects with the worker's error message.
    */
-  send(command: Command, detail?: ChartWindow, view?: string, scopes?: readonly string[], speed?: number): Promise<Frame>
+  send(
+    command: Command,
+    detail?: ChartWindow,
+    view?: string,
+    scopes?: readonly string[],
+    speed?: number,
+  ): Promise<Frame>
   /** Runs a job in a separate worker. Calls `onProgress` for each update and resolves with the last one. */
   run(job: Job, onProgress: (progress: JobProgress) => void, signal?: AbortSignal): Promise<JobProgress>
   /** Preloads a lab in the worker. */

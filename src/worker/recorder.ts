@@ -104,7 +104,9 @@ export class Recorder implements Observer<unknown> {
       Number(quiet === true && !isResponse && this.#flows[part] === undefined && this.#nodeTargets[part] === undefined),
     )
     this.#anyFails = anyFails(lab.invariants.map(({ holds }) => holds))
-    this.#withSeveralSources = this.#texts.flatMap((text, part) => (this.outer[part] ?? this.#nodeTargets[part]) && 'from' in text && Array.isArray(text.from) ? [part] : [])
+    this.#withSeveralSources = this.#texts.flatMap((text, part) =>
+      (this.outer[part] ?? this.#nodeTargets[part]) && 'from' in text && Array.isArray(text.from) ? [part] : [],
+    )
     this.traffic = new TrafficLog(lab, simulation)
     this.history = new SampleHistory(lab)
     this.tracks = lab.tracks && new TrackRecorder(lab.tracks, simulation)

@@ -6,7 +6,8 @@ import type { Frame } from '../../worker/protocol.ts'
 export type DiagramFrame = Pick<
   Frame,
   'position' | 'params' | 'counts' | 'lastTime' | 'lastEvent' | 'highlight' | 'step'
-> & Partial<Pick<Frame, 'sources' | 'speed' | 'traffic'>>
+> &
+  Partial<Pick<Frame, 'sources' | 'speed' | 'traffic'>>
 
 /** UI state that affects a diagram. Transition keys omit the `diagram.` prefix. */
 export interface LiveDiagramSettings {

@@ -26,8 +26,10 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
   const unreachable = new NodeClassToggle(graphics, 'd-unreachable')
   const passed = new NodeClassToggle(graphics, 'd-passed')
   const fill = (nodes: Emphasis['nodes']): void => {
-    const listWith = (wanted: NodeMark['fill']): string[] => [...nodes.keys()].filter((key) => nodes.get(key)?.fill === wanted)
-    for (const key of current.keys) if (nodes.get(key)?.fill !== 'solid') graphics.nodes.get(key)?.time?.replaceChildren()
+    const listWith = (wanted: NodeMark['fill']): string[] =>
+      [...nodes.keys()].filter((key) => nodes.get(key)?.fill === wanted)
+    for (const key of current.keys)
+      if (nodes.get(key)?.fill !== 'solid') graphics.nodes.get(key)?.time?.replaceChildren()
     current.set(listWith('solid'))
     occupied.set(listWith('tint'))
     passed.set(listWith('passed'))

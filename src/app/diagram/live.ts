@@ -11,12 +11,12 @@ import { setEdgeLabel } from './edge-graphics.ts'
 import { toFlowGraph } from './emphasis/flow-graph.ts'
 import { createEmphasis } from './emphasis/index.ts'
 import type { Emphasis, SinglePath } from './emphasis/marks.ts'
-import { createShareLabels, formatShare } from './share-labels.ts'
 import { createFlashLimiter } from './flash-limiter.ts'
 import { createLiveEdges } from './live-edges.ts'
 import { createLiveGuards } from './live-guards.ts'
 import { createLiveStates, formatTimeInState } from './live-states.ts'
 import { setSelfTransition } from './self-transition.ts'
+import { createShareLabels, formatShare } from './share-labels.ts'
 import { getEdgeEndpoints, nodeInfo } from './topology.ts'
 
 /** Wall-clock time between updates of widths, shares and counts during playback. Faster ones cannot be read. */
@@ -41,7 +41,10 @@ export function createLiveDrawing(
 ): LiveDrawing {
   const { definition, offset } = options
   const emphasize = createEmphasis(first.diagram, definition, offset, graphics.lines)
-  const showShares = definition.kind === 'flow' ? createShareLabels(graphics, toFlowGraph(definition, offset, graphics.lines).outcomes) : undefined
+  const showShares =
+    definition.kind === 'flow'
+      ? createShareLabels(graphics, toFlowGraph(definition, offset, graphics.lines).outcomes)
+      : undefined
   const states = createLiveStates(graphics, definition)
   const labels = createLiveLabels(graphics, options)
   const edges = createLiveEdges(graphics, options, labels.of)
@@ -104,7 +107,8 @@ export function createLiveDrawing(
     },
     activeElement() {
       const state = mainState(frame?.highlight[settings.diagram])
-      if (definition.kind !== 'machine' || state === undefined) return edgeElement(graphics, edges.latest()) ?? graphics.svg.querySelector('.d-current') ?? undefined
+      if (definition.kind !== 'machine' || state === undefined)
+        return edgeElement(graphics, edges.latest()) ?? graphics.svg.querySelector('.d-current') ?? undefined
       return (graphics.nodes.get(state) ?? graphics.nodes.get(topLevelState(state)))?.group
     },
     frame: () => frame,
@@ -116,7 +120,11 @@ export function createLiveDrawing(
 }
 
 /** The path of the step at which the run is paused, or else of the request that the user has sent. */
-function findSinglePath({ edges }: DiagramGraphics, { step }: DiagramFrame, { diagram, playing, tracked }: LiveDiagramSettings): SinglePath | undefined {
+function findSinglePath(
+  { edges }: DiagramGraphics,
+  { step }: DiagramFrame,
+  { diagram, playing, tracked }: LiveDiagramSettings,
+): SinglePath | undefined {
   if (!playing && step?.diagram === diagram) return step.arrows
   return tracked.some((key) => edges.has(key)) ? tracked.map((key) => ({ key })) : undefined
 }

@@ -17,9 +17,14 @@ function listObstacles({ svg, lines }: DiagramGraphics): readonly DOMRect[] {
   const boxes = [...svg.querySelectorAll('.d-shape, .d-patch, .d-head, .d-badge, .d-group-name')]
   const points = lines.flatMap(({ line }) => {
     const matrix = line.getScreenCTM() ?? undefined
-    return Array.from({ length: line.getTotalLength() / LINE_STEP + 1 }, (_, step) => line.getPointAtLength(step * LINE_STEP).matrixTransform(matrix))
+    return Array.from({ length: line.getTotalLength() / LINE_STEP + 1 }, (_, step) =>
+      line.getPointAtLength(step * LINE_STEP).matrixTransform(matrix),
+    )
   })
-  return [...boxes.map((box) => box.getBoundingClientRect()), ...points.map(({ x, y }) => new DOMRect(x - 3, y - 3, 6, 6))]
+  return [
+    ...boxes.map((box) => box.getBoundingClientRect()),
+    ...points.map(({ x, y }) => new DOMRect(x - 3, y - 3, 6, 6)),
+  ]
 }
 
 /** Puts a label below its node, or else wherever beside it it covers least. Returns its box on the screen. */
@@ -46,7 +51,10 @@ function place(label: SVGElement, group: SVGGElement, obstacles: readonly DOMRec
 }
 
 /** Returns a function that writes each outcome's share beside its node. Its first shares force one layout. */
-export function createShareLabels(graphics: DiagramGraphics, outcomes: readonly string[]): (shares: ReadonlyMap<string, number>) => void {
+export function createShareLabels(
+  graphics: DiagramGraphics,
+  outcomes: readonly string[],
+): (shares: ReadonlyMap<string, number>) => void {
   const labels = new Map<string, SVGTextElement>()
   // All are placed at once, so that their places do not depend on which outcome came first.
   const addLabels = (): void => {

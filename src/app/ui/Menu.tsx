@@ -30,7 +30,15 @@ interface MenuProps {
 }
 
 /** A menu button. Arrow keys move focus; Escape or an outside click closes it. */
-export function Menu({ label, button, className = 'button', items, align = 'start', multiple = false, footer }: MenuProps) {
+export function Menu({
+  label,
+  button,
+  className = 'button',
+  items,
+  align = 'start',
+  multiple = false,
+  footer,
+}: MenuProps) {
   const [open, setOpen] = useState(false)
   const id = useId()
   const root = useRef<HTMLDivElement>(null)
@@ -57,7 +65,17 @@ export function Menu({ label, button, className = 'button', items, align = 'star
       >
         {button}
       </button>
-      {open && <MenuList id={id} label={label} items={items} align={align} multiple={multiple} footer={footer} onClose={close} />}
+      {open && (
+        <MenuList
+          id={id}
+          label={label}
+          items={items}
+          align={align}
+          multiple={multiple}
+          footer={footer}
+          onClose={close}
+        />
+      )}
     </div>
   )
 }

@@ -23,7 +23,9 @@ export interface FlowGraph {
 export function toFlowGraph(flow: Flow, offset: number, arrows: readonly Arrow[]): FlowGraph {
   const drawn = arrows.flatMap((arrow) => arrow.keys.map((key) => ({ key, arrow, edge: flow.edges[key]! })))
   const paths = drawn.map(({ edge }) => edge).filter(({ isData }) => !isData)
-  const listTargets = (node: string): readonly string[] => [...new Set(paths.filter(({ from }) => from === node).map(({ to }) => to))]
+  const listTargets = (node: string): readonly string[] => [
+    ...new Set(paths.filter(({ from }) => from === node).map(({ to }) => to)),
+  ]
   const nodes = [...new Set(paths.flatMap(({ from, to }) => [from, to]))]
   const isEnd = (node: string): boolean =>
     flow.nodes[node]!.shape === 'end' || (flow.nodes[node]!.shape !== 'cell' && listTargets(node).length === 0)
@@ -33,7 +35,9 @@ export function toFlowGraph(flow: Flow, offset: number, arrows: readonly Arrow[]
   const findOutcomeTone = (node: string, seen: readonly string[]): Tone | undefined => {
     if (outcomes.includes(node)) return flow.nodes[node]!.tone
     const [only, other] = listTargets(node)
-    return only === undefined || other !== undefined || seen.includes(node) ? undefined : findOutcomeTone(only, [...seen, node])
+    return only === undefined || other !== undefined || seen.includes(node)
+      ? undefined
+      : findOutcomeTone(only, [...seen, node])
   }
   const toneOf = ({ to, tone }: FlowEdge<string>): Tone => {
     const outcome = findOutcomeTone(to, [])
@@ -42,7 +46,15 @@ export function toFlowGraph(flow: Flow, offset: number, arrows: readonly Arrow[]
   }
   const links = drawn.map(({ key, arrow, edge }): Link => {
     const { from, to, isData = false } = edge
-    return { key, part: offset + flow.partKeys.indexOf(key), arrow, from, to, isData, tone: isData ? 'plain' : toneOf(edge) }
+    return {
+      key,
+      part: offset + flow.partKeys.indexOf(key),
+      arrow,
+      from,
+      to,
+      isData,
+      tone: isData ? 'plain' : toneOf(edge),
+    }
   })
   return { links, outcomes }
 }

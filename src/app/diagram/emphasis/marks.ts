@@ -1,6 +1,6 @@
 import type { Highlight } from '../../../contract/lab.ts'
-import type { DiagramFrame } from '../diagram-frame.ts'
 import type { Tone } from '../../../machine/part.ts'
+import type { DiagramFrame } from '../diagram-frame.ts'
 
 /** A drawn arrow. Several transitions may share one, and a transition with several sources has one for each. */
 export interface Arrow {

@@ -3,7 +3,15 @@ import type { Highlight } from '../../../contract/lab.ts'
 import type { Flow } from '../../../machine/flow.ts'
 import { sortByPath } from '../topology.ts'
 import { type Link, toFlowGraph } from './flow-graph.ts'
-import { type Arrow, type ArrowMark, type DecideEmphasis, isFailure, listGreatest, type NodeMark, WIDTH } from './marks.ts'
+import {
+  type Arrow,
+  type ArrowMark,
+  type DecideEmphasis,
+  isFailure,
+  listGreatest,
+  type NodeMark,
+  WIDTH,
+} from './marks.ts'
 
 /** With at most this many passes in the window, shares say little, and the latest path is lit instead. */
 const LITTLE_TRAFFIC = 3
@@ -26,11 +34,16 @@ function findLatestPath(flow: Flow, taken: readonly Taken[]): readonly string[] 
     if (flow.nodes[from]!.shape === 'start' || path.some(({ to }) => to === from)) continue
     path.push(...listNewest(taken.filter(({ to }) => to === from)))
   }
-  return sortByPath(flow, path.map(({ key }) => key))
+  return sortByPath(
+    flow,
+    path.map(({ key }) => key),
+  )
 }
 
 function divideTraffic(flow: Flow, outcomes: readonly string[], recent: readonly Taken[]): Map<string, number> {
-  const counts = outcomes.map((node) => countAll(recent.filter(({ from, to }) => node === (flow.nodes[node]!.shape === 'start' ? from : to))))
+  const counts = outcomes.map((node) =>
+    countAll(recent.filter(({ from, to }) => node === (flow.nodes[node]!.shape === 'start' ? from : to))),
+  )
   const total = sum(counts)
   return new Map(outcomes.flatMap((node, index) => (counts[index] ? [[node, counts[index] / total]] : [])))
 }
@@ -45,7 +58,11 @@ function findPrevailing(flow: Flow, shares: ReadonlyMap<string, number>): string
 /** A failing input colours its arrow, and those that pass step back. */
 function markLink(flow: Flow, { from, isData, key, tone }: Link, width: number, { inputs }: Highlight): ArrowMark {
   const input = flow.nodes[from]!.shape === 'start' ? inputs?.[from] : undefined
-  return { key, width: isData ? WIDTH.trace : input === 'fine' ? Math.min(width, WIDTH.routine) : width, tone: input ?? tone }
+  return {
+    key,
+    width: isData ? WIDTH.trace : input === 'fine' ? Math.min(width, WIDTH.routine) : width,
+    tone: input ?? tone,
+  }
 }
 
 function markNodes(
@@ -60,7 +77,8 @@ function markNodes(
     if (outcomes.includes(from)) nodes.set(from, { fill: 'tint' })
     if (outcomes.includes(to) || flow.nodes[to]!.shape === 'end') nodes.set(to, { fill: 'tint' })
   }
-  if (prevailing !== undefined && !current.some((node) => outcomes.includes(node))) nodes.set(prevailing, { fill: 'solid' })
+  if (prevailing !== undefined && !current.some((node) => outcomes.includes(node)))
+    nodes.set(prevailing, { fill: 'solid' })
   for (const node of current) nodes.set(node, { fill: 'solid' })
   for (const [node, tone] of Object.entries(inputs)) {
     const isRead = used.some(({ from }) => from === node)
@@ -72,22 +90,34 @@ function markNodes(
 /** A flowchart shows where the traffic goes. */
 export function createTrafficEmphasis(flow: Flow, offset: number, drawn: readonly Arrow[]): DecideEmphasis {
   const { links, outcomes } = toFlowGraph(flow, offset, drawn)
-  const toLinks = (keys: readonly string[]): readonly Link[] => keys.flatMap((key) => links.filter((link) => link.key === key))
+  const toLinks = (keys: readonly string[]): readonly Link[] =>
+    keys.flatMap((key) => links.filter((link) => link.key === key))
 
   return ({ traffic = {} }, highlight, path) => {
-    const taken = path ? [] : links.filter(({ part }) => traffic[part]).map((link): Taken => ({ ...link, ...traffic[link.part]! }))
+    const taken = path
+      ? []
+      : links.filter(({ part }) => traffic[part]).map((link): Taken => ({ ...link, ...traffic[link.part]! }))
     const recent = taken.filter(({ count }) => count > 0).sort((a, b) => a.count - b.count)
     const loads = new Map<Arrow, number>()
     for (const { arrow, count, isData } of recent) if (!isData) loads.set(arrow, (loads.get(arrow) ?? 0) + count)
     const busiest = Math.max(0, ...loads.values())
     const isBusy = busiest > (flow.isControlLoop ? FEW_DECISIONS : LITTLE_TRAFFIC)
-    const latest = isBusy ? [] : toLinks(path?.map(({ key }) => key) ?? findLatestPath(flow, taken.filter(({ isData }) => !isData)))
+    const latest = isBusy
+      ? []
+      : toLinks(
+          path?.map(({ key }) => key) ??
+            findLatestPath(
+              flow,
+              taken.filter(({ isData }) => !isData),
+            ),
+        )
     const lit = path || busiest > 0 ? latest : []
 
     const arrows = new Map<Arrow, ArrowMark>()
     for (const { arrow, key } of latest) arrows.set(arrow, { key, width: WIDTH.trace, tone: 'plain' })
     for (const node of highlight.current)
-      for (const link of listNewest(taken.filter(({ to }) => to === node))) arrows.set(link.arrow, markLink(flow, link, WIDTH.trace, highlight))
+      for (const link of listNewest(taken.filter(({ to }) => to === node)))
+        arrows.set(link.arrow, markLink(flow, link, WIDTH.trace, highlight))
     for (const link of recent) {
       const share = isBusy ? (loads.get(link.arrow) ?? 0) / busiest : 0
       // Half pixels keep small changes in the traffic from repainting the drawing.

@@ -6,7 +6,16 @@ import type { DiagramDefinition } from '../../../machine/mermaid.ts'
 import type { Tone } from '../../../machine/part.ts'
 import type { DiagramFrame } from '../diagram-frame.ts'
 import { findLastSource, getEdgeEndpoints, nodeInfo, sortByPath } from '../topology.ts'
-import { type Arrow, type ArrowMark, type DecideEmphasis, isFailure, listGreatest, type NodeMark, startsIn, WIDTH } from './marks.ts'
+import {
+  type Arrow,
+  type ArrowMark,
+  type DecideEmphasis,
+  isFailure,
+  listGreatest,
+  type NodeMark,
+  startsIn,
+  WIDTH,
+} from './marks.ts'
 
 /** The playback time for which a transition counts as having just fired. */
 const JUST_FIRED: Millis = 4000
@@ -26,7 +35,11 @@ interface Transition {
   readonly isRoutine: boolean
 }
 
-function listTransitions(definition: DiagramDefinition, offset: number, drawn: readonly Arrow[]): readonly Transition[] {
+function listTransitions(
+  definition: DiagramDefinition,
+  offset: number,
+  drawn: readonly Arrow[],
+): readonly Transition[] {
   return definition.partKeys.flatMap((key, index) => {
     const arrows = drawn.filter(({ keys }) => keys.includes(key))
     if (arrows.length === 0) return []
@@ -65,7 +78,11 @@ function widthOf(transition: Transition, { latest, states, isPopulation, hasFail
 }
 
 /** A state machine shows how it got here, and a sequence diagram the messages that have just been sent. */
-export function createTransitionEmphasis(definition: DiagramDefinition, offset: number, drawn: readonly Arrow[]): DecideEmphasis {
+export function createTransitionEmphasis(
+  definition: DiagramDefinition,
+  offset: number,
+  drawn: readonly Arrow[],
+): DecideEmphasis {
   const transitions = listTransitions(definition, offset, drawn)
   const byKey = new Map(transitions.map((transition) => [transition.key, transition]))
   const isMachine = definition.kind === 'machine'
@@ -89,15 +106,23 @@ export function createTransitionEmphasis(definition: DiagramDefinition, offset: 
     }
     const marks = { arrows, next, nodes, shares: new Map<string, number>() }
     if (path)
-      return { ...marks, latest: path.flatMap(({ key, from }) => mark(key, WIDTH.fired, byKey.get(key)?.tone ?? 'plain', from)) }
+      return {
+        ...marks,
+        latest: path.flatMap(({ key, from }) => mark(key, WIDTH.fired, byKey.get(key)?.tone ?? 'plain', from)),
+      }
 
     const eventOf = ({ part }: Transition): number => lastEvent[part]!
     const taken = transitions.filter(({ part }) => counts[part]).sort((a, b) => eventOf(a) - eventOf(b))
     const moves = taken.filter(({ stays }) => !stays)
     const fired = taken.filter(({ part }) => position.time - lastTime[part]! <= JUST_FIRED * speed)
     const isPopulation = highlight.population !== undefined || active.length > 1
-    const latest = listGreatest(moves.length > 0 ? moves : taken.filter(({ to }) => !isComposite(definition, to)), eventOf)
-    const hasFailure = [...fired, ...active.map((state) => nodeInfo(definition, state))].some(({ tone }) => isFailure(tone))
+    const latest = listGreatest(
+      moves.length > 0 ? moves : taken.filter(({ to }) => !isComposite(definition, to)),
+      eventOf,
+    )
+    const hasFailure = [...fired, ...active.map((state) => nodeInfo(definition, state))].some(({ tone }) =>
+      isFailure(tone),
+    )
 
     for (const state of nodes.keys()) {
       const entry = moves.findLast(({ to }) => to === state)
@@ -106,8 +131,12 @@ export function createTransitionEmphasis(definition: DiagramDefinition, offset: 
       if (isPopulation && isFailure(entry.tone)) mark(entry.key, WIDTH.routine, entry.tone)
       else mark(entry.key, WIDTH.trace, 'plain')
     }
-    const latestArrows = sortByPath(definition, latest.map(({ key }) => key)).flatMap((key) => mark(key, WIDTH.trace, 'plain'))
-    for (const each of fired) mark(each.key, widthOf(each, { latest, states: nodes, isPopulation, hasFailure }), each.tone)
+    const latestArrows = sortByPath(
+      definition,
+      latest.map(({ key }) => key),
+    ).flatMap((key) => mark(key, WIDTH.trace, 'plain'))
+    for (const each of fired)
+      mark(each.key, widthOf(each, { latest, states: nodes, isPopulation, hasFailure }), each.tone)
     for (const { stays, to } of fired) if (isMachine && !stays && !nodes.has(to)) nodes.set(to, { fill: 'passed' })
     return { ...marks, latest: latestArrows }
   }

@@ -3,7 +3,13 @@ import type { ChartWindow, Command, Frame, Job, JobProgress } from '../../../wor
 
 /** Executes simulation commands, either in a worker or in the same thread. */
 export interface SimulationClient {
-  send(command: Command, detail?: ChartWindow, view?: string, scopes?: readonly string[], speed?: number): Promise<Frame>
+  send(
+    command: Command,
+    detail?: ChartWindow,
+    view?: string,
+    scopes?: readonly string[],
+    speed?: number,
+  ): Promise<Frame>
   /** Preloads a lab. */
   prepare?(lab: string): void
   /** Returns true while a command is being processed. Assumed true if not implemented. */

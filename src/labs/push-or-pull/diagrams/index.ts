@@ -24,7 +24,7 @@ const statesOf = ({ fleets, lossesInRow, stream }: FleetWorld) =>
 function pushOutcomes({ desired, fleets, unacked }: FleetWorld, strategy: typeof PUSH | typeof ACK): Highlight {
   const { drifted, outOfSync, workers } = fleets[strategy]!
   return {
-    current: [],
+    current: sum(drifted) > 0 ? ['drift'] : [],
     notes: {
       send: `desired: ${formatCount(desired.workers, 'workers')}`,
       apply: `${formatNumber(workers.length - outOfSync)} in sync`,

@@ -48,6 +48,7 @@ const lost = { from: 'send', label: 'lost', description: 'The network drops the 
 export const pushFlow = defineFlow({
   ...common,
   title: 'Push',
+  outcomes: ['apply', 'stale'],
   nodes: {
     ...nodes,
     stale: {
@@ -64,6 +65,7 @@ export const pushFlow = defineFlow({
 export const acknowledgedPushFlow = defineFlow({
   ...common,
   title: 'Push until acknowledged',
+  outcomes: [],
   nodes: {
     ...nodes,
     pending: {

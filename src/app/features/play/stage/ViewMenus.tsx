@@ -77,5 +77,15 @@ export function ViewOptionsMenu() {
     { key: 'screen', label: 'Toggle full screen', onSelect: () => void setFullScreen(!document.fullscreenElement) },
   ]
   const icon = <Settings2 size={16} strokeWidth={1.75} aria-hidden />
-  return <Menu label="View options" className="icon-button" align="end" multiple button={icon} items={items} footer={<DiagramKey />} />
+  return (
+    <Menu
+      label="View options"
+      className="icon-button"
+      align="end"
+      multiple
+      button={icon}
+      items={items}
+      footer={<DiagramKey />}
+    />
+  )
 }

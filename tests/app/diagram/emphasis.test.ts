@@ -1,0 +1,108 @@
+import { expect, test } from 'vitest'
+import { formatShare } from '../../../src/app/diagram/share-labels.ts'
+import type { ParamValues } from '../../../src/contract/param.ts'
+import type { PlannedAct } from '../../../src/contract/preset.ts'
+import { loadLabCore } from '../../../src/labs/catalog.ts'
+import { playScenario } from '../../contract/play-session.ts'
+import { readEmphasis, watchRun } from './watched-run.ts'
+
+async function open(id: string, diagram: string, acts: readonly PlannedAct[] = [], set: ParamValues = {}) {
+  const lab = (await loadLabCore(id))!
+  const run = watchRun(lab, { ...playScenario(lab, set), acts })
+  const lastFired = (key: string, by: number): number => run.at(by).lastTime[lab.partRegistry.parts[diagram]![key]]!
+  return {
+    ...run,
+    lab,
+    lastFired,
+    shownAt: (time: number, speed = 1) => readEmphasis(lab, diagram, run.at(time, speed)),
+  }
+}
+
+const flood = [{ at: 3000, set: { background: 20 } }]
+
+test('a flooded limiter fills Rejected, and colours each path after the last branch', async () => {
+  const { marks, nodes, shares } = (await open('rate-limiting', 'bucket', flood)).shownAt(10_000)
+  expect(Object.fromEntries(nodes)).toEqual({ refused: { fill: 'solid' }, allowed: { fill: 'tint' } })
+  expect(shares.get('refused')).toBeCloseTo(0.8, 1)
+  expect(marks).toMatchObject({
+    asks: { width: 6, tone: 'plain' },
+    lacks: { tone: 'refused' },
+    takes: { tone: 'fine' },
+    reads: { width: 1.5 },
+  })
+})
+
+test('playing, rewinding, branching and opening a link give the same emphasis', async () => {
+  const linked = (await open('rate-limiting', 'bucket', flood)).shownAt(5020)
+  const { at, session, shownAt } = await open('rate-limiting', 'bucket')
+  at(20_000)
+  at(3000)
+  session.handle({ id: 0, kind: 'act', act: { set: { background: 20 } } })
+  for (let time = 3000; time < 5020; time += 170) at(time)
+  expect(shownAt(5020)).toEqual(linked)
+  at(30_000)
+  expect(shownAt(5020)).toEqual(linked)
+})
+
+test('recent traffic stays exact after the older record has been thinned', async () => {
+  const { at, lab } = await open('rate-limiting', 'bucket', flood)
+  const { asks } = lab.partRegistry.parts['bucket']!
+  const before = at(1_500_000 - 1e-6).counts[asks]!
+  const { counts, traffic } = at(1_503_000)
+  expect(traffic[asks]?.count).toBe(counts[asks]! - before)
+})
+
+test('with little traffic, the whole path of the latest call is lit, although it spans two events', async () => {
+  const { lastFired, shownAt } = await open('circuit-breaker', 'flow')
+  const { latest, shares } = shownAt(lastFired('succeeds', 5000), 0.1)
+  expect(latest.flatMap(({ keys }) => keys)).toEqual(['asks', 'whenClosed', 'ends', 'succeeds'])
+  expect(shares.size).toBe(0)
+})
+
+test('a single path replaces the traffic', async () => {
+  const { at, lab } = await open('rate-limiting', 'bucket', flood)
+  const { marks, nodes } = readEmphasis(lab, 'bucket', at(10_000), [{ key: 'takes' }, { key: 'allows' }])
+  expect(Object.keys(marks)).toEqual(['takes', 'allows'])
+  expect([...nodes]).toEqual([['allowed', { fill: 'solid' }]])
+})
+
+test('a database outage fails readiness probes, and liveness probes are shown apart', async () => {
+  const show = async (probesShown: string) =>
+    (await open('health-checks', 'flow', [{ at: 6000, do: 'dbDown' }], { probesShown })).shownAt(20_000, 2)
+  const readiness = await show('ready')
+  expect([...readiness.shares]).toEqual([['unhealthy', 1]])
+  expect(Object.fromEntries(readiness.nodes)).toMatchObject({
+    db: { fill: 'solid', tone: 'failed' },
+    leaves: { fill: 'solid' },
+  })
+  expect(readiness.marks['readsCache']).toBeUndefined()
+  expect([...(await show('live')).shares]).toEqual([['healthy', 1]])
+})
+
+test('a transition is bold for four seconds of playback, and then thin and blue', async () => {
+  const { lastFired, shownAt } = await open('circuit-breaker', 'machine', [{ at: 3000, do: 'kill' }])
+  const opened = lastFired('opens', 8000)
+  expect(shownAt(2000).marks['opens']).toBeUndefined()
+  expect(shownAt(opened + 3900).marks['opens']?.width).toBe(4)
+  expect(shownAt(opened + 4100).marks['opens']).toMatchObject({ width: 1.5, tone: 'plain' })
+  expect(shownAt(opened + 4100, 2).marks['opens']?.width).toBe(4)
+})
+
+test('an expiry stays marked, from the state that it left, while the lock passes on', async () => {
+  const { lastFired, shownAt } = await open('distributed-lock', 'life', [{ at: 2000, do: 'pause' }])
+  const expired = lastFired('expires', 6000)
+  const { marks, nodes } = shownAt(expired + 3000)
+  expect(marks['expires']).toMatchObject({ from: 'extended', width: 4, tone: 'failed' })
+  expect(nodes.get('expired')).toEqual({ fill: 'passed' })
+  expect(shownAt(expired + 4100).nodes.has('expired')).toBe(false)
+})
+
+test('in a population, a failure is wider than every routine transition', async () => {
+  const { marks, nodes } = (await open('health-checks', 'check', [{ at: 6000, do: 'dbDown' }])).shownAt(20_000, 2)
+  expect(Object.keys(marks).filter((key) => marks[key]!.width > 2)).toEqual(['fails'])
+  expect([nodes.get('failed'), nodes.get('success')]).toEqual([{ fill: 'solid' }, { fill: 'tint' }])
+})
+
+test('a rare outcome is not rounded away', () => {
+  expect([0.001, 0.2, 0.999, 1].map(formatShare)).toEqual(['<1%', '20%', '>99%', '100%'])
+})
