@@ -53,7 +53,7 @@ test('the README’s steps: break the backend, step, ask why, compare, recover, 
   await expect(chart).toBeInViewport({ ratio: 1 })
 
   await expect(page.locator('.play-hint')).toContainText('2 of 2: Press Restore backend')
-  await page.locator('.overview-diagram .d-label', { hasText: 'succeeded' }).click()
+  await page.locator('.overview-diagram .d-label', { hasText: 'succeed' }).click()
   await expect(page.getByTestId('recipe')).toContainText('Restore backend')
   await button(page, 'Make it happen').click()
   await runUntil(page, page.getByText(/Occurred once, at/))

@@ -55,7 +55,7 @@ export interface FlowDeclaration<N extends string, E extends string, G extends s
   readonly nodes: Readonly<Record<N, FlowNode & { readonly group?: G }>>
   readonly edges: Readonly<Record<E, FlowEdge<N>>>
   readonly feedback?: NoInfer<Feedback<N, G>>
-  /** The nodes that show their shares of the traffic, if those are not its ends. No subject may reach two of them. */
+  /** The nodes that show their shares of the traffic, if those are not its ends. */
   readonly outcomes?: readonly NoInfer<N>[]
   /** Each pass is a decision that replaces the one before. */
   readonly isControlLoop?: true

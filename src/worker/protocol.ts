@@ -43,6 +43,7 @@ export type { RunDifference, RunPair } from '../experiment/difference.ts'
 export type { Recipe, RecipeQuestion, RecipeTarget } from '../explain/recipe/types.ts'
 export type { Beat, Incident, Moment, WhyExplanation } from '../explain/types.ts'
 export type { Position } from '../sim/model.ts'
+export type { EdgeTraffic } from './traffic-log.ts'
 
 /** The charted range of virtual time and the maximum number of points per series. */
 export interface ChartWindow {

@@ -16,6 +16,8 @@ export interface EdgeTraffic {
   readonly count: number
   /** The event that took it last. */
   readonly event: number
+  /** Whether that was in the last third of the window. */
+  readonly isOngoing: boolean
 }
 
 interface Entry {
@@ -84,12 +86,17 @@ export class TrafficLog {
     if (this.#edges.size === 0) return traffic
     const { now, number, tally } = this.#simulation
     const start = Math.floor((now - TRAFFIC_WINDOW * speed) / GRID)
+    const lately = Math.floor((now - (TRAFFIC_WINDOW / 3) * speed) / GRID)
     for (const [part, { entries, follows }] of this.#edges) {
       const last = entries[countLeading(entries, ({ event }) => event <= number) - 1]
       if (!last) continue
       const total = follows ? last.before + 1 : tally.counts[part]!
       const earlier = entries[countLeading(entries, ({ cell }) => cell < start)]?.before ?? total
-      traffic[part] = { count: Math.max(0, total - earlier), event: follows ? last.event : tally.lastEvent[part]! }
+      traffic[part] = {
+        count: Math.max(0, total - earlier),
+        event: follows ? last.event : tally.lastEvent[part]!,
+        isOngoing: last.cell >= lately,
+      }
     }
     return traffic
   }

@@ -5,6 +5,7 @@ import type { DiagramDefinition } from '../../machine/mermaid.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import type { Emphasis, NodeMark } from './emphasis/marks.ts'
 import { formatNodeNotes } from './notes.ts'
+import { findToneClass } from './tone-mark.ts'
 import { nodeInfo } from './topology.ts'
 
 /** Updates the highlights and notes of nodes. */
@@ -35,7 +36,7 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
     passed.set(listWith('passed'))
     for (const [key, { group }] of graphics.nodes) {
       const wanted = `d-tone-${nodes.get(key)?.tone ?? nodeInfo(definition, key).tone}`
-      const shown = [...group.classList].find((name) => name.startsWith('d-tone-'))
+      const shown = findToneClass(group)
       if (shown && shown !== wanted) group.classList.replace(shown, wanted)
     }
     for (const [box, elements] of graphics.contents) {

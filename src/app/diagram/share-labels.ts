@@ -1,6 +1,8 @@
+import { sum } from '../../base/math.ts'
 import { svgElement, translateElement } from '../ui/svg-element.ts'
 import { overlapArea } from './count-badges.ts'
 import type { DiagramGraphics } from './decorate.ts'
+import { findToneClass } from './tone-mark.ts'
 
 /** Space for "100%", in drawing units. */
 const SIZE = { width: 48, height: 20 }
@@ -32,17 +34,27 @@ function place(label: SVGElement, group: SVGGElement, obstacles: readonly DOMRec
   const matrix = group.getScreenCTM()!
   const drawing = group.ownerSVGElement!.getBoundingClientRect()
   const { left, right, top, bottom } = group.querySelector('.d-shape')!.getBoundingClientRect()
+  const others = [...group.ownerSVGElement!.querySelectorAll('.d-shape')]
+    .filter((shape) => !group.contains(shape))
+    .map((shape) => shape.getBoundingClientRect())
   const width = SIZE.width * matrix.a
   const height = SIZE.height * matrix.a
   const across = [(left + right - width) / 2, right - width, left, right - width / 2, left - width / 2]
+  const beside = [right + 1, left - width - 1]
+  const down = [0, 0.25, 0.5, 0.75, 1].flatMap((out) => [top - out * height, bottom - (1 - out) * height])
   const candidates = [
     ...across.map((x) => [x, bottom + 1]),
-    ...[right + 1, left - width - 1].map((x) => [x, (top + bottom - height) / 2]),
+    ...beside.map((x) => [x, (top + bottom - height) / 2]),
     ...across.map((x) => [x, top - height - 1]),
+    ...beside.flatMap((x) => down.map((y) => [x, y])),
   ].map(([x, y]) => {
     const box = new DOMRect(x, y, width, height)
     const clipped = width * height - overlapArea(box, drawing)
-    return { box, cost: Math.round(obstacles.reduce((total, each) => total + overlapArea(box, each), 4 * clipped)) }
+    const covered = sum(obstacles.map((each) => overlapArea(box, each)))
+    // A label that touches another node could be read as that node's.
+    const around = new DOMRect(box.x - height / 2, box.y - height / 2, width + height, 2 * height)
+    const neighbours = others.filter((each) => overlapArea(around, each) > 0).length
+    return { box, cost: Math.round(4 * clipped + covered) + neighbours }
   })
   const { box } = candidates.reduce((best, each) => (each.cost < best.cost ? each : best))
   const { x, y } = new DOMPoint(box.x + width / 2, box.y + height / 2).matrixTransform(matrix.inverse())
@@ -67,8 +79,7 @@ export function createShareLabels(
     // Beside the node's group, a label does not change the area that selects the node.
     for (const [key, label] of labels) {
       const { group } = graphics.nodes.get(key)!
-      const tone = [...group.classList].find((name) => name.startsWith('d-tone-')) ?? ''
-      group.after(svgElement('g', { class: tone, transform: group.getAttribute('transform') ?? '' }, label))
+      group.after(svgElement('g', { transform: group.getAttribute('transform') ?? '' }, label))
     }
   }
   return (shares) => {
@@ -76,7 +87,9 @@ export function createShareLabels(
     for (const [key, label] of labels) {
       const share = shares.get(key)
       const text = share ? formatShare(share) : ''
-      if (label.textContent !== text) label.textContent = text
+      if (label.textContent === text) continue
+      label.textContent = text
+      label.setAttribute('class', `d-share ${findToneClass(graphics.nodes.get(key)!.group)}`)
     }
   }
 }

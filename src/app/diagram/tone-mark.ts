@@ -7,6 +7,10 @@ export function createStatusIcon(tone: Tone): SVGGElement | undefined {
   return shape && svgElement('g', { class: 'd-mark' }, ...shape)
 }
 
+/** Returns the class that gives an element its tone. */
+export const findToneClass = ({ classList }: Element): string | undefined =>
+  [...classList].find((name) => name.startsWith('d-tone-'))
+
 const square = () => [
   svgElement('rect', { class: 'd-mark-fill', x: -6.5, y: -6.5, width: 13, height: 13, rx: 2 }),
   svgElement('path', { class: 'd-mark-cross', d: 'M-3-3 3 3M3-3-3 3' }),

@@ -85,6 +85,7 @@ export const readFlow = defineFlow({
       reason: 'The value has expired, but its grace period has not.',
     },
     misses: {
+      tone: 'caution',
       from: 'look',
       to: 'free',
       label: 'miss',
@@ -109,6 +110,7 @@ export const readFlow = defineFlow({
       reason: 'It does not have to wait for a refresh, because the value stored {age} ago may still be served.',
     },
     waits: {
+      tone: 'caution',
       from: 'free',
       to: 'wait',
       label: 'no',

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { sum } from '../../../src/base/math.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { playSpeedOf } from '../../../src/contract/play.ts'
 import { loadLabs } from '../../../src/labs/catalog.ts'
-import type { Flow } from '../../../src/machine/flow.ts'
+import type { Flow, FlowEdge } from '../../../src/machine/flow.ts'
 import { presetScenario, type Scenario } from '../../../src/scenario/scenario.ts'
 import type { Frame } from '../../../src/worker/protocol.ts'
 import { drag, playPreset, playScenario, press, virtualTime } from '../../contract/play-session.ts'
@@ -54,10 +55,11 @@ function checkFlow({ edges, nodes }: Flow, shown: Shown, countOf: CountOf): stri
       ...findOutshone(shown, keys, (key) => countOf(key) || Number(onPath.includes(key) && widthOf(shown, key) > 2)),
     ]
   }
+  const countWhere = (test: (edge: FlowEdge<string>) => boolean): number =>
+    sum(keys.filter((key) => test(edges[key]!)).map(countOf))
   const reaching = (node: string): number =>
-    keys
-      .filter((key) => edges[key]![nodes[node]!.shape === 'start' ? 'from' : 'to'] === node)
-      .reduce((total, key) => total + countOf(key), 0)
+    countWhere(({ from, to }) => node === (nodes[node]!.shape === 'start' ? from : to)) -
+    countWhere(({ from, to }) => from === node && shown.shares.has(to))
   const total = [...shown.shares.keys()].reduce((all, node) => all + reaching(node), 0)
   return [
     ...findOutshone(shown, keys, countOf),

@@ -103,6 +103,20 @@ test('in a population, a failure is wider than every routine transition', async 
   expect([nodes.get('failed'), nodes.get('success')]).toEqual([{ fill: 'solid' }, { fill: 'tint' }])
 })
 
+test('a success that has stopped no longer prevails, although it still has the greater share', async () => {
+  const { nodes, shares } = (await open('hierarchical-control', 'report', [{ at: 6000, do: 'cutAll' }])).shownAt(7200)
+  expect(shares.get('all')).toBeGreaterThan(0.5)
+  expect([nodes.get('all'), nodes.get('lost')]).toEqual([{ fill: 'tint' }, { fill: 'solid' }])
+})
+
+test.each([
+  ['distributed-lock', 'client', 'crash', 'crashes', 'holding'],
+  ['hierarchical-control', 'lease', 'cutAll', 'expires', 'held'],
+])('a member of a population in %s lights only the arrow that it took', async (lab, diagram, act, key, source) => {
+  const { arrows } = (await open(lab, diagram, [{ at: 2000, do: act }])).shownAt(5500)
+  expect([...arrows.keys()].filter(({ keys }) => keys.includes(key)).map(({ from }) => from)).toEqual([source])
+})
+
 test('a rare outcome is not rounded away', () => {
   expect([0.001, 0.2, 0.999, 1].map(formatShare)).toEqual(['<1%', '20%', '>99%', '100%'])
 })

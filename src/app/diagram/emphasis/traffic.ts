@@ -1,6 +1,8 @@
 import { sum } from '../../../base/math.ts'
 import type { Highlight } from '../../../contract/lab.ts'
 import type { Flow } from '../../../machine/flow.ts'
+import type { Tone } from '../../../machine/part.ts'
+import type { EdgeTraffic } from '../../../worker/protocol.ts'
 import { sortByPath } from '../topology.ts'
 import { type Link, toFlowGraph } from './flow-graph.ts'
 import {
@@ -18,11 +20,8 @@ const LITTLE_TRAFFIC = 3
 /** A control loop's latest decision replaces the earlier ones, so it is lit for as long as it can be followed. */
 const FEW_DECISIONS = 9
 
-/** A link that has been taken, with its count in the window and its last event. */
-interface Taken extends Link {
-  readonly count: number
-  readonly event: number
-}
+/** A link that has been taken. */
+type Taken = Link & EdgeTraffic
 
 const countAll = (links: readonly Taken[]): number => sum(links.map(({ count }) => count))
 const listNewest = (links: readonly Taken[]): readonly Taken[] => listGreatest(links, ({ event }) => event)
@@ -40,19 +39,30 @@ function findLatestPath(flow: Flow, taken: readonly Taken[]): readonly string[] 
   )
 }
 
+/** What goes on from one outcome to another counts only for the second. */
 function divideTraffic(flow: Flow, outcomes: readonly string[], recent: readonly Taken[]): Map<string, number> {
-  const counts = outcomes.map((node) =>
-    countAll(recent.filter(({ from, to }) => node === (flow.nodes[node]!.shape === 'start' ? from : to))),
-  )
+  const counts = outcomes.map((node) => {
+    const leaving = recent.filter(({ from }) => from === node)
+    const reaching = flow.nodes[node]!.shape === 'start' ? leaving : recent.filter(({ to }) => to === node)
+    return Math.max(0, countAll(reaching) - countAll(leaving.filter(({ to }) => outcomes.includes(to))))
+  })
   const total = sum(counts)
   return new Map(outcomes.flatMap((node, index) => (counts[index] ? [[node, counts[index] / total]] : [])))
 }
 
-/** Failures count together, so that a success does not prevail over several kinds of them. */
-function findPrevailing(flow: Flow, shares: ReadonlyMap<string, number>): string | undefined {
-  const failures = [...shares].filter(([node]) => isFailure(flow.nodes[node]!.tone))
-  const candidates = sum(failures.map(([, share]) => share)) >= 0.5 ? failures : [...shares]
-  return listGreatest(candidates, ([, share]) => share)[0]?.[0]
+/** A node without a tone of its own takes that of a failure that reaches it. */
+const borrowTone = (flow: Flow, node: string, used: readonly Link[]): Tone | undefined =>
+  flow.nodes[node]!.tone ? undefined : used.find(({ to, tone }) => to === node && isFailure(tone))?.tone
+
+/** The greatest failure prevails if failures are half of the traffic together, or if nothing else still happens. */
+function findPrevailing(flow: Flow, shares: ReadonlyMap<string, number>, recent: readonly Taken[]): string | undefined {
+  const fails = (node: string): boolean => isFailure(flow.nodes[node]!.tone ?? borrowTone(flow, node, recent))
+  const failures = [...shares].filter(([node]) => fails(node))
+  const ongoing = [...shares.keys()].filter((node) =>
+    recent.some(({ from, isOngoing, to }) => isOngoing && (to === node || from === node)),
+  )
+  const isFailing = sum(failures.map(([, share]) => share)) >= 0.5 || (ongoing.length > 0 && ongoing.every(fails))
+  return listGreatest(isFailing ? failures : [...shares], ([, share]) => share)[0]?.[0]
 }
 
 /** A failing input colours its arrow, and those that pass step back. */
@@ -73,12 +83,15 @@ function markNodes(
   { current, inputs = {} }: Highlight,
 ): Map<string, NodeMark> {
   const nodes = new Map<string, NodeMark>()
-  for (const { from, to } of used) {
-    if (outcomes.includes(from)) nodes.set(from, { fill: 'tint' })
-    if (outcomes.includes(to) || flow.nodes[to]!.shape === 'end') nodes.set(to, { fill: 'tint' })
+  const reached = new Set(used.flatMap(({ from, to }) => [from, to]))
+  const isNamed = current.some((node) => outcomes.includes(node))
+  for (const node of reached) {
+    const { shape, tone: own } = flow.nodes[node]!
+    const isOutcome = outcomes.length > 1 && outcomes.includes(node)
+    if (!isOutcome && !(shape === 'end' && isFailure(own))) continue
+    const tone = borrowTone(flow, node, used)
+    nodes.set(node, { fill: node === prevailing && !isNamed ? 'solid' : 'tint', ...(tone && { tone }) })
   }
-  if (prevailing !== undefined && !current.some((node) => outcomes.includes(node)))
-    nodes.set(prevailing, { fill: 'solid' })
   for (const node of current) nodes.set(node, { fill: 'solid' })
   for (const [node, tone] of Object.entries(inputs)) {
     const isRead = used.some(({ from }) => from === node)
@@ -112,6 +125,8 @@ export function createTrafficEmphasis(flow: Flow, offset: number, drawn: readonl
             ),
         )
     const lit = path || busiest > 0 ? latest : []
+    // Beside the latest path, only an earlier failure keeps its colour.
+    const coloured = recent.filter(({ tone }) => isBusy || isFailure(tone))
 
     const arrows = new Map<Arrow, ArrowMark>()
     for (const { arrow, key } of latest) arrows.set(arrow, { key, width: WIDTH.trace, tone: 'plain' })
@@ -122,17 +137,22 @@ export function createTrafficEmphasis(flow: Flow, offset: number, drawn: readonl
       const share = isBusy ? (loads.get(link.arrow) ?? 0) / busiest : 0
       // Half pixels keep small changes in the traffic from repainting the drawing.
       const width = WIDTH.routine + Math.round(2 * share * (WIDTH.full - WIDTH.routine)) / 2
-      arrows.set(link.arrow, markLink(flow, link, width, highlight))
+      arrows.set(
+        link.arrow,
+        markLink(flow, coloured.includes(link) ? link : { ...link, tone: 'plain' }, width, highlight),
+      )
     }
     for (const link of lit) arrows.set(link.arrow, markLink(flow, link, WIDTH.fired, highlight))
 
     const shares = divideTraffic(flow, isBusy ? outcomes : [], recent)
-    const prevailing = isBusy ? findPrevailing(flow, shares) : lit.findLast(({ to }) => outcomes.includes(to))?.to
+    const prevailing = isBusy
+      ? findPrevailing(flow, shares, recent)
+      : lit.findLast(({ to }) => outcomes.includes(to))?.to
     return {
       arrows,
       latest: latest.map(({ arrow }) => arrow),
       next: [],
-      nodes: markNodes(flow, outcomes, [...recent, ...lit], prevailing, highlight),
+      nodes: markNodes(flow, outcomes, [...coloured, ...lit], prevailing, highlight),
       shares: outcomes.length > 1 ? shares : new Map(),
     }
   }

@@ -99,7 +99,9 @@ export function createTransitionEmphasis(
     const mark = (key: string, width: number, tone: Tone, from?: string): readonly Arrow[] => {
       const all = byKey.get(key)?.arrows ?? []
       const source = all.length > 1 ? (from ?? sourceOf(key, frame, highlight) ?? '') : ''
-      const own = all.find((arrow) => startsIn(arrow, source))
+      const own = all.find((arrow) =>
+        startsIn(arrow, definition.kind === 'machine' ? definition.enter(source) : source),
+      )
       const lit = own ? [own] : all
       for (const arrow of lit) if (width >= (arrows.get(arrow)?.width ?? 0)) arrows.set(arrow, { key, width, tone })
       return lit

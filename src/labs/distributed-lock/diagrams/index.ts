@@ -67,13 +67,21 @@ const clientLabel = ({ number: client, state, token }: LockClient): string =>
   topLevelState(state) === 'holding' && token > 0 ? `${client}, token ${formatNumber(token)}` : `number ${client}`
 
 /** Counts members by top-level state and highlights the occupied nested states, which have no space for a count. */
-function populationHighlight(states: readonly string[]): Highlight {
+function populationHighlight(states: readonly string[], sources: Highlight['sources']): Highlight {
   const population: Record<string, number> = {}
   for (const state of states.map(topLevelState)) population[state] = (population[state] ?? 0) + 1
-  return { current: [...new Set(states.filter((state) => state !== topLevelState(state)))], population }
+  return {
+    current: [...new Set(states.filter((state) => state !== topLevelState(state)))],
+    population,
+    sources: { ...sources },
+  }
 }
 
-const clientHighlight = ({ actors }: LockWorld): Highlight => populationHighlight(actors.map(({ lock }) => lock.state))
+const clientHighlight = ({ actors, moves }: LockWorld): Highlight =>
+  populationHighlight(
+    actors.map(({ lock }) => lock.state),
+    moves.client.sources,
+  )
 
 function storageHighlight({ fenced, unfenced, totals }: LockWorld, values: LockParams): Highlight {
   const stored = values.fencing === 'none' ? unfenced[0] : fenced[0]
@@ -120,8 +128,11 @@ const storageOmits = ({ fencing }: LockParams): readonly string[] =>
   fencing === 'none' ? ['checked', 'passes', 'rejects', 'raises'] : ['unchecked']
 
 /** Counts the candidates in each state. Outside leader election, all remain in the initial state. */
-const electionHighlight = ({ actors }: LockWorld): Highlight =>
-  populationHighlight(actors.map(({ candidate }) => candidate.state))
+const electionHighlight = ({ actors, moves }: LockWorld): Highlight =>
+  populationHighlight(
+    actors.map(({ candidate }) => candidate.state),
+    moves.election.sources,
+  )
 
 /** Hides the release path without `releaseOnCancel`. Crash transitions are hidden until the first crash. */
 const electionOmits = ({ releaseOnCancel }: LockParams, taken: (part: string) => boolean): readonly string[] => [

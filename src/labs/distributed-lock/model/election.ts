@@ -94,7 +94,7 @@ export function handleApiResponse(world: LockWorld, event: Message, ctx: LockCon
 function performAction(world: LockWorld, ctx: LockContext, actor: ClientActor, action: CandidateAction): void {
   const { candidate, lock } = actor
   const { number: client, generation, deadline, trail, identity: owner } = candidate
-  recordCandidateTransitions(candidate, ctx)
+  recordCandidateTransitions(world, candidate, ctx)
   syncClientWithCandidate(world, ctx, actor)
   if (isLeader(candidate) && deadline !== Infinity && deadline !== lock.validUntil) {
     lock.validUntil = deadline

@@ -93,7 +93,7 @@ function crashProcess(world: LockWorld, ctx: LockContext, actor: ClientActor): v
   recordClientTransitions(world, lock, ctx)
   notifyClientDesign(world, ctx, lock, 'crashed')
   crashCandidate(actor.candidate)
-  recordCandidateTransitions(actor.candidate, ctx)
+  recordCandidateTransitions(world, actor.candidate, ctx)
   openSpans[DOWN] = openSpan(spans, DOWN, lock.number, 0, 0, ctx.now)
   Object.assign(actor, { pausedUntil: ctx.now, writing: false, stamping: false })
   actor.acquiring.length = 0

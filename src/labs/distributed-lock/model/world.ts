@@ -9,6 +9,7 @@ import { type RedlockConfig, type RedlockRound, redlock } from '../../../engines
 import { createLockSafetyChecker, type LockSafetyChecker } from '../../../engines/lock/safety.ts'
 import { createService, type LockConfig, type LockService } from '../../../engines/lock/service.ts'
 import { createStorageRecord, type StorageRecord } from '../../../engines/lock/storage.ts'
+import type { ArrowSources } from '../../../kits/arrow-sources.ts'
 import { type Clocks, createClocks } from '../../../kits/clocks.ts'
 import { createLatencies, type Latencies, withWholeRun } from '../../../kits/latencies.ts'
 import { createNetwork, type Network } from '../../../kits/network.ts'
@@ -105,6 +106,8 @@ export interface LockWorld extends HasDesignSlot {
   readonly tracking: FaultAndCauseState
   /** The request that the user sent, identified by its client. */
   readonly tracked: Tracking
+  /** For the diagrams that all clients share: the arrows taken, and the state that each client reached last. */
+  readonly moves: Readonly<Record<'client' | 'election', { sources: ArrowSources; reached: Record<number, string> }>>
 }
 
 /** Engine configurations derived from the current parameters. */
@@ -191,6 +194,7 @@ export function createWorld(params: LockParams): LockWorld {
     waits: withWholeRun(createLatencies()),
     totals: createTotals(),
     tracked: createTracking(),
+    moves: { client: { sources: {}, reached: {} }, election: { sources: {}, reached: {} } },
     groundTruth: createGroundTruth(count > 0 ? count : 1, resources, params),
     tracking: createFaultAndCauseState(clients, resources),
   }

@@ -66,6 +66,8 @@ const call = defineFlow({
   rows: { wide: ['user line answered', '. late lost'] },
   direction: 'TB',
   subject: 'Request',
+  // A retry counts, so that the share of successes falls as soon as attempts time out.
+  outcomes: ['answered', 'late', 'lost'],
   nodes: {
     user: { label: 'New request', description: 'Requests arrive regardless of the service’s health.', shape: 'start' },
     line: { label: 'Service queue', description: 'First come, first served.', shape: 'step' },

@@ -52,7 +52,10 @@ export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
     key: 'lease',
     tab: 'Lease state',
     isUnlogged: ({ way }) => way !== 'handed',
-    highlight: ({ states }) => countByState(['held', 'waiting', 'alone'], states),
+    highlight: ({ sources, states }) => ({
+      ...countByState(['held', 'waiting', 'alone'], states),
+      sources: { ...sources },
+    }),
     describeMove: describeLease,
   },
   {

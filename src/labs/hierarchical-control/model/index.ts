@@ -9,6 +9,7 @@ import {
   tokenBucket,
   tokensAt,
 } from '../../../engines/rate-limit/token-bucket.ts'
+import { type ArrowSources, recordSource } from '../../../kits/arrow-sources.ts'
 import { createTimerState, defineTimer, type TimerTick } from '../../../kits/control/timer.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import type { Model, SimContext } from '../../../sim/model.ts'
@@ -86,6 +87,7 @@ function createWorld({ alone, budget: all, lease, rate, reportEvery }: BudgetPar
     cut: 0,
     leases: cells.map((): Lease => ({ limit: quarter, held: quarter, wants: rate, until: lease * reportEvery })),
     states: cells.map((): 'held' | 'waiting' | 'alone' => 'held'),
+    sources: {} as ArrowSources,
     /** Requests received and admitted per cell since its last report. */
     seen: cells.map(() => 0),
     used: cells.map(() => 0),
@@ -260,6 +262,7 @@ function setLeaseState(
   edge: number,
   ctx: BudgetContext,
 ): void {
+  if (state === 'alone') recordSource(world.sources, partRegistry.diagrams.lease, 'expires', world.states[cell]!)
   world.states[cell] = state
   ctx.recordPart(edge, cell + 1, world.leases[cell]!.limit)
 }

@@ -66,7 +66,10 @@ export const diagrams: readonly Diagram<typeof params, ShopWorld>[] = [
     key: 'rights',
     tab: 'Quota states',
     isUnlogged: (values) => selectedStrategy(values) !== 'rights',
-    highlight: (world) => countByState(['inHand', 'asking', 'out'], statesOf(world)),
+    highlight: (world) => ({
+      ...countByState(['inHand', 'asking', 'out'], statesOf(world)),
+      sources: { ...world.sources },
+    }),
     describeMove: (move) => ({ ...describeShop(move), from: statesOf(move.before)[move.values['shop']! - 1] }),
   },
   {

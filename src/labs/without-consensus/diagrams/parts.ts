@@ -9,7 +9,6 @@ const buyer = defineFlow({
   title: 'One request under each strategy',
   direction: 'LR',
   subject: 'Buyer',
-  outcomes: ['done', 'refused', 'stale'],
   nodes: {
     shop: { label: 'Shop', description: 'The shop receives a purchase, like, update or read.', shape: 'start' },
     copy: {

@@ -10,6 +10,7 @@ import { counterValue, increment } from '../../../engines/crdt/counter.ts'
 import { addElement, removeElement } from '../../../engines/crdt/or-set.ts'
 import { writeRegister } from '../../../engines/crdt/register.ts'
 import { randomIndexExcept } from '../../../engines/rng.ts'
+import { recordSource } from '../../../kits/arrow-sources.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import { ReplicaKit } from '../../../kits/replicas/kit.ts'
 import { isRunning, sendMessage } from '../../../kits/replicas/nodes.ts'
@@ -30,6 +31,7 @@ import {
   localValue,
   mergeShopStates,
   optimisticStrategy,
+  quotaStateOf,
   type ReplicationStrategy,
   type ShopContext,
   type ShopEvent,
@@ -252,6 +254,7 @@ function requestQuota(world: ShopWorld, shop: number, ctx: ShopContext): void {
     if (has > max) [richest, max] = [other, has]
   }
   if (richest < 0) return
+  recordSource(world.sources, partRegistry.diagrams.rights, 'asks', quotaStateOf(world, shop))
   world.quotaRequests += 1
   world.pendingRequest[shop] = world.quotaRequests
   const number = world.quotaRequests
@@ -268,11 +271,16 @@ function requestQuota(world: ShopWorld, shop: number, ctx: ShopContext): void {
   ctx.after(QUOTA_TIMEOUT, { type: 'quotaTimeout', shop, requestId: number })
 }
 
+function recordReplenished(world: ShopWorld, shop: number, quota: number, from: string, ctx: ShopContext): void {
+  recordSource(world.sources, partRegistry.diagrams.rights, 'gets', from)
+  ctx.recordPart(rights.gets, quota, shop + 1)
+}
+
 /** Completes a quota request after its response or timeout. */
 function completeQuotaRequest(world: ShopWorld, shop: number, ctx: ShopContext): void {
   world.pendingRequest[shop] = 0
   const left = remainingQuota(world.states[shop]!.rights, shop)
-  if (left > 0) ctx.recordPart(rights.gets, left, shop + 1)
+  if (left > 0) recordReplenished(world, shop, left, 'asking', ctx)
   else ctx.recordPart(rights.none, shop + 1)
 }
 
@@ -281,7 +289,7 @@ function setState(world: ShopWorld, shop: number, copy: ShopState, ctx: ShopCont
   const before = remainingQuota(world.states[shop]!.rights, shop)
   const now = remainingQuota(copy.rights, shop)
   world.states[shop] = copy
-  if (before === 0 && now > 0 && world.pendingRequest[shop] === 0) ctx.recordPart(rights.gets, now, shop + 1)
+  if (before === 0 && now > 0 && world.pendingRequest[shop] === 0) recordReplenished(world, shop, now, 'out', ctx)
 }
 
 /** Merges a received state, verifies that the merge is commutative and idempotent, and checks for convergence. */

@@ -8,6 +8,7 @@ import {
 import { counterValue, type GCounter, merge as mergeCounters } from '../../../engines/crdt/counter.ts'
 import { createORSet, hasElement, merge as mergeSets, type ORSet } from '../../../engines/crdt/or-set.ts'
 import { type LWWRegister, merge as mergeRegisters } from '../../../engines/crdt/register.ts'
+import type { ArrowSources } from '../../../kits/arrow-sources.ts'
 import { canConnect } from '../../../kits/network.ts'
 import type { ReplicaEvent } from '../../../kits/replicas/hooks.ts'
 import { createReplicas } from '../../../kits/replicas/nodes.ts'
@@ -166,6 +167,7 @@ export function createWorld(params: ShopParams) {
     rejected: zeroCounts(),
     /** The ID of each shop's pending quota request, or 0. */
     pendingRequest: zeros.map(() => 0),
+    sources: {} as ArrowSources,
     quotaRequests: 0,
     /** When the convergence timer last restarted. `convergenceTime` is −1 until the replicas are equal again. */
     changedAt: 0,
