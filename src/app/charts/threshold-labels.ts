@@ -6,7 +6,7 @@ import { listThresholdPieces, type Threshold } from './thresholds.ts'
 /** A threshold's label, in pixels from the plot's top left corner. */
 export interface ThresholdLabel {
   readonly text: string
-  /** The height of the threshold's line. */
+  /** The height of the threshold's line, or further out if data lies along it. */
   readonly y: number
   /** The left edge of the text. */
   readonly x: number
@@ -20,6 +20,8 @@ const LABEL_HEIGHT = 11
 const INSET = 3
 /** The places that a label tries, as shares of the free width. */
 const PLACES = [0, 1, 0.5, 0.25, 0.75]
+/** How far a label may stand off its line to clear the data, in pixels. */
+const OFFSETS = [5, 10, 15, 20]
 
 const boxOf = ({ isBelow, text, x, y }: ThresholdLabel): Box => {
   const top = isBelow ? y + 2 : y - 2 - LABEL_HEIGHT
@@ -29,6 +31,14 @@ const boxOf = ({ isBelow, text, x, y }: ThresholdLabel): Box => {
 const overlaps = (a: Box, b: Box): boolean => a[0] < b[1] && b[0] < a[1] && a[2] < b[3] && b[2] < a[3]
 
 const isClear = (own: Box, boxes: readonly Box[]): boolean => !boxes.some((box) => overlaps(box, own))
+
+/** Moves a label away from its line, within the plot and never past another line. */
+function standOff(label: ThresholdLabel, offset: number, lines: readonly Box[], height: number): ThresholdLabel[] {
+  const moved = { ...label, y: label.y + (label.isBelow ? offset : -offset) }
+  const [left, right, top, bottom] = boxOf(moved)
+  const swept: Box = [left, right, Math.min(top, label.y), Math.max(bottom, label.y)]
+  return top >= -INSET && bottom <= height && isClear(swept, lines) ? [moved] : []
+}
 
 /** The bounding box of each piece of a curve, or of each stack of bars. */
 function listInk(
@@ -82,7 +92,8 @@ export function placeThresholdLabels(
       sides.map((isBelow) => ({ text, y, x: leftmost + share * (rightmost - leftmost), isBelow })),
     )
     const last = before.find((label) => label.text === text)
-    const candidates = [...all.filter(({ x, isBelow }) => x === last?.x && isBelow === last.isBelow), ...all]
+    const beside = [...all.filter(({ x, isBelow }) => x === last?.x && isBelow === last.isBelow), ...all]
+    const candidates = [...beside, ...beside.flatMap((label) => OFFSETS.flatMap((offset) => standOff(label, offset, lines, height)))]
     const clearOf = (boxes: readonly Box[]): ThresholdLabel | undefined =>
       candidates.find((label) => isClear(boxOf(label), boxes))
     const labels = placed.map(boxOf)

@@ -87,10 +87,10 @@ export const timeline: TimelineRows<typeof params> = {
   signal: ['checkDots', { key: 'pods', shownWhen: (set) => !hasCanaryAnalysis(set) }],
   response: [
     { key: 'share', title: 'Traffic to the latest release', series: [series('latestShare', 'share')], isMain: true },
-    'releaseLane',
+    { key: 'releaseLane', isDetail: true },
   ],
   result: [
     { key: 'hurt', series: hurt.slice(0, 1) },
-    { key: 'answers', title: 'Requests', series: [series('good', 'succeeded', 'fine'), ...failures] },
+    { key: 'answers', title: 'Requests', series: [series('good', 'succeeded', 'fine'), ...failures], isDetail: true },
   ],
 }

@@ -142,6 +142,6 @@ export const timeline: TimelineRows<typeof params> = {
       series: outcomesOf('own'),
       shownWhen: isLocal,
     },
-    { ...messagesRow, shownWhen: isLocal },
+    { ...messagesRow, shownWhen: isLocal, isDetail: true },
   ],
 }

@@ -65,7 +65,7 @@ export const timeline: TimelineRows<typeof params> = {
       isMain: true,
       series: [series('callWait', 'voice'), { ...series('uploadWait', 'uploads', 'caution'), dash: 'wide' }],
     },
-    'schedulerLane',
+    { key: 'schedulerLane', isDetail: true },
   ],
   result: [
     {
