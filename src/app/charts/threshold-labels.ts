@@ -93,7 +93,10 @@ export function placeThresholdLabels(
     )
     const last = before.find((label) => label.text === text)
     const beside = [...all.filter(({ x, isBelow }) => x === last?.x && isBelow === last.isBelow), ...all]
-    const candidates = [...beside, ...beside.flatMap((label) => OFFSETS.flatMap((offset) => standOff(label, offset, lines, height)))]
+    const candidates = [
+      ...beside,
+      ...beside.flatMap((label) => OFFSETS.flatMap((offset) => standOff(label, offset, lines, height))),
+    ]
     const clearOf = (boxes: readonly Box[]): ThresholdLabel | undefined =>
       candidates.find((label) => isClear(boxOf(label), boxes))
     const labels = placed.map(boxOf)

@@ -11,5 +11,5 @@ export function findRow({ charts, play, tracks = [] }: AnyLab, params: ParamValu
   return [role, 'result' as const]
     .flatMap((each) => play?.timeline[each] ?? [])
     .map((row): RowDeclaration => (typeof row === 'string' ? { key: row } : row))
-    .find((row) => applies(row) && exists(row))?.key
+    .find((row) => !row.isDetail && applies(row) && exists(row))?.key
 }

@@ -15,6 +15,8 @@ export const tracks: readonly Track<typeof params, GatewayWorld>[] = [
       usedAnyway: { label: 'panic mode', fill: 'solid', tone: 'suspect' },
       onTrial: { label: 'half-open', fill: 'solid', tone: 'caution' },
     },
+    markLooks: { failure: { label: 'failed attempt', shape: 'triangle', tone: 'failed' } },
+    countMarks: ({ backends }, index) => backends[index]!.failedAttempts,
     count: ({ poolSize }) => poolSize,
     name: (index) => String(index + 1),
     state({ backends }, index, { guard }, now) {

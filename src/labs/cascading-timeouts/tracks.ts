@@ -10,9 +10,9 @@ export const tracks: readonly Track<typeof params, ChainWorld>[] = [
     title: 'Time left after queueing, as backend C sees it',
     scale: 'duration',
     markLooks: {
-      rejected: { label: 'rejected: too little', shape: 'cross', tone: 'refused' },
+      rejected: { label: 'rejected', shape: 'cross', tone: 'refused' },
       started: { label: 'started', shape: 'dot', tone: 'fine' },
-      late: { label: 'started, but its caller gives up first', shape: 'diamond', tone: 'caution' },
+      late: { label: 'too late', shape: 'diamond', tone: 'caution' },
     },
     guide: { probe: 'timeNeeded', label: 'time needed' },
     empty: 'No call has reached C yet.',

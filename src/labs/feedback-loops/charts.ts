@@ -67,7 +67,10 @@ export const timeline: TimelineRows<typeof params> = {
       ],
     },
   ],
-  response: [{ key: 'clients', isMain: true }, 'capacity'],
+  response: [
+    { key: 'clients', isMain: true },
+    { key: 'capacity', isDetail: true },
+  ],
   result: [
     {
       key: 'users',

@@ -68,6 +68,7 @@ export const timeline: TimelineRows<typeof params> = {
   signal: [
     {
       key: 'instances',
+      describeRule: ({ rule }) => (rule === 'hand' ? undefined : '(scales when observed differs from needed)'),
       series: [
         series('ready', 'actual'),
         series('seen', 'observed', 'dashed'),

@@ -1,3 +1,4 @@
+import { formatDuration } from '../../base/units.ts'
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { lines, metric, series } from '../../contract/declare.ts'
 import type { RowDeclaration, TimelineRows } from '../../contract/timeline.ts'
@@ -54,7 +55,7 @@ const resultRows: Readonly<Record<Strategy, readonly [probe: string, title: stri
   watch: ['wrongWatch', 'Watch'],
 }
 
-function resultRow(strategy: Strategy, isSelected: boolean): RowDeclaration<typeof params> {
+function resultRow(strategy: Strategy, selected: Strategy): RowDeclaration<typeof params> {
   const [probe, title] = resultRows[strategy]
   return {
     key: 'wrong',
@@ -62,17 +63,31 @@ function resultRow(strategy: Strategy, isSelected: boolean): RowDeclaration<type
     title,
     unit: '',
     series: [series(probe, 'agents out of sync, now', 'caution')],
-    shownWhen: ({ way }) => (way === strategy) === isSelected,
+    shownWhen: ({ way }) => way === selected,
   }
 }
 
 export const timeline: TimelineRows<typeof params> = {
   signal: ['eventLanes'],
-  response: [{ key: 'repairLanes', isMain: true }],
+  response: [
+    {
+      key: 'repairLanes',
+      isMain: true,
+      describeRule: ({ pullEvery }) => `(pull every ${formatDuration(pullEvery)}, push on a change)`,
+    },
+  ],
   // The selected strategy comes first, because a comparison or a small screen keeps that row.
   result: [
-    ...strategies.map((strategy) => resultRow(strategy, true)),
-    resultRow('pull', false),
-    resultRow('push', false),
+    ...strategies.map((strategy) => resultRow(strategy, strategy)),
+    resultRow('pull', 'push'),
+    resultRow('push', 'pull'),
+    {
+      key: 'wrong',
+      id: 'wrongPush',
+      title: 'Out of sync with',
+      unit: '',
+      series: [series('wrongPush', 'push', 'caution'), series('wrongPull', 'pull', 'solid')],
+      shownWhen: ({ way }) => way !== 'push' && way !== 'pull',
+    },
   ],
 }

@@ -191,6 +191,7 @@ test('a threshold label avoids the curve and other labels, and stays where it is
   expect(place([0, 0, 0, 0])).toMatchObject([{ x: 3, isBelow: false }])
   expect(place([58, 58, 58, 58])).toMatchObject([{ x: 3, isBelow: true }])
   expect(place([0, 0, 0, 0], ['limit', 'goal']).map(({ isBelow }) => isBelow)).toEqual([false, true])
+  expect(place([42, 58, 42, 58])).toMatchObject([{ y: 40, isBelow: false }])
   const moved = place([100, 0, 0, 0])
   expect(moved[0]?.x).toBeGreaterThan(200)
   expect(place([0, 0, 0, 0], ['limit'], moved)).toEqual(moved)

@@ -74,6 +74,13 @@ describe.each(labs)('$id', (lab) => {
     expect(Number.parseFloat(page.querySelector('figure')!.style.height)).toBeLessThanOrEqual(LAPTOP.height)
   })
 
+  test('has one signal, and one response and result, of which one may be drawn for two strategies', () => {
+    const keys = listTimelineRows(lab, 'story', { params: playParams(lab) }).map(({ key }) => key)
+    expect(keys.length).toBeLessThanOrEqual(4)
+    // Hysteresis draws the response of a single threshold as a track of its own.
+    expect(new Set(keys.filter((key) => key !== 'singleLane')).size).toBe(3)
+  })
+
   test('Expand has every series of every chart', () => {
     const params = playParams(lab)
     const listSeries = ({ key, series }: AnyLab['charts'][number]) => series.map(({ probe }) => `${key} ${probe}`)

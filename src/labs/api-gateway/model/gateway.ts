@@ -301,6 +301,7 @@ function handleAttemptEnd(
     const delay = failure === 'full' || world.requests.services.waiting[peer.index]! > 0 ? 'overload' : 'late'
     backend.lastFailure = failure === 'reset' ? 'crash' : request.met === 'healthy' ? delay : request.met
     backend.failedAt = now
+    backend.failedAttempts += 1
     ctx.because(backend.changedBy)
     recordEdge(request, failure === 'timeout' ? tries.timesOut : tries.fails, ctx)
     retryOrGiveUp(world, row, failure, ctx)

@@ -95,6 +95,7 @@ export const createBackend = (condition: GatewayParams['backend1']) => ({
   /** Why and when an attempt last failed there. */
   lastFailure: 'fails' as Obstacle,
   failedAt: NaN,
+  failedAttempts: 0,
 })
 
 /** Creates an idle gateway. In the request kit, each request is a parent call and each attempt is a child call. */
