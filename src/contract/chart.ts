@@ -74,7 +74,7 @@ interface CommonChart<P extends Params> extends Scoped {
   readonly empty: string
   /** Written where the first series has no value: "not counted". */
   readonly gap?: string
-  /** Minimum upper bound of the y axis, which keeps the scale stable at low values. */
+  /** Minimum upper bound of the y axis, which keeps the scale stable at low values. Far lower rates ignore it. */
   readonly floor?: number
   /** The y axis of a line chart covers only its values and thresholds, which would be too close on an axis from 0. */
   readonly fitsData?: boolean

@@ -15,6 +15,12 @@ const hanging = defineCaption(
     `**${formatCount(count, 'requests')} ${pluralize(count, 'is', 'are')} overdue**, with no response yet.`,
 )
 
+const violated = defineCaption(
+  'violated',
+  'failed',
+  ({ invariant }: { readonly invariant: string }) => `An invariant is **violated**: “${invariant}”.`,
+)
+
 /** How much playback the caption spends on a dropped or delayed message. */
 const INTERCEPTION_NOTICE: Millis = 3000
 
@@ -28,7 +34,7 @@ const intercepted = defineCaption(
 /** Adds what the user just did to a message. A caption that reports harm stands alone, because it may have another cause. */
 function withInterception(lab: AnyLab, caption: Caption, world: unknown, now: Millis): Caption {
   const latest = lab.interceptions?.(world).at(-1)
-  if (!latest || now - latest.time >= INTERCEPTION_NOTICE * playSpeedOf(lab) || !isCalm(caption)) return caption
+  if (!latest || now - latest.time >= INTERCEPTION_NOTICE * playSpeedOf(lab)) return caption
   const notice = intercepted({
     addedDelay: latest.delay < Infinity ? latest.delay : undefined,
     message: latest.message,
@@ -38,12 +44,17 @@ function withInterception(lab: AnyLab, caption: Caption, world: unknown, now: Mi
 }
 
 /**
- * Returns the lab's caption. One that reports no trouble while requests are overdue is followed by their number.
+ * Returns the lab's caption. One that reports no trouble is followed by a violated invariant or by overdue requests.
  * A sample between two events passes its own time.
  */
 export function readCaption(lab: AnyLab, simulation: AnySimulation, now: Millis = simulation.now): Caption {
   const caption = lab.caption({ ...createRunState(lab, simulation), now } as never)
-  const overdueRequests = isCalm(caption) ? countOverdue(lab, simulation) : 0
+  if (!isCalm(caption)) return caption
+  const broken = lab.invariants.find(
+    ({ holds }) => holds(simulation.world, simulation.params as never, simulation.now) === false,
+  )
+  if (broken) return joinCaptions(caption, violated({ invariant: broken.label }, caption.event))
+  const overdueRequests = countOverdue(lab, simulation)
   return overdueRequests === 0
     ? withInterception(lab, caption, simulation.world, now)
     : joinCaptions(caption, hanging({ overdueRequests }))

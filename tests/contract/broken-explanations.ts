@@ -48,6 +48,12 @@ const cases: readonly RuleViolationCase[] = [
   },
   { rule: STEPS, message: /its reason is a formula/, lab: withReason('4 ≥ 4') },
   { rule: STEPS, message: /above 80%/, lab: withReason('The load is 80%, above 80%.') },
+  {
+    rule: 'no caption is calm while an invariant is broken or most work goes unserved',
+    message: /is calm while most work goes unserved/,
+    lab: withCaption(() => say('All is well.', {}, 'any', 'idle')),
+    facts: { ...facts, countWork: (_, { due }) => ({ due: due + 10, served: 0 }) },
+  },
   { rule: WHY, message: /the caption reports trouble, but no event/, lab: withCaption(() => say('Trouble.')) },
   {
     rule: ORACLE,
@@ -60,4 +66,4 @@ const cases: readonly RuleViolationCase[] = [
 ]
 
 /** Labs whose captions, steps or Why break a rule. */
-export const brokenExplanations = cases.map((each) => ({ ...each, facts }))
+export const brokenExplanations = cases.map((each) => ({ facts, ...each }))

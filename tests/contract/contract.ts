@@ -8,6 +8,7 @@ import { declarationRules } from './declarations.ts'
 import { testLabFiles } from './derived-files.ts'
 import { determinismRules } from './determinism.ts'
 import { captionRules } from './explaining/captions.ts'
+import { falseCalmRule } from './explaining/false-calm.ts'
 import { stepRules } from './explaining/steps.ts'
 import { whyRules } from './explaining/why.ts'
 import { fuzzRules } from './fuzzing.ts'
@@ -44,7 +45,13 @@ const quickRules: readonly ContractRule[] = [
 ]
 
 /** Rules on captions, steps and Why. */
-export const explainingRules: readonly ContractRule[] = [...captionRules, withoutCaptionRule, ...stepRules, ...whyRules]
+export const explainingRules: readonly ContractRule[] = [
+  ...captionRules,
+  falseCalmRule,
+  withoutCaptionRule,
+  ...stepRules,
+  ...whyRules,
+]
 
 /** Rules that simulate many scenarios. */
 const slowRules: readonly ContractRule[] = [

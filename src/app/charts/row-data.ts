@@ -28,6 +28,9 @@ export interface ChartRowData {
 const THRESHOLD_HEADROOM = 1.1
 /** Leaves room above the other bars for the value of one that is cut. */
 const CUT_HEADROOM = 1.3
+/** Rates that fill less than this share of a chart's usual axis get one that fits them. */
+const MIN_FILL = 0.15
+const SPARSE_HEADROOM = 1.5
 
 interface Input {
   readonly chart: Chart
@@ -66,7 +69,9 @@ export function prepareRowData(input: Input, before: AxisRange | undefined, at: 
   const usual =
     stacked && bars ? findUsualHigh(input, [...rows, ...beside.rows], bars.span, [...visible, ...others]) : 0
   const isCut = usual > 0 && shown.high >= FLATTENING * usual
-  const floor = chart.floor ?? 0
+  const declaredFloor = chart.floor ?? 0
+  const isSparse = bars && shown.high > 0 && shown.high < MIN_FILL * declaredFloor
+  const floor = isSparse ? SPARSE_HEADROOM * shown.high : declaredFloor
   const high = Math.max(
     isCut ? usual * CUT_HEADROOM : shown.high,
     floor,

@@ -9,6 +9,9 @@ import { without } from './without.ts'
 export const play: Playground<typeof params, ScalingWorld> = {
   buttons: [['surge']],
   timeline,
+  derivedTimers: ({ alarmPeriods, evaluatePeriod, periodsLow, policy }) => [
+    evaluatePeriod * (policy === 'tracking' ? periodsLow : alarmPeriods),
+  ],
   metrics: ['slowShare', 'actions'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off(values) {

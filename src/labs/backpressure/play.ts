@@ -8,6 +8,7 @@ import { without } from './without.ts'
 export const play: Playground<typeof params, PressureWorld> = {
   buttons: [['burst']],
   timeline,
+  derivedTimers: ({ capacity, consumers, serviceTime }) => [(capacity * serviceTime) / consumers],
   metrics: ['p99', 'lost'],
   off: ({ overflow, reaction }) =>
     reaction === 'ignore' && overflow !== 'block' && overflow !== 'codel'

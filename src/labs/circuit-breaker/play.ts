@@ -7,6 +7,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, BreakerWorld> = {
   timeline,
+  derivedTimers: ({ arrivalRate, minimumCalls }) => [(1000 * minimumCalls) / arrivalRate],
   metrics: ['answered', 'failed'],
   sendOne: { act: 'sendOne', noun: 'call', stops: ({ tracking }) => tracking.stops },
   off: (_, state) =>

@@ -19,6 +19,17 @@ export const warnings: readonly Warning<typeof params>[] = [
     fix: { minimumCalls: 2 },
   },
   {
+    param: 'slowAfter',
+    when: ({ serviceTime, slowAfter }) => slowAfter <= serviceTime,
+    text: 'A healthy call takes {serviceTime} on average. This threshold counts many as slow, which can open the breaker.',
+    acts: [],
+    failure: { probe: 'opens', atLeast: 1 },
+    until: 30_000,
+    message: 'Slow calls opened the breaker although the backend is healthy.',
+    example: { slow: true, slowAfter: 10 },
+    fix: { slowAfter: 2000 },
+  },
+  {
     param: 'callTimeout',
     when: ({ callTimeout, serviceTime }) => callTimeout <= serviceTime,
     text: 'A healthy call takes {serviceTime} on average. This timeout counts many of them as failures.',

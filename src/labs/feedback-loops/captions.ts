@@ -101,8 +101,8 @@ export function caption(run: FeedbackRunState): Caption {
 }
 
 /** A short queue does not mean that every request succeeds. */
-function findNotice({ last, latest, now, world }: FeedbackRunState): Caption | undefined {
-  const isRecent = (part: number): boolean => isRecentFailure(now - last(part))
+function findNotice({ last, latest, now, params: { arrivalRate }, world }: FeedbackRunState): Caption | undefined {
+  const isRecent = (part: number): boolean => isRecentFailure(now - last(part), arrivalRate)
   if (isRecent(call.holds)) return throttling({}, latest(call.holds))
   if (isRecentFailure(now - world.erredAt) && isRecent(call.again)) return retrying({}, latest(call.fails))
   return isRecent(call.leaves) ? justFailed({}, latest(call.leaves)) : undefined

@@ -86,13 +86,20 @@ export const charts: readonly Chart<typeof params>[] = [
     'Failed probes in a row',
     'worst pod',
     'The probes are off.',
-    [series('livenessFailures', 'liveness'), series('readinessFailures', 'readiness', 'caution')],
+    [
+      series('livenessFailures', 'liveness'),
+      series('readinessFailures', 'readiness', 'caution'),
+      series('startupFailures', 'startup', 'failed'),
+    ],
     {
       stepped: true,
       floor: 6,
       marks: [
         referenceLine('restart at {liveFall}', ({ liveFall, liveReads }) =>
           liveReads === 'none' ? undefined : liveFall,
+        ),
+        referenceLine('startup: restart at {startupFall}', ({ startupFall, startupProbe }) =>
+          startupProbe ? startupFall : undefined,
         ),
         referenceLine('remove at {readyFall}', ({ readyFall, readyReads, rotationBy }) =>
           rotationBy === 'readiness' && readyReads !== 'none' ? readyFall : undefined,

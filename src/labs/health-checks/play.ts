@@ -11,6 +11,11 @@ export const play: Playground<typeof params, HealthWorld> = {
     response: [{ key: 'podLanes', isMain: true }],
     result: ['requests'],
   },
+  derivedTimers: (values) => [
+    values.liveFall * values.livePeriod,
+    values.rotationBy === 'active' ? values.lbFall * values.lbInterval : values.readyFall * values.readyPeriod,
+    values.startupProbe ? values.startupFall * values.startupPeriod : 0,
+  ],
   metrics: ['failed', 'restarts'],
   sendOne: { act: 'sendOne', noun: 'request', stops: ({ tracking }) => tracking.stops },
   off({ liveReads, readyReads, rotationBy }) {

@@ -5,7 +5,7 @@ import type { Check } from '../../engines/health/check.ts'
 import type { Rotation } from '../../engines/health/rotation.ts'
 import { percentile } from '../../kits/latencies.ts'
 import { getMaxDetectionTime } from './model/rotation.ts'
-import { BALANCER_CHECK, DB, LIVENESS_PROBE, READINESS_PROBE } from './model/topology.ts'
+import { BALANCER_CHECK, DB, LIVENESS_PROBE, READINESS_PROBE, STARTUP_PROBE } from './model/topology.ts'
 import { getCheckConfig, getCheckState, type HealthTotals, type HealthWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 
@@ -174,6 +174,13 @@ export const probes = {
     covers: 'now',
     read: (world, { rotationBy }) =>
       countFailuresInARow(world, rotationBy === 'active' ? BALANCER_CHECK : READINESS_PROBE),
+  },
+  startupFailures: {
+    label: 'Consecutive startup probe failures, up to the threshold',
+    unit: '',
+    kind: 'level',
+    covers: 'now',
+    read: (world) => countFailuresInARow(world, STARTUP_PROBE),
   },
 } as const satisfies Readonly<Record<string, HealthProbe>>
 

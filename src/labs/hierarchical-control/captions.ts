@@ -107,8 +107,11 @@ export function caption(run: BudgetRunState): Caption {
   if (values.way === 'central') {
     if (world.cut > 0 || values.loss > 0) return unchecked(load, latest(call.parentNo))
     const rejection = latest(call.parentNo)
-    return withFailureNotice(central(load, latest(call.parentYes)), now - last(call.parentNo), () =>
-      rejectedCentrally({ reached: rejection!.values.reached }, rejection),
+    return withFailureNotice(
+      central(load, latest(call.parentYes)),
+      now - last(call.parentNo),
+      () => rejectedCentrally({ reached: rejection!.values.reached }, rejection),
+      values.rate,
     )
   }
   if (values.way === 'own') {
@@ -116,7 +119,9 @@ export function caption(run: BudgetRunState): Caption {
     const summary = staticQuota({ ...load, fits }, latest(fits ? call.quarterYes : call.quarterNo))
     return joinCaptions(summary, fits ? describeRejection(run, call.quarterNo) : undefined)
   }
-  const overload = isRecentFailure(now - last(call.exceeds)) ? overBudget({}, latest(call.exceeds)) : undefined
+  const overload = isRecentFailure(now - last(call.exceeds), values.rate)
+    ? overBudget({}, latest(call.exceeds))
+    : undefined
   const expired = world.states.filter((state) => state === 'alone').length
   const expiry = { expired, fallback: values.alone }
   const hasLostReport =
@@ -139,7 +144,7 @@ function describeRejection(
   part: typeof call.limitNo,
 ): Caption | undefined {
   const rejection = latest(part)
-  if (!rejection || !isRecentFailure(now - rejection.time)) return undefined
+  if (!rejection || !isRecentFailure(now - rejection.time, values.rate)) return undefined
   const { cell } = rejection.values
   const limit = values.way === 'own' ? values.budget / CELL_COUNT : world.leases[cell - 1]!.limit
   return rejecting({ cell, isSpike: cellArrivalRate(cell - 1, world.hotspotCell, values) <= limit }, rejection)

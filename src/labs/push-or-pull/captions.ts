@@ -1,6 +1,6 @@
-import { formatCount, formatDuration, formatNumber, pluralize } from '../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, type Millis, pluralize } from '../../base/units.ts'
 import { type Account, type Blame, createExplainers, type Inquiry } from '../../contract/account.ts'
-import { type Caption, type CaptionTone, defineCaption } from '../../contract/caption.ts'
+import { type Caption, type CaptionTone, defineCaption, selectTone } from '../../contract/caption.ts'
 import { asStandIn, type Numbers, type RunState } from '../../contract/run-state.ts'
 import { WATCHING } from '../../engines/reconciliation/watch.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -47,8 +47,8 @@ const defineCondition = (kind: string, behind: CaptionTone, explain: (way: Fleet
 /** The rate explains why the figures keep moving in a healthy run. */
 const delivering = defineCaption(
   'delivering',
-  ({ right, agents }) => (right === agents ? 'fine' : 'idle'),
-  (fleet: Fleet & Numbers<'changeRate'>) => {
+  ({ right, agents, isLagging }) => selectTone({ caution: isLagging, idle: right < agents }),
+  (fleet: Fleet & Numbers<'changeRate'> & { readonly isLagging: boolean }) => {
     const delivery = fleet.way === 'pull' ? 'each agent at its next poll' : 'them after the network latency'
     const change =
       fleet.changeRate > 0
@@ -108,6 +108,17 @@ const repairing = defineCondition('repairing', 'caution', (way) =>
     : 'The next reconciliation will correct the others.',
 )
 
+/** The share of the time between two changes from which agents are clearly behind more often than not. */
+const LAGGING_SHARE = 0.6
+/** A delivery that can take this long is no longer a moment's delay. */
+const SLOW_DELIVERY: Millis = 10_000
+
+/** Whether agents are out of date for most of the time between two changes, or some wait for a slow delivery. */
+function isLagging({ params: { changes, latency, pullEvery, way } }: FleetRunState, { agents, right }: Fleet): boolean {
+  const meanDelay = latency + (way === 'pull' ? pullEvery / 2 : 0)
+  return (changes * meanDelay) / 60_000 >= LAGGING_SHARE || (right < agents && 2 * meanDelay >= SLOW_DELIVERY)
+}
+
 /** Says how many agents are in sync under the selected strategy, and what keeps the others behind. */
 export function caption(run: FleetRunState): Caption {
   const { latest, now, params: values, world } = run
@@ -130,7 +141,8 @@ export function caption(run: FleetRunState): Caption {
   const hasDrift = drifted.includes(1)
   const delay = way === 'pull' ? values.pullEvery + 2 * values.latency : 0
   const isUnderway = now <= world.changeArrivesAt + delay && !hasDrift
-  if (outOfSync === 0 || isUnderway) return delivering({ ...fleet, changeRate: values.changes }, change)
+  if (outOfSync === 0 || isUnderway)
+    return delivering({ ...fleet, changeRate: values.changes, isLagging: isLagging(run, fleet) }, change)
   const missed = hasDrift ? death : latest(...losses[strategy]!, controller.unheard)
   // A restart records no part of its own, but makes the agent poll.
   const cause = listSetbacks(run).every((each) => each === 'restart') ? asStandIn(latest(messages.asks)) : missed

@@ -1,5 +1,5 @@
 import type { Playground } from '../../contract/play.ts'
-import { timeline } from './charts.ts'
+import { isWindowLimiter, timeline } from './charts.ts'
 import { experiment } from './experiment.ts'
 import type { LimiterWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
@@ -9,6 +9,7 @@ import { without } from './without.ts'
 
 export const play: Playground<typeof params, LimiterWorld> = {
   timeline,
+  derivedTimers: (values) => (isWindowLimiter(values) ? [] : [(1000 * values.capacity) / values.refill]),
   metrics: ['admitted', 'refused'],
   sendOne: { act: 'sendOne', noun: 'call', stops: ({ tracking }) => tracking.stops },
   off: (values) =>

@@ -295,6 +295,12 @@ test('a bar chart is empty if all counts are zero, and a line chart if all value
   expect(prepareRowData({ ...input, chart: calls, samples: undefined }, undefined, 0).empty).toBe(true)
 })
 
+test('the y-axis fits a rate that is far below its floor', () => {
+  const topOf = (rate: number) =>
+    prepareRowData({ ...input, chart: { ...calls, floor: 10 }, samples: stacked(rate, 0) }, undefined, 0).range.top
+  expect([0, 0.2, 2].map(topOf)).toEqual([10, 0.3, 10])
+})
+
 test('samples of other probes say nothing about a chart', () => {
   expect(prepareRowData({ ...input, chart: calls, samples: stacked(1, 1) }, undefined, 0).known).toBe(100)
   expect(prepareRowData({ ...input, chart: latency, samples: stacked(1, 1) }, undefined, 0).known).toBe(0)

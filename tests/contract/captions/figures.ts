@@ -6,6 +6,17 @@ import type { RunRecorder } from './run-recorder.ts'
 /** Reads a figure from probes, recorded parts or the world, without the code that makes the caption. */
 export type FigureReader = (run: RunRecorder, figures: Readonly<Record<string, never>>) => number
 
+/** Cumulative amounts of work. What is still in flight, and not late, is not due yet. */
+export type Work = Readonly<Record<'due' | 'served', number>>
+
+/** Counts work from the probe of its successes and those of its other outcomes. */
+export const countOutcomes =
+  (success: string, ...failures: readonly string[]) =>
+  (run: RunRecorder): Work => ({
+    due: failures.reduce((sum, probe) => sum + run.probe(probe), run.probe(success)),
+    served: run.probe(success),
+  })
+
 /** What the tests know about a lab's captions. Each lab has it in `tests/labs/<id>/caption-facts.ts`. */
 export interface CaptionFacts {
   /**
@@ -17,6 +28,10 @@ export interface CaptionFacts {
   readonly countHarm?: (run: RunRecorder) => number
   /** The same for a lab whose harm is a level. */
   readonly isHarmed?: (run: RunRecorder) => boolean
+  /** The work so far. A lab that has only a level or a rate adds to the amounts of `elapsed` milliseconds before. */
+  readonly countWork?: (run: RunRecorder, before: Work, elapsed: number) => Work
+  /** Names a guarantee that is broken now, although no invariant promises it under these settings. */
+  readonly findBrokenGuarantee?: (run: RunRecorder) => string | undefined
 }
 
 const pluralNouns =

@@ -1,6 +1,6 @@
 import { QUEUED } from '../../../src/kits/requests/calls.ts'
 import type { GatewayWorld } from '../../../src/labs/api-gateway/model/world.ts'
-import type { CaptionFacts } from '../../contract/captions/figures.ts'
+import { type CaptionFacts, countOutcomes } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 const worldOf = (run: RunRecorder) => run.world as GatewayWorld
@@ -31,4 +31,5 @@ export const facts: CaptionFacts = {
   },
   countHarm: (run) => run.probe('hurt'),
   isHarmed: (run) => countLegitimate(run, 'slow') > countLegitimate(run, 'legitimate') / 2,
+  countWork: countOutcomes('legitimateOk', 'hurt'),
 }

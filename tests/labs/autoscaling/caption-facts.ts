@@ -1,6 +1,6 @@
 import { type DecisionRecord, decisionAt } from '../../../src/labs/autoscaling/model/decision-log.ts'
 import type { ScalingWorld } from '../../../src/labs/autoscaling/model/world.ts'
-import type { CaptionFacts, FigureReader } from '../../contract/captions/figures.ts'
+import { type CaptionFacts, countOutcomes, type FigureReader } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 const worldOf = (run: RunRecorder) => run.world as ScalingWorld
@@ -70,4 +70,5 @@ export const facts: CaptionFacts = {
   },
   countHarm: (run) => run.probe('refused') + run.probe('gaveUp'),
   isHarmed: (run) => run.probe('waiting') > run.probe('capacity'),
+  countWork: countOutcomes('served', 'refused', 'gaveUp'),
 }

@@ -28,6 +28,11 @@ export const facts: CaptionFacts = {
   figures: {
     ...Object.fromEntries(live),
     oldestWait,
+    idleShare(run) {
+      const { since, worked } = worldOf(run).averages
+      const busy = run.probe('utilisation') * run.now - worked / run.setting('consumers')
+      return run.now > since ? Math.max(0, 1 - busy / (run.now - since)) : 0
+    },
     heldBack: (run) => worldOf(run).senders.pending.reduce((sum, pending) => sum + pending, 0),
     sendRate: (run) => worldOf(run).flows.sources.rate.reduce((sum, rate) => sum + rate, 0),
     fullRate: (run) => totalBaseRate(run.params as never),
@@ -38,4 +43,9 @@ export const facts: CaptionFacts = {
   },
   countHarm: (run) => run.probe('lost'),
   isHarmed: (run) => oldestWait(run) > 2000,
+  // Items that flow control keeps the producers from sending are due as well.
+  countWork: (run, { due }, elapsed) => ({
+    due: due + (totalBaseRate(run.params as never) * elapsed) / 1000,
+    served: run.probe('served') + run.probe('inWork'),
+  }),
 }

@@ -6,7 +6,7 @@ import { watchPlay } from '../watch-play.ts'
 import { play } from './run.ts'
 
 test.each<readonly [string, Partial<PressureParams>]>([
-  ['Producers wait for credit', { reaction: 'credit', prefetch: 1, feedbackDelay: 500 }],
+  ['Credit is the bottleneck', { reaction: 'credit', prefetch: 1, feedbackDelay: 500 }],
   [
     'The concurrency limit keeps consumers idle',
     { limiter: 'fixed', initialLimit: 1, consumers: 16, serviceTime: 100, offered: 14 },

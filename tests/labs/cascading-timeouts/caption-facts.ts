@@ -1,5 +1,5 @@
 import type { ChainWorld } from '../../../src/labs/cascading-timeouts/model/world.ts'
-import type { CaptionFacts } from '../../contract/captions/figures.ts'
+import { type CaptionFacts, countOutcomes } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 const logOf = (run: RunRecorder) => (run.world as ChainWorld).done
@@ -30,4 +30,5 @@ export const facts: CaptionFacts = {
     capacity: (run) => (1000 * run.setting('workers')) / meanServiceTime(run),
   },
   countHarm: (run) => run.probe('failed') + run.probe('refused'),
+  countWork: countOutcomes('answered', 'refused', 'failed'),
 }

@@ -1,7 +1,7 @@
 import { requiredProbeCount } from '../../../src/engines/circuit-breaker/policy.ts'
 import { measureTripProgress, openUntil } from '../../../src/engines/circuit-breaker/statistics.ts'
 import type { BreakerWorld } from '../../../src/labs/circuit-breaker/model/world.ts'
-import type { CaptionFacts, FigureReader } from '../../contract/captions/figures.ts'
+import { type CaptionFacts, countOutcomes, type FigureReader } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 const worldOf = (run: RunRecorder) => run.world as BreakerWorld
@@ -51,4 +51,5 @@ export const facts: CaptionFacts = {
       ),
   },
   countHarm: (run) => run.probe('failed') + run.times('threads.overflows'),
+  countWork: countOutcomes('answered', 'unserved'),
 }

@@ -153,7 +153,7 @@ test.each([
 
 test('a recent failure that has left the window does not contradict a count of zero', () => {
   expect(called('fssssssssss', {})).toMatch(/A recent failure is not in its current count\.$/)
-  expect(called('sssssssssfs', {})).toMatch(/A call failed a moment ago\.$/)
+  expect(called('sssssssssfs', {})).toMatch(/A call failed recently\.$/)
 })
 
 test('a probe that has hung for minutes is the reason that calls are rejected', () => {

@@ -1,5 +1,5 @@
 import type { ReleaseWorld } from '../../../src/labs/deployment-controller/model/world.ts'
-import type { CaptionFacts } from '../../contract/captions/figures.ts'
+import { type CaptionFacts, countOutcomes } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 const worldOf = (run: RunRecorder) => run.world as ReleaseWorld
@@ -34,4 +34,5 @@ export const facts: CaptionFacts = {
   },
   // Every version has background errors, which count only from 5%.
   countHarm: (run) => run.probe('hurt') + (run.probe('true1') >= 0.05 ? run.probe('failed') : 0),
+  countWork: countOutcomes('good', 'failed', 'refused'),
 }

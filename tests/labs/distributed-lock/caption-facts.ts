@@ -1,16 +1,25 @@
 import { isHolding } from '../../../src/engines/lock/client.ts'
 import { isLeader } from '../../../src/engines/lock/election.ts'
 import type { LockWorld } from '../../../src/labs/distributed-lock/model/world.ts'
-import type { CaptionFacts } from '../../contract/captions/figures.ts'
+import { type CaptionFacts, countOutcomes } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 const worldOf = (run: RunRecorder) => run.world as LockWorld
 const leaders = (run: RunRecorder) => worldOf(run).actors.filter(({ candidate }) => isLeader(candidate))
-const user = (run: RunRecorder) => worldOf(run).actors.find(({ lock }) => isHolding(lock) && lock.resource === 0)
+
+/** A client that has lost its lock comes before the holder of the first lock. */
+function user(run: RunRecorder) {
+  const { actors, groundTruth } = worldOf(run)
+  const holders = actors.filter(({ lock }) => isHolding(lock))
+  return (
+    holders.find(({ lock }) => groundTruth.holder[lock.resource] !== lock.number) ??
+    holders.find(({ lock }) => lock.resource === 0)
+  )
+}
 
 export const facts: CaptionFacts = {
   figures: {
-    owner: (run) => worldOf(run).groundTruth.holder[0]!,
+    owner: (run) => worldOf(run).groundTruth.holder[user(run)?.lock.resource ?? 0]!,
     user: (run) => user(run)?.lock.number ?? 0,
     userToken: (run) => (run.params['fencing'] === 'none' ? 0 : (user(run)?.lock.token ?? 0)),
     pauseLeft: (run, figures) =>
@@ -21,4 +30,9 @@ export const facts: CaptionFacts = {
     leaderTransitions: (run) => run.number('election.wins', 'transitions'),
   },
   countHarm: (run) => run.probe('conflicts') + run.probe('rejected') + run.probe('gaveUp'),
+  countWork: countOutcomes('acquired', 'gaveUp'),
+  findBrokenGuarantee(run) {
+    const held = worldOf(run).actors.flatMap(({ lock }) => (isHolding(lock) ? lock.resource : []))
+    return new Set(held).size < held.length ? 'mutual exclusion' : undefined
+  },
 }

@@ -1,6 +1,6 @@
 import { entryRow } from '../../../src/base/circular-log.ts'
 import type { FeedbackWorld } from '../../../src/labs/feedback-loops/model/index.ts'
-import type { CaptionFacts } from '../../contract/captions/figures.ts'
+import { type CaptionFacts, countOutcomes } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 /** Occurrences in the last observed second. */
@@ -18,4 +18,5 @@ export const facts: CaptionFacts = {
     retries: (run) => lastSecond(run, 'call.again'),
   },
   countHarm: (run) => run.probe('lost'),
+  countWork: countOutcomes('answered', 'lost'),
 }

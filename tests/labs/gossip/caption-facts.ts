@@ -26,4 +26,10 @@ export const facts: CaptionFacts = {
     seenDead: (run) => run.probe('dead'),
   },
   countHarm: (run) => run.probe('falseDeaths'),
+  // A rumor is due at every node once it has ended.
+  countWork(run, before) {
+    const due = run.probe('endedRumors') * run.setting('nodes')
+    const reached = 1 - (worldOf(run).lastMissed || 0) / size(run)
+    return { due, served: before.served + (due - before.due) * reached }
+  },
 }

@@ -1,5 +1,5 @@
 import { type HealthWorld, NOT_FAULTY } from '../../../src/labs/health-checks/model/world.ts'
-import type { CaptionFacts } from '../../contract/captions/figures.ts'
+import { type CaptionFacts, countOutcomes } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 const worldOf = (run: RunRecorder) => run.world as HealthWorld
@@ -29,4 +29,5 @@ export const facts: CaptionFacts = {
     overflows: (run) => worldOf(run).outliers.reduce((sum, { overflows }) => sum + overflows, 0),
   },
   countHarm: (run) => run.probe('failed'),
+  countWork: countOutcomes('served', 'failed'),
 }

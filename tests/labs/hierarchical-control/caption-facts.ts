@@ -1,4 +1,5 @@
-import type { CaptionFacts } from '../../contract/captions/figures.ts'
+import { capitalize } from '../../../src/base/units.ts'
+import { type CaptionFacts, countOutcomes } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 const moves = ['budget.moves', 'budget.again']
@@ -18,4 +19,8 @@ export const facts: CaptionFacts = {
     expired: (run) => run.times('lease.expires') - run.times('lease.returns'),
   },
   countHarm: (run) => run.times(rejections[run.setting('way')]!),
+  countWork(run) {
+    const way = String(run.params['way'])
+    return countOutcomes(`by${capitalize(way)}`, `${way}Rejected`)(run)
+  },
 }

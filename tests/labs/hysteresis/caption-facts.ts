@@ -11,4 +11,5 @@ export const facts: CaptionFacts = {
     recentChanges: (run) => run.times(changes, Math.max(1, run.last('reading.compared') - 9500)),
   },
   isHarmed: (run) => (run.world as SwitchingWorld).own.switch.on !== isSparePoolNeeded(run.params as never),
+  countWork: (run, { due, served }) => ({ due: due + 1, served: served + (facts.isHarmed!(run) ? 0 : 1) }),
 }

@@ -1,3 +1,4 @@
+import { MIN_OVERDUE_AGE } from '../../../src/kits/overdue.ts'
 import type { CaptionFacts } from '../../contract/captions/figures.ts'
 
 const changes = ['controller.changes', 'controller.unheard']
@@ -9,4 +10,9 @@ export const facts: CaptionFacts = {
     changeRate: (run) => run.setting('changes'),
   },
   isHarmed: (run) => run.probe('right') < run.setting('agents'),
+  // Each agent is due to have a change once a request would be overdue.
+  countWork(run, { due, served }) {
+    if (run.now - run.last(run.latest(changes)) < MIN_OVERDUE_AGE) return { due, served }
+    return { due: due + run.setting('agents'), served: served + run.probe('right') }
+  },
 }

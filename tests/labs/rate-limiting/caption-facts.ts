@@ -13,7 +13,8 @@ const allowed = lanes.flatMap(({ key }, lane): [string, FigureReader][] => [
   [`summary.${key}`, (run) => worldOf(run).stats.admitted[lane]!],
   [
     `burst.${key}`,
-    (run) => Math.min(worldOf(run).burst.calls, worldOf(run).stats.admitted[lane]! - worldOf(run).burst.before[lane]!),
+    (run) =>
+      Math.min(worldOf(run).burst.most[lane]!, worldOf(run).stats.admitted[lane]! - worldOf(run).burst.before[lane]!),
   ],
 ])
 
@@ -45,4 +46,8 @@ export const facts: CaptionFacts = {
     'violation.cost': (run) => run.setting('cost'),
   },
   countHarm: (run) => run.probe('refused'),
+  countWork: (run) => ({
+    due: run.probe('calls'),
+    served: run.probe('calls') - run.probe('rejectedFirst') - run.probe('rejectedOthers'),
+  }),
 }

@@ -1,7 +1,7 @@
 import { nodeLetter } from '../../../src/base/units.ts'
 import { canConnect } from '../../../src/kits/network.ts'
 import type { ClusterWorld } from '../../../src/labs/split-brain/model/world.ts'
-import type { CaptionFacts } from '../../contract/captions/figures.ts'
+import { type CaptionFacts, countOutcomes } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 const worldOf = (run: RunRecorder) => run.world as ClusterWorld
@@ -38,4 +38,6 @@ export const facts: CaptionFacts = {
     },
   },
   countHarm: (run) => countFailed(run) + run.probe('lost'),
+  countWork: countOutcomes('decided', 'refused', 'unanswered'),
+  findBrokenGuarantee: (run) => (run.probe('leaders') > 1 ? 'one leader' : undefined),
 }

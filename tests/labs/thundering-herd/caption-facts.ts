@@ -1,5 +1,5 @@
 import type { HerdWorld } from '../../../src/labs/thundering-herd/model/world.ts'
-import type { CaptionFacts } from '../../contract/captions/figures.ts'
+import { type CaptionFacts, countOutcomes } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
 
 const worldOf = (run: RunRecorder) => run.world as HerdWorld
@@ -15,4 +15,5 @@ export const facts: CaptionFacts = {
     lockLeft: (run) => worldOf(run).refreshers.locks.locks[0]!.deadline - run.now,
   },
   countHarm: (run) => run.probe('failed') + run.probe('slow'),
+  countWork: countOutcomes('served', 'failed'),
 }

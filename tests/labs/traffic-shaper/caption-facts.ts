@@ -28,4 +28,5 @@ export const facts: CaptionFacts = {
   },
   // TCP needs drops to find its rate, so the shaper is judged by its voice calls.
   isHarmed: (run) => run.probe('quality') < 3,
+  countWork: (run) => ({ due: run.probe('sent'), served: run.probe('sent') - run.probe('dropped') }),
 }

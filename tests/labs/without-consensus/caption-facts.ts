@@ -1,5 +1,5 @@
 import { ITEM_COUNT } from '../../../src/labs/without-consensus/model/world.ts'
-import type { CaptionFacts } from '../../contract/captions/figures.ts'
+import { type CaptionFacts, countOutcomes } from '../../contract/captions/figures.ts'
 
 export const facts: CaptionFacts = {
   figures: {
@@ -9,4 +9,6 @@ export const facts: CaptionFacts = {
     resurrected: (run) => ITEM_COUNT - run.probe('union'),
   },
   countHarm: (run) => run.probe('bad') + run.probe('refused'),
+  countWork: countOutcomes('buyersServed', 'buyersOversold', 'buyersRejected'),
+  findBrokenGuarantee: (run) => (run.probe('bad') > 0 ? 'no overselling' : undefined),
 }

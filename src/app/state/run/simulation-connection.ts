@@ -2,7 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import { specOf, specOfLab } from '../../../contract/derive.ts'
 import { designOf } from '../../../contract/design/design-slot.ts'
 import { isFreePlay } from '../../../contract/example.ts'
-import { neededRunLength } from '../../../scenario/run-length.ts'
+import { neededChartSpan } from '../../../scenario/chart-span.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import type { Command, Frame, Job, JobProgress } from '../../../worker/protocol.ts'
 import { afterFirstPicture, isPicturePending } from '../../ui/first-picture.ts'
@@ -206,7 +206,7 @@ function viewAt({ position, end, underway, params }: Frame, before: Session): Se
   const span = maxAutoChartSpan(
     lab.sampleInterval,
     Math.max(Math.min(speed, slow), getPresetSpeed(before)),
-    neededRunLength(lab, params),
+    neededChartSpan(lab, params),
   )
   const least = isFreePlay(before.lab, before.preset) ? PLAY_AXIS * getPresetSpeed(before) : 0
   const all = elapsedRange(Math.max(now, end.time, least), lab.sampleInterval)

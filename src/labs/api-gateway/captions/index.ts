@@ -93,7 +93,7 @@ function describeFailures(run: GatewayRunState, completed: number): Caption {
 export function caption(run: GatewayRunState): Caption {
   const { latest, now, world } = run
   const completed = countInLastSecond(world, ({ legitimate }) => legitimate)
-  if (world.counts.failed > 0 && isRecentFailure(now - world.incident.lastFailureAt))
+  if (world.counts.failed > 0 && isRecentFailure(now - world.incident.lastFailureAt, run.params.arrivalRate))
     return describeFailures(run, completed)
   if (completed === 0) return idle({ pending: world.requests.served.waiting })
   const backends = describeBackends(run)

@@ -143,7 +143,10 @@ export const unevaluated = defineCaption(
 /** Evaluations come about once per second of playback, so one kind covers all that change nothing. */
 export const holding = defineCaption(
   'holding',
-  (figures) => (explainBlockedScaling(figures) ? 'idle' : 'fine'),
+  (figures) => {
+    if (figures.why === 'MetricsFailed' && !figures.hasOtherMetrics) return 'caution'
+    return explainBlockedScaling(figures) ? 'idle' : 'fine'
+  },
   (figures: Evaluation & Service) => {
     const blocked = explainBlockedScaling(figures)
     if (blocked !== undefined) return `${blocked}.`
@@ -216,7 +219,7 @@ function describeScaling(run: ScalingRunState, service: Service): Caption {
   // The last evaluation's reasons concern a count that no longer applies.
   if (marks.manualIndex === decisionLog.total) return manual({ fleetSize: fleet.desired }, asStandIn(event))
   // A short queue or timeout hides an overload.
-  if (isRecentFailure(now - traffic.failedAt))
+  if (isRecentFailure(now - traffic.failedAt, service.offered))
     return failing({ ...service, refused: traffic.refused, gaveUp: traffic.gaveUp }, harm)
   if (isFixed) return fixed({}, event)
   if (last?.idleMemory) return idleMemory(last, event)

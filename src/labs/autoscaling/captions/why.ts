@@ -5,7 +5,6 @@ import {
   formatPercent,
   formatQuantity,
   formatTimestamp,
-  pluralize,
 } from '../../../base/units.ts'
 import {
   type Account,
@@ -17,7 +16,7 @@ import {
 import { selectTone } from '../../../contract/caption.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { DECISION_LOG_CAPACITY, type DecisionRecord, decisionAt, lastDecision } from '../model/decision-log.ts'
+import { DECISION_LOG_CAPACITY, type DecisionRecord, decisionAt } from '../model/decision-log.ts'
 import type { ScalingEvent } from '../model/events.ts'
 import { describeMetric } from '../model/metric-units.ts'
 import { offeredLoad } from '../model/service.ts'
@@ -27,6 +26,7 @@ import { describeCause, describeHpaRule, describeIdleMemory } from './decisions.
 import type { Evaluation } from './evaluation.ts'
 import type { ScalingRunState } from './index.ts'
 import * as captions from './index.ts'
+import { describeObstacle } from './obstacles.ts'
 
 type ScalingCause = Cause<typeof params>
 
@@ -56,18 +56,6 @@ function describeLoad(run: ScalingRunState): string {
   return `The load is ${formatRate(load)} against a capacity of ${formatRate(capacity)}`
 }
 
-/** Says what keeps capacity from rising, as a clause. */
-function describeObstacle({ params: settings, world }: ScalingRunState): string | undefined {
-  const { pending, starting } = countByPhase(world.fleet)
-  const { cooldown, state } = world.autoscaler.scaler
-  const { desired = 0, outcome, wanted = 0 } = lastDecision(world.decisionLog) ?? {}
-  if (pending > 0) return 'the cluster has no room for more instances'
-  if (starting > 0) return `${formatCount(starting, 'instances')} ${pluralize(starting, 'is', 'are')} still starting`
-  if (state === 'cooldown.waiting') return `the cooldown of ${formatDuration(cooldown)} blocks scaling`
-  if (outcome === 'bounded' && wanted > desired) return `the last evaluation stopped at the maximum of ${desired}`
-  return settings.policy === 'scheduled' && !settings.beneath ? 'the schedule does not react to load' : undefined
-}
-
 const CRASH: ScalingCause = {
   blames: [{ act: 'kill' }, { act: 'outage' }, { setting: 'crashRate', harmless: 0 }],
   text: 'Instances crashed, and their replacements needed time to start.',
@@ -78,8 +66,7 @@ const blameCrash = ({ world }: ScalingRunState): ScalingCause | undefined =>
 
 function explainShortage(run: ScalingRunState): Account<typeof params> {
   const { capacity, load } = measureLoad(run)
-  const effect =
-    load > capacity ? (describeObstacle(run) ?? 'the excess queues or fails') : 'earlier requests are still affected'
+  const effect = load > capacity ? describeObstacle(run) : 'earlier requests are still affected'
   return { causes: [blameCrash(run)], rule: `${describeLoad(run)}, ${load > capacity ? 'and' : 'but'} ${effect}.` }
 }
 

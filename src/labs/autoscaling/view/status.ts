@@ -11,7 +11,7 @@ export const formatTimeLeft = (time: Millis): string => formatDuration(Math.max(
 
 /**
  * Returns the autoscaler's state, as its diagram names and colours it, and the figure behind that state.
- * One that flaps, or has just scaled without a cooldown, is back in Stable, which would be a misleading name for it.
+ * Stable would be a misleading name for one that flaps, has just scaled without a cooldown, or has too few instances.
  */
 export function describeAutoscaler(system: ScalingSystemData): readonly [status: string, tone: Tone] {
   const { actedAt, actions, change, cooldownLeft, desired, isDesigned, isFlapping, reading, state } = system
@@ -22,6 +22,8 @@ export function describeAutoscaler(system: ScalingSystemData): readonly [status:
   if (isFlapping) return [`Flapping: ${formatCount(actions, 'actions')}`, 'failed']
   if (actedAt >= 0 && change !== 0)
     return [`Scaled ${change > 0 ? 'up' : 'down'} to ${formatNumber(desired)}`, 'caution']
+  if (system.isBlocked) return [`Blocked: saw ${reading}`, system.isOverloaded ? 'failed' : 'caution']
+  if (system.isOverloaded || system.load > system.capacity) return [`Behind: saw ${reading}`, 'caution']
   return [`${label}: saw ${reading}`, tone]
 }
 

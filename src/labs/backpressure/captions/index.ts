@@ -22,6 +22,7 @@ import { keepsConsumersIdle } from '../model/limit.ts'
 import { rateAt } from '../model/producers.ts'
 import { type FullReason, type PressureWorld, totalLost } from '../model/world.ts'
 import type { params } from '../params/index.ts'
+import { describeStarvation, starved } from './starved.ts'
 
 export type PressureRunState = RunState<typeof params, PressureWorld>
 
@@ -140,12 +141,11 @@ const pressuring = defineCaption(
   },
 )
 
-const blocking = defineCaption(
-  'blocking',
-  'caution',
-  ({ depth, outside }: Numbers<'depth' | 'outside'>) =>
-    `The queue became **full**. Its depth is ${formatNumber(depth)}, ` +
-    `and ${formatNumber(outside)} more ${pluralize(outside, 'is', 'are')} blocked at the producers.`,
+const blocking = defineCaption('blocking', 'caution', ({ depth, outside }: Numbers<'depth' | 'outside'>) =>
+  depth + outside === 0
+    ? 'The queue became **full** and blocked the producers, and has since run empty.'
+    : `The queue became **full**. Its depth is ${formatNumber(depth)}, ` +
+      `and ${formatNumber(outside)} more ${pluralize(outside, 'is', 'are')} blocked at the producers.`,
 )
 
 const fullReasons: Readonly<Record<FullReason, string>> = {
@@ -198,7 +198,7 @@ export function caption(run: PressureRunState): Caption {
   const serviceRate = serviceRateOf(run.params)
   const isOverloaded = consumerState === 'stopped' || fullRate > serviceRate
   const queue = describeQueue(run, isOverloaded)
-  if (!isOverloaded) return queue
+  if (!isOverloaded || queue.kind === starved.kind) return queue
   const isSlow = totalSlowdown(run.params) > 1
   const figures = { consumers, depth: run.world.queue.fifo.size, fullRate, serviceRate, isSlow }
   return joinCaptions(queue, (consumerState === 'stopped' ? stopped : overload)(figures, queue.event))
@@ -231,7 +231,9 @@ function describeQueue(run: PressureRunState, isOverloaded: boolean): Caption {
   const notice = () => justLost({}, latest(...losses))
   const heldBack = sum(world.senders.pending)
   const figures = { ...queue, isHalfFull: fifo.size * 2 > values.capacity, heldBack, bottleneck: findBottleneck(run) }
-  return describeBuffers(run) ?? withFailureNotice(accepting(figures, arrival), now - world.lostAt, notice)
+  const summary = withFailureNotice(accepting(figures, arrival), now - world.lostAt, notice, values.offered)
+  const hasRoom = !figures.isHalfFull && figures.bottleneck !== 'limit'
+  return describeBuffers(run) ?? (hasRoom ? describeStarvation(run) : undefined) ?? summary
 }
 
 function describePressure(

@@ -21,6 +21,7 @@ import { keepsConsumersIdle } from '../model/limit.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { accepting, buffer, justLost, onCredit, outOfMemory, type PressureRunState, unbounded } from './index.ts'
+import { describeFeedbackIdle, explainStarvation, starved } from './starved.ts'
 
 type PressureInquiry = Inquiry<typeof params, PressureWorld, PressureEvent>
 
@@ -72,8 +73,9 @@ function listBottlenecks({ params: values, world }: PressureRunState): readonly 
 }
 
 /** Blames the bottlenecks behind a caption or, if they have gone, those of its event. */
-function explainBacklog(inquiry: PressureInquiry, rule: string) {
+function explainBacklog(inquiry: PressureInquiry, queueRule: string) {
   const { caption, findEvent, present } = inquiry
+  const rule = (caption && describeFeedbackIdle(present)) ?? queueRule
   const lasting = caption ? listBottlenecks(present) : []
   // A slider that has since come part of the way back must not lend its value to the event.
   const hasEased = present.params.offered < inquiry.params.offered || present.params.slowdown < inquiry.params.slowdown
@@ -124,6 +126,7 @@ const summarizeEpisode = (_: unknown, { world, params: values }: PressureRunStat
 ]
 
 export const explanations = [
+  explainCaption(starved, (figures, { present }) => ({ rule: explainStarvation(figures, present) })),
   explainCaption(justLost, (_, inquiry) => explainLoss(inquiry)),
   explainCaption(unbounded, explainUnbounded),
   explainCaption(outOfMemory, explainUnbounded),

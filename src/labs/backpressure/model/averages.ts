@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
 
-/** Accumulates mean depth and loss rate since the last settings change, for comparison with theory. */
+/** Accumulates mean depth, loss rate and idle time since the last settings change. */
 export interface Averages {
   since: Millis
   /** Integral of queue depth over time, up to `at`. */
@@ -8,15 +8,23 @@ export interface Averages {
   at: Millis
   offered: number
   lost: number
+  /** The consumers' total busy time at `since`. */
+  readonly worked: Millis
+  /** Their idle time while green signals travelled, and all their idle time when the one that travels now was sent. */
+  feedbackIdle: Millis
+  idleAtSignal: Millis | undefined
 }
 
 /** Starts a new measurement period at `now`. */
-export const createAverages = (now: Millis, offered: number, lost: number): Averages => ({
+export const createAverages = (now: Millis, offered: number, lost: number, worked: Millis): Averages => ({
   since: now,
   area: 0,
   at: now,
   offered,
   lost,
+  worked,
+  feedbackIdle: 0,
+  idleAtSignal: undefined,
 })
 
 /** Adds the time since the last update, spent at `depth`, to the integral. */

@@ -15,6 +15,7 @@ import {
 } from './config.ts'
 import { accumulateBusyTime, dispatchToConsumers, handleWorkDone, startTransmission } from './consumers.ts'
 import { type PressureEvent, type RandomStreamName, streams } from './events.ts'
+import { busyTime } from './idle-time.ts'
 import { beginSending, desiredRateAt, flowKit, resumeProducer, sendBurst, sendTrackedItem } from './producers.ts'
 import {
   broadcastSignal,
@@ -111,7 +112,7 @@ function changed(world: PressureWorld, before: PressureParams, ctx: PressureCont
   for (const index of world.producers.keys()) resumeProducer(world, ctx, index)
   dispatchToConsumers(world, ctx)
   if (params.system === 'inbound') drainInbound(world, ctx)
-  world.averages = createAverages(ctx.now, world.audit.offered, totalLost(world.totals))
+  world.averages = createAverages(ctx.now, world.audit.offered, totalLost(world.totals), busyTime(world, ctx.now))
 }
 
 /** Records a change that raises load or cuts capacity as the cause of subsequent backpressure. */

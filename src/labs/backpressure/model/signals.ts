@@ -5,6 +5,7 @@ import type { Signal } from '../../../engines/backpressure/queue.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { drainInbound } from './admission.ts'
 import { isCompliant, isSignalDriven } from './config.ts'
+import { recordGreenSignal } from './idle-time.ts'
 import { desiredRateAt, flowKit, producerConfigAt, resumeProducer } from './producers.ts'
 import { recordTransitions } from './transitions.ts'
 import type { PressureContext, PressureWorld } from './world.ts'
@@ -22,6 +23,7 @@ export function deliverSignal(
   item: number,
 ): void {
   confirmSignal(world.queue, generation)
+  if (signal === 'green') recordGreenSignal(world, ctx.params.consumers, ctx.now, 'arrived')
   if (!world.designSlot) recordTransitions(world, ctx, item)
   if (ctx.params.system === 'inbound') drainInbound(world, ctx)
   else broadcastSignal(world, ctx, signal, generation, item)

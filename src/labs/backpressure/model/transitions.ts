@@ -4,6 +4,7 @@ import { total } from '../../../kits/flows/counter.ts'
 import { recordStep, recordTrail, stepValue } from '../../../machine/trail.ts'
 import { currentSignal, evaluateDesign } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import { recordGreenSignal } from './idle-time.ts'
 import { logSignal } from './in-flight.ts'
 import { isValidTransition } from './invariants.ts'
 import { type PressureContext, type PressureWorld, totalLost } from './world.ts'
@@ -59,6 +60,7 @@ function sendSignal(world: PressureWorld, ctx: PressureContext, item: number, ge
   const delay = ctx.params.system === 'inbound' ? 0 : ctx.params.feedbackDelay
   const signal = currentSignal(world)
   generations.announced = generation
+  if (signal === 'green') recordGreenSignal(world, ctx.params.consumers, ctx.now, 'sent')
   if (delay > 0) logSignal(world.signalLog, signals.indexOf(signal), ctx.now, ctx.now + delay)
   ctx.recordPart(signalParts[signal], item, queue.fifo.size, delay)
   ctx.after(delay, { type: 'hear', signal, generation, item })

@@ -167,7 +167,7 @@ export function createWorld(params: PressureParams, now: Millis, draw: number): 
     signalLog: createSignalLog(),
     tracked: createTracking(),
     activity: createActivityLog(),
-    averages: createAverages(now, 0, 0),
+    averages: createAverages(now, 0, 0, 0),
     totals: totals(),
     lostAt: NaN,
     audit: { offered: 0, accepted: 0, blocked: 0, inService: 0, ended: 0, watermarkViolations: 0 },

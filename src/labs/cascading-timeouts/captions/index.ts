@@ -140,7 +140,7 @@ export function caption(run: ChainRunState): Caption {
   const { failed, offered, rejected: refused } = run.world.requests.served
   const { service, showsHarm = true } = describeService(run)
   const summary = joinCaptions(service, describeRetryCondition(run, service))
-  if (showsHarm || !isRecentFailure(run.now - run.world.stats.failedAt)) return summary
+  if (showsHarm || !isRecentFailure(run.now - run.world.stats.failedAt, run.params.arrivalRate)) return summary
   // The count continues the sentence about C, and comes and goes with the waste that it stands in for.
   return { ...joinCaptions(summary, failedRequests({ failed, offered, refused }, findHarm(run))), kind: summary.kind! }
 }

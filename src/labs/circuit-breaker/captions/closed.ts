@@ -64,7 +64,7 @@ function describeProgress(progress: Progress): string {
 export const tolerating = defineCaption('tolerating', 'caution', (progress: Progress) => {
   if (progress.isNear) return describeProgress(progress)
   return progress.bad > 0
-    ? `${ALLOWS}, since failures are below its threshold. A call failed a moment ago.`
+    ? `${ALLOWS}, since failures are below its threshold. A call failed recently.`
     : `${ALLOWS}. A recent failure is not in its current count.`
 })
 
@@ -134,7 +134,9 @@ export function closedCaption(run: BreakerRunState): Caption {
     return overflowing({ lock: run.params.lock }, latest(threads.overflows))
   const progress = measureProgress(run)
   if (progress.isSlow) return tolerating(progress, latest(machine.succeeds, machine.tolerates))
-  if (progress.isNear || isRecentFailure(now - world.failedAt))
+  // Probes have already shown the recovery from a failure that came before the breaker closed.
+  const rate = world.failedAt >= world.breaker.since ? run.params.arrivalRate : 0
+  if (progress.isNear || isRecentFailure(now - world.failedAt, rate))
     return tolerating(
       progress,
       latest(machine.tolerates, flow.fails, flow.uncounted, flow.probeFails, flow.probeWeighs, flow.probeUncounted),

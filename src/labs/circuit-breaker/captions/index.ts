@@ -79,9 +79,9 @@ function describeOverload({ last, latest, now, params: values, world }: BreakerR
   return overloadCycle({ backendRate, arrivalRate, state: world.audit.state }, latest(machine.opens, machine.opensSlow))
 }
 
-function classifyBackend({ now, params: { backend }, world }: BreakerRunState): keyof typeof backendTexts {
+function classifyBackend({ now, params: { arrivalRate, backend }, world }: BreakerRunState): keyof typeof backendTexts {
   if (backend === 'down') return backend
   const { expired, wasted } = countWastedWork(world)
   if (expired > 0 && wasted > 0) return 'overloaded'
-  return backend === 'up' && isRecentFailure(now - world.failedAt) ? 'failing' : backend
+  return backend === 'up' && isRecentFailure(now - world.failedAt, arrivalRate) ? 'failing' : backend
 }

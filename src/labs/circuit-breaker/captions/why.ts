@@ -1,8 +1,15 @@
-import { formatCount, formatDuration, formatNumber, formatTimestamp } from '../../../base/units.ts'
-import { createExplainers, type DecisionEvidence, type FollowUpStats, type Inquiry } from '../../../contract/account.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
+import {
+  type Cause,
+  createExplainers,
+  type DecisionEvidence,
+  type FollowUpStats,
+  type Inquiry,
+} from '../../../contract/account.ts'
 import { selectTone } from '../../../contract/caption.ts'
 import type { Occurrence } from '../../../contract/run-state.ts'
 import { breakerMachine } from '../../../engines/circuit-breaker/machine.ts'
+import { requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { openUntil } from '../../../engines/circuit-breaker/statistics.ts'
 import { CLIENT_ERROR, CONNECTION_ERROR, SERVER_ERROR, TIMEOUT } from '../../../kits/faults.ts'
 import { blameReasons, type Reason } from '../../../kits/reasons.ts'
@@ -68,8 +75,32 @@ function describeChange({ caption, present, world }: BreakerInquiry): string | u
 
 /** Blames what the results behind a transition met, and says if the breaker or the backend has changed since. */
 function explainTransition(effect: string, results: number, inquiry: BreakerInquiry) {
-  const { causes, present: recovery } = blame(effect, rankObstacles(inquiry.world, results), inquiry)
-  return { causes, present: describeChange(inquiry) ?? recovery }
+  const { causes = [], present: recovery } = blame(effect, rankObstacles(inquiry.world, results), inquiry)
+  return { causes: [...causes, blameSlowThreshold(inquiry)], present: describeChange(inquiry) ?? recovery }
+}
+
+function blameSlowThreshold({
+  params: { serviceTime, slowAfter },
+  world,
+}: BreakerInquiry): Cause<typeof params> | undefined {
+  if (!world.config.slow || slowAfter > serviceTime) return undefined
+  return {
+    blames: [{ setting: 'slowAfter', harmless: params.slowAfter.max }],
+    text:
+      `A healthy call takes about ${formatDuration(serviceTime)}, ` +
+      `but the slow-call threshold is ${formatDuration(slowAfter)}.`,
+  }
+}
+
+/** Says why the probes could not decide within the half-open timeout. */
+function explainHalfOpenTimeout({ params: values, world: { config } }: BreakerInquiry): string {
+  const needed = config.halfOpenPolicy === 'rate' ? requiredProbeCount(config) : config.probesToClose
+  const probes = `Closing needs ${formatCount(needed, 'probes')}`
+  const timeout = `the half-open timeout of ${formatDuration(config.halfOpenLongest)}`
+  if (values.loadShape === 'steady' && (values.arrivalRate * config.halfOpenLongest) / 1000 <= needed - 1)
+    return `${probes}, but at ${formatQuantity(values.arrivalRate, '/s')} too few calls arrive within ${timeout}.`
+  const permits = config.probes > 0 && config.probes < needed ? `, sent ${config.probes} at a time` : ''
+  return `${probes}${permits}, and too few had ended within ${timeout}.`
 }
 
 /** Maximum number of badges in the Why panel. */
@@ -146,6 +177,15 @@ export const explanations = [
     rule: 'An open breaker lets the backend’s queue drain, but a closed one passes on the full load.',
   })),
   explainCaption(tripped, ({ isProbing, seen = RECENT_CALLS }, inquiry) => {
+    if (inquiry.occurrence?.part === machine.givesUp) return undefined
+    const { params: values, world } = inquiry.present
+    if (!isProbing && inquiry.params.backend !== 'up' && values.backend === 'up') {
+      const wait = formatDuration(Math.round(openUntil(world.breaker, world.config) - world.breaker.since))
+      return {
+        ...explainTransition('Calls failed or were slow', seen, inquiry),
+        rule: `The breaker opened for a recovery timeout of ${wait}, and cannot notice a recovery before that ends.`,
+      }
+    }
     const expiry = isProbing ? inquiry.present.latest(machine.halfOpens) : undefined
     return (
       expiry && { ...explainTransition('Calls failed or were slow', seen, inquiry), rule: inquiry.present.tell(expiry) }
@@ -173,6 +213,9 @@ export const explanations = [
       const opening = inquiry.findEarlier([machine.opens, machine.opensSlow, machine.reopens])
       return opening && explainTransition('Failed or slow calls had opened the breaker', opening.values.seen, inquiry)
     },
+  }),
+  defineEvent([machine.givesUp, machine.presumes], {
+    account: (_, inquiry) => ({ rule: explainHalfOpenTimeout(inquiry) }),
   }),
   defineEvent([machine.reopens], {
     account: ({ values: { failures, seen, wait } }, inquiry) => ({

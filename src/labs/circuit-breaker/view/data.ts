@@ -1,7 +1,7 @@
 import { formatCount, formatNumber, type Millis } from '../../../base/units.ts'
 import { formatCountdown } from '../../../contract/guard.ts'
 import type { View } from '../../../contract/lab.ts'
-import { requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
+import { failureThreshold, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { measureTripProgress, openUntil } from '../../../engines/circuit-breaker/statistics.ts'
 import { type ActivityEntry, recentActivity } from '../../../kits/activity-log.ts'
 import { rateAt } from '../../../kits/load.ts'
@@ -103,8 +103,10 @@ function describeStatus(world: BreakerWorld, now: Millis, end: Millis): BreakerS
 }
 
 function counting({ breaker, config, history }: BreakerWorld, now: Millis): BreakerStatus {
-  const { calls, failures, limit, missing } = measureTripProgress(breaker, config, now)
-  const awaitsMinimum = missing > 0 && failures > 0 && failures >= limit
+  const { calls, failures, missing } = measureTripProgress(breaker, config, now)
+  // A rate is first evaluated over the minimum number of calls.
+  const limit = failureThreshold(config, calls + missing)
+  const awaitsMinimum = missing > 0 && failures > 0 && failures >= failureThreshold(config, calls)
   const condition = awaitsMinimum ? `needs ${formatCount(calls + missing, 'calls')}` : `opens at ${formatNumber(limit)}`
   const max = config.trip === 'rate' || config.window === 'time' ? MAX : Math.min(MAX, config.windowCalls)
   return {

@@ -1,6 +1,6 @@
 import { formatDuration, formatRoundedDuration, type Millis } from '../../../base/units.ts'
 import { type Caption, defineCaption } from '../../../contract/caption.ts'
-import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import { asStandIn, findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { isLeader } from '../../../engines/lock/election.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { findSetback } from '../model/obstacles.ts'
@@ -12,6 +12,8 @@ const { election } = partRegistry.parts
 
 /** How long the caption reports a leader change. */
 const CAPTION_DURATION: Millis = 6000
+/** A response that takes this much longer than usual counts as missing. */
+const LATE_RESPONSE: Millis = 1000
 
 const twoLeaders = defineCaption(
   'twoLeaders',
@@ -29,9 +31,9 @@ const stopped = defineCaption(
     'There is no leader until a candidate finds the Lease expired.',
 )
 
-const leaderless = defineCaption(
+const leaderless = defineCaption<{ readonly hadLeader: boolean }>(
   'leaderless',
-  'idle',
+  ({ hadLeader }) => (hadLeader ? 'caution' : 'idle'),
   () => '**No leader**: candidates wait until the Lease has been unchanged for the lease duration.',
 )
 
@@ -62,34 +64,59 @@ export function electionCaption(run: RunState<typeof params, LockWorld>): Captio
   const { latest, now, world } = run
   const [first, second] = world.actors.filter(({ candidate }) => isLeader(candidate))
   const stop = findRecent(run, now - run.last(election.wins), election.stops)
-  if (!first) return stop ? stopped(stop.values, stop) : leaderless({})
+  const renewal = latest(election.renewed, election.wins)
+  if (!first)
+    return stop ? stopped(stop.values, stop) : leaderless({ hadLeader: renewal !== undefined }, asStandIn(renewal))
   const { candidate, lock, pausedUntil } = first
   const leader = lock.number
   if (second) return twoLeaders({ leader, rival: second.lock.number }, latest(election.wins))
   const win = findRecent(run, CAPTION_DURATION, election.wins)
-  if (win?.values.client === leader) return elected({ ...win.values, reason: run.tell(win) }, win)
-  if (now < pausedUntil)
-    return leaderPaused({ leader, pauseLeft: pausedUntil - now }, latest(election.renewed, election.wins))
+  if (win?.values.client === leader && now >= pausedUntil) return elected({ ...win.values, reason: run.tell(win) }, win)
+  if (now < pausedUntil) return leaderPaused({ leader, pauseLeft: pausedUntil - now }, renewal)
   if (candidate.deadline !== Infinity && candidate.hasRead)
     return notRenewing({ leader }, latest(election.checks, election.fails))
-  const { retryPeriod } = run.params
-  return leading({ leader, leaderTransitions: lock.token, retryPeriod }, latest(election.renewed, election.wins))
+  const { apiTime, latency, renewDeadline, retryPeriod } = run.params
+  // A renewal without a response fails only at its request timeout, which is half of the deadline.
+  const pendingFor = now - (candidate.deadline - renewDeadline)
+  if (pendingFor > LATE_RESPONSE + apiTime + 2 * latency) return notRenewing({ leader }, asStandIn(renewal))
+  return leading({ leader, leaderTransitions: lock.token, retryPeriod }, renewal)
 }
 
 const explainFailedRenewal = ({ now, world }: RunState<typeof params, LockWorld>, client: number) =>
   listCauses(`Client ${client} could not renew the Lease`, findSetback(actorOf(world, client).obstacles, now))
 
-const rule = 'Another candidate takes over once it has seen no renewal for the lease duration.'
+const describeTakeover = ({ params: { leaseDuration } }: RunState<typeof params, LockWorld>): string =>
+  `Another candidate takes over once it has seen no renewal for the lease duration of ${formatDuration(leaseDuration)}.`
 
 export const electionExplanations = [
   explainCaption(twoLeaders, ({ leader, rival }, { present: { world } }) => ({
     causes: explainLockLoss(world, world.groundTruth.holder[0] === leader ? rival : leader),
     rule: 'A leader stops only at its renew deadline, even if another candidate has taken over the Lease.',
   })),
-  explainCaption(leaderPaused, ({ leader }, { present }) => ({ causes: explainFailedRenewal(present, leader), rule })),
-  explainCaption(notRenewing, ({ leader }, { present }) => ({ causes: explainFailedRenewal(present, leader), rule })),
-  explainCaption(leaderless, () => ({ rule: 'No candidate has found the Lease free or expired yet.' })),
-  explainCaption(leading, () => ({ rule })),
+  explainCaption(leaderPaused, ({ leader }, { present }) => ({
+    causes: explainFailedRenewal(present, leader),
+    rule: describeTakeover(present),
+  })),
+  explainCaption(notRenewing, ({ leader }, { present }) => ({
+    causes: explainFailedRenewal(present, leader),
+    rule: describeTakeover(present),
+  })),
+  explainCaption(
+    leaderless,
+    (
+      _,
+      {
+        present: {
+          params: { leaseDuration, retryPeriod },
+        },
+      },
+    ) => ({
+      rule:
+        `Candidates check the Lease about every ${formatDuration(retryPeriod)}, ` +
+        `and take it once it is free or has been unchanged for ${formatDuration(leaseDuration)}.`,
+    }),
+  ),
+  explainCaption(leading, (_, { present }) => ({ rule: describeTakeover(present) })),
   defineEvent([election.stops], {
     account: ({ values: { client, deadline } }, run) => ({
       causes: explainFailedRenewal(run, client),

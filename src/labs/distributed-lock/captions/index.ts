@@ -1,10 +1,11 @@
 import { formatCount, formatDuration, formatNumber, type Millis, pluralize } from '../../../base/units.ts'
 import { type Caption, defineCaption, selectTone } from '../../../contract/caption.ts'
 import { asStandIn, findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import { isHolding } from '../../../engines/lock/client.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { findAssumedHolder } from '../model/faults.ts'
-import { actorOf, type LockWorld } from '../model/world.ts'
+import type { LockWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { explainCaption, explainLockLoss, sources } from './causes.ts'
 import { electionCaption, electionExplanations } from './election.ts'
@@ -50,14 +51,15 @@ const gaveUp = defineCaption(
 
 /** `owner` is the client that the service lists, and `user` the one that thinks it holds the lock. 0 is nobody. */
 type Holding = Numbers<'owner' | 'user' | 'userToken' | 'pauseLeft' | 'waiting'> &
-  Readonly<Record<'hasSeveralLocks' | 'isOwnerWaiting', boolean>>
+  Readonly<Record<'hasSeveralLocks' | 'isOtherLock' | 'isOwnerWaiting', boolean>>
 
 /** The lock changes hands faster than a sentence can be read, so one kind covers every ordinary moment. */
 const holding = defineCaption(
   'holding',
   ({ owner, user, pauseLeft }) => (user === 0 ? 'idle' : selectTone({ suspect: user !== owner || pauseLeft > 0 })),
-  ({ owner, user, userToken, pauseLeft, waiting, hasSeveralLocks, isOwnerWaiting }: Holding) => {
-    const lock = hasSeveralLocks ? 'the first lock' : 'the lock'
+  ({ owner, user, userToken, pauseLeft, waiting, hasSeveralLocks, isOtherLock, isOwnerWaiting }: Holding) => {
+    const first = hasSeveralLocks ? 'the first lock' : 'the lock'
+    const lock = isOtherLock ? 'a lock' : first
     const queue = describeWaiting(waiting)
     if (user === 0 && isOwnerWaiting) return `Client ${owner} **has been granted** ${lock}, but does not know it yet.`
     if (user === 0)
@@ -86,7 +88,7 @@ function isBeforeCrash({ last, world }: LockRunState, { time }: { readonly time:
   return crashedAt > time && (world.groundTruth.orphanedAt[0]! >= 0 || last(life.expires) > crashedAt)
 }
 
-/** Reports the most harmful recent event, or else who holds the first lock. */
+/** Reports the most harmful recent event, or else a stale holder, or else who holds the first lock. */
 export function caption(run: LockRunState): Caption {
   const [harm] = harms.flatMap(([part, report]) => {
     const event = findRecent(run, CAPTION_DURATION, part)
@@ -96,7 +98,11 @@ export function caption(run: LockRunState): Caption {
   if (run.params.service === 'election') return harm ?? electionCaption(run)
   const { gaveUp: count, gaveUpAt } = run.world.totals
   const notice = () => gaveUp({ gaveUp: count }, run.latest(clientParts.givesUp))
-  return harm ?? describeExpiry(run) ?? withFailureNotice(describeHolder(run), run.now - gaveUpAt, notice)
+  // A timeout stays current until some client gets a lock, and until its own client is likely to have asked again.
+  const sinceTimeout = run.now - gaveUpAt
+  const isCurrent =
+    count > 0 && (!(run.last(clientParts.obtains) > gaveUpAt) || sinceTimeout < 2 * run.params.thinkTime)
+  return harm ?? describeExpiry(run) ?? withFailureNotice(describeHolder(run), isCurrent ? 0 : sinceTimeout, notice)
 }
 
 function describeExpiry(run: LockRunState): Caption | undefined {
@@ -113,8 +119,11 @@ function describeExpiry(run: LockRunState): Caption | undefined {
 function describeHolder({ latest, now, params: values, world }: LockRunState): Caption {
   const waiters = world.actors.filter(({ lock }) => lock.state === 'asking' || lock.state.startsWith('waiting'))
   const waiting = waiters.length
-  const assumed = findAssumedHolder(world)
-  const owner = world.groundTruth.holder[0] as number
+  const { holder } = world.groundTruth
+  const stale = world.actors.find(({ lock }) => isHolding(lock) && holder[lock.resource] !== lock.number)
+  const assumed = stale ?? findAssumedHolder(world)
+  const resource = assumed?.lock.resource ?? 0
+  const owner = holder[resource] as number
   if (!assumed && (world.groundTruth.orphanedAt[0] as number) >= 0) {
     const crash = latest(clientParts.crashes)
     return orphaned({ owner, waiting }, crash?.values.client === owner ? crash : asStandIn(crash))
@@ -126,16 +135,26 @@ function describeHolder({ latest, now, params: values, world }: LockRunState): C
     userToken: values.fencing === 'none' ? 0 : (assumed?.lock.token ?? 0),
     pauseLeft: Math.max(0, (assumed?.pausedUntil ?? 0) - now),
     waiting,
+    isOtherLock: resource > 0,
     hasSeveralLocks: world.unfenced.length > 1,
     isOwnerWaiting: waiters.some(({ lock }) => lock.number === owner && lock.owner === world.groundTruth.owner[0]),
   }
-  return holding(figures, assumed ? latest(clientParts.obtains) : latest(life.acquires, life.releases, life.expires))
+  if (!assumed) return holding(figures, latest(life.acquires, life.releases, life.expires))
+  const grant = latest(clientParts.obtains)
+  return holding(figures, stale && grant?.values.client !== figures.user ? asStandIn(grant) : grant)
+}
+
+function describeTtl({ actors }: LockWorld, client: number): string {
+  const ttl = actors[client - 1]?.obstacles.ttl
+  return ttl ? `${formatDuration(ttl)} TTL` : 'TTL'
 }
 
 export const explanations = [
-  explainCaption(orphaned, ({ owner }) => ({
+  explainCaption(orphaned, ({ owner }, { present: { world } }) => ({
     causes: [{ blames: sources.crash, text: `Client ${owner} crashed without releasing the lock.` }],
-    rule: 'The service cannot tell a crashed holder from a slow one, so the lock stays taken until it expires.',
+    rule:
+      'The service cannot tell a crashed holder from a slow one, ' +
+      `so the lock stays taken until its ${describeTtl(world, owner)} expires.`,
   })),
   explainCaption(holding, ({ owner, pauseLeft, user }, { occurrence, present: { world } }) => {
     if (user > 0 && user !== owner)
@@ -144,11 +163,9 @@ export const explanations = [
         rule: `The service does not tell client ${user} that its lock has ended, so it works on until a check fails.`,
       }
     if (pauseLeft === 0) return occurrence ? undefined : { rule: 'A lock stays available until a client asks for it.' }
-    const { ttl } = actorOf(world, user).obstacles
-    const limit = ttl > 0 ? `${formatDuration(ttl)} TTL` : 'TTL'
     return {
       causes: [{ blames: sources.pause, text: `Client ${user} was paused while it held the lock.` }],
-      rule: `A paused client sends nothing, so its lock expires unless it resumes within its ${limit}.`,
+      rule: `A paused client sends nothing, so its lock expires unless it resumes within its ${describeTtl(world, user)}.`,
     }
   }),
   ...electionExplanations,

@@ -2,12 +2,14 @@ import { formatCount, formatDuration, formatNumber, formatTimestamp, pluralize }
 import { type Caption, defineCaption, selectTone } from '../../../contract/caption.ts'
 import { asStandIn, type Numbers } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
+import { hasMembershipIncident } from '../diagrams/index.ts'
 import { describeStopRule } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { NEVER } from '../model/world.ts'
 import { defineEvent, explainCaption, explainLostMessages, explainSilence, HEALED } from './causes.ts'
 import {
   describeChange,
+  describeDetection,
   findLatestChange,
   type GossipRunState,
   memberExplanations,
@@ -109,6 +111,10 @@ function describeCluster(run: GossipRunState): Caption {
   const isUrgent = phase === 'spreading' || (phase === 'stopped' && world.number > 0 && progress.obstacle !== 'none')
   const change = isUrgent ? undefined : describeChange(run)
   if (change) return change
+  // A rumor that spreads well must not hide a crash that the cluster is still detecting.
+  const isRoutine = phase !== 'stopped' && progress.obstacle === 'none' && !(world.lastMissed > 0)
+  const incident = isRoutine && hasMembershipIncident(world, values, run.now) ? describeDetection(run) : undefined
+  if (incident) return incident
   if (world.number === 0) return summarizeMembers(run)
   const hasDetector = world.detector !== 'off'
   if (phase === 'stopped')

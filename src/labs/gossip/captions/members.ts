@@ -1,5 +1,6 @@
 import {
   formatCount,
+  formatDuration,
   formatNumber,
   formatRoundedDuration,
   formatTimestamp,
@@ -81,6 +82,24 @@ export function summarizeMembers(run: GossipRunState): Caption {
   return isCalm(summary) ? summary : { ...summary, event: run.latest(rumor.falls, ...accusations) }
 }
 
+/** Tells a recent membership change, or else the observer's list while some node does not know of a crash. */
+export const describeDetection = (run: GossipRunState): Caption | undefined =>
+  describeChange(run) ?? (run.world.stats.unknown.length > 0 ? summarizeMembers(run) : undefined)
+
+/** Names the timers for which the detection of a crash is waiting. */
+function describeDetectionTimers({ params: values, world }: GossipRunState, isSuspected: boolean): string {
+  const { deadAfter, phiThreshold, probeInterval, suspectAfter, suspicionMultiplier } = values
+  if (world.detector === 'phi')
+    return `A member counts as alive until its silence raises phi to ${formatNumber(phiThreshold)}.`
+  if (!world.swim)
+    return `A member is declared dead only after ${formatDuration(suspectAfter + deadAfter)} without a heartbeat.`
+  const interval = formatDuration(probeInterval)
+  return isSuspected
+    ? 'A suspect is declared dead only after the suspicion timeout, ' +
+        `at least ${formatNumber(suspicionMultiplier)} probe intervals of ${interval}.`
+    : `Each node probes one member every ${interval}, so a crash goes unnoticed until a probe of that node fails.`
+}
+
 /** Maximum number of history badges in the Why panel. */
 const MAX_BADGES = 6
 const badges = [
@@ -119,6 +138,9 @@ export const memberExplanations = [
       `that has been dead for over ${formatRoundedDuration(present.params.gossipToDead)}.`
     return present.params.reconnects ? undefined : { rule, present: HEALED }
   }),
+  explainCaption(membership, ({ seenSuspect }, { present }) =>
+    present.world.stats.undetected.length > 0 ? { rule: describeDetectionTimers(present, seenSuspect > 0) } : undefined,
+  ),
   explainCaption(membership, ({ watcher }, { occurrence }) =>
     occurrence && occurrence.part !== rumor.falls
       ? undefined

@@ -32,7 +32,11 @@ function membersHighlight({ replicas, sources, stats }: GossipWorld): Highlight 
 const RECOVERY_TIME: Millis = 6000
 
 /** Whether a crash, a partition or a death is the news. A scenario that replays one rumor at an interval is about that rumor. */
-function hasMembershipIncident(world: GossipWorld, { rumorEvery, rumorRate }: GossipParams, now: Millis): boolean {
+export function hasMembershipIncident(
+  world: GossipWorld,
+  { rumorEvery, rumorRate }: GossipParams,
+  now: Millis,
+): boolean {
   const { detector, replicas, stats } = world
   if (detector === 'off' || (rumorRate === 0 && rumorEvery > 0)) return false
   const [, suspect = 0, dead = 0] = stats.stateCounts

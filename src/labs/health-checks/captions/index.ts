@@ -181,7 +181,7 @@ export function caption(run: HealthRunState): Caption {
   const summary = cause ? joinCaptions({ ...cause, event }, explained) : explained
   const { dependency, refused, replica } = run.world.totals
   const notice = () => failures({ failed: dependency + refused + replica }, findLatestProbe(run))
-  return withFailureNotice(summary, run.now - run.world.failedAt, notice)
+  return withFailureNotice(summary, run.now - run.world.failedAt, notice, run.params.arrivalRate)
 }
 
 /** The latest removal or kill, as an arrow of the container diagram if that shows the replica. */

@@ -1,4 +1,11 @@
-import { formatCount, formatNumber, formatQuantity, formatTimestamp, pluralize } from '../../../base/units.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatNumber,
+  formatQuantity,
+  formatTimestamp,
+  pluralize,
+} from '../../../base/units.ts'
 import { type Account, createExplainers, type DecisionEvidence, type FollowUpStats } from '../../../contract/account.ts'
 import { hasKind, selectTone } from '../../../contract/caption.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -21,6 +28,7 @@ import type { params } from '../params/index.ts'
 import { dependencyNames, listCauses } from './causes.ts'
 import { churn, ejectionLimit, empty, failures, hanging, overloaded, panic, restartStorm, slowProbes } from './index.ts'
 import { checksFail, countAvailable, faulty, type HealthRunState, status } from './status.ts'
+import { describeEarlyKill, describeLongWait, getRoutingTimers } from './timers.ts'
 
 type HealthAccount = Account<typeof params>
 type PodValues = { readonly replica: number } | { readonly container: number }
@@ -94,20 +102,21 @@ function describeLivenessScope(run: HealthRunState, replicas: readonly Replica[]
 }
 
 /** Explains a lasting shortage from what was recorded for each pod that is restarting or out of rotation. */
-function explainShortage(run: HealthRunState, rule: string, service?: number): HealthAccount {
+function explainShortage(run: HealthRunState, rule: string, services?: readonly number[]): HealthAccount {
   const { replicas, rotations } = run.world
   const source = routingProbe(run)
-  const own = replicas.filter(({ host }) => service === undefined || getServiceIndex(host) === service)
+  const own = replicas.filter(({ host }) => services?.includes(getServiceIndex(host)) ?? true)
   const recorded = own.flatMap((replica) => {
     if (isRestarting(replica, run)) return [replica.restartCause]
     if (isAvailable(run.world, replica.host) && !rotations[getServiceIndex(replica.host)]!.panic) return []
     const { verdict, last } = getCheckState(replica, source)
     if (verdict === 'fail' || last !== 'pass') return [replica.failures[source] ?? replica.restartCause]
-    return isAvailable(run.world, replica.host) ? [] : [replica.requestFailure]
+    if (isAvailable(run.world, replica.host)) return []
+    return [replica.container.ready ? replica.requestFailure : replica.restartCause]
   })
   return {
     causes: listCauses(recorded, 'fewer pods could serve requests'),
-    rule: describeLivenessScope(run, own) ?? rule,
+    rule: describeLivenessScope(run, own) ?? describeEarlyKill(run, own) ?? describeLongWait(run, own) ?? rule,
   }
 }
 
@@ -128,21 +137,29 @@ export const explanations = [
   explainCaption(faulty, ({ fault, faultyPod: host, isProbed, isServing }, { present }) => {
     const causes = listCauses([{ reason: fault, host }], 'it could not serve requests')
     if (!isServing)
-      return { causes, rule: `The load balancer sends no requests to ${hostName(host)} while it is out of rotation.` }
+      return {
+        causes,
+        rule:
+          describeLongWait(present, [present.world.replicas[host]!]) ??
+          `The load balancer sends no requests to ${hostName(host)} while it is out of rotation.`,
+      }
     if (fault === 'gray')
       return { causes, rule: `The checks of ${hostName(host)} pass, so no probe notices that it fails requests.` }
-    const threshold = present.params.rotationBy === 'active' ? present.params.lbFall : present.params.readyFall
+    const { fall, period } = getRoutingTimers(present)
     const rule = isProbed
-      ? `A pod stays in rotation until it has failed ${formatCount(threshold, 'probes')} in a row.`
+      ? `A pod stays in rotation until it has failed ${formatCount(fall, 'probes')} in a row, ` +
+        `and is probed every ${formatDuration(period)}.`
       : UNPROBED_RULE
     return { causes, rule }
   }),
   explainCaption(empty, (_, { present }) => {
-    const [first, ...others] = serviceNames.flatMap((_, service) =>
+    const services = serviceNames.flatMap((_, service) =>
       present.world.rotations[service]!.size === 0 ? [service] : [],
     )
-    const rule = 'A service with no pod in rotation rejects every request, until a pod passes its probes again.'
-    return explainShortage(present, rule, others.length > 0 ? undefined : first)
+    const rule =
+      'A service with no pod in rotation rejects every request, ' +
+      `until a pod passes its probes, which run every ${formatDuration(getRoutingTimers(present).period)}.`
+    return explainShortage(present, rule, services)
   }),
   explainCaption(restartStorm, (_, { present }) => ({
     causes: listCauses(
@@ -153,6 +170,8 @@ export const explanations = [
     ),
     rule:
       describeLivenessScope(present, present.world.replicas) ??
+      describeEarlyKill(present, present.world.replicas) ??
+      describeLongWait(present, present.world.replicas) ??
       'Kubernetes restarts a pod that exits or keeps failing its liveness or startup probe, after a growing backoff.',
   })),
   explainCaption(panic, ({ panicThreshold }, { present }) =>
@@ -236,7 +255,9 @@ export const explanations = [
       const { container: now } = inquiry.present.world.replicas[host]!
       return {
         causes: listCauses([restartCause], 'probes failed'),
-        rule: `${streak}, so Kubernetes killed the pod’s process.`,
+        rule:
+          (inquiry.caption && describeEarlyKill(inquiry, [inquiry.world.replicas[host]!])) ??
+          `${streak}, so Kubernetes killed the pod’s process.`,
         present:
           now.generation !== killed.generation && now.state !== 'waiting' ? 'It has since restarted.' : undefined,
       }

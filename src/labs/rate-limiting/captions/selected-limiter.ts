@@ -4,12 +4,25 @@ import { selectedBranch } from '../diagrams/algorithm-flow.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { limiterIndex } from '../model/lanes.ts'
 import { levelNow } from '../model/levels.ts'
+import { roundLength } from '../model/schedule.ts'
 import type { LimiterParams } from '../params/index.ts'
 import { getQuotaStatus } from '../view/quota-status.ts'
 import { findDecision, type LimiterRunState } from './limiters.ts'
 
 /** How long the caption explains a rejection. It spans the gap between the bursts of Play. */
 const NOTICE_DURATION: Millis = 4500
+
+/** Under sparser traffic it lasts for this many calls, or a little longer than the gap between bursts. */
+const NOTICE_CALLS = 9
+const NOTICE_ROUNDS = 1.125
+
+function noticeDuration(settings: LimiterParams): Millis {
+  const { background, pattern, patternCalls, patternRate } = settings
+  const hasRounds = pattern === 'bursts' || pattern === 'straddler'
+  const rate = background + (hasRounds || pattern === 'none' ? 0 : patternRate)
+  if (hasRounds && patternCalls > 0) return Math.max(NOTICE_DURATION, NOTICE_ROUNDS * roundLength(settings))
+  return Math.max(NOTICE_DURATION, rate > 0 ? (1000 * NOTICE_CALLS) / rate : 0)
+}
 
 /** Why each limiter allows calls, and why it rejects them. */
 const reasons: Readonly<Record<LimiterParams['focus'] | 'local', readonly [allows: string, rejects: string]>> = {
@@ -88,7 +101,7 @@ export function describeSelected(run: LimiterRunState): Caption {
   const { now, params: settings, world } = run
   const rule = selectedBranch(settings) === 'local' ? 'local' : settings.focus
   const lane = limiterIndex[settings.focus]
-  if (now - world.rejectedAt[lane]! < NOTICE_DURATION) {
+  if (now - world.rejectedAt[lane]! < noticeDuration(settings)) {
     const rejection = findDecision(run, 'rejects')
     return rejecting({ rule, inOutage: rejection?.part === partRegistry.parts.algorithm['outageRejects'] }, rejection)
   }

@@ -17,7 +17,7 @@ function burstTime(params: LimiterParams, round: number, index: number, offset: 
   return (2 * round + 1) * window - offset - spread + (index * spread) / calls
 }
 
-const roundLength = ({ pattern, patternEvery, window }: LimiterParams): Millis =>
+export const roundLength = ({ pattern, patternEvery, window }: LimiterParams): Millis =>
   pattern === 'bursts' ? patternEvery : 2 * window
 
 /** Schedules the next background call. */

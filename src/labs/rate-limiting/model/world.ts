@@ -99,8 +99,8 @@ export interface LimiterWorld extends HasDesignSlot {
   waiting: number
   /** The last manually set token balance. `at` is −1 if there is none. */
   readonly manualTokens: { at: Millis; tokens: number }
-  /** The last manual burst: its time, its size, and each limiter's allowed count before it. */
-  readonly burst: { at: Millis; calls: number; readonly before: Float64Array }
+  /** The last manual burst. By limiter, it has the allowed count before it and its calls not rejected at once. */
+  readonly burst: { at: Millis; calls: number; readonly before: Float64Array; readonly most: Float64Array }
 }
 
 /**
@@ -177,7 +177,7 @@ export function createWorld(params: LimiterParams, now: Millis): LimiterWorld {
     weights: new Float64Array(params.users),
     waiting: 0,
     manualTokens: { at: -1, tokens: 0 },
-    burst: { at: -1, calls: 0, before: new Float64Array(LIMITER_COUNT) },
+    burst: { at: -1, calls: 0, before: new Float64Array(LIMITER_COUNT), most: new Float64Array(LIMITER_COUNT) },
   }
 }
 

@@ -244,7 +244,9 @@ function describeLeaders(run: ClusterRunState, leading: Leading): Caption {
 function describeFailures(run: ClusterRunState, leading: Leading, leader: number): Caption | undefined {
   const { now, world } = run
   const { failedAt, nodes, replicas, stalls, writes } = world
-  const outcome = (['unanswered', 'refused'] as const).find((key) => isRecentFailure(now - failedAt[key]))
+  const outcome = (['unanswered', 'refused'] as const).find((key) =>
+    isRecentFailure(now - failedAt[key], run.params.writeRate || run.params.readRate),
+  )
   if (!outcome) return undefined
   const noun = writes[outcome] > 0 ? 'writes' : 'reads'
   const counts = world[noun]

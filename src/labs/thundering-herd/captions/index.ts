@@ -125,7 +125,7 @@ export function caption(run: HerdRunState): Caption {
   const fault = describeFault(run)
   if (fault) return fault
   const summary = describeCache(run)
-  if (!isRecentFailure(run.now - failedAt)) return summary
+  if (!isRecentFailure(run.now - failedAt, (1000 * run.params.clients) / run.params.readEvery)) return summary
   // A reader that runs its own query times out without taking an edge.
   const failure = run.latest(read.givesUp, read.fails)
   const event = failure?.time === failedAt && summary.event?.part !== refresh.repeats ? failure : summary.event

@@ -46,6 +46,8 @@ export interface ScalingSystemData {
   /** The change in instance count and the reading behind the decision that the caption reports. */
   readonly change: number
   readonly reading: string
+  /** Whether a limit or a stabilization window kept that decision from adding the instances that it recommended. */
+  readonly isBlocked: boolean
   readonly state: ScalerState
   /** When the autoscaler last read a metric, and when it last scaled. NaN if it has not. */
   readonly readAt: Millis
@@ -146,6 +148,10 @@ export function readSystem(world: ScalingWorld, params: ScalingParams, now: Mill
     isFlapping: isFlapping(world, now),
     change: reported ? reported.desired - reported.current : 0,
     reading: describeReading(world, reported),
+    isBlocked:
+      reported !== undefined &&
+      reported.wanted > reported.desired &&
+      (reported.outcome === 'bounded' || params.policy === 'hpa'),
     state: scaler.state,
     readAt: params.metricFault === 'gone' ? NaN : (lastDecision(decisionLog)?.at ?? NaN),
     actedAt: findRecentAction(world, now)?.at ?? NaN,
