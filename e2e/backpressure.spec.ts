@@ -14,14 +14,16 @@ test('backpressure from a slow network propagates through the buffers', async ({
   expect(errors).toEqual([])
 })
 
-test('the tab of the buffers keeps the run, and offers the setting and the fault that fills them', async ({ page }) => {
+test('the tab of the buffers keeps a changed run, and offers the example that fills them', async ({ page }) => {
   await openAt(page, '/backpressure/play?acts=3000:slowdown=4', 9000)
   await openView(page, 'Multi-level backpressure')
-  await page.getByRole('button', { name: /^Set Network buffers/ }).click()
-  const offer = button(page, 'Slow only the network')
-  await expect(offer).toBeVisible()
   await expect.poll(() => clockOf(page)).toBe(9000)
-  await offer.click()
+  await button(page, 'Open example').click()
+  await button(page, 'Slow network').click()
   await runUntil(page, page.locator('[data-state="os"].d-current:visible'))
-  await expect(offer).toHaveCount(0)
+  await expect(button(page, 'Open example')).toHaveCount(0)
+  await button(page, 'Pause').click()
+  await openView(page, 'Overview')
+  await button(page, 'Leave example').click()
+  await expect.poll(() => clockOf(page)).toBe(9000)
 })

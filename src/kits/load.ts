@@ -18,6 +18,8 @@ export interface Load {
   readonly peakShare: number
   /** A Poisson process, or evenly spaced arrivals. */
   readonly arrivals: 'poisson' | 'even'
+  /** How many calls each arrival brings, at the same mean rate of calls. Defaults to 1. */
+  readonly simultaneous?: number
 }
 
 type Shape = Omit<Load, 'arrivals'>
@@ -124,4 +126,4 @@ export function timeAfterDemand(load: Load, now: Millis, demand: number): Millis
 
 /** Returns the time of the next open-loop arrival, or Infinity if the rate is 0. */
 export const nextArrival = (load: Load, now: Millis, random: Random): Millis =>
-  timeAfterDemand(load, now, load.arrivals === 'poisson' ? random.exponential(1) : 1)
+  timeAfterDemand(load, now, (load.simultaneous ?? 1) * (load.arrivals === 'poisson' ? random.exponential(1) : 1))

@@ -3,89 +3,143 @@ import { hasBeenTaken } from '../../src/app/diagram/last-taken.ts'
 import { isTabInactive, listActivatingSettings } from '../../src/contract/display/layout.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
+import type { DecisionTable } from '../../src/labs/autoscaling/view/data/matrix.ts'
 import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
-import { HintFollower } from '../conclusions/hint-follower.ts'
-import { drag, type Gesture, openPlay, playParams, playScenario, playUntil } from '../contract/play-session.ts'
-import { startRun } from '../contract/running.ts'
+import type { Amount } from '../../src/labs/rate-limiting/view/amounts.ts'
+import type { SideBySideData } from '../../src/labs/rate-limiting/view/data.ts'
+import { findMatchingPreset, presetScenario } from '../../src/scenario/scenario.ts'
+import { drag, openPlay, playParams, playUntil } from '../contract/play-session.ts'
+import { type Visit, visitTab } from './tab-visit.ts'
 
-/** Seconds of playback: when the user first acts, and how long they watch after their last gesture. */
-const HINT_AT = 2
-const WATCHED = 18
+/** The button to press, and what the tab must then show. `vary` repeats the visit with other settings. */
+type Outcome = readonly [
+  button: string,
+  subject: string,
+  check: (visit: Visit, vary: (set: ParamValues) => Visit) => void,
+]
 
-/** An arrow of the tab's diagram, or what the data of its view contains. */
-type Sign = string | RegExp
+/** Expects arrows to fire for the first time in this order. */
+const fires =
+  (...expected: readonly string[]) =>
+  ({ arrows }: Visit) =>
+    expect([...new Set(arrows)].filter((arrow) => expected.includes(arrow))).toEqual(expected)
 
-interface Expectation {
-  /** What the trouble makes the tab show. */
-  readonly shows: Sign
-  /** The hint does not cause that, so the tab must offer what does. */
-  readonly byOffer?: true
-}
+/** Expects a view to show something that it did not show at first. */
+const comesToShow =
+  (sign: RegExp) =>
+  ({ views }: Visit) =>
+    expect(views.findIndex((view) => sign.test(JSON.stringify(view)))).toBeGreaterThan(0)
 
-/** For each exercise, its three tabs. */
-const exercises: Record<string, Record<string, Expectation>> = {
+/** Gossip's tabs are tested in its own folder. */
+const exercises: Record<string, Record<string, Outcome>> = {
   'circuit-breaker': {
-    machine: { shows: 'opens' },
-    flow: { shows: 'limitReached' },
-    threads: { shows: 'stamps' },
+    machine: ['kill', 'the breaker opens, and then probes', fires('opens', 'halfOpens')],
+    flow: [
+      'kill',
+      'failures reach the threshold, and calls get the fallback',
+      fires('fails', 'limitReached', 'standsIn'),
+    ],
+    threads: [
+      'kill',
+      'threads take one permit together, unless the lock makes them wait',
+      (visit, vary) => {
+        expect(visit.probe('extraProbes')).toBeGreaterThanOrEqual(2)
+        expect(visit.highlights.flatMap(({ current }) => current)).toContain('stampede')
+        const locked = vary({ lock: true })
+        fires('waits', 'wakes')(locked)
+        expect(locked.probe('probesSent')).toBeGreaterThan(0)
+        expect([locked.probe('extraProbes'), locked.probe('lostUpdates')]).toEqual([0, 0])
+      },
+    ],
   },
   'rate-limiting': {
-    side: { shows: /"refused":[1-9]/ },
-    bucket: { shows: 'refuses' },
-    gates: { shows: 'denies' },
+    side: [
+      'burst',
+      'bucket and window pass a burst at once, and the queue evenly',
+      ({ views }) => {
+        const { arrivals, rows } = views[60] as SideBySideData
+        const [at] = arrivals.find(([, calls]) => calls === 25)!
+        const atBurst = (amounts: readonly Amount[]) => new Map(amounts).get(at)
+        expect(rows.map(({ name, passed, rejected }) => [name, atBurst(passed), atBurst(rejected)])).toEqual([
+          ['Token bucket', 10, 15],
+          ['Sliding window (log)', 8, 17],
+          ['Leaky bucket (queue)', 1, 14],
+        ])
+        expect(rows[2]!.passed.slice(-11)).toEqual(Array.from({ length: 11 }, (_, index) => [at + index * 500, 1]))
+        expect(rows.flatMap(({ resets }) => resets)).toEqual([])
+      },
+    ],
+    bucket: ['burst', 'calls take tokens until none is left', fires('takes', 'lacks', 'refuses')],
+    gates: [
+      'flood',
+      'one of three buckets runs empty, and the other users are served',
+      ({ highlights, probe }, vary) => {
+        const { first, second, third } = highlights.at(-1)!.levels!
+        expect(first).toBeLessThan(0.1)
+        expect(Math.min(second!, third!)).toBeGreaterThan(0.5)
+        expect(probe('refusedByUser')).toBeGreaterThan(100)
+        expect(probe('rejectedOthers')).toBe(0)
+        expect(vary({ userRate: 25 }).probe('rejectedOthers')).toBeGreaterThan(0)
+      },
+    ],
   },
   'distributed-lock': {
-    acquisition: { shows: 'retry', byOffer: true },
-    life: { shows: 'expires' },
-    fencing: { shows: /stale/ },
+    acquisition: [
+      'pause',
+      'the paused client is followed, and a denied attempt is retried',
+      ({ arrows, highlights }) => {
+        expect(highlights.some(({ notes }) => notes!['client']!.endsWith('paused'))).toBe(true)
+        expect(arrows.join()).toContain('held,retry')
+      },
+    ],
+    life: [
+      'pause',
+      'the lock expires and is acquired again',
+      ({ arrows }) => expect(arrows.join()).toMatch(/expires.*acquires/),
+    ],
+    fencing: ['pause', 'the storage rejects a stale token', comesToShow(/stale/)],
   },
   backpressure: {
-    machine: { shows: 'presses' },
-    flow: { shows: 'yellow' },
-    outbound: { shows: 'slowsDown', byOffer: true },
+    machine: ['stop', 'backpressure starts', fires('presses')],
+    flow: ['stop', 'the signal reaches the producers, which pause', (visit) => {
+fires('hearsFirst')(visit)
+expect([visit.probe('rate1'), visit.probe('rate2')]).toEqual([0, 0])}],
+    outbound: [
+      'slowNetwork',
+      'the buffers fill in turn, until the clients stop',
+      (visit) => {
+        fires('osSignals', 'tcpSignals', 'slowsDown')(visit)
+        expect([visit.probe('rate1'), visit.probe('lost')]).toEqual([0, 0])
+      },
+    ],
   },
   autoscaling: {
-    decision: { shows: 'applies' },
-    machine: { shows: 'added' },
-    matrix: { shows: /"outcome":"applied"/ },
-  },
-  gossip: {
-    spread: { shows: /"lost":[1-9]/ },
-    merge: { shows: /"state":"dead"/ },
-    detection: { shows: /"state":"dead"/ },
+    decision: ['surge', 'high CPU leads to scaling', fires('above', 'applies')],
+    machine: ['surge', 'instances are added', fires('exceeds', 'added')],
+    matrix: [
+      'surge',
+      'the lit row decides',
+      ({ views }) => {
+        const lit = (views as DecisionTable[]).map(({ live, past: [last], rows }) => {
+          const { change } = rows.find(({ key }) => key === live)!
+          expect(last!.desired - last!.current).toBe(change)
+          return change
+        })
+        expect(lit).toEqual(expect.arrayContaining([0, 3, -2]))
+      },
+    ],
   },
   'health-checks': {
-    flow: { shows: 'silent' },
-    check: { shows: 'timesOut' },
-    dashboard: { shows: /"rotation":"out"/ },
+    flow: ['dbDown', 'a failed check makes the response 503', fires('fails', 'saysUnhealthy', 'takesOut')],
+    check: ['dbDown', 'a check fails', fires('fails')],
+    dashboard: ['dbDown', 'pods leave the rotation', comesToShow(/"rotation":"out"/)],
   },
 }
 
 const labs: readonly AnyLab[] = await Promise.all(labIds.slice(0, 7).map((id) => loadLabCore(id)))
 
-/** The settings that choosing a tab in Play changes. */
-const activate = (lab: AnyLab, key: string): ParamValues =>
-  Object.fromEntries(listActivatingSettings(lab, key, playParams(lab)))
-
-/** Plays with a tab open until a while after the last gesture. Returns whether it showed the sign, and what it offers. */
-function watch(lab: AnyLab, key: string, sign: Sign, ...gestures: readonly (readonly [number, Gesture])[]) {
-  const scenario = playScenario(lab, activate(lab, key), ...gestures)
-  const run = startRun(lab, scenario)
-  const view = lab.views?.find((candidate) => candidate.key === key)
-  let isShown = false
-  for (let second = 0.5; second <= (gestures.at(-1)?.[0] ?? HINT_AT) + WATCHED; second += 0.5) {
-    const { now, params, tally, world } = playUntil(lab, run, second)
-    isShown ||=
-      typeof sign === 'string'
-        ? tally.counts[lab.partRegistry.names.indexOf(`${key}.${sign}`)]! > 0
-        : sign.test(JSON.stringify(view!.read(world, params as never, now)))
-  }
-  return { isShown }
-}
-
-describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
-  const tabs = exercises[id]!
-  const followHint = new HintFollower(lab).followAll().gestures
+describe.each(Object.entries(exercises))('%s', (id, tabs) => {
+  const lab = labs.find((each) => each.id === id)!
 
   test('has the three tabs of its exercise', () => {
     expect(Object.keys(tabs)).toEqual(lab.layout.exercise)
@@ -101,20 +155,29 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
     }
   })
 
-  test.each(Object.entries(tabs))(
-    '%s moves under the hint, or under the fault that it offers',
-    (key, { shows, byOffer }) => {
-      const calm = watch(lab, key, shows)
-      const hinted = watch(lab, key, shows, ...followHint)
-      expect(calm.isShown).toBe(false)
-      expect(hinted.isShown).toBe(!byOffer)
-    },
-  )
+  for (const [tab, [button, subject, check]] of Object.entries(tabs))
+    test(`${tab} shows within ten seconds that ${subject}`, () => {
+      for (let seed = 0; seed < 5; seed += 1)
+        check(visitTab(lab, tab, button, seed), (set) => visitTab(lab, tab, button, seed, set))
+    })
+})
+
+test('every example belongs to a tab, waits for the button that it names, and has visible controls', () => {
+  for (const lab of labs)
+    for (const { acts, example, fault, key, watch } of lab.presets) {
+      if (!example) continue
+      const scenario = presetScenario(lab, key)
+      expect(lab.layout.exercise).toContain(example.view)
+      expect([acts, findMatchingPreset(lab, scenario)]).toEqual([[], key])
+      expect(watch).toContain(lab.acts[fault![0]]!.label)
+      for (const name of [...(example.dials ?? lab.dials), ...(example.settings ?? [])])
+        expect(lab.params[name].shownWhen?.(scenario.params), name).not.toBe(false)
+    }
 })
 
 test('health checks reports only the states from which an arrow was taken', () => {
   const lab = labs.find(({ id }) => id === 'health-checks')!
-  const { now, params, world } = playUntil(lab, openPlay(lab, {}, [HINT_AT, drag(lab, 'hungShare', 0.5)]), 8)
+  const { now, params, world } = playUntil(lab, openPlay(lab, {}, [2, drag(lab, 'hungShare', 0.5)]), 8)
   const sourcesOf = (name: string) =>
     lab.diagrams.find(({ key }) => key === name)!.highlight(world, params as never, now).sources
   // Readiness fails first, so no pod is killed while it is Ready.

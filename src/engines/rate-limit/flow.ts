@@ -26,8 +26,20 @@ export type BucketEdge = keyof typeof bucketEdges
 export const multiTierFlow = defineFlow({
   title: 'User, IP and global limits',
   rows: {
-    wide: ['. userLimits addressLimits globalLimit', 'request user address global decision allow', '. . . . deny'],
-    tall: ['. request', 'userLimits user', 'addressLimits address', 'globalLimit global', '. decision deny', '. allow'],
+    wide: [
+      'first second third',
+      '. userLimits . addressLimits globalLimit',
+      'request user . address global',
+      '. . . allow decision',
+      '. . . . deny',
+    ],
+    tall: [
+      'first second third',
+      'userLimits user request',
+      'addressLimits address',
+      'globalLimit global',
+      'allow decision deny',
+    ],
   },
   direction: 'LR',
   subject: 'Request',

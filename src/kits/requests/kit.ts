@@ -7,7 +7,15 @@ import { CallKit } from './call-kit.ts'
 import { FINISHED, nextCallNumber, type Requests, USER } from './calls.ts'
 import type { RequestContext, RequestEvent, RequestHooks } from './hooks.ts'
 
-const loadNames = ['arrivalRate', 'loadShape', 'peakFactor', 'peakPeriod', 'peakShare', 'arrivals'] as const
+const loadNames = [
+  'arrivalRate',
+  'loadShape',
+  'peakFactor',
+  'peakPeriod',
+  'peakShare',
+  'arrivals',
+  'simultaneous',
+] as const
 
 /**
  * Adds open-loop users and retry timers to `CallKit`. When a user arrives or a retry is due, `onRequest` creates a call
@@ -43,7 +51,7 @@ export class RequestKit<World extends { readonly requests: Requests }, M extends
     if (generation !== world.requests.generation) return
     this.start(world, ctx)
     world.requests.reservedNumber = call
-    this.#hooks.onRequest(world, USER, 1, ctx)
+    for (let left = ctx.params.simultaneous ?? 1; left > 0; left -= 1) this.#hooks.onRequest(world, USER, 1, ctx)
   }
 
   /** Applies changed parameters: starts any new workers and reschedules arrivals if the load changed. */

@@ -2,6 +2,28 @@ import { PLAY } from '../../contract/play.ts'
 import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
 
+const playParams: Preset<typeof params>['params'] = {
+  loadShape: 'steady',
+  rate: 480,
+  startInstances: 3,
+  minInstances: 2,
+  evaluatePeriod: 5000,
+  metricPeriod: 5000,
+  metricNoise: 0,
+  startUp: 15_000,
+  termination: 10_000,
+  cooldownFrom: 'completion',
+  cooldownUp: 12_000,
+  cooldownDown: 12_000,
+  addStep: 2,
+  removeStep: 2,
+  lower: 0.35,
+  target: 0.7,
+  hpaCpu: 0.65,
+  hpaDownWindow: 60_000,
+  lead: 20_000,
+}
+
 /** Built-in scenarios. The first is the default. */
 export const presets: readonly Preset<typeof params>[] = [
   {
@@ -185,32 +207,38 @@ export const presets: readonly Preset<typeof params>[] = [
     title: 'Play',
     description:
       'Three instances serve a steady load. The autoscaler adds or removes two at a time, and each takes 15 s to start.',
-    params: {
-      loadShape: 'steady',
-      rate: 480,
-      startInstances: 3,
-      minInstances: 2,
-      evaluatePeriod: 5000,
-      metricPeriod: 5000,
-      metricNoise: 0,
-      startUp: 15_000,
-      termination: 10_000,
-      cooldownFrom: 'completion',
-      cooldownUp: 12_000,
-      cooldownDown: 12_000,
-      addStep: 2,
-      removeStep: 2,
-      lower: 0.35,
-      target: 0.7,
-      hpaCpu: 0.65,
-      hpaDownWindow: 60_000,
-      lead: 20_000,
-    },
+    params: playParams,
     acts: [],
     seed: 1,
     speed: 10,
     from: 30_000,
     fault: ['outage'],
     shows: { by: 60_000, parts: { 'decision.between': 10 } },
+  },
+  {
+    key: 'multi-metric',
+    title: 'Scaling on three metrics',
+    watch: 'Press **Add load surge**, and watch the matching row set the number of instances.',
+    description: 'The matrix reads CPU, memory and request rate every 20 s. No cooldown delays its decisions.',
+    example: {
+      view: 'matrix',
+      question: 'How do three metrics make one decision?',
+      settings: ['heavyCpu', 'fullMemory', 'manyRequests'],
+      isShownBy: ({ policy }) => policy === 'matrix',
+    },
+    params: {
+      ...playParams,
+      policy: 'matrix',
+      evaluatePeriod: 20_000,
+      startUp: 10_000,
+      cooldownUp: 0,
+      cooldownDown: 0,
+    },
+    acts: [],
+    seed: 2,
+    speed: 10,
+    from: 30_000,
+    fault: ['surge'],
+    shows: { by: 60_000, parts: { 'decision.between': 2 } },
   },
 ]

@@ -74,4 +74,23 @@ export const acts = {
     flag: 'one item',
     event: () => ({ type: 'sendOne' }),
   },
+  slowNetwork: {
+    label: 'Slow network',
+    help: 'Only one item per second leaves the OS buffer. Applies with sending-side network buffers.',
+    group: 'faults',
+    icon: 'snail',
+    key: 'w',
+    flag: 'network slow',
+    endedBy: 'restoreNetwork',
+    sets: { networkRate: 1 },
+  },
+  restoreNetwork: {
+    label: 'Restore network',
+    help: 'Up to 200 items per second leave the OS buffer again.',
+    group: 'faults',
+    icon: 'wrench',
+    key: 'e',
+    flag: 'network restored',
+    sets: { networkRate: 200 },
+  },
 } as const satisfies Readonly<Record<string, PressureAct>>

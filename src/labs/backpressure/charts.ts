@@ -147,7 +147,7 @@ export const charts: readonly Chart<typeof params>[] = [
 ]
 
 export const timeline: TimelineRows<typeof params> = {
-  signal: ['depth', 'depthByLaw'],
+  signal: ['buffers', { key: 'depth', shownWhen: (values) => !hasBuffers(values) }, 'depthByLaw'],
   response: [
     { ...stateRow('Signal to producers'), shownWhen: ({ reaction }) => reaction !== 'credit' },
     'credit',

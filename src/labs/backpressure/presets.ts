@@ -2,6 +2,21 @@ import { PLAY } from '../../contract/play.ts'
 import type { Preset } from '../../contract/preset.ts'
 import type { params } from './params/index.ts'
 
+const playParams: Preset<typeof params>['params'] = {
+  offered: 5,
+  producers: 2,
+  serviceTime: 100,
+  serviceDistribution: 'constant',
+  capacity: 20,
+  high: 0.5,
+  low: 0.2,
+  feedbackDelay: 300,
+  slowFactor: 4,
+  prefetch: 5,
+  addedDelay: 1000,
+  increase: 0.5,
+}
+
 /** The lab's scenarios. The first one is the default. */
 export const presets: readonly Preset<typeof params>[] = [
   {
@@ -160,23 +175,36 @@ export const presets: readonly Preset<typeof params>[] = [
     key: PLAY,
     title: 'Playground',
     description: 'Two producers use half of the consumer’s capacity. The queue pauses them above its high watermark.',
-    params: {
-      offered: 5,
-      producers: 2,
-      serviceTime: 100,
-      serviceDistribution: 'constant',
-      capacity: 20,
-      high: 0.5,
-      low: 0.2,
-      feedbackDelay: 300,
-      slowFactor: 4,
-      prefetch: 5,
-      addedDelay: 1000,
-      increase: 0.5,
-    },
+    params: playParams,
     acts: [],
     seed: 4,
     fault: ['stop', 'heal'],
     shows: { by: 20_000, parts: { 'flow.finishes': 80 } },
+  },
+  {
+    key: 'multi-level',
+    title: 'Backpressure through three buffers',
+    watch: 'Press **Slow network**, and watch the OS, TCP and application buffers fill in turn.',
+    description: 'Items pass through application, TCP and OS buffers of 20 items each on their way to the network.',
+    example: {
+      view: 'outbound',
+      question: 'How does a slow network reach the clients?',
+      dials: ['offered', 'networkRate'],
+      settings: ['obeys', 'bufferSize', 'reaction'],
+      isShownBy: ({ system }) => system === 'outbound',
+    },
+    params: {
+      ...playParams,
+      system: 'outbound',
+      offered: 12,
+      serviceTime: 30,
+      capacity: 12,
+      feedbackDelay: 100,
+    },
+    acts: [],
+    seed: 1,
+    from: 2000,
+    fault: ['slowNetwork', 'restoreNetwork'],
+    shows: { by: 10_000, parts: { 'flow.finishes': 50 } },
   },
 ]

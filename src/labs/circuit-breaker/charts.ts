@@ -1,7 +1,7 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series } from '../../contract/declare.ts'
 import { stateRow, type TimelineRows } from '../../contract/timeline.ts'
-import { breakerConfigOf } from './model/config.ts'
+import { breakerConfigOf, hasContention } from './model/config.ts'
 import type { BreakerParams, params } from './params/index.ts'
 
 /** Behind a deep backend queue, blocked callers are the main harm, so they replace the recovery time as a metric. */
@@ -90,6 +90,12 @@ export const charts: readonly Chart<typeof params>[] = [
     [series('working', 'in progress'), series('waiting', 'queued', 'dashed')],
     { stepped: true, floor: 10, marks: [referenceLine('workers', ({ workers }) => workers)] },
   ),
+  lines('probes', 'Probes in flight', 'calls', 'No probes yet.', [series('probesOut', 'probes')], {
+    stepped: true,
+    floor: 3,
+    shownWhen: hasContention,
+    marks: [referenceLine('permitted', (values) => breakerConfigOf(values).probes)],
+  }),
 ]
 
 /** Returns the failure count threshold if the trip rule uses this comparison operator. */
@@ -99,7 +105,11 @@ function limitOf(values: BreakerParams, operator: 'atLeast' | 'above'): number |
 }
 
 export const timeline: TimelineRows<typeof params> = {
-  signal: ['failures', { key: 'rates', title: 'Share of calls counted' }],
+  signal: [
+    'probes',
+    { key: 'failures', shownWhen: (values) => !hasContention(values) },
+    { key: 'rates', title: 'Share of calls counted' },
+  ],
   response: [stateRow('Breaker')],
   result: [{ key: 'outcomes', aside: '(those in flight still fail after it opens)', isMain: true }],
 }

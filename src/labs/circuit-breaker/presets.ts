@@ -15,6 +15,18 @@ const flaps = (from: number, every: number, away: number, count: number): Planne
 
 const SERVER_ERROR = 3
 
+const playParams: Preset<typeof params>['params'] = {
+  arrivalRate: 4,
+  arrivals: 'even',
+  connectionErrors: 0,
+  minimumCalls: 5,
+  callTimeout: 1500,
+  serviceTime: 400,
+  serviceDistribution: 'lognormal',
+  serviceVariation: 0.2,
+  queueRoom: 50,
+}
+
 /** Built-in scenarios. The first is the default. */
 export const presets: readonly BreakerPreset[] = [
   {
@@ -187,21 +199,40 @@ export const presets: readonly BreakerPreset[] = [
     key: PLAY,
     title: 'Play',
     description: 'A healthy backend that can serve 25 calls per second, behind a breaker that opens at five failures.',
-    params: {
-      arrivalRate: 4,
-      arrivals: 'even',
-      connectionErrors: 0,
-      minimumCalls: 5,
-      callTimeout: 1500,
-      serviceTime: 400,
-      serviceDistribution: 'lognormal',
-      serviceVariation: 0.2,
-      queueRoom: 50,
-    },
+    params: playParams,
     acts: [],
     seed: 41,
     from: 2000,
     fault: ['kill', 'heal'],
     shows: { by: 10_000, parts: { 'machine.succeeds': 30 } },
+  },
+  {
+    key: 'thread-safety',
+    title: 'Three threads, one permit',
+    watch: 'Press **Take backend down**, and count the probes. Then turn on the **lock**.',
+    description: 'Three threads call the breaker at the same instant, without a lock.',
+    example: {
+      view: 'threads',
+      question: 'What if threads race for one probe?',
+      dials: ['arrivalRate', 'simultaneous'],
+      settings: ['lock', 'sectionTime', 'openWait'],
+      isShownBy: ({ sectionTime }) => sectionTime > 0,
+    },
+    params: {
+      ...playParams,
+      arrivalRate: 3,
+      simultaneous: 3,
+      lock: false,
+      sectionTime: 100,
+      callTimeout: 1000,
+      failuresToOpen: 2,
+      minimumCalls: 2,
+      openWait: 1500,
+    },
+    acts: [],
+    seed: 1,
+    from: 2000,
+    fault: ['kill', 'heal'],
+    shows: { by: 10_000, parts: { 'threads.walksIn': 20 } },
   },
 ]

@@ -20,6 +20,16 @@ const controller: Partial<LockParams> = {
   workTime: 1000,
 }
 
+const playParams: Preset<typeof params>['params'] = {
+  ...steady,
+  workTime: 800,
+  thinkTime: 1500,
+  heartbeat: 500,
+  fencing: 'published',
+  latency: 40,
+  pauseTime: 2500,
+}
+
 /** The lab's scenarios. The first is the default. */
 export const presets: readonly Preset<typeof params>[] = [
   {
@@ -226,18 +236,38 @@ export const presets: readonly Preset<typeof params>[] = [
     key: PLAY,
     title: 'Playground',
     description: 'Three clients share one lock. Heartbeats renew it, and the storage checks fencing tokens.',
-    params: {
-      ...steady,
-      workTime: 800,
-      thinkTime: 1500,
-      heartbeat: 500,
-      fencing: 'published',
-      latency: 40,
-      pauseTime: 2500,
-    },
+    params: playParams,
     acts: [],
     seed: 5,
     fault: ['pause'],
     shows: { by: 20_000, parts: { 'life.acquires': 10, 'life.extends': 10, 'life.releases': 10 } },
+  },
+  {
+    key: 'acquisition',
+    title: 'Denied, then retried',
+    watch: 'Watch a denied client retry. **Pause the holder**, and the diagram follows that client.',
+    description: 'Three busy clients poll for one lock, with exponential backoff and jitter.',
+    example: {
+      view: 'acquisition',
+      question: 'What if the lock is already held?',
+      dials: ['workTime', 'thinkTime'],
+      settings: ['backoff', 'backoffBase', 'acquireTimeout'],
+      isShownBy: ({ service, waiting }) => waiting === 'none' && (service === 'single' || service === 'quorum'),
+    },
+    params: {
+      ...playParams,
+      waiting: 'none',
+      traced: 0,
+      workTime: 1200,
+      thinkTime: 700,
+      latency: 80,
+      backoff: 'equalJitter',
+      backoffBase: 400,
+      acquireTimeout: 30_000,
+    },
+    acts: [],
+    seed: 1,
+    fault: ['pause'],
+    shows: { by: 20_000, parts: { 'acquisition.held': 2, 'acquisition.retry': 2 } },
   },
 ]

@@ -121,4 +121,23 @@ export const acts = {
     flag: 'one call',
     event: () => ({ type: 'tracked' }),
   },
+  flood: {
+    label: 'Flood from user 1',
+    help: 'User 1 sends 20 calls per second, in place of its traffic pattern.',
+    group: 'load',
+    icon: 'megaphone',
+    key: '4',
+    flag: 'user 1 floods',
+    endedBy: 'endFlood',
+    sets: { pattern: 'steady', patternRate: 20 },
+  },
+  endFlood: {
+    label: 'End flood',
+    help: 'Sets user 1’s rate to one call every two seconds.',
+    group: 'load',
+    icon: 'wrench',
+    key: '5',
+    flag: 'flood ends',
+    sets: { patternRate: 0.5 },
+  },
 } as const satisfies Readonly<Record<string, LimiterAct>>

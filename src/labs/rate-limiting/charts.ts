@@ -1,8 +1,9 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
 import { bars, lines, metric, referenceLine, series, when } from '../../contract/declare.ts'
-import type { TimelineRows } from '../../contract/timeline.ts'
+import type { RowDeclaration, TimelineRows } from '../../contract/timeline.ts'
+import { showsEachUser } from './model/users.ts'
 import type { LimiterParams, params } from './params/index.ts'
-import { showsOnlySelected } from './params/limits.ts'
+import { CLASSIC_LIMITERS, listComparedLimiters, showsOnlySelected } from './params/limits.ts'
 import { hasRejectionFormula } from './theory/expected.ts'
 
 const several = ({ users }: LimiterParams): boolean => users > 1
@@ -24,6 +25,10 @@ const windowed = (settings: LimiterParams): boolean =>
   settings.showFixedWindow ||
   settings.showDistributed ||
   (isWindowLimiter(settings) && !showsOnlySelected(settings))
+
+/** Whether one user's calls meet just the three classic algorithms. The timeline then has a row for each. */
+const comparesClassics = (settings: LimiterParams): boolean =>
+  alone(settings) && !showsOnlySelected(settings) && listComparedLimiters(settings).join() === CLASSIC_LIMITERS.join()
 
 /** Headline metrics for the charted limiter. */
 export const metrics: readonly Metric<typeof params>[] = [
@@ -180,9 +185,22 @@ export const charts: readonly Chart<typeof params>[] = [
   ),
 ]
 
+const passedBy = (title: string, probe: string): RowDeclaration<typeof params> => ({
+  key: 'outcomes',
+  id: probe,
+  title,
+  series: [series(probe, 'passed', 'fine')],
+  floor: 12,
+  shownWhen: comparesClassics,
+})
+
 export const timeline: TimelineRows<typeof params> = {
   signal: [
-    { key: 'tokens', isMain: true, shownWhen: when('focus', 'tokenBucket') },
+    {
+      key: 'tokens',
+      isMain: true,
+      shownWhen: (settings) => settings.focus === 'tokenBucket' && !comparesClassics(settings),
+    },
     { key: 'userTokens', isMain: true, shownWhen: when('focus', 'tokenBucket') },
     // A sliding log's count is the calls allowed in the last window, which the next row shows.
     { key: 'count', shownWhen: ({ focus }) => focus !== 'slidingLog' },
@@ -192,6 +210,15 @@ export const timeline: TimelineRows<typeof params> = {
     'ahead',
     { key: 'reasons', aside: '(by limit)' },
   ],
-  response: ['allowedInWindow'],
-  result: ['outcomes', 'users'],
+  response: [
+    'userLanes',
+    { key: 'allowedInWindow', shownWhen: (settings) => !showsEachUser(settings) && !comparesClassics(settings) },
+  ],
+  result: [
+    { key: 'outcomes', shownWhen: (settings) => !comparesClassics(settings) },
+    'users',
+    passedBy('Token bucket', 'bucketAdmitted'),
+    passedBy('Sliding window (log)', 'logAdmitted'),
+    passedBy('Leaky bucket (queue)', 'released'),
+  ],
 }

@@ -19,6 +19,7 @@ import { play } from './play.ts'
 import { presets } from './presets.ts'
 import { probes } from './probes.ts'
 import { solutions } from './solution/index.ts'
+import { tracks } from './tracks.ts'
 import { views } from './view/data.ts'
 import { warnings } from './warnings.ts'
 
@@ -38,6 +39,7 @@ const lab = defineLab({
   views,
   probes,
   charts,
+  tracks,
   metrics,
   layout: {
     openingPreset: 'token-bucket',

@@ -296,4 +296,6 @@ export const probes = {
       ),
   },
   runRefused: decisions('All calls rejected', (totals, lane) => totals.refused[lane]!),
+  bucketAdmitted: ofLane('admitted', 'tokenBucket', 'Allowed by the token bucket'),
+  logAdmitted: ofLane('admitted', 'slidingLog', 'Allowed by the sliding log'),
 } as const satisfies Readonly<Record<string, LimiterProbe>>

@@ -25,6 +25,7 @@ export const facts: CaptionFacts = {
     pauseLeft: (run, figures) =>
       Math.max(0, (worldOf(run).actors[(figures['user'] ?? figures['leader']!) - 1]?.pausedUntil ?? 0) - run.now),
     'holding.waiting': (run) => run.probe('waiting'),
+    denied: (run, { denied }) => (denied ? run.number('acquisition.held', 'client') : 0),
     leader: (run) => leaders(run)[0]!.lock.number,
     rival: (run) => leaders(run)[1]!.lock.number,
     leaderTransitions: (run) => run.number('election.wins', 'transitions'),

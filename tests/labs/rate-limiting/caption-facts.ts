@@ -11,11 +11,7 @@ const laneOf = (run: RunRecorder, limiter: string | undefined) =>
 
 const allowed = lanes.flatMap(({ key }, lane): [string, FigureReader][] => [
   [`summary.${key}`, (run) => worldOf(run).stats.admitted[lane]!],
-  [
-    `burst.${key}`,
-    (run) =>
-      Math.min(worldOf(run).burst.most[lane]!, worldOf(run).stats.admitted[lane]! - worldOf(run).burst.before[lane]!),
-  ],
+  [`burst.${key}`, (run) => worldOf(run).burst.allowed[lane]!],
 ])
 
 export const facts: CaptionFacts = {

@@ -94,19 +94,25 @@ test('rows follow the settings, with naive limiters replacing or following the c
     const run = play(begin(set), 3000)
     return readSideBySide(run.world, run.params, run.now).rows.map(({ name }) => name)
   }
-  expect(names({})).toEqual(['Token bucket', 'Sliding log', 'Sliding counter', 'Fixed window', 'Leaky queue'])
+  expect(names({})).toEqual([
+    'Token bucket',
+    'Sliding window (log)',
+    'Sliding window (counter)',
+    'Fixed window',
+    'Leaky bucket (queue)',
+  ])
   expect(names({ code: 'document', showSlidingLog: false })).toEqual([
     'Token bucket, naive',
-    'Sliding counter',
+    'Sliding window (counter)',
     'Fixed window',
-    'Leaky queue',
+    'Leaky bucket (queue)',
   ])
   expect(names({ code: 'both', showFixedWindow: false, showLeakyQueue: false })).toEqual([
     'Token bucket',
     'Token bucket, naive',
-    'Sliding log',
-    'Sliding log, naive',
-    'Sliding counter',
+    'Sliding window (log)',
+    'Sliding window (log), naive',
+    'Sliding window (counter)',
   ])
 })
 

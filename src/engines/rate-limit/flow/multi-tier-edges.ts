@@ -6,6 +6,8 @@ const tierDecision = {
   rule: '{remaining} remaining, retry after {wait}',
 } as const
 
+const readsBucket = { to: 'user', description: 'Reads this user’s bucket.', numbers: ['request'], quiet: true } as const
+
 /** Edges of the multi-tier flowchart. With sequential charging, the first rejection skips the remaining checks. */
 export const multiTierEdges = {
   asks: { from: 'request', to: 'user', description: 'A request arrives.', numbers: ['request'], quiet: true },
@@ -105,4 +107,7 @@ export const multiTierEdges = {
       'Request {request} was rejected by the global limit, with no refund from earlier limits: retry after {wait}',
     tone: 'refused',
   },
+  readsFirst: { from: 'first', ...readsBucket },
+  readsSecond: { from: 'second', ...readsBucket },
+  readsThird: { from: 'third', ...readsBucket },
 } as const satisfies Readonly<Record<string, FlowEdge<MultiTierNode>>>

@@ -15,6 +15,9 @@ const verdicts: Readonly<Record<ScalingOutcome, string>> = {
   corrected: 'corrected to limits',
 }
 
+const describeResult = ({ current, desired, outcome }: PastDecision): string =>
+  desired === current ? verdicts[outcome] : `${current} → ${desired}`
+
 /** Shows the decision matrix with the matching row highlighted, followed by recent evaluations. */
 export default function MatrixTable({ data }: { readonly data: unknown }) {
   const { isActive, live, past, rows } = data as DecisionTable
@@ -25,7 +28,7 @@ export default function MatrixTable({ data }: { readonly data: unknown }) {
         <caption>
           {isActive
             ? 'Decision matrix. The first matching row applies.'
-            : 'What the matrix would decide for this run’s metrics'}
+            : 'Decision matrix. This run uses another policy, so no row applies.'}
         </caption>
         <thead>
           <tr>
@@ -37,11 +40,11 @@ export default function MatrixTable({ data }: { readonly data: unknown }) {
         </thead>
         <tbody>
           {rows.map((row) => (
-            <Row key={row.key} row={row} live={row.key === live} now={past[0]} />
+            <Row key={row.key} row={row} live={isActive && row.key === live} now={past[0]} />
           ))}
         </tbody>
       </table>
-      <Past past={past} />
+      {isActive && <Past past={past} />}
     </div>
   )
 }
@@ -65,7 +68,10 @@ function Row({ row, live, now }: RowProps) {
       {read(row.cpu, now ? formatPercent(now.cpu) : '')}
       {read(row.memory, now ? formatPercent(now.memory) : '')}
       {read(row.requests, now ? `${formatNumber(Math.round(now.each))}/s` : '')}
-      <td className="change">{signed(row.change)}</td>
+      <td className="change">
+        {signed(row.change)}
+        {live && now && row.change !== 0 && <b>{describeResult(now)}</b>}
+      </td>
     </tr>
   )
 }

@@ -7,6 +7,7 @@ import { QUEUED, rankObstacles } from '../model/obstacles.ts'
 import { RECENT_CALLS } from '../model/world.ts'
 import { countWastedWork, measureTraffic } from '../view/traffic.ts'
 import { type BreakerRunState, closedCaption } from './closed.ts'
+import { describePermitRace } from './permit.ts'
 import { trippedCaption } from './tripped.ts'
 
 const { flow, machine } = partRegistry.parts
@@ -53,7 +54,7 @@ export function caption(run: BreakerRunState): Caption {
       return describeOverload(run) ?? closedCaption(run)
     case 'open':
     case 'halfOpen':
-      return describeOverload(run) ?? trippedCaption(run)
+      return describeOverload(run) ?? describePermitRace(run) ?? trippedCaption(run)
     case 'forcedOpen': {
       const rejectedSince = audit.rejected - milestones.rejectedBefore
       const figures = { forcedAt: run.last(machine.forces), rejectedSince, fallback: run.params.fallback }

@@ -20,9 +20,15 @@ const machineHighlight = ({ breaker, config }: BreakerWorld, _: BreakerParams, n
 
 const flowHighlight = (): Highlight => ({ current: [] })
 
-function threadsHighlight({ breaker, config, threads, totals }: BreakerWorld, { lock }: BreakerParams): Highlight {
+function threadsHighlight(
+  { audit, breaker, config, threads, totals }: BreakerWorld,
+  { lock }: BreakerParams,
+): Highlight {
   return {
-    current: threads.inside > 0 ? ['lock'] : [],
+    current: [
+      ...(threads.queue.size > 0 ? ['line'] : []),
+      ...(!lock && audit.state === 'halfOpen' && audit.probesInFlight > config.probes ? ['stampede'] : []),
+    ],
     notes: {
       state: breakerMachine.states[topLevelState(breaker.state)]?.label ?? breaker.state,
       failures: formatNumber(countedFailures(breaker, config)),
@@ -31,7 +37,7 @@ function threadsHighlight({ breaker, config, threads, totals }: BreakerWorld, { 
       release: lock ? 'release lock' : 'no lock',
       line: formatCount(threads.queue.size, 'calls'),
       wiped: formatNumber(threads.lost),
-      stampede: formatNumber(totals.extraProbes),
+      stampede: formatCount(totals.extraProbes, 'extra probes'),
     },
   }
 }

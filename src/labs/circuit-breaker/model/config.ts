@@ -74,3 +74,7 @@ export function windowSizeLimit(params: ParamValues): { readonly max?: number } 
   const { usesWindow, window, windowCalls } = breakerConfigOf(asRules(params))
   return usesWindow && window === 'calls' ? { max: windowCalls } : {}
 }
+
+/** Whether threads meet in the critical section at every arrival. */
+export const hasContention = ({ sectionTime, simultaneous, threads }: BreakerParams): boolean =>
+  sectionTime > 0 && simultaneous > 1 && threads > 1

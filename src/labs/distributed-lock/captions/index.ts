@@ -50,17 +50,17 @@ const gaveUp = defineCaption(
 )
 
 /** `owner` is the client that the service lists, and `user` the one that thinks it holds the lock. 0 is nobody. */
-type Holding = Numbers<'owner' | 'user' | 'userToken' | 'pauseLeft' | 'waiting'> &
+type Holding = Numbers<'owner' | 'user' | 'userToken' | 'pauseLeft' | 'waiting' | 'denied'> &
   Readonly<Record<'hasSeveralLocks' | 'isOtherLock' | 'isOwnerWaiting', boolean>>
 
 /** The lock changes hands faster than a sentence can be read, so one kind covers every ordinary moment. */
 const holding = defineCaption(
   'holding',
   ({ owner, user, pauseLeft }) => (user === 0 ? 'idle' : selectTone({ suspect: user !== owner || pauseLeft > 0 })),
-  ({ owner, user, userToken, pauseLeft, waiting, hasSeveralLocks, isOtherLock, isOwnerWaiting }: Holding) => {
+  ({ owner, user, userToken, pauseLeft, waiting, denied, hasSeveralLocks, isOtherLock, isOwnerWaiting }: Holding) => {
     const first = hasSeveralLocks ? 'the first lock' : 'the lock'
     const lock = isOtherLock ? 'a lock' : first
-    const queue = describeWaiting(waiting)
+    const queue = denied > 0 ? `client ${denied} was denied, so it retries with backoff` : describeWaiting(waiting)
     if (user === 0 && isOwnerWaiting) return `Client ${owner} **has been granted** ${lock}, but does not know it yet.`
     if (user === 0)
       return owner === 0
@@ -128,6 +128,13 @@ function describeHolder({ latest, now, params: values, world }: LockRunState): C
     const crash = latest(clientParts.crashes)
     return orphaned({ owner, waiting }, crash?.values.client === owner ? crash : asStandIn(crash))
   }
+  const refusal = values.traced === 0 ? latest(partRegistry.parts.acquisition.held) : undefined
+  const isDenied =
+    refusal &&
+    waiters.some(
+      ({ lock, requestedAt }) =>
+        lock.number === refusal.values.client && lock.number !== owner && requestedAt < refusal.time,
+    )
   const figures = {
     owner,
     user: assumed?.lock.number ?? 0,
@@ -136,6 +143,7 @@ function describeHolder({ latest, now, params: values, world }: LockRunState): C
     pauseLeft: Math.max(0, (assumed?.pausedUntil ?? 0) - now),
     waiting,
     isOtherLock: resource > 0,
+    denied: isDenied ? refusal.values.client : 0,
     hasSeveralLocks: world.unfenced.length > 1,
     isOwnerWaiting: waiters.some(({ lock }) => lock.number === owner && lock.owner === world.groundTruth.owner[0]),
   }

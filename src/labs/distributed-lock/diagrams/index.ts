@@ -1,7 +1,6 @@
-import { formatDuration, formatNumber } from '../../../base/units.ts'
+import { formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
-import type { LockClient } from '../../../engines/lock/client.ts'
 import { leasedLockOf } from '../../../engines/lock/lease.ts'
 import { lockOf } from '../../../engines/lock/service.ts'
 import { topLevelState } from '../../../machine/machine.ts'
@@ -54,17 +53,23 @@ function heldNote(state: string, client = 0, token = 0): Readonly<Record<string,
 /** Labels the traced client in a sequence diagram and marks messages whose latest transmission was lost. */
 const sequenceHighlight =
   (sequence: 'acquisition' | 'holding') =>
-  (world: LockWorld, values: LockParams): Highlight => {
+  (world: LockWorld, values: LockParams, now: Millis): Highlight => {
     const client = tracedClient(world, values)
     const lost = arrowByKind.flatMap((part, kind) => {
       const [diagram, key] = (part === undefined ? '' : (partRegistry.names[part] ?? '')).split('.')
       return diagram === sequence && key !== undefined && world.tracking.lost[kind] === 1 ? [key] : []
     })
-    return { current: [], lost, notes: { client: clientLabel(actorOf(world, client).lock) } }
+    return { current: [], lost, notes: { client: clientLabel(actorOf(world, client), now) } }
   }
 
-const clientLabel = ({ number: client, state, token }: LockClient): string =>
-  topLevelState(state) === 'holding' && token > 0 ? `${client}, token ${formatNumber(token)}` : `number ${client}`
+function clientLabel({ lock: { number: client, state, token }, pausedUntil }: ClientActor, now: Millis): string {
+  if (state === 'down') return `${client}, crashed`
+  if (pausedUntil > now) return `${client}, paused`
+  if (state === 'waiting.backoff') return `${client}, backoff`
+  return topLevelState(state) === 'holding' && token > 0
+    ? `${client}, token ${formatNumber(token)}`
+    : `number ${client}`
+}
 
 /** Counts members by top-level state and highlights the occupied nested states, which have no space for a count. */
 function populationHighlight(states: readonly string[], sources: Highlight['sources']): Highlight {

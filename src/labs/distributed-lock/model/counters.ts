@@ -79,6 +79,8 @@ export interface FaultAndCauseState {
   apiDownUntil: Millis
   /** The client that is partitioned from the service, or 0. */
   partitionedClient: number
+  /** The client that was last paused or crashed, or else the first. */
+  affectedClient: number
   /** Per message kind, 1 if the traced client's latest message of that kind was lost. */
   readonly lost: Uint8Array
 }
@@ -138,5 +140,6 @@ export const createFaultAndCauseState = (clients: number, resources: number): Fa
   crashGeneration: 0,
   apiDownUntil: 0,
   partitionedClient: 0,
+  affectedClient: 1,
   lost: new Uint8Array(32),
 })

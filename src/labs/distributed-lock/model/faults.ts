@@ -20,12 +20,19 @@ import { ACQUIRE, EXTEND, READ, RELEASE, UPDATE } from './message-kinds.ts'
 import { ASSUMED_HELD, closeSpan, DOWN, openSpan, PAUSED, WAITING } from './spans.ts'
 import { actorOf, type ClientActor, clientNode, type LockContext, type LockWorld, serverNode } from './world.ts'
 
+/** Diagrams that move on to this client must not show the previous one's lost messages. */
+function markAffected({ tracking }: LockWorld, ctx: LockContext, client: number): void {
+  if (ctx.params.traced === 0 && client !== tracking.affectedClient) tracking.lost.fill(0)
+  tracking.affectedClient = client
+}
+
 /** Pauses a client. An overlapping pause can only extend the current one. */
 function pause(world: LockWorld, ctx: LockContext, actor: ClientActor, duration: Millis): void {
   const { lock, openSpans, pausedUntil } = actor
   const until = ctx.now + duration
   if (lock.state === 'down' || until <= pausedUntil) return
   world.totals.pauses += 1
+  markAffected(world, ctx, lock.number)
   if (pausedUntil <= ctx.now) {
     openSpans[PAUSED] = openSpan(world.spans, PAUSED, lock.number, lock.resource, lock.token, ctx.now)
     actor.obstacles.pausedAt = ctx.now
@@ -88,6 +95,7 @@ function crashProcess(world: LockWorld, ctx: LockContext, actor: ClientActor): v
     if (groundTruth.holder[resource] === lock.number) groundTruth.orphanedAt[resource] = ctx.now
   }
   totals.crashes += 1
+  markAffected(world, ctx, lock.number)
   actor.obstacles.until.crash = ctx.now + ctx.params.restartTime
   crashClient(lock)
   recordClientTransitions(world, lock, ctx)

@@ -137,7 +137,7 @@ export function actorOf(world: LockWorld, client: number): ClientActor {
 
 /** The ID of the client shown in the sequence diagrams and message trace. */
 export const tracedClient = (world: LockWorld, params: LockParams): number =>
-  params.traced < world.actors.length ? params.traced : world.actors.length
+  Math.min(params.traced || world.tracking.affectedClient, world.actors.length)
 
 const createActor = (number: number): ClientActor => ({
   lock: createClient(number),

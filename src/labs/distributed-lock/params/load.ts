@@ -60,7 +60,7 @@ export const loadParams = group('load', {
     '',
     'Traced client',
     'The client shown in the sequence diagrams and Messages view. ' +
-      'Values above the client count select the last client.',
-    { min: 1, max: 16, limits: sizeLimits, advanced: true },
+      '0 follows the client that was last paused or crashed. Values above the client count select the last client.',
+    { min: 0, valueNames: { 0: 'Affected' }, max: 16, limits: sizeLimits, advanced: true },
   ),
 })

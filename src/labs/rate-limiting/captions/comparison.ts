@@ -41,7 +41,7 @@ const burst = defineCaption(
 export function describeBurst(run: LimiterRunState): Caption | undefined {
   const { burst: last, stats } = run.world
   if (last.at < stats.since || last.calls < 2 || run.now - last.at > BURST_DURATION) return undefined
-  const allowed = countAllowed(run, (lane) => Math.min(last.most[lane]!, stats.admitted[lane]! - last.before[lane]!))
+  const allowed = countAllowed(run, (lane) => last.allowed[lane]!)
   return burst({ ...allowed, sent: last.calls, sentAt: last.at }, findDecision(run, 'rejects'))
 }
 

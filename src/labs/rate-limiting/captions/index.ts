@@ -23,6 +23,7 @@ import { backendCapacity, isUnlimited } from '../view/traffic.ts'
 import { describeBurst, describeFairness, describeRandomLoss, summarize } from './comparison.ts'
 import { findDecision, type LimiterRunState, listComparedLimiters, nameInSentence } from './limiters.ts'
 import { describeSelected } from './selected-limiter.ts'
+import { describeUsers } from './users.ts'
 
 const { bucket } = partRegistry.parts
 
@@ -148,7 +149,8 @@ export function caption(run: LimiterRunState): Caption {
     describeBadTtl(run) ??
     describeLargeCost(run) ??
     describeGcraBacklog(run) ??
-    describeWaiting(run)
+    describeWaiting(run) ??
+    describeUsers(run)
   if (showsOnlySelected(run.params)) return recentEvent ?? describeFairness(run) ?? describeSelected(run)
   return recentEvent ?? describeBurst(run) ?? describeFairness(run) ?? describeRandomLoss(run) ?? summarize(run)
 }

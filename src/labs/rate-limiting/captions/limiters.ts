@@ -9,14 +9,22 @@ export type LimiterRunState = RunState<typeof params, LimiterWorld>
 
 const { algorithm, bucket, gates } = partRegistry.parts
 
+/** For labels that do not read as nouns in a sentence. */
+const shortNames: Partial<Record<LaneKey, string>> = {
+  slidingLog: 'sliding log',
+  slidingCounter: 'sliding counter',
+  leakyQueue: 'leaky queue',
+  leakyMeter: 'leaky meter',
+  distributed: 'distributed window',
+}
+
 /** Returns a limiter's name for use in a sentence, such as "the naive token bucket". */
 export function nameInSentence(key: LaneKey): string {
   const lane = limiterIndex[key]
   if (lane === limiterIndex.gates) return 'the multi-tier limiter'
   if (lane === limiterIndex.gcra) return 'GCRA'
-  const { label } = lanes[lane] as LimiterLane
-  const small = label.charAt(0).toLowerCase() + label.slice(1)
-  const name = small === 'distributed' ? 'distributed window' : small
+  const { label, twin } = lanes[lane] as LimiterLane
+  const name = shortNames[lane < FIRST_NAIVE_LIMITER ? key : twin!] ?? label.toLowerCase()
   return lane < FIRST_NAIVE_LIMITER ? `the ${name}` : `the naive ${name}`
 }
 

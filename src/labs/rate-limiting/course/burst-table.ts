@@ -66,7 +66,7 @@ export const burstTable: TableDeclaration<typeof params, LimiterWorld> = {
       'The calls of the first burst are less than 5 s old, so they still fill the log.',
       'The calls of the first burst have all expired, and rejected calls were never logged.',
     ]),
-    row('leakyQueue', 'Leaky queue', 'The waiting calls', [
+    row('leakyQueue', 'Leaky bucket (queue)', 'The waiting calls', [
       'One call is forwarded at once and needs no place in the queue. The others wait as long as there is room.',
       'A call has left the full queue every 500 ms since the first burst, and each freed one place.',
       'The second burst filled the queue again, and a call has left it every 500 ms since.',

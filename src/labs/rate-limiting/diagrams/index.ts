@@ -7,6 +7,7 @@ import { bucketOf, flowchartLimiter } from '../model/buckets.ts'
 import { limiterIndex } from '../model/lanes.ts'
 import { levelNow } from '../model/levels.ts'
 import { listTierLimits, type TierLimit } from '../model/tier-limits.ts'
+import { showsEachUser, userArrows } from '../model/users.ts'
 import { addressOf, type LimiterWorld, selectedUser } from '../model/world.ts'
 import type { LimiterParams, params } from '../params/index.ts'
 import { formatLevel } from '../view/level.ts'
@@ -60,6 +61,8 @@ function customLimitsHighlight(world: LimiterWorld, settings: LimiterParams, now
   }
 }
 
+const userNodes = ['first', 'second', 'third']
+
 function gatesHighlight(world: LimiterWorld, settings: LimiterParams, now: Millis): Highlight {
   if (settings.tierLimits === 'custom') return customLimitsHighlight(world, settings, now)
   const time = now + world.offset
@@ -71,9 +74,14 @@ function gatesHighlight(world: LimiterWorld, settings: LimiterParams, now: Milli
   }
   const user = selectedUser(settings)
   const address = addressOf(settings, user)
+  const buckets = showsEachUser(settings) ? userNodes.slice(0, settings.users) : []
+  const byUser = <T>(read: (left: number) => T): Record<string, T> =>
+    Object.fromEntries(buckets.map((node, index) => [node, read(tokens(0, index + 1))]))
   return {
     current: listFailedChecks(world),
+    levels: byUser((left) => left / settings.userBurst),
     notes: {
+      ...byUser((left) => of(left, settings.userBurst)),
       userLimits: `User ${user}: ${formatNumber(tokens(0, user))} left`,
       addressLimits: `IP ${address}: ${formatNumber(tokens(1, address))} left`,
       globalLimit: of(tokens(2, 0), settings.globalRate),
@@ -130,13 +138,15 @@ export const diagrams: readonly Diagram<typeof params, LimiterWorld>[] = [
   {
     key: 'gates',
     governs: {
-      userRate: ['readsUser', 'userDenies'],
+      userRate: ['readsUser', ...userArrows, 'userDenies'],
       addressRate: ['readsAddress', 'addressDenies'],
       globalRate: ['readsGlobal', 'globalDenies'],
     },
     tab: 'Multi-user limiter',
     highlight: gatesHighlight,
     omits: gatesOmits,
+    unselected: (settings) =>
+      showsEachUser(settings) ? ['readsUser', ...userArrows.slice(settings.users)] : userArrows,
     describeMove: describeTierMove,
     isUnlogged: ({ focus }) => focus !== 'gates',
   },

@@ -18,7 +18,13 @@ export function explainDecision({ configs, limiters: { gates } }: LimiterWorld):
   )
 }
 
-export const describeTierMove = ({ key, world }: Move<typeof params, LimiterWorld>): MoveDetails => ({
+export const describeTierMove = ({
+  key,
+  params: { users },
+  values,
+  world,
+}: Move<typeof params, LimiterWorld>): MoveDetails => ({
+  actor: users > 1 ? `User ${world.lastUser}’s request ${values['request']}` : undefined,
   object: 'limiter',
   reason: key === 'allows' ? undefined : `${capitalize(explainDecision(world))}.`,
 })

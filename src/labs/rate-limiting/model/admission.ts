@@ -7,7 +7,7 @@ import type { ReferenceTokenBucketConfig } from '../../../engines/rate-limit/ref
 import { decideByTiers, type Tiers, type TiersConfig } from '../../../engines/rate-limit/tiers.ts'
 import { type TokenBucket, type TokenBucketConfig, tokensAt } from '../../../engines/rate-limit/token-bucket.ts'
 import { traceMultiTier, traceTokenBucket } from '../../../engines/rate-limit/tracing.ts'
-import { createTrail, recordTrail } from '../../../machine/trail.ts'
+import { createTrail, recordStep, recordTrail } from '../../../machine/trail.ts'
 import { decideByDesign } from '../design/driver.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { auditBalance, auditCharge } from './audit.ts'
@@ -17,6 +17,7 @@ import { appendCall } from './history.ts'
 import { LIMITER_COUNT, limiterIndex } from './lanes.ts'
 import { recordLevels } from './level-history.ts'
 import { recordDecision } from './outcomes.ts'
+import { showsEachUser, userArrows } from './users.ts'
 import { addressOf, keyOf, type LimiterContext, type LimiterWorld } from './world.ts'
 
 const decision = createDecision()
@@ -29,6 +30,7 @@ export function handleCall(world: LimiterWorld, ctx: LimiterContext, user: numbe
   world.lastCallNumber += 1
   const call = world.lastCallNumber
   const key = keyOf(params, user)
+  world.lastUser = user
   world.totals.calls += 1
   if (user === 1) world.totals.first += 1
   const index = key === world.key ? appendCall(world.history, now, call, ctx.number) : -1
@@ -146,9 +148,24 @@ function decideSeveral(world: LimiterWorld, ctx: LimiterContext, call: number, u
     decision,
     gateSteps,
   )
-  recordTrail(gateSteps, partRegistry.parts.gates, ctx)
+  recordTierPath(ctx, call, user)
+  if (!decision.allowed && user <= userArrows.length) {
+    // The reason for a cost that can never fit names no tier.
+    const tier = limiters.gates.decisions.findIndex((each) => each.reason === decision.reason)
+    world.userRejections[user - 1] = { at: ctx.now, reason: configs.gates.tiers[tier]!.name }
+  }
   recordDecision(world, ctx, limiterIndex.gates, call, user, index, decision, params.cost)
   if (decision.reason === 'user') reasons.gateUser += 1
   if (decision.reason === 'address') reasons.gateAddress += 1
   if (decision.reason === 'global') reasons.gateGlobal += 1
+}
+
+/** Records a call's path through the tiers, and whose bucket it read where each user has one in the diagram. */
+function recordTierPath(ctx: LimiterContext, call: number, user: number): void {
+  const { gates } = partRegistry.parts
+  for (let step = 0; step < gateSteps.count; step += 1) {
+    const edge = gateSteps.edges[step]!
+    recordStep(gateSteps, step, gates[edge], ctx)
+    if (edge === 'readsUser' && showsEachUser(ctx.params)) ctx.recordPart(gates[userArrows[user - 1]!], call)
+  }
 }

@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { LIMITER_COUNT } from './lanes.ts'
+import { LIMITER_COUNT, limiterIndex } from './lanes.ts'
 
 /** Number of calls retained. Must be a power of two. */
 const HISTORY_CAPACITY = 1024
@@ -20,6 +20,9 @@ export interface CallHistory {
   readonly free: Float64Array
   readonly current: Float32Array
   readonly previous: Float32Array
+  /** How long an allowed call waits for its token, and in the leaky queue. */
+  readonly tokenDelay: Float32Array
+  readonly queueDelay: Float32Array
   /** Total number of records appended. */
   total: number
 }
@@ -34,8 +37,18 @@ export const createCallHistory = (): CallHistory => ({
   free: new Float64Array(HISTORY_CAPACITY),
   current: new Float32Array(HISTORY_CAPACITY),
   previous: new Float32Array(HISTORY_CAPACITY),
+  tokenDelay: new Float32Array(HISTORY_CAPACITY),
+  queueDelay: new Float32Array(HISTORY_CAPACITY),
   total: 0,
 })
+
+/** Returns a limiter's column of delays, if it can delay a call. */
+export const delaysOf = (history: CallHistory, lane: number): Float32Array | undefined =>
+  lane === limiterIndex.leakyQueue
+    ? history.queueDelay
+    : lane === limiterIndex.tokenBucket
+      ? history.tokenDelay
+      : undefined
 
 /** Maps a history index to its ring buffer slot. */
 export const historySlot = (index: number): number => index & (HISTORY_CAPACITY - 1)

@@ -107,10 +107,9 @@ function handleAction(world: LimiterWorld, event: ActionEvent, ctx: LimiterConte
 function burst(world: LimiterWorld, calls: number, user: number, ctx: LimiterContext): void {
   world.burst.at = ctx.now
   world.burst.calls = calls
-  world.burst.before.set(world.stats.admitted)
-  const refusedBefore = [...world.stats.refused]
+  world.burst.first = world.lastCallNumber + 1
+  world.burst.allowed.fill(0)
   for (let i = 0; i < calls; i += 1) handleCall(world, ctx, Math.min(user, ctx.params.users))
-  world.burst.most.set(refusedBefore.map((before, lane) => calls - (world.stats.refused[lane]! - before)))
 }
 
 /** Sets the selected key's token balance as of now, capped at the capacity. */

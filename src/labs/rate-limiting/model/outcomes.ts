@@ -2,7 +2,7 @@ import type { RateLimitDecision } from '../../../engines/rate-limit/decision.ts'
 import { recordActivity } from '../../../kits/activity-log.ts'
 import { branchKeys, selectedBranch } from '../diagrams/algorithm-flow.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { storeDecision } from './history.ts'
+import { delaysOf, historySlot, storeDecision } from './history.ts'
 import { limiterIndex } from './lanes.ts'
 import { recordAllowedUnits } from './metrics.ts'
 import { isTracked, trackDecision } from './tracked-call.ts'
@@ -39,7 +39,7 @@ export function recordDecision(
   decision: RateLimitDecision,
   units: number,
 ): void {
-  const { stats, totals, history } = world
+  const { burst, stats, totals, history } = world
   const { now, params } = ctx
   const admitted = decision.allowed
   const isSelected = lane === limiterIndex[params.focus]
@@ -57,8 +57,11 @@ export function recordDecision(
     if (user === 1) totals[admitted ? 'followedFirst' : 'droppedFirst'] += 1
     else totals[admitted ? 'followedOthers' : 'droppedOthers'] += 1
   }
+  if (admitted && call >= burst.first && call < burst.first + burst.calls) burst.allowed[lane]! += 1
   if (index < 0) return
   storeDecision(history, index, lane, admitted)
+  const delays = delaysOf(history, lane)
+  if (delays) delays[historySlot(index)] = decision.delay
   const own = admitted ? stats.admitted : stats.refused
   own[lane] = (own[lane] as number) + 1
   if (admitted && units > 0) recordAllowedUnits(stats, lane, now, params.window, units)

@@ -16,6 +16,7 @@ import { type CallHistory, createCallHistory } from './history.ts'
 import { FIRST_NAIVE_LIMITER, LIMITER_COUNT } from './lanes.ts'
 import { createLimiterStats, type LimiterStats } from './metrics.ts'
 import { createInFlightPool, type InFlightPool } from './round-trips.ts'
+import { type UserRejection, userArrows } from './users.ts'
 
 export type LimiterContext = SimContext<LimiterParams, LimiterEvent, LimiterRandomStream>
 
@@ -77,6 +78,10 @@ export interface LimiterWorld extends HasDesignSlot {
   trackedLane: number
   /** When each limiter last rejected a call, or NaN. */
   readonly rejectedAt: Float64Array
+  /** For each user that can be drawn, from user 1. */
+  readonly userRejections: (UserRejection | undefined)[]
+  /** Who sent the most recent call. */
+  lastUser: number
   stats: LimiterStats
   /** Statistics from before a restart whose calls can still be in the last window, oldest first. */
   earlierStats: readonly LimiterStats[]
@@ -99,8 +104,8 @@ export interface LimiterWorld extends HasDesignSlot {
   waiting: number
   /** The last manually set token balance. `at` is −1 if there is none. */
   readonly manualTokens: { at: Millis; tokens: number }
-  /** The last manual burst. By limiter, it has the allowed count before it and its calls not rejected at once. */
-  readonly burst: { at: Millis; calls: number; readonly before: Float64Array; readonly most: Float64Array }
+  /** The last manual burst: its time, its size, the number of its first call, and how many each limiter allowed. */
+  readonly burst: { at: Millis; calls: number; first: number; readonly allowed: Float64Array }
 }
 
 /**
@@ -164,6 +169,8 @@ export function createWorld(params: LimiterParams, now: Millis): LimiterWorld {
     tracking: createTracking(),
     trackedLane: 0,
     rejectedAt: new Float64Array(LIMITER_COUNT).fill(NaN),
+    userRejections: userArrows.map(() => undefined),
+    lastUser: 1,
     stats: createLimiterStats(now),
     earlierStats: [],
     audit: createAudit(params.users + 1),
@@ -177,7 +184,7 @@ export function createWorld(params: LimiterParams, now: Millis): LimiterWorld {
     weights: new Float64Array(params.users),
     waiting: 0,
     manualTokens: { at: -1, tokens: 0 },
-    burst: { at: -1, calls: 0, before: new Float64Array(LIMITER_COUNT), most: new Float64Array(LIMITER_COUNT) },
+    burst: { at: -1, calls: 0, first: 0, allowed: new Float64Array(LIMITER_COUNT) },
   }
 }
 

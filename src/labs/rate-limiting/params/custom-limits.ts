@@ -46,7 +46,7 @@ function declareLimit(number: LimitNumber, calls: number, period: number) {
       {
         tokenBucket: ['Token bucket', 'Tokens refill at a constant rate, up to the burst.'],
         fixedWindow: ['Fixed window', 'Resets its count at each window boundary.'],
-        slidingCounter: ['Sliding counter', 'Weights the previous window’s count by its overlap.'],
+        slidingCounter: ['Sliding window (counter)', 'Weights the previous window’s count by its overlap.'],
       },
       { as: 'menu', shownWhen },
     ),

@@ -96,15 +96,15 @@ export const limitParams = group('mechanism', {
     'The limiter used for the picture, diagram, charts, metrics and export.',
     {
       tokenBucket: ['Token bucket', 'Tokens refill at a constant rate, and each call consumes them.'],
-      slidingLog: ['Sliding log', 'Stores the timestamp of every allowed call.'],
+      slidingLog: ['Sliding window (log)', 'Stores the timestamp of every allowed call.'],
       slidingCounter: [
-        'Sliding counter',
+        'Sliding window (counter)',
         'Approximates a sliding log from the counts of the current and the previous window.',
       ],
       fixedWindow: ['Fixed window', 'Resets its count at each window boundary.'],
-      leakyQueue: ['Leaky queue', 'Queues calls and releases them at a constant rate.'],
+      leakyQueue: ['Leaky bucket (queue)', 'Queues calls and releases them at a constant rate.'],
       leakyMeter: [
-        'Leaky meter',
+        'Leaky bucket (meter)',
         'Each call adds to a bucket that drains at a constant rate. A call that would overflow it is rejected.',
       ],
       gcra: ['GCRA', 'Generic cell rate algorithm: stores the theoretical arrival time of the next call.'],
@@ -115,11 +115,11 @@ export const limitParams = group('mechanism', {
     { selectsView: true, as: 'menu' },
   ),
   showTokenBucket: shown('Token bucket', true),
-  showSlidingLog: shown('Sliding log', true),
-  showSlidingCounter: shown('Sliding counter', true),
+  showSlidingLog: shown('Sliding window (log)', true),
+  showSlidingCounter: shown('Sliding window (counter)', true),
   showFixedWindow: shown('Fixed window', true),
-  showLeakyQueue: shown('Leaky queue', true),
-  showLeakyMeter: shown('Leaky meter', false),
+  showLeakyQueue: shown('Leaky bucket (queue)', true),
+  showLeakyMeter: shown('Leaky bucket (meter)', false),
   showGcra: shown('GCRA', false),
   showDistributed: shown('Distributed', false),
   showHybrid: shown('Hybrid', false),
@@ -153,7 +153,7 @@ export const showsOnlySelected = (params: ParamValues): boolean =>
 type Limiter = (typeof selectableLimiters)[number]
 
 /** One limiter of each family: a token bucket, a sliding window and a leaky bucket. */
-const CLASSIC_LIMITERS: readonly Limiter[] = ['tokenBucket', 'slidingLog', 'leakyQueue']
+export const CLASSIC_LIMITERS: readonly Limiter[] = ['tokenBucket', 'slidingLog', 'leakyQueue']
 
 /** The limiters of the side-by-side view. Until the user picks any, it has the selected one and two to compare. */
 export function listComparedLimiters(params: ParamValues): readonly Limiter[] {

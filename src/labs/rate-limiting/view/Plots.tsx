@@ -1,67 +1,113 @@
 import { formatDuration, formatNumber } from '../../../base/units.ts'
 import { computeTimeTicks, type TimeScale } from '../../../view/time-scale.ts'
-import type { LimiterRow, SideBySideData } from './data.ts'
+import type { Amount } from './amounts.ts'
+import type { ComparedRow, SideBySideData } from './data.ts'
 
-const HEAD = 44
+/** Heights in CSS pixels. */
+const HEAD = 40
+const MIN_BAR = 3
+const BRACKET_HEIGHT = 20
+const MIN_LEVEL_PLOT = 70
+/** The fewest calls that fill a plot's height, so that single calls do not look like bursts. */
+const MIN_SCALE = 6
 
 interface PlotProps {
   readonly side: SideBySideData
   readonly x: TimeScale
 }
 
-/** Returns an SVG path that draws the relative path `shape` at each time. */
-const repeatShape = (times: Float64Array, x: TimeScale, y: number, shape: string): string =>
-  Array.from(times, (time) => `M${x(time).toFixed(1)} ${y}${shape}`).join('')
+interface BarsProps extends PlotProps {
+  readonly amounts: readonly Amount[]
+  readonly kind: 'arrived' | 'passed' | 'rejected'
+  readonly base: number
+  /** The height of one call in pixels. */
+  readonly unit: number
+}
 
-/** Draws the time axis of all rows, and the arriving calls as tick marks. */
-export function Arrivals({ side: { boundaries, from, now, times }, x }: PlotProps) {
-  const last = boundaries.at(-1)
+const largest = (amounts: readonly Amount[]): number => Math.max(0, ...amounts.map(([, calls]) => calls))
+
+/** Draws calls as bars, with the number of the largest. Rejections hang below the base line. */
+function Bars({ amounts, base, kind, side, unit, x }: BarsProps) {
+  const direction = kind === 'rejected' ? 1 : -1
+  const heightOf = (calls: number): number => Math.max(MIN_BAR, calls * unit)
+  const width = Math.max(1, Math.min(12, x(side.from + side.interval) - x(side.from) - 1))
+  const most = largest(amounts)
+  const left = x(amounts.findLast(([, calls]) => calls === most)?.[0] ?? 0)
+  const isBefore = left > x(side.now) / 2
   return (
-    <svg height={HEAD} role="img" aria-label={`${times.length} calls shown`}>
+    <g className={`amounts ${kind}`}>
+      <path
+        d={amounts
+          .map(([at, calls]) => `M${x(at).toFixed(1)} ${base}v${direction * heightOf(calls)}h${width}V${base}z`)
+          .join('')}
+      />
+      {most > 2 && (
+        <text
+          x={isBefore ? left - 4 : left + width + 4}
+          y={base + 4 + direction * Math.max(9, heightOf(most) - 5)}
+          style={{ textAnchor: isBefore ? 'end' : 'start' }}
+        >
+          {formatNumber(most)} {kind}
+        </text>
+      )}
+    </g>
+  )
+}
+
+/** Draws the time axis of all rows, and the arriving calls. */
+export function Arrivals({ side, x }: PlotProps) {
+  const { arrivals, from, now } = side
+  const unit = (HEAD - 17) / Math.max(MIN_SCALE, largest(arrivals))
+  return (
+    <svg height={HEAD} role="img" aria-label={`Arriving calls, up to ${largest(arrivals)} at a time`}>
       {computeTimeTicks(from, now, x(now)).map(({ at, text }) => (
-        <text key={at} x={Math.max(12, x(at))} y={25}>
+        <text key={at} x={Math.max(12, x(at))} y={11}>
           {text}
         </text>
       ))}
-      {last !== undefined && (
-        <text x={Math.min(Math.max(x(last), 42), x(now) - 30)} y={11}>
-          window resets
-        </text>
-      )}
-      <path className="turn" d={repeatShape(boundaries, x, 28, `V${HEAD}`)} />
-      <path className="call" d={repeatShape(times, x, HEAD - 3, 'v-12')} />
       <path className="base" d={`M0 ${HEAD - 2.5}H${x(now)}`} />
+      <Bars side={side} x={x} amounts={arrivals} kind="arrived" base={HEAD - 3} unit={unit} />
     </svg>
   )
 }
 
 interface RowProps extends PlotProps {
-  readonly row: LimiterRow
+  readonly row: ComparedRow
   readonly height: number
 }
 
-/** Plots one limiter's level, its limit, and its allowed and rejected calls. */
+/** Plots one limiter's level, if there is room, above the calls that it passed and rejected. All rows share one scale. */
 export function LimiterPlot(props: RowProps) {
   const { height, row, side, x } = props
-  const { curve, decisions, name, top } = row
-  const floor = height - 42
-  const base = height - 26
+  const { curve, name, passed, rejected, resets, top } = row
+  const bottom = height - (side.rows.some(({ bound, peak }) => peak > bound) ? BRACKET_HEIGHT : 2)
+  const floor = height < MIN_LEVEL_PLOT ? 0 : Math.round(bottom / 4)
+  const base = Math.round((floor + 2 + bottom) / 2)
+  const most = largest(side.rows.flatMap((each) => [...each.passed, ...each.rejected]))
+  const bars = { side, x, base, unit: (bottom - base) / Math.max(MIN_SCALE, most) }
   const right = x(side.now)
   // A level above the limit is clipped at the top edge.
-  const y = (level: number): number => Math.max(1, floor - (Math.max(0, level) / top) * (floor - 7))
+  const y = (level: number): number => Math.max(1, floor - (Math.max(0, level) / top) * (floor - 4))
   const points = Array.from(curve, (value, index) => (index % 2 ? y(value) : x(value)).toFixed(1)).join(' ')
-  const decided = (verdict: number) => side.times.filter((_, call) => decisions[call] === verdict)
+  const label = `${name}: up to ${largest(passed)} passed and ${largest(rejected)} rejected at a time`
   return (
-    <svg height={height} role="img" aria-label={`${name}: level, allowed and rejected calls`}>
-      {points && <polygon points={`${x(curve[0]!)} ${floor} ${points} ${x(curve.at(-2)!)} ${floor}`} />}
-      <path className="base" d={`M0 ${floor + 0.5}H${right}M0 ${base + 0.5}H${right}`} />
-      <path className="limit" d={`M0 ${y(top)}H${right}`} />
-      <path className="turn" d={repeatShape(side.boundaries, x, 0, `V${base}`)} />
-      <polyline points={points} />
-      <path className="pending" d={repeatShape(decided(0), x, base, 'v-8')} />
-      <path className="admitted" d={repeatShape(decided(1), x, base, 'v-11a1 1 0 1 1 .1 0')} />
-      <path className="refused" d={repeatShape(decided(2), x, base, 'v3m-2 0l4 5m0-5l-4 5')} />
-      <path className="call" d={`M${right} 0V${base}`} />
+    <svg height={height} role="img" aria-label={label}>
+      {floor > 0 && points && (
+        <>
+          <polygon points={`${x(curve[0]!)} ${floor} ${points} ${x(curve.at(-2)!)} ${floor}`} />
+          <path className="limit" d={`M0 ${y(top)}H${right}`} />
+          <polyline points={points} />
+        </>
+      )}
+      <path className="base" d={`M0 ${base + 0.5}H${right}`} />
+      <path className="turn" d={resets.map((at) => `M${x(at)} 0V${bottom - 12}`).join('')} />
+      {resets.map((at) => (
+        <text key={at} x={Math.min(Math.max(x(at), 42), right - 30)} y={bottom - 2}>
+          window resets
+        </text>
+      ))}
+      <Bars {...bars} amounts={passed} kind="passed" />
+      <Bars {...bars} amounts={rejected} kind="rejected" />
       {row.peak > row.bound && <Bracket {...props} />}
     </svg>
   )

@@ -14,6 +14,7 @@ import './view.css'
 
 /** Minimum plot height and the gap between plots, in CSS pixels. */
 const MIN_PLOT_HEIGHT = 70
+const MIN_NARROW_PLOT_HEIGHT = 44
 const GAP = 10
 /** Up to this width, a limiter's labels move above its plot. */
 const NARROW = 560
@@ -29,6 +30,7 @@ export default function SideBySide({ compact = false, data, params, onSet }: Lab
   const x = createTimeScale(side.from, Math.max(1, side.now), useWidth(plot), 0.5, 14)
   const [across, high] = useSize(rows)
   const aroundPlot = GAP + (across <= NARROW ? LABEL_HEIGHT : 0)
+  const least = across <= NARROW ? MIN_NARROW_PLOT_HEIGHT : MIN_PLOT_HEIGHT
   const each = Math.floor(high / side.rows.length) - aroundPlot
   return (
     <div className="limiters">
@@ -42,11 +44,7 @@ export default function SideBySide({ compact = false, data, params, onSet }: Lab
           <Arrivals side={side} x={x} />
         </div>
       </div>
-      <div
-        className="limiters-rows"
-        ref={rows}
-        style={{ flexBasis: side.rows.length * (MIN_PLOT_HEIGHT + aroundPlot) }}
-      >
+      <div className="limiters-rows" ref={rows} style={{ flexBasis: side.rows.length * (least + aroundPlot) }}>
         {side.rows.map((row) => (
           <section
             key={row.lane}
@@ -57,7 +55,7 @@ export default function SideBySide({ compact = false, data, params, onSet }: Lab
           >
             <Figures row={row} compact={compact} />
             <div className="limiter-plot">
-              <LimiterPlot row={row} side={side} x={x} height={Math.max(MIN_PLOT_HEIGHT, each)} />
+              <LimiterPlot row={row} side={side} x={x} height={Math.max(least, each)} />
             </div>
             <Peak row={row} window={side.window} />
           </section>

@@ -10,6 +10,7 @@ import { describeTierLimit } from '../model/tier-limits.ts'
 import { type LimiterWorld, selectedUser } from '../model/world.ts'
 import type { LimiterParams, params } from '../params/index.ts'
 import { listComparedLimiters, showsOnlySelected } from '../params/limits.ts'
+import { type Amount, countArrivals, countOutcomes, type Intervals, type Outcomes } from './amounts.ts'
 import { buildLevelCurve, nextWindowBoundary } from './curve.ts'
 import { readMechanism } from './mechanism.ts'
 import { getHybridLevels, getQuotaStatus, getTierStatuses } from './quota-status.ts'
@@ -33,28 +34,28 @@ export interface LimiterRow {
   readonly peak: number
   readonly peakAt: Millis
   readonly bound: number
-  /** Per call: 0 pending, 1 allowed, 2 rejected. */
-  readonly decisions: Uint8Array
   /** Alternating times and levels. */
   readonly curve: Float64Array
 }
 
+/** A row with its plot. Only the fixed window has `resets`. */
+export type ComparedRow = LimiterRow & Outcomes & { readonly resets: readonly Millis[] }
+
 /** Data for the side-by-side view. */
-export interface SideBySideData {
-  readonly from: Millis
-  readonly now: Millis
+export interface SideBySideData extends Intervals {
   readonly window: Millis
   readonly arrived: number
   /** Describes which users' calls are shown. */
   readonly sourceLabel: string
-  readonly times: Float64Array
-  readonly boundaries: Float64Array
-  readonly rows: readonly LimiterRow[]
+  readonly arrivals: readonly Amount[]
+  readonly rows: readonly ComparedRow[]
 }
 
 /** The plots span this many windows, subject to a minimum duration. */
 const WINDOWS = 1.6
 const MIN: Millis = 4000
+/** The most bars across a plot. */
+const BARS = 32
 
 /** Says whose calls the statistics count: "from user 6". */
 export const describeSource = ({ countBy, users, watched }: LimiterParams): string => {
@@ -88,37 +89,25 @@ export function readSideBySide(world: LimiterWorld, params: LimiterParams, now: 
   const retained = oldest === 0 ? span : Math.max(MIN, now - (history.time[historySlot(oldest)] as number))
   // A long window holds more calls than the history, which would leave most of the plot empty.
   const from = Math.max(0, now - Math.min(span, retained))
-  const calls: number[] = []
-  for (let index = history.total - 1; index >= oldest; index -= 1) {
-    const at = historySlot(index)
-    if ((history.time[at] as number) < from) break
-    if (history.call[at] !== 0) calls.push(at)
-  }
-  calls.reverse()
+  const range = { from, now, interval: span / BARS / 2 ** Math.floor(Math.log2(Math.max(1, span / retained))) }
+  const boundaries = boundariesBetween(world.rules.at(-1) as LevelCurveSettings, from, now)
+  const rows = listLanes(listComparedLimiters(params), params).map((lane) => rowOf(world, params, lane, from, now))
   return {
-    from,
-    now,
+    ...range,
     window: params.window,
     arrived: world.stats.arrived,
     sourceLabel: describeSource(params),
-    times: Float64Array.from(calls, (at) => history.time[at] as number),
-    boundaries: boundariesBetween(world.rules.at(-1) as LevelCurveSettings, from, now),
-    rows: [
-      ...designRow(world, calls),
-      ...listLanes(listComparedLimiters(params), params).map((lane) => rowOf(world, params, lane, calls, from, now)),
-    ],
+    arrivals: countArrivals(history, range),
+    rows: [...designRow(world), ...rows].map((row) => ({
+      ...row,
+      ...countOutcomes(history, range, row.lane),
+      resets: row.lane === limiterIndex.fixedWindow ? boundaries : [],
+    })),
   }
 }
 
-function decisionsOf({ history }: LimiterWorld, lane: number, calls: readonly number[]): Uint8Array {
-  const bit = 1 << lane
-  const verdict = (at: number): number =>
-    ((history.decided[at] as number) & bit) === 0 ? 0 : ((history.admitted[at] as number) & bit) === 0 ? 2 : 1
-  return Uint8Array.from(calls, verdict)
-}
-
 /** Returns the row for the user's design, which has no level or nominal limit. */
-function designRow(world: LimiterWorld, calls: readonly number[]): readonly LimiterRow[] {
+function designRow(world: LimiterWorld): readonly LimiterRow[] {
   const stats = readDesignStats(world)
   if (!stats) return []
   const { admitted, refused, peak: max, peakAt } = stats
@@ -137,21 +126,13 @@ function designRow(world: LimiterWorld, calls: readonly number[]): readonly Limi
     {
       lane: LIMITER_COUNT,
       name: 'Your limiter',
-      decisions: decisionsOf(world, LIMITER_COUNT, calls),
       ...measured,
       ...unknown,
     },
   ]
 }
 
-function rowOf(
-  world: LimiterWorld,
-  params: LimiterParams,
-  lane: number,
-  calls: readonly number[],
-  from: Millis,
-  now: Millis,
-): LimiterRow {
+function rowOf(world: LimiterWorld, params: LimiterParams, lane: number, from: Millis, now: Millis): LimiterRow {
   const { stats, rules, history } = world
   const { kind, level: word } = lanes[lane] as LimiterLane
   const status = getQuotaStatus(world, params, lane, now)
@@ -172,16 +153,15 @@ function rowOf(
     peak: stats.peak[lane] as number,
     peakAt: stats.peakAt[lane] as number,
     bound: nominalLimit(params, lane),
-    decisions: decisionsOf(world, lane, calls),
     curve: Float64Array.from(curve),
   }
 }
 
 /** Returns the visible window boundaries, or none if they would be too dense. */
-function boundariesBetween(rules: LevelCurveSettings, from: Millis, now: Millis): Float64Array {
+function boundariesBetween(rules: LevelCurveSettings, from: Millis, now: Millis): readonly Millis[] {
   const turns: number[] = []
   for (let turn = nextWindowBoundary(from, rules); turn <= now; turn += rules.window) turns.push(turn)
-  return Float64Array.from(turns.length > 6 ? [] : turns)
+  return turns.length > 6 ? [] : turns
 }
 
 /** The number of limiters that fit in the system view. */
@@ -196,9 +176,9 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
   const drawn = params.focus === 'tokenBucket' ? flowchartLimiter(params.code) : charted
   const others = visibleLimiters(params).filter((lane) => lane !== charted && lane !== drawn)
   const shown = [...new Set([charted, drawn, ...others])].slice(0, SYSTEM_ROWS)
-  const builtIn = shown.map((lane) => rowOf(world, params, lane, [], now, now))
+  const builtIn = shown.map((lane) => rowOf(world, params, lane, now, now))
   // A built-in limiter's gauge inside the box of a user's limiter would be read as that limiter's.
-  const rows = world.designSlot ? designRow(world, []) : builtIn
+  const rows = world.designSlot ? designRow(world) : builtIn
   const isCustom = params.tierLimits === 'custom'
   const hasTiers = params.focus === 'gates' && !world.designSlot
   const limits = (hasTiers ? getTierStatuses(world, params, now) : []).map((tier) => ({

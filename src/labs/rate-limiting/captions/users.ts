@@ -1,0 +1,48 @@
+import { capitalize, type Millis } from '../../../base/units.ts'
+import { formatList } from '../../../base/word-list.ts'
+import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import { findRejectingLimit, showsEachUser } from '../model/users.ts'
+import { findDecision, type LimiterRunState } from './limiters.ts'
+
+/** How long the caption reports a user's rejection. */
+const NOTICE_DURATION: Millis = 4500
+
+const limitNames = { user: 'per-user', address: 'per-IP', global: 'global' }
+
+/** For each user that exists, the limit that rejected it, or `served`. */
+type Outcomes = Readonly<Record<'user1' | 'user2' | 'user3', string | undefined>>
+
+function nameUsers({ user1, user2, user3 }: Outcomes, outcome: string): string {
+  const numbers = [user1, user2, user3].flatMap((each, index) => (each === outcome ? String(index + 1) : []))
+  return numbers.length === 0 ? '' : `${numbers.length === 1 ? 'user' : 'users'} ${formatList(numbers)}`
+}
+
+const usersRejected = defineCaption('usersRejected', 'caution', (outcomes: Outcomes) => {
+  const clauses = Object.entries(limitNames)
+    .filter(([limit]) => nameUsers(outcomes, limit))
+    .map(([limit, name], index) =>
+      index === 0
+        ? `The **${name} limit** rejected calls from ${nameUsers(outcomes, limit)}`
+        : `the ${name} limit from ${nameUsers(outcomes, limit)}`,
+    )
+  const served = nameUsers(outcomes, 'served')
+  return `${clauses.join(', and ')}.${served && ` ${capitalize(served)} lost none.`}`
+})
+
+const usersServed = defineCaption(
+  'usersServed',
+  'fine',
+  () => 'Each user’s calls are within the per-user, per-IP and global limits, so all are **allowed**.',
+)
+
+/** Says who has just been rejected, and at which limit. */
+export function describeUsers(run: LimiterRunState): Caption | undefined {
+  const { now, params, world } = run
+  if (!showsEachUser(params)) return undefined
+  const limits = world.userRejections
+    .slice(0, params.users)
+    .map((each) => findRejectingLimit(each, now - NOTICE_DURATION))
+  if (!limits.some(Boolean)) return usersServed({}, findDecision(run, 'allows'))
+  const [user1, user2, user3] = limits.map((limit) => limit ?? 'served')
+  return usersRejected({ user1, user2, user3 }, findDecision(run, 'rejects'))
+}

@@ -1,0 +1,28 @@
+import type { Millis } from '../../base/units.ts'
+import type { Track } from '../../contract/track.ts'
+import { findRejectingLimit, showsEachUser } from './model/users.ts'
+import type { LimiterWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+/** Rejections that are at most this far apart are drawn as one period. */
+const REJECTION_GAP: Millis = 500
+
+export const tracks: readonly Track<typeof params, LimiterWorld>[] = [
+  {
+    kind: 'lanes',
+    key: 'userLanes',
+    title: 'Limit reached',
+    shownWhen: showsEachUser,
+    looks: {
+      served: { label: 'none', fill: 'tint', tone: 'fine' },
+      user: { label: 'user', fill: 'solid', tone: 'refused' },
+      address: { label: 'IP', fill: 'dashed', tone: 'suspect' },
+      global: { label: 'global', fill: 'hatched', tone: 'failed' },
+    },
+    markLooks: {},
+    count: ({ userRejections, weights }) => Math.min(weights.length, userRejections.length),
+    name: (index) => `User ${index + 1}`,
+    state: ({ userRejections }, index, _, now) =>
+      findRejectingLimit(userRejections[index], now - REJECTION_GAP) ?? 'served',
+  },
+]
