@@ -5,6 +5,7 @@ import { encodeSequenceLink } from '../src/scenario/sharing/sequence.ts'
 import { catalog } from './catalog.ts'
 import { findDiagramDefects } from './diagram-geometry.ts'
 import { test } from './fixtures.ts'
+import { runFor } from './lockstep.ts'
 import {
   button,
   clockOf,
@@ -240,8 +241,7 @@ for (const lab of catalog) {
     )
     for (const { label } of tabs) {
       await openView(page, label)
-      for (const offer of await page.locator('.inactive-notice').getByRole('button', { name: /^Set / }).all())
-        await offer.click()
+      await runFor(page, 0)
       for (const size of [PHONE, LAPTOP]) await checkGeometry(page, label, size)
     }
   })

@@ -101,9 +101,14 @@ const exercises: Record<string, Record<string, Outcome>> = {
   },
   backpressure: {
     machine: ['stop', 'backpressure starts', fires('presses')],
-    flow: ['stop', 'the signal reaches the producers, which pause', (visit) => {
-fires('hearsFirst')(visit)
-expect([visit.probe('rate1'), visit.probe('rate2')]).toEqual([0, 0])}],
+    flow: [
+      'stop',
+      'the signal reaches the producers, which pause',
+      (visit) => {
+        fires('hearsFirst')(visit)
+        expect([visit.probe('rate1'), visit.probe('rate2')]).toEqual([0, 0])
+      },
+    ],
     outbound: [
       'slowNetwork',
       'the buffers fill in turn, until the clients stop',

@@ -10,7 +10,7 @@ import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, BreakerWorld>
 
-const { flow, machine } = partRegistry.parts
+const { flow, machine, threads } = partRegistry.parts
 const { onCaption, onEvent } = createBeatRules<typeof params, BreakerWorld>()
 
 const obstacles: Readonly<Record<number, string>> = {
@@ -149,6 +149,10 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
       onEvent([machine.closes], { role: 'recovery' }, ({ successes }) => [
         'The breaker closed.',
         `${formatCount(successes, 'test calls')} succeeded, so the breaker **closed**. Every call goes to the backend again.`,
+      ]),
+      onEvent([threads.doubles], { role: 'harm', row: 'signal' }, () => [
+        'Threads raced for one permit.',
+        'Without the lock, several threads saw the **same free permit**. Each sent a test call, so the backend got too many.',
       ]),
       onCaption(probeHangs, { role: 'harm' }, () => [
         'A probe is hanging.',

@@ -258,6 +258,7 @@ export const presets: readonly Preset<typeof params>[] = [
       ...playParams,
       waiting: 'none',
       traced: 0,
+      fencing: 'stamped',
       workTime: 1200,
       thinkTime: 700,
       latency: 80,

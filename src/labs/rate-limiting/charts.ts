@@ -185,10 +185,10 @@ export const charts: readonly Chart<typeof params>[] = [
   ),
 ]
 
-const passedBy = (title: string, probe: string): RowDeclaration<typeof params> => ({
+const passedBy = (name: string, probe: string): RowDeclaration<typeof params> => ({
   key: 'outcomes',
   id: probe,
-  title,
+  title: `${name}: calls`,
   series: [series(probe, 'passed', 'fine')],
   floor: 12,
   shownWhen: comparesClassics,

@@ -35,9 +35,9 @@ export const multiTierNodes = {
   },
   deny: { label: 'Deny', description: 'The client gets 429.', shape: 'end', tone: 'refused' },
   userLimits: { label: 'Per user', description: 'Limits that count each user separately.', shape: 'step' },
-  first: { label: 'User 1', description: 'The token bucket of user 1.', shape: 'cell' },
-  second: { label: 'User 2', description: 'The token bucket of user 2.', shape: 'cell' },
-  third: { label: 'User 3', description: 'The token bucket of user 3.', shape: 'cell' },
+  first: { label: 'User 1 tokens', description: 'The token bucket of user 1.', shape: 'cell' },
+  second: { label: 'User 2 tokens', description: 'The token bucket of user 2.', shape: 'cell' },
+  third: { label: 'User 3 tokens', description: 'The token bucket of user 3.', shape: 'cell' },
   addressLimits: { label: 'Per IP', description: 'Limits that count each IP address separately.', shape: 'step' },
   globalLimit: { label: 'Global', description: 'Limits that all requests share.', shape: 'step' },
 } as const satisfies Readonly<Record<string, FlowNode>>

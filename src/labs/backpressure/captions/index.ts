@@ -191,6 +191,13 @@ export const buffer = defineCaption(
     `${describeUpstreamEffect(figures)}.`,
 )
 
+const reachedClients = defineCaption(
+  'reachedClients',
+  'caution',
+  ({ sendRate }: Numbers<'sendRate'>) =>
+    `**Backpressure** has spread from the buffers to the clients, which send ${formatCount(sendRate, 'items')} per second.`,
+)
+
 /** Describes the current state of the queue, and the overload behind it. */
 export function caption(run: PressureRunState): Caption {
   const { consumers, consumerState } = run.params
@@ -247,6 +254,8 @@ function describePressure(
   if (values.reaction === 'ignore') return ignored(queue, event)
   if (values.reaction === 'credit') return onCredit(queue, event)
   const sendRate = sum(world.producers.map((_, index) => rateAt(world, values, index)))
+  if (values.system === 'outbound' && world.chain.buffers.application.backpressured)
+    return reachedClients({ sendRate }, event)
   return pressuring({ isCycling, feedbackDelay: values.feedbackDelay, sendRate }, event)
 }
 

@@ -179,8 +179,10 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
     key: 'acquisition',
     tab: 'Lock acquisition',
     highlight: sequenceHighlight('acquisition'),
-    omits: ({ service, waiting }) =>
-      waiting === 'none' && service !== 'lease' ? ['queued', 'called'] : ['held', 'retry'],
+    omits: ({ fencing, service, waiting }) => [
+      ...(waiting === 'none' && service !== 'lease' ? ['queued', 'called'] : ['held', 'retry']),
+      ...(fencing === 'published' ? [] : ['publish', 'published']),
+    ],
     describeMove: markClient,
   },
   {
