@@ -5,9 +5,11 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import type { DecisionTable } from '../../src/labs/autoscaling/view/data/matrix.ts'
 import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
+import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import type { Amount } from '../../src/labs/rate-limiting/view/amounts.ts'
 import type { SideBySideData } from '../../src/labs/rate-limiting/view/data.ts'
 import { findMatchingPreset, presetScenario } from '../../src/scenario/scenario.ts'
+import { listSteps } from '../contract/explaining/steps.ts'
 import { drag, openPlay, playParams, playUntil } from '../contract/play-session.ts'
 import { type Visit, visitTab } from './tab-visit.ts'
 
@@ -165,6 +167,40 @@ describe.each(Object.entries(exercises))('%s', (id, tabs) => {
       for (let seed = 0; seed < 5; seed += 1)
         check(visitTab(lab, tab, button, seed), (set) => visitTab(lab, tab, button, seed, set))
     })
+})
+
+test.each<[string, string, string, ParamValues, string]>([
+  ['circuit-breaker', 'threads', 'kill', {}, 'sent 3 probes instead of 1'],
+  ['circuit-breaker', 'threads', 'kill', { lock: true }, 'threads took turns'],
+  ['rate-limiting', 'gates', 'flood', {}, 'per-user limit** rejected calls from user 1. Users 2 and 3 lost none'],
+  ['rate-limiting', 'gates', 'flood', { userRate: 25, addressRate: 6 }, 'per-IP limit** rejected calls from user 1.'],
+  [
+    'rate-limiting',
+    'gates',
+    'flood',
+    { userRate: 25, globalRate: 5 },
+    'global limit** rejected calls from users 1, 2 and 3.',
+  ],
+  ['distributed-lock', 'acquisition', 'crash', {}, 'was denied, so it retries'],
+  ['backpressure', 'outbound', 'slowNetwork', {}, 'from the buffers to the clients'],
+])('the caption of %s’s %s tells its example after %s with %o', (id, tab, button, set, expected) => {
+  const lab = labs.find((each) => each.id === id)!
+  expect(
+    visitTab(lab, tab, button, 0, set)
+      .captions.map(({ text }) => text)
+      .join(),
+  ).toContain(expected)
+})
+
+test('a burst’s caption does not count the calls that follow it', () => {
+  const bursts = visitTab(rateLimiting, 'side', 'burst').captions.filter(({ kind }) => kind === 'burst')
+  expect(new Set(bursts.map(({ figures }) => figures!['tokenBucket']))).toEqual(new Set([10]))
+})
+
+test('a step names the user who was rejected, and the limit', () => {
+  const scenario = { ...presetScenario(rateLimiting, 'multi-user'), acts: [{ at: 0, do: 'flood' }] }
+  const steps = [...listSteps(rateLimiting, scenario, 3000)].map(({ step }) => `${step.actor}: ${step.reason}`)
+  expect(steps).toContainEqual(expect.stringMatching(/^User 1’s request \d+: The per-user limit had no quota/))
 })
 
 test('every example belongs to a tab, waits for the button that it names, and has visible controls', () => {

@@ -2,9 +2,10 @@ import { findExamplePreset } from '../../src/contract/example.ts'
 import type { AnyLab, Highlight } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { PLAY } from '../../src/contract/play.ts'
+import { readCaption } from '../../src/explain/caption.ts'
 import { pressButton } from '../../src/scenario/play-faults.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
-import { type AnyRun, startRun } from '../contract/running.ts'
+import { startRun } from '../contract/running.ts'
 
 /** Ten seconds of playback, in tenths. The user presses the button after the first second. */
 const INSTANTS = 100
@@ -12,7 +13,7 @@ const PRESS_AT = 10
 
 /** What a tab showed. Each list has an item for each instant. */
 export interface Visit {
-  readonly run: AnyRun
+  readonly captions: readonly ReturnType<typeof readCaption>[]
   readonly highlights: readonly Highlight[]
   readonly views: readonly unknown[]
   /** The arrows of its diagram that fired after the press, in order. */
@@ -45,14 +46,16 @@ export function visitTab(lab: AnyLab, tab: string, button: string, seed = 0, set
   const diagram = lab.diagrams.find((each) => each.key === tab)
   const view = lab.views?.find((each) => each.key === tab)
   const highlights: Highlight[] = []
+  const captions: ReturnType<typeof readCaption>[] = []
   const views: unknown[] = []
   for (let instant = 1; instant <= INSTANTS; instant += 1) {
     run.advance({ time: timeOf(instant), event: Infinity })
+    captions.push(readCaption(lab, run))
     if (diagram) highlights.push(diagram.highlight(run.world, run.params as never, run.now))
     if (view) views.push(view.read(run.world, run.params as never, run.now))
   }
   return {
-    run,
+    captions,
     highlights,
     views,
     arrows,
