@@ -174,7 +174,7 @@ const featureImports = {
   'play/code': ['course/outline', 'play/design', 'play/inspect'],
   'play/compare': ['play/sweep'],
   'play/design': ['course/outline'],
-  'play/inspect': ['play/playback'],
+  'play/inspect': ['play/playback', 'play/walkthrough'],
   'play/parameters': ['play/compare', 'play/plan', 'play/playback', 'play/tracking', 'play/tuning', 'sharing/import'],
   'play/playback': ['play/plan'],
   'play/stage': [
@@ -190,6 +190,7 @@ const featureImports = {
     'play/sweep',
     'play/tracking',
     'play/tuning',
+    'play/walkthrough',
   ],
   'play/summary': ['play/inspect'],
   'play/sweep': ['play/inspect'],

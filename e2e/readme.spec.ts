@@ -12,7 +12,7 @@ async function readCounts(sentence: Locator, pattern: RegExp): Promise<readonly 
   return [Number(first.replaceAll(',', '')), Number(second.replaceAll(',', ''))]
 }
 
-test('the README’s steps: break the backend, step, ask why, compare, recover, edit, find the catch, and share it', async ({
+test('the README’s steps: break the backend, step, ask why, compare, recover, walk through, edit, find the catch, and share it', async ({
   page,
   browser,
 }) => {
@@ -49,6 +49,7 @@ test('the README’s steps: break the backend, step, ask why, compare, recover, 
   await runFor(page, 10_000 / 5)
   const [waited, waitedWithout] = await readCounts(comparison, /(\d+)\scallers waited for a timeout instead of (\d+)/)
   expect(waitedWithout).toBeGreaterThan(2 * waited)
+  await expect(page.locator('[data-chart="gain"]')).toContainText('Timed-out calls')
   await expect(page.locator('[data-chart="outcomes-other"]')).toContainText('without')
   await expect(chart).toBeInViewport({ ratio: 1 })
 
@@ -62,6 +63,16 @@ test('the README’s steps: break the backend, step, ask why, compare, recover, 
   await expect(page.locator('.overview-diagram .d-current')).toContainText('Closed')
   await expect(button(page, 'Take backend down')).toBeVisible()
   await expect(comparison).toHaveAttribute('data-kind', 'helps')
+
+  const closedAt = await eventOf(page)
+  await button(page, 'Show me what happened').click()
+  const beat = page.getByRole('region', { name: 'Walkthrough' }).getByRole('status')
+  await expect(beat).toContainText(/You .*backend/)
+  await button(page, 'Next').click()
+  await runUntil(page, beat.getByText(/time/))
+  await button(page, 'Done').click()
+  await expect(comparison).toHaveAttribute('data-kind', 'helps')
+  expect(await eventOf(page)).toBe(closedAt)
 
   await page.getByRole('tab', { name: 'Charts' }).click()
   const readRejected = async () => Number(/rejected\D+(\d+)/.exec((await chart.textContent())!)![1])

@@ -90,6 +90,8 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly terms?: (params: Values<P>) => Readonly<Record<string, string>>
   /** What the mechanism is for, most important first. The first that differs decides whether it helps. */
   readonly gains: Readonly<Record<string, Figure<P, World>>>
+  /** A gauge that shows what the gain means for one caller. It is only charted, below the gain. */
+  readonly gauge?: Pick<Figure<P, World>, 'label' | 'read' | 'unit'>
   /** What the mechanism can cost, most important first. */
   readonly prices: Readonly<Record<string, Figure<P, World>>>
   /** Further effects of the main settings, by which only runs with different settings are compared. */
@@ -193,6 +195,16 @@ export function figuresOf<P extends Params, World>({
   return Object.fromEntries(
     Object.entries({ ...gains, ...prices, ...effects }).sort(([, a], [, b]) => rank(a) - rank(b)),
   )
+}
+
+/** The figures that Without can chart, by their names in the samples. A price is a gain where it turns out lower. */
+export function listChartedFigures({
+  gains,
+  gauge,
+  prices,
+}: Without): Readonly<Record<string, NonNullable<Without['gauge']>>> {
+  const figures = Object.entries({ ...gains, ...prices, ...(gauge && { gauge }) })
+  return Object.fromEntries(figures.map(([key, figure]) => [`without.${key}`, figure]))
 }
 
 /** Returns the smallest difference that matters between two values of a figure. */

@@ -13,6 +13,7 @@ import { demonstrateWarning } from '../experiment/proof.ts'
 import { type AnyViolationSearch, searchForViolation } from '../experiment/search.ts'
 import { measureRun } from '../experiment/sweep.ts'
 import { measureTheoryRow, theoryRows } from '../experiment/theory-check.ts'
+import { type ComparedPeriod, findWithoutBeat } from '../explain/without-beat.ts'
 import { loadCourseTasks } from '../labs/task-catalog.ts'
 import type { DrillJob, Job, JobProgress } from './protocol.ts'
 
@@ -64,6 +65,8 @@ export function* executeJob(
       const pair = job.shrink ? minimizeRunPair(lab, job.pair, findDifferences(lab, job.pair, job.until)) : job.pair
       return yield completed({ kind: 'differences', pair, ...findDifferences(lab, pair, job.until) })
     }
+    case 'without':
+      return yield* runWithoutJob(lab, job)
     case 'proof':
       return yield completed(runProofJob(lab, job))
     case 'sweep':
@@ -87,6 +90,15 @@ function runProofJob(lab: AnyLab, job: Extract<Job, { kind: 'proof' }>): JobProg
   const proof = own ?? (warning && demonstrateWarning(lab, warning, warning.example))
   if (!proof) throw new Error(`${lab.id} cannot demonstrate a warning for ${job.param}`)
   return { kind: 'proof', proof, own: own !== undefined }
+}
+
+function* runWithoutJob(lab: AnyLab, period: ComparedPeriod): Generator<JobProgress> {
+  const work = findWithoutBeat(lab, period)
+  for (;;) {
+    const step = work.next()
+    if (step.done) return yield completed({ kind: 'without', beat: step.value })
+    yield { done: step.value, total: 1, result: { kind: 'pending' } }
+  }
 }
 
 function* runSweepJob(lab: AnyLab, { runs, sweep }: Extract<Job, { kind: 'sweep' }>): Generator<JobProgress> {

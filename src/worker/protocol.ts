@@ -22,6 +22,7 @@ import type { TheoryPoint } from '../experiment/theory-check.ts'
 import type { BeatsQuery } from '../explain/beats/index.ts'
 import type { Recipe, RecipeQuestion } from '../explain/recipe/types.ts'
 import type { Incident, Moment, WhyExplanation } from '../explain/types.ts'
+import type { ComparedPeriod, WithoutBeat } from '../explain/without-beat.ts'
 import type { Tone } from '../machine/part.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Sweep, SweepRunResult } from '../scenario/sweep/sweep.ts'
@@ -42,6 +43,7 @@ export type { PresetResult } from '../course/check/preset-result.ts'
 export type { RunDifference, RunPair } from '../experiment/difference.ts'
 export type { Recipe, RecipeQuestion, RecipeTarget } from '../explain/recipe/types.ts'
 export type { Beat, Incident, Moment, WhyExplanation } from '../explain/types.ts'
+export type { WithoutBeat } from '../explain/without-beat.ts'
 export type { Position } from '../sim/model.ts'
 export type { EdgeTraffic } from './traffic-log.ts'
 
@@ -254,6 +256,8 @@ export interface FrameDetail {
   readonly samples: Samples
   /** Once another algorithm is selected: the probes that depend on it, for the one with which the run began. */
   readonly firstSamples?: Samples
+  /** The figures that Without charts. */
+  readonly figures?: Samples
   /** The data of the lab's tracks in the window, by key. */
   readonly tracks?: Readonly<Record<string, TrackData>>
   /** Requests that are still in flight long after they should have completed. */
@@ -338,6 +342,8 @@ export type Job =
   | { readonly kind: 'preset'; readonly lab: string; readonly preset: string }
   /** Executes the given runs of a sweep. Each update contains only the newest result. */
   | { readonly kind: 'sweep'; readonly lab: string; readonly sweep: Sweep; readonly runs: readonly number[] }
+  /** Compares a period of a run with the same period without the mechanism. */
+  | ({ readonly kind: 'without'; readonly lab: string } & ComparedPeriod)
   /** Finds where two runs diverge. With `shrink`, it first minimises the pair. */
   | {
       readonly kind: 'differences'
@@ -374,12 +380,13 @@ export type DrillJob = { readonly lab: string } & (
 )
 
 export type JobResult =
-  /** A drill's job has no partial result. */
+  /** Some jobs have no partial result. */
   | { readonly kind: 'pending' }
   | ({ readonly kind: 'drill' } & ExerciseResult)
   | { readonly kind: 'drill-place'; readonly verdict: PlaceVerdict }
   | { readonly kind: 'drill-fix'; readonly verdict: FixVerdict }
   | { readonly kind: 'check'; readonly verdict: TaskVerdict }
+  | { readonly kind: 'without'; readonly beat: WithoutBeat }
   | { readonly kind: 'table'; readonly table: SolvedTable }
   | { readonly kind: 'theory'; readonly points: readonly TheoryPoint[] }
   | { readonly kind: 'demonstration'; readonly outcome: DemonstrationResult | undefined }

@@ -18,7 +18,7 @@ import { type Simulation, VALUES_PER_PART } from '../sim/simulation.ts'
 import type { Tally } from '../sim/tally.ts'
 import { type BreakpointHit, Breakpoints } from './breakpoints.ts'
 import { FlowPaths } from './flow-paths.ts'
-import { SampleHistory } from './history.ts'
+import { createFigureHistory, SampleHistory } from './history.ts'
 import type { FlowPath, Frame, FrameDetail, InvariantStatus, LogEntry, StateSpan } from './protocol.ts'
 import { TrackRecorder } from './tracks/track-recorder.ts'
 import { TrafficLog } from './traffic-log.ts'
@@ -58,6 +58,7 @@ export class Recorder implements Observer<unknown> {
   /** The model's event that is being handled. */
   #modelEvent: unknown
   readonly history: SampleHistory
+  readonly figures: SampleHistory | undefined
   readonly tracks: TrackRecorder | undefined
   #lines: Line[] = []
   /** Caches formatted settings by parameter object. */
@@ -109,6 +110,7 @@ export class Recorder implements Observer<unknown> {
     )
     this.traffic = new TrafficLog(lab, simulation)
     this.history = new SampleHistory(lab)
+    this.figures = createFigureHistory(lab)
     this.tracks = lab.tracks && new TrackRecorder(lab.tracks, simulation)
     this.moments = isSystem(lab) ? undefined : new MomentLog(lab, simulation)
     const experiment = runsDesign(lab) ? undefined : lab.play?.experiment
@@ -197,6 +199,7 @@ export class Recorder implements Observer<unknown> {
 
   sampled(time: Millis): void {
     this.history.record(time, this.#simulation.world, this.#simulation.params)
+    this.figures?.record(time, this.#simulation.world, this.#simulation.params)
     this.tracks?.sampled(time)
     this.moments?.sampled(time)
     this.experiment?.sampled(time)
@@ -232,6 +235,7 @@ export class Recorder implements Observer<unknown> {
     this.traffic.truncate(position)
     while ((this.actEvents.at(-1) ?? 0) > position.event) this.actEvents.pop()
     this.history.truncate(position.time)
+    this.figures?.truncate(position.time)
     this.tracks?.truncate(position)
     this.moments?.truncate(position)
     this.experiment?.truncate(position.time)

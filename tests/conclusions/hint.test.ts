@@ -59,7 +59,7 @@ describe('a step', () => {
     expect(user.progress).toEqual({ done: 0, isOverdue: false })
     expect(isCalm(user.wait(2).frame.caption)).toBe(false)
     expect(user.progress.done).toBe(0)
-    expect(user.wait(5).progress).toMatchObject({ done: 1, gesture: { press: 'heal' } })
+    expect(user.wait(8).progress).toMatchObject({ done: 1, gesture: { press: 'heal' } })
   })
 
   test('is ending while the run is paused on the transition that it waits for', () => {

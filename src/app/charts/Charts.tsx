@@ -16,6 +16,7 @@ import { listRestartMarkers } from './restart-markers.ts'
 import { trackDataOf } from './row-needs.ts'
 import { type QuantityRow, showsTotals } from './rows.ts'
 import { StateRow } from './StateRow.tsx'
+import { SubjectRing } from './SubjectRing.tsx'
 import { TimeAxis } from './TimeAxis.tsx'
 import { TimeRangeContext } from './TimeShift.tsx'
 import { TrackRow } from './TrackRow.tsx'
@@ -109,6 +110,7 @@ export default function Charts(props: ChartsProps) {
         )}
       </TimeRangeContext>
       {!timeline.isHeld && <ConclusionNotes layout={layout} view={view} />}
+      {props.subject && <SubjectRing layout={layout} subject={props.subject} />}
       {hasTimedRow && <Pointer {...props} timeline={timeline} />}
       <ChartTools
         lab={lab}

@@ -14,6 +14,9 @@ export interface ComparedRun {
   readonly params: ParamValues
   readonly samples: Samples | undefined
   readonly tracks?: FrameDetail['tracks']
+  readonly figures?: FrameDetail['figures']
+  /** For the run without the mechanism: the key of the figure to chart as the gain. */
+  readonly gain?: string | undefined
   /** With a name, such as "without", the timeline also draws that run. */
   readonly name?: string | undefined
 }
@@ -80,6 +83,8 @@ export interface ChartsProps {
   /** The selected part of a system. */
   readonly scope?: string | undefined
   readonly notes?: readonly ConclusionNote[] | undefined
+  /** The key of the row that a walkthrough points at, or `actions`. */
+  readonly subject?: string | undefined
   /** Also draws the series that have been zero throughout, because a text may point at them. */
   readonly keepsZeros?: boolean | undefined
   /** The samples of both runs that select the series, so that a replay draws the same ones throughout. */

@@ -40,10 +40,14 @@ function mergeSamples(all: Samples, some: Samples): Samples {
 }
 
 /** The samples of each source. The first algorithm's have only the probes that differ, and get the others from this run. */
-export const samplesBySource = (detail: FrameDetail | undefined, other: Samples | undefined): SourceSamples => ({
-  own: detail?.samples,
+export const samplesBySource = (
+  detail: FrameDetail | undefined,
+  other: Samples | undefined,
+  otherFigures?: Samples,
+): SourceSamples => ({
+  own: otherFigures && detail?.figures ? mergeSamples(detail.samples, detail.figures) : detail?.samples,
   first: detail?.firstSamples ? mergeSamples(detail.samples, detail.firstSamples) : detail?.samples,
-  other,
+  other: other && otherFigures ? mergeSamples(other, otherFigures) : other,
 })
 
 export type SourceSamples = Readonly<Record<RowSource, Samples | undefined>>
@@ -74,7 +78,7 @@ export function selectRowSeries(props: ChartsProps, row: QuantityRow, samples: S
   const { beside, keepsZeros, params, selectedBy } = props
   const { chart, peer, peerName, source } = row
   if (keepsZeros) return { own: chart.series }
-  if (source === 'first' && peerName)
+  if ((source === 'first' || row.isGain) && peerName)
     return { own: chart.series, other: { probe: chart.series[0]!.probe, label: peerName } }
   const [own = samples.own, other = samples.other] = selectedBy ?? []
   const selecting = { ...samples, own, other }

@@ -1,4 +1,5 @@
 import type { Chart } from '../../contract/chart.ts'
+import { lines, series } from '../../contract/declare.ts'
 import { DESIGN } from '../../contract/design/design-slot.ts'
 import { isTabInactive } from '../../contract/display/layout.ts'
 import { formatScope } from '../../contract/display/text.ts'
@@ -13,6 +14,7 @@ import {
   type TimelineRows,
 } from '../../contract/timeline.ts'
 import type { Track } from '../../contract/track.ts'
+import { listChartedFigures } from '../../contract/without.ts'
 import { getMainStateMachine } from './tones.ts'
 
 /** Whose data a row reads: this run's, that of the algorithm with which it began, or that of the run beside it. */
@@ -29,6 +31,10 @@ interface CommonRow {
   readonly role?: RowRole | undefined
   readonly isMain?: boolean | undefined
   readonly isDetail?: boolean | undefined
+  /** It draws what Without's sentence calls the gain. */
+  readonly isGain?: boolean
+  /** A walkthrough points at it. */
+  readonly isSubject?: boolean
   readonly source: RowSource
 }
 
@@ -55,6 +61,10 @@ export interface RowContext {
   readonly opening?: ParamValues | undefined
   /** The other run of a comparison. One without a name has a timeline of its own. */
   readonly other?: { readonly params: ParamValues; readonly name?: string | undefined } | undefined
+  /** The key of the figure that the mechanism gains, while the other run is the one without it. */
+  readonly gain?: string | undefined
+  /** The key of the row that a walkthrough points at. */
+  readonly subject?: string | undefined
   /** The selected part of a system. */
   readonly scope?: string | undefined
   /** The built-in mechanism runs beside a user's design. */
@@ -186,6 +196,38 @@ function withOtherRun(rows: readonly TimelineRow[], { other, params }: RowContex
   })
 }
 
+/** The rows that draw a gain for the runs with and without the mechanism: its figure, and the lab's gauge if it has one. */
+function listGainRows(lab: AnyLab, gain: string): readonly QuantityRow[] {
+  const figures = lab.play ? listChartedFigures(lab.play.without) : {}
+  return Object.entries({ gain, gauge: 'gauge' }).flatMap(([key, name]): QuantityRow[] => {
+    const probe = `without.${name}`
+    if (!figures[probe]) return []
+    const { label: title, unit } = figures[probe]
+    const chart = lines(key, title, unit ? 's' : '', 'Nothing to compare yet.', [series(probe, 'with')], {
+      floor: unit ? 100 : 2,
+    })
+    const common = { kind: 'chart', role: 'result', source: 'own', peer: 'other', peerName: 'without' } as const
+    return [{ ...common, id: key, key, title, chart, isGain: true }]
+  })
+}
+
+/**
+ * Adds the gain below the rows that tell the run. In the narrow timeline it takes the place of the signal and, where a
+ * walkthrough points at it, of the response too.
+ */
+function withGain(
+  lab: AnyLab,
+  rows: readonly TimelineRow[],
+  selection: RowSelection,
+  { gain, subject }: RowContext,
+): readonly TimelineRow[] {
+  if (gain === undefined || (selection !== 'story' && selection !== 'all')) return rows
+  const stays = ({ isMain, role }: TimelineRow): boolean =>
+    selection === 'all' || isMain || role === 'result' || (role === 'response' && subject !== 'gain')
+  const kept = rows.filter(stays)
+  return kept.toSpliced(kept.findLastIndex(({ role }) => role !== undefined) + 1, 0, ...listGainRows(lab, gain))
+}
+
 function selectRows(lab: AnyLab, selection: RowSelection, context: RowContext): readonly TimelineRow[] {
   const resolve = (key: string) => resolveRow(lab, context.params, key)
   if (typeof selection !== 'string') return [STATE_ROW, ...selection].flatMap(resolve)
@@ -205,7 +247,7 @@ export function listTimelineRows(lab: AnyLab, selection: RowSelection, context: 
     all.findIndex(({ id }) => id === row.id) === index ? row : { ...row, id: `${row.key}-${index}` },
   )
   const rows = context.other
-    ? withOtherRun(selected, context)
+    ? withGain(lab, withOtherRun(selected, context), selection, context)
     : selected.flatMap((row) => withFirstAlgorithm(lab, context, row))
   return rows.flatMap((row): readonly TimelineRow[] =>
     row.kind === 'state' && context.hasReference

@@ -23,7 +23,10 @@ export function useTimeline(props: ChartsProps) {
   const { beside, detail, firstScreen, height, notes, overflows, width } = props
   const currentRows = useRows(props)
   const rows = useBeforeDrag(currentRows) ?? currentRows
-  const samples = useMemo(() => samplesBySource(detail, beside?.samples), [detail, beside?.samples])
+  const samples = useMemo(
+    () => samplesBySource(detail, beside?.samples, beside?.figures),
+    [detail, beside?.samples, beside?.figures],
+  )
   // biome-ignore lint/correctness/useExhaustiveDependencies: the other props that these read change with the rows or the samples
   const measured = useMemo(() => {
     const shown = byChartRow(rows, (row) => selectRowSeries(props, row, samples))
@@ -49,6 +52,7 @@ function useRows({
   beside,
   scope,
   reference,
+  subject,
   followed = -1,
 }: ChartsProps): readonly TimelineRow[] {
   const asked = useSameValue({
@@ -56,11 +60,18 @@ function useRows({
     params,
     opening: scenario?.params,
     other: beside && { params: beside.params, name: beside.name },
+    gain: beside?.gain,
+    subject,
     scope,
     hasReference: reference !== undefined,
     followsNode: followed >= 0 && lab.perNode !== undefined,
   })
-  return useSameValue(useMemo(() => listTimelineRows(lab, asked.rows, asked), [lab, asked]))
+  const listed = useMemo(
+    () =>
+      listTimelineRows(lab, asked.rows, asked).map((row) => (row.key === subject ? { ...row, isSubject: true } : row)),
+    [lab, asked, subject],
+  )
+  return useSameValue(listed)
 }
 
 export interface RowThresholds {

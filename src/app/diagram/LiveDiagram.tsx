@@ -99,7 +99,8 @@ export function LiveDiagram(props: LiveDiagramProps) {
   const speed = useDisplayedRun(selectPlayingSpeed)
   const breakpoints = useDisplayedRun((state) => state.breakpoints)
   const stopped = useDisplayedRun((state) => (state.stop?.by === 'breakpoint' ? state.stop.what : undefined))
-  const featured = useLesson((state) => state.pointed)
+  const subject = useSession(({ walkthrough }) => walkthrough?.subject?.part)
+  const featured = useLesson((state) => state.pointed) ?? subject
   const pinned = useDisplayedRun((state) => state.pinned)
   const counts = usePreferences((state) => state.counts)
   const hovered = useDisplayedRun(({ cursor, detail }) =>

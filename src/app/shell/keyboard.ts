@@ -147,6 +147,8 @@ function handleSingleKey(event: KeyboardEvent): void {
     openDialog({ shown: 'help' })
     return
   }
+  // A walkthrough has its own keys, and the others would move or change its run.
+  if (useSession.getState().walkthrough) return
   const keys = activeBindings()
   const inLab = keys !== getPageShortcuts()
   const letter = normalizeKey(event)

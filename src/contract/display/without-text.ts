@@ -166,6 +166,34 @@ export function describeWithout(
   return complete(weighMechanism(withoutOf(lab), withIt, withoutIt, previous), withIt, withoutIt)
 }
 
+/** Returns the differences that an account reports, in its order. */
+function listReported(lab: AnyLab, account: WithoutAccount, own: RunOutcome, other: RunOutcome): readonly Difference[] {
+  const all = listAll(withoutOf(lab), own, other, account)
+  return account.figures.flatMap((key) => all.filter((each) => each.key === key))
+}
+
+/** Returns the key of the figure that an account calls the gain, or else that of the lab's first gain that applies. */
+export function findChartedGain(lab: AnyLab, account: WithoutAccount, own: RunOutcome, other: RunOutcome): string {
+  const gains = Object.keys(withoutOf(lab).gains)
+  const reported = listReported(lab, account, own, other).find(({ isBetter }) => isBetter)
+  return reported?.key ?? gains.find((key) => !Number.isNaN(own.figures[key])) ?? gains[0]!
+}
+
+/** Shortens the account of two runs to one gain and one price. `period` opens its sentence: "So far". */
+export function summarizeWithout(lab: AnyLab, own: RunOutcome, other: RunOutcome, period: string): WithoutAccount {
+  const account = describeWithout(lab, own, other)
+  if (account.kind === 'off' || account.kind === 'pending') return account
+  const reported = listReported(lab, account, own, other)
+  const gain = reported.find(({ isBetter }) => isBetter)
+  const price = reported.find(({ isBetter }) => !isBetter)
+  const tell = (each: Difference): string =>
+    isToldAsGap(each.figure) ? tellGap(each) : tellValues(each, each === price)
+  const first = gain ? `with ${own.name}, ${tell(gain)}` : `${own.name} brought no clear gain`
+  const second = price ? ` ${gain ? 'In return,' : 'The price:'} ${tell(price)}.` : ''
+  const figures = [gain, price].flatMap((each) => each?.key ?? [])
+  return complete({ kind: account.kind, text: `${period}, ${first}.${second}`, figures }, own, other)
+}
+
 /** Tells a difference of means as a clause with both values, or with their gap if the text counts good things. */
 export function describeMeanDifference(lab: AnyLab, difference: Difference, params: ParamValues): string {
   const clause = isToldAsGap(difference.figure)

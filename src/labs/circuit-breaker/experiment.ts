@@ -1,6 +1,10 @@
 import { formatCount, formatNumber, formatRoundedDuration } from '../../base/units.ts'
 import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
+import { hasFault } from './without.ts'
+
+/** In a shorter outage, the breaker can reject more calls after the recovery than it saved from a timeout. */
+const MIN_OUTAGE = 9000
 
 /** The timeline counts from the start of the run, so the sentence says if its own count begins later. */
 const describeRejected = ({ growth, value }: Observation<typeof params>): string =>
@@ -11,12 +15,12 @@ const describeRejected = ({ growth, value }: Observation<typeof params>): string
 
 export const experiment: Experiment<typeof params> = {
   steps: [
-    // A shorter outage would cost more than the breaker saves.
     {
       press: 'kill',
       or: ['faults'],
-      watch: 'the breaker open',
-      until: ({ growth }) => growth('without.rejected') >= 5,
+      watch: 'the breaker open and reject calls',
+      until: ({ growth, lasted, params }) =>
+        growth('without.rejected') >= 5 && (lasted >= MIN_OUTAGE || !hasFault(params)),
     },
     {
       press: 'heal',

@@ -1,6 +1,7 @@
 import { formatCount } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
 import { minCallsToTrip } from '../../engines/circuit-breaker/policy.ts'
+import { findLongestWait } from '../../kits/overdue.ts'
 import { breakerConfigOf } from './model/config.ts'
 import type { BreakerWorld } from './model/world.ts'
 import { overdue } from './overdue.ts'
@@ -9,7 +10,8 @@ import type { BreakerParams, params } from './params/index.ts'
 /** A user waits about this many seconds for the breaker to react to a fault. */
 const EXPECTED_REACTION = 10
 
-const hasFault = ({ backend, connectionErrors }: BreakerParams): boolean => backend !== 'up' || connectionErrors > 0
+export const hasFault = ({ backend, connectionErrors }: BreakerParams): boolean =>
+  backend !== 'up' || connectionErrors > 0
 
 /** During a fault, names a minimum that the calls are slow to reach, such as a library's default of 100. */
 function noGainReason(values: BreakerParams, { designSlot }: BreakerWorld): string {
@@ -40,6 +42,7 @@ export const without = defineWithout<typeof params, BreakerWorld>({
       read: ({ totals }) => totals.failed,
     },
   },
+  gauge: { label: 'Longest current wait', unit: 'ms', read: ({ requests }, _, now) => findLongestWait(requests, now) },
   prices: {
     succeeded: {
       label: 'Successful calls',

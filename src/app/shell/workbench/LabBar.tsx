@@ -37,6 +37,7 @@ interface LabBarProps {
   readonly place?: OutlinePlace
   /** Follows the lab's name, unless the bar is compact. */
   readonly beside?: ReactNode
+  readonly afterTabs?: ReactNode
   /** Precedes the tools. */
   readonly history?: ReactNode
   /** Tools with a button of their own, where there is space. */
@@ -61,6 +62,7 @@ export function LabBar({
   compact,
   place,
   beside,
+  afterTabs,
   history,
   buttons = [],
   tools = [],
@@ -98,6 +100,7 @@ export function LabBar({
         </RunTab>
         <PracticeTab lab={lab.id} place={place} />
       </nav>
+      {afterTabs}
       <div className="lab-bar-end">
         {history}
         {!compact &&

@@ -2,6 +2,7 @@ import { Redo2, Undo2 } from 'lucide-react'
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
+import { WalkthroughButton } from '../../features/play/walkthrough/WalkthroughButton.tsx'
 import { presentRun } from '../../features/sharing/present/actions.ts'
 import { selectCurrentSequence, useSequences } from '../../features/sharing/present/store.ts'
 import { openDialog } from '../../state/page/dialogs.ts'
@@ -14,6 +15,7 @@ import { workbenchOf } from '../../state/session/workbench.ts'
 import { pickFile } from '../../ui/file-text.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
+import { useLayout } from '../../ui/layout.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 import type { MenuItem } from '../../ui/Menu.tsx'
 import { openDroppedFile } from '../file-drop.ts'
@@ -24,6 +26,7 @@ const SystemMenu = lazyComponent('The examples', () => afterFirstPicture(() => i
 /** The top bar of Play and the builder. A tool that is switched on gets a button, and so do Undo and Redo after a change. */
 export function PlayBar({ lab, compact }: { readonly lab: AnyLab; readonly compact: boolean }) {
   const tools = useTools(lab)
+  const isPhone = useLayout() === 'phone'
   const history = useHistoryItems()
   const undoButtons =
     !compact &&
@@ -43,6 +46,7 @@ export function PlayBar({ lab, compact }: { readonly lab: AnyLab; readonly compa
       tab="play"
       compact={compact}
       beside={isSystem(lab) && <SystemMenu lab={lab} />}
+      afterTabs={isPhone && lab.play && <WalkthroughButton />}
       history={undoButtons}
       buttons={tools.filter(({ checked }) => checked)}
       tools={[...(compact ? history : []), ...tools.filter(({ checked }) => !checked)]}

@@ -34,7 +34,9 @@ interface ResultsColumnProps {
 /** The results of the run: Charts, Why and Log. */
 export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
   const { tab, tabs } = useResultsTabs()
-  const tuned = useSession((session) => (tab === 'charts' ? getTuning(session)?.setting : undefined))
+  const tuned = useSession((session) =>
+    tab === 'charts' && !session.walkthrough ? getTuning(session)?.setting : undefined,
+  )
   const hasCourseItem = usePanels(({ course }) => course !== undefined)
   const isExpanded = usePanels((state) => state.isExpanded)
   const comparing = useIsComparing()
@@ -62,7 +64,7 @@ export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
         )}
         {tuned && <TradeOff lab={lab} setting={tuned} />}
         {tuned && <ChartArea lab={lab} Handles={BandHandles} rows={isExpanded ? 'all' : 'story'} />}
-        {tab === 'why' && <WhyPanel lab={lab} offersRecipe={!hasCourseItem} />}
+        {tab === 'why' && <WhyPanel lab={lab} offersRecipe={!hasCourseItem} isInPlay />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}
         {isShort && mainChart}

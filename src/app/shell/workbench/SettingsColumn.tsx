@@ -9,6 +9,7 @@ import { useSettingFocus } from '../../state/lesson/setting-focus.ts'
 import { closeSideTool, type SideTool, usePanels } from '../../state/page/panels.ts'
 import { useIsComparing } from '../../state/run/compare.ts'
 import { withInterpreter } from '../../state/session/loaded-labs.ts'
+import { useIsInWalkthrough } from '../../state/session/session.ts'
 import { workbenchOf } from '../../state/session/workbench.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
@@ -22,6 +23,7 @@ const CourseCard = lazyComponent('This task', () =>
   withInterpreter(import('../../features/course/practice/CourseCard.tsx')),
 )
 const ReadMore = lazyComponent('The text', () => import('../../features/course/learn/ReadMore.tsx'))
+const BeatColumn = lazyComponent('The beats', () => import('../../features/play/walkthrough/BeatColumn.tsx'))
 const Notes = lazyComponent('The notebook', () => import('../../features/course/notebook/Notes.tsx'))
 const Introduction = lazyComponent('The example', () =>
   afterFirstPicture(() => import('../../features/builder/system/builder/Introduction.tsx')),
@@ -44,8 +46,15 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
   const item = usePanels((state) => state.course)
   const taskControls = useTaskControls((state) => state.featured)
   const comparing = useIsComparing()
+  const isInWalkthrough = useIsInWalkthrough()
   useSettingFocus()
-  useMoreBelow(useLayout() === 'phone' && !tool)
+  useMoreBelow(useLayout() === 'phone' && !tool && !isInWalkthrough)
+  if (isInWalkthrough)
+    return (
+      <div id="learning-column" className="column">
+        <BeatColumn />
+      </div>
+    )
   return (
     <section id="learning-column" className="column" aria-label="Controls">
       <h2 className="unseen">Controls</h2>

@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { PlaybackBar } from '../../features/play/playback/PlaybackBar.tsx'
+import { WalkthroughButton } from '../../features/play/walkthrough/WalkthroughButton.tsx'
 import { useIsCapturing } from '../../state/page/dialogs.ts'
 import { EVENING_STOPS } from '../../state/page/evening.ts'
 import { usePanels } from '../../state/page/panels.ts'
@@ -9,7 +10,7 @@ import { usePage } from '../../state/routing/navigation.ts'
 import { useIsComparing } from '../../state/run/compare.ts'
 import { startPresetPlayback } from '../../state/run/preset-playback.ts'
 import { useLesson } from '../../state/session/lesson.ts'
-import { useSession } from '../../state/session/session.ts'
+import { useIsInWalkthrough, useSession } from '../../state/session/session.ts'
 import { usePreferences } from '../../state/storage/preferences.ts'
 import { useLayout } from '../../ui/layout.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
@@ -34,6 +35,7 @@ export default function Workbench({ presented }: { readonly presented: boolean }
   const isStepScreen = useLesson((state) => state.active !== undefined)
   const isCapturing = useIsCapturing()
   const comparing = useIsComparing()
+  const isInWalkthrough = useIsInWalkthrough()
   useEffect(startPresetPlayback, [])
   // Only Play has room for a comparison.
   useEffect(() => {
@@ -48,6 +50,7 @@ export default function Workbench({ presented }: { readonly presented: boolean }
       data-layout={layout}
       data-play={!isStepScreen || undefined}
       data-expanded={(isExpanded && layout !== 'phone' && !isCapturing) || undefined}
+      data-walkthrough={isInWalkthrough || undefined}
       data-step-screen={isStepScreen || undefined}
     >
       {isStepScreen ? (
@@ -59,10 +62,12 @@ export default function Workbench({ presented }: { readonly presented: boolean }
         <h1 className="unseen">{lab.title}</h1>
         {isStepScreen ? <StepColumns lab={lab} layout={layout} /> : <PlayColumns lab={lab} layout={layout} />}
       </main>
-      <div className="workbench-footer">
-        {!isStepScreen && <CourseInPlay lab={lab} />}
+      <div className="workbench-footer" hidden={isInWalkthrough}>
+        {!isStepScreen && !isInWalkthrough && <CourseInPlay lab={lab} />}
         <div className="playback-area">
-          <PlaybackBar lab={lab} compact={stacked} simple={isStepScreen} />
+          <PlaybackBar lab={lab} compact={stacked} simple={isStepScreen}>
+            {lab.play && !isStepScreen && layout !== 'phone' && <WalkthroughButton />}
+          </PlaybackBar>
         </div>
       </div>
     </div>

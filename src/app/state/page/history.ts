@@ -167,13 +167,14 @@ const wasEdited = (session: Session, before: Session): boolean =>
     (field) => session[field] !== before[field],
   ) ||
   session.comparison !== before.comparison ||
+  session.walkthrough !== before.walkthrough ||
   session.frame?.scenario.acts.length !== before.frame?.scenario.acts.length
 
 /** Saves the current run so that returning to its history entry restores it. */
 export function saveCurrentRun(): void {
-  const { playing, past, future, breakpoints, study, isReplaying } = useSession.getState()
+  const { playing, past, future, breakpoints, study, isReplaying, walkthrough } = useSession.getState()
   const snapshot = takeSnapshot()
-  if (!snapshot || activeEntry === undefined || isReplaying) return
+  if (!snapshot || activeEntry === undefined || isReplaying || walkthrough) return
   const { scenario, position, system: _system, furthest: _furthest, ...shown } = snapshot
   const run = encodeRun({ scenario, position, breakpoints, ...study, ...toLinkFields(shown.comparison) })
   recordLastRun({ lab: scenario.lab, link: run, at: position.time })
@@ -204,7 +205,7 @@ export function toOpening(
 export function updateUrl(): void {
   const session = useSession.getState()
   const shared = toSharedScenario(session)
-  if (!shared || activeEntry === undefined) return
+  if (!shared || activeEntry === undefined || session.walkthrough) return
   const { active } = useLesson.getState()
   const lesson = active && active.index + 1
   const opening = toOpening(shared, session.playing)

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { subscribeToRun } from '../session/session.ts'
+import { subscribeToRun, useSession } from '../session/session.ts'
 import { type Preferences, type ResultsTab, setPreferences, usePreferences } from '../storage/preferences.ts'
 
 /** A tool that opens above Play's settings. */
@@ -38,6 +38,8 @@ subscribeToRun(({ playing, opened, comparison }, before) => {
 })
 
 export function showSideTool(tool: SideTool): void {
+  // A walkthrough's beats have the tool's place.
+  useSession.setState({ walkthrough: undefined })
   usePanels.setState({ tool })
   showSettings()
 }

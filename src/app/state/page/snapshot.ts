@@ -5,7 +5,8 @@ import { usePreferences } from '../storage/preferences.ts'
 
 /** Returns what Play shows, or will show once a run has opened or a seek has arrived. `openSession` restores it. */
 export function takeSnapshot(): Snapshot | undefined {
-  const { frame, preset, system, comparison, speed } = useSession.getState()
+  const { frame, preset, system, comparison, speed, walkthrough } = useSession.getState()
+  if (walkthrough) return walkthrough.left
   const run = pendingOpen.current?.command ?? frame
   if (!run) return undefined
   const target = run === frame ? frame.underway?.to : undefined

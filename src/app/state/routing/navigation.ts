@@ -35,6 +35,7 @@ import { explainTransition, explainTransitionAt } from '../run/inspection.ts'
 import { PLAYBACK_SPEEDS, setSpeed } from '../run/playback.ts'
 import { type OpenOptions, openSharedScenario, pushUndoStep } from '../run/run.ts'
 import { preloadLab } from '../run/simulation-connection.ts'
+import { openWalkthrough } from '../run/walkthrough/open.ts'
 import { EMBED_PREFIX, isEmbedded, isEmbedUrl } from '../session/embedded.ts'
 import { fetchLabCore, fetchLabFor, fetchLabs, useLoadedLabs } from '../session/loaded-labs.ts'
 import { showNotice, showTextNotice, useSession } from '../session/session.ts'
@@ -120,6 +121,7 @@ export async function showCurrentRoute(): Promise<void> {
   const link = isEmbedded ? location.hash.slice(EMBED_PREFIX.length) : location.hash
   const name = labIdInLink(link)
   setActiveHistoryEntry(undefined)
+  useSession.setState({ walkthrough: undefined })
   if (name !== undefined) preloadLab(name)
   const saved = name === undefined ? undefined : getSavedRun(entryId)
   const namesLesson = saved
@@ -168,8 +170,10 @@ export async function showCurrentRoute(): Promise<void> {
     // A run that this tab has saved is newer than its address.
     const options = { ...parseDisplayOptions(link), ...(saved && { speed: undefined, picture: undefined }) }
     const play = saved?.playing ?? options.playing ?? opened.shared.position === undefined
-    void showLab(opened, { ...(opened === before && saved), play }, isPlay ? PLAY : undefined).then(() => {
+    void showLab(opened, { ...(opened === before && saved), play }, isPlay ? PLAY : undefined).then(async () => {
       if (navigationId === navigationCount && options.why !== undefined && !isEmbedded) openSharedWhy(options.why)
+      if (navigationId === navigationCount && options.walkthrough)
+        await openWalkthrough({ incident: options.walkthrough, isShared: true })
       activate()
     })
     applyDisplayOptions(options)

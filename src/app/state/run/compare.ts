@@ -18,8 +18,11 @@ import { returnToOwnRun } from './tuning.ts'
 export const useSecondRun = create<Session>()(() => ({ ...useSession.getInitialState() }))
 
 /** Selects Compare's settings. An embed shows one run, and has a comparison only for its link to the full lab. */
-export const selectCompared = ({ comparison }: Session): Extract<Comparison, { kind: 'settings' }> | undefined =>
-  comparison.kind === 'settings' && !isEmbedded ? comparison : undefined
+export const selectCompared = ({
+  comparison,
+  walkthrough,
+}: Session): Extract<Comparison, { kind: 'settings' }> | undefined =>
+  comparison.kind === 'settings' && !isEmbedded && !walkthrough ? comparison : undefined
 
 const NO_OVERRIDES: ParamValues = {}
 
@@ -54,7 +57,10 @@ export type Pairing = 'without' | 'before'
 const pairings: Partial<Record<Comparison['kind'], Pairing>> = { without: 'without', tuning: 'before' }
 
 export const usePairing = (): Pairing | undefined =>
-  useSession(({ comparison }) => (isEmbedded ? undefined : pairings[comparison.kind]))
+  useSession(({ comparison, walkthrough }) => {
+    if (walkthrough) return walkthrough.showsWithout ? 'without' : undefined
+    return isEmbedded ? undefined : pairings[comparison.kind]
+  })
 
 /** Replaces the comparison as the undo step `change`. A tuning gives way to the user's own run. */
 function changeComparison(comparison: Comparison, change: string, separate = true): void {

@@ -9,7 +9,7 @@ import { pause } from './playback.ts'
 import { sendCommand } from './simulation-connection.ts'
 
 /** Returns the acts that a task or a lesson step scheduled, which Why does not ascribe to the user. */
-function listScheduledActs(): readonly PlannedAct[] {
+export function listScheduledActs(): readonly PlannedAct[] {
   const { active, formerActs = [] } = useLesson.getState()
   const { frame, judged } = useSession.getState()
   return (judged ? frame : active)?.scenario.acts ?? formerActs

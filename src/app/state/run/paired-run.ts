@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
-import { describeWithout, type WithoutAccount } from '../../../contract/display/without-text.ts'
+import type { Millis } from '../../../base/units.ts'
+import { describeWithout, findChartedGain, type WithoutAccount } from '../../../contract/display/without-text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { RunOutcome } from '../../../contract/without.ts'
 import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
@@ -17,10 +18,11 @@ const KEPT_FRAMES = 60
 type Measured = Pick<Frame, 'position'> & { readonly outcome: RunOutcome }
 
 /** Starts the run beside the user's. `name` is its name in notices. */
-const startPairedRun = (name: string, vary: (scenario: Scenario) => Scenario): SecondaryRun =>
+const startPairedRun = (name: string, vary: (scenario: Scenario) => Scenario, until?: Millis): SecondaryRun =>
   new SecondaryRun(useBaselineRun, {
     name,
     vary,
+    until,
     ended(failure) {
       if (failure === undefined) return
       stopComparing()
@@ -36,6 +38,14 @@ export function startBeforeRun(): () => void {
   )
   return () => run.close()
 }
+
+/** Runs the scenario without the mechanism that is selected at the position, or at the end of an incident. */
+export const startRunWithout = (lab: AnyLab, until?: Millis): SecondaryRun =>
+  startPairedRun(
+    'The run without the mechanism',
+    (scenario) => withoutMechanism(scenario, lab, until ?? useSession.getState().frame?.position.time),
+    until,
+  )
 
 const isMeasured = (frame: Frame | undefined): frame is Frame & Measured => frame?.outcome !== undefined
 
@@ -59,12 +69,12 @@ export function useRunWithout(lab: AnyLab): WithoutAccount | undefined {
       const next = describeWithout(lab, own.outcome, second.outcome, playing ? latest : undefined)
       if (next.text !== latest?.text) setAccount(next)
       latest = next
+      const gain = findChartedGain(lab, next, own.outcome, second.outcome)
+      if (gain !== useBaselineRun.getState().gain) useBaselineRun.setState({ gain })
     }
     // The second run's store changes with every frame of either run.
     const unsubscribe = useBaselineRun.subscribe(update)
-    const run = startPairedRun('The run without the mechanism', (scenario) =>
-      withoutMechanism(scenario, lab, useSession.getState().frame?.position.time),
-    )
+    const run = startRunWithout(lab)
     return () => {
       unsubscribe()
       run.close()

@@ -34,8 +34,9 @@ export function pauseAndWait(): Promise<Frame> {
 
 export const togglePlayback = (): void => (useSession.getState().playing ? pause() : play())
 
+/** The user moves the run, so a walkthrough's sentence would no longer describe it. */
 function hold(): void {
-  useSession.setState({ playing: false, stop: undefined })
+  useSession.setState({ playing: false, stop: undefined, walkthrough: undefined })
 }
 
 /** Steps forward by `count` events, or backward if it is negative. Steps in quick succession add up. */

@@ -1,3 +1,4 @@
+import type { Millis } from '../../../base/units.ts'
 import { labOf } from '../../../contract/derive.ts'
 import { designOf } from '../../../contract/design/design-slot.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
@@ -45,6 +46,8 @@ interface SecondaryRunOptions {
   readonly name: string
   /** Derives this run's scenario from the primary run's. */
   vary(scenario: Scenario): Scenario
+  /** The run first goes to this time, so that its charts reach there. */
+  readonly until?: Millis | undefined
   /** Called when the run closes itself because another lab was opened or it failed. */
   ended(failure?: string): void
 }
@@ -126,7 +129,8 @@ export class SecondaryRun {
     const { frame: second } = this.#store.getState()
     if (!this.#shown || !second || !isScenarioPrefix(this.#shown, wanted)) {
       this.#shown = wanted
-      return { kind: 'open', scenario: wanted, position: atTime(first), furthest: frame.end.time }
+      const { until: time = first.position.time } = this.#options
+      return { kind: 'open', scenario: wanted, position: { ...atTime(first), time }, furthest: frame.end.time }
     }
     if (second.underway) return { kind: 'resume' }
     // A run that hit a limit waits until the settings change or the primary run is rewound.

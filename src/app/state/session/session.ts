@@ -5,7 +5,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import type { Scenario, Study } from '../../../scenario/scenario.ts'
 import type { Tuning } from '../../../scenario/tune/tuning.ts'
-import type { Frame, FrameDetail, Moment, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
+import type { Beat, Frame, FrameDetail, Moment, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
 import type { NoticeAction } from '../../ui/recovery.ts'
 import { type Comparison, NO_COMPARISON } from './comparison.ts'
 import type { TimeRange } from './time-range.ts'
@@ -37,6 +37,17 @@ export interface UndoStep extends Snapshot {
   readonly change: string
 }
 
+/** What the rest of the page knows of a walkthrough, which has rewound the run. */
+export interface Walkthrough {
+  /** The run as the user left it. */
+  readonly left: Snapshot
+  /** The link's value of `walkthrough` for this incident. */
+  readonly incident: string
+  /** What the present beat points at. */
+  readonly subject?: Pick<Beat, 'object' | 'part' | 'row'> | undefined
+  readonly showsWithout?: boolean
+}
+
 /** UI state of a run: the latest frame and the user's selections. */
 export interface Session {
   /** Source of the running design, or an empty string. Available before the first frame. */
@@ -66,6 +77,10 @@ export interface Session {
   readonly playing: boolean
   /** True while the page shows a replay for a clip in place of the user's run. */
   readonly isReplaying?: boolean
+  /** Clearing it ends the walkthrough where it stands. */
+  readonly walkthrough: Walkthrough | undefined
+  /** In the run without the mechanism: the key of the figure that is charted as the gain. */
+  readonly gain: string | undefined
   /** True while a run that follows the main one shows another time or scenario. */
   readonly catchingUp: boolean
   /** The actual playback speed, if it is below the selected speed. */
@@ -133,6 +148,8 @@ export const initialRunState = {
   leadIn: undefined,
   moments: undefined,
   playing: false,
+  walkthrough: undefined,
+  gain: undefined,
   catchingUp: false,
   actualSpeed: undefined,
   since: undefined,
@@ -163,10 +180,10 @@ export const useSession = create<Session>()(() => ({
   future: [],
 }))
 
-/** Subscribes to the user's run. The listener does not see a replay, after which the session is as it was. */
+/** Subscribes to the user's run. The listener does not see a replay or a walkthrough, after which the session is as it was. */
 export const subscribeToRun = (listener: (session: Session, before: Session) => void): (() => void) =>
   useSession.subscribe((session, before) => {
-    if (!session.isReplaying && !before.isReplaying) listener(session, before)
+    if (!session.isReplaying && !before.isReplaying && !session.walkthrough) listener(session, before)
   })
 
 /**
@@ -222,6 +239,8 @@ export const createFrameSubscriber =
       if (state.frame && state.frame !== before.frame) listener(state.frame)
     })
   }
+
+export const useIsInWalkthrough = (): boolean => useSession(({ walkthrough }) => walkthrough !== undefined)
 
 /** The speed at which the run plays now. */
 export const selectPlayingSpeed = ({ speed, travelSpeed }: Session): number => travelSpeed ?? speed

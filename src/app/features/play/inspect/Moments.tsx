@@ -8,12 +8,12 @@ import { useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
 
 /** What happened in the run. Pressing a moment goes there, and Why then explains it. */
-export function Moments({ moments }: { readonly moments: readonly Moment[] }) {
+export function Moments({ title, moments }: { readonly title: string; readonly moments: readonly Moment[] }) {
   const now = useSession(({ frame, playing }) => (playing ? undefined : frame?.position))
   if (moments.length === 0) return null
   return (
     <section className="panel-section">
-      <h4>What happened</h4>
+      <h4>{title}</h4>
       <ol className="moments" data-testid="moments">
         {moments.map((moment) => {
           const { kind, position, text, tone } = moment

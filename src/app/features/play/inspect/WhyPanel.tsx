@@ -14,10 +14,11 @@ import { useDiagramSelection } from '../../../state/page/diagram-selection.ts'
 import { openTrace } from '../../../state/page/traces.ts'
 import { clearExplanation, refreshExplanation, toggleBreakpoint } from '../../../state/run/inspection.ts'
 import { seekEvent } from '../../../state/run/playback.ts'
-import { isSeeking, useSession } from '../../../state/session/session.ts'
+import { isSeeking, useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { Quantities } from '../../../ui/Emphasis.tsx'
+import { LatestBeats } from '../walkthrough/LatestBeats.tsx'
 import { CausalChain, FailurePath } from './CausalChain.tsx'
 import { Moments } from './Moments.tsx'
 import { PartList } from './PartList.tsx'
@@ -33,10 +34,13 @@ interface WhyPanelProps {
   readonly lab: AnyLab
   /** Offers Make it happen, which would give away a task's answer or leave a lesson's run. */
   readonly offersRecipe?: boolean
+  /** In Play, What happened opens with the walkthrough's beats. */
+  readonly isInPlay?: boolean
 }
 
 /** Explains the selected transition, or else the step or the caption: a short account, then the guard and the causes. */
-export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
+export default function WhyPanel({ lab, offersRecipe = false, isInPlay = false }: WhyPanelProps) {
+  const isInWalkthrough = useIsInWalkthrough()
   const pinned = useSession((state) => state.pinned)
   const left = useSession((state) => findSource(lab, pinned, state.detail?.spans, state.why?.taken?.position.event))
   const selected = useDiagramSelection((state) => state.selection?.target.from)
@@ -67,9 +71,11 @@ export default function WhyPanel({ lab, offersRecipe = false }: WhyPanelProps) {
           </>
         )}
         {isTracing && (!why?.subject || isOutdated) && <p className="panel-section note">Tracing the causes…</p>}
-        <Moments moments={why?.moments ?? []} />
+        {!isInPlay && <Moments title="What happened" moments={why?.moments ?? []} />}
+        {isInPlay && lab.play && !isInWalkthrough && <LatestBeats />}
         <Details isOpen={hasDetails} onToggle={() => setHasDetails(!hasDetails)}>
           {why?.subject && !isOutdated && <Reasons why={why} />}
+          {isInPlay && <Moments title="All moments" moments={why?.moments ?? []} />}
           <PartList lab={lab} />
         </Details>
       </>

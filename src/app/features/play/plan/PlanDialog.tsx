@@ -13,6 +13,7 @@ import type { Frame } from '../../../../worker/protocol.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { pauseAndWait, play } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
+import { openWalkthrough } from '../../../state/run/walkthrough/open.ts'
 import { createTargetedAction } from '../../../state/session/scenario-edits.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
@@ -89,6 +90,10 @@ function Plan({ lab, frame, act, episode: pressed, onClose }: PlanDialogProps & 
     const keepsShape = !episode!.duration && isSameAct({ ...edited!, at: submitted.at }, submitted)
     closeUnless(changeAction(key, { start: submitted.at, end: end?.at, gesture: keepsShape ? undefined : submitted }))
   }
+  const showIncident = (): void => {
+    onClose()
+    void openWalkthrough({ incident: String(episode!.start) })
+  }
   const remove = (removed: string): void => {
     setRefusal(removeAction(removed))
     setKey('')
@@ -118,6 +123,11 @@ function Plan({ lab, frame, act, episode: pressed, onClose }: PlanDialogProps & 
               <button type="button" className="button" onClick={() => setKey('')}>
                 Add another instead
               </button>
+              {lab.play && edited.at <= frame.end.time && (
+                <button type="button" className="button" onClick={showIncident}>
+                  Show me what happened
+                </button>
+              )}
             </>
           )}
         </ActForm>

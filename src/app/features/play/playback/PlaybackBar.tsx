@@ -26,10 +26,12 @@ interface PlaybackBarProps {
   readonly steps?: boolean
   /** The planned end of the run. */
   readonly until?: Millis | undefined
+  /** A further button, which gives way to those that unfold. */
+  readonly children?: React.ReactNode
 }
 
 /** The bar at the bottom of a lab. */
-export function PlaybackBar({ lab, compact, simple = false, steps = false, until }: PlaybackBarProps) {
+export function PlaybackBar({ lab, compact, simple = false, steps = false, until, children }: PlaybackBarProps) {
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined)
   const [isUnfolded, setUnfolded] = useState(false)
   const isFull = !simple && isUnfolded
@@ -78,6 +80,7 @@ export function PlaybackBar({ lab, compact, simple = false, steps = false, until
             onClick={() => openDialog({ shown: 'plan' })}
           />
         )}
+        {!isFull && children}
       </div>
     </section>
   )

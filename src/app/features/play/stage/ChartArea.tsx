@@ -69,6 +69,11 @@ type LiveChartsProps = Pick<
     Pick<ChartsProps, 'beside' | 'detail' | 'flags' | 'keepsZeros' | 'playing' | 'readings' | 'selectedBy' | 'zoomed'>
   >
 
+const ignore = (): void => undefined
+
+/** During a walkthrough the timeline can be read, but it moves neither the run nor its axis. */
+const HELD_STILL = { Handles: undefined, notes: undefined, zoomed: false, onSeek: ignore, onView: ignore }
+
 /** The timeline of the displayed run. The optional props replace that run's own data. */
 export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
   const frame = useDisplayedRun((state) => state.frame)
@@ -85,6 +90,7 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
   const notes = useSameValue(useDisplayedRun((state) => selectExperiment(state)?.notes))
   const isLesson = useRunningStep() !== undefined
   const playPreset = useSession(({ preset }) => (isFreePlay(lab, preset) && !isLesson ? preset : undefined))
+  const walkthrough = useSession((state) => state.walkthrough)
   const scope = useSelectedScope()
   const keys = typeof rest.rows === 'object' ? rest.rows : undefined
   useWatchedScope(...(keys ? lab.charts.filter(({ key }) => keys.includes(key)).map((chart) => chart.scope) : [scope]))
@@ -114,6 +120,7 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
       onCursor={setTimeCursor}
       onSeek={seek}
       onView={zoomTo}
+      {...(walkthrough && { ...HELD_STILL, subject: walkthrough.subject?.row })}
     />
   )
 }

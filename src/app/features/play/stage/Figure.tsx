@@ -1,20 +1,21 @@
 import './figure.css'
-import { type ReactNode, useState } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { listFirstMetrics } from '../../../../contract/display/first-screen.ts'
 import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
-import type { PhoneFigure } from '../../../state/page/panels.ts'
+import { type PhoneFigure, usePanels } from '../../../state/page/panels.ts'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useDisplayedParams } from '../../../state/session/displayed-run.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { useIsNarrow } from '../../../ui/layout.ts'
 import { Tabs } from '../../../ui/Tabs.tsx'
 import { ComparedRuns } from '../compare/Comparison.tsx'
 import { Headline } from '../summary/Headline.tsx'
 import { PausePointActions } from '../summary/PausePointActions.tsx'
+import { WalkthroughBar } from '../walkthrough/WalkthroughButton.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FittedCharts } from './ChartArea.tsx'
 import { listFigureParts } from './figure-parts.ts'
@@ -36,6 +37,9 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
   const pairing = usePairing()
   const narrow = useIsNarrow()
   const [chosen, choose] = useState<PhoneFigure>()
+  const isInWalkthrough = useIsInWalkthrough()
+  const subjectFigure = usePanels((state) => (isInWalkthrough ? state.figure : undefined))
+  useEffect(() => choose(subjectFigure), [subjectFigure])
   const figures = [...listFigureParts(lab, tab), { key: 'results', label: 'Charts' } as const]
   const figure = narrow && !comparing ? (figures.find(({ key }) => key === chosen)?.key ?? 'diagram') : undefined
   useViewData(lab, tab)
@@ -74,9 +78,11 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
               ) : (
                 <TabView lab={lab} tab={tab} figure={figure} compact={isEmbedded} />
               )}
-              <CaptionBar tab={tab} withSummary>
-                <PausePointActions />
-              </CaptionBar>
+              {!isInWalkthrough && (
+                <CaptionBar tab={tab} withSummary>
+                  <PausePointActions />
+                </CaptionBar>
+              )}
             </div>
             {(!figure || figure === 'results') && (
               <div className="figure-results">
@@ -86,6 +92,7 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
             )}
           </div>
         )}
+        {isInWalkthrough && <WalkthroughBar />}
       </main>
     </ReadOnlyContext>
   )

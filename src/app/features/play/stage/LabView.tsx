@@ -18,7 +18,7 @@ import { triggerAction } from '../../../state/run/run.ts'
 import { DisplayedRunContext, useDisplayedParams, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useDrag } from '../../../state/session/dragged.ts'
 import { getPresetParams } from '../../../state/session/scenario-edits.ts'
-import { selectPlayingSpeed, useSession } from '../../../state/session/session.ts'
+import { selectPlayingSpeed, useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { getViewEdits, setViewEdits, useViewEdits } from '../../../state/session/view-edits.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { SweepMapView } from './MapView.tsx'
@@ -57,6 +57,9 @@ function explain(part: string, event: number): void {
   explainTransitionAt(part, event)
 }
 
+/** For a picture that only follows a run, and offers nothing to press or drag. */
+export const UNTOUCHABLE: PictureControls = { ...NO_CONTROLS, hasSliders: true }
+
 const onAct: LabViewProps['onAct'] = (name, numbers) => void triggerAction(name, numbers)
 
 /** Renders a custom view with the lab's `View.tsx`. */
@@ -89,6 +92,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
       },
     [lab, values, initial, onSet, readOnly],
   )
+  const isInWalkthrough = useIsInWalkthrough()
   const edits = useViewEdits((all) => getViewEdits(lab.id, view, all))
   const Component = components[`${lab.id}/${view}`] ?? components[lab.id]
   if (frame?.view?.key !== view) return waiting
@@ -97,7 +101,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   if (declared?.plane) return <PlanePlot plane={frame.view.data as XYPlot} />
   if (!Component) return waiting
   return (
-    <PictureControlsContext value={controls ?? live ?? NO_CONTROLS}>
+    <PictureControlsContext value={controls ?? (isInWalkthrough ? UNTOUCHABLE : live) ?? NO_CONTROLS}>
       <PlaybackSpeedContext value={playing ? speed : 0}>
         <Component
           view={view}

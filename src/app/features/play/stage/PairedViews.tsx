@@ -4,7 +4,6 @@ import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { ShowsTotalsContext } from '../../../../view/Total.tsx'
-import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
 import { useSize } from '../../../../view/use-width.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
@@ -12,7 +11,7 @@ import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import type { Pairing } from '../../../state/run/compare.ts'
 import { useRunWithout } from '../../../state/run/paired-run.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
@@ -20,7 +19,7 @@ import { Catch } from '../tuning/Catch.tsx'
 import { RunTitle } from '../tuning/RunTitle.tsx'
 import { KeepButton } from '../tuning/TuningSwitch.tsx'
 import { arrangeFigures, COMPACT_HEIGHT, findDesignColumns, TITLE_HEIGHT } from './arrangement.ts'
-import { LabView } from './LabView.tsx'
+import { LabView, UNTOUCHABLE } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT, USUAL_DIAGRAM } from './Overview.tsx'
 import { TabView } from './Views.tsx'
 
@@ -30,9 +29,6 @@ const VIEW_HEIGHT = 380
 const TWO_PICTURES_WIDTH = 621
 /** In a lower stage, in pixels, the verdict takes the caption's place. */
 const MIN_CAPTION_HEIGHT = 570
-
-/** The second run follows the first, so its picture offers nothing to press or drag. */
-const UNTOUCHABLE: PictureControls = { ...NO_CONTROLS, hasSliders: true }
 
 export interface PairedViewsProps {
   readonly pairing: Pairing
@@ -50,8 +46,12 @@ export interface PairedViewsProps {
 export default function PairedViews({ pairing, lab, tab, natural, figure, caption }: PairedViewsProps) {
   const name = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never)) ?? 'it'
   const isOff = useSession(({ frame }) => frame?.outcome?.isOff)
+  // A walkthrough has its own sentence, which is about the two pictures.
+  const isInWalkthrough = useIsInWalkthrough()
   const diagram = useSession(({ frame }) =>
-    tab.kind === 'overview' ? findTabDiagram(lab, tab, frame?.params, frame?.highlight) : undefined,
+    tab.kind === 'overview' && !(isInWalkthrough && (figure ?? 'picture') === 'picture')
+      ? findTabDiagram(lab, tab, frame?.params, frame?.highlight)
+      : undefined,
   )
   const [needed, setNeeded] = useState(USUAL_DIAGRAM)
   const root = useRef<HTMLDivElement>(null)
@@ -70,7 +70,8 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
     design: diagram === DESIGN ? needed : undefined,
   }
   const arrangement = natural || !diagram ? 'column' : arrangeFigures(space)
-  const isStack = arrangement === 'row' || natural || height >= 2 * least + (arrangement === 'column' ? needed.min : 0)
+  const isStack =
+    arrangement === 'row' || natural || height >= 2 * least + (diagram && arrangement === 'column' ? needed.min : 0)
   const rows = isStack && width < TWO_PICTURES_WIDTH ? 2 : 1
   const style = {
     '--diagram-height': `${needed.min}px`,
@@ -130,16 +131,18 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
         </ShowsTotalsContext>
       </div>
       {/* A caption can cite the run's totals, so Tune's verdict always takes its place. */}
-      <div className="paired-footer" data-short={isShort} data-replaces-caption={isShort || isTuning}>
-        <div className="paired-verdict">
-          {isTuning ? (
-            <Catch lab={lab}>{caption && <KeepButton />}</Catch>
-          ) : (
-            <Account lab={lab} waiting={`Replaying your run without ${name}`} />
-          )}
+      {!isInWalkthrough && (
+        <div className="paired-footer" data-short={isShort} data-replaces-caption={isShort || isTuning}>
+          <div className="paired-verdict">
+            {isTuning ? (
+              <Catch lab={lab}>{caption && <KeepButton />}</Catch>
+            ) : (
+              <Account lab={lab} waiting={`Replaying your run without ${name}`} />
+            )}
+          </div>
+          {caption && <div className="paired-caption">{caption}</div>}
         </div>
-        {caption && <div className="paired-caption">{caption}</div>}
-      </div>
+      )}
     </div>
   )
 }

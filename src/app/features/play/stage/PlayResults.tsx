@@ -42,7 +42,9 @@ interface PlayResultsProps {
 /** The headline metrics above the timeline. Expand adds all others, and so does a guided scenario, whose text may cite any. */
 export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
   const params = useDisplayedParams()
-  const isGuided = useSession(({ preset }) => preset !== undefined && !isFreePlay(lab, preset)) && !isSystem(lab)
+  const isGuided =
+    useSession(({ preset, walkthrough }) => !walkthrough && preset !== undefined && !isFreePlay(lab, preset)) &&
+    !isSystem(lab)
   const showsAll = usePanels((state) => state.isExpanded) || isGuided
   // The totals have no counterpart for a design's reference run.
   const hasReference = useReferenceRun((state) => state.lab !== undefined)

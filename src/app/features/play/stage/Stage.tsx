@@ -7,7 +7,7 @@ import { selectFigure, usePanels } from '../../../state/page/panels.ts'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { openTab } from '../../../state/run/examples.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
-import { useSession, useSessionItems } from '../../../state/session/session.ts'
+import { useIsInWalkthrough, useSession, useSessionItems } from '../../../state/session/session.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
 import { usePreferences } from '../../../state/storage/preferences.ts'
 import type { Layout } from '../../../ui/layout.ts'
@@ -16,6 +16,7 @@ import { Tabs } from '../../../ui/Tabs.tsx'
 import { usePinned } from '../../../ui/use-pinned.ts'
 import { WhyButton } from '../inspect/WhyButton.tsx'
 import { SharedCaption } from '../summary/Headline.tsx'
+import { WalkthroughBar } from '../walkthrough/WalkthroughButton.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FigureTabs } from './FigureTabs.tsx'
 import { ComparedViews, PairedViews } from './lazy-views.tsx'
@@ -44,7 +45,8 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   const isGuided = useSession(({ preset }) => preset !== undefined && !isFreePlay(lab, preset))
   const comparing = useIsComparing()
   const pairing = usePairing()
-  const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !pairing
+  const isInWalkthrough = useIsInWalkthrough()
+  const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !pairing && !isInWalkthrough
   const hasColumn = usePreferences((state) => state.controlsOpen || layout === 'tablet')
   const hasSummary = usePanels(({ tool }) => tool === undefined) && hasColumn && layout !== 'phone'
   const chosen = usePanels(selectFigure)
@@ -55,7 +57,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   const fits = (comparing ? layout === 'phone' : !showAll) && canFit(lab, tab) && !(isCapturing && layout === 'phone')
   const natural = layout !== 'laptop' && figure !== 'results' && !fits
   const root = useRef<HTMLElement>(null)
-  const pinned = usePinned(root, figure && !natural ? MAX_PINNED_SHARE : 0)
+  const pinned = usePinned(root, figure && !natural && !isInWalkthrough ? MAX_PINNED_SHARE : 0)
   const tabs = listViewTabs(lab).filter(({ key }) => key === tab.key || !inactive.includes(key))
   const ownTabs = listViewTabs(lab).filter((view) => hasOwnTab(lab, view))
   const shown = listsAllViews ? tabs : [...ownTabs, ...(ownTabs.some(({ key }) => key === tab.key) ? [] : [tab])]
@@ -90,7 +92,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
         <ViewOptionsMenu />
       </header>
       <SharedCaption />
-      {children}
+      {!isInWalkthrough && children}
       {figure === 'results' && results}
       <ScrollPane id="view" className="stage-body" role="tabpanel" aria-label={tab.label}>
         {comparing && <ComparedViews {...view} />}
@@ -100,7 +102,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
         {pairing && <PairedViews {...view} pairing={pairing} caption={caption} />}
         {isSingle && !pairing && <TabView {...view} offersExample />}
       </ScrollPane>
-      {!comparing && !pairing && caption}
+      {isInWalkthrough ? <WalkthroughBar /> : !comparing && !pairing && caption}
     </section>
   )
 }

@@ -16,9 +16,11 @@ export function useComparedRun(): ComparedRun | undefined {
   const params = useOther((state) => state.frame?.params)
   const samples = useOther((state) => state.detail?.samples)
   const tracks = useOther((state) => state.detail?.tracks)
+  const gain = useOther((state) => (name === 'without' ? state.gain : undefined))
+  const figures = useOther((state) => (gain === undefined ? undefined : state.detail?.figures))
   return useMemo(
-    () => ((on || name) && params ? { params, samples, tracks, name } : undefined),
-    [on, name, params, samples, tracks],
+    () => ((on || name) && params ? { params, samples, tracks, name, gain, figures } : undefined),
+    [on, name, params, samples, tracks, gain, figures],
   )
 }
 

@@ -1,10 +1,10 @@
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { showResultsTab } from '../../../state/page/panels.ts'
 import { useBandDrag } from '../../../state/run/band-drag.ts'
-import { setWithout } from '../../../state/run/compare.ts'
 import { pause, zoomTo } from '../../../state/run/playback.ts'
 import { setParam, triggerAction } from '../../../state/run/run.ts'
 import { startTuning } from '../../../state/run/tuning.ts'
+import { openWalkthrough } from '../../../state/run/walkthrough/open.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { useSession, useSessionItems } from '../../../state/session/session.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
@@ -36,6 +36,13 @@ function pointAtBands(): void {
   useBandDrag.setState({ isKnown: true, isPointedAt: true })
 }
 
+/** Opens the walkthrough of the conclusion's incident, after which the hint moves on. */
+function showIncident(beat: number | 'without'): void {
+  const period = selectExperiment(useSession.getState())?.period
+  useHintStage.setState('tune', true)
+  void openWalkthrough({ beat, ...(period && { incident: String(period.end) }) })
+}
+
 function follow(suggestion: Suggestion): void {
   if (suggestion.kind === 'tune')
     document
@@ -43,7 +50,8 @@ function follow(suggestion: Suggestion): void {
         `[data-param="${suggestion.setting}"] :is([type="range"], [role="switch"], input:checked, select)`,
       )
       ?.focus()
-  else if (suggestion.kind === 'without') setWithout(true)
+  else if (suggestion.kind === 'without') showIncident('without')
+  else if (suggestion.kind === 'walkthrough') showIncident(0)
   else if (suggestion.kind === 'edit') pointAtBands()
   else startTuning()
 }

@@ -82,7 +82,7 @@ export function describeHint(stage: HintStage, lab: AnyLab, session: Session): s
 
 /** The one thing that the hint's button offers after the conclusion. */
 export type Suggestion = { readonly label: string } & (
-  | { readonly kind: 'without' | 'edit' | 'replay' }
+  | { readonly kind: 'walkthrough' | 'without' | 'edit' | 'replay' }
   | { readonly kind: 'tune'; readonly setting: string }
 )
 
@@ -99,6 +99,8 @@ export function suggestNext(
   if (stage === 'done' || session.comparison.kind === 'tuning' || !selectExperiment(session)?.conclusion)
     return undefined
   const { params } = session.frame!
+  if (stage !== 'tune' && selectExperiment(session)?.isMissed)
+    return { kind: 'walkthrough', label: 'Show me what happened' }
   if (stage !== 'tune') return { kind: 'without', label: `See it without ${lab.play!.without.name(params as never)}` }
   if (canTune(session)) return { kind: 'replay', label: 'Replay your change' }
   if (!knowsEditing) return { kind: 'edit', label: 'Drag an action in the charts' }

@@ -29,23 +29,30 @@ export function TrackedMarker({ noun }: { readonly noun: string }) {
   )
 }
 
-/** Rings the actor of the step at which the run is paused. It covers its parent like `TrackedMarker`. */
+/** Rings a beat's subject, or the actor of the paused step. It covers its parent like `TrackedMarker`. */
 export function ActorMarker() {
   const layer = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(layer)
-  const step = useDisplayedRun(({ frame }) => frame?.step)
+  const object = useDisplayedRun(({ frame, walkthrough }) => (walkthrough?.subject ?? frame?.step)?.object)
+  const playing = useDisplayedRun((state) => state.playing)
+  const frame = useDisplayedRun((state) => object && state.frame)
   useEffect(() => {
     const element = layer.current
-    if (!element || !step?.object || width === 0 || height === 0) return undefined
-    // The picture draws the step's frame after this component has.
-    const request = requestAnimationFrame(() =>
-      element.toggleAttribute('data-found', placeMarker(element, step.object!)),
-    )
-    return () => cancelAnimationFrame(request)
-  }, [step, width, height])
+    if (!element || !object || !frame || width === 0 || height === 0) return undefined
+    const place = (): void => void element.toggleAttribute('data-found', placeMarker(element, object))
+    // The picture draws the frame after this component has, and may still be loading.
+    const request = requestAnimationFrame(place)
+    const observer = new MutationObserver(place)
+    const picture = element.parentElement?.querySelector('.view-pane')
+    if (picture && !playing) observer.observe(picture, { attributes: true, childList: true, subtree: true })
+    return () => {
+      cancelAnimationFrame(request)
+      observer.disconnect()
+    }
+  }, [object, frame, playing, width, height])
   return (
     <div ref={layer} className="tracked-layer actor-layer">
-      {step?.object && <i className="tracked-ring" data-actor={step.object} />}
+      {object && <i className="tracked-ring" data-actor={object} />}
     </div>
   )
 }

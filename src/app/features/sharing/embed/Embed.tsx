@@ -6,9 +6,10 @@ import { type Page, showCurrentRoute } from '../../../state/routing/navigation.t
 import { pause, pauseAndWait, play } from '../../../state/run/playback.ts'
 import { startPresetPlayback } from '../../../state/run/preset-playback.ts'
 import { useFullRunChartRange } from '../../../state/run/use-whole-run.ts'
+import { createWalkthroughLink } from '../../../state/run/walkthrough/link.ts'
 import { toLinkFields } from '../../../state/session/comparison.ts'
 import { EMBED_PREFIX } from '../../../state/session/embedded.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { LoadError } from '../../../ui/LoadError.tsx'
@@ -23,6 +24,7 @@ import './embed.css'
 export default function Embed({ page }: { readonly page: Page }) {
   const lab = useSession((state) => state.lab)
   const compared = useSession((state) => toLinkFields(state.comparison).versus !== undefined)
+  const isInWalkthrough = useIsInWalkthrough()
   useEffect(playWhileVisible, [])
   useEffect(startPresetPlayback, [])
   useFullRunChartRange(true)
@@ -38,22 +40,24 @@ export default function Embed({ page }: { readonly page: Page }) {
     )
   }
   return (
-    <div className="embed">
+    <div className="embed" data-walkthrough={isInWalkthrough || undefined}>
       <RunFigure key={lab.id} lab={lab}>
         {compared && <span className="embed-note">Run A only</span>}
         <ShareButton />
         <OpenLink />
       </RunFigure>
-      <footer>
-        <RunProgress />
-        <PlayButton />
-        <StepButtons />
-        <span className="unseen">
-          <Clock />
-        </span>
-        <FaultButton lab={lab} />
-        <LoadAndFaultSliders lab={lab} />
-      </footer>
+      {!isInWalkthrough && (
+        <footer>
+          <RunProgress />
+          <PlayButton />
+          <StepButtons />
+          <span className="unseen">
+            <Clock />
+          </span>
+          <FaultButton lab={lab} />
+          <LoadAndFaultSliders lab={lab} />
+        </footer>
+      )}
     </div>
   )
 }
@@ -68,7 +72,8 @@ let held = false
 function playWhileVisible(): () => void {
   let visible = false
   const hold = (): void => {
-    if (visible || !useSession.getState().playing) return
+    const { playing, walkthrough } = useSession.getState()
+    if (visible || !playing || walkthrough) return
     held = true
     useSession.setState({ playing: false })
   }
@@ -94,6 +99,8 @@ function playWhileVisible(): () => void {
 /** Returns the full lab's URL at the current position, or the embed's initial run if that is too long for a link. */
 function labUrl(): string {
   const session = useSession.getState()
+  const walkthrough = session.walkthrough && createWalkthroughLink(session)
+  if (walkthrough) return toAbsoluteUrl(walkthrough)
   const link = createRunLink(session)
   return toAbsoluteUrl(
     link === undefined

@@ -10,8 +10,14 @@ import { CopyField } from '../../../ui/CopyField.tsx'
 /** The worker needs `allow-same-origin`. The popup permissions are for "Open in Setpoint". */
 const SANDBOX = 'allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox'
 
+interface EmbedCodeProps {
+  readonly paused: boolean
+  /** The link of a walkthrough, to embed in place of the run. */
+  readonly walkthrough?: string | undefined
+}
+
 /** A button that reveals the iframe code for the current run. */
-export function EmbedCode({ paused }: { readonly paused: boolean }) {
+export function EmbedCode(props: EmbedCodeProps) {
   const [open, setOpen] = useState(false)
   return (
     <>
@@ -20,12 +26,12 @@ export function EmbedCode({ paused }: { readonly paused: boolean }) {
           <Code size={16} strokeWidth={1.75} aria-hidden /> Embed in a page
         </button>
       </div>
-      {open && <Html paused={paused} />}
+      {open && <Html {...props} />}
     </>
   )
 }
 
-function Html({ paused }: { readonly paused: boolean }) {
+function Html({ paused, walkthrough }: EmbedCodeProps) {
   const session = useSession()
   const { goals } = session.study
   const { versus, without, tuning } = toLinkFields(session.comparison)
@@ -33,10 +39,14 @@ function Html({ paused }: { readonly paused: boolean }) {
   if (link === undefined) return <p>This run is too long for a link, so it cannot be embedded.</p>
   // Omit the speed for an embed that plays from the start, so that the preset's speed applies.
   const display = { ...getDisplayOptions(session), ...(!paused && { speed: undefined }) }
-  const address = toAbsoluteUrl(EMBED_PREFIX.slice(1) + withDisplayOptions(link, display)).replaceAll('&', '&amp;')
+  const address = toAbsoluteUrl(EMBED_PREFIX.slice(1) + (walkthrough ?? withDisplayOptions(link, display))).replaceAll(
+    '&',
+    '&amp;',
+  )
   const html =
     `<iframe src="${address}" title="${session.lab?.title} · Setpoint" width="100%" height="600" ` +
     `loading="lazy" sandbox="${SANDBOX}" allow="clipboard-write"></iframe>`
+  if (walkthrough) return <CopyField label="Code" text={html} />
   return (
     <>
       <p>

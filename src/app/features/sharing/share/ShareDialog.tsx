@@ -3,11 +3,13 @@ import { FileDown, FileUp } from 'lucide-react'
 import { useEffect, useId, useRef, useState } from 'react'
 import { formatTimestamp } from '../../../../base/units.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
-import { downloadRun } from '../../../state/page/bookmark.ts'
+import { downloadRun, toAbsoluteUrl } from '../../../state/page/bookmark.ts'
 import { useDialogs } from '../../../state/page/dialogs.ts'
 import { openFile } from '../../../state/routing/navigation.ts'
 import { pauseAndWait } from '../../../state/run/playback.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { createWalkthroughLink } from '../../../state/run/walkthrough/link.ts'
+import { useLesson } from '../../../state/session/lesson.ts'
+import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
@@ -22,6 +24,10 @@ import { currentRunUrl, describeOpening } from './share-url.ts'
 export default function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const sentence = useSession((state) => state.sentence)
   const [withPosition, setWithPosition] = useState(() => !useSession.getState().playing)
+  const isLesson = useLesson(({ active }) => active !== undefined)
+  const hasWalkthrough = useSession(({ lab }) => lab?.play !== undefined) && !isLesson
+  const isInWalkthrough = useIsInWalkthrough()
+  const [asWalkthrough, setAsWalkthrough] = useState(isInWalkthrough)
   const [frame, setFrame] = useState<Frame>()
   const isExpanded = useDialogs((dialog) => dialog.shown === 'share' && dialog.expanded === true)
   const [fileError, setFileError] = useState<string>()
@@ -31,7 +37,13 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
     if (error === undefined) onClose()
     setFileError(error)
   }
-  const link = currentRunUrl(withPosition, sentence)
+  const walkthrough = asWalkthrough ? createWalkthroughLink(useSession.getState()) : undefined
+  const link = asWalkthrough ? walkthrough && toAbsoluteUrl(walkthrough) : currentRunUrl(withPosition, sentence)
+  const opening = asWalkthrough ? 'It opens at the first beat.' : describeOpening(withPosition)
+  const choosePosition = (on: boolean): void => {
+    setAsWalkthrough(false)
+    setWithPosition(on)
+  }
   // Controls that appeared only once the run has paused would move Copy from under the pointer.
   const latest = frame ?? useSession.getState().frame
   useEffect(() => {
@@ -39,18 +51,27 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
   }, [])
   return (
     <Dialog onClose={onClose} title="Share this run" onFile={(file) => void open(file)}>
-      <p aria-live="polite">{`The link contains your actions and this view. ${describeOpening(withPosition)}`}</p>
+      <p aria-live="polite">{`The link contains your actions and this view. ${opening}`}</p>
       <WhileIdle>
-        <SwitchControl label="Open paused at the current time" on={withPosition} onChange={setWithPosition} />
+        <SwitchControl
+          label="Open paused at the current time"
+          on={withPosition && !asWalkthrough}
+          onChange={choosePosition}
+        />
+        {hasWalkthrough && (
+          <SwitchControl label="Open as a walkthrough" on={asWalkthrough} onChange={setAsWalkthrough} />
+        )}
         <LinkField link={link} />
       </WhileIdle>
-      {latest && <CaptureControls key={frame ? 'paused' : 'pausing'} frame={latest} disabled={!frame} />}
+      {latest && !isInWalkthrough && (
+        <CaptureControls key={frame ? 'paused' : 'pausing'} frame={latest} disabled={!frame} />
+      )}
       <WhileIdle>
         <details className="share-more" open={isExpanded || link === undefined}>
           <summary>Files, embeds, sequences and the digest</summary>
           <div>
             <FileButtons onFile={(file) => void open(file)} />
-            <EmbedCode paused={withPosition} />
+            <EmbedCode paused={withPosition} walkthrough={walkthrough} />
             <AddToSequence />
             <RunFacts frame={frame} />
           </div>

@@ -1,0 +1,93 @@
+import { expect, type Locator, type Page } from '@playwright/test'
+import { test } from './fixtures.ts'
+import { runFor, runUntil } from './lockstep.ts'
+import { button, clockOf, collectErrors, expectAccessible, labTab, openAt } from './page.ts'
+import { TOUCH_PHONE } from './windows.ts'
+
+const OUTAGE = '/circuit-breaker/play?acts=5000:kill;15000:heal'
+const OPEN = 'Show me what happened'
+
+const regionOf = (page: Page): Locator => page.getByRole('region', { name: 'Walkthrough' })
+const sentenceOf = (page: Page): Locator => regionOf(page).getByRole('status')
+
+test('a walkthrough points at each beat, is shared, and leaves the run as it was', async ({ page }) => {
+  const errors = collectErrors(page)
+  const sentence = sentenceOf(page)
+  await openAt(page, `${OUTAGE}&picture=flow`, 24_000)
+  await button(page, OPEN).press('Enter')
+  await expect(sentence).toContainText(/You .*backend/)
+  await expect(button(page, 'Next')).toBeFocused()
+  await page.keyboard.press('ArrowRight')
+  await runFor(page, 800)
+  await expect(sentence).toBeEmpty()
+  await runFor(page, 2200)
+  await expect(sentence).not.toBeEmpty()
+
+  await button(page, /The breaker opened\./).click()
+  await expect(page.locator('.overview-diagram .d-current')).toContainText('Open')
+  for (const mark of ['.d-label.d-featured', '[data-actor="breaker"]', '.chart-subject'])
+    await expect(page.locator(mark)).toBeVisible()
+  await expectAccessible(page)
+  await page.keyboard.press('End')
+  await expect(sentence).toContainText(/waited for a timeout instead of .* In return/)
+  await expect(page.locator('.without-picture[aria-busy="false"]')).toHaveText([/down/, /down/])
+  await expect(page.locator('[data-chart="gauge"]')).toContainText('Longest current wait')
+  await button(page, 'Share').click()
+  const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
+  await page.keyboard.press('Escape')
+  await expect(regionOf(page)).toBeVisible()
+
+  async function expectRunAsItWas(): Promise<void> {
+    await expect(page.getByRole('tab', { name: 'Request flow' })).toHaveAttribute('aria-selected', 'true')
+    await expect.poll(() => clockOf(page)).toBe(24_000)
+    await expect(page.getByRole('switch', { name: 'Without the breaker' })).not.toBeChecked()
+  }
+  await page.keyboard.press('Escape')
+  await expectRunAsItWas()
+  const exits = [
+    () => page.reload(),
+    async () => {
+      await button(page, 'Try from here').click()
+      await expect(button(page, 'Restore backend').first()).toBeVisible()
+      await expect(button(page, OPEN)).toBeFocused()
+      await button(page, 'Undo Try from here').click()
+    },
+    async () => {
+      await labTab(page, 'Lesson').click()
+      await page.locator('[data-step-screen]').waitFor()
+      await page.goBack()
+    },
+  ]
+  for (const leave of exits) {
+    await button(page, OPEN).click()
+    await expect(sentence).not.toBeEmpty()
+    await leave()
+    await expectRunAsItWas()
+  }
+
+  await page.goto(link.replace('#/', '#/embed/'))
+  await page.locator('.embed').waitFor()
+  await expect(sentence).toContainText('backend')
+  await expect(sentence).not.toContainText(/\byou/i)
+  await expect(regionOf(page)).toContainText('1 of')
+  expect(errors).toEqual([])
+})
+
+test.describe('on a phone', () => {
+  test.use(TOUCH_PHONE)
+
+  test('the hint plays to both pictures, and a quiet run says that nothing happened', async ({ page }) => {
+    await openAt(page, OUTAGE, 24_000)
+    await button(page, 'See it without the breaker').tap()
+    await regionOf(page).waitFor()
+    await runUntil(page, sentenceOf(page).getByText(/In return/))
+    for (const part of [regionOf(page), page.locator('.without-picture').last()])
+      await expect(part).toBeInViewport({ ratio: 0.99 })
+    await button(page, 'Done').tap()
+    await button(page, 'Start over').tap()
+    await button(page, OPEN).tap()
+    await expect(sentenceOf(page)).toContainText('Nothing has happened')
+    await button(page, 'Done').tap()
+    await expect(button(page, 'Pause')).toBeVisible()
+  })
+})

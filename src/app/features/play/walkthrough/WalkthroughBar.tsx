@@ -1,0 +1,114 @@
+import './walkthrough.css'
+import { useEffect, useRef } from 'react'
+import { getPresetSpeed } from '../../../state/run/playback-rate.ts'
+import {
+  finishWalkthrough,
+  showBeat,
+  showNextBeat,
+  showPreviousBeat,
+  tryFromHere,
+  useWalkthrough,
+} from '../../../state/run/walkthrough/player.ts'
+import { isEmbedded } from '../../../state/session/embedded.ts'
+import { type Session, useSession } from '../../../state/session/session.ts'
+import { Emphasis } from '../../../ui/Emphasis.tsx'
+
+const KEYS: Readonly<Record<string, () => void>> = {
+  ArrowRight: showNextBeat,
+  ArrowDown: showNextBeat,
+  ArrowLeft: showPreviousBeat,
+  ArrowUp: showPreviousBeat,
+  Home: () => showBeat(0),
+  End: () => showBeat(useWalkthrough.getState().titles.length - 1),
+  Escape: finishWalkthrough,
+}
+
+/** These have their own use for the arrow keys. */
+const WIDGETS = 'input, select, textarea, hr, [contenteditable], [role="tab"], [role="slider"], [aria-haspopup]'
+
+function handleKey(event: KeyboardEvent): void {
+  const { altKey, ctrlKey, defaultPrevented, key, metaKey, target } = event
+  if (!KEYS[key] || defaultPrevented || altKey || ctrlKey || metaKey) return
+  const isIn = (selector: string): boolean => target instanceof Element && target.closest(selector) !== null
+  if (document.querySelector('dialog[open]') || isIn('.menu-list') || (key !== 'Escape' && isIn(WIDGETS))) return
+  event.preventDefault()
+  KEYS[key]()
+}
+
+/** Listens for the keys, and holds the focus from the opening of the walkthrough to its end. */
+function useKeyboard(next: React.RefObject<HTMLElement | null>): void {
+  useEffect(() => {
+    // An embed must not take the focus from the page around it.
+    if (!isEmbedded) next.current?.focus({ preventScroll: true })
+    scrollTo(0, 0)
+    addEventListener('keydown', handleKey)
+    return () => {
+      removeEventListener('keydown', handleKey)
+      if (document.activeElement !== document.body || !document.hasFocus()) return
+      const opener = document.querySelector<HTMLElement>('.walkthrough-button') ?? document.getElementById('main')
+      opener?.focus({ preventScroll: true })
+    }
+  }, [next])
+}
+
+function describePace(session: Session): string {
+  const ratio = (session.travelSpeed ?? NaN) / getPresetSpeed(session)
+  if (ratio > 1.5) return 'Fast-forwarding…'
+  return ratio < 0.67 ? 'Playing in slow motion…' : 'Playing…'
+}
+
+/** Says what the walkthrough is doing while it has no sentence. */
+function Progress() {
+  const { compared, index, titles } = useWalkthrough()
+  const pace = useSession(describePace)
+  const simulated = useSession(({ frame, since }) => (since === undefined ? undefined : frame?.underway?.share))
+  const isComparing = index === titles.length - 1 && compared < 1
+  const activity = isComparing ? 'Comparing the two runs…' : pace
+  const label = titles.length === 0 ? 'Finding what happened…' : activity
+  const share = isComparing ? compared : simulated
+  return (
+    <p className="walkthrough-progress">
+      {label}
+      {share !== undefined && <progress aria-label={label} value={share} />}
+    </p>
+  )
+}
+
+/** The beat's sentence and the walkthrough's buttons, in place of the caption and playback. */
+export default function WalkthroughBar() {
+  const { index, text, titles } = useWalkthrough()
+  const next = useRef<HTMLButtonElement>(null)
+  const isAtEnd = index >= titles.length - 1 && text !== undefined
+  useKeyboard(next)
+  return (
+    <section className="walkthrough" aria-label="Walkthrough">
+      <div className="walkthrough-text">
+        <p role="status">{text && <Emphasis text={text} />}</p>
+        {text === undefined && <Progress />}
+      </div>
+      <div className="walkthrough-buttons">
+        <button type="button" className="button" aria-disabled={index === 0} onClick={showPreviousBeat}>
+          Back
+        </button>
+        <button
+          ref={next}
+          type="button"
+          className={isAtEnd ? 'button' : 'button primary'}
+          aria-disabled={isAtEnd}
+          onClick={showNextBeat}
+        >
+          Next
+        </button>
+        <span>{titles.length > 0 && `${index + 1} of ${titles.length}`}</span>
+        {titles.length > 0 && (
+          <button type="button" className="button" onClick={tryFromHere}>
+            Try from here
+          </button>
+        )}
+        <button type="button" className={isAtEnd ? 'button primary' : 'button'} onClick={finishWalkthrough}>
+          Done
+        </button>
+      </div>
+    </section>
+  )
+}

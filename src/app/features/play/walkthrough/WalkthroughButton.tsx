@@ -1,0 +1,22 @@
+import { openWalkthrough } from '../../../state/run/walkthrough/open.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { lazyComponent } from '../../../ui/lazy.tsx'
+
+export const WalkthroughBar = lazyComponent('The walkthrough', () => import('./WalkthroughBar.tsx'), {
+  fallback: <p className="walkthrough note">Loading…</p>,
+})
+
+/** Opens the walkthrough of the latest incident. It keeps its place, and lights up with the run's first action. */
+export function WalkthroughButton() {
+  const hasActed = useSession(({ frame }) => frame?.scenario.acts.some(({ at }) => at <= frame.end.time))
+  return (
+    <button
+      type="button"
+      className="button walkthrough-button"
+      data-ready={hasActed}
+      onClick={() => void openWalkthrough()}
+    >
+      Show me what happened
+    </button>
+  )
+}

@@ -1,0 +1,202 @@
+import { create } from 'zustand'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { quoteUntrusted } from '../../../../scenario/notice.ts'
+import { paramsAt } from '../../../../scenario/run.ts'
+import type { Beat, Frame, Incident, WithoutBeat } from '../../../../worker/protocol.ts'
+import { updateUrl } from '../../page/history.ts'
+import { takeSnapshot } from '../../page/snapshot.ts'
+import { type Session, showTextNotice, useSession } from '../../session/session.ts'
+import { rangeBetween } from '../../session/time-range.ts'
+import { useVisibleDiagram } from '../../session/visible-diagram.ts'
+import { useBaselineRun } from '../baseline-store.ts'
+import { requestStep } from '../inspection.ts'
+import { startRunWithout } from '../paired-run.ts'
+import { play, zoomTo } from '../playback.ts'
+import { getPresetSpeed } from '../playback-rate.ts'
+import { pushUndoStep } from '../run.ts'
+import type { SecondaryRun } from '../secondary-run.ts'
+import { refreshFrameDetail, runBackgroundJob } from '../simulation-connection.ts'
+import { requestIncident } from './incident.ts'
+import { borrowStage, pointAt } from './stage.ts'
+import { jumpTo, playTo } from './travel.ts'
+
+export interface WalkthroughRequest {
+  /** A time in the incident, or `true` for the latest, as in a link. */
+  readonly incident?: string
+  /** The index of the beat to open. `without` plays to the last. */
+  readonly beat?: number | 'without'
+  /** The reader did not perform the actions. */
+  readonly isShared?: boolean
+}
+
+interface WalkthroughState {
+  /** One for each beat, ending with the run without the mechanism. Empty until they are known, or if nothing happened. */
+  readonly titles: readonly string[]
+  readonly index: number
+  /** The sentence, once the run is at the instant that it describes. */
+  readonly text: string | undefined
+  /** The completed share of the comparison for the last beat. */
+  readonly compared: number
+}
+
+const SEARCHING: WalkthroughState = { titles: [], index: 0, text: undefined, compared: 0 }
+const NOTHING = 'Nothing has happened in this run yet. Cause a fault or raise the load, and then ask again.'
+const STOPPED = 'The search stopped before it found what happened.'
+
+export const useWalkthrough = create<WalkthroughState>()(() => SEARCHING)
+
+const prefersStillness = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches
+
+/** Rewinds the user's run, and moves it from beat to beat. It never changes the run, or plays it further than it was. */
+class Player {
+  readonly #lab: AnyLab
+  readonly #before: Pick<Session, 'playing' | 'stop'> = useSession.getState()
+  readonly #life = new AbortController()
+  #move = new AbortController()
+  #incident: Incident | undefined
+  /** The last beat, or the reason why there is none. */
+  #comparison: Promise<WithoutBeat | string> | undefined
+  #runWithout: SecondaryRun | undefined
+
+  constructor(lab: AnyLab) {
+    this.#lab = lab
+  }
+
+  async open({ incident: time, beat = 0, isShared }: WalkthroughRequest): Promise<void> {
+    const signal = this.#beginMove()
+    const incident = await requestIncident(Number(time) >= 0 ? Number(time) : undefined, isShared)
+    const { frame } = useSession.getState()
+    if (signal.aborted || !frame) return
+    if (!incident?.beats.length) return useWalkthrough.setState({ text: incident ? NOTHING : STOPPED })
+    this.#incident = incident
+    const last = this.#lab.play!.without.label(paramsAt(this.#lab, frame.scenario, incident.to) as never)
+    useWalkthrough.setState({ titles: [...incident.beats.map(({ title }) => title), last] })
+    zoomTo(rangeBetween(incident.from, incident.to, this.#lab.sampleInterval))
+    await (beat === 'without' ? this.show(incident.beats.length, true) : this.show(beat, false))
+    // The comparison is computed while the user reads, and does not delay the first beat.
+    if (!this.#life.signal.aborted) void this.#compare(incident, frame)
+  }
+
+  #beginMove(): AbortSignal {
+    this.#move.abort()
+    this.#move = new AbortController()
+    useSession.setState({ playing: false })
+    return this.#move.signal
+  }
+
+  #compare({ beats, from, to }: Incident, { end, scenario }: Frame): Promise<WithoutBeat | string> {
+    const isOver = to < end.time || beats.at(-1)!.tone === 'fine'
+    this.#comparison ??= runBackgroundJob(
+      { kind: 'without', lab: scenario.lab, scenario, from, to: Math.min(to, end.time), isOver },
+      ({ done, total }) => useWalkthrough.setState({ compared: done / total }),
+      this.#life.signal,
+    ).then(
+      ({ result }) => (result as Extract<typeof result, { kind: 'without' }>).beat,
+      (failure: Error) => {
+        this.#comparison = undefined
+        useWalkthrough.setState({ compared: 0 })
+        return `The runs could not be compared. ${failure.message}`
+      },
+    )
+    return this.#comparison
+  }
+
+  async show(index: number, isPlayed: boolean): Promise<void> {
+    const incident = this.#incident
+    if (!incident || index < 0 || index > incident.beats.length) return
+    const signal = this.#beginMove()
+    const beat = incident.beats[index]
+    const start = isPlayed && !prefersStillness() ? incident.beats[beat ? index - 1 : 0] : undefined
+    useWalkthrough.setState({ index, text: undefined })
+    const text = await (beat ? this.#showBeat(beat, start, signal) : this.#showWithout(incident, start, signal))
+    if (!signal.aborted) useWalkthrough.setState({ text })
+  }
+
+  async #travel(start: Beat | undefined, to: Beat['position'], signal: AbortSignal): Promise<void> {
+    await jumpTo(start?.position ?? to)
+    if (start) await playTo(to, getPresetSpeed(useSession.getState()), signal)
+  }
+
+  async #showBeat(beat: Beat, start: Beat | undefined, signal: AbortSignal): Promise<string> {
+    this.#closeRunWithout()
+    pointAt(beat, false)
+    await this.#travel(start, beat.position, signal)
+    if (signal.aborted) return beat.text
+    // The Overview may have changed to another diagram on the way.
+    pointAt(beat, false)
+    if (beat.part) requestStep(useVisibleDiagram.getState().diagram)
+    return beat.text
+  }
+
+  async #showWithout(incident: Incident, start: Beat | undefined, signal: AbortSignal): Promise<string> {
+    const beat = await this.#compare(incident, useSession.getState().frame!)
+    if (typeof beat === 'string') return beat
+    if (signal.aborted) return beat.text
+    this.#runWithout ??= startRunWithout(this.#lab, incident.to)
+    useBaselineRun.setState({ gain: beat.gain })
+    pointAt({ row: 'gain' }, true)
+    await this.#travel(start, beat.position, signal)
+    return beat.text
+  }
+
+  #closeRunWithout(): void {
+    this.#runWithout?.close()
+    this.#runWithout = undefined
+  }
+
+  async returnToRun(): Promise<void> {
+    const signal = this.#beginMove()
+    await jumpTo(takeSnapshot()!.position)
+    if (signal.aborted) return
+    useSession.setState({ walkthrough: undefined, stop: this.#before.stop })
+    if (this.#before.playing) play()
+  }
+
+  close(): void {
+    this.#life.abort()
+    this.#move.abort()
+    this.#closeRunWithout()
+    refreshFrameDetail()
+  }
+}
+
+let player: Player | undefined
+
+/** Opens the walkthrough of an incident in the current run. */
+export function startWalkthrough(request: WalkthroughRequest): void {
+  const { incident = 'true', isShared } = request
+  const { lab } = useSession.getState()
+  const left = takeSnapshot()
+  if (!lab?.play || !left || player) return
+  if (incident !== 'true' && !(Number(incident) >= 0)) {
+    showTextNotice(`The link's walkthrough is ${quoteUntrusted(incident)}. It must be true or a time in milliseconds.`)
+    return
+  }
+  // Nothing is saved during the walkthrough, so a reload or Back finds the run as it is now.
+  if (!isShared) updateUrl()
+  useWalkthrough.setState(SEARCHING)
+  player = new Player(lab)
+  borrowStage(lab, { left, incident }, () => {
+    player?.close()
+    player = undefined
+  })
+  void player.open(request)
+}
+
+/** Jumps to a beat. */
+export const showBeat = (index: number): void => void player?.show(index, false)
+
+export const showPreviousBeat = (): void => showBeat(useWalkthrough.getState().index - 1)
+
+/** Plays to the next beat. On the way there it skips the rest of the way, so that no sentence is missed. */
+export function showNextBeat(): void {
+  const { index, text } = useWalkthrough.getState()
+  if (text === undefined) showBeat(index)
+  else void player?.show(index + 1, true)
+}
+
+/** Returns to the run as it was. */
+export const finishWalkthrough = (): void => void player?.returnToRun()
+
+/** Returns the controls at this beat. The undo step, which leads back to the run as it was, ends the walkthrough. */
+export const tryFromHere = (): void => pushUndoStep('Try from here', { separate: true })

@@ -1,0 +1,76 @@
+import { expect, test } from 'vitest'
+import { listTimelineRows } from '../../src/app/charts/rows.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
+import { type ComparedPeriod, findWithoutBeat, type WithoutBeat } from '../../src/explain/without-beat.ts'
+import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
+import { presetScenario } from '../../src/scenario/scenario.ts'
+import { Session } from '../../src/worker/session.ts'
+import { HintFollower } from '../conclusions/hint-follower.ts'
+
+const labs = (await Promise.all(labIds.map((id) => loadLabCore(id)))).flatMap((lab) => (lab?.play ? lab : []))
+const breaker = labs[0]!
+
+function compare(lab: AnyLab, period: ComparedPeriod): WithoutBeat {
+  const work = findWithoutBeat(lab, period)
+  for (;;) {
+    const step = work.next()
+    if (step.done) return step.value
+  }
+}
+
+const outage = (from: number, to: number): PlannedAct[] => [
+  { at: from, do: 'kill' },
+  { at: to, do: 'heal' },
+]
+
+const compareBreaker = (acts: readonly PlannedAct[], from: number, to: number, isOver = true): WithoutBeat =>
+  compare(breaker, { scenario: { ...presetScenario(breaker, 'play'), acts }, from, to, isOver })
+
+const countsIn = ({ text }: WithoutBeat): number[] => text.match(/\d+/g)!.map(Number)
+
+test('the beat stands in the outage, and also tells the price that is paid after it', () => {
+  const { position, text } = compareBreaker(outage(5000, 15_000), 4000, 25_000)
+  expect(position.time).toBeGreaterThan(8000)
+  expect(position.time).toBeLessThan(15_000)
+  expect(text).toMatch(/^Overall, .* waited for a timeout instead of \d+\. In return, \d+ fewer calls succeeded\.$/)
+})
+
+test('an unfinished incident is told as unfinished', () => {
+  expect(compareBreaker([{ at: 5000, do: 'kill' }], 4000, 12_000, false).text).toMatch(/^So far, with the breaker/)
+})
+
+test('a second incident leaves out the totals of the first', () => {
+  const [, without] = countsIn(compareBreaker([...outage(5000, 35_000), ...outage(60_000, 70_000)], 59_000, 80_000))
+  // Four calls arrive each second, for ten seconds.
+  expect(without).toBeGreaterThan(30)
+  expect(without).toBeLessThan(50)
+})
+
+test('it says so if there was no gain', () => {
+  expect(compareBreaker(outage(5000, 5300), 4000, 12_000).text).toBe('Overall, the breaker brought no clear gain.')
+})
+
+test.each([1, 2, 4, 30])('following the breaker’s hint at pace %d gains more than it costs', (pace) => {
+  const { scenario, end } = new HintFollower(breaker, pace).followAll(pace).frame
+  const [own, other, price = 0] = countsIn(compare(breaker, { scenario, from: 0, to: end.time, isOver: true }))
+  expect(other).toBeGreaterThan(2 * own!)
+  expect(other! - own!).toBeGreaterThan(price)
+})
+
+test.each(labs)('$id: Without charts each gain with the value that its sentence reads', (lab) => {
+  const time = 20 * lab.sampleInterval
+  const { detail, outcome, params } = new Session([lab], () => 0).handle({
+    id: 1,
+    kind: 'open',
+    scenario: presetScenario(lab, 'play'),
+    position: { time, event: Infinity },
+    detail: { from: 0, to: time, points: 20 },
+  })
+  for (const gain of Object.keys(lab.play!.without.gains)) {
+    const rows = listTimelineRows(lab, 'story', { params, gain, other: { params, name: 'without' } })
+    const [probe = ''] = rows.flatMap((row) => (row.isGain && row.kind === 'chart' ? row.chart.series[0]!.probe : []))
+    expect(detail!.figures!.here.levels[probe]).toBe(outcome!.figures[gain])
+    expect(detail!.figures!.values[probe]!.length).toBeGreaterThan(0)
+  }
+})
