@@ -53,7 +53,7 @@ export interface BeatRule<P extends Params, World> extends RuleHead {
 /** How a button is told: "took the backend down", "the backend went down", and a sentence on what that means. */
 type ButtonWording = readonly [done: string, happened: string, meaning: string, object: string]
 
-/** How things stand. `fine` means that the incident is over, unless trouble returns. */
+/** How things stand. `fine` means that the incident is over, unless trouble returns. `idle` is routine work in progress. */
 export type Standing = readonly [tone: CaptionTone, ...Wording]
 
 /** How a lab tells what its built-in mechanism does. */

@@ -115,10 +115,13 @@ function findOutcome(steps: readonly Step[], standings: readonly Beat[], pause: 
   const sighting = steps.findLast(isSighting)
   if (!sighting) return standings.at(-1)!
   const actedAt = listActions(steps).at(-1)?.positions.at(-1)?.time ?? -Infinity
-  const calm = standings.slice(standings.findLastIndex(({ tone }) => tone !== 'fine') + 1)
+  const calm = standings
+    .slice(standings.findLastIndex(({ tone }) => tone !== 'fine' && tone !== 'idle') + 1)
+    .filter(({ tone }) => tone === 'fine')
   const { beat, isRecovery } = sighting
   const isRecovered = calm[0] !== undefined && comparePositions(calm[0].position, beat.position) <= 0
-  if (isRecovery && isRecovered && beat.position.time > actedAt) return beat
+  // Where there is no room for both, the event that ended the trouble is the outcome.
+  if (steps.length > MAX_STEPS && isRecovery && isRecovered && beat.position.time > actedAt) return beat
   return (
     calm.find(({ position }) => position.time >= Math.max(actedAt, beat.position.time) + pause) ?? standings.at(-1)!
   )

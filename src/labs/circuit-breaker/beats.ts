@@ -154,6 +154,16 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
         'Threads raced for one permit.',
         'Without the lock, several threads saw the **same free permit**. Each sent a test call, so the backend got too many.',
       ]),
+      onEvent(
+        [machine.opens],
+        { role: 'harm', object: 'backend' },
+        (_, run) =>
+          run.since(machine.closes) > 0 &&
+          run.shows(overloadCycle) && [
+            'The overload came back.',
+            'Once the breaker closed, the full load overwhelmed the backend again, so it **opened again**. A breaker cannot add capacity.',
+          ],
+      ),
       onCaption(probeHangs, { role: 'harm' }, () => [
         'A probe is hanging.',
         'A test call, called a probe, has had **no response**. The breaker rejects every other call while it waits.',

@@ -69,7 +69,7 @@ const collapsed = defineCaption(
     (load.isStarved ? 'The queue is empty, but clients still **throttle** most requests.' : describeLoad(load)),
 )
 
-function measureLoad(world: FeedbackWorld): Load {
+export function measureLoad(world: FeedbackWorld): Load {
   const rate = (counter: 'users' | 'repeated' | 'held'): number =>
     counterIncrease(world, counter, EVALUATIONS_PER_SECOND)
   return {

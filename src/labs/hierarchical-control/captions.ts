@@ -14,7 +14,7 @@ type BudgetAccount = Account<typeof params>
 const { budget, call, lease, report } = partRegistry.parts
 const { defineEvent, explainCaption } = createExplainers<typeof params, BudgetWorld, BudgetEvent>()
 
-const perSecond = (rate: number): string => formatNumber(Math.round(rate))
+export const perSecond = (rate: number): string => formatNumber(Math.round(rate))
 
 type Load = Numbers<'hotspot' | 'demand'> & { readonly isEven: boolean }
 

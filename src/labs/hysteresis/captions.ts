@@ -18,12 +18,12 @@ const comparisonChanges = [singleEdges.rises, singleEdges.falls]
 const FLAPPING_READINGS = 20
 const FLAPPING_CHANGES = 3
 
-const percent = (ratio: number): string => formatQuantity(ratio, 'share')
+export const percent = (ratio: number): string => formatQuantity(ratio, 'share')
 
 const describeComparison = ({ changes: own, singleChanges }: Numbers<'changes' | 'singleChanges'>): string =>
   singleChanges > own ? `; a single threshold would have made ${formatCount(singleChanges, 'changes')}` : ''
 
-const flapping = defineCaption(
+export const flapping = defineCaption(
   'flapping',
   'failed',
   (figures: Numbers<'recentChanges' | 'changes' | 'singleChanges'>) =>

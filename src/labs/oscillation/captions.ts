@@ -15,7 +15,7 @@ type LoopRunState = RunState<typeof params, LoopWorld>
 const { balance, loop: loopEdges } = partRegistry.parts
 const { defineEvent, explainCaption } = createExplainers<typeof params, LoopWorld, LoopEvent>()
 
-const instances = (count: number): string => formatCount(Math.round(count), 'instances')
+export const instances = (count: number): string => formatCount(Math.round(count), 'instances')
 
 // The actual instance count is hidden from the user, so the tone must not depend on it.
 const observed = defineCaption(
@@ -31,7 +31,7 @@ type Range = Numbers<'needed' | 'lowest' | 'highest'>
 const describeRange = ({ needed, lowest, highest }: Range, verb: string): string =>
   `The load needs ${instances(needed)}. The count has **${verb} between ${Math.round(lowest)} and ${Math.round(highest)}**.`
 
-const swinging = defineCaption(
+export const swinging = defineCaption(
   'swinging',
   'failed',
   (range: Range & { readonly isDelayed: boolean }) =>
@@ -43,7 +43,7 @@ const measureSwing = ({ lowest, highest }: Range) => ({
   clause: `the count had swung between ${Math.round(lowest)} and ${instances(highest)}`,
 })
 
-const jittering = defineCaption('jittering', 'caution', (range: Range) => describeRange(range, 'varied'))
+export const jittering = defineCaption('jittering', 'caution', (range: Range) => describeRange(range, 'varied'))
 
 const adjusting = defineCaption(
   'adjusting',
@@ -56,14 +56,14 @@ const adjusting = defineCaption(
   },
 )
 
-const settled = defineCaption(
+export const settled = defineCaption(
   'settled',
   'fine',
   ({ needed }: Numbers<'needed'>) => `The load needs ${instances(needed)}. The count has **settled** there.`,
 )
 
 /** Whether the plotted period has a correction that repeated one which the metrics did not show yet. */
-const hasRepeated = ({ now, world }: Pick<LoopRunState, 'now' | 'world'>): boolean =>
+export const hasRepeated = ({ now, world }: Pick<LoopRunState, 'now' | 'world'>): boolean =>
   now - world.repeat.at < PLOTTED_EVALUATIONS * CONTROL_PERIOD
 
 /** Compares the instance count with the demand. Swings are given as a range, because they outpace the caption. */

@@ -21,7 +21,7 @@ const captionPrefixes = {
 } as const
 
 /** The parts that show a lost message, by strategy. */
-const losses = [
+export const losses = [
   [push.lost],
   [ack.lost, ack.ackLost],
   [reconcile.pollLost],
@@ -77,7 +77,7 @@ const losing = defineCaption(
   (fleet: Fleet) => `${describeFleet(fleet)} ${LOSS_EFFECTS[fleet.way]}`,
 )
 
-const reconnecting = defineCondition(
+export const reconnecting = defineCondition(
   'reconnecting',
   'caution',
   () => 'Some streams are broken, so those agents must reconnect.',
@@ -96,7 +96,7 @@ const dying = defineCaption(
   (fleet: Fleet) => `${describeFleet(fleet)} Workers keep dying, ${REPAIRS[fleet.way]}.`,
 )
 
-const drifting = defineCondition('drifting', 'failed', (way) =>
+export const drifting = defineCondition('drifting', 'failed', (way) =>
   way === 'watch'
     ? 'Without a resync, an agent reconciles only when the stream delivers an event.'
     : 'Nothing detects the drift of the others.',

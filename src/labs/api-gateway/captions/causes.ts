@@ -30,7 +30,7 @@ const faults = {
   slow: 'is slow',
 }
 
-const ejectionCauses: Readonly<Record<Obstacle, string>> = {
+export const ejectionCauses: Readonly<Record<Obstacle, string>> = {
   overload: 'overload',
   flaky: 'connection errors',
   refuses: 'connection errors',

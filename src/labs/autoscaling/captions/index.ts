@@ -159,7 +159,7 @@ export const idleMemory = defineCaption('idleMemory', 'caution', (figures: Evalu
   return `${count}. **${describeIdleMemory(figures)}**, so more pods cannot bring memory down to it.`
 })
 
-function readService({ now, params: settings, world }: ScalingRunState): Service {
+export function readService({ now, params: settings, world }: ScalingRunState): Service {
   const { pending, starting, warming, ready, terminating } = countByPhase(world.fleet)
   const load = { waiting: world.traffic.queue.waiting, offered: offeredLoad(world, settings, now) }
   return { pending, starting, warming, ready, terminating, ...load, isLate: isBacklogged(world) }

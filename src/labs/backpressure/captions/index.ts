@@ -148,7 +148,7 @@ const blocking = defineCaption('blocking', 'caution', ({ depth, outside }: Numbe
       `and ${formatNumber(outside)} more ${pluralize(outside, 'is', 'are')} blocked at the producers.`,
 )
 
-const fullReasons: Readonly<Record<FullReason, string>> = {
+export const fullReasons: Readonly<Record<FullReason, string>> = {
   limit: 'the concurrency limit kept consumers idle',
   shrunk: 'its limit was lowered',
   unchecked: 'nothing slowed the producers',

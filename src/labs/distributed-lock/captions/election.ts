@@ -15,7 +15,7 @@ const CAPTION_DURATION: Millis = 6000
 /** A response that takes this much longer than usual counts as missing. */
 const LATE_RESPONSE: Millis = 1000
 
-const twoLeaders = defineCaption(
+export const twoLeaders = defineCaption(
   'twoLeaders',
   'failed',
   ({ leader, rival }: Numbers<'leader' | 'rival'>) => `Clients ${leader} and ${rival} are **both acting as leader**.`,
@@ -23,7 +23,7 @@ const twoLeaders = defineCaption(
 
 const elected = defineCaption('elected', 'fine', ({ reason }: { readonly reason: string }) => reason)
 
-const stopped = defineCaption(
+export const stopped = defineCaption(
   'stopped',
   'caution',
   ({ client, tried }: Numbers<'client' | 'tried'>) =>
@@ -31,7 +31,7 @@ const stopped = defineCaption(
     'There is no leader until a candidate finds the Lease expired.',
 )
 
-const leaderless = defineCaption<{ readonly hadLeader: boolean }>(
+export const leaderless = defineCaption<{ readonly hadLeader: boolean }>(
   'leaderless',
   ({ hadLeader }) => (hadLeader ? 'caution' : 'idle'),
   () => '**No leader**: candidates wait until the Lease has been unchanged for the lease duration.',
@@ -45,7 +45,7 @@ const leaderPaused = defineCaption(
     'Another candidate can take over once the Lease expires.',
 )
 
-const notRenewing = defineCaption(
+export const notRenewing = defineCaption(
   'notRenewing',
   'caution',
   ({ leader }: Numbers<'leader'>) =>

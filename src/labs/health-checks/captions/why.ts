@@ -48,7 +48,7 @@ const probeNames: Readonly<Record<number, string>> = {
 }
 
 const hostOf = (values: PodValues): number => ('replica' in values ? values.replica : values.container)
-const routingProbe = (run: HealthRunState): number =>
+export const routingProbe = (run: HealthRunState): number =>
   run.params.rotationBy === 'active' ? BALANCER_CHECK : READINESS_PROBE
 const killingProbe = ({ world }: HealthRunState, host: number): number =>
   world.replicas[host]!.container.started ? LIVENESS_PROBE : STARTUP_PROBE

@@ -45,7 +45,7 @@ export function listCaptionLimiters(settings: LimiterParams): readonly number[] 
 }
 
 /** The arrows by which a limiter allows or rejects a call. The distributed one changes branch in an outage. */
-function listDecisions(limiter: LimiterParams['focus'], kind: 'allows' | 'rejects'): readonly number[] {
+export function listDecisions(limiter: LimiterParams['focus'], kind: 'allows' | 'rejects'): readonly number[] {
   if (limiter === 'tokenBucket')
     return kind === 'allows' ? [bucket.enough, bucket.waits] : [bucket.lacks, bucket.tooLong]
   if (limiter === 'gates')

@@ -35,7 +35,7 @@ const describeSlowReads = ({ wasSlow }: Load): string =>
 const judgeLoad = ({ cores, running, waiting, wasSlow }: Load): CaptionTone =>
   selectTone({ failed: running > cores, caution: waiting > 0 || wasSlow })
 
-const outdated = defineCaption(
+export const outdated = defineCaption(
   'outdated',
   'failed',
   ({ cachedVersion, latestVersion }: Numbers<'cachedVersion' | 'latestVersion'>) =>

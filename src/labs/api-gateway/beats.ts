@@ -1,0 +1,145 @@
+import { capitalize, formatCount, formatPercent, pluralize } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { isCalm } from '../../contract/caption.ts'
+import { countQueuedAttempts, ejectionCauses } from './captions/causes.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import type { GatewayStage } from './model/request.ts'
+import { type GatewayWorld, pooledBackends } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+type Run = Instant<typeof params, GatewayWorld>
+
+const { gates, users } = partRegistry.parts
+const { onEvent, onState } = createBeatRules<typeof params, GatewayWorld>()
+
+/** Why a legitimate request failed at each stage. */
+const stages: Readonly<Record<GatewayStage, string>> = {
+  address: 'its IP address was over the rate limit',
+  user: 'its user was over the rate limit',
+  global: 'the rate limit that all users share was used up',
+  token: 'it did not get through the token check',
+  scope: 'it did not get through the permission check',
+  balancer: 'the gateway had no backend left to send it to',
+  backend: 'none of its attempts at a backend succeeded',
+}
+
+const rise = ({ before, world }: Run, read: (counts: Run['world']['counts']) => number): number =>
+  read(world.counts) - read(before.counts)
+const countEjected = ({ world }: Run): number => pooledBackends(world).filter(({ state }) => state !== 'used').length
+
+/** Lists the faults that are still in force, as clauses. */
+function listFaults(run: Run): readonly string[] {
+  const { backends, flaky, noisyRate, workers } = run.params
+  const broken = pooledBackends(run.world).findIndex(({ condition }) => condition !== 'healthy')
+  return [
+    broken >= 0 && `backend ${broken + 1} is still faulty`,
+    flaky > 0 && 'connection errors continue',
+    noisyRate > 0 && 'the flood continues',
+    countQueuedAttempts(run.world) > workers * backends && 'the backends are overloaded',
+  ].filter((clause) => clause !== false)
+}
+
+function standing(run: Run): Standing {
+  const failed = rise(run, (counts) => counts.failed)
+  const losses =
+    failed > 0
+      ? `**${formatCount(failed, 'legitimate requests')} failed** along the way.`
+      : '**No legitimate request has failed**.'
+  const ejected = countEjected(run)
+  const pool =
+    ejected > 0
+      ? `${formatCount(ejected, 'backends')} ${pluralize(ejected, 'is', 'are')} ejected.`
+      : 'Every backend is in use.'
+  const faults = listFaults(run).slice(0, 2)
+  if (faults.length > 0)
+    return ['caution', `${capitalize(faults[0]!)}.`, `${capitalize(faults.join(', and '))}. ${pool} ${losses}`]
+  return ejected === 0 && isCalm(run.caption())
+    ? ['fine', 'Requests succeed.', `Every backend is in use, and requests succeed. ${losses}`]
+    : [
+        'caution',
+        'Service is not back to normal.',
+        `${ejected > 0 ? pool : 'Some recent requests were slow or failed.'} ${losses}`,
+      ]
+}
+
+export const beats: LabBeats<typeof params, GatewayWorld> = {
+  buttons: {
+    break: [
+      'broke backend 3',
+      'backend 3 broke',
+      'It returns an error for every request that the gateway sends it.',
+      'backend3',
+    ],
+    heal: [
+      'repaired the backends',
+      'the backends were repaired',
+      'The gateway is not told, and must find out by trying them.',
+      'backends',
+    ],
+    noisy: [
+      'started a flood from one user',
+      'one user began a flood',
+      'That user sends 600 requests a second.',
+      'flood',
+    ],
+    calm: ['ended the flood', 'the flood ended', 'Only legitimate users are sending requests now.', 'users'],
+  },
+  settings: {
+    arrivalRate: ['The gateway spreads those requests over its backends.', 'users'],
+    flaky: ['That share of the gateway’s connections to any backend fails.', 'backends'],
+  },
+  mechanism: {
+    object: 'gateway',
+    purpose: () => [
+      'The gateway routes each request.',
+      'A **gateway** checks each request and passes it to a backend. It steps in only when users send too much or backends fail.',
+    ],
+    rules: [
+      onState({ key: 'ejected', role: 'response' }, ({ before, params: { guard }, world }) => {
+        const index = pooledBackends(world).findIndex(
+          ({ state }, each) => state !== 'used' && before.backends[each]?.state === 'used',
+        )
+        return (
+          index >= 0 && [
+            `The gateway ejected backend ${index + 1}.`,
+            `Backend ${index + 1} failed too often because of ${ejectionCauses[world.backends[index]!.lastFailure]}, so ${guard === 'breaker' ? 'its circuit breaker' : 'the gateway'} **ejected** it: requests avoid it for a while.`,
+            `backend${index + 1}`,
+          ]
+        )
+      }),
+      onEvent([gates.beforeRefused, gates.afterRefused], { role: 'response', row: 'signal' }, () => [
+        'A rate limit rejected requests.',
+        'Requests exceeded a **rate limit**, so the gateway rejects the excess at once. Those never reach the backends.',
+      ]),
+      onState(
+        { role: 'harm', object: 'users' },
+        (run) =>
+          rise(run, ({ failed }) => failed) > 0 && [
+            'Users began to see failures.',
+            `A legitimate request **failed**, because ${stages[run.world.incident.stage]}.`,
+          ],
+      ),
+      onState(
+        { role: 'response', object: 'backends', row: 'signal' },
+        (run) =>
+          rise(run, ({ attempts, firstAttempts }) => attempts - firstAttempts) > 0 && [
+            'The gateway retried a request.',
+            'An attempt at one backend failed, so the gateway **retried** the request on another. If that works, the user sees no error.',
+          ],
+      ),
+      onEvent([users.slows], { role: 'harm', object: 'backends' }, ({ slow }, { world }) => [
+        'Requests became slow.',
+        `${formatPercent(slow)} of recent legitimate requests were **slow**.${countQueuedAttempts(world) > 0 ? ' Requests are queueing at the backends, waiting for a free worker.' : ''}`,
+      ]),
+      onState(
+        { after: 'ejected', role: 'recovery', object: 'backends' },
+        (run) =>
+          countEjected(run) === 0 && [
+            'Every backend is back in use.',
+            `${run.params.guard === 'breaker' ? 'Test requests succeeded' : 'The ejection has ended'}, so **every backend is back in use**.`,
+          ],
+      ),
+    ],
+    standing,
+  },
+}

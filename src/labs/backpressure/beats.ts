@@ -1,0 +1,164 @@
+import { formatCount, pluralize } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { isCalm } from '../../contract/caption.ts'
+import { buffer, fullReasons, outOfMemory, unbounded } from './captions/index.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import { serviceRateOf, totalBaseRate } from './model/config.ts'
+import { type PressureWorld, totalLost } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+type Run = Instant<typeof params, PressureWorld>
+
+const { codel, flow, machine } = partRegistry.parts
+const { onCaption, onEvent, onState } = createBeatRules<typeof params, PressureWorld>()
+
+/** What producers do when the signal reaches them. Under any other reaction, they do not listen to it. */
+const reactions: Readonly<Record<string, string>> = {
+  pause: 'they **pause**',
+  fixedDelay: 'they **wait longer** between items',
+  aimd: 'they **cut their rate**',
+}
+
+const depthOf = ({ world }: Run): number => world.queue.fifo.size
+const isStopped = (run: Run): boolean => run.params.consumerState === 'stopped'
+const isOverloaded = (run: Run): boolean => totalBaseRate(run.params) > serviceRateOf(run.params)
+const reactionOf = ({ params: { pausesAt, reaction, system } }: Run): string | undefined =>
+  system === 'inbound' || (reaction === 'pause' && pausesAt === 'red') ? undefined : reactions[reaction]
+
+function standing(run: Run): Standing {
+  const lost = totalLost(run.world.totals) - totalLost(run.before.totals)
+  const losses =
+    lost > 0 ? `${formatCount(lost, 'items')} ${pluralize(lost, 'was', 'were')} lost.` : 'The queue lost nothing.'
+  const queue = `The queue holds ${formatCount(depthOf(run), 'items')}`
+  if (isStopped(run))
+    return [
+      'failed',
+      'The consumer is still stopped.',
+      `The consumer is still **stopped**, so nothing is served. ${queue}. ${losses}`,
+      'consumer',
+    ]
+  if (isOverloaded(run)) {
+    const restraint =
+      run.follows('slowed') && run.params.reaction !== 'ignore'
+        ? 'Backpressure holds them back whenever the queue fills'
+        : queue
+    return [
+      'caution',
+      'The consumer cannot keep up.',
+      `Producers want to send **more than the consumer can serve**. ${restraint}. ${losses}`,
+    ]
+  }
+  return isCalm(run.caption())
+    ? ['fine', 'The consumer keeps up.', `The consumer **keeps up**, and the queue has room for new items. ${losses}`]
+    : [
+        'caution',
+        'The queue is recovering.',
+        `The consumer is fast enough for the present load, but the flow has **not settled** yet. ${losses}`,
+      ]
+}
+
+export const beats: LabBeats<typeof params, PressureWorld> = {
+  buttons: {
+    stop: [
+      'stopped the consumer',
+      'the consumer stopped',
+      'It takes no more items from the queue that the producers fill.',
+      'consumer',
+    ],
+    slow: ['slowed the consumer', 'the consumer slowed down', 'Each item takes longer to serve.', 'consumer'],
+    heal: [
+      'restored the consumer',
+      'the consumer was restored',
+      'It takes items from the queue at full speed.',
+      'consumer',
+    ],
+    burst: [
+      'sent a burst of items',
+      'a burst of items arrived',
+      'The producers suddenly have 100 more items for the queue.',
+      'producers',
+    ],
+  },
+  settings: {
+    offered: ['That is how fast the producers want to add items to the queue.', 'producers'],
+    slowdown: ['That multiplies the time that the consumer needs for each item.', 'consumer'],
+    high: ['The queue signals backpressure when it is that full.', 'queue'],
+    low: ['Backpressure ends when the queue has drained that far.', 'queue'],
+  },
+  mechanism: {
+    object: 'queue',
+    purpose: () => [
+      'The queue absorbs the load.',
+      'Items wait in a queue for the consumer. **Backpressure**, which slows the producers, is needed only when too many pile up.',
+    ],
+    rules: [
+      onEvent(
+        [machine.presses],
+        { key: 'signalled', role: 'response', row: 'signal' },
+        ({ depth }, run) =>
+          reactionOf(run) !== undefined && [
+            'The queue asked producers to slow down.',
+            `At ${formatCount(depth, 'items')}, the queue crossed its high watermark. It applies **backpressure**: a signal that asks the producers to slow down.`,
+          ],
+      ),
+      onEvent([flow.loses], { role: 'harm', object: 'lost' }, (_, { world }) => [
+        'The queue overflowed.',
+        `The queue is full, because ${fullReasons[world.episode.fullBecause]}. Each further arrival means a **lost item**.`,
+      ]),
+      onCaption(outOfMemory, { role: 'harm', row: 'signal' }, () => [
+        'Memory ran out.',
+        'The queue grew until it ran **out of memory**, which would crash a real process.',
+      ]),
+      onCaption(unbounded, { role: 'harm', row: 'signal' }, () => [
+        'The queue keeps growing.',
+        'The queue is **unbounded**, so it rejects nothing. The longer it grows, the longer each item waits.',
+      ]),
+      onEvent([machine.blocks], { role: 'response' }, () => [
+        'The full queue blocks producers.',
+        'The queue is full, so a producer **blocks**: it must wait for room before it can add its item.',
+      ]),
+      onEvent([codel.begins], { role: 'response' }, () => [
+        'The queue dropped old items.',
+        'Items kept waiting too long, so the queue **drops the oldest** to shorten the wait for the rest. This is CoDel.',
+      ]),
+      onCaption(buffer, { role: 'response', object: 'buffers' }, () => [
+        'A buffer filled.',
+        'A buffer on the way has filled, so it applies **backpressure**: it asks the stage before it to wait.',
+      ]),
+      onState(
+        { key: 'slowed', role: 'response', object: 'producers' },
+        (run) =>
+          run.params.reaction === 'credit' &&
+          run.world.producers.every(({ demand }) => demand < 1) && [
+            'The producers ran out of credit.',
+            'Producers need a **credit** for each item, and have used them all. They must wait until the consumer catches up and grants more.',
+          ],
+      ),
+      onEvent(
+        [machine.slows],
+        { key: 'slowed', role: 'response', object: 'producers' },
+        (_, run) =>
+          reactionOf(run) !== undefined && [
+            'The producers slowed down.',
+            `The backpressure signal reached the producers, so ${reactionOf(run)}. That keeps new work out of the queue.`,
+          ],
+      ),
+      onEvent([machine.relaxes], { after: 'signalled', role: 'recovery', row: 'signal' }, ({ depth }) => [
+        'Backpressure ended.',
+        `The queue is down to ${formatCount(depth, 'items')}, so **backpressure ends**. It signals the producers that they may speed up again.`,
+      ]),
+      onState(
+        { role: 'harm', row: 'signal', isDetail: true },
+        (run) =>
+          !run.follows('signalled') &&
+          run.since(flow.loses) === 0 &&
+          (isStopped(run) || isOverloaded(run)) &&
+          depthOf(run) > run.before.queue.fifo.size + 3 && [
+            'Items piled up.',
+            `${isStopped(run) ? 'Items keep arriving and none is served' : 'Items arrive faster than the consumer serves them'}, so they **pile up** in the queue. Each new item waits longer.`,
+          ],
+      ),
+    ],
+    standing,
+  },
+}

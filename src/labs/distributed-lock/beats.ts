@@ -1,0 +1,208 @@
+import { formatCount, formatRoundedDuration } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { leaderless, notRenewing, stopped, twoLeaders } from './captions/election.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import type { Obstacle } from './model/obstacles.ts'
+import type { LockWorld } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+type Run = Instant<typeof params, LockWorld>
+
+const { client: clients, election, life, storage } = partRegistry.parts
+const { onCaption, onEvent, onState } = createBeatRules<typeof params, LockWorld>()
+
+const setbacks: Partial<Record<Obstacle, string>> = {
+  crash: 'had crashed and could not renew its lock',
+  pause: 'was paused and could not renew its lock',
+  partition: 'was cut off and could not renew its lock',
+}
+
+const findPaused = ({ now, world }: Run): number | undefined =>
+  world.actors.find(({ pausedUntil }) => now < pausedUntil)?.lock.number
+const isPaused = ({ now, world }: Run, client: number): boolean => now < (world.actors[client - 1]?.pausedUntil ?? 0)
+const holderOf = ({ world }: Run): number => world.groundTruth.holder[0]!
+const isOrphaned = ({ world }: Run): boolean => world.groundTruth.orphanedAt[0]! >= 0
+
+/** An expiry after a crash is the lock's remedy, and any other is a hazard, so each is a beat of its own. */
+const onExpiry = (isCrash: boolean) =>
+  onEvent([life.expires], { key: 'expired', role: 'response', row: 'signal' }, ({ client }, run) => {
+    const [obstacle] = run.world.actors[client - 1]?.obstacles.lockLoss?.obstacles ?? []
+    const cause = (obstacle && setbacks[obstacle]) ?? 'did not renew its lock in time'
+    const effect = !isCrash && isPaused(run, client) ? 'It does not know that.' : 'That frees it for other clients.'
+    return (
+      (obstacle === 'crash') === isCrash && [
+        `Client ${client}’s lock expired.`,
+        `Client ${client} ${cause}, so the lock **expired**. ${effect}`,
+      ]
+    )
+  })
+
+function standing(run: Run): Standing {
+  const conflicts = run.since(storage.conflicts)
+  if (conflicts > 0)
+    return [
+      'failed',
+      'The data may be corrupt.',
+      `The storage has **accepted ${formatCount(conflicts, 'stale writes')}**, made after the writer had lost the lock. The lock did not protect the data.`,
+      'storage',
+    ]
+  const rejected = run.since(storage.rejects)
+  const safety =
+    rejected > 0
+      ? `The storage has rejected ${formatCount(rejected, 'stale writes')}, so the data is safe.`
+      : 'No writes have conflicted.'
+  if (run.shows(twoLeaders))
+    return ['failed', 'Two clients act as leader.', `**Two clients** still act as leader. ${safety}`]
+  if (run.shows(leaderless) || run.shows(stopped))
+    return [
+      'caution',
+      'There is no leader.',
+      'There is **no leader**, so no work is done until a candidate finds the lease expired.',
+    ]
+  if (isOrphaned(run))
+    return [
+      'failed',
+      'The lock is still blocked.',
+      'The crashed client **still holds** the lock. Nobody else can take it until it expires.',
+    ]
+  const paused = findPaused(run)
+  if (paused)
+    return [
+      'caution',
+      `Client ${paused} is paused.`,
+      `Client ${paused} is **paused**, and ${holderOf(run) === paused ? 'still holds' : 'does not hold'} the lock. ${safety}`,
+      `client-${paused}`,
+    ]
+  const { acquireTimeout, clients: count, workTime } = run.params
+  const gaveUp = run.since(clients.givesUp)
+  if (gaveUp > 0 && (run.isRecent(clients.givesUp) || (count - 1) * workTime > acquireTimeout))
+    return [
+      'caution',
+      'Clients wait too long.',
+      `Clients have **given up** waiting for the lock ${gaveUp === 1 ? 'once' : `${gaveUp} times`}. ${safety}`,
+      'clients',
+    ]
+  if (run.params.pauseRate > 0)
+    return ['caution', 'Pauses can strike again.', `No client is paused now, but random pauses continue. ${safety}`]
+  return ['fine', 'The data is safe.', `The lock goes to **one client at a time**. ${safety}`, 'storage']
+}
+
+export const beats: LabBeats<typeof params, LockWorld> = {
+  buttons: {
+    pause: [
+      'paused the lock’s holder',
+      'the lock’s holder was paused',
+      'If the lock is free, the next client to get it freezes instead.',
+      'clients',
+    ],
+    crash: [
+      'crashed the lock’s holder',
+      'the lock’s holder crashed',
+      'If the lock is free, the next client to get it crashes instead.',
+      'clients',
+    ],
+    cut: [
+      'cut off the lock’s holder',
+      'the lock’s holder was cut off',
+      'It cannot reach the lock service, but can still write.',
+      'clients',
+    ],
+    heal: ['healed the network', 'the network healed', 'Every client can reach the lock service again.', 'lock'],
+  },
+  settings: {
+    workTime: ['Each client keeps the lock for that long, while the others wait.', 'clients'],
+    pauseRate: ['Clients freeze at random that often, as in a garbage collection.', 'clients'],
+    ttl: ['A lock expires after that long, unless its holder renews it.', 'lock'],
+    heartbeat: ['That is how often a holder renews its lock.', 'lock'],
+  },
+  mechanism: {
+    object: 'lock',
+    purpose: () => [
+      'The lock guards the storage.',
+      'A **lock** lets one client at a time write to the storage. It expires only if its holder does not renew it in time.',
+    ],
+    rules: [
+      onEvent([storage.conflicts], { role: 'harm', object: 'storage' }, ({ client, holder }) => [
+        'The storage accepted a stale write.',
+        `Client ${client} wrote after the lock had passed to client ${holder}. The storage **accepted** this stale write, which can overwrite newer data.`,
+      ]),
+      onEvent(
+        [storage.rejects],
+        { role: 'response', object: 'storage', row: 'result' },
+        ({ client, highest, token }) => [
+          'The storage rejected a stale write.',
+          `Client ${client} wrote with its old grant number, fencing token ${token}. The storage already knew of token ${highest}, so it **rejected** the write.`,
+        ],
+      ),
+      onExpiry(false),
+      onExpiry(true),
+      onEvent([life.snatches], { role: 'harm' }, ({ client, holder }) => [
+        'The wrong client freed the lock.',
+        `A **late release** from client ${client} freed the lock of client ${holder}, because the service does not check who owns it.`,
+      ]),
+      onEvent([life.forgets], { key: 'expired', role: 'harm' }, ({ client }) => [
+        'The service forgot the lock.',
+        `The lock service restarted and **forgot** that client ${client} holds the lock. It can grant the same lock again.`,
+      ]),
+      onCaption(twoLeaders, { role: 'harm', object: 'clients' }, ({ leader, rival }) => [
+        'Two clients act as leader.',
+        `Clients ${leader} and ${rival} **both act as leader**. One has lost the lease, but has not stopped yet.`,
+      ]),
+      onEvent([election.wins], { role: 'response' }, ({ client }) => [
+        `Client ${client} became leader.`,
+        `Client ${client} found the lease, the right to lead, free or expired. It took the lease and **became leader**.`,
+      ]),
+      onEvent([election.stops], { role: 'response' }, ({ client }) => [
+        'The leader stopped.',
+        `Client ${client} could not renew its lease before its deadline, so it **stopped leading**.`,
+      ]),
+      onCaption(notRenewing, { role: 'harm' }, ({ leader }) => [
+        'The leader cannot renew.',
+        `Client ${leader} **cannot renew** its lease, the right to lead. It keeps working until its deadline.`,
+      ]),
+      onEvent([clients.givesUp], { role: 'harm', row: 'response' }, ({ client, waited }) => [
+        'A client gave up.',
+        `Client ${client} waited ${formatRoundedDuration(waited)} without getting the lock, and **gave up**. Its work was not done.`,
+        `client-${client}`,
+      ]),
+      onState(
+        { role: 'harm', row: 'signal' },
+        (run) =>
+          isOrphaned(run) &&
+          holderOf(run) > 0 && [
+            'A crashed client holds the lock.',
+            `Client ${holderOf(run)} crashed **without releasing** the lock. The lock service cannot tell, so everyone else must wait until the lock expires.`,
+          ],
+      ),
+      onState(
+        { role: 'harm', row: 'response' },
+        (run) =>
+          isPaused(run, holderOf(run)) && [
+            'The holder froze.',
+            `Client ${holderOf(run)} is **paused** while it holds the lock, the sole right to write. The lock’s time limit keeps running.`,
+            `client-${holderOf(run)}`,
+          ],
+      ),
+      onEvent(
+        [clients.obtains],
+        { after: 'expired', role: 'response', isDetail: true },
+        ({ client, token }, run) =>
+          holderOf(run) === client && [
+            `Client ${client} got the lock.`,
+            `Client ${client} **got the lock**, so work continues.${run.params.fencing === 'none' ? '' : ` Each grant has a higher number, called a fencing token. This one is ${token}.`}`,
+            `client-${client}`,
+          ],
+      ),
+      onEvent(
+        [life.prolongs],
+        { role: 'response', row: 'signal', isDetail: true },
+        ({ client }, run) =>
+          run.params.workTime > run.params.ttl && [
+            'The holder renewed its lock.',
+            `The work takes longer than the lock lasts, so client ${client} keeps **renewing** it with heartbeats. Nobody else can have it meanwhile.`,
+          ],
+      ),
+    ],
+    standing,
+  },
+}

@@ -1,0 +1,154 @@
+import { formatCount, pluralize } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { dependencyNames } from './captions/causes.ts'
+import { countAvailable, faultCaption } from './captions/status.ts'
+import { routingProbe } from './captions/why.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import type { Failure } from './model/failure.ts'
+import { isAvailable } from './model/rotation.ts'
+import { dependencies, hostName, serviceNames } from './model/topology.ts'
+import { type HealthWorld, hasBooted } from './model/world.ts'
+import type { params } from './params/index.ts'
+
+type Run = Instant<typeof params, HealthWorld>
+
+const { container, flow } = partRegistry.parts
+const { onEvent, onState } = createBeatRules<typeof params, HealthWorld>()
+
+/** Requests count as failing for this long after one has, in milliseconds. */
+const FAILING = 4000
+
+const conditions = {
+  hung: 'it was hung',
+  leaking: 'its memory ran out',
+  gray: 'of a hidden fault',
+  crashed: 'it had crashed',
+  starting: 'it was still starting',
+  overloaded: 'it was overloaded',
+  lost: 'the network dropped them',
+  flaky: 'a check was flaky',
+} as const
+
+function because(failure: Failure | undefined): string {
+  if (!failure) return ''
+  return ` because ${'dependency' in failure ? `the ${dependencyNames[failure.dependency]} was ${failure.reason}` : conditions[failure.reason]}`
+}
+
+const countFailed = ({ totals }: Run['world']): number => totals.dependency + totals.refused + totals.replica
+
+/** A pod's own fault and that of a dependency are different stories, so each is a beat of its own. */
+const onRemoval = (isDependency: boolean) =>
+  onEvent([flow.takesOut], { role: 'response', row: 'signal' }, ({ replica }, run) => {
+    const failure = run.world.replicas[replica]!.failures[routingProbe(run)]
+    const probes = run.params.rotationBy === 'active' ? 'health checks' : 'health tests (readiness probes)'
+    return (
+      (failure !== undefined && 'dependency' in failure) === isDependency && [
+        'A pod was taken out of rotation.',
+        `Pod ${hostName(replica)} failed its ${probes}${because(failure)}. It is **out of rotation**${run.params.panicThreshold > 0 ? '' : ', and gets no requests'}.`,
+        hostName(replica),
+      ]
+    )
+  })
+
+function standing(run: Run): Standing {
+  const { now, world } = run
+  const { available, pods } = countAvailable(world)
+  const failed = countFailed(world) - countFailed(run.before)
+  const losses = failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request has failed.'
+  const state = `**${available} of ${formatCount(pods, 'pods')}** ${pluralize(available, 'gets', 'get')} traffic. ${losses}`
+  const say = (tone: Standing[0], title: string): Standing => [tone, title, `${title} ${state}`]
+  const broken = dependencies.findIndex((name) => run.params[name] !== 'up')
+  if (broken >= 0) return say('failed', `The ${dependencyNames[broken]} is still ${run.params[dependencies[broken]!]}.`)
+  if (run.params.hungShare > 0) return say('failed', 'Pods keep hanging, which restarts cannot cure.')
+  if (world.replicas.some(({ overloadedAt }) => now - overloadedAt < FAILING))
+    return say('failed', 'Pods have just been overloaded.')
+  if (faultCaption(run)) return say('failed', 'A pod is still faulty.')
+  if (available < pods || !world.replicas.every((replica) => hasBooted(replica, now)))
+    return say('caution', 'Not every pod is back yet.')
+  if (failed > 0 && now - world.failedAt < FAILING) return say('caution', 'Requests failed moments ago.')
+  return ['fine', 'Every pod is serving.', `**All ${pods} pods** get traffic, and requests succeed. ${losses}`]
+}
+
+export const beats: LabBeats<typeof params, HealthWorld> = {
+  buttons: {
+    hang: [
+      'made a pod hang',
+      'a pod hung',
+      'A pod is one copy of a service. This one still runs, but responds to nothing.',
+      'pods',
+    ],
+    dbDown: [
+      'took the database down',
+      'the database went down',
+      'The pods, the running copies of each service, all share it.',
+      'dependencies',
+    ],
+    heal: [
+      'cleared the faults',
+      'the faults were cleared',
+      'The database works, and no running pod is hung.',
+      'dependencies',
+    ],
+  },
+  settings: {
+    arrivalRate: ['The pods, the running copies of each service, share that load.', 'users'],
+    hungShare: ['A pod is one copy of a service. A hung one responds to nothing.', 'pods'],
+  },
+  mechanism: {
+    object: 'pods',
+    purpose: () => [
+      'Probes test the pods.',
+      'A **probe** is a regular test of a pod’s health. A pod loses its traffic, or is restarted, only after enough probes fail.',
+    ],
+    rules: [
+      onRemoval(false),
+      onRemoval(true),
+      onEvent([flow.kills], { role: 'response' }, ({ replica }, { world }) => [
+        'Kubernetes is restarting a pod.',
+        `Pod ${hostName(replica)} kept failing its health tests${because(world.replicas[replica]!.restartCause)}. Kubernetes takes it for dead, and **kills it** for a restart.`,
+        hostName(replica),
+      ]),
+      onState({ role: 'harm', object: 'failed' }, ({ before, world }) => {
+        const service = serviceNames.find((_, index) => world.rotations[index]?.size === 0)
+        return (
+          service !== undefined &&
+          world.totals.refused > before.totals.refused && [
+            'A service has no pod left.',
+            `The ${service} service has **no pod left** in rotation, so every request to it is rejected.`,
+          ]
+        )
+      }),
+      onEvent([flow.ejects], { role: 'response' }, ({ errors, replica }) => [
+        'The load balancer ejected a pod.',
+        `Pod ${hostName(replica)} failed ${formatCount(errors, 'requests')} in a row, so the load balancer **ejected** it: it avoids that pod for a while.`,
+        hostName(replica),
+      ]),
+      onEvent([flow.panics], { role: 'response', object: 'balancer' }, () => [
+        'The load balancer panicked.',
+        'Too few pods look healthy, so the load balancer enters **panic mode**: it ignores the checks and sends requests to all of them.',
+      ]),
+      onState({ role: 'harm', object: 'failed' }, (run) => {
+        const { world } = run
+        const pod = world.replicas[world.failedHost]
+        return (
+          pod &&
+          countFailed(world) > countFailed(run.before) && [
+            'A request failed.',
+            `A request to pod ${hostName(pod.host)} **failed**${because(pod.requestFailure)}. ${isAvailable(world, pod.host) ? 'That pod still gets traffic.' : 'The request was sent while that pod still got traffic.'}`,
+          ]
+        )
+      }),
+      onEvent([flow.letsIn], { role: 'recovery' }, ({ replica }) => [
+        'A pod came back.',
+        `Pod ${hostName(replica)} passes its probes, so it is **back in rotation** and gets requests again.`,
+        hostName(replica),
+      ]),
+      onEvent([container.starts], { role: 'response', isDetail: true }, ({ container: host }) => [
+        'The pod restarted.',
+        `Pod ${hostName(host)} has **restarted** with a fresh process, which needs time before it can serve.`,
+        hostName(host),
+      ]),
+    ],
+    standing,
+  },
+}

@@ -1,0 +1,121 @@
+import { formatCount, pluralize } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing, type Wording } from '../../contract/beats.ts'
+import { hasRepeated, instances, jittering, settled, swinging } from './captions.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import { type LoopWorld, SETTLING_TOLERANCE } from './model/index.ts'
+import type { params } from './params.ts'
+import { requiredInstances } from './params.ts'
+
+type Run = Instant<typeof params, LoopWorld>
+
+const { balance, loop } = partRegistry.parts
+const { onCaption, onEvent, onState } = createBeatRules<typeof params, LoopWorld>()
+
+const neededBy = (run: Run): number => requiredInstances(run.params, run.now)
+
+/** While newer data is hidden from the user, no beat may reveal it. */
+const unlessBlind = (run: Run, wording: Wording): Wording | false => !run.params.blind && wording
+
+function standing(run: Run): Standing {
+  if (run.params.blind)
+    return [
+      'idle',
+      'The result is hidden.',
+      'The newest data is **hidden**, so only the delayed metrics show how things stand.',
+      'observed',
+    ]
+  const rejected = Math.round(run.world.refused - run.before.refused)
+  const losses =
+    rejected > 0
+      ? `${formatCount(rejected, 'requests')} ${pluralize(rejected, 'was', 'were')} rejected along the way.`
+      : 'No request was rejected.'
+  if (run.shows(settled))
+    return [
+      'fine',
+      'The count is on target.',
+      `The count is **on target**, at about the ${instances(neededBy(run))} that the load needs. ${losses}`,
+    ]
+  const range = run.shows(swinging) ?? run.shows(jittering)
+  return range
+    ? [
+        'failed',
+        'The count has not settled.',
+        `The count has **not settled**: lately it has swung between ${Math.round(range.lowest)} and ${instances(range.highest)}. ${losses}`,
+      ]
+    : [
+        'caution',
+        'The count is still adjusting.',
+        `The count has **not settled** yet: there are ${instances(run.world.ready)}, and the load needs ${Math.round(neededBy(run))}. ${losses}`,
+      ]
+}
+
+export const beats: LabBeats<typeof params, LoopWorld> = {
+  buttons: {
+    more: [
+      'set the load to 1,200/s',
+      'the load changed to 1,200/s',
+      'A controller must match the number of servers, called instances, to that load.',
+      'needed',
+    ],
+    less: [
+      'set the load to 800/s',
+      'the load changed to 800/s',
+      'A controller must match the number of servers, called instances, to that load.',
+      'needed',
+    ],
+    usual: ['reset the load', 'the load was reset', 'It is 1,000 requests per second again.', 'needed'],
+  },
+  settings: {
+    load: ['A controller must match the number of servers, called instances, to that load.', 'needed'],
+    delay: ['The controller, which adds and removes instances, sees measurements that old.', 'observed'],
+    gain: ['The controller corrects that share of the gap at each step.', 'correction'],
+  },
+  mechanism: {
+    object: 'actual',
+    purpose: () => [
+      'The controller watches the gap.',
+      'The **controller** compares the instances that it sees with those that the load needs, and adds or removes some to close the gap.',
+    ],
+    rules: [
+      onEvent([balance.overshoots, balance.undershoots], { role: 'harm', row: 'signal' }, (_, run) =>
+        unlessBlind(run, [
+          'The count went past its target.',
+          `${hasRepeated(run) ? 'Old metrics hid its last correction, so the controller repeated it. ' : ''}The count is now **past the target**: ${instances(run.world.ready)}, with ${Math.round(neededBy(run))} needed.`,
+        ]),
+      ),
+      onEvent([loop.lacks, loop.exceeds], { role: 'response', object: 'correction' }, (_, run) => {
+        const { error, order, rule } = run.world.acted
+        return (
+          rule !== 'hand' &&
+          Math.abs(order) >= 1 &&
+          Math.abs(error) >= 1 && [
+            `The controller ${order > 0 ? 'added' : 'removed'} instances.`,
+            `The controller saw ${instances(Math.abs(error))} too ${error > 0 ? 'few' : 'many'}, and **${order > 0 ? 'added' : 'removed'} ${Math.round(Math.abs(order))}**. ${run.params.delay > 0 ? 'Its metrics are delayed, so it will see the effect late.' : 'It then measures again, and corrects what is left.'}`,
+          ]
+        )
+      }),
+      onCaption(
+        swinging,
+        { role: 'harm', row: 'signal' },
+        ({ isDelayed }) =>
+          isDelayed && [
+            'The count oscillated.',
+            'Each late correction goes too far and causes the next. The count **oscillates**: too few instances reject requests, and too many sit idle.',
+          ],
+      ),
+      onState({ role: 'harm', row: 'signal' }, (run) => {
+        const gap = neededBy(run) - run.world.ready
+        const effect =
+          gap > 0 ? 'It **rejects** the requests that it cannot serve.' : 'The extra ones sit **idle**, and cost money.'
+        return (
+          Math.abs(gap) > SETTLING_TOLERANCE &&
+          unlessBlind(run, [
+            `There were too ${gap > 0 ? 'few' : 'many'} instances.`,
+            `The load needs ${instances(neededBy(run))}, but the service has ${Math.round(run.world.ready)}. ${effect}`,
+          ])
+        )
+      }),
+    ],
+    standing,
+  },
+}

@@ -1,0 +1,173 @@
+import { formatCount, formatNumber, pluralize } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { isCalm } from '../../contract/caption.ts'
+import { drifting, losses, reconnecting } from './captions.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import type { FleetWorld } from './model/world.ts'
+import type { params } from './params.ts'
+import { selectedStrategy } from './probes.ts'
+
+type Run = Instant<typeof params, FleetWorld>
+
+const { ack, controller, push, reconcile, watch } = partRegistry.parts
+const { onEvent } = createBeatRules<typeof params, FleetWorld>()
+
+const fleetOf = (run: Run) => run.world.fleets[selectedStrategy(run.params)]!
+
+const lossEffects = {
+  push: 'Push sends each command only once, so nothing makes up for it.',
+  ack: 'The controller gets no acknowledgement for that command.',
+  pull: 'That agent learns nothing until its next poll.',
+  watch: 'That agent is out of date until the message is sent again.',
+} as const
+
+function describeFault(run: Run): string | undefined {
+  if (run.world.controllerDown) return 'The controller is still down.'
+  if (run.world.partitioned) return 'Some agents are still cut off.'
+  if (run.params.lifetime > 0) return 'Workers keep dying.'
+  if (run.params.loss > 0) return 'Messages are still being lost.'
+  if (run.shows(reconnecting)) return 'Some agents have yet to reconnect.'
+  return run.shows(drifting) && 'Nothing detects the agents that have drifted.'
+}
+
+function standing(run: Run): Standing {
+  const agents = run.world.unacked.length
+  const { outOfSync } = fleetOf(run)
+  const state = `Right now, **${formatNumber(agents - outOfSync)} of ${formatCount(agents, 'agents')}** ${pluralize(agents - outOfSync, 'runs', 'run')} the desired number of workers.`
+  const fault = describeFault(run)
+  if (fault) return ['caution', fault, `${fault} ${state}`]
+  if (outOfSync === 0)
+    return [
+      'fine',
+      'Every agent is in sync.',
+      '**Every agent is in sync**: each runs the number of workers that the controller wants.',
+    ]
+  return [
+    isCalm(run.caption()) ? 'idle' : 'caution',
+    'Agents are catching up.',
+    `${state} Updates take time to reach them.`,
+  ]
+}
+
+export const beats: LabBeats<typeof params, FleetWorld> = {
+  buttons: {
+    kill: [
+      'made workers die at random',
+      'workers began dying at random',
+      'Each agent should keep a set number running, and that number stops changing.',
+      'agents',
+    ],
+    resume: [
+      'stopped the worker failures',
+      'the worker failures ended',
+      'The desired number of workers starts changing again.',
+      'agents',
+    ],
+    away: [
+      'crashed the controller',
+      'the controller crashed',
+      'For 5 s, it cannot tell the agents how many workers to run.',
+      'controller',
+    ],
+  },
+  settings: {
+    changes: ['The controller changes the number of workers that each agent should run that often.', 'controller'],
+    loss: ['That share of messages between the controller and its agents never arrives.', 'delivery'],
+  },
+  mechanism: {
+    object: 'agents',
+    purpose: ({ params: { way } }) => [
+      'Agents follow the controller.',
+      {
+        push: 'With **push**, the controller sends each change to every agent once. Agents are behind until it arrives.',
+        ack: 'With **acknowledged push**, the controller sends each change until the agent confirms it. Agents are behind until it arrives.',
+        pull: 'With **pull**, each agent regularly asks the controller what to run. After a change, it is behind until its next poll.',
+        watch:
+          'With a **watch**, each agent keeps a connection open, on which the controller streams every change. Agents are behind until it arrives.',
+      }[way],
+    ],
+    rules: [
+      onEvent(
+        [push.workerDies],
+        { key: 'behind', role: 'harm' },
+        (_, run) =>
+          fleetOf(run).drifted.includes(1) && [
+            'An agent drifted.',
+            `A worker died, so its agent runs too few. This is **drift**. ${run.params.way === 'push' || run.params.way === 'ack' ? 'Push never checks, so only a new command can correct it.' : 'The desired state has not changed, so no message announces it.'}`,
+          ],
+      ),
+      onEvent(
+        [watch.repairs],
+        { after: 'behind', role: 'response' },
+        (_, run) =>
+          run.params.way === 'watch' && [
+            'An agent caught up.',
+            run.params.lifetime > 0 || run.params.loss === 0
+              ? 'An agent compared its workers with the desired number, and corrected the difference. This is **reconciliation**.'
+              : 'The connection **sends lost messages again** until they arrive, and an agent that was behind has caught up.',
+          ],
+      ),
+      onEvent(
+        [reconcile.pollDiffers],
+        { after: 'behind', role: 'response' },
+        (_, run) =>
+          run.params.way === 'pull' && [
+            'A poll corrected an agent.',
+            'An agent **polled** the controller for the desired number of workers, and corrected the difference. That works whatever it had missed.',
+          ],
+      ),
+      onEvent(
+        [ack.retries],
+        { after: 'behind', role: 'response', object: 'controller' },
+        (_, run) =>
+          run.params.way === 'ack' && [
+            'The controller sent a command again.',
+            'No acknowledgement came, so the controller **sends the command again**. It repeats that until the agent confirms.',
+          ],
+      ),
+      ...losses.map(([part], strategy) =>
+        onEvent(
+          [part],
+          { key: 'behind', role: 'harm', object: 'delivery' },
+          (_, run) =>
+            selectedStrategy(run.params) === strategy && [
+              'A message was lost.',
+              `A message between the controller and an agent **did not arrive**. ${lossEffects[run.params.way]}`,
+            ],
+        ),
+      ),
+      onEvent(
+        [watch.resumes, watch.listed],
+        { after: 'broken', role: 'recovery' },
+        (_, run) =>
+          run.params.way === 'watch' && [
+            'Agents reconnected.',
+            'The controller can be reached again. An agent **reconnected**, and is sent whatever it missed.',
+          ],
+      ),
+      onEvent([controller.unheard], { key: 'behind', role: 'harm', object: 'controller' }, () => [
+        'A change went undelivered.',
+        'The desired number of workers changed while the controller was down. **No agent hears of it**, so all keep their old number.',
+      ]),
+      onEvent(
+        [watch.breaks],
+        { key: 'broken', role: 'harm', object: 'delivery' },
+        (_, run) =>
+          run.params.way === 'watch' && [
+            'The agents lost their connection.',
+            'The connections on which agents **watch** for changes broke. They keep their workers running, and try to reconnect after random delays.',
+          ],
+      ),
+      onEvent(
+        [controller.returns],
+        { role: 'response', object: 'controller' },
+        (_, { params: { way } }) =>
+          way !== 'watch' && [
+            'The controller restarted.',
+            `The controller **restarted**. ${way === 'pull' ? 'Agents catch up at their next poll.' : 'It does not resend what the agents missed.'}`,
+          ],
+      ),
+    ],
+    standing,
+  },
+}

@@ -1,0 +1,186 @@
+import { formatCount, formatDuration, formatNumber } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { outage, overloaded, unlimited, violation } from './captions/index.ts'
+import { listDecisions } from './captions/limiters.ts'
+import { queueing } from './captions/selected-limiter.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import { limiterIndex } from './model/lanes.ts'
+import type { LimiterWorld } from './model/world.ts'
+import type { LimiterParams, params } from './params/index.ts'
+
+type Run = Instant<typeof params, LimiterWorld>
+
+const { bucket } = partRegistry.parts
+const { onCaption, onEvent } = createBeatRules<typeof params, LimiterWorld>()
+
+type Algorithm = LimiterParams['focus']
+
+/** How each algorithm decides, what makes it reject, and what lets it allow calls again. */
+const algorithms: Readonly<Record<Algorithm, readonly [rule: string, exhausted: string, relieved: string]>> = {
+  tokenBucket: ['Each call takes a token from a bucket', 'The tokens ran out', 'The bucket refills at a steady rate'],
+  fixedWindow: [
+    'The limiter counts calls per window of time',
+    'The count reached its limit',
+    'The count starts again with each window',
+  ],
+  slidingLog: ['The limiter logs each recent call', 'The log is full', 'Old calls drop out of the log'],
+  slidingCounter: [
+    'The limiter estimates the number of recent calls',
+    'That reached its limit',
+    'The estimate falls as calls get older',
+  ],
+  leakyQueue: ['Calls wait in a steadily draining queue', 'The queue is full', 'The queue drains at a steady rate'],
+  leakyMeter: [
+    'Each call adds to a steadily draining bucket',
+    'The bucket is full',
+    'The bucket drains at a steady rate',
+  ],
+  gcra: ['GCRA expects calls on an even schedule', 'Calls came too early', 'Time catches up with the schedule'],
+  distributed: ['The gateways count recent calls', 'A count reached its limit', 'Old calls drop out of the count'],
+  hybrid: ['Calls must pass burst, sustained and IP limits', 'One ran out', 'Each limit regains quota over time'],
+  gates: ['Each call must pass several limits', 'One ran out', 'Each limit regains quota over time'],
+}
+
+/** Only a limiter that has rejected nothing for this long, in milliseconds, is said to allow every call. */
+const CALM = 1500
+
+const laneOf = (run: Run): number => limiterIndex[run.params.focus]
+const countRejected = (run: Run): number =>
+  run.world.totals.refused[laneOf(run)]! - run.before.totals.refused[laneOf(run)]!
+const hasBursts = ({ params: { pattern, patternCalls } }: Run): boolean => pattern === 'bursts' && patternCalls > 0
+
+const decisions = (Object.keys(algorithms) as Algorithm[]).flatMap((key) => {
+  const [rule, exhausted, relieved] = algorithms[key]
+  const decides = (run: Run): boolean => run.params.limiting && run.params.focus === key && !run.shows(outage)
+  return [
+    onEvent(
+      listDecisions(key, 'rejects'),
+      { key, role: 'response', row: 'signal' },
+      (_, run) =>
+        decides(run) && [
+          'The limiter began rejecting calls.',
+          `${rule}. ${exhausted}, so the limiter **rejects** further calls before they reach the backend.`,
+        ],
+    ),
+    onEvent(
+      listDecisions(key, 'allows'),
+      { after: key, role: 'response', row: 'signal' },
+      (_, run) =>
+        decides(run) &&
+        run.params.users === 1 &&
+        run.now > run.world.rejectedAt[laneOf(run)]! && [
+          'A call got through again.',
+          `${relieved}, so there was room to **allow** another call. This paces the backend’s load.`,
+        ],
+    ),
+  ]
+})
+
+function standing(run: Run): Standing {
+  const down = run.shows(outage)
+  if (down)
+    return [
+      'failed',
+      'The shared server is still down.',
+      `The gateways still have no shared count, so they **${down.failsOpen ? 'allow' : 'reject'} every call**.`,
+    ]
+  if (run.shows(overloaded))
+    return [
+      'failed',
+      'The backend is overloaded.',
+      'The backend is **overloaded**: more calls have reached it than it can handle.',
+      'backend',
+    ]
+  if (run.shows(unlimited))
+    return ['idle', 'Nothing limits the calls.', 'There is **no limit**, so every call reaches the backend.']
+  const rejected = countRejected(run)
+  const total = formatCount(rejected, 'calls')
+  const calmFor = run.now - run.world.rejectedAt[laneOf(run)]!
+  if (rejected > 0 && calmFor < (hasBursts(run) ? Math.max(CALM, run.params.patternEvery) : CALM))
+    return [
+      'caution',
+      'Excess calls are rejected.',
+      `The limiter has **rejected ${total}** so far, the latest moments ago. The backend gets only the calls that fit the limit.`,
+    ]
+  if (run.shows(queueing))
+    return [
+      'caution',
+      'Calls wait their turn.',
+      `Calls **wait** in the queue and reach the backend at a steady rate. The limiter has rejected ${total}.`,
+    ]
+  return rejected > 0
+    ? [
+        'fine',
+        'Rejections have stopped.',
+        `Traffic is within the limit, so **rejections have stopped**. The limiter kept ${total} away from the backend.`,
+      ]
+    : ['fine', 'Every call was allowed.', 'The traffic has stayed within the limit, so **no call was rejected**.']
+}
+
+export const beats: LabBeats<typeof params, LimiterWorld> = {
+  buttons: {
+    burst: [
+      'sent a burst of calls',
+      'a burst of calls arrived',
+      'One user makes 25 calls at the same instant.',
+      'clients',
+    ],
+    cut: [
+      'took the shared server down',
+      'the shared server went down',
+      'It holds the count that all gateways share.',
+      'limiter',
+    ],
+    mend: [
+      'restored the shared server',
+      'the shared server was restored',
+      'The gateways can reach it again.',
+      'limiter',
+    ],
+  },
+  settings: {
+    background: ['That is how often clients call the backend.', 'clients'],
+    patternCalls: ['That many extra calls arrive close together, again and again.', 'clients'],
+    capacity: ['That is the largest burst that the limiter accepts.', 'limiter'],
+    refill: ['That is the rate that the limiter allows in the long run.', 'limiter'],
+  },
+  mechanism: {
+    object: 'limiter',
+    purpose: (run) => [
+      'The limiter checks each call.',
+      `${algorithms[run.params.focus][0]}. A **rate limiter** rejects only the calls that exceed its limit.`,
+    ],
+    rules: [
+      onCaption(outage, { role: 'harm' }, ({ failsOpen }) => [
+        'The gateways lost their count.',
+        `Without the shared server, the gateways cannot count calls. They **fail ${failsOpen ? 'open**: every call is allowed' : 'closed**: every call is rejected'}.`,
+      ]),
+      onCaption(overloaded, { role: 'harm', object: 'backend', row: 'response' }, ({ limiter }) => [
+        'The backend was overloaded.',
+        `The backend got **more calls than it can handle**, because ${limiter ? 'the limiter allowed too many' : 'nothing limits them'}.`,
+      ]),
+      onCaption(
+        violation,
+        { role: 'harm', object: 'backend', row: 'response' },
+        ({ cause, cost, limiter, nominal, peak, window }, run) =>
+          limiter === run.params.focus &&
+          cost === 1 && [
+            'Too many calls got through.',
+            `**${formatCount(peak, 'calls')}** got through within ${formatDuration(window)}, although the limit is ${formatNumber(nominal)}.` +
+              (cause === 'boundary' ? ' The count was reset between them, when a new window began.' : ''),
+          ],
+      ),
+      ...decisions,
+      onEvent(
+        [bucket.waits],
+        { role: 'response' },
+        (_, run) =>
+          run.params.focus === 'tokenBucket' && [
+            'Calls began to wait.',
+            'Each call needs a token, and the bucket ran out. Calls **wait** for the refill instead of being rejected.',
+          ],
+      ),
+    ],
+    standing,
+  },
+}

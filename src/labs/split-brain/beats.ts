@@ -1,0 +1,170 @@
+import { formatCount, nodeLetter } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { isCalm } from '../../contract/caption.ts'
+import { countReachable } from './captions/faults.ts'
+import { saturated, stalled } from './captions/index.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import { type ClusterWorld, findLeaders } from './model/world.ts'
+import type { params } from './params.ts'
+
+type Run = Instant<typeof params, ClusterWorld>
+
+const { decision, request, roles } = partRegistry.parts
+const { onCaption, onEvent, onState } = createBeatRules<typeof params, ClusterWorld>()
+
+const objectOf = (node: number): string => `node-${nodeLetter(node)}`
+const countFailed = ({ writes }: Run['world']): number => writes.refused + writes.unanswered
+
+function standing(run: Run): Standing {
+  const { before, world } = run
+  const [leader, old] = findLeaders(world)
+  const lost = world.ledger.population.lost - before.ledger.population.lost
+  const failed = countFailed(world) - countFailed(before)
+  const kept =
+    failed > 0 ? `${formatCount(failed, 'writes')} failed, but nothing committed was lost.` : 'No write has failed.'
+  const say = (tone: Standing[0], title: string, text: string): Standing =>
+    lost > 0
+      ? ['failed', title, `${text} The cluster lost ${formatCount(lost, 'committed writes')}.`]
+      : [tone, title, `${text} ${kept}`, leader ? objectOf(leader.id) : 'followers']
+  if (!leader)
+    return say(
+      'failed',
+      'There is no leader.',
+      'There is **no leader**, so nothing can be written until an election succeeds.',
+    )
+  const name = nodeLetter(leader.id)
+  if (old)
+    return say(
+      'caution',
+      'Two nodes think they lead.',
+      `${name} is the newest leader, but ${nodeLetter(old.id)} **still thinks it leads** too.`,
+    )
+  if (countReachable(world, leader) < run.params.copiesNeeded)
+    return say('failed', 'The leader cannot commit.', `${name} leads, but reaches **too few nodes** to commit a write.`)
+  if (world.replicas.partitioned)
+    return say(
+      'caution',
+      'The network is still split.',
+      `The network is still **split**. ${name} leads, and serves only its own side.`,
+    )
+  if (run.params.diskRate > 0 && run.params.writeRate > run.params.diskRate)
+    return say(
+      'failed',
+      'The disks cannot keep up.',
+      `${name} leads, but writes still arrive **faster than a disk can store them**.`,
+    )
+  if (run.params.loss > 0)
+    return say(
+      'caution',
+      'Messages are still being lost.',
+      `${name} leads for now, but the network still **loses messages**.`,
+    )
+  const down = world.nodes.find(({ role }) => role === 'down')
+  if (down)
+    return say(
+      'caution',
+      'The cluster carries on.',
+      `**${name} leads** and commits writes. ${nodeLetter(down.id)} is still down, so its clients are not served.`,
+    )
+  return say(
+    isCalm(run.caption()) ? 'fine' : 'caution',
+    'The cluster has one leader.',
+    `**${name} is the only leader**, and reaches enough nodes to commit writes.`,
+  )
+}
+
+export const beats: LabBeats<typeof params, ClusterWorld> = {
+  buttons: {
+    part: [
+      'split the network',
+      'the network split',
+      'Nodes reach only their own side, and only a leader may accept writes.',
+      'partition',
+    ],
+    heal: ['healed the network', 'the network healed', 'Messages can pass between the two sides again.', 'followers'],
+    crash: [
+      'crashed a node',
+      'a node crashed',
+      'The crash is aimed at the leader, the one node that accepts writes.',
+      'followers',
+    ],
+    restart: [
+      'restarted the node',
+      'the node restarted',
+      'It still has its saved data, and returns as a follower.',
+      'followers',
+    ],
+  },
+  settings: {
+    writeRate: ['One node, the leader, must copy every write to the others.', 'leader'],
+    loss: ['That share of the messages between nodes never arrives.', 'followers'],
+    votesNeeded: ['A node needs that many votes to become leader.', 'quorum'],
+    copiesNeeded: ['A write is committed once that many nodes have it.', 'quorum'],
+  },
+  mechanism: {
+    object: 'logs',
+    purpose: () => [
+      'Decisions need a quorum.',
+      'Electing a leader and committing a write each need enough nodes to agree, a **quorum**. Nodes seek a new leader when theirs falls silent.',
+    ],
+    rules: [
+      onEvent([decision.loses], { role: 'harm' }, ({ node }) => [
+        'A committed write was lost.',
+        `${nodeLetter(node)} replaced its log with the leader’s, which lacked a committed write. That write is **lost**, although it had counted as safe.`,
+      ]),
+      onEvent([roles.wins], { role: 'response' }, ({ node, votes }, run) => {
+        const old = findLeaders(run.world).find(({ id }) => id !== node)
+        const effect = old
+          ? `${nodeLetter(old.id)} has not heard of this, and thinks it still leads.`
+          : 'The cluster can accept writes again.'
+        return [
+          `${nodeLetter(node)} was elected leader.`,
+          `${nodeLetter(node)} won ${votes} of ${run.params.nodes} votes, and is the **new leader**. ${effect}`,
+          objectOf(node),
+        ]
+      }),
+      onState({ role: 'harm', row: 'signal' }, (run) => {
+        const { copiesNeeded } = run.params
+        const leader = findLeaders(run.world).find((node) => countReachable(run.world, node) < copiesNeeded)
+        return (
+          leader && [
+            'The leader lost its quorum.',
+            `Leader ${nodeLetter(leader.id)} reaches only ${formatCount(countReachable(run.world, leader), 'nodes')}, itself included. A write needs copies on ${copiesNeeded}, a **quorum**, so it cannot commit new writes.`,
+            objectOf(leader.id),
+          ]
+        )
+      }),
+      onCaption(saturated, { role: 'harm' }, () => [
+        'The disks fell behind.',
+        'Writes arrive **faster than a disk can store them**, so they queue and take ever longer.',
+      ]),
+      onCaption(stalled, { role: 'harm' }, ({ stalled: name }) => [
+        'A leader fell silent.',
+        `${name}’s **disk is stalled**, so it sends no heartbeats. To the others, that looks like a crash.`,
+        `node-${name}`,
+      ]),
+      onEvent([roles.outdated], { role: 'response' }, ({ node }) => [
+        'The old leader stepped down.',
+        `${nodeLetter(node)} learned that a newer election had begun since its own, so it **stepped down** and became a follower.`,
+        objectOf(node),
+      ]),
+      onEvent([roles.stepsDown], { role: 'response' }, ({ node }) => [
+        'The isolated leader stepped down.',
+        `${nodeLetter(node)} heard from too few nodes, so it **stepped down** by itself and accepts no more writes.`,
+        objectOf(node),
+      ]),
+      onEvent([roles.asks, roles.timesOut], { role: 'response' }, ({ node }) => [
+        'A node called for an election.',
+        `${nodeLetter(node)} has heard no heartbeat from a leader for too long, so it **asks the others** to support it as the next leader.`,
+        objectOf(node),
+      ]),
+      onEvent([request.unanswered, request.refused], { role: 'harm' }, (_, run) => [
+        'Requests began to fail.',
+        run.last(request.refused) === run.now
+          ? 'A client’s request was **rejected**, because its node could not pass it to a working leader.'
+          : 'A client’s request **timed out**: no confirmation came from a leader in time.',
+      ]),
+    ],
+    standing,
+  },
+}

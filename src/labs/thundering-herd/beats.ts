@@ -1,0 +1,126 @@
+import { formatCount, formatDuration, pluralize } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { isCalm } from '../../contract/caption.ts'
+import { crashed, down, formatQueries, outdated } from './captions/index.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import type { HerdWorld } from './model/world.ts'
+import type { params } from './params.ts'
+
+type Run = Instant<typeof params, HerdWorld>
+
+const { entry, read, refresh } = partRegistry.parts
+const { onCaption, onEvent, onState } = createBeatRules<typeof params, HerdWorld>()
+
+const countFailed = ({ before, world }: Run): number => world.reads.failed - before.reads.failed
+
+function standing(run: Run): Standing {
+  const { queries, readers } = run.world
+  const failed = countFailed(run)
+  const losses = failed > 0 ? `${formatCount(failed, 'reads')} failed along the way.` : 'No read failed.'
+  if (run.shows(down))
+    return [
+      'failed',
+      'The database is still down.',
+      `The database is still **down**, so the cache cannot be refilled. ${losses}`,
+      'database',
+    ]
+  if (run.shows(outdated))
+    return ['failed', 'The cache is out of date.', 'Readers still get an **outdated value** from the cache.']
+  if (readers.used > 0)
+    return [
+      'caution',
+      'Readers are waiting.',
+      `**${formatCount(readers.used, 'readers')}** ${pluralize(readers.used, 'is', 'are')} waiting for the value, while the database runs ${formatQueries(queries.used)}. ${losses}`,
+      'waiting',
+    ]
+  if (run.since(entry.expires) > 1 && !isCalm(run.caption()))
+    return [
+      'caution',
+      'The value has expired repeatedly.',
+      `No reader is waiting now, but the value has **expired ${run.since(entry.expires)} times** without a replacement ready. ${losses}`,
+    ]
+  const load = queries.used > run.params.cores ? 'the database is still overloaded' : 'the database is not overloaded'
+  return [
+    isCalm(run.caption()) ? 'fine' : 'caution',
+    'No reader is waiting.',
+    `**No reader is waiting** for the value, and ${load}. ${losses}`,
+  ]
+}
+
+export const beats: LabBeats<typeof params, HerdWorld> = {
+  buttons: {
+    stampede: [
+      'started a stampede',
+      'a stampede began',
+      'The cached value expires just as every client asks for it.',
+      'clients',
+    ],
+    expire: [
+      'expired the cached value',
+      'the cached value was expired',
+      'A fresh one must come from the database.',
+      'cache',
+    ],
+  },
+  settings: {
+    clients: ['They all read from a cache, which saves them from querying the database.', 'clients'],
+    recomputeTime: ['The database needs that long to compute a fresh value for the cache.', 'database'],
+    ttl: ['A cached value expires after that long.', 'cache'],
+  },
+  mechanism: {
+    object: 'cache',
+    purpose: () => [
+      'The cache shields the database.',
+      'A **cache** keeps a copy of a value, so readers need the database only when that copy must be renewed.',
+    ],
+    rules: [
+      onState(
+        { role: 'harm', object: 'database', row: 'response' },
+        (run) =>
+          run.world.queries.used > run.params.cores && [
+            'The database was overloaded.',
+            `The database has **${formatQueries(run.world.queries.used)} at once** for ${formatCount(run.params.cores, 'cores')}, so each takes longer. This rush is called a thundering herd.`,
+          ],
+      ),
+      onEvent([read.waits], { role: 'response', object: 'waiting' }, (_, run) => [
+        'Readers shared a query.',
+        run.params.scope === 'process'
+          ? 'This reader’s server is already querying the database, so the reader sends **no query of its own**. That is called request coalescing.'
+          : 'Another reader holds the right to refresh the value, so this one sends **no query of its own**. That spares the database.',
+      ]),
+      onEvent([read.misses], { key: 'missed', role: 'harm', row: 'signal' }, (_, run) => [
+        'Readers missed the cache.',
+        `${run.last(entry.renews) > run.now - run.params.ttl && run.params.recomputeTime > run.params.ttl - run.params.refreshAfter ? 'The value expired before its early refresh finished' : 'The cache has no valid value'}, so a read **misses**. A new value must first come from the database.`,
+      ]),
+      onCaption(crashed, { role: 'harm', object: 'lock' }, () => [
+        'The refresh was abandoned.',
+        'The refresh ended without a value, but **its lock is still held**. Nobody else may refresh until that expires.',
+      ]),
+      onCaption(outdated, { role: 'harm' }, () => [
+        'An outdated value was cached.',
+        'The cache holds a value that was queried before the last write, so readers get **outdated data**.',
+      ]),
+      onState(
+        { role: 'harm', object: 'clients' },
+        (run) =>
+          countFailed(run) > 0 && [
+            'Reads began to fail.',
+            'A read **failed**, because it got no value in time from either the cache or the database.',
+          ],
+      ),
+      onEvent([entry.stores], { after: 'missed', role: 'recovery', row: 'signal' }, ({ took }) => [
+        'The cache was refilled.',
+        `A query finished after ${formatDuration(Math.round(took))} and **refilled the cache**. New readers get the value at once, until it expires again.`,
+      ]),
+      onEvent([refresh.repeats], { role: 'harm', object: 'database', row: 'response' }, (_, run) => [
+        'The same query ran twice.',
+        `Another reader started **the same query**, although one is enough. ${run.params.scope === 'process' ? 'Readers share a query only if they are on the same server.' : 'That is needless work for the database.'}`,
+      ]),
+      onEvent([entry.replaces], { role: 'response' }, () => [
+        'Readers got a stale value.',
+        'The value has expired, but may still be served while a query refreshes it. Readers get this **stale value** instead of waiting.',
+      ]),
+    ],
+    standing,
+  },
+}

@@ -1,0 +1,138 @@
+import { formatDuration, formatRoundedDuration } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { isCalm } from '../../contract/caption.ts'
+import { degraded, modemBacklog, sharedQueue, starved, video } from './captions/index.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import { getClassifierField, type ShaperWorld } from './model/world.ts'
+import type { params } from './params.ts'
+
+type Run = Instant<typeof params, ShaperWorld>
+
+const { calls, codel, scheduler } = partRegistry.parts
+const { onCaption, onEvent, onState } = createBeatRules<typeof params, ShaperWorld>()
+
+/** How each scheduler treats competing traffic. */
+const policies = {
+  fifo: 'keeps **one queue** for all packets, so voice waits behind everything that came earlier',
+  priority: 'uses **strict priority**: it always sends from the most important queue that has a packet',
+  roundRobin: 'lets its queues **take turns**, one packet each, so none can block the others',
+  drr: 'lets its queues **take turns** by bytes, so none can block the others',
+  wfq: 'gives each queue a **weighted share**, so none can block the others',
+  htb: '**guarantees a rate** to each class, and lends out what is unused',
+  fqCodel: 'gives **each connection its own queue**, so a busy one cannot block the others',
+} as const
+
+const isFooled = (run: Run): boolean => run.params.mislabelled !== 'none' && getClassifierField(run.params) === 'mark'
+const isContested = (run: Run): boolean => run.params.uploads > 0 || run.params.mislabelled !== 'none'
+const isDegraded = ({ world }: Run): boolean => world.calls.state !== 'good'
+
+function describeDamage(run: Run): string {
+  if (run.shows(modemBacklog)) return 'their packets wait in the modem, beyond the router’s control'
+  if (run.shows(sharedQueue)) return 'their packets wait behind other traffic in one shared queue'
+  if (run.shows(degraded)?.isByLoss) return 'too many of their packets were lost'
+  const { wait } = run.world.calls
+  return wait >= 50
+    ? `their packets waited up to ${formatDuration(Math.round(wait))}`
+    : 'too many of their packets were late or lost'
+}
+
+function standing(run: Run): Standing {
+  if (isDegraded(run))
+    return [
+      'failed',
+      'Voice calls are degraded.',
+      `Voice calls are **still degraded**, because ${describeDamage(run)}.`,
+    ]
+  const time = run.world.calls.degradedTime - run.before.calls.degradedTime
+  const quality =
+    time > 0
+      ? `Voice calls are **clear now**, after ${formatRoundedDuration(time)} of poor quality.`
+      : 'Voice calls have **stayed clear**.'
+  const [title, voice] =
+    run.params.calls > 0
+      ? ['Voice calls are clear.', quality]
+      : ['Traffic keeps flowing.', 'The link keeps sending packets.']
+  const hungry = run.shows(starved)
+  if (hungry) return ['caution', title, `${voice} But the “${hungry.starvedClass}” class gets almost no bandwidth.`]
+  if (run.shows(video)) return ['caution', title, `${voice} But the video’s packets are late or missing.`]
+  if (run.params.lostOnWay > 0)
+    return ['caution', title, `${voice} Packets are still being lost, which no scheduler can prevent.`]
+  return [
+    isCalm(run.caption()) ? 'fine' : 'caution',
+    title,
+    isContested(run) ? `${voice} The other traffic still shares the link.` : voice,
+  ]
+}
+
+export const beats: LabBeats<typeof params, ShaperWorld> = {
+  buttons: {
+    mislabel: [
+      'started mislabelled uploads',
+      'mislabelled uploads began',
+      'Their packets are marked as voice calls, which cannot tolerate delay.',
+      'router',
+    ],
+    repair: [
+      'cleared the faults',
+      'the faults were cleared',
+      'No more mislabelled traffic is sent, and the link has its full speed.',
+      'link',
+    ],
+    upload: [
+      'started four uploads',
+      'four uploads began',
+      'Each tries to use all of the link that it can get.',
+      'uploads',
+    ],
+  },
+  settings: {
+    uploads: ['Uploads take all the bandwidth that they can, on a link shared with voice calls.', 'uploads'],
+    lostOnWay: ['That share of packets is lost on the way, outside the router’s queues.', 'link'],
+  },
+  mechanism: {
+    object: 'router',
+    purpose: (run) => ['The router orders the packets.', `The router ${policies[run.params.scheduler]}.`],
+    rules: [
+      onEvent([calls.suffers], { role: 'harm', object: 'calls' }, (_, run) => [
+        'Voice calls degraded.',
+        `Voice calls **degraded**, because ${describeDamage(run)}. Listeners hear gaps or delays.`,
+      ]),
+      onState(
+        { role: 'response', object: 'scheduler' },
+        (run) =>
+          isFooled(run) && [
+            'The router trusted the false label.',
+            'The router sorts packets into queues by their label, so the mislabelled traffic **joins the voice queue**. Real voice packets wait behind it.',
+          ],
+      ),
+      onState(
+        { role: 'response', object: 'scheduler' },
+        (run) =>
+          isContested(run) &&
+          !isFooled(run) && [
+            'The router decided who goes first.',
+            `Traffic now competes for the link. The router ${policies[run.params.scheduler]}.`,
+          ],
+      ),
+      onCaption(starved, { role: 'harm', row: 'signal' }, ({ starvedClass }) => [
+        'One class was starved.',
+        `The “${starvedClass}” class is **starved**: it gets far less than its fair share of the link.`,
+      ]),
+      onCaption(video, { role: 'harm', row: 'signal' }, ({ isShort }) => [
+        'The video suffered.',
+        isShort
+          ? 'The video gets **less bandwidth than it needs**, so its packets are delayed or dropped.'
+          : 'The **video is delayed**, because its packets wait for their turn.',
+      ]),
+      onEvent([codel.begins], { role: 'response' }, () => [
+        'The router dropped packets early.',
+        'Packets in one queue kept waiting too long, so the router **drops some** early. An upload slows down when it notices a loss.',
+      ]),
+      onEvent([scheduler.full], { role: 'response', isDetail: true }, () => [
+        'A queue overflowed.',
+        'A queue is full, so the router **drops** a packet. An upload slows down when it notices a loss.',
+      ]),
+    ],
+    standing,
+  },
+}

@@ -1,0 +1,147 @@
+import { formatCount, pluralize } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { partRegistry } from './diagrams/parts.ts'
+import { evaluateRun, type ShopWorld, selectedStrategy } from './model/world.ts'
+import type { params } from './params.ts'
+
+type Run = Instant<typeof params, ShopWorld>
+
+const { replica } = partRegistry.parts
+const { onEvent, onState } = createBeatRules<typeof params, ShopWorld>()
+
+/** What the shops get wrong, for each type of shared data. */
+const errors = {
+  tickets: ['tickets', 'oversold'],
+  likes: ['likes', 'lost'],
+  basket: ['basket items', 'wrong'],
+  price: ['reads', 'stale'],
+} as const
+
+function rise(run: Run, key: 'incorrect' | 'rejected'): number {
+  const read = (world: Run['world']): number => evaluateRun(world, selectedStrategy(run.params), run.params)[key]
+  return read(run.world) - read(run.before)
+}
+
+const needsQuorum = (run: Run): boolean => run.params.shared === 'price' || selectedStrategy(run.params) === 'majority'
+const hasQuotas = (run: Run): boolean => selectedStrategy(run.params) === 'rights'
+
+function describeStrategy(run: Run): string {
+  if (needsQuorum(run)) return 'A shop serves a request only if enough shops, a **quorum**, take part.'
+  return hasQuotas(run)
+    ? 'Each shop sells only its own **quota** of the tickets, without asking the others.'
+    : 'Each shop decides alone, from its own copy of the data, a **replica**.'
+}
+
+function standing(run: Run): Standing {
+  const [noun, fault] = errors[run.params.shared]
+  const [wrong, rejected] = [rise(run, 'incorrect'), rise(run, 'rejected')]
+  const harm =
+    wrong > 0 ? `${formatCount(wrong, noun)} ${pluralize(wrong, 'was', 'were')} ${fault}` : `no ${noun} were ${fault}`
+  const price =
+    rejected > 0
+      ? `, and ${formatCount(rejected, 'requests')} ${pluralize(rejected, 'was', 'were')} rejected needlessly`
+      : ''
+  const say = (tone: Standing[0], title: string): Standing => [
+    tone,
+    title,
+    `${title} So far, **${harm}**${price}.`,
+    'outcome',
+  ]
+  if (run.world.wasPartitioned) return say('caution', 'The shops are still split.')
+  if (run.params.loss > 0 && !needsQuorum(run)) return say('caution', 'Updates are still being lost.')
+  if (run.world.replicas.up < run.params.shops) return say('caution', 'A shop is still closed.')
+  return say(wrong + rejected > 0 ? 'caution' : 'fine', 'All shops can reach each other.')
+}
+
+export const beats: LabBeats<typeof params, ShopWorld> = {
+  buttons: {
+    cut: [
+      'split the network',
+      'the network split',
+      'The shops, which share the same data, form two groups that cannot reach each other.',
+      'partition',
+    ],
+    heal: ['healed the network', 'the network healed', 'The two groups of shops can exchange updates again.', 'shops'],
+  },
+  settings: {
+    rate: ['Those requests go to several shops, which share the same data.', 'shops'],
+    loss: ['That share of the updates between shops never arrives.', 'shops'],
+    gossipEvery: ['Each shop sends its data to another that often.', 'shops'],
+  },
+  mechanism: {
+    object: 'shops',
+    purpose: (run) => ['The shops keep serving.', describeStrategy(run)],
+    rules: [
+      onState(
+        { role: 'harm', object: 'outcome' },
+        (run) =>
+          rise(run, 'incorrect') > 0 &&
+          (
+            {
+              tickets: [
+                'A ticket was oversold.',
+                'The stock was gone, but a shop’s own copy of the count lacked some sales by others. It **sold a ticket that does not exist**.',
+              ],
+              likes: [
+                'A like was lost.',
+                'Two shops raised the same old count, and only the later result is kept. A like is **lost**.',
+              ],
+              basket: [
+                'The basket went wrong.',
+                'Shops changed their own copies of the basket, and combining them gives a **wrong item**.',
+              ],
+              price: [
+                'A read was stale.',
+                'A read asked only copies that lacked the latest write, so it returned a **stale price**.',
+              ],
+            } as const
+          )[run.params.shared],
+      ),
+      onState(
+        { role: 'harm', object: 'rejected' },
+        (run) =>
+          rise(run, 'rejected') > 0 &&
+          (needsQuorum(run) || hasQuotas(run)) && [
+            'A request was rejected.',
+            hasQuotas(run)
+              ? 'A shop had used up its own quota, so it **rejected** a buyer although tickets remained elsewhere. That is the price of never overselling.'
+              : 'A shop could not reach enough of the others, so it **rejected** a request rather than risk a wrong result.',
+          ],
+      ),
+      onState(
+        { key: 'split', role: 'response', row: 'signal' },
+        (run) =>
+          run.world.wasPartitioned && [
+            needsQuorum(run) ? 'Only a quorum may decide.' : 'Both sides carried on.',
+            `${describeStrategy(run)} ${needsQuorum(run) ? 'A side with too few must stop.' : 'Both sides keep serving, unaware of each other’s changes.'}`,
+          ],
+      ),
+      onEvent(
+        [replica.lost],
+        { key: 'lost', role: 'harm', row: 'signal' },
+        (_, run) =>
+          run.params.loss > 0 &&
+          !run.world.wasPartitioned &&
+          !needsQuorum(run) && [
+            'An update was lost.',
+            'An update between two shops was **lost**. The receiver keeps serving from its own copy of the data, which may be out of date.',
+          ],
+      ),
+      onEvent([replica.merges], { role: 'response', row: 'signal' }, (_, run) => {
+        const way = selectedStrategy(run.params)
+        const isNews = run.follows('split') || run.follows('lost') || rise(run, 'incorrect') > 0
+        return (
+          isNews &&
+          !run.world.wasPartitioned &&
+          (way === 'merge' || way === 'overwrite') && [
+            'Shops exchanged their data.',
+            way === 'merge'
+              ? 'A shop got another’s copy and **merged** it with its own, keeping every update of both. Merging cannot undo what was already decided.'
+              : 'A shop got another’s copy and kept only the newer one. This is **last-writer-wins**, which forgets updates that only the older copy had.',
+          ]
+        )
+      }),
+    ],
+    standing,
+  },
+}
