@@ -112,7 +112,7 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
           run.isRecent(call.expires) &&
           isKeptBusyByRetries(run) && [
             'Retries fed the overload.',
-            'Retries lengthen the queue, so more attempts time out, which causes more retries. This **positive feedback loop** keeps the service overloaded by itself.',
+            'Retries lengthen the queue, so more attempts time out, which causes more retries. This **positive feedback loop** prolongs the overload.',
           ],
       ),
       onState(
@@ -132,6 +132,10 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
       onEvent([condition.collapses], { role: 'harm', object: 'failed' }, ({ answered }, run) => [
         'Most requests stopped succeeding.',
         `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded.${!isPaused(run) && backlogSeconds(run.world) * 1000 > run.params.timeout ? ' The queue is so long that clients give up before the service reaches their request.' : ''}`,
+      ]),
+      onEvent([call.leaves], { role: 'harm', object: 'failed', isDetail: true }, () => [
+        'A client gave up.',
+        'An attempt did not succeed and its client will not try again, so that user’s request **failed** for good.',
       ]),
     ],
     standing,

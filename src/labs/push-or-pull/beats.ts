@@ -164,7 +164,7 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
         (_, { params: { way } }) =>
           way !== 'watch' && [
             'The controller restarted.',
-            `The controller **restarted**. ${way === 'pull' ? 'Agents catch up at their next poll.' : 'It does not resend what the agents missed.'}`,
+            `The controller **restarted**. ${way === 'pull' ? 'Agents catch up at their next poll.' : 'It can send commands again, but never checks what the agents run.'}`,
           ],
       ),
     ],

@@ -116,7 +116,7 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
         const old = findLeaders(run.world).find(({ id }) => id !== node)
         const effect = old
           ? `${nodeLetter(old.id)} has not heard of this, and thinks it still leads.`
-          : 'The cluster can accept writes again.'
+          : 'Writes now go through it.'
         return [
           `${nodeLetter(node)} was elected leader.`,
           `${nodeLetter(node)} won ${votes} of ${run.params.nodes} votes, and is the **new leader**. ${effect}`,
@@ -134,15 +134,20 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
           ]
         )
       }),
-      onCaption(saturated, { role: 'harm' }, () => [
+      onCaption(saturated, { key: 'saturated', role: 'harm' }, () => [
         'The disks fell behind.',
-        'Writes arrive **faster than a disk can store them**, so they queue and take ever longer.',
+        'Writes arrive **faster than a disk can store them**, so they queue. A leader that waits for its disk sends no heartbeats.',
       ]),
-      onCaption(stalled, { role: 'harm' }, ({ stalled: name }) => [
-        'A leader fell silent.',
-        `${name}’s **disk is stalled**, so it sends no heartbeats. To the others, that looks like a crash.`,
-        `node-${name}`,
-      ]),
+      onCaption(
+        stalled,
+        { role: 'harm' },
+        ({ stalled: name }, run) =>
+          !run.follows('saturated') && [
+            'A leader fell silent.',
+            `${name}’s **disk is stalled**, so it sends no heartbeats. To the others, that looks like a crash.`,
+            `node-${name}`,
+          ],
+      ),
       onEvent([roles.outdated], { role: 'response' }, ({ node }) => [
         'The old leader stepped down.',
         `${nodeLetter(node)} learned that a newer election had begun since its own, so it **stepped down** and became a follower.`,
@@ -161,7 +166,7 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
       onEvent([request.unanswered, request.refused], { role: 'harm' }, (_, run) => [
         'Requests began to fail.',
         run.last(request.refused) === run.now
-          ? 'A client’s request was **rejected**, because its node could not pass it to a working leader.'
+          ? 'A client’s request was **rejected**, because its node was down or had no working leader.'
           : 'A client’s request **timed out**: no confirmation came from a leader in time.',
       ]),
     ],

@@ -79,13 +79,13 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
         (run) =>
           run.world.queries.used > run.params.cores && [
             'The database was overloaded.',
-            `The database has **${formatQueries(run.world.queries.used)} at once** for ${formatCount(run.params.cores, 'cores')}, so each takes longer. This rush is called a thundering herd.`,
+            `Many readers are refreshing the cache at once, a **thundering herd**. The database has ${formatQueries(run.world.queries.used)} for ${formatCount(run.params.cores, 'cores')}, so each takes longer.`,
           ],
       ),
       onEvent([read.waits], { role: 'response', object: 'waiting' }, (_, run) => [
         'Readers shared a query.',
         run.params.scope === 'process'
-          ? 'This reader’s server is already querying the database, so the reader sends **no query of its own**. That is called request coalescing.'
+          ? 'A reader finds its server already querying the database, so it sends **no query of its own**. That is called request coalescing.'
           : 'Another reader holds the right to refresh the value, so this one sends **no query of its own**. That spares the database.',
       ]),
       onEvent([read.misses], { key: 'missed', role: 'harm', row: 'signal' }, (_, run) => [

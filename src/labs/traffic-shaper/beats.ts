@@ -128,7 +128,7 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
         'The router dropped packets early.',
         'Packets in one queue kept waiting too long, so the router **drops some** early. An upload slows down when it notices a loss.',
       ]),
-      onEvent([scheduler.full], { role: 'response', isDetail: true }, () => [
+      onEvent([scheduler['full']!], { role: 'response', isDetail: true }, () => [
         'A queue overflowed.',
         'A queue is full, so the router **drops** a packet. An upload slows down when it notices a loss.',
       ]),

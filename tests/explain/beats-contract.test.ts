@@ -1,0 +1,74 @@
+import { describe, expect, test } from 'vitest'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import type { ParamValues } from '../../src/contract/param.ts'
+import { comparePositions } from '../../src/explain/moments.ts'
+import { loadBeats } from '../../src/labs/beat-catalog.ts'
+import { loadLabs } from '../../src/labs/catalog.ts'
+import { listButtons, listPlayFaults, type PlayFault } from '../../src/scenario/play-faults.ts'
+import type { Incident } from '../../src/worker/protocol.ts'
+import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
+import { SEED, sampleOf, sampleSize } from '../sample.ts'
+import { askBeats, playForBeats } from './ask-beats.ts'
+import { drawRun, listAlgorithms, RUN_KINDS } from './beat-runs.ts'
+
+function expectStory({ beats, from, to }: Incident): void {
+  expect(beats.map(({ role }) => role).join(' ')).toMatch(/^action( action| harm| response){1,5} outcome$/)
+  const positions = beats.map(({ position }) => position)
+  expect(positions).toEqual(positions.toSorted(comparePositions))
+  expect([from <= positions[0]!.time, positions.at(-1)!.time <= to]).toEqual([true, true])
+  for (const { text, title } of beats) {
+    expect.soft(text.split(' ').length, text).toBeLessThanOrEqual(25)
+    expect.soft(text.match(/\b\d[\d.,]*/g)?.length ?? 0, text).toBeLessThanOrEqual(3)
+    expect.soft(text.split('**').length, text).toBeOneOf([1, 3])
+    for (const sentence of [title, text]) {
+      expect.soft(sentence).toMatch(/^[^a-z].*\.$/)
+      expect.soft(sentence).not.toMatch(/undefined|NaN|Infinity|[{}]|\d\d:\d\d| -\d| {2}/)
+    }
+  }
+}
+
+const playFault = (lab: AnyLab, { end, start }: PlayFault, set: ParamValues = {}) =>
+  playForBeats(lab, playScenario(lab, set, [3, start], ...(end ? [[12, end] as const] : [])), virtualTime(lab, 22))
+
+describe.each(await loadLabs())('the beats of $id', (lab) => {
+  const faults = listPlayFaults(lab, playParams(lab))
+  const buttons = listButtons(lab)
+
+  test('explain each button and dial of Play', async () => {
+    const declared = await loadBeats(lab.id)
+    expect(Object.keys(declared.buttons)).toEqual(expect.arrayContaining(buttons.flat()))
+    expect(Object.keys(lab.acts)).toEqual(expect.arrayContaining(Object.keys(declared.buttons)))
+    expect(Object.keys(declared.settings)).toEqual(expect.arrayContaining([...lab.dials]))
+  })
+
+  test.each(faults)('tell $key while it lasts and afterwards', async (fault) => {
+    const session = await playFault(lab, fault)
+    const incident = askBeats(session)
+    expectStory(incident)
+    expect(incident.beats[0]!.text).toMatch(/^You /)
+    expect(incident.beats.filter(({ row }) => row === undefined)).toEqual([])
+    if (fault.start.do) expect(incident.beats.slice(0, -1).filter(({ tone }) => tone !== 'plain')).not.toEqual([])
+    const unfinished = askBeats(session, { until: virtualTime(lab, 6), scheduled: 'unknown' })
+    expectStory(unfinished)
+    expect(unfinished.to).toBeLessThanOrEqual(virtualTime(lab, 6))
+    expect(JSON.stringify(unfinished)).not.toMatch(/\byour?\b/i)
+  })
+
+  const others = listAlgorithms(lab).flatMap((set) =>
+    listPlayFaults(lab, playParams(lab, set)).map((fault) => ({ fault, set })),
+  )
+  for (const { fault, set } of sampleOf(others, 1))
+    test(`tell ${fault.key} with ${JSON.stringify(set)}`, async () =>
+      expectStory(askBeats(await playFault(lab, fault, set))))
+
+  for (const { needs, reference, title } of lab.designSlot?.all() ?? [])
+    test(`tell a design: ${title}`, async () =>
+      expectStory(askBeats(await playFault(lab, faults[0]!, { ...needs, design: reference }))))
+
+  test('tell what a hand does', async () => {
+    for (let seed = SEED; seed < SEED + sampleSize(1, 12); seed += 1) {
+      const { scenario, time } = drawRun(lab, seed, RUN_KINDS.at((seed + lab.number) % RUN_KINDS.length)!)
+      if (scenario.acts.length > 0) expectStory(askBeats(await playForBeats(lab, scenario, time)))
+    }
+  })
+})
