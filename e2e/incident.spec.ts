@@ -131,17 +131,19 @@ faults:
 `
   const readSaved = () =>
     page.evaluate(() =>
-      Object.keys(localStorage).flatMap((key) => (key.startsWith('setpoint.system ') ? JSON.parse(localStorage[key]).text : [])),
+      Object.keys(localStorage).flatMap((key) =>
+        key.startsWith('setpoint.system ') ? JSON.parse(localStorage[key]).text : [],
+      ),
     )
   await openAt(page, `/system?spec=${encodeURIComponent(spec)}`, 30_000)
-  await page.screenshot({path:'/tmp/edits/a.png'})
+  await page.screenshot({ path: '/tmp/edits/a.png' })
   const start = page.getByRole('slider', { name: /^Start of / })
   await start.hover()
   const { to, y } = await findPath(page, 13_000)
   await page.mouse.down()
   await page.mouse.move(to, y, { steps: 6 })
   await expect(page.locator('.chart-earlier').first()).toBeVisible()
-  await page.screenshot({path:'/tmp/edits/b.png'})
+  await page.screenshot({ path: '/tmp/edits/b.png' })
   await page.mouse.up()
   await expect.poll(readSaved).toEqual([spec.replace('10s', '13s')])
   await start.press('PageUp')
@@ -151,6 +153,8 @@ faults:
   await expect(start).toHaveAttribute('aria-valuenow', '13000')
   await page.reload()
   await page.getByRole('tab', { name: 'YAML' }).click()
-  await expect(page.getByRole('textbox', { name: 'System as YAML' })).toContainText(/replicas: 4.*at: 13s.*a bad rollout/)
+  await expect(page.getByRole('textbox', { name: 'System as YAML' })).toContainText(
+    /replicas: 4.*at: 13s.*a bad rollout/,
+  )
   expect(errors).toEqual([])
 })

@@ -1,6 +1,6 @@
 import { formatParamValue } from '../../contract/display/text.ts'
 import type { ExperimentProgress, Observation } from '../../contract/experiment.ts'
-import type { ParamValue } from '../../contract/param.ts'
+import type { ParamValue, ParamValues } from '../../contract/param.ts'
 import type { ExperimentLog } from './log.ts'
 
 /** A slider that moves by this factor between two compared steps could explain their difference by itself. */
@@ -41,7 +41,9 @@ function describeConfounder(log: ExperimentLog, seen: readonly Observation[]): s
 /** Lists the settings that no step uses and that differed from Play's opening, such as "Failures to open at 6 calls". */
 function listDifferences(log: ExperimentLog, seen: readonly Observation[]): readonly string[] {
   const { controls, experiment, lab } = log
-  const measured = experiment.steps.flatMap(({ isCleanup }, index) => (isCleanup ? [] : seen[index]!.params))
+  const measured = experiment.steps.flatMap<ParamValues>(({ isCleanup }, index) =>
+    isCleanup ? [] : [seen[index]!.params],
+  )
   return Object.keys(lab.params).flatMap((name) => {
     const param = lab.params[name]
     const values = new Set(measured.map((params) => params[name]!))

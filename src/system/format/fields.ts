@@ -81,9 +81,13 @@ const openLoopSection: Section = {
       '`mismatch` says how an import differed from its traces, and results mention it until it is removed.',
   },
   fields: {
-    rate: rate('Request rate', 'The mean number of new requests per second. A source with a fixed number of `clients` has no rate.', {
-      required: true,
-    }),
+    rate: rate(
+      'Request rate',
+      'The mean number of new requests per second. A source with a fixed number of `clients` has no rate.',
+      {
+        required: true,
+      },
+    ),
     arrivals: oneOf(
       'Arrivals',
       'How requests are spread over time.',

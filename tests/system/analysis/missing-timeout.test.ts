@@ -15,18 +15,25 @@ faults: [${faults}]`
 test.each([
   ['have no timeout', '', HANG],
   ['may wait for 1 min', 'timeout: 60s', HANG],
-  ['have no timeout', '', '{ at: 10s, set: { payments.serviceTime: 10s } }, { at: 30s, set: { payments.serviceTime: 10ms } }'],
-])('calls to a hung dependency that %s are named, and get a timeout with a fallback: %s %s', async (limit, call, faults) => {
-  const system = shop(call, faults)
-  const { story } = await run({ system }, { jobs: 1 })
-  expect(story!.periods[0]!.weaknesses).toMatchObject([
-    { text: `calls from web to payments ${limit}, and web has no fallback for payments`, removed: 1 },
-  ])
-  expect((await findFixes(system, { seeds: 1, screen: true })).fallback).toMatchObject({
-    verdict: 'resolves',
-    set: { 'web.calls.payments.optional': true, 'web.calls.payments.timeout': expect.any(String) },
-  })
-})
+  [
+    'have no timeout',
+    '',
+    '{ at: 10s, set: { payments.serviceTime: 10s } }, { at: 30s, set: { payments.serviceTime: 10ms } }',
+  ],
+])(
+  'calls to a hung dependency that %s are named, and get a timeout with a fallback: %s %s',
+  async (limit, call, faults) => {
+    const system = shop(call, faults)
+    const { story } = await run({ system }, { jobs: 1 })
+    expect(story!.periods[0]!.weaknesses).toMatchObject([
+      { text: `calls from web to payments ${limit}, and web has no fallback for payments`, removed: 1 },
+    ])
+    expect((await findFixes(system, { seeds: 1, screen: true })).fallback).toMatchObject({
+      verdict: 'resolves',
+      set: { 'web.calls.payments.optional': true, 'web.calls.payments.timeout': expect.any(String) },
+    })
+  },
+)
 
 test('a dependency that fails at once is not blamed on a missing timeout', async () => {
   const { story } = await run({ system: shop('', HANG.replace('slow: 1000', 'errors: 100%')) }, { jobs: 1 })

@@ -76,5 +76,9 @@ export function windowSizeLimit(params: ParamValues): { readonly max?: number } 
 }
 
 /** Whether threads meet in the critical section at every arrival. */
-export const hasContention = ({ sectionTime, simultaneous, threads }: BreakerParams): boolean =>
+export const hasContention = ({
+  sectionTime,
+  simultaneous,
+  threads,
+}: Readonly<Record<'sectionTime' | 'simultaneous' | 'threads', number>>): boolean =>
   sectionTime > 0 && simultaneous > 1 && threads > 1

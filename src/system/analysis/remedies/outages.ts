@@ -27,7 +27,11 @@ export const listOutages = (plan: Plan): readonly Outage[] =>
   })
 
 /** Whether a fault makes a typical call take longer than any healthy one. Hardly any request can do without its database. */
-function hangs(plan: Plan, edge: EdgePlan, { kind, replicas = Infinity, set = {}, targets, value }: FaultSpec): boolean {
+function hangs(
+  plan: Plan,
+  edge: EdgePlan,
+  { kind, replicas = Infinity, set = {}, targets, value }: FaultSpec,
+): boolean {
   const { name, spec } = plan.services[edge.to]!
   const { key, timing } = plan.operations[edge.operation]!
   const isSlowed = kind === 'slow' && replicas >= spec.replicas && (targets.includes(name) || targets.includes(key))
@@ -42,7 +46,8 @@ export function proposeFallback(evidence: RemedyEvidence): Remedy | undefined {
   const down = plan.spec.faults.flatMap((fault) => (describeOutage(plan, fault) ? fault.targets : []))
   const calls = plan.edges.filter((edge) => {
     const places = [edge.key, plan.services[edge.to]!.name, plan.operations[edge.operation]!.key]
-    const isUnavailable = places.some((key) => down.includes(key)) || plan.spec.faults.some((fault) => hangs(plan, edge, fault))
+    const isUnavailable =
+      places.some((key) => down.includes(key)) || plan.spec.faults.some((fault) => hangs(plan, edge, fault))
     return isCall(edge) && !edge.optional && isUnavailable
   })
   if (calls.length === 0) return undefined

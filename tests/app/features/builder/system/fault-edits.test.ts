@@ -90,8 +90,18 @@ test.each<[string, string, () => unknown, string]>([
     drag('web.errors 1', 'end', 15_000),
     list(SLOW, ERRORS.replace('12s', '12s, for: 3s')),
   ],
-  ['the end of the first of two overlapping faults', list(SLOW, SLOW.replace('10s', '15s')), drag('web.slow 1', 'end', 12_000), list(SLOW.replace('for: 10s', 'for: 2s'), SLOW.replace('10s', '15s'))],
-  ['a shared boundary', list(SHRINK, '{ at: 20s, set: { web.replicas: 8 } }'), drag('web.replicas 1', 'end', 15_000), list(SHRINK, '{ at: 15s, set: { web.replicas: 8 } }')],
+  [
+    'the end of the first of two overlapping faults',
+    list(SLOW, SLOW.replace('10s', '15s')),
+    drag('web.slow 1', 'end', 12_000),
+    list(SLOW.replace('for: 10s', 'for: 2s'), SLOW.replace('10s', '15s')),
+  ],
+  [
+    'a shared boundary',
+    list(SHRINK, '{ at: 20s, set: { web.replicas: 8 } }'),
+    drag('web.replicas 1', 'end', 15_000),
+    list(SHRINK, '{ at: 15s, set: { web.replicas: 8 } }'),
+  ],
   ['a removal', `faults: [${SLOW}, ${SHRINK}]`, () => removeAction('web.slow 1'), `faults: [${SHRINK}]`],
   ['the removal of the last fault', `${BLOCK}# end\n`, () => removeAction('web.slow 1'), '# end\n'],
 ])('%s changes only its entry, until Undo', async (_, before, edit, after) => {
@@ -143,7 +153,10 @@ test('an entry that cuts several calls moves them all', async () => {
   const api = '    api: { operations: { read: { calls: [db] }, write: { calls: [db] } } }\n'
   await open(api + list('{ at: 10s, for: 5s, service: api, cut: db }'))
   await perform(drag(episodes()[1]!.key, 'whole', 6000))
-  expect(episodes().map(({ end, start }) => [start, end])).toEqual([[6000, 11_000], [6000, 11_000]])
+  expect(episodes().map(({ end, start }) => [start, end])).toEqual([
+    [6000, 11_000],
+    [6000, 11_000],
+  ])
   expectAgreement()
 })
 
