@@ -5,8 +5,8 @@ import { playSpeedOf } from '../contract/play.ts'
 import type { Numbers } from '../contract/run-state.ts'
 import type { Budget } from '../sim/budget.ts'
 import type { Intervention, Position } from '../sim/model.ts'
+import type { AnySeekableRun } from '../sim/seekable-run.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
-import type { AnyTimeline } from '../sim/timeline.ts'
 import { type ActHistory, countActs } from './act-history.ts'
 import { readCaption } from './caption.ts'
 import { type Amounts, type Effect, OCCURRENCES, readFigures } from './effect.ts'
@@ -24,7 +24,7 @@ type Plan = readonly Intervention<unknown, unknown>[]
 /** The run that a question is about. */
 export interface Inspected {
   readonly lab: AnyLab
-  readonly run: AnyTimeline
+  readonly run: AnySeekableRun
   readonly history: ActHistory
   readonly budget: Budget
 }

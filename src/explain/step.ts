@@ -10,8 +10,8 @@ import type { Drawable } from '../machine/part.ts'
 import type { Sequence } from '../machine/sequence.ts'
 import type { Budget } from '../sim/budget.ts'
 import { deepCopy } from '../sim/copy.ts'
+import type { AnySeekableRun } from '../sim/seekable-run.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
-import type { AnyTimeline } from '../sim/timeline.ts'
 import { leavesState } from './outer-targets.ts'
 import type { StepParts } from './step-parts.ts'
 import { locate } from './unlogged.ts'
@@ -64,7 +64,7 @@ function describeMove(lab: AnyLab, taken: Taken, { simulation, before }: Replaye
 /** Tells the event at which the run is paused as a step. Returns undefined if it took no arrow of the diagram. */
 export function* describeStep(
   lab: AnyLab,
-  run: AnyTimeline,
+  run: AnySeekableRun,
   parts: StepParts,
   budget: Budget,
 ): Generator<number, Step | undefined> {
@@ -195,7 +195,7 @@ function trace(
 /** Tells one subject's whole path through a flowchart by its outcome and its deciding question. */
 function* tellPath(
   lab: AnyLab,
-  run: AnyTimeline,
+  run: AnySeekableRun,
   flow: Flow,
   { final }: StepParts,
   recent: readonly Taken[],

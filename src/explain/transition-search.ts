@@ -1,8 +1,8 @@
 import type { Millis } from '../base/units.ts'
 import type { Budget } from '../sim/budget.ts'
 import type { Observer, Position } from '../sim/model.ts'
+import type { AnySeekableRun } from '../sim/seekable-run.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
-import type { AnyTimeline } from '../sim/timeline.ts'
 import type { StepParts } from './step-parts.ts'
 
 /** The search for the next step ends after this much virtual time. */
@@ -56,7 +56,12 @@ function findCurrentSignature({ tally, number, now }: AnySimulation, { drawn, fi
 }
 
 /** Finds the next step. Repeats of the current one are passed over for `reach` of virtual time. */
-export function* findNextStep(run: AnyTimeline, parts: StepParts, reach: Millis, budget: Budget): Search<SearchResult> {
+export function* findNextStep(
+  run: AnySeekableRun,
+  parts: StepParts,
+  reach: Millis,
+  budget: Budget,
+): Search<SearchResult> {
   const from = run.simulation.position
   const current = reach > 0 ? findCurrentSignature(run.simulation, parts) : undefined
   const copy = yield* copyAt(run, from.event, budget)
@@ -91,7 +96,7 @@ export function* findNextStep(run: AnyTimeline, parts: StepParts, reach: Millis,
 
 /** Finds the previous step. Repeats of the current one are passed over for `reach` of virtual time. */
 export function* findPreviousStep(
-  run: AnyTimeline,
+  run: AnySeekableRun,
   parts: StepParts,
   reach: Millis,
   budget: Budget,
@@ -129,7 +134,7 @@ function findLatest({ tally }: AnySimulation, { final }: StepParts): Position | 
 }
 
 /** Returns a copy of the run at an event that it has passed. */
-export function* copyAt(run: AnyTimeline, event: number, budget: Budget): Search<AnySimulation> {
+export function* copyAt(run: AnySeekableRun, event: number, budget: Budget): Search<AnySimulation> {
   const copy = run.replay(event)
   while (copy.advance({ time: run.simulation.now, event }, budget) === 'behind') yield 0
   return copy

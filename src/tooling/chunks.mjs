@@ -33,7 +33,7 @@ const LATER_TIERS = [
   {
     name: 'workbench',
     roots:
-      /\/src\/app\/.*\/(SettingsColumn|ResultsColumn|Timeline|PracticeTab|ComparedViews|DiagramChooser|OffNotice)\.tsx$/,
+      /\/src\/app\/.*\/(SettingsColumn|ResultsColumn|SeekBar|PracticeTab|ComparedViews|DiagramChooser|OffNotice)\.tsx$/,
   },
   // `main.tsx` preloads these when the page is idle.
   { name: 'panels', roots: /\/(CommandPalette|HelpDialog|ShareDialog|WhyPanel|EventLog|Challenges)\.tsx$/ },

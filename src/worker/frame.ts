@@ -9,7 +9,7 @@ import { runDigest } from '../experiment/run-digest.ts'
 import { readCaption } from '../explain/caption.ts'
 import { readProgress } from '../explain/hint/progress.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import type { Timeline } from '../sim/timeline.ts'
+import type { SeekableRun } from '../sim/seekable-run.ts'
 import { listActionMarkers } from './action-markers.ts'
 import type {
   ChartWindow,
@@ -30,7 +30,7 @@ type ScopeFilter = (declaration: Scoped) => boolean
 export interface ActiveRun {
   readonly lab: AnyLab
   readonly scenario: Scenario
-  readonly run: Timeline<unknown, unknown, unknown>
+  readonly run: SeekableRun<unknown, unknown, unknown>
   readonly recorder: Recorder
 }
 

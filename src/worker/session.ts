@@ -20,7 +20,7 @@ import { listActsAfter, type Scenario } from '../scenario/scenario.ts'
 import { withSpec } from '../scenario/spec-positions.ts'
 import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
-import { Timeline } from '../sim/timeline.ts'
+import { SeekableRun } from '../sim/seekable-run.ts'
 import { narrate } from './beats-loader.ts'
 import { type ActiveRun, buildFrame, type CommandOutcome } from './frame.ts'
 import type { Command, CommandProgress, Frame, Moment, Recipe, Request, StopReason } from './protocol.ts'
@@ -189,7 +189,10 @@ export class Session {
     const named = this.#labs.find((candidate) => candidate.id === scenario.lab)
     if (!named) throw new Error(`Unknown lab ${scenario.lab}`)
     const lab = labOf(named, scenario.params)
-    const run = new Timeline<unknown, unknown, unknown>(simulationSetup(lab, scenario), toInterventions(lab, scenario))
+    const run = new SeekableRun<unknown, unknown, unknown>(
+      simulationSetup(lab, scenario),
+      toInterventions(lab, scenario),
+    )
     const recorder = new Recorder(lab, run.simulation, () => this.#acts)
     run.simulation.observer = recorder
     this.#running = { lab, scenario, run, recorder }

@@ -8,7 +8,7 @@ import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { encodeShortLink } from '../../src/scenario/sharing/codec.ts'
 import { LAST_EVENT } from '../../src/scenario/valid-values.ts'
-import { Timeline } from '../../src/sim/timeline.ts'
+import { SeekableRun } from '../../src/sim/seekable-run.ts'
 import type { Incident, Position } from '../../src/worker/protocol.ts'
 import type { Session } from '../../src/worker/session.ts'
 import { askBeats, playForBeats } from '../explain/ask-beats.ts'
@@ -24,8 +24,10 @@ function describeTruth(
   { beats, start }: Incident,
 ): readonly string[] {
   const { position: end, why } = session.handle({ id: 0, kind: 'why' })
-  const copy = new Timeline<unknown, unknown, unknown>(simulationSetup(lab, scenario), toInterventions(lab, scenario))
-    .simulation
+  const copy = new SeekableRun<unknown, unknown, unknown>(
+    simulationSetup(lab, scenario),
+    toInterventions(lab, scenario),
+  ).simulation
   function describeInstant(name: string, to: Position): string {
     session.handle({ id: 0, kind: 'go', to, budget: Infinity, jump: true })
     const { caption, log = [] } = session.handle({ id: 0, kind: 'inspect', log: true })

@@ -3,8 +3,8 @@ import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
 import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
 import { namedStreams, seededStreams } from '../../src/sim/random.ts'
+import { SeekableRun } from '../../src/sim/seekable-run.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
-import { Timeline } from '../../src/sim/timeline.ts'
 import { Session } from '../../src/worker/session.ts'
 import { type Extent, type Measure, perUnit } from './model.ts'
 import { median, quantile } from './table.ts'
@@ -62,7 +62,7 @@ export function labCalls({ warm, events }: Extent): Measure {
 /** Seeks within a ten-minute run. The extent counts seeks, and the first half is warm-up. */
 export function travel({ events }: Extent): Travel {
   const { lab, scenario } = opened()
-  const run = new Timeline<unknown, unknown, unknown>(simulationSetup(lab, scenario), toInterventions(lab, scenario))
+  const run = new SeekableRun<unknown, unknown, unknown>(simulationSetup(lab, scenario), toInterventions(lab, scenario))
   const { simulation } = run
   const seek = (time: number): unknown => run.seek({ time, event: Infinity })
   timed(events / 2, seek)
@@ -91,7 +91,7 @@ export function travel({ events }: Extent): Travel {
 }
 
 /** How many events the same seeks handle. */
-function countReplayed(run: Timeline<unknown, unknown, unknown>, seeks: number): number {
+function countReplayed(run: SeekableRun<unknown, unknown, unknown>, seeks: number): number {
   let handled = 0
   run.simulation.observer = {
     handled() {

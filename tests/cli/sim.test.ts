@@ -11,7 +11,7 @@ import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
 import { presetScenario, type SharedScenario } from '../../src/scenario/scenario.ts'
 import { encodeLink } from '../../src/scenario/sharing/codec.ts'
 import { serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
-import { Timeline } from '../../src/sim/timeline.ts'
+import { SeekableRun } from '../../src/sim/seekable-run.ts'
 import { overAdmittingLab } from '../contract/broken.ts'
 import { type ToyWorld, toyLab } from '../contract/toy-lab.ts'
 import { crowdingLab } from '../worker/door.ts'
@@ -45,7 +45,7 @@ describe('a run is printed', () => {
   })
 
   test('with the digest, the counts and the probes that a timeline has there', async () => {
-    const timeline = new Timeline(simulationSetup(toyLab, shared.scenario), toInterventions(toyLab, shared.scenario))
+    const timeline = new SeekableRun(simulationSetup(toyLab, shared.scenario), toInterventions(toyLab, shared.scenario))
     timeline.seek({ time: 2000, event: Infinity })
     const { simulation } = timeline
     const world = simulation.world as ToyWorld

@@ -1,9 +1,9 @@
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
 import { encodeLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { Digest } from '../../src/sim/digest.ts'
+import { SeekableRun } from '../../src/sim/seekable-run.ts'
 import type { Snapshot } from '../../src/sim/simulation.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
-import { Timeline } from '../../src/sim/timeline.ts'
 import { sampleSize } from '../sample.ts'
 import type { ContractRule } from './rule.ts'
 import {
@@ -84,7 +84,7 @@ export const determinismRules: readonly ContractRule[] = [
     *violations({ lab }) {
       for (const [index, { name, scenario }] of sampleScenarios(lab).entries()) {
         const isLong = index < LONG_SEEK_RUNS
-        const timeline = new Timeline(simulationSetup(lab, scenario), toInterventions(lab, scenario))
+        const timeline = new SeekableRun(simulationSetup(lab, scenario), toInterventions(lab, scenario))
         timeline.seek(isLong ? SEEK_LIMIT : END)
         const eventNumbers = randomIntegers(isLong ? SEEKS : 2, timeline.simulation.number)
         const digests = new Map<number, string>()

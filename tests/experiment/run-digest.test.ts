@@ -4,8 +4,8 @@ import { listDigestKeys, runDigest } from '../../src/experiment/run-digest.ts'
 import { loadLabs, loadSystemLab } from '../../src/labs/catalog.ts'
 import { simulationSetup, toInterventions } from '../../src/scenario/run.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
+import { SeekableRun } from '../../src/sim/seekable-run.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
-import { Timeline } from '../../src/sim/timeline.ts'
 
 const labs = await loadLabs()
 const system = await loadSystemLab()
@@ -93,7 +93,7 @@ test('the digest of a system covers released keys under any name, and no others'
 test.each(labs)('$id: seeking and reading the digest change neither the digest nor the state', (lab) => {
   const scenario = presetScenario(lab)
   const hashesAfter = (...samples: number[]): unknown => {
-    const timeline = new Timeline(simulationSetup(lab, scenario), toInterventions(lab, scenario))
+    const timeline = new SeekableRun(simulationSetup(lab, scenario), toInterventions(lab, scenario))
     const digests = samples.map((sample) => {
       timeline.seek({ time: sample * lab.sampleInterval, event: Infinity })
       return runDigest(lab, timeline.simulation)

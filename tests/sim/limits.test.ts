@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Model, Position } from '../../src/sim/model.ts'
+import { SeekableRun } from '../../src/sim/seekable-run.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
-import { Timeline } from '../../src/sim/timeline.ts'
 
 interface Params {
   /** Events that each event schedules. */
@@ -63,7 +63,7 @@ test('a stopped run does not advance, and a replay stops at the same event', () 
 })
 
 test('a run rolls back to half of the limit and continues after a setting change', () => {
-  const run = new Timeline(setup({ heirs: 2 }), [])
+  const run = new SeekableRun(setup({ heirs: 2 }), [])
   expect(run.seek(END)).toBe('outgrown')
   const outgrown = run.simulation.position
   run.rollBackToSafeCheckpoint()

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { estimateBytes } from '../../src/sim/memory-estimate.ts'
-import { Timeline } from '../../src/sim/timeline.ts'
+import { SeekableRun } from '../../src/sim/seekable-run.ts'
 
 test('typed arrays count their bytes, and objects add overhead', () => {
   expect(estimateBytes(new Float64Array(1000))).toBe(8000)
@@ -26,7 +26,7 @@ test('checkpoints of a large world are fewer, so that together they stay within 
       ctx.after(1, event)
     },
   }
-  const timeline = new Timeline({ model, params: {}, seed: 1, parts: 0 }, [])
+  const timeline = new SeekableRun({ model, params: {}, seed: 1, parts: 0 }, [])
   timeline.seek({ time: 200_000, event: Infinity })
   expect(timeline.checkpoints).toBeLessThanOrEqual(8)
   expect(timeline.checkpoints).toBeGreaterThanOrEqual(4)

@@ -14,7 +14,7 @@ import { FaultButton, useFaultOffer } from './FaultButton.tsx'
 import { RunProgress } from './RunProgress.tsx'
 import { Clock, PlayButton, SpeedSelect, StepButtons, TransportButton } from './Transport.tsx'
 
-const Timeline = lazyComponent('The timeline', () => afterFirstPicture(() => import('./Timeline.tsx')))
+const SeekBar = lazyComponent('The timeline', () => afterFirstPicture(() => import('./SeekBar.tsx')))
 
 interface PlaybackBarProps {
   readonly lab: AnyLab
@@ -71,7 +71,7 @@ export function PlaybackBar({ lab, compact, simple = false, steps = false, until
       <div className="playback-time">
         {!simple && (!compact || isFull) && <SpeedSelect />}
         <Clock />
-        <Timeline lab={lab} compact={compact} editable={!compact && !simple} until={until} />
+        <SeekBar lab={lab} compact={compact} editable={!compact && !simple} until={until} />
         {isFull && (
           <TransportButton
             label="Schedule a fault"

@@ -7,7 +7,7 @@ import { hasUserExitedFullScreen, setFullScreen } from '../../../ui/full-screen.
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { FaultButton } from '../../play/playback/FaultButton.tsx'
 import { RunProgress } from '../../play/playback/RunProgress.tsx'
-import Timeline from '../../play/playback/Timeline.tsx'
+import SeekBar from '../../play/playback/SeekBar.tsx'
 import { Clock, PlayButton } from '../../play/playback/Transport.tsx'
 import { RunFigure } from '../../play/stage/Figure.tsx'
 import { MoreViewsMenu } from '../../play/stage/ViewMenus.tsx'
@@ -54,7 +54,7 @@ export default function Slide({ onLeave, placeholder, children }: SlideProps) {
           <RunProgress />
           <PlayButton />
           {lab && <FaultButton lab={lab} />}
-          {lab && <Timeline lab={lab} compact editable={false} />}
+          {lab && <SeekBar lab={lab} compact editable={false} />}
           <Clock />
           {children}
           {lab && <MoreViewsMenu lab={lab} />}

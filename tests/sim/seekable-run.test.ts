@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Model, Position } from '../../src/sim/model.ts'
+import { SeekableRun } from '../../src/sim/seekable-run.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
-import { Timeline } from '../../src/sim/timeline.ts'
 import { type CrowdAct, crowdSetup } from './crowd.ts'
 
 const planned: readonly CrowdAct[] = [
@@ -10,7 +10,7 @@ const planned: readonly CrowdAct[] = [
   { at: 4000.5, set: { label: 'second', spread: 12 } },
 ]
 const END: Position = { time: 20_000, event: Infinity }
-const timeline = (acts = planned) => new Timeline(crowdSetup(5), acts)
+const timeline = (acts = planned) => new SeekableRun(crowdSetup(5), acts)
 
 /** The digest of a run straight to a position. */
 function replayed(acts: readonly CrowdAct[], position: Position): string {
@@ -156,7 +156,7 @@ const lull: Model<object, { count: number }, string> = {
 
 test('an act in an idle period keeps its time despite a later checkpoint', () => {
   const setup = { model: lull, params: {}, seed: 1, parts: 0 }
-  const run = new Timeline(setup, [])
+  const run = new SeekableRun(setup, [])
   run.seek({ time: 8000, event: Infinity })
   expect([run.simulation.number, run.checkpoints]).toEqual([4096, 2])
   run.seek({ time: 6000, event: Infinity })
@@ -171,7 +171,7 @@ test('an act in an idle period keeps its time despite a later checkpoint', () =>
 
 test('checkpoints stay few however long a run becomes, and seeks stay right', () => {
   const setup = { model: lull, params: {}, seed: 1, parts: 0 }
-  const run = new Timeline(setup, [])
+  const run = new SeekableRun(setup, [])
   for (let time = 0; time <= 1_300_000; time += 100_000) {
     run.seek({ time, event: Infinity })
     expect(run.checkpoints).toBeLessThanOrEqual(128)

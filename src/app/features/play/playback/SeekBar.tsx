@@ -15,7 +15,7 @@ import { PlanTimeline } from '../plan/PlanTimeline.tsx'
 
 const none: readonly never[] = []
 
-interface TimelineProps {
+interface SeekBarProps {
   readonly lab: AnyLab
   readonly compact: boolean
   /** Whether scheduled actions can be dragged. Otherwise the timeline only seeks. */
@@ -25,7 +25,7 @@ interface TimelineProps {
 }
 
 /** The run's timeline, for seeking and for moving scheduled actions. */
-export default function Timeline(props: TimelineProps) {
+export default function SeekBar(props: SeekBarProps) {
   const area = useRef<HTMLDivElement>(null)
   const width = useWidth(area)
   return (
@@ -37,7 +37,7 @@ export default function Timeline(props: TimelineProps) {
   )
 }
 
-function Strip({ lab, compact, editable, until, width }: TimelineProps & { readonly width: number }) {
+function Strip({ lab, compact, editable, until, width }: SeekBarProps & { readonly width: number }) {
   const frame = useSession((state) => state.frame)
   const detail = useSession((state) => state.detail)
   const view = useSession((state) => state.view)

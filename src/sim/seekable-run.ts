@@ -27,7 +27,7 @@ export interface AbandonedBranch<Params, Event> {
 }
 
 /** A seekable simulation. Seeking restores the nearest earlier checkpoint and replays from there. */
-export class Timeline<Params, World, Event, Stream extends string = string> {
+export class SeekableRun<Params, World, Event, Stream extends string = string> {
   readonly simulation: Simulation<Params, World, Event, Stream>
   #acts: readonly Intervention<Params, Event>[]
   #checkpoints: Checkpoint<Params, World, Event>[] = []
@@ -234,4 +234,4 @@ function ownBytes(
 }
 
 /** A seekable run of any model. */
-export type AnyTimeline = Timeline<unknown, unknown, unknown>
+export type AnySeekableRun = SeekableRun<unknown, unknown, unknown>
