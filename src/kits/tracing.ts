@@ -108,30 +108,28 @@ export function postponeArrival(tracing: MessageTraceLog, number: number, arrive
 /**
  * Sends and records a message. Returns the number of copies that arrive. Their delays are in `network.delays` and
  * their numbers start at `tracing.total − copies`. `extraDelay` is added to each delay, and Infinity drops the message
- * without changing the random draws. `transport` is `sendDatagram` or `sendReliable`.
+ * without changing the random draws. `transport` is `sendDatagram` or `sendReliable`. `setPayload` adds its content.
  */
 export function sendTraced(
   tracing: MessageTraceLog,
   network: Network,
-  config: NetworkConfig,
+  { now, params }: { readonly now: Millis; readonly params: NetworkConfig },
   from: number,
   to: number,
   kind: number,
-  about: number,
-  now: Millis,
   random: Random,
   extraDelay: Millis = 0,
   transport: typeof sendDatagram = sendDatagram,
 ): number {
   const { delays } = network
-  const sent = transport(network, config, from, to, random)
+  const sent = transport(network, params, from, to, random)
   const copies = extraDelay < Infinity ? sent : 0
   if (extraDelay < Infinity) {
     delays[0] = (delays[0] as number) + extraDelay
     delays[1] = (delays[1] as number) + extraDelay
   }
-  traceMessage(tracing, from, to, kind, about, now, now + (delays[0] as number), copies === 0 ? LOST : SENT)
-  if (copies > 1) traceMessage(tracing, from, to, kind, about, now, now + (delays[1] as number), DUPLICATE)
+  traceMessage(tracing, from, to, kind, 0, now, now + (delays[0] as number), copies === 0 ? LOST : SENT)
+  if (copies > 1) traceMessage(tracing, from, to, kind, 0, now, now + (delays[1] as number), DUPLICATE)
   return copies
 }
 

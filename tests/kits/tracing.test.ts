@@ -9,6 +9,7 @@ import {
   SENT,
   sendTraced,
   setDeliveryStatus,
+  setPayload,
   traceMessage,
 } from '../../src/kits/tracing.ts'
 import {
@@ -32,7 +33,17 @@ const plain: NetworkConfig = {
 function sent(config: Partial<NetworkConfig>, late = 0) {
   const tracing = createMessageTraceLog(8)
   const random = new Random(seededStreams(4, ['network']), 0)
-  const copies = sendTraced(tracing, createNetwork(2), { ...plain, ...config }, 0, 1, 3, 42, 100, random, late)
+  const copies = sendTraced(
+    tracing,
+    createNetwork(2),
+    { now: 100, params: { ...plain, ...config } },
+    0,
+    1,
+    3,
+    random,
+    late,
+  )
+  setPayload(tracing, copies, 42, 0)
   return { tracing, copies, next: random.uniform(), messages: messagesBetween(tracing, 0, Infinity) }
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { erlangB, mm1kLossProbability } from '../../src/labs/backpressure/theory/formulas.ts'
+import { erlangB } from '../../src/kits/erlang.ts'
+import { mm1kLossProbability } from '../../src/labs/backpressure/theory/formulas.ts'
 import { backpressureTheory } from '../../src/labs/backpressure/theory/index.ts'
 import { tandemThroughput } from '../../src/labs/backpressure/theory/tandem-chain.ts'
 import { serviceTimeSampler } from '../../src/labs/backpressure/theory/wait-time.ts'

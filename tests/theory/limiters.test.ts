@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { LimiterConfig } from '../../src/engines/rate-limit/limiter.ts'
-import { erlangB, md1kBlocking, poissonOverflow } from '../../src/labs/rate-limiting/theory/formulas.ts'
+import { erlangB } from '../../src/kits/erlang.ts'
+import { md1kBlocking, poissonOverflow } from '../../src/labs/rate-limiting/theory/formulas.ts'
 import { limiterTheory } from '../../src/labs/rate-limiting/theory/index.ts'
 import { Random, seededStreams } from '../../src/sim/random.ts'
 import { limiter } from '../engines/rate-limit/samples.ts'

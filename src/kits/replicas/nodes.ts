@@ -103,13 +103,12 @@ export function sendMessage<Event>(
   transport: typeof sendDatagram = sendDatagram,
 ): number {
   const { messages, network, nodes } = world
-  const { now, params } = ctx
   const extraLatency = nodes.extraLatency[to]!
   if (nodes.state[from] !== RUNNING) world.sentWhileDown += 1
   const copies =
     kind === UNTRACED
-      ? transport(network, params, from, to, random)
-      : sendTraced(messages, network, params, from, to, kind, 0, now, random, extraLatency, transport)
+      ? transport(network, ctx.params, from, to, random)
+      : sendTraced(messages, network, ctx, from, to, kind, random, extraLatency, transport)
   const late = kind === UNTRACED ? extraLatency : 0
   if (copies > 0) ctx.after(network.delays[0]! + late, event)
   if (copies > 1) ctx.after(network.delays[1]! + late, event)

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import type { ParamValues } from '../../../src/contract/param.ts'
+import { erlangB } from '../../../src/kits/erlang.ts'
 import { erlangWait } from '../../../src/labs/autoscaling/theory/formulas.ts'
-import { erlangB, mm1kLossProbability, pollaczekWait } from '../../../src/labs/backpressure/theory/formulas.ts'
+import { mm1kLossProbability, pollaczekWait } from '../../../src/labs/backpressure/theory/formulas.ts'
 import { cascadingTimeouts } from '../../../src/labs/cascading-timeouts/lab.ts'
 import { compile, estimate, Run } from '../run.ts'
 

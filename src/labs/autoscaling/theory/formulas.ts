@@ -1,11 +1,5 @@
+import { erlangB } from '../../../kits/erlang.ts'
 import { normalCdf, normalDensity } from '../../../sim/exact.ts'
-
-/** Erlang B (1917): the blocking probability for an offered load, computed with the numerically stable recursion. */
-function erlangB(servers: number, load: number): number {
-  let blocking = 1
-  for (let n = 1; n <= servers; n += 1) blocking = (load * blocking) / (n + load * blocking)
-  return blocking
-}
 
 /** Erlang C: the probability that a request waits in an M/M/c queue at utilization `rho`. */
 export function erlangC(servers: number, rho: number): number {

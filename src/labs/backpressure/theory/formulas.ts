@@ -3,13 +3,6 @@ import { power } from '../../../sim/exact.ts'
 import { queueConfigOf, totalBaseRate, totalSlowdown } from '../model/config.ts'
 import type { PressureParams } from '../params/index.ts'
 
-/** Erlang B (1917): blocking probability for `servers` at offered `load`, using the numerically stable recursion. */
-export function erlangB(servers: number, load: number): number {
-  let blocking = 1
-  for (let n = 1; n <= servers; n += 1) blocking = (load * blocking) / (n + load * blocking)
-  return blocking
-}
-
 /** M/M/1/K loss probability: (1 − ρ) ρᴷ ÷ (1 − ρᴷ⁺¹), or 1 ÷ (K + 1) at ρ = 1. K includes the item in service. */
 export function mm1kLossProbability(capacity: number, load: number): number {
   if (Math.abs(load - 1) < 1e-9) return 1 / (capacity + 1)

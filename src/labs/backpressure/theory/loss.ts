@@ -2,8 +2,9 @@ import { coordinate, type Estimate, estimateMean, type Theory } from '../../../c
 import { netflixDefaults } from '../../../engines/backpressure/limit/config.ts'
 import { acquirePermit, createConcurrencyLimiter, releasePermit } from '../../../engines/backpressure/limit/limiter.ts'
 import type { OverflowPolicy } from '../../../engines/backpressure/queue.ts'
+import { erlangB } from '../../../kits/erlang.ts'
 import type { Random } from '../../../sim/random.ts'
-import { erlangB, mm1kLossProbability } from './formulas.ts'
+import { mm1kLossProbability } from './formulas.ts'
 import { boundedQueueConfig, createSingleServer, resetServer, runServer } from './single-server.ts'
 
 type Coordinates = Readonly<Record<string, number>>

@@ -90,7 +90,7 @@ function send(world: LockWorld, ctx: LockContext, from: number, to: number, mess
   const late = takeMessageFault(world.messageFaults, kind, from)
   const about = token > 0 ? token : client
   const { now, params, random } = ctx
-  const copies = sendTraced(tracing, network, params, from, to, kind, about, now, random.network, late)
+  const copies = sendTraced(tracing, network, ctx, from, to, kind, random.network, late)
   setPayload(tracing, copies, about, ttl)
   if (late > 0) recordMessageFault(actorOf(world, client).obstacles, kind, late, now)
   else if (copies === 0)

@@ -1,5 +1,6 @@
+import { erlangB } from '../../../kits/erlang.ts'
 import type { LimiterParams } from '../params/index.ts'
-import { erlangB, md1kBlocking, poissonOverflow } from './formulas.ts'
+import { md1kBlocking, poissonOverflow } from './formulas.ts'
 
 /** Above these sizes, the formulas are too slow to evaluate per sample or their exponentials underflow. */
 const MAX_SLOTS = 400

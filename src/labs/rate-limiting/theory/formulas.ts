@@ -1,16 +1,6 @@
 import { sum } from '../../../base/math.ts'
 import { exp } from '../../../sim/exact.ts'
 
-/**
- * Erlang B (1917): blocking probability for `servers` servers at offered load `load`, by the numerically stable
- * recursion.
- */
-export function erlangB(servers: number, load: number): number {
-  let blocking = 1
-  for (let n = 1; n <= servers; n += 1) blocking = (load * blocking) / (n + load * blocking)
-  return blocking
-}
-
 /** Rejection rate of a fixed window under Poisson arrivals with `mean` per window: 1 − E min(X, limit) ÷ mean. */
 export function poissonOverflow(limit: number, mean: number): number {
   let probability = exp(-mean)

@@ -3,8 +3,9 @@ import type { Estimate, Theory, TheoryRow } from '../../../contract/theory.ts'
 import { tryAcquire } from '../../../engines/rate-limit/algorithm.ts'
 import { createDecision } from '../../../engines/rate-limit/decision.ts'
 import { algorithmOf, type LimiterConfig } from '../../../engines/rate-limit/limiter.ts'
+import { erlangB } from '../../../kits/erlang.ts'
 import type { Random } from '../../../sim/random.ts'
-import { erlangB, md1kBlocking, poissonOverflow } from './formulas.ts'
+import { md1kBlocking, poissonOverflow } from './formulas.ts'
 import { requireParameter, type TheoryPoint, worstCases } from './worst-cases.ts'
 
 /** Returns the mean and two standard errors of nearly independent measurements. */
