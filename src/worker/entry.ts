@@ -2,6 +2,7 @@ import { labOf } from '../contract/derive.ts'
 import { loadSandboxFor, SandboxBlockedError } from '../contract/design/code-slot.ts'
 import { containsDesign } from '../contract/design/design-slot.ts'
 import type { AnyLab } from '../contract/lab.ts'
+import { loadStepper } from '../explain/step-loader.ts'
 import { loadExplainer } from '../explain/why-loader.ts'
 import { loadInterpreter, loadLabCore } from '../labs/catalog.ts'
 import { decodeText } from '../scenario/encoding.ts'
@@ -45,6 +46,7 @@ async function respond(request: Request): Promise<void> {
   try {
     if (request.kind === 'open') await fetchLab(request.scenario.lab)
     if (request.kind === 'open' || request.kind === 'act') await fetchRunners(request)
+    if (request.kind === 'step' || request.kind === 'transition') await loadStepper().catch(failToLoad)
     if (request.kind === 'why' || request.kind === 'recipe') await loadExplainer().catch(failToLoad)
     if (request.kind === 'beats' && newest) await loadNarrator(newest.scenario.lab).catch(failToLoad)
     if (request.kind === 'open') post({ id: request.id, begun: true })

@@ -9,10 +9,10 @@ import { formatStepResult, type Step } from '../contract/step.ts'
 import { asSystem, isSystem } from '../contract/system/lab.ts'
 import type { TraceQuery } from '../contract/system/tracing.ts'
 import { explainExceededLimit } from '../experiment/limit-diagnosis.ts'
-import { findNextMoment, findPreviousMoment, listRunMoments, type RecordedRun } from '../explain/moment-search.ts'
-import { describeStep } from '../explain/step.ts'
+import { listRunMoments, type RecordedRun } from '../explain/moment-search.ts'
+import { stepper } from '../explain/step-loader.ts'
 import { listStepParts, type StepParts } from '../explain/step-parts.ts'
-import { findNextStep, findPreviousStep, type SearchResult } from '../explain/transition-search.ts'
+import type { SearchResult } from '../explain/transition-search.ts'
 import { explainer } from '../explain/why-loader.ts'
 import { stepsToPosition } from '../scenario/position.ts'
 import { simulationSetup, toIntervention, toInterventions } from '../scenario/run.ts'
@@ -264,6 +264,7 @@ export class Session {
     if (!back && simulation.next === Infinity) return { digest: false, stop: needsFault(NOTHING_LEFT) }
     const from = simulation.position
     const reach = stopsAtRepeats ? 0 : REPEAT_REACH * playSpeedOf(lab)
+    const { findNextStep, findPreviousStep } = stepper.value
     const search = (back ? findPreviousStep : findNextStep)(run, this.#stepParts(diagram), reach, this.#budget)
     const result = yield* mapProgress(search, findingTransition)
     const moment = stopsAtRepeats ? undefined : yield* this.#findMoment(result, back === true)
@@ -287,6 +288,7 @@ export class Session {
 
   /** Finds the nearest moment on the way to the result of a search for a step. */
   *#findMoment({ found, position }: SearchResult, back: boolean): Generator<CommandProgress, Moment | undefined> {
+    const { findNextMoment, findPreviousMoment } = stepper.value
     if (back) return findPreviousMoment(this.#recorded, found === 'nothing' ? START : position)
     return yield* mapProgress(findNextMoment(this.#recorded, position), findingTransition)
   }
@@ -306,6 +308,7 @@ export class Session {
 
   *#tellStep(diagram: VisibleDiagram | undefined, skipped: Step['skipped']): Work {
     const { lab, run } = this.#current
+    const { describeStep } = stepper.value
     const step = yield* mapProgress(describeStep(lab, run, this.#stepParts(diagram), this.#budget), findingTransition)
     this.#step = step && skipped ? { ...step, skipped } : step
     return { digest: true }
