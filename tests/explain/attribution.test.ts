@@ -6,9 +6,9 @@ import { isSameDrag, listControls } from '../../src/explain/act-history.ts'
 import { tellCauses } from '../../src/explain/cause-text.ts'
 import { type Causes, NO_CULPRITS } from '../../src/explain/counterfactual/causes.ts'
 import { preferUnnamedCause } from '../../src/explain/counterfactual/fix.ts'
+import type { ReplaySet } from '../../src/explain/counterfactual/replay-set.ts'
 import { withContributor } from '../../src/explain/counterfactual/shares.ts'
 import { withConditionCause, withoutLatePresses } from '../../src/explain/counterfactual/subject.ts'
-import type { Trial } from '../../src/explain/counterfactual/trial.ts'
 import { blame, findSecondCause } from '../../src/explain/counterfactual/weighing.ts'
 import { compare, type Effect, listFigures, type Measure } from '../../src/explain/effect.ts'
 import type { Removal } from '../../src/explain/replays.ts'
@@ -24,7 +24,7 @@ const NONE = { timedOut: 0, failed: 0, rejected: 0, succeeded: 0, occurrences: 0
 type Table = Readonly<Record<string, Numbers | number | undefined>>
 
 /** The acts are a second and an event apart. */
-function trialOf(made: string, table: Table = {}, own: Partial<Trial> = {}): Trial {
+function replaysOf(made: string, table: Table = {}, own: Partial<ReplaySet> = {}): ReplaySet {
   const acts = made.split(' ').flatMap((act, index) => parseActs(`${1000 * (index + 1)}:${act}`)) as PlannedAct[]
   const history = { acts, params, events: acts.map((_, index) => index + 1) }
   const episodes = listEpisodes(lab, history)
@@ -36,7 +36,7 @@ function trialOf(made: string, table: Table = {}, own: Partial<Trial> = {}): Tri
   }
   const run = { lab, run: history, history, episodes, controls: listControls(history, episodes) }
   const tested = { suspects: [], repeats: [], latest: [acts.length - 1], firstAct: 0, isComplete: true }
-  return { ...run, ...tested, without, actual: without({ acts: [] }), ...own } as unknown as Trial
+  return { ...run, ...tested, without, actual: without({ acts: [] }), ...own } as unknown as ReplaySet
 }
 
 const figures = listFigures(lab)
@@ -56,7 +56,7 @@ test.each([
   ['kill kill', false],
   ['backend=down backend=up', false],
 ])('%s is one drag: %s', (made, expected) => {
-  const { acts } = trialOf(made).history
+  const { acts } = replaysOf(made).history
   expect(isSameDrag(lab, acts[0]!, acts[1]!)).toBe(expected)
 })
 
@@ -66,37 +66,39 @@ test.each([
   ['is told if there is no culprit', [2], naming(), 'fix'],
   ['is told if it is a whole drag out and back', [1, 2], naming([0]), 'fix'],
 ])('a fix that ends an unnamed episode %s', (_, latest, found, kind) => {
-  const trial = trialOf('workers=9 arrivalRate=1 arrivalRate=4', {}, { latest })
-  expect(preferUnnamedCause(trial, found, [], { ...found, kind: 'fix', uses: latest, differences: [] }).kind).toBe(kind)
+  const replays = replaysOf('workers=9 arrivalRate=1 arrivalRate=4', {}, { latest })
+  expect(preferUnnamedCause(replays, found, [], { ...found, kind: 'fix', uses: latest, differences: [] }).kind).toBe(
+    kind,
+  )
 })
 
 test.each([0, 1])('the contributor is the largest of those that replays reach, from act %i on', (firstAct) => {
-  const trial = trialOf(`${SETTINGS} kill`, { played: 100, no0: 10, no1: 60 }, { firstAct })
-  expect(withContributor(trial, harm, [2])?.contributor?.uses).toEqual([firstAct])
+  const replays = replaysOf(`${SETTINGS} kill`, { played: 100, no0: 10, no1: 60 }, { firstAct })
+  expect(withContributor(replays, harm, [2])?.contributor?.uses).toEqual([firstAct])
 })
 
 test('a second cause has its contributor too', () => {
-  const trial = trialOf(SETTINGS, { played: 100, no0: 0, no1: 20, no01: 0 })
-  expect(findSecondCause(trial, naming([0]), [timeouts], 'total')?.added.contributor?.uses).toEqual([0])
+  const replays = replaysOf(SETTINGS, { played: 100, no0: 0, no1: 20, no01: 0 })
+  expect(findSecondCause(replays, naming([0]), [timeouts], 'total')?.added.contributor?.uses).toEqual([0])
 })
 
 describe('the fault or setting that a caption reports', () => {
   const table = { played: 9, no0: 9, no1: 0, no01: 0 }
-  const trial = trialOf('workers=9 kill', table)
+  const replays = replaysOf('workers=9 kill', table)
 
   test.each(['workers=9 kill', SETTINGS])('is named apart from the amount, and counts as tested: %s', (made) => {
-    const causes = withConditionCause(trialOf(made, table), { ...naming([0]), kind: 'tooFarBack' })
+    const causes = withConditionCause(replaysOf(made, table), { ...naming([0]), kind: 'tooFarBack' })
     expect(causes).toMatchObject({ kind: 'plain', controls: [[1], [0]], bystanders: [[1]] })
   })
 
-  test.each<[string, Trial, Causes]>([
-    ['its replay did not finish', trialOf('workers=9 kill', { ...table, no1: undefined }), naming()],
-    ['the caption needs no action', trialOf('workers=9 kill', { ...table, no01: 9 }), naming()],
-    ['it is not necessary', trialOf('workers=9 kill', { ...table, no1: 9 }), naming()],
-    ['it is not sufficient', trialOf('workers=9 kill', { ...table, no0: 0 }), naming()],
-    ['it is the load', trialOf('workers=9 arrivalRate=9', table), naming()],
-    ['it has been cleared', trial, { ...NO_CULPRITS, kind: 'harmless', cleared: [[1]] }],
-    ['it is the second cause', trial, { ...NO_CULPRITS, kind: 'second', uses: [1], added: harm, isAlone: false }],
+  test.each<[string, ReplaySet, Causes]>([
+    ['its replay did not finish', replaysOf('workers=9 kill', { ...table, no1: undefined }), naming()],
+    ['the caption needs no action', replaysOf('workers=9 kill', { ...table, no01: 9 }), naming()],
+    ['it is not necessary', replaysOf('workers=9 kill', { ...table, no1: 9 }), naming()],
+    ['it is not sufficient', replaysOf('workers=9 kill', { ...table, no0: 0 }), naming()],
+    ['it is the load', replaysOf('workers=9 arrivalRate=9', table), naming()],
+    ['it has been cleared', replays, { ...NO_CULPRITS, kind: 'harmless', cleared: [[1]] }],
+    ['it is the second cause', replays, { ...NO_CULPRITS, kind: 'second', uses: [1], added: harm, isAlone: false }],
   ])('is not added if %s', (_, tested, causes) => {
     expect(withConditionCause(tested, causes)).toEqual(causes)
   })
@@ -109,8 +111,8 @@ test.each([
   ['stays if the event is a stand-in', 'burst burst', 9, { event: 1, isStandIn: true }, [0, 1]],
   ['stays if the first use was late too', 'burst burst', 9, { event: 0 }, [0, 1]],
 ])('a repeat after the caption’s event %s', (_, made, no1, event, expected) => {
-  const trial = trialOf(made, { played: 9, no1 }, { repeats: [{ acts: [1] }] })
-  expect(withoutLatePresses(trial, { caption: { event } } as Effect, naming([0, 1])).controls).toEqual([expected])
+  const replays = replaysOf(made, { played: 9, no1 }, { repeats: [{ acts: [1] }] })
+  expect(withoutLatePresses(replays, { caption: { event } } as Effect, naming([0, 1])).controls).toEqual([expected])
 })
 
 const suspects = ['workers', 'probesToClose'].map((setting, act) => ({
@@ -119,8 +121,8 @@ const suspects = ['workers', 'probesToClose'].map((setting, act) => ({
   blames: [{ setting, harmless: 1 }],
 }))
 
-function blameAll(trial: Trial, measure = timeouts) {
-  return blame(trial, { measure, weighed: trial.controls }, trial.controls, [])
+function blameAll(replays: ReplaySet, measure = timeouts) {
+  return blame(replays, { measure, weighed: replays.controls }, replays.controls, [])
 }
 
 test.each([
@@ -128,34 +130,34 @@ test.each([
   ['more events and more of a benefit', 'succeeded', 7],
 ])('a recorded cause stands if the run without it has %s', (_, key, occurrences) => {
   const table = { played: { [key]: 100, occurrences: 4 }, no0: { [key]: 200, occurrences } }
-  expect(blameAll(trialOf(SETTINGS, table, { suspects }), measureOf(key)).cause).toBe(suspects[0])
+  expect(blameAll(replaysOf(SETTINGS, table, { suspects }), measureOf(key)).cause).toBe(suspects[0])
 })
 
 test.each([
   ['is an ordinary setting', SETTINGS, 0],
   ['was not needed for the event', 'workers=9 kill', 1],
 ])('a later trigger does not replace the cause if it %s', (_, made, occurrences) => {
-  const trial = trialOf(made, { played: 100, no0: 0, no1: { timedOut: 100, occurrences } }, { suspects })
+  const replays = replaysOf(made, { played: 100, no0: 0, no1: { timedOut: 100, occurrences } }, { suspects })
   const main = [[0]]
-  expect(blame(trial, { measure: timeouts, weighed: main }, main, [[1]]).cause).toBe(suspects[0])
+  expect(blame(replays, { measure: timeouts, weighed: main }, main, [[1]]).cause).toBe(suspects[0])
 })
 
 test('a small share within the margin is no amount', () => {
   const measure = { ...timeouts, key: 'unlisted', figure: { ...timeouts.figure, margin: 50 } }
   const gapTo = (unlisted: number) =>
-    blameAll(trialOf('kill', { played: { unlisted: 20 }, no0: { unlisted } }), measure).harm?.gap
+    blameAll(replaysOf('kill', { played: { unlisted: 20 }, no0: { unlisted } }), measure).harm?.gap
   expect([gapTo(10), gapTo(16)]).toEqual([10, undefined])
 })
 
 test('one action’s harm is told although another has made up for it', () => {
-  const found = blameAll(trialOf(SETTINGS, { played: 100, no0: 20, no1: 200, no01: 100 }))
+  const found = blameAll(replaysOf(SETTINGS, { played: 100, no0: 20, no1: 200, no01: 100 }))
   expect(found).toMatchObject({ harm: { gap: 80 }, bystanders: [[1]] })
 })
 
 test('no amount is told in a figure other than the one that selected the actions', () => {
-  const trial = trialOf(SETTINGS, { played: { timedOut: 100, failed: 50 }, no0: 100, no1: 100, no01: 0 })
+  const replays = replaysOf(SETTINGS, { played: { timedOut: 100, failed: 50 }, no0: 100, no1: 100, no01: 0 })
   const main = [[0]]
-  expect(blame(trial, { measure: timeouts, weighed: main }, main, [[1]])).toMatchObject({
+  expect(blame(replays, { measure: timeouts, weighed: main }, main, [[1]])).toMatchObject({
     harm: undefined,
     bystanders: [[1]],
   })
@@ -163,9 +165,9 @@ test('no amount is told in a figure other than the one that selected the actions
 
 describe('the sentence', () => {
   function tell(made: string, causes: Causes) {
-    const trial = trialOf(made)
-    const present = Object.assign({}, params, ...trial.history.acts.map(({ set }) => set))
-    return tellCauses({ ...trial, interceptions: [], params: present }, causes, false)
+    const replays = replaysOf(made)
+    const present = Object.assign({}, params, ...replays.history.acts.map(({ set }) => set))
+    return tellCauses({ ...replays, interceptions: [], params: present }, causes, false)
   }
 
   test('marks an action that began before the previous one and ended after it', () => {

@@ -4,7 +4,7 @@ import type { Caption } from '../../src/contract/caption.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
 import type { Numbers } from '../../src/contract/run-state.ts'
 import { explainCalm } from '../../src/explain/counterfactual/calm.ts'
-import type { Trial } from '../../src/explain/counterfactual/trial.ts'
+import type { ReplaySet } from '../../src/explain/counterfactual/replay-set.ts'
 import { explainTrouble } from '../../src/explain/counterfactual/trouble.ts'
 import { type Amounts, listMeasures } from '../../src/explain/effect.ts'
 import type { Removal } from '../../src/explain/replays.ts'
@@ -38,7 +38,7 @@ function decide(tone: 'fine' | 'failed', table: Table, recorded: readonly number
   return explain(tone, acts, { actual, controls, suspects, without })
 }
 
-type Tested = Pick<Trial, 'controls'> & {
+type Tested = Pick<ReplaySet, 'controls'> & {
   actual: Amounts
   suspects: unknown
   without: (removal: Removal) => Amounts | undefined
@@ -52,9 +52,9 @@ function explain(
   const history = { acts: made, params }
   const run = { lab, run: history, history, episodes: listEpisodes(lab, history) }
   const tested = { controls, suspects, repeats: [], latest: controls.at(-1) ?? [], firstAct: 0, isComplete: true }
-  const trial = { ...run, ...tested, actual, without } as unknown as Trial
+  const replays = { ...run, ...tested, actual, without } as unknown as ReplaySet
   const effect = { caption: { tone } as Caption, part: undefined, position: { time: 5000, event: 0 } }
-  return (tone === 'fine' ? explainCalm : explainTrouble)(trial, listMeasures(lab, effect, actual))
+  return (tone === 'fine' ? explainCalm : explainTrouble)(replays, listMeasures(lab, effect, actual))
 }
 
 test('a calm run that did no worse than one without actions blames none', () => {

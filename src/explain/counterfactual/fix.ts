@@ -3,38 +3,42 @@ import type { Difference } from '../../contract/display/differences.ts'
 import { type ControlUses, isSameDrag } from '../act-history.ts'
 import { type Amounts, compare, isHarm, type Measure, type NamedFigure, prefer } from '../effect.ts'
 import type { Causes, Culprits } from './causes.ts'
-import { listTakenBack, roleOf, type Trial, takesBackOneOf } from './trial.ts'
+import { listTakenBack, type ReplaySet, roleOf, takesBackOneOf } from './replay-set.ts'
 import { findSecondCause } from './weighing.ts'
 
 /** A fix must save this share of the harm around the question, and this share of all harm so far. */
 const MIN_SAVED = 0.25
 const MIN_SAVED_SO_FAR = 0.05
 
-export const raisesLoad = ({ episodes, lab, latest }: Trial): boolean =>
+export const raisesLoad = ({ episodes, lab, latest }: ReplaySet): boolean =>
   episodes.some(
     ({ peak, values }) => latest.includes(peak) && values?.setting === lab.dials[0] && values.extreme > values.from,
   )
 
 /** Without such an action, its slider would stay at a value that the hand only passed. */
-function beginsMidDrag({ controls, history: { acts }, lab, latest: [first = -1] }: Trial): boolean {
+function beginsMidDrag({ controls, history: { acts }, lab, latest: [first = -1] }: ReplaySet): boolean {
   const previous = controls.find((uses) => uses.includes(first))?.findLast((act) => act < first)
   return previous !== undefined && isSameDrag(lab, acts[previous]!, acts[first]!)
 }
 
 /** Returns the run without the latest action, if that can be a fix. A new fault never is, although it can hide another's harm. */
-export function findUnfixed(trial: Trial): Amounts | undefined {
-  const { episodes, firstAct, latest, without } = trial
+export function findUnfixed(replays: ReplaySet): Amounts | undefined {
+  const { episodes, firstAct, latest, without } = replays
   const [first = -1] = latest
-  const role = roleOf(trial, latest)
+  const role = roleOf(replays, latest)
   const raisesFault = role === 'dial' && episodes.some(({ isFault, out }) => isFault && out.includes(first))
-  return first < firstAct || role === 'fault' || raisesFault || beginsMidDrag(trial)
+  return first < firstAct || role === 'fault' || raisesFault || beginsMidDrag(replays)
     ? undefined
     : without({ acts: latest })
 }
 
 /** Returns what an action has saved so far and its price, if it clearly improves the first figure that it changes. */
-export function measureGain(trial: Trial, figures: readonly NamedFigure[], unfixed: Amounts): readonly Difference[] {
-  const { around, total } = trial.actual
+export function measureGain(
+  replays: ReplaySet,
+  figures: readonly NamedFigure[],
+  unfixed: Amounts,
+): readonly Difference[] {
+  const { around, total } = replays.actual
   const saves = (share: number) => (each: Difference) => each.isBetter && each.gap >= share * each.other
   const changes = compare(figures, around, unfixed.around)
   // The longer period has ruled out chance, so a small start counts.
@@ -45,7 +49,7 @@ export function measureGain(trial: Trial, figures: readonly NamedFigure[], unfix
   const harms = prefer(gains, ({ figure }) => isHarm(figure))
   const [gain] = prefer(harms, saves(MIN_SAVED))
   // Work that a fault held up shows its delay only when the fault ends, which is no price of ending it.
-  const endsFault = listTakenBack(trial, trial.latest).some(({ isFault }) => isFault)
+  const endsFault = listTakenBack(replays, replays.latest).some(({ isFault }) => isFault)
   const priced = figures.filter(([, figure]) => isHarm(figure) && !(endsFault && figure.isPeak))
   const prices = compare(priced, total, unfixed.total).filter(({ isBetter }) => !isBetter)
   const [lead] = prefer(changes, ({ figure }) => isHarm(figure) || figure.isSymptom === true)
@@ -53,24 +57,24 @@ export function measureGain(trial: Trial, figures: readonly NamedFigure[], unfix
 }
 
 /** Returns what was done with the culprits' controls before the latest action. */
-export const listEarlier = ({ latest: [first = -1] }: Trial, { controls }: Culprits): readonly ControlUses[] =>
+export const listEarlier = ({ latest: [first = -1] }: ReplaySet, { controls }: Culprits): readonly ControlUses[] =>
   controls.map((uses) => uses.filter((act) => act < first)).filter((uses) => uses.length > 0)
 
 /** Tells the latest action apart from the culprits. Its gain replaces their amount, unless the two are unrelated. */
-export function withFix(trial: Trial, found: Culprits, differences: readonly Difference[]): Causes {
-  const { latest } = trial
+export function withFix(replays: ReplaySet, found: Culprits, differences: readonly Difference[]): Causes {
+  const { latest } = replays
   const [gain] = differences
-  const isRelated = takesBackOneOf(trial, latest, found.controls) || found.controls.flat().includes(latest[0]!)
+  const isRelated = takesBackOneOf(replays, latest, found.controls) || found.controls.flat().includes(latest[0]!)
   const harm = gain && (isRelated || gain.key === found.harm?.key) ? undefined : found.harm
-  return { ...found, controls: listEarlier(trial, found), harm, kind: 'fix', uses: latest, differences }
+  return { ...found, controls: listEarlier(replays, found), harm, kind: 'fix', uses: latest, differences }
 }
 
 /** Whether the latest action, which has no gain to show, took a culprit back without adding to its harm, or ended its fault. */
-export function endsCulprit(trial: Trial, found: Culprits, unfixed: Amounts): boolean {
+export function endsCulprit(replays: ReplaySet, found: Culprits, unfixed: Amounts): boolean {
   const { cause, controls, harm } = found
   const addsNoHarm = harm && !cause && isHarm(harm.figure) && (unfixed.total[harm.key] ?? 0) >= harm.own
-  if (addsNoHarm && controls.some((uses) => uses.indexOf(trial.latest[0]!) > 0)) return true
-  return roleOf(trial, trial.latest) === 'end' && takesBackOneOf(trial, trial.latest, controls)
+  if (addsNoHarm && controls.some((uses) => uses.indexOf(replays.latest[0]!) > 0)) return true
+  return roleOf(replays, replays.latest) === 'end' && takesBackOneOf(replays, replays.latest, controls)
 }
 
 /**
@@ -78,12 +82,17 @@ export function endsCulprit(trial: Trial, found: Culprits, unfixed: Amounts): bo
  * that, the fix is left out beside culprits that have no amount of their own, which it would seem to have ended. A
  * setting of the mechanism stays, because it acts on those culprits' harm.
  */
-export function preferUnnamedCause(trial: Trial, found: Culprits, measures: readonly Measure[], fixed: Causes): Causes {
-  if (!trial.isComplete || takesBackOneOf(trial, trial.latest, found.controls)) return fixed
-  const takenBack = trial.controls.filter((uses) => takesBackOneOf(trial, trial.latest, [uses]))
-  const second = findSecondCause(trial, found, measures, 'total', takenBack)
+export function preferUnnamedCause(
+  replays: ReplaySet,
+  found: Culprits,
+  measures: readonly Measure[],
+  fixed: Causes,
+): Causes {
+  if (!replays.isComplete || takesBackOneOf(replays, replays.latest, found.controls)) return fixed
+  const takenBack = replays.controls.filter((uses) => takesBackOneOf(replays, replays.latest, [uses]))
+  const second = findSecondCause(replays, found, measures, 'total', takenBack)
   if (second) return { ...found, ...second }
-  const isMechanism = listTakenBack(trial, trial.latest).every(({ group }) => group === 'mechanism')
-  const endsOther = !isMechanism && takenBack.some(([first = -1]) => first < trial.latest[0]!)
+  const isMechanism = listTakenBack(replays, replays.latest).every(({ group }) => group === 'mechanism')
+  const endsOther = !isMechanism && takenBack.some(([first = -1]) => first < replays.latest[0]!)
   return endsOther && found.controls.length > 0 && !fixed.harm ? { ...found, kind: 'plain' } : fixed
 }

@@ -4,14 +4,14 @@ import type { ControlUses } from '../act-history.ts'
 import { compare, MAJORITY } from '../effect.ts'
 import type { Removal } from '../replays.ts'
 import type { Harm } from './causes.ts'
-import { roleOf, type Trial } from './trial.ts'
+import { type ReplaySet, roleOf } from './replay-set.ts'
 
 /** Two causes weigh about the same if the lighter removes this share of what the heavier does. */
 export const COMPARABLE = 0.75
 
 /** Returns by how much the run so far is clearly worse in a figure than a replay, or 0. */
 export function measureShare(
-  { actual, without }: Trial,
+  { actual, without }: ReplaySet,
   { figure, key }: Pick<Difference, 'figure' | 'key'>,
   removal: Removal,
 ): number {
@@ -24,12 +24,12 @@ export function measureShare(
  * Adds the other action with the largest share of a harm, if that is at least half of what the named acts added. A peak
  * or percentile is no sum of shares, so one that two actions affect is not told.
  */
-export function withContributor(trial: Trial, harm: Difference, named: ControlUses): Harm | undefined {
+export function withContributor(replays: ReplaySet, harm: Difference, named: ControlUses): Harm | undefined {
   const isOther = ({ acts }: Removal): boolean =>
-    acts[0]! >= trial.firstAct && roleOf(trial, acts) !== 'end' && !acts.some((act) => named.includes(act))
-  const [largest] = [...trial.controls.map((acts) => ({ acts })), ...trial.repeats]
+    acts[0]! >= replays.firstAct && roleOf(replays, acts) !== 'end' && !acts.some((act) => named.includes(act))
+  const [largest] = [...replays.controls.map((acts) => ({ acts })), ...replays.repeats]
     .filter(isOther)
-    .map((removal) => ({ uses: removal.acts, share: measureShare(trial, harm, removal) }))
+    .map((removal) => ({ uses: removal.acts, share: measureShare(replays, harm, removal) }))
     .sort((a, b) => b.share - a.share)
   if (!largest || largest.share < MAJORITY * harm.gap) return harm
   if (harm.figure.isPeak) return undefined

@@ -3,37 +3,37 @@ import { type ControlUses, countActs } from '../act-history.ts'
 import type { Effect } from '../effect.ts'
 import type { Removal } from '../replays.ts'
 import type { Causes } from './causes.ts'
-import { allBut, hasActed, isStillOn, roleOf, type Trial } from './trial.ts'
+import { allBut, hasActed, isStillOn, type ReplaySet, roleOf } from './replay-set.ts'
 
 /** Lists the faults and settings that are still on, and both necessary and sufficient for the run's kind of caption. */
-function listConditionCauses(trial: Trial): readonly ControlUses[] {
-  const { actual, controls, without } = trial
+function listConditionCauses(replays: ReplaySet): readonly ControlUses[] {
+  const { actual, controls, without } = replays
   const keeps = (removal: Removal): boolean => without(removal)?.captionKind === actual.captionKind
   const loses = (removal: Removal): boolean => without(removal) !== undefined && !keeps(removal)
-  if (!loses(allBut(trial))) return []
+  if (!loses(allBut(replays))) return []
   return controls
-    .filter((uses) => ['fault', 'dial', 'other'].includes(roleOf(trial, uses)) && isStillOn(trial, uses))
-    .filter((acts) => loses({ acts }) && keeps(allBut(trial, acts)))
+    .filter((uses) => ['fault', 'dial', 'other'].includes(roleOf(replays, uses)) && isStillOn(replays, uses))
+    .filter((acts) => loses({ acts }) && keeps(allBut(replays, acts)))
 }
 
 /** Names the fault or setting whose condition the caption reports, however small its share of the harm. */
-export function withConditionCause(trial: Trial, causes: Causes): Causes {
+export function withConditionCause(replays: ReplaySet, causes: Causes): Causes {
   if (causes.kind === 'harmless') return causes
   const { bystanders = [], controls } = causes
   const named = [...controls.flat(), ...('uses' in causes ? causes.uses : [])]
-  const omitted = listConditionCauses(trial).filter((uses) => !uses.some((act) => named.includes(act)))
+  const omitted = listConditionCauses(replays).filter((uses) => !uses.some((act) => named.includes(act)))
   if (omitted.length === 0) return causes
   const widened = { ...causes, controls: [...omitted, ...controls], bystanders: [...bystanders, ...omitted] }
   return widened.kind === 'tooFarBack' ? { ...widened, kind: 'plain' } : widened
 }
 
 /** Leaves out the repeated presses that came after the caption's event and have changed nothing since. */
-export function withoutLatePresses(trial: Trial, { caption }: Effect, causes: Causes): Causes {
+export function withoutLatePresses(replays: ReplaySet, { caption }: Effect, causes: Causes): Causes {
   if (!caption?.event || caption.event.isStandIn) return causes
-  const { history, repeats } = trial
+  const { history, repeats } = replays
   const firstLate = countActs(history, caption.event.event)
   const isLatePress = (act: number): boolean => act >= firstLate && history.acts[act]!.do !== undefined
-  const idle = repeats.flatMap(({ acts }) => (acts.every(isLatePress) && !hasActed(trial, acts) ? acts : []))
+  const idle = repeats.flatMap(({ acts }) => (acts.every(isLatePress) && !hasActed(replays, acts) ? acts : []))
   const trim = (uses: ControlUses) => (uses[0]! < firstLate ? uses.filter((act) => !idle.includes(act)) : uses)
   return { ...causes, controls: causes.controls.map(trim) }
 }

@@ -3,7 +3,7 @@ import type { ControlUses } from '../act-history.ts'
 import { isHarm, listWeighedFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
 import { type Causes, type Culprits, namesNothing, type SecondCause } from './causes.ts'
 import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, raisesLoad, withFix } from './fix.ts'
-import { allBut, blamesControl, hasActed, isRecorded, isStillOn, roleOf, type Trial } from './trial.ts'
+import { allBut, blamesControl, hasActed, isRecorded, isStillOn, type ReplaySet, roleOf } from './replay-set.ts'
 import {
   blame,
   blameTriggers,
@@ -19,51 +19,54 @@ import {
   relaxMargins,
 } from './weighing.ts'
 
-function weighControls(trial: Trial, measure: Measure): readonly ControlUses[] {
-  const necessary = listNecessary(trial, measure)
-  return necessary.length > 0 ? necessary : breakTie(trial, measure, listSufficient(trial, measure))
+function weighControls(replays: ReplaySet, measure: Measure): readonly ControlUses[] {
+  const necessary = listNecessary(replays, measure)
+  return necessary.length > 0 ? necessary : breakTie(replays, measure, listSufficient(replays, measure))
 }
 
 /**
  * An earlier fault can have caused the same kind of event, and more harm. Lists the later ones that this occurrence
  * needs, or that suffice for it and are the lab's first recorded cause.
  */
-function findRepeatTriggers(trial: Trial, weighed: readonly ControlUses[]): readonly ControlUses[] {
-  if (weighed.length === 0 || !hasUnusualEvent(trial)) return []
-  const later = trial.controls.filter(([first = -1]) => first > Math.max(...weighed.flat()))
+function findRepeatTriggers(replays: ReplaySet, weighed: readonly ControlUses[]): readonly ControlUses[] {
+  if (weighed.length === 0 || !hasUnusualEvent(replays)) return []
+  const later = replays.controls.filter(([first = -1]) => first > Math.max(...weighed.flat()))
   const suffices = (uses: ControlUses): boolean =>
-    blamesControl(trial, trial.suspects[0]!, uses) && Boolean(trial.without(allBut(trial, uses))?.recent[OCCURRENCES])
+    blamesControl(replays, replays.suspects[0]!, uses) &&
+    Boolean(replays.without(allBut(replays, uses))?.recent[OCCURRENCES])
   return later
-    .filter(isRecorded(trial))
-    .filter((acts) => trial.without({ acts })?.recent[OCCURRENCES] === 0 || (suffices(acts) && hasActed(trial, acts)))
+    .filter(isRecorded(replays))
+    .filter(
+      (acts) => replays.without({ acts })?.recent[OCCURRENCES] === 0 || (suffices(acts) && hasActed(replays, acts)),
+    )
 }
 
 /**
  * Lists the settings that are still changed and have caused most occurrences of an unusual event: a recorded fault, or
  * any setting if what did the harm has added no occurrence.
  */
-function findLastingTriggers(trial: Trial, weighed: readonly ControlUses[]): readonly ControlUses[] {
-  const { actual, controls, without } = trial
-  if (!hasUnusualEvent(trial)) return []
+function findLastingTriggers(replays: ReplaySet, weighed: readonly ControlUses[]): readonly ControlUses[] {
+  const { actual, controls, without } = replays
+  if (!hasUnusualEvent(replays)) return []
   const shareWithout = (acts: ControlUses): number =>
     (without({ acts })?.total[OCCURRENCES] ?? NaN) / actual.total[OCCURRENCES]!
   const isUnexplained = weighed.every((uses) => shareWithout(uses) >= 1)
   return controls
-    .filter((uses) => isStillOn(trial, uses) && shareWithout(uses) < MAJORITY)
-    .filter((uses) => isUnexplained || (roleOf(trial, uses) === 'dial' && isRecorded(trial)(uses)))
+    .filter((uses) => isStillOn(replays, uses) && shareWithout(uses) < MAJORITY)
+    .filter((uses) => isUnexplained || (roleOf(replays, uses) === 'dial' && isRecorded(replays)(uses)))
 }
 
 /** What did the harm comes before what triggered the event. */
-function findCulprits(trial: Trial, measures: readonly Measure[]): Culprits {
-  const triggers = findTriggers(trial)
-  const deciding = findDeciding(trial, measures, weighControls)
-  if (!deciding) return blameTriggers(trial, triggers)
+function findCulprits(replays: ReplaySet, measures: readonly Measure[]): Culprits {
+  const triggers = findTriggers(replays)
+  const deciding = findDeciding(replays, measures, weighControls)
+  if (!deciding) return blameTriggers(replays, triggers)
   const isAboutEvent = triggers.length > 0 && deciding.measure.key === OCCURRENCES
   const further =
     triggers.length > 0
       ? triggers
-      : [...findRepeatTriggers(trial, deciding.weighed), ...findLastingTriggers(trial, deciding.weighed)]
-  const found = blame(trial, deciding, isAboutEvent ? triggers : deciding.weighed, further)
+      : [...findRepeatTriggers(replays, deciding.weighed), ...findLastingTriggers(replays, deciding.weighed)]
+  const found = blame(replays, deciding, isAboutEvent ? triggers : deciding.weighed, further)
   // The caption gives its own amount. A single cause repeats it only if it and another each have a clear share.
   const { cause, controls, harm } = found
   const isShared = harm?.contributor && harm.gap >= MIN_ADDED * harm.own
@@ -71,51 +74,51 @@ function findCulprits(trial: Trial, measures: readonly Measure[]): Culprits {
 }
 
 /** A fault that was lowered and has then been raised again can be what causes the present trouble. */
-function hasRebounded({ history, lab, latest }: Trial): boolean {
+function hasRebounded({ history, lab, latest }: ReplaySet): boolean {
   const values = latest.map((act) => Number(history.acts[act]!.set?.[lab.dials[1]]))
   return values.at(-1)! > Math.min(...values)
 }
 
 /** While the trouble lasts, a fix must lessen the harm that is explained, or a more important one. */
-function findFix(trial: Trial, found: Culprits): Causes | undefined {
-  const unfixed = findUnfixed(trial)
-  const isCulprit = listEarlier(trial, found).length < found.controls.length
+function findFix(replays: ReplaySet, found: Culprits): Causes | undefined {
+  const unfixed = findUnfixed(replays)
+  const isCulprit = listEarlier(replays, found).length < found.controls.length
   // More load can only move harm between figures, as when an open breaker rejects calls that would have failed.
-  if (!unfixed || isCulprit || raisesLoad(trial) || hasRebounded(trial)) return undefined
-  const harms = listWeighedFigures(trial.lab).filter(([, figure]) => isHarm(figure))
-  const differences = measureGain(trial, harms, unfixed)
+  if (!unfixed || isCulprit || raisesLoad(replays) || hasRebounded(replays)) return undefined
+  const harms = listWeighedFigures(replays.lab).filter(([, figure]) => isHarm(figure))
+  const differences = measureGain(replays, harms, unfixed)
   const [gain] = differences
   const [leading] = harms.find(([key]) => key === gain?.key || key === found.figure) ?? []
-  if (gain && leading === gain.key) return withFix(trial, found, differences)
-  return endsCulprit(trial, found, unfixed) ? withFix(trial, found, []) : undefined
+  if (gain && leading === gain.key) return withFix(replays, found, differences)
+  return endsCulprit(replays, found, unfixed) ? withFix(replays, found, []) : undefined
 }
 
 /** Harm from before the present trouble is told only for a fault that is still on, or for a setting of the mechanism. */
-function findEarlierHarm(trial: Trial, found: Culprits, measures: readonly Measure[]): SecondCause | undefined {
-  const candidates = trial.controls.filter((uses) => {
-    const role = roleOf(trial, uses)
-    return role === 'other' || (role !== 'load' && isStillOn(trial, uses))
+function findEarlierHarm(replays: ReplaySet, found: Culprits, measures: readonly Measure[]): SecondCause | undefined {
+  const candidates = replays.controls.filter((uses) => {
+    const role = roleOf(replays, uses)
+    return role === 'other' || (role !== 'load' && isStillOn(replays, uses))
   })
-  return findSecondCause(trial, found, relaxMargins(measures, found), 'total', candidates)
+  return findSecondCause(replays, found, relaxMargins(measures, found), 'total', candidates)
 }
 
 /** One press can cause so many events that no replay reaches back to it. The others must not then seem the only causes. */
-function hasUntestedPress(trial: Trial, { controls }: Culprits): boolean {
-  const [press = Infinity] = trial.latest
-  return press < trial.firstAct && roleOf(trial, trial.latest) === 'fault' && !controls.flat().includes(press)
+function hasUntestedPress(replays: ReplaySet, { controls }: Culprits): boolean {
+  const [press = Infinity] = replays.latest
+  return press < replays.firstAct && roleOf(replays, replays.latest) === 'fault' && !controls.flat().includes(press)
 }
 
-export function explainTrouble(trial: Trial, measures: readonly Measure[]): Causes {
-  const tested = findCulprits(trial, measures)
-  const found = { ...tested, cause: tested.cause ?? trial.untested }
-  const fixed = findFix(trial, found)
-  if (fixed) return preferUnnamedCause(trial, found, measures, fixed)
-  if (!trial.isComplete)
-    return { ...found, kind: namesNothing(found) || hasUntestedPress(trial, found) ? 'tooFarBack' : 'plain' }
-  const second = findSecondCause(trial, found, measures, 'around') ?? findEarlierHarm(trial, found, measures)
+export function explainTrouble(replays: ReplaySet, measures: readonly Measure[]): Causes {
+  const tested = findCulprits(replays, measures)
+  const found = { ...tested, cause: tested.cause ?? replays.untested }
+  const fixed = findFix(replays, found)
+  if (fixed) return preferUnnamedCause(replays, found, measures, fixed)
+  if (!replays.isComplete)
+    return { ...found, kind: namesNothing(found) || hasUntestedPress(replays, found) ? 'tooFarBack' : 'plain' }
+  const second = findSecondCause(replays, found, measures, 'around') ?? findEarlierHarm(replays, found, measures)
   if (second) return { ...found, ...second }
   // A question about a single event has no figures that could clear an action.
   const isCleared =
-    namesNothing(found) && measures.some(({ key }) => key !== OCCURRENCES) && isHarmless(trial, measures)
-  return isCleared ? { ...found, kind: 'harmless', cleared: trial.controls } : { ...found, kind: 'plain' }
+    namesNothing(found) && measures.some(({ key }) => key !== OCCURRENCES) && isHarmless(replays, measures)
+  return isCleared ? { ...found, kind: 'harmless', cleared: replays.controls } : { ...found, kind: 'plain' }
 }

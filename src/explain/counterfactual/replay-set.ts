@@ -12,7 +12,7 @@ const MAX_EPISODES = 6
 const MAX_CAUSES = 3
 
 /** The replays for one question, and what they test. */
-export interface Trial extends Inspected, Replays {
+export interface ReplaySet extends Inspected, Replays {
   readonly actual: ReplayResult
   readonly episodes: readonly Episode[]
   /** Each was replayed alone, and left out. */
@@ -34,10 +34,10 @@ const resets = ({ history: { acts }, lab }: Inspected, [press = -1]: ControlUses
   Object.keys(lab.acts[acts[press]?.do ?? '']?.sets ?? {}).some((setting) => acts[move]?.set?.[setting] !== undefined)
 
 /** Removes every control but one. The button that ended its fault stays, or the fault would last longer than it did. */
-export function allBut(trial: Inspected & Pick<Trial, 'controls' | 'episodes'>, kept: ControlUses = []): Removal {
+export function allBut(replays: Inspected & Pick<ReplaySet, 'controls' | 'episodes'>, kept: ControlUses = []): Removal {
   const endsKept = (uses: ControlUses): boolean =>
-    roleOf(trial, uses) === 'end' && (takesBackOneOf(trial, uses, [kept]) || resets(trial, uses, kept))
-  return { acts: trial.controls.filter((uses) => uses !== kept && !endsKept(uses)).flat() }
+    roleOf(replays, uses) === 'end' && (takesBackOneOf(replays, uses, [kept]) || resets(replays, uses, kept))
+  return { acts: replays.controls.filter((uses) => uses !== kept && !endsKept(uses)).flat() }
 }
 
 /** Says which of Play's controls an act used. Any other setting or button is `other`. */
@@ -53,22 +53,22 @@ export function roleOf(
 }
 
 /** Lists the episodes on whose way back some acts lie. */
-export const listTakenBack = ({ episodes }: Pick<Trial, 'episodes'>, uses: ControlUses): readonly Episode[] =>
+export const listTakenBack = ({ episodes }: Pick<ReplaySet, 'episodes'>, uses: ControlUses): readonly Episode[] =>
   episodes.filter(({ back }) => back.some((act) => uses.includes(act)))
 
 /** Whether some acts take back an episode of one of these controls. */
 export const takesBackOneOf = (
-  trial: Pick<Trial, 'episodes'>,
+  replays: Pick<ReplaySet, 'episodes'>,
   uses: ControlUses,
   controls: readonly ControlUses[],
-): boolean => listTakenBack(trial, uses).some(({ peak }) => controls.flat().includes(peak))
+): boolean => listTakenBack(replays, uses).some(({ peak }) => controls.flat().includes(peak))
 
 /** Whether a control has an episode that is still waiting for its end. */
-export const isStillOn = ({ episodes }: Trial, uses: ControlUses): boolean =>
+export const isStillOn = ({ episodes }: ReplaySet, uses: ControlUses): boolean =>
   episodes.some(({ end, peak }) => end === undefined && uses.includes(peak))
 
 /** Whether some acts have changed any figure so far. */
-export const hasActed = ({ actual, without }: Trial, acts: ControlUses): boolean =>
+export const hasActed = ({ actual, without }: ReplaySet, acts: ControlUses): boolean =>
   JSON.stringify(without({ acts })?.total) !== JSON.stringify(actual.total)
 
 function isBlamed({ history, run }: Inspected, blame: Blame, act: number): boolean {
@@ -81,8 +81,8 @@ export const blamesControl = (inspected: Inspected, cause: Cause, uses: ControlU
   cause.blames.some((blame) => uses.some((act) => isBlamed(inspected, blame, act)))
 
 /** Tests whether one of the lab's recorded causes blames a control. */
-export const isRecorded = (trial: Trial) => (uses: ControlUses) =>
-  trial.suspects.some((cause) => blamesControl(trial, cause, uses))
+export const isRecorded = (replays: ReplaySet) => (uses: ControlUses) =>
+  replays.suspects.some((cause) => blamesControl(replays, cause, uses))
 
 /** Adds what a replay must leave out to remove a cause. Returns undefined if the run has nothing that it blames. */
 function toSuspect(inspected: Inspected, cause: Cause, applied: readonly number[]): (Cause & Removal) | undefined {
@@ -114,11 +114,11 @@ export const findUntested = (candidates: readonly Cause[]): Cause | undefined =>
   candidates.find(({ blames }) => blames.length === 0)
 
 /** Runs the replays for a question. Returns undefined if there is nothing to test, or if the run is too costly to replay. */
-export function* runTrial(
+export function* runReplays(
   inspected: Inspected,
   effect: Effect,
   candidates: readonly Cause[],
-): Generator<number, Trial | undefined> {
+): Generator<number, ReplaySet | undefined> {
   const { history, lab } = inspected
   const episodes = listEpisodesUpTo(lab, history, countActs(history, effect.position.event))
   const all = listControls(history, episodes)
@@ -128,9 +128,9 @@ export function* runTrial(
   const latest = effect.caption ? findLatestAction(lab, history, episodes) : []
   const repeats = controls.flatMap((uses) => listRepeats(episodes, uses)).slice(-MAX_EPISODES)
   const removals = [[], ...controls].flatMap((acts) => [{ acts }, allBut({ ...inspected, controls, episodes }, acts)])
-  const replays = yield* replayWithout(inspected, effect, [...removals, { acts: latest }, ...repeats, ...suspects])
-  const actual = replays.without({ acts: [] })
-  const isComplete = all.length === controls.length && replays.firstAct === 0
+  const results = yield* replayWithout(inspected, effect, [...removals, { acts: latest }, ...repeats, ...suspects])
+  const actual = results.without({ acts: [] })
+  const isComplete = all.length === controls.length && results.firstAct === 0
   const tested = { episodes, controls, repeats, latest, suspects, untested: findUntested(candidates), isComplete }
-  return actual && { ...inspected, ...replays, ...tested, actual }
+  return actual && { ...inspected, ...results, ...tested, actual }
 }
