@@ -40,7 +40,7 @@ function place(label: SVGElement, group: SVGGElement, obstacles: readonly DOMRec
   const width = SIZE.width * matrix.a
   const height = SIZE.height * matrix.a
   const across = [(left + right - width) / 2, right - width, left, right - width / 2, left - width / 2]
-  const beside = [right + 1, left - width - 1]
+  const beside = [right + 4, left - width - 4]
   const down = [0, 0.25, 0.5, 0.75, 1].flatMap((out) => [top - out * height, bottom - (1 - out) * height])
   const candidates = [
     ...across.map((x) => [x, bottom + 1]),

@@ -9,7 +9,7 @@ import { divertCommands, refreshFrameDetail, sendCommand } from './simulation-co
 
 /** Wall-clock time that the worker may simulate before it reports back. */
 const BUDGET: Millis = 50
-/** Long enough for a diagram to forget the rates and highlights of the frames before a jump. */
+/** Long enough for a diagram to show the frame after a jump, which its flash limiter would hold back. */
 const SETTLING_TIME: Millis = 2000
 
 /** Shows the run at a time, and resolves once every run on screen is there. Showing a time again lets diagrams settle. */

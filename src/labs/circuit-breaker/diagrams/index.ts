@@ -170,7 +170,7 @@ function explainDecision(move: BreakerMove): string | undefined {
       const failed = decided?.part === machine.reopens ? numbers(machine.reopens) : numbers(machine.opens)
       const values = decided?.part === machine.opensSlow ? numbers(machine.opensSlow) : failed
       return (
-        `That makes ${'slow' in values ? `${values.slow} are slow` : `${values.failures} failed`} out of ` +
+        `That makes ${'slow' in values ? `${values.slow} slow` : `${values.failures} failed`} out of ` +
         `${formatCount(values.seen, key === 'tooManyBad' ? 'probes' : 'calls')}, and the threshold is ${values.limit}.`
       )
     }
