@@ -1,10 +1,9 @@
 import type { Millis } from '../base/units.ts'
 import { isCalm } from '../contract/caption.ts'
 import { playSpeedOf } from '../contract/play.ts'
-import type { Episode } from '../scenario/episodes.ts'
-import { listEpisodesUpTo } from './act-history.ts'
+import { type Episode, listEpisodes } from '../scenario/episodes.ts'
+import { MIN_CALM } from './moment-log.ts'
 import type { RecordedRun } from './moment-search.ts'
-import { MIN_CALM } from './moments.ts'
 
 // These durations are in playback time.
 /** An action can take this long to show any effect. */
@@ -45,7 +44,7 @@ export function findIncidentSpan(
   }
   const groups: Episode[][] = []
   const applied = history.events.filter((_, act) => history.acts[act]!.at <= now).length
-  for (const episode of listEpisodesUpTo(lab, history, applied)) {
+  for (const episode of listEpisodes(lab, { ...history, acts: history.acts.slice(0, applied) })) {
     const group = groups.at(-1)
     if (group && continues(group, episode)) group.push(episode)
     else groups.push([episode])

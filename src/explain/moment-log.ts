@@ -14,6 +14,8 @@ import { isUnlogged } from './unlogged.ts'
 const READING_PERIOD: Millis = 200
 /** The period doubles whenever a run has lasted this many periods, because the timeline has about 1,000 pixels. */
 const MAX_READINGS = 2000
+/** Harm has ended once the caption has been calm for this much playback. */
+export const MIN_CALM: Millis = 3000
 /** Repeats are counted up to this number. */
 export const MAX_REPEATS = 1000
 

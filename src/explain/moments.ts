@@ -13,14 +13,12 @@ import { type EpisodeMove, listMoves } from '../scenario/episodes.ts'
 import type { Position } from '../sim/model.ts'
 import { listEpisodesUpTo } from './act-history.ts'
 import { type ActionSource, describeActions } from './action-text.ts'
-import { type Condition, type LoggedEvent, MAX_REPEATS, type MomentLog, type Reading } from './moment-log.ts'
+import { type Condition, type LoggedEvent, MAX_REPEATS, MIN_CALM, type MomentLog, type Reading } from './moment-log.ts'
 import type { Routine } from './routine.ts'
 import type { Moment } from './types.ts'
 
 /** Harm that lasts for less playback is left out. */
 const MIN_HARM: Millis = 500
-/** Harm has ended once the caption has been calm for this much playback. */
-export const MIN_CALM: Millis = 3000
 /** This many equal actions are one line. */
 const FOLDED_ACTIONS = 3
 /** The list has at most this many events after each action, and before the first. */
@@ -58,11 +56,10 @@ function listActions(source: MomentSource): readonly Moment[] {
   return listGroups(moves, keyOf).flatMap((repeats) => {
     const isFolded = repeats.length >= FOLDED_ACTIONS
     const last = formatEventTime(acts[repeats.at(-1)!.acts[0]!]!.at)
-    return (isFolded ? repeats.slice(0, 1) : repeats).map(({ acts: uses, isBack }): Moment => {
+    return (isFolded ? repeats.slice(0, 1) : repeats).map(({ acts: uses }): Moment => {
       const text = describeActions(source, [uses])
       return {
         kind: 'action',
-        isBack,
         position: { time: acts[uses[0]!]!.at, event: events[uses[0]!]! },
         tone: 'plain',
         text: isFolded ? withNote(text, `${repeats.length} times, last at ${last}`) : text,

@@ -16,8 +16,6 @@ export interface Moment {
   readonly text: string
   /** What was true at its position, if `text` also covers later repeats or harm. */
   readonly firstText?: string
-  /** Whether an action is on its episode's way back. */
-  readonly isBack?: boolean
   /** The name of an event's part. */
   readonly part?: string
 }
@@ -77,6 +75,8 @@ export interface Beat {
 /** An incident's beats in order, and a range of time that holds them. It has none if nothing happened. */
 export interface Incident {
   readonly beats: readonly Beat[]
+  /** When its first action, or else its trouble, began. */
+  readonly start: Millis
   readonly from: Millis
   readonly to: Millis
 }

@@ -36,7 +36,7 @@ export interface ActiveRun {
 
 /** The command-specific fields of a response frame. */
 export interface CommandOutcome
-  extends Pick<Frame, 'recipe' | 'requests' | 'trace' | 'step' | 'moment' | 'moments' | 'incident'> {
+  extends Pick<Frame, 'recipe' | 'requests' | 'trace' | 'step' | 'moment' | 'incidentStart' | 'incident'> {
   /** Whether to include the digest in the frame. */
   readonly digest: boolean
   readonly behind?: boolean
@@ -92,7 +92,7 @@ export function buildFrame(
     ...(done.stop ? { stop: done.stop } : {}),
     ...(done.step ? { step: done.step } : {}),
     ...(done.moment ? { moment: done.moment } : {}),
-    ...(done.moments ? { moments: done.moments } : {}),
+    ...(done.incidentStart === undefined ? {} : { incidentStart: done.incidentStart }),
     ...(done.incident ? { incident: done.incident } : {}),
     ...(done.why ? { why: done.why } : {}),
     ...(done.recipe ? { recipe: done.recipe } : {}),

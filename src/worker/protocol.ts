@@ -294,8 +294,8 @@ export interface Frame {
   readonly step?: Step
   /** The moment at which the run is paused, after a `transition` or `moment` command. */
   readonly moment?: Moment
-  /** The run's moments, told for someone who did not act. In responses to `act` and `cancel` that have `detail`. */
-  readonly moments?: readonly Moment[]
+  /** When the latest incident began. In responses to `act` and `cancel` that have `detail`. */
+  readonly incidentStart?: Millis
   /** The response to `beats`. */
   readonly incident?: Incident
   /** The path so far of the latest request or message that the user sent by hand. */

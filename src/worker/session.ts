@@ -9,7 +9,8 @@ import { formatStepResult, type Step } from '../contract/step.ts'
 import { asSystem, isSystem } from '../contract/system/lab.ts'
 import type { TraceQuery } from '../contract/system/tracing.ts'
 import { explainExceededLimit } from '../experiment/limit-diagnosis.ts'
-import { listRunMoments, type RecordedRun } from '../explain/moment-search.ts'
+import { findIncidentSpan } from '../explain/incident-span.ts'
+import type { RecordedRun } from '../explain/moment-search.ts'
 import { stepper } from '../explain/step-loader.ts'
 import { listStepParts, type StepParts } from '../explain/step-parts.ts'
 import type { SearchResult } from '../explain/transition-search.ts'
@@ -101,12 +102,12 @@ export class Session {
     const step = this.#currentStep
     const moment = this.#currentMoment
     const isShareable = request.detail && (request.kind === 'act' || request.kind === 'cancel')
-    const moments = isShareable && listRunMoments(this.#recorded, 'unknown')
+    const span = isShareable && findIncidentSpan(this.#recorded, this.#current.run.simulation.now)
     const frame = buildFrame(
       this.#current,
       this.#acts,
       request,
-      { ...done, ...(step && { step }), ...(moment && { moment }), ...(moments && { moments }) },
+      { ...done, ...(step && { step }), ...(moment && { moment }), ...(span && { incidentStart: span.start }) },
       this.#underway,
     )
     // The simulation keeps the text that it was opened with.

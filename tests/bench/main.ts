@@ -14,6 +14,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --release checkout [model] [package] [visits] [start] [fixes] [jobs]
        npm run bench -- --playback checkout [route…]
        npm run bench -- --walkthrough [lab…]
+       npm run bench -- --beats SEED [--truth]
        npm run bench -- --editing [lab…]
        npm run bench -- --dragging [lab…]
        npm run bench -- --deviations FIRST_SEED [--nudged]
@@ -49,6 +50,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --sweep   400 runs of the breaker lab on the built page, also cancelled and continued
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
   --walkthrough the time from Show me what happened to the first beat
+  --beats   the beats of 60 drawn runs; with --truth, what those runs recorded
   --editing the time from a move of a dragged band to the redrawn timeline
   --dragging  the cost of a frame while the load slider is dragged, beside plain playback
   --deviations  how 100 deviations from the labs' experiments end; with --nudged, each only moves a slider by a stop or two
@@ -116,6 +118,8 @@ const { values, positionals } = parseArgs({
     page: { type: 'boolean', default: false },
     loading: { type: 'boolean', default: false },
     walkthrough: { type: 'boolean', default: false },
+    beats: { type: 'string' },
+    truth: { type: 'boolean', default: false },
     editing: { type: 'boolean', default: false },
     dragging: { type: 'boolean', default: false },
     deviations: { type: 'string' },
@@ -168,6 +172,7 @@ if (values.measure !== undefined) {
   await (await import('./playback.ts')).reportPlayback(values.playback, Number(values.rounds ?? 3), positionals)
 } else if (values.tuning) await (await import('./tuning.ts')).reportTuning(positionals)
 else if (values.walkthrough) await (await import('./walkthrough.ts')).reportWalkthrough(positionals)
+else if (values.beats) await (await import('./beats.ts')).reportBeats(Number(values.beats), values.truth)
 else if (values.editing) await (await import('./editing.ts')).reportEditing(positionals)
 else if (values.dragging) await (await import('./dragging.ts')).reportDragging(Number(values.rounds ?? 3), positionals)
 else if (values.deviations)

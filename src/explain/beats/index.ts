@@ -33,11 +33,16 @@ export function* tellIncident(
   const { history, lab, run } = recorded
   const now = Math.min(until, run.end.time)
   const span = findIncidentSpan(recorded, now, at)
-  if (!span) return { beats: [], from: 0, to: now }
+  if (!span) return { beats: [], start: 0, from: 0, to: now }
   const actions = listActions(toActionSource(recorded, scheduled), declared, span.episodes)
   // A system has no walkthrough, but its clips tell the actions.
   if (!recorded.log)
-    return { beats: actions.map((action) => tellActions([action], undefined)), from: span.start, to: span.end }
+    return {
+      beats: actions.map((action) => tellActions([action], undefined)),
+      start: span.start,
+      from: span.start,
+      to: span.end,
+    }
   const builtIn = designOf(history.params) === '' ? declared.mechanism : undefined
   const mechanism =
     builtIn ?? deriveMechanism(recorded, span.start, declared.mechanism?.object, scheduled !== 'unknown')
@@ -45,6 +50,7 @@ export function* tellIncident(
   const beats = chooseBeats(actions, yield* observeIncident(recorded, mechanism, span), margin)
   return {
     beats,
+    start: span.start,
     from: Math.max(0, span.start - margin),
     to: Math.min(now, (beats.at(-1)?.position.time ?? now) + margin),
   }

@@ -22,7 +22,7 @@ import { readStoredText, storeText, toScopedKey } from '../storage/storage.ts'
 import { openDialog } from './dialogs.ts'
 import { usePanels } from './panels.ts'
 import { takeSnapshot } from './snapshot.ts'
-import { atExcerptStart, describeView } from './view-link.ts'
+import { atIncidentStart, describeView } from './view-link.ts'
 
 const values = v.record(v.string(), v.union([v.number(), v.string(), v.boolean()]))
 const replaced = v.object({ params: values, acts: v.array(v.object({ at: v.number(), set: values })) })
@@ -192,7 +192,7 @@ export function toOpening(
 ): { shared: SharedScenario; options: DisplayOptions } {
   const session = useSession.getState()
   const { active } = useLesson.getState()
-  const rewound = atExcerptStart(shared, session)
+  const rewound = atIncidentStart(shared, session)
   const isPlaying = playing && !(active && rewound.position)
   const view = active ? { lesson: active.index + 1 } : describeView(session)
   return {

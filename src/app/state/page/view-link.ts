@@ -1,4 +1,4 @@
-import { formatEventTime } from '../../../base/units.ts'
+import { formatEventTime, type Millis } from '../../../base/units.ts'
 import { findViewTab } from '../../../contract/display/layout.ts'
 import { describeChange } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
@@ -6,24 +6,37 @@ import type { SharedScenario } from '../../../scenario/scenario.ts'
 import { listSchedule } from '../../../scenario/schedule.ts'
 import { type DisplayOptions, WHY_SENTENCE } from '../../../scenario/sharing/bookmark.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
-import type { Moment } from '../../../worker/protocol.ts'
 import { findPreset } from '../session/scenario-edits.ts'
 import type { Session } from '../session/session.ts'
 import { getViewEdits } from '../session/view-edits.ts'
 import { usePreferences } from '../storage/preferences.ts'
-import { chooseExcerpt, listActionMoments, toLeadInStart } from './excerpt.ts'
 import { usePanels } from './panels.ts'
 
-/** The moments of the current run, or else its actions. */
-export function listKnownMoments({ frame, lab, moments }: Session): readonly Moment[] {
-  if (moments?.length) return moments
-  return lab && frame ? listActionMoments(lab, frame.scenario) : []
+/** How much playback a clip or a playing link shows before an incident. */
+const LEAD_IN: Millis = 2000
+
+/** The result is rounded down to a tenth of a second, or of a second of playback if that is slower, so that it is short to write. */
+export function toLeadInStart(time: Millis, speed: number, leadIn = LEAD_IN): Millis {
+  const grid = Math.max(1, Math.round(100 * Math.min(1, speed)))
+  return Math.max(0, Math.floor((time - leadIn * speed) / grid) * grid)
 }
 
-/** Moves a run's position to the start of its excerpt. A run in which nothing happened has none, and plays from its start. */
-export function atExcerptStart({ position, ...shared }: SharedScenario, session: Session): SharedScenario {
-  const { from, moments } = chooseExcerpt(listKnownMoments(session), position?.time ?? 0, session.speed)
-  return moments.length > 0 ? { ...shared, position: { time: from, event: LAST_EVENT } } : shared
+/**
+ * Moves a run's position to shortly before its latest incident, or before its last action until the worker has named one.
+ * A run in which nothing happened gets no position, and plays from its start.
+ */
+export function atIncidentStart(
+  { position, ...shared }: SharedScenario,
+  { incidentStart = Infinity, lab, speed }: Session,
+): SharedScenario {
+  const now = position?.time ?? 0
+  const start =
+    incidentStart <= now
+      ? incidentStart
+      : lab && listSchedule(lab, shared.scenario).findLast(({ act, isBack }) => !isBack && act.at <= now)?.act.at
+  return start === undefined
+    ? shared
+    : { ...shared, position: { time: toLeadInStart(start, speed), event: LAST_EVENT } }
 }
 
 /** Says where a playing link starts, and before which action. Undefined if none follows its position closely. */

@@ -180,7 +180,7 @@ function handleFrame(frame: Frame): void {
     since: trackSlowOperation(frame),
     view: viewAt(frame, before),
     ...(frame.detail && { detail: frame.detail }),
-    ...(frame.moments && { moments: frame.moments }),
+    ...(frame.incidentStart !== undefined && { incidentStart: frame.incidentStart }),
     ...(frame.why && { why: frame.why }),
     ...(frame.stop && { stop: frame.stop, playing: false }),
   })

@@ -5,7 +5,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import type { Scenario, Study } from '../../../scenario/scenario.ts'
 import type { Tuning } from '../../../scenario/tune/tuning.ts'
-import type { Beat, Frame, FrameDetail, Moment, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
+import type { Beat, Frame, FrameDetail, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
 import type { NoticeAction } from '../../ui/recovery.ts'
 import { type Comparison, NO_COMPARISON } from './comparison.ts'
 import type { TimeRange } from './time-range.ts'
@@ -72,8 +72,8 @@ export interface Session {
   readonly sentence: string | undefined
   /** Where a playing link started the run, and the action that it leads up to. */
   readonly leadIn: string | undefined
-  /** The run's moments, as of the latest action or of opening Share. */
-  readonly moments: readonly Moment[] | undefined
+  /** When the latest incident began, as of the latest action or of opening Share. */
+  readonly incidentStart: Millis | undefined
   readonly playing: boolean
   /** True while the page shows a replay for a clip in place of the user's run. */
   readonly isReplaying?: boolean
@@ -146,7 +146,7 @@ export const initialRunState = {
   judged: undefined,
   sentence: undefined,
   leadIn: undefined,
-  moments: undefined,
+  incidentStart: undefined,
   playing: false,
   walkthrough: undefined,
   gain: undefined,

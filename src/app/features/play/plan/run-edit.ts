@@ -51,7 +51,7 @@ function showRun(named: AnyLab, original: Scenario, edited: Snapshot): void {
   replay(scenario, { position: { ...position, event }, furthest, budget: VARIATION_BUDGET })
   const lab = asSystem(labOf(named, scenario.params))
   const rewritten = lab && lab !== useSession.getState().lab && { lab, preset, opened: { guided: false, system } }
-  useSession.setState({ comparison, stop: undefined, pauseAt: undefined, moments: undefined, ...rewritten })
+  useSession.setState({ comparison, stop: undefined, pauseAt: undefined, incidentStart: undefined, ...rewritten })
 }
 
 export interface RunEdit {

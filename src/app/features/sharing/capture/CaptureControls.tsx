@@ -3,15 +3,13 @@ import { Film, ImageDown } from 'lucide-react'
 import { useState } from 'react'
 import { formatNumber, type Millis } from '../../../../base/units.ts'
 import { MAX_RUN_DURATION } from '../../../../scenario/valid-values.ts'
-import type { Frame } from '../../../../worker/protocol.ts'
-import { chooseExcerpt } from '../../../state/page/excerpt.ts'
-import { listKnownMoments } from '../../../state/page/view-link.ts'
+import type { Frame, Incident } from '../../../../worker/protocol.ts'
 import { usePairing } from '../../../state/run/compare.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { useSession } from '../../../state/session/session.ts'
 import type { TimeRange } from '../../../state/session/time-range.ts'
 import { convertUnit, QuantityField } from '../../../ui/controls/QuantityField.tsx'
-import { planClip } from './clip-plan.ts'
+import { findClipRange, fitSpeed } from './clip-plan.ts'
 import { type CaptureStatus, useCapture } from './use-capture.ts'
 
 const toSeconds = (time: Millis): number => convertUnit(Math.floor(time), 1 / 1000)
@@ -19,20 +17,21 @@ const toSeconds = (time: Millis): number => convertUnit(Math.floor(time), 1 / 10
 interface CaptureControlsProps {
   /** Where the run is paused. */
   readonly frame: Frame
+  /** The latest incident up to there, which the clip shows by default. */
+  readonly incident: Incident | undefined
   readonly disabled: boolean
 }
 
 /** Saves a clip or an image of the visible view. */
-export function CaptureControls({ frame: { position, end }, disabled }: CaptureControlsProps) {
+export function CaptureControls({ frame: { position, end }, incident, disabled }: CaptureControlsProps) {
   // What a lesson has not played yet may be the answer to its question.
   const limit = useLesson(({ active }) => (active ? end.time : MAX_RUN_DURATION))
   const [speed] = useState(() => useSession.getState().speed)
   const isComparison = usePairing() !== undefined
-  const [moments] = useState(() => listKnownMoments(useSession.getState()))
-  const [range, setRange] = useState<TimeRange>(() => chooseExcerpt(moments, position.time, speed, isComparison))
+  const [range, setRange] = useState<TimeRange>(() => findClipRange(incident, position.time, speed, isComparison))
   const { clipStatus, imageStatus, saveClip, saveImage, cancel } = useCapture()
   const isRecording = clipStatus.kind === 'recording'
-  const plan = range.to > range.from ? planClip(range, speed, moments) : undefined
+  const hasLength = range.to > range.from
   const emptyRangeText =
     position.time === 0 && range.to === 0
       ? 'The run is at its start. Play it first, or choose a later end.'
@@ -40,7 +39,7 @@ export function CaptureControls({ frame: { position, end }, disabled }: CaptureC
   const submit = (event: React.SyntheticEvent): void => {
     event.preventDefault()
     if (isRecording) cancel()
-    else if (plan) void saveClip(plan)
+    else if (hasLength) void saveClip(range)
   }
   const field = (label: string, key: 'from' | 'to') => (
     <QuantityField
@@ -60,8 +59,8 @@ export function CaptureControls({ frame: { position, end }, disabled }: CaptureC
         <div>
           <h3>Clip</h3>
           <p aria-live="polite">
-            {plan
-              ? `A GIF of this view, the timeline and what happened, at ${formatNumber(plan.speed)}× speed.`
+            {hasLength
+              ? `A GIF of this view, the timeline and what happened, at ${formatNumber(fitSpeed(range, speed))}× speed.`
               : emptyRangeText}
           </p>
           <div className="clip-range">
@@ -69,7 +68,7 @@ export function CaptureControls({ frame: { position, end }, disabled }: CaptureC
             {field('To', 'to')}
           </div>
         </div>
-        <button type="submit" className="button" disabled={disabled || !plan}>
+        <button type="submit" className="button" disabled={disabled || !hasLength}>
           {!isRecording && <Film size={16} strokeWidth={1.75} aria-hidden />}
           {isRecording ? 'Cancel' : 'Save clip'}
         </button>

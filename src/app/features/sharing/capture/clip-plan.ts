@@ -1,22 +1,25 @@
+import { readingTime } from '../../../../base/reading-time.ts'
 import type { Millis } from '../../../../base/units.ts'
-import type { Moment } from '../../../../worker/protocol.ts'
-import { chooseExcerpt, EXCERPT_LENGTH } from '../../../state/page/excerpt.ts'
+import type { Beat, Incident } from '../../../../worker/protocol.ts'
+import { toLeadInStart } from '../../../state/page/view-link.ts'
 import type { TimeRange } from '../../../state/session/time-range.ts'
 
 // These durations are in playback time. A range is in virtual time.
 const FRAME_INTERVAL: Millis = 100
 /** The last frame stays at least this long, so that the loop has a visible end. */
 const FINAL_PAUSE: Millis = 2000
-/** 200 words per minute. */
-const TIME_PER_WORD: Millis = 300
-/** The action and the response. A third caption describes the last frame. */
-const MAX_MOMENTS = 2
+/** A longer range plays faster. The waits for its captions do not count. */
+export const CLIP_LENGTH: Millis = 10_000
+/** How long a clip goes on after its last beat. */
+const TAIL: Millis = 2000
+/** A comparison runs on towards the present for this long, because its sentence may still change. */
+const COMPARISON_LENGTH: Millis = 30_000
 
-/** A line of a clip, which appears in a frame and stays to the end. */
-export interface ClipCaption extends Pick<Moment, 'text' | 'tone'> {
+/** A sentence of a clip, which appears in a frame and stays until the next one. */
+export interface ClipCaption extends Pick<Beat, 'text' | 'tone'> {
   readonly frame: number
-  /** When its moment happened. The closing sentence has none. */
-  readonly time?: Millis
+  /** A beat's line in the list, which stays to the end. The closing sentence has none. */
+  readonly title?: string
 }
 
 export interface ClipPlan {
@@ -25,28 +28,54 @@ export interface ClipPlan {
   /** The virtual time of each frame. */
   readonly times: readonly Millis[]
   readonly captions: readonly ClipCaption[]
+  /** Whether the last caption already says how things stand at the end. */
+  readonly hasEnding: boolean
 }
 
+/** Returns the range that shows an incident's beats, up to `now` at most. Without any, it is the last ten seconds of playback. */
+export function findClipRange(
+  incident: Incident | undefined,
+  now: Millis,
+  speed: number,
+  isComparison: boolean,
+): TimeRange {
+  // How an unfinished incident stands can be told at any time, so the clip does not wait for that beat.
+  const last = incident?.beats.findLast(
+    ({ position, role, tone }, index) =>
+      index === 0 || (position.time < now && (role !== 'outcome' || tone === 'fine')),
+  )
+  if (!incident || !last) return { from: toLeadInStart(now, speed, CLIP_LENGTH), to: now }
+  const from = toLeadInStart(incident.start, speed)
+  const shortest = (isComparison ? COMPARISON_LENGTH : CLIP_LENGTH) * speed
+  return { from, to: Math.min(now, Math.max(from + shortest, toLeadInStart(last.position.time, speed, -TAIL))) }
+}
+
+/** A range plays at `speed`, or faster if it would otherwise take too long. */
+export const fitSpeed = ({ from, to }: TimeRange, speed: number): number => Math.max(speed, (to - from) / CLIP_LENGTH)
+
 /**
- * Plans the frames and captions of a range. It plays at `speed`, or faster if it would otherwise take more than ten seconds.
- * The last action before the range counts too, because it explains how the clip begins.
+ * Plans the frames and captions of a range. Each beat has a frame of its own, at the instant that it describes.
+ * The last action before the range is told too, because it explains how the clip begins.
  */
-export function planClip({ from, to }: TimeRange, speed: number, moments: readonly Moment[]): ClipPlan {
-  const fitted = Math.max(speed, (to - from) / EXCERPT_LENGTH)
+export function planClip({ from, to }: TimeRange, speed: number, beats: readonly Beat[]): ClipPlan {
+  const fitted = fitSpeed({ from, to }, speed)
   const steps = Math.max(1, Math.round((to - from) / (FRAME_INTERVAL * fitted)))
+  const earlier = beats.findLast(({ position, role }) => role === 'action' && position.time < from)
+  const told = beats.filter((beat) => beat === earlier || (beat.position.time >= from && beat.position.time <= to))
+  const instants = told.map(({ position }) => Math.max(from, position.time))
+  const between = Array.from({ length: steps }, (_, step) => Math.round(from + ((to - from) * step) / steps)).filter(
+    (time) => !instants.includes(time),
+  )
   // The end is not rounded, because a run that was stepped is paused at an event, between two milliseconds.
-  const times = [...Array.from({ length: steps }, (_, step) => Math.round(from + ((to - from) * step) / steps)), to]
-  const earlier = moments.findLast(({ kind, position }) => kind === 'action' && position.time < from)
-  const shown = moments.filter((moment) => moment === earlier || moment.position.time >= from)
-  const told = chooseExcerpt(shown, to, speed).moments.slice(0, MAX_MOMENTS)
-  const captions = told.map(({ position: { time }, text, firstText, tone }) => ({
-    frame: times.findIndex((frameTime) => frameTime >= time),
-    time,
-    // The repeats may come after the clip's end.
-    text: firstText ?? text,
+  const times = [...between, ...instants, to].sort((a, b) => a - b)
+  const captions = told.map(({ text, title, tone }, index) => ({
+    frame: index + between.filter((time) => time < instants[index]!).length,
+    text,
+    title,
     tone,
   }))
-  return { speed: fitted, times, captions }
+  const hasEnding = told.at(-1)?.role === 'outcome' && to - instants.at(-1)! <= TAIL * fitted
+  return { speed: fitted, times, captions, hasEnding }
 }
 
 /** Returns how long each frame is shown. The one in which a caption appears is held, until there has been time to read it. */
@@ -56,7 +85,7 @@ export function listDelays(frameCount: number, captions: readonly ClipCaption[])
   )
   for (const [index, { frame, text }] of captions.entries()) {
     const untilNext = ((captions[index + 1]?.frame ?? frameCount) - frame) * FRAME_INTERVAL
-    delays[frame]! += Math.max(0, text.split(/\s+/).length * TIME_PER_WORD - untilNext)
+    delays[frame]! += Math.max(0, readingTime(text) - untilNext)
   }
   return delays
 }

@@ -1,8 +1,9 @@
-import { EXCERPT_LENGTH } from '../../../state/page/excerpt.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { replayRun } from '../../../state/run/replay.ts'
+import { requestIncident } from '../../../state/run/walkthrough/incident.ts'
 import { useSession } from '../../../state/session/session.ts'
-import { type ClipCaption, type ClipPlan, listDelays } from './clip-plan.ts'
+import type { TimeRange } from '../../../state/session/time-range.ts'
+import { CLIP_LENGTH, type ClipCaption, type ClipPlan, listDelays, planClip } from './clip-plan.ts'
 import { encodeGif, type Film } from './gif.ts'
 import { createSheet, type Sheet } from './sheet.tsx'
 import { createViewCamera, findView, nextPaint, waitForLayout } from './view-camera.ts'
@@ -11,14 +12,15 @@ const CLIP_WIDTH = 800
 /** The encoder holds all frames in memory. This limits the enlargement of a phone's narrow, tall view. */
 const MAX_PIXELS = 900_000
 /** The chart covers more playback than the longest clip, so that it is not empty in the first frame. */
-const CHART_SPAN = 1.25 * EXCERPT_LENGTH
+const CHART_SPAN = 1.25 * CLIP_LENGTH
 
-/** A comparison ends on its sentence. Another clip ends on the caption of its last frame. */
-function listCaptions({ captions, times }: ClipPlan, view: HTMLElement): readonly ClipCaption[] {
+/** A comparison ends on its sentence. Another clip ends on its outcome, or else on the caption of its last frame. */
+function listCaptions({ captions, hasEnding, times }: ClipPlan, view: HTMLElement): readonly ClipCaption[] {
   const frame = times.length - 1
   const sentence = view.querySelector(
     '.without-account, .tuning-catch[aria-busy="false"] > [role="status"]',
   )?.textContent
+  if (hasEnding && !sentence) return captions
   const last = sentence ? ({ text: sentence, tone: 'plain' } as const) : useSession.getState().frame?.caption
   return last ? [...captions, { frame, text: last.text, tone: last.tone }] : captions
 }
@@ -64,10 +66,12 @@ async function film(plan: ClipPlan, onProgress: (share: number) => void, signal:
 
 /** Records the visible view as a GIF. `onProgress` receives the share of frames taken; encoding follows at 1. */
 export async function recordClip(
-  plan: ClipPlan,
+  range: TimeRange,
   onProgress: (share: number) => void,
   signal: AbortSignal,
 ): Promise<Blob> {
+  const incident = await requestIncident({ until: range.to }, true)
+  const plan = planClip(range, useSession.getState().speed, incident?.beats ?? [])
   const gif = await encodeGif(await film(plan, onProgress, signal), signal)
   return new Blob([gif], { type: 'image/gif' })
 }

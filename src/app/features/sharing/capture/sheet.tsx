@@ -1,7 +1,6 @@
 import './sheet.css'
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
-import { formatEventTime } from '../../../../base/units.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { ChartsProps } from '../../../charts/chart-props.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -17,7 +16,7 @@ export const NARROW_WIDTH = 600
 /** What a clip or an image has besides the view. It is laid out in the page, where nobody sees it. */
 export interface Sheet {
   readonly element: HTMLElement
-  /** Shows the captions that have appeared by a frame. The others keep their room. */
+  /** Shows a frame's sentence, and the beats up to it. The others keep their room. */
   show(captions: readonly ClipCaption[], frame: number): void
   remove(): void
 }
@@ -25,17 +24,23 @@ export interface Sheet {
 function Captions({ captions, frame }: { readonly captions: readonly ClipCaption[]; readonly frame: number }) {
   const latest = captions.findLast((caption) => caption.frame <= frame)?.frame
   return (
-    <ol className="sheet-captions">
-      {captions.map(({ frame: start, text, time, tone }) => (
-        <li key={`${time} ${text}`} data-pending={start > frame} data-new={start === latest}>
-          <ToneShape tone={tone} />
-          <p>
-            {time !== undefined && <time>{formatEventTime(time)} · </time>}
-            <Emphasis text={text} />
-          </p>
-        </li>
+    <div className="sheet-captions">
+      {captions.map(({ frame: start, text }) => (
+        <p key={start} data-hidden={start !== latest}>
+          <Emphasis text={text} />
+        </p>
       ))}
-    </ol>
+      <ol>
+        {captions
+          .filter(({ title }) => title)
+          .map(({ frame: start, title, tone }) => (
+            <li key={start} data-hidden={start > frame} data-new={start === latest}>
+              <ToneShape tone={tone} />
+              {title}
+            </li>
+          ))}
+      </ol>
+    </div>
   )
 }
 

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'react'
 import { formatNumber } from '../../../../base/units.ts'
 import { useSession } from '../../../state/session/session.ts'
+import type { TimeRange } from '../../../state/session/time-range.ts'
 import { downloadBlob } from '../../../ui/clipboard.ts'
 import { loadModule } from '../../../ui/module-loading.ts'
 import { canReadPixels } from './canvas-access.ts'
-import type { ClipPlan } from './clip-plan.ts'
 
 /** These events can open or store a run, so the user's own must be back before the page handles them. */
 const INTERRUPTIONS = ['popstate', 'pagehide', 'drop']
@@ -17,7 +17,7 @@ export type CaptureStatus =
 interface Capture {
   readonly clipStatus: CaptureStatus
   readonly imageStatus: CaptureStatus
-  readonly saveClip: (plan: ClipPlan) => Promise<void>
+  readonly saveClip: (range: TimeRange) => Promise<void>
   readonly saveImage: () => Promise<void>
   readonly cancel: () => void
 }
@@ -38,7 +38,7 @@ export function useCapture(): Capture {
   const recording = useRef<AbortController>(undefined)
   useEffect(() => () => recording.current?.abort(), [])
   const cancel = (): void => recording.current?.abort()
-  const saveClip = async (plan: ClipPlan): Promise<void> => {
+  const saveClip = async (range: TimeRange): Promise<void> => {
     const own = new AbortController()
     const { signal } = own
     recording.current = own
@@ -47,7 +47,7 @@ export function useCapture(): Capture {
     report(0)
     try {
       const { recordClip } = await loadModule(() => import('./record-clip.ts'))
-      setClipStatus(save(await recordClip(plan, report, signal), 'gif'))
+      setClipStatus(save(await recordClip(range, report, signal), 'gif'))
     } catch (error) {
       const offer = canReadPixels() ? ' Try “Save image” instead.' : ''
       const text = `The clip could not be saved: ${describeFailure(error)}.${offer}`

@@ -2,11 +2,12 @@ import './share.css'
 import { FileDown, FileUp } from 'lucide-react'
 import { useEffect, useId, useRef, useState } from 'react'
 import { formatTimestamp } from '../../../../base/units.ts'
-import type { Frame } from '../../../../worker/protocol.ts'
+import type { Frame, Incident } from '../../../../worker/protocol.ts'
 import { downloadRun, toAbsoluteUrl } from '../../../state/page/bookmark.ts'
 import { useDialogs } from '../../../state/page/dialogs.ts'
 import { openFile } from '../../../state/routing/navigation.ts'
 import { pauseAndWait } from '../../../state/run/playback.ts'
+import { requestIncident } from '../../../state/run/walkthrough/incident.ts'
 import { createWalkthroughLink } from '../../../state/run/walkthrough/link.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
@@ -20,6 +21,26 @@ import { AddToSequence } from '../present/AddToSequence.tsx'
 import { presentSequenceFile } from '../present/actions.ts'
 import { currentRunUrl, describeOpening } from './share-url.ts'
 
+interface PausedRun {
+  readonly frame?: Frame
+  readonly incident?: Incident | undefined
+  /** The search for the incident has ended. */
+  readonly isReady?: true
+}
+
+/** Pauses the run, and then finds the incident for its clip. A walkthrough offers no clip. */
+function usePausedRun(): PausedRun {
+  const [paused, setPaused] = useState<PausedRun>({})
+  useEffect(() => {
+    void pauseAndWait().then(async (frame) => {
+      setPaused({ frame })
+      if (useSession.getState().walkthrough) return
+      setPaused({ frame, incident: await requestIncident({ until: frame.position.time }, true), isReady: true })
+    })
+  }, [])
+  return paused
+}
+
 /** Shares the run as a link, a clip or an image. Files, embeds, bookmarks and the digest are one click further. */
 export default function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const sentence = useSession((state) => state.sentence)
@@ -28,7 +49,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
   const hasWalkthrough = useSession(({ lab }) => lab?.play !== undefined) && !isLesson
   const isInWalkthrough = useIsInWalkthrough()
   const [asWalkthrough, setAsWalkthrough] = useState(isInWalkthrough)
-  const [frame, setFrame] = useState<Frame>()
+  const { frame, incident, isReady } = usePausedRun()
   const isExpanded = useDialogs((dialog) => dialog.shown === 'share' && dialog.expanded === true)
   const [fileError, setFileError] = useState<string>()
   const open = async (file: File): Promise<void> => {
@@ -39,16 +60,13 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
   }
   const walkthrough = asWalkthrough ? createWalkthroughLink(useSession.getState()) : undefined
   const link = asWalkthrough ? walkthrough && toAbsoluteUrl(walkthrough) : currentRunUrl(withPosition, sentence)
-  const opening = asWalkthrough ? 'It opens at the first beat.' : describeOpening(withPosition)
+  const opening = asWalkthrough ? 'It shows what happened, one step at a time.' : describeOpening(withPosition)
   const choosePosition = (on: boolean): void => {
     setAsWalkthrough(false)
     setWithPosition(on)
   }
   // Controls that appeared only once the run has paused would move Copy from under the pointer.
   const latest = frame ?? useSession.getState().frame
-  useEffect(() => {
-    void pauseAndWait().then(setFrame)
-  }, [])
   return (
     <Dialog onClose={onClose} title="Share this run" onFile={(file) => void open(file)}>
       <p aria-live="polite">{`The link contains your actions and this view. ${opening}`}</p>
@@ -64,7 +82,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
         <LinkField link={link} />
       </WhileIdle>
       {latest && !isInWalkthrough && (
-        <CaptureControls key={frame ? 'paused' : 'pausing'} frame={latest} disabled={!frame} />
+        <CaptureControls key={isReady ? 'ready' : 'waiting'} frame={latest} incident={incident} disabled={!isReady} />
       )}
       <WhileIdle>
         <details className="share-more" open={isExpanded || link === undefined}>

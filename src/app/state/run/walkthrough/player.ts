@@ -64,7 +64,7 @@ class Player {
 
   async open({ incident: time, beat = 0, isShared }: WalkthroughRequest): Promise<void> {
     const signal = this.#beginMove()
-    const incident = await requestIncident(Number(time) >= 0 ? Number(time) : undefined, isShared)
+    const incident = await requestIncident(Number(time) >= 0 ? { at: Number(time) } : {}, isShared)
     const { frame } = useSession.getState()
     if (signal.aborted || !frame) return
     if (!incident?.beats.length) return useWalkthrough.setState({ text: incident ? NOTHING : STOPPED })
