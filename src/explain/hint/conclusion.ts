@@ -55,14 +55,12 @@ function listDifferences(log: ExperimentLog, seen: readonly Observation[]): read
   })
 }
 
-/** Opens a sentence with as many of the differences as fit. */
+/** Opens a sentence with the differences. If they do not fit, they follow it, so that the lesson needs no scrolling. */
 function withDifferences(sentence: string, differences: readonly string[]): string {
-  const [first, second] = differences
-  if (first === undefined) return sentence
-  const wordings = [differences.join(' and '), ...(second ? [`${first} and more`] : []), 'these settings'].map(
-    (condition) => `With ${condition}: ${sentence}`,
-  )
-  return wordings.find((text) => text.replaceAll('**', '').length <= MAX_LENGTH) ?? wordings.at(-1)!
+  if (differences.length === 0) return sentence
+  const condition = `With ${differences.length > 2 ? `${differences[0]} and more` : differences.join(' and ')}`
+  const opened = `${condition}: ${sentence}`
+  return opened.replaceAll('**', '').length <= MAX_LENGTH ? opened : `${sentence} (${condition}.)`
 }
 
 /** Gives the lab's lesson if this run shows it, and otherwise says what did not happen. Both name the settings that differ. */
