@@ -83,6 +83,8 @@ test.describe('on a phone', () => {
     await runUntil(page, sentenceOf(page).getByText(/In return/))
     for (const part of [regionOf(page), page.locator('.without-picture').last()])
       await expect(part).toBeInViewport({ ratio: 0.99 })
+    await regionOf(page).getByRole('button', { name: 'Back' }).tap()
+    expect(await page.evaluate(() => scrollY)).toBe(0)
     await button(page, 'Done').tap()
     await button(page, 'Start over').tap()
     await button(page, OPEN).tap()

@@ -24,8 +24,8 @@ const modules = [
   'solution',
   'view/data',
 ]
-const requiredFiles = ['lab.ts', 'about.md', 'course/steps.ts', 'course/challenges.ts']
-const otherEntries = [...requiredFiles, 'beats.ts', 'course', 'View.tsx', 'view']
+const requiredFiles = ['lab.ts', 'about.md', 'beats.ts', 'course/steps.ts', 'course/challenges.ts']
+const otherEntries = [...requiredFiles, 'course', 'View.tsx', 'view']
 
 /** The module that defines each field of the lab contract. */
 const fieldModules: Partial<Record<keyof AnyLab, string>> = {

@@ -53,6 +53,9 @@ export interface BeatRule<P extends Params, World> extends RuleHead {
 /** How a button is told: "took the backend down", "the backend went down", and a sentence on what that means. */
 type ButtonWording = readonly [done: string, happened: string, meaning: string, object: string]
 
+/** How an act is told if it was aimed at one object. The meaning defaults to the button's. */
+type TargetWording = readonly [done: string, happened: string, object: string, meaning?: string]
+
 /** How things stand. `fine` means that the incident is over, unless trouble returns. `idle` is routine work in progress. */
 export type Standing = readonly [tone: CaptionTone, ...Wording]
 
@@ -71,6 +74,8 @@ export interface MechanismBeats<P extends Params, World> {
 export interface LabBeats<P extends Params = Params, World = unknown> {
   /** By act. Any other button is told by its label. These also serve a user's design, so they promise no response. */
   readonly buttons: Readonly<Record<string, ButtonWording>>
+  /** For acts that the picture aims at an object: the argument that names it, and the wording for its value. */
+  readonly targets?: Readonly<Record<string, readonly [argument: string, tell: (value: number) => TargetWording]>>
   /** What the sliders stand for. */
   readonly settings: { readonly [Name in keyof P]?: readonly [meaning: string, object: string] }
   /** Without it, an incident is told from the main diagram's arrows and the lab's figures, as for a user's design. */

@@ -4,7 +4,8 @@ import type { ParamValues } from '../../src/contract/param.ts'
 import { comparePositions } from '../../src/explain/moments.ts'
 import { loadBeats } from '../../src/labs/beat-catalog.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { listButtons, listPlayFaults, type PlayFault } from '../../src/scenario/play-faults.ts'
+import { listButtons, listPlayFaults, type PlayFault, pressButton } from '../../src/scenario/play-faults.ts'
+import { presetScenario } from '../../src/scenario/scenario.ts'
 import type { Incident } from '../../src/worker/protocol.ts'
 import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
 import { SEED, sampleOf, sampleSize } from '../sample.ts'
@@ -30,7 +31,19 @@ function expectStory({ beats, from, to }: Incident): void {
 const playFault = (lab: AnyLab, { end, start }: PlayFault, set: ParamValues = {}) =>
   playForBeats(lab, playScenario(lab, set, [3, start], ...(end ? [[12, end] as const] : [])), virtualTime(lab, 22))
 
-describe.each(await loadLabs())('the beats of $id', (lab) => {
+const labs = await loadLabs()
+
+test.each([
+  ['gossip', { do: 'crash', with: { node: 3 } }, 'You crashed node n3.', 'n3'],
+  ['distributed-lock', { do: 'pause', with: { client: 2 } }, 'You paused client 2.', 'client-2'],
+  ['health-checks', { do: 'kill', with: { replica: 1 } }, 'You crashed pod orders-1.', 'orders-1'],
+])('a press in the picture of %s names its object, and points at it', async (id, gesture, title, object) => {
+  const lab = labs.find((each) => each.id === id)!
+  const session = await playForBeats(lab, playScenario(lab, {}, [1, gesture]), virtualTime(lab, 2))
+  expect(askBeats(session).beats[0]).toMatchObject({ title, object })
+})
+
+describe.each(labs)('the beats of $id', (lab) => {
   const faults = listPlayFaults(lab, playParams(lab))
   const buttons = listButtons(lab)
 
@@ -53,6 +66,16 @@ describe.each(await loadLabs())('the beats of $id', (lab) => {
     expect(unfinished.to).toBeLessThanOrEqual(virtualTime(lab, 6))
     expect(JSON.stringify(unfinished)).not.toMatch(/\byour?\b/i)
   })
+
+  for (const { fault = [], key, speed = 1 } of lab.presets.filter(({ example }) => example))
+    test(`tell the example ${key}`, async () => {
+      expect(Object.keys((await loadBeats(lab.id)).buttons)).toEqual(expect.arrayContaining([...fault]))
+      const scenario = presetScenario(lab, key)
+      const acts = [{ at: 3000 * speed, ...pressButton(lab, fault[0]!, scenario.params) }]
+      const incident = askBeats(await playForBeats(lab, { ...scenario, acts }, 15_000 * speed))
+      expectStory(incident)
+      expect(incident.beats).toContainEqual(expect.objectContaining({ role: 'response', tone: 'caution' }))
+    })
 
   const others = listAlgorithms(lab).flatMap((set) =>
     listPlayFaults(lab, playParams(lab, set)).map((fault) => ({ fault, set })),

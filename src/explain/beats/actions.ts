@@ -37,20 +37,31 @@ function listGestures({ history, lab }: ActionSource, episodes: readonly Episode
   })
 }
 
-function tellPress(source: ActionSource, { buttons }: LabBeats, index: number, isYours: boolean): Told {
+function tellPress(source: ActionSource, { buttons, targets }: LabBeats, index: number, isYours: boolean): Told {
   const { history, lab } = source
   const act = history.acts[index]!
   const control = act.do!
   // The lab's wording describes the button, and other arguments can change what the act does.
   const usual = argumentsOf(lab, { at: 0, ...pressButton(lab, control, readSettingsBefore(lab, history, index)) })
-  const isUsual = Object.entries(argumentsOf(lab, act)).every(([name, value]) => value === usual[name])
+  const args = argumentsOf(lab, act)
+  const unusual = Object.keys(args).filter((name) => args[name] !== usual[name])
+  const [argument = '', tellTarget] = targets?.[control] ?? []
+  const isAimed =
+    unusual.length === 1 && unusual[0] === argument && args[argument] !== lab.acts[control]!.args?.[argument]?.default
+  const aimed = isAimed ? tellTarget?.(args[argument]!) : undefined
+  const button = aimed || unusual.length === 0 ? buttons[control] : undefined
   const label = `“${nameButton(source, index)}”`
   const hit = describeHits(source, [index])
   const plain = hit ? [hit, `a user ${hit}`] : [`triggered ${label}`, `${label} was triggered`]
-  const [done, happened, meaning] = (isUsual ? buttons[control] : undefined) ?? plain
+  const [done, happened] = aimed ?? button ?? plain
   const whole = (isYours ? done : happened)!
-  const further = isYours ? 'did so again' : 'that happened again'
-  return { control, clauses: { whole, begun: whole, further }, meaning, object: buttons[control]?.[3] }
+  const again = isYours ? 'did so again' : 'that happened again'
+  return {
+    control,
+    clauses: { whole, begun: whole, further: unusual.length === 0 ? again : whole },
+    meaning: aimed?.[3] ?? button?.[2],
+    object: aimed?.[2] ?? buttons[control]?.[3],
+  }
 }
 
 function tellMove(
@@ -85,8 +96,8 @@ function classify({ lab }: ActionSource, episode: Episode, act: number, swing: S
     const share = trackDistance(param, swing.from, swing.last) / trackDistance(param, values.from, values.extreme)
     if (Math.abs(share) < TURN) return 'nudge'
   }
-  if (!out.includes(act)) return 'back'
-  return group === 'mechanism' ? 'tuning' : 'cause'
+  if (group === 'mechanism') return 'tuning'
+  return out.includes(act) ? 'cause' : 'back'
 }
 
 /** Lists what was done in some episodes, in order. What a control stands for is said at its first use. */

@@ -32,23 +32,60 @@ export interface Observations {
 /** What becomes one beat: a sighting, or successive actions. */
 type Step = Sighting | readonly Action[]
 
+interface Phase {
+  readonly action?: Action
+  readonly sightings: Sighting[]
+}
+
+const byRank = (a: Sighting, b: Sighting): number => a.rank - b.rank
 const isSighting = (step: Step): step is Sighting => 'beat' in step
 const startOf = (step: Step): Position => (isSighting(step) ? step.beat.position : step[0]!.positions[0]!)
 const listActions = (steps: readonly Step[]): readonly Action[] =>
   steps.flatMap((step) => (isSighting(step) ? [] : step))
 
-/** Keeps the first sighting of each rule. One is news again if the system recovered and was then disturbed once more. */
+/** Splits steps at each action, and returns the sightings in between with the action before them. */
+function listPhases(steps: readonly Step[]): readonly Phase[] {
+  const phases: Phase[] = [{ sightings: [] }]
+  for (const step of steps) {
+    if (isSighting(step)) phases.at(-1)!.sightings.push(step)
+    else phases.push({ action: step.at(-1)!, sightings: [] })
+  }
+  return phases
+}
+
+/** Picks the repeat without which an action would seem to have had no effect, or a recovery to have lasted. */
+function findEcho({ action, sightings }: Phase, firsts: ReadonlySet<Sighting>): Sighting | undefined {
+  // A condition that merely still holds has no part, and is no news.
+  const repeats = sightings.filter((each) => !firsts.has(each) && each.beat.part && !each.isDetail).sort(byRank)
+  const told = sightings.filter((each) => firsts.has(each))
+  const recovery = told.find(({ isRecovery }) => isRecovery)
+  if (recovery)
+    return repeats.find(
+      (each) =>
+        !each.isRecovery &&
+        startOf(each).time > startOf(recovery).time &&
+        told.every((other) => startOf(other).time !== startOf(each).time),
+    )
+  if (action?.kind === 'back') return repeats.find(({ isRecovery }) => isRecovery)
+  return action?.kind === 'cause' && told.every(({ beat }) => beat.role !== 'response')
+    ? repeats.find(({ beat, isRecovery }) => !isRecovery && (told.length === 0 || beat.role === 'response'))
+    : undefined
+}
+
+/** Keeps the first sighting of each rule, and the echoes. All are news again if the system recovered and was disturbed once more. */
 function foldRepeats(steps: readonly Step[]): readonly Step[] {
-  const told = new Set<number>()
+  const ranks = new Set<number>()
+  const firsts = new Set<Sighting>()
   let hasRecovered = false
-  return steps.filter((step) => {
+  for (const step of steps) {
     if (isSighting(step)) {
       hasRecovered = step.isRecovery
-      return !told.has(step.rank) && told.add(step.rank)
-    }
-    if (hasRecovered && step[0]!.kind === 'cause') told.clear()
-    return true
-  })
+      if (!ranks.has(step.rank)) firsts.add(step)
+      ranks.add(step.rank)
+    } else if (hasRecovered && step[0]!.kind === 'cause') ranks.clear()
+  }
+  const echoes = new Set(listPhases(steps).map((phase) => findEcho(phase, firsts)))
+  return steps.filter((step) => !isSighting(step) || firsts.has(step) || echoes.has(step))
 }
 
 /** Joins the first two neighbouring steps of actions that `accepts`, and that fit in one beat. */
@@ -70,13 +107,24 @@ function findSpareAction(actions: readonly Action[]): Action | undefined {
   return actions.find(isBetween) ?? actions.find(({ kind }) => kind === 'tuning') ?? actions[1]
 }
 
-/** Picks the sighting that says least: a repeat, or else the least important that is not the only one of its role. */
-function findSpareSighting(sightings: readonly Sighting[]): Sighting | undefined {
-  if (sightings.length <= MIN_SIGHTINGS) return undefined
-  const byRank = sightings.toSorted((a, b) => a.rank - b.rank)
+/**
+ * Picks the sighting that says least: a repeat, or else the least important. The only response stays, as does the only
+ * harm if it comes first, and if possible the only effect of an action.
+ */
+function findSpareSighting(steps: readonly Step[]): Sighting | undefined {
+  const ranked = steps.filter(isSighting).sort(byRank)
+  if (ranked.length <= MIN_SIGHTINGS) return undefined
+  const sole = listPhases(steps).flatMap(({ action, sightings }) =>
+    action?.kind === 'cause' && sightings.length === 1 ? sightings : [],
+  )
+  const isNeeded = (each: Sighting): boolean =>
+    (each.beat.role === 'response' || each === steps.find(isSighting)) &&
+    ranked.every((other) => other === each || other.beat.role !== each.beat.role)
+  const spare = ranked.filter((each) => !isNeeded(each))
   return (
-    byRank.findLast(({ rank }, index) => rank === byRank[index - 1]?.rank) ??
-    byRank.findLast((each) => byRank.some((other) => other !== each && other.beat.role === each.beat.role))
+    ranked.findLast(({ rank }, index) => rank === ranked[index - 1]?.rank) ??
+    spare.findLast((each) => !sole.includes(each)) ??
+    spare.at(-1)
   )
 }
 
@@ -89,12 +137,17 @@ function omit(steps: readonly Step[], spare: Sighting | Action | undefined): rea
   )
 }
 
+const keepsMeaning = (a: Action, b: Action): boolean => tellActions([a, b], undefined).text.endsWith(a.meaning ?? '')
+
 /** Takes the next step towards a story that fits, by giving up what says least. Returns undefined once it fits. */
 function shorten(steps: readonly Step[]): readonly Step[] | undefined {
   const actions = listActions(steps)
   const sightings = steps.filter(isSighting)
   if (actions.length > MAX_ACTIONS) return omit(steps, findSpareAction(actions))
-  const joined = joinActions(steps, (a, b) => a.control === b.control)
+  const joined = joinActions(
+    steps,
+    (a, b) => a.control === b.control && (steps.length > MAX_STEPS || keepsMeaning(a, b)),
+  )
   if (joined || steps.length <= MAX_STEPS) return joined
   return (
     omit(
@@ -106,9 +159,29 @@ function shorten(steps: readonly Step[]): readonly Step[] | undefined {
       sightings.toSorted((a, b) => b.rank - a.rank).find(({ isDetail }) => isDetail),
     ) ??
     joinActions(steps, () => true) ??
-    omit(steps, findSpareSighting(sightings) ?? findSpareAction(actions))
+    omit(steps, findSpareSighting(steps) ?? findSpareAction(actions))
   )
 }
+
+/** Shortens a story until it fits. Actions that were joined on the way can leave room, which omitted sightings get back. */
+function fitStory(all: readonly Step[]): readonly Step[] {
+  let steps = all
+  for (let shorter = shorten(steps); shorter; shorter = shorten(steps)) steps = shorter
+  for (const sighting of all.filter(isSighting).sort(byRank)) {
+    const precedes = (step: Step): boolean => comparePositions(startOf(step), startOf(sighting)) <= 0
+    const isBlocked = steps.some((step) =>
+      isSighting(step) ? step.rank === sighting.rank : precedes(step) && !precedes(step.slice(-1)),
+    )
+    if (steps.length < MAX_STEPS && !isBlocked) steps = steps.toSpliced(steps.findLastIndex(precedes) + 1, 0, sighting)
+  }
+  return steps
+}
+
+/** Marks the title of a beat that an earlier one has too. */
+const markRepeat = (beat: Beat, index: number, beats: readonly Beat[]): Beat =>
+  beat.role !== 'action' && beats.slice(0, index).some(({ title }) => title === beat.title)
+    ? { ...beat, title: `Again: ${beat.title}` }
+    : beat
 
 /** Returns where things became normal for good after the last step, or else how they stand at the end. */
 function findOutcome(steps: readonly Step[], standings: readonly Beat[], pause: Millis): Beat {
@@ -142,15 +215,14 @@ export function chooseBeats(
   const all = foldRepeats(inOrder)
   if (all.length === 0) return []
   const outcome = findOutcome(all, standings, pause)
-  let steps: readonly Step[] = all.filter((step) => !isSighting(step) || step.beat !== outcome)
-  for (let shorter = shorten(steps); shorter; shorter = shorten(steps)) steps = shorter
+  const steps = fitStory(all.filter((step) => !isSighting(step) || step.beat !== outcome))
   const beats = steps.map((step, index) => {
     const next = steps[index + 1]
     return isSighting(step) ? step.beat : tellActions(step, next && startOf(next))
   })
-  const needsPurpose = beats.length < 2 || (sightings.length === 0 && beats.length < MAX_STEPS)
+  const needsPurpose = beats.length < 2 || (beats.every(({ role }) => role !== 'response') && beats.length < MAX_STEPS)
   return [
-    ...beats,
+    ...beats.map(markRepeat),
     ...(needsPurpose ? [{ ...purpose, position: outcome.position }] : []),
     { ...outcome, role: 'outcome' },
   ]

@@ -36,7 +36,7 @@ class Witness {
   readonly #before: unknown
   readonly #countsBefore: ArrayLike<number>
   readonly #rulesByPart: readonly (readonly Rule[])[]
-  /** How many acts there had been when each rule last applied. It applies at most once between two acts. */
+  /** How many acts there had been when each rule last applied. It applies again only after an act or a recovery. */
   readonly #appliedAfter = new Map<Rule, number>()
   readonly #keys = new Set<string | undefined>()
   #pending: (readonly [rule: Rule, part: number, numbers: readonly number[]])[] = []
@@ -98,6 +98,8 @@ class Witness {
     if (!wording) return
     this.#appliedAfter.set(rule, this.#copy.acted)
     this.#keys.add(rule.key)
+    if (rule.role === 'recovery')
+      for (const each of this.#mechanism.rules) if (each.role !== 'recovery') this.#appliedAfter.delete(each)
     const role = rule.role === 'harm' ? 'harm' : 'response'
     const placed = this.#place(run, wording, { row: role === 'harm' ? 'result' : 'response', ...rule })
     this.sightings.push({

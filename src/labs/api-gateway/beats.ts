@@ -58,7 +58,7 @@ function standing(run: Run): Standing {
     : [
         'caution',
         'Service is not back to normal.',
-        `${ejected > 0 ? pool : 'Some recent requests were slow or failed.'} ${losses}`,
+        `${ejected > 0 ? `Service is not back to normal. ${pool}` : 'Some recent requests were slow or failed.'} ${losses}`,
       ]
 }
 
@@ -87,6 +87,8 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
   settings: {
     arrivalRate: ['The gateway spreads those requests over its backends.', 'users'],
     flaky: ['That share of the gateway’s connections to any backend fails.', 'backends'],
+    tries: ['The gateway tries a request on up to that many backends.', 'gateway'],
+    userRate: ['The gateway limits how often each user may send requests.', 'gateway'],
   },
   mechanism: {
     object: 'gateway',

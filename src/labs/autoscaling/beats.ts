@@ -20,10 +20,11 @@ const isFailing = (run: Run): boolean =>
   countFailed(run.world) > countFailed(run.before) && run.now - run.world.traffic.failedAt < FAILING
 
 /** Gives the recorded reason for the latest decision. */
-function describeReading({ world }: Run, isUp: boolean): string {
+function describeReading({ params: { policy }, world }: Run, isUp: boolean): string {
   const { bound = 0, measure, measured = 0, why } = lastDecision(world.decisionLog) ?? {}
   if (why === 'schedule') return 'The schedule called for it'
   if (why === 'forecast') return 'The load forecast called for it'
+  if (policy === 'matrix') return 'Its metrics together matched a rule'
   if (measure === 'cpu' && measured > bound === isUp)
     return `CPU use read ${formatPercent(measured)}, too ${isUp ? 'high' : 'low'}`
   return `Its metrics called for ${isUp ? 'more' : 'less'} capacity`
@@ -97,12 +98,28 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
       'users',
     ],
     kill: ['crashed an instance', 'an instance crashed', 'It was one of the servers that share the load.', 'instances'],
+    blind: [
+      'stopped the metrics',
+      'the metrics stopped',
+      'They are all that the autoscaler knows about the load.',
+      'autoscaler',
+    ],
+    heal: [
+      'cleared the faults',
+      'the faults were cleared',
+      'Metrics work, and no instance crashes at random.',
+      'instances',
+    ],
+  },
+  targets: {
+    kill: ['position', () => ['crashed an instance', 'an instance crashed', 'instances']],
   },
   settings: {
     rate: ['The running servers, called instances, share that load.', 'users'],
     crashRate: ['The servers, called instances, crash at random that often.', 'instances'],
     upper: ['The autoscaler adds instances above that CPU use.', 'autoscaler'],
     lower: ['The autoscaler removes instances below that CPU use.', 'autoscaler'],
+    cooldownUp: ['After adding instances, the autoscaler waits that long.', 'autoscaler'],
   },
   mechanism: {
     object: 'autoscaler',

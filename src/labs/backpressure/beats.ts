@@ -19,6 +19,8 @@ const reactions: Readonly<Record<string, string>> = {
   aimd: 'they **cut their rate**',
 }
 
+const layers = { os: 'operating system’s', tcp: 'TCP', application: 'application' } as const
+
 const depthOf = ({ world }: Run): number => world.queue.fifo.size
 const isStopped = (run: Run): boolean => run.params.consumerState === 'stopped'
 const isOverloaded = (run: Run): boolean => totalBaseRate(run.params) > serviceRateOf(run.params)
@@ -29,13 +31,23 @@ function standing(run: Run): Standing {
   const lost = totalLost(run.world.totals) - totalLost(run.before.totals)
   const losses =
     lost > 0 ? `${formatCount(lost, 'items')} ${pluralize(lost, 'was', 'were')} lost.` : 'The queue lost nothing.'
-  const queue = `The queue holds ${formatCount(depthOf(run), 'items')}`
+  const queue = `${formatCount(depthOf(run), 'items')} ${pluralize(depthOf(run), 'is', 'are')} waiting`
   if (isStopped(run))
     return [
       'failed',
       'The consumer is still stopped.',
       `The consumer is still **stopped**, so nothing is served. ${queue}. ${losses}`,
       'consumer',
+    ]
+  if (
+    run.params.system === 'outbound' &&
+    run.params.networkRate < Math.min(totalBaseRate(run.params), serviceRateOf(run.params))
+  )
+    return [
+      'caution',
+      'The network cannot keep up.',
+      `The **network is still too slow** for what the producers want to send. ${queue}. ${losses}`,
+      'buffers',
     ]
   if (isOverloaded(run)) {
     const restraint =
@@ -78,12 +90,26 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
       'The producers suddenly have 100 more items for the queue.',
       'producers',
     ],
+    slowNetwork: [
+      'slowed the network',
+      'the network slowed down',
+      'It carries only one item per second out of the last buffer.',
+      'buffers',
+    ],
+    restoreNetwork: [
+      'restored the network',
+      'the network was restored',
+      'It drains the buffers at full speed again.',
+      'buffers',
+    ],
   },
   settings: {
     offered: ['That is how fast the producers want to add items to the queue.', 'producers'],
     slowdown: ['That multiplies the time that the consumer needs for each item.', 'consumer'],
     high: ['The queue signals backpressure when it is that full.', 'queue'],
     low: ['Backpressure ends when the queue has drained that far.', 'queue'],
+    networkRate: ['That is how fast items can leave the last buffer.', 'buffers'],
+    capacity: ['The queue has room for that many.', 'queue'],
   },
   mechanism: {
     object: 'queue',
@@ -121,10 +147,17 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
         'The queue dropped old items.',
         'Items kept waiting too long, so the queue **drops the oldest** to shorten the wait for the rest. This is CoDel.',
       ]),
-      onCaption(buffer, { role: 'response', object: 'buffers' }, () => [
-        'A buffer filled.',
-        'A buffer on the way has filled, so it applies **backpressure**: it asks the stage before it to wait.',
-      ]),
+      ...Object.entries(layers).map(([key, name]) =>
+        onCaption(
+          buffer,
+          { role: 'response', object: 'buffers' },
+          ({ layer, obeys }) =>
+            layer === key && [
+              `The ${name} buffer filled.`,
+              `The ${name} buffer has filled, so it applies **backpressure**: it asks the stage before it to wait.${obeys ? ' Items now pile up there.' : ''}`,
+            ],
+        ),
+      ),
       onState(
         { key: 'slowed', role: 'response', object: 'producers' },
         (run) =>

@@ -32,7 +32,9 @@ function standing(run: Run): Standing {
       'Every call is rejected.',
       `C is idle, because the **deadline check** expects no call to finish in time. ${losses}`,
     ]
-  if (run.params.slowShare > 0)
+  if (run.params.service === 'slow')
+    return ['caution', 'C is still slow.', `C is still **slow**, so every service before it waits longer. ${losses}`]
+  if (run.params.slowShare > 0 && !isOverloaded(run))
     return ['caution', 'Slow calls continue.', `A share of the calls to C is still **slow**. ${losses}`]
   if (isOverloaded(run))
     return [
@@ -57,7 +59,13 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
       'Each user request passes along a chain of services, and C is the last.',
       'last',
     ],
-    start: ['restarted service C', 'service C resumed', 'It takes calls from its queue again.', 'last'],
+    start: ['restored service C', 'service C was restored', 'It takes calls from its queue as usual.', 'last'],
+    slow: [
+      'slowed service C',
+      'service C slowed down',
+      'Each user request passes along a chain of services, and C is the last.',
+      'last',
+    ],
   },
   settings: {
     arrivalRate: ['Each request passes along a chain of services, which ends at C.', 'users'],

@@ -55,13 +55,13 @@ function standing(run: Run): Standing {
     return [
       'caution',
       'The breaker is testing the backend.',
-      'The breaker is **half-open**: only test calls, called probes, reach the backend. Other callers are rejected until the probes succeed.',
+      `The breaker is **half-open**: only test calls, called probes, reach the backend${backend === 'down' ? ', which is still down' : ''}. Other callers are rejected until the probes succeed.`,
     ]
   if (audit.state === 'open')
     return [
       'failed',
-      'The breaker is open.',
-      `The breaker is **open**${backend === 'down' ? ', and the backend is still down' : ''}. Callers get ${rejection(run)} at once, until test calls to the backend succeed.`,
+      'Callers are still rejected.',
+      `The breaker is **open**${backend === 'down' ? ', and the backend is still down' : ''}. Callers get ${rejection(run)} at once, until test calls succeed.`,
     ]
   const state = audit.state === 'disabled' ? 'The breaker is **disabled**' : 'The breaker is **closed**'
   if (backend === 'down')
@@ -109,11 +109,23 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
       'backend',
     ],
     burst: ['sent a burst of calls', 'a burst of calls arrived', 'They all arrive at the same instant.', 'users'],
+    force: [
+      'forced the breaker open',
+      'the breaker was forced open',
+      'It rejects every call until it is reset.',
+      'breaker',
+    ],
+    disable: ['disabled the breaker', 'the breaker was disabled', 'It allows every call until it is reset.', 'breaker'],
+    reset: ['reset the breaker', 'the breaker was reset', 'It forgets the failures that it had counted.', 'breaker'],
   },
   settings: {
     arrivalRate: ['That is how often users call the backend.', 'users'],
     connectionErrors: ['That share of calls cannot connect to the backend.', 'backend'],
     openWait: ['An open breaker waits that long before it tests the backend.', 'breaker'],
+    failuresToOpen: ['After that many recent failures, the breaker stops calling the backend.', 'breaker'],
+    probesToClose: ['That many test calls must succeed before all calls pass again.', 'breaker'],
+    simultaneous: ['That many threads ask the breaker at the same instant.', 'users'],
+    lock: ['With the lock, threads ask the breaker one at a time.', 'breaker'],
   },
   mechanism: {
     object: 'breaker',

@@ -78,6 +78,8 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
     arrivalRate: ['The pods, the running copies of the service, share that load.', 'users'],
     newErrors: ['The new version fails that share of its requests.', 'version2'],
     limit: ['A check of the new version fails above that error rate.', 'checks'],
+    pause: ['A release waits that long at each step.', 'controller'],
+    failureLimit: ['A release survives that many failed checks.', 'checks'],
   },
   mechanism: {
     object: 'controller',
@@ -119,7 +121,7 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
         (_, run) =>
           isFaulty(run) && [
             'A faulty version was promoted.',
-            'Nothing stopped the release, so the **faulty version became the stable one**. All users are exposed to its errors.',
+            `${run.params.strategy === 'rolling' || run.params.strategy === 'recreate' ? 'This strategy never checks for errors' : 'No check stopped the release'}, so the **faulty version became the stable one**. All users are exposed to it.`,
           ],
       ),
       onCaption(staleEndpoints, { role: 'harm', object: 'traffic' }, () => [

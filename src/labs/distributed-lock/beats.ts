@@ -92,14 +92,14 @@ export const beats: LabBeats<typeof params, LockWorld> = {
     pause: [
       'paused the lock’s holder',
       'the lock’s holder was paused',
-      'If the lock is free, the next client to get it freezes instead.',
-      'clients',
+      'Clients take turns: only the one that holds the lock should write to the shared storage.',
+      'lock',
     ],
     crash: [
       'crashed the lock’s holder',
       'the lock’s holder crashed',
-      'If the lock is free, the next client to get it crashes instead.',
-      'clients',
+      'A holder normally releases the lock after its work, so that the next client can write.',
+      'lock',
     ],
     cut: [
       'cut off the lock’s holder',
@@ -109,11 +109,34 @@ export const beats: LabBeats<typeof params, LockWorld> = {
     ],
     heal: ['healed the network', 'the network healed', 'Every client can reach the lock service again.', 'lock'],
   },
+  targets: {
+    pause: [
+      'client',
+      (client) => [
+        `paused client ${client}`,
+        `client ${client} was paused`,
+        `client-${client}`,
+        'It freezes for a while, as in a long garbage collection.',
+      ],
+    ],
+    crash: [
+      'client',
+      (client) => [
+        `crashed client ${client}`,
+        `client ${client} crashed`,
+        `client-${client}`,
+        'It stops without telling the lock service.',
+      ],
+    ],
+    cut: ['client', (client) => [`cut off client ${client}`, `client ${client} was cut off`, `client-${client}`]],
+  },
   settings: {
     workTime: ['Each client keeps the lock for that long, while the others wait.', 'clients'],
     pauseRate: ['Clients freeze at random that often, as in a garbage collection.', 'clients'],
     ttl: ['A lock expires after that long, unless its holder renews it.', 'lock'],
     heartbeat: ['That is how often a holder renews its lock.', 'lock'],
+    thinkTime: ['A client is idle for about that long between two jobs.', 'clients'],
+    fencing: ['That check lets the storage reject a former holder’s writes.', 'storage'],
   },
   mechanism: {
     object: 'lock',
@@ -131,7 +154,7 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         { role: 'response', object: 'storage', row: 'result' },
         ({ client, highest, token }) => [
           'The storage rejected a stale write.',
-          `Client ${client} wrote with its old grant number, fencing token ${token}. The storage already knew of token ${highest}, so it **rejected** the write.`,
+          `Client ${client} wrote after losing the lock. Its fencing token, grant number ${token}, is older than ${highest}, so the storage **rejected** the write.`,
         ],
       ),
       onExpiry(false),
@@ -166,7 +189,7 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         `client-${client}`,
       ]),
       onState(
-        { role: 'harm', row: 'signal' },
+        { role: 'harm', row: 'signal', isDetail: true },
         (run) =>
           isOrphaned(run) &&
           holderOf(run) > 0 && [
@@ -175,11 +198,11 @@ export const beats: LabBeats<typeof params, LockWorld> = {
           ],
       ),
       onState(
-        { role: 'harm', row: 'response' },
+        { role: 'harm', row: 'response', isDetail: true },
         (run) =>
           isPaused(run, holderOf(run)) && [
             'The holder froze.',
-            `Client ${holderOf(run)} is **paused** while it holds the lock, the sole right to write. The lock’s time limit keeps running.`,
+            `Client ${holderOf(run)} is **paused** while it holds the lock. The lock has a time limit, which keeps running while the others must wait.`,
             `client-${holderOf(run)}`,
           ],
       ),

@@ -27,6 +27,13 @@ function isKeptBusyByRetries(run: Run): boolean {
   )
 }
 
+function explainCollapse(run: Run): string {
+  if (isPaused(run)) return ' The service is paused, so clients time out.'
+  return backlogSeconds(run.world) * 1000 > run.params.timeout
+    ? ' The queue is so long that clients give up before the service reaches their request.'
+    : ''
+}
+
 function standing(run: Run): Standing {
   const { before, world } = run
   const failed = world.lost - before.lost
@@ -85,6 +92,7 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
   settings: {
     arrivalRate: [`The service can normally handle ${NOMINAL_CAPACITY} requests per second.`, 'clients'],
     errors: ['The service fails that share of attempts.', 'service'],
+    tries: ['A client may repeat a failed request that many times.', 'clients'],
   },
   mechanism: {
     object: 'service',
@@ -131,7 +139,7 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
       ),
       onEvent([condition.collapses], { role: 'harm', object: 'failed' }, ({ answered }, run) => [
         'Most requests stopped succeeding.',
-        `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded.${!isPaused(run) && backlogSeconds(run.world) * 1000 > run.params.timeout ? ' The queue is so long that clients give up before the service reaches their request.' : ''}`,
+        `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded.${explainCollapse(run)}`,
       ]),
       onEvent([call.leaves], { role: 'harm', object: 'failed', isDetail: true }, () => [
         'A client gave up.',

@@ -1,12 +1,13 @@
 import { formatCount } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { memberStates } from '../../engines/gossip/member.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type GossipWorld, NEVER } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, GossipWorld>
 
-const { members, rumor } = partRegistry.parts
+const { members, merge, rumor } = partRegistry.parts
 const { onEvent, onState } = createBeatRules<typeof params, GossipWorld>()
 
 const { condemns, confirms, convicts, drops, expires, quiets, suspects } = members
@@ -22,7 +23,7 @@ const isLostBy = ({ before, world }: Run, fault: 'loss' | 'partition'): boolean 
 const onVerdict = (isRight: boolean) =>
   onEvent(
     [confirms, condemns, drops, expires, convicts],
-    { role: isRight ? 'response' : 'harm', row: 'signal' },
+    { key: 'declared', role: isRight ? 'response' : 'harm', row: 'signal' },
     ({ member, observer }, run) =>
       isDown(run, member) === isRight && [
         isRight ? `Node n${member} was declared dead.` : 'A running node was declared dead.',
@@ -36,7 +37,7 @@ function standing(run: Run): Standing {
   const [alive = 0] = stats.stateCounts
   const reach =
     number > 0
-      ? ` The latest rumor is known to ${spread.informed} of ${formatCount(replicas.up, 'running nodes')}.`
+      ? ` The newest rumor has reached ${spread.informed} of ${formatCount(replicas.up, 'running nodes')}${countMissing(run) > 0 && !hasStopped(run) ? ' so far' : ''}.`
       : ''
   const say = (tone: Standing[0], title: string, text: string): Standing => [tone, title, text + reach]
   if (replicas.partitioned)
@@ -55,14 +56,25 @@ function standing(run: Run): Standing {
     return say(
       'caution',
       'Some views are wrong.',
-      `Node n${stats.observer} does **not count every running node** as alive.`,
+      `${run.params.loss > 0 ? 'With messages being lost,' : 'Node'} n${stats.observer} does **not count every running node** as alive.`,
     )
   if (run.params.loss > 0)
-    return say('caution', 'Messages are still being lost.', 'The network still **loses messages**.')
+    return say(
+      'caution',
+      'Messages are still being lost.',
+      'The network still **loses messages**, which slows the spread of news.',
+    )
+  const knowsLosses = detector !== 'off' && replicas.up < replicas.nodes.used
   if (countMissing(run) > 0)
     return hasStopped(run)
       ? say('caution', 'The rumor missed some nodes.', 'No node is spreading the rumor any more.')
-      : say('idle', 'Gossip goes on.', 'Nodes keep **passing news** to each other.')
+      : say(
+          'idle',
+          'Gossip goes on.',
+          knowsLosses
+            ? 'The remaining nodes all **know who is down**, and keep spreading news.'
+            : 'The running nodes can reach each other, and keep **spreading news**.',
+        )
   if (replicas.up < replicas.nodes.used)
     return say(
       'fine',
@@ -80,7 +92,7 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
       'crashed a node',
       'a node crashed',
       'Nobody tells the other nodes, so they must find out for themselves.',
-      'down',
+      'crashed',
     ],
     restart: ['restarted the node', 'the node restarted', 'It has forgotten what it knew, and must rejoin.', 'cluster'],
     partition: [
@@ -90,11 +102,21 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
       'partition',
     ],
     heal: ['healed the network', 'the network healed', 'Messages can pass between the two sides again.', 'cluster'],
+    join: ['added a node', 'a node joined', 'The others must learn of it from each other.', 'cluster'],
+    leave: ['made a node leave', 'a node left', 'Unlike a crashed node, it announces that before it stops.', 'cluster'],
+    slow: ['slowed a node', 'a node slowed down', 'It still runs, but handles its messages late.', 'cluster'],
+  },
+  targets: {
+    crash: ['node', (node) => [`crashed node n${node}`, `node n${node} crashed`, `n${node}`]],
+    restart: ['node', (node) => [`restarted node n${node}`, `node n${node} restarted`, `n${node}`]],
   },
   settings: {
     rumorRate: ['A rumor is a piece of news that every node should learn.', 'cluster'],
     loss: ['That share of the messages between nodes never arrives.', 'cluster'],
     fanout: ['A node contacts that many random peers in each round.', 'cluster'],
+    roundPeriod: ['Each node passes on its news that often.', 'cluster'],
+    probeInterval: ['Each node checks on one of its peers that often.', 'cluster'],
+    suspicionMultiplier: ['That scales how long a silent node has before it counts as dead.', 'cluster'],
   },
   mechanism: {
     object: 'cluster',
@@ -165,6 +187,25 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
           isLostBy(run, 'loss') && [
             'A rumor got through anyway.',
             'The rumor **reached every running node** despite the losses. Many nodes pass it on, so another message makes up for a lost one.',
+          ],
+      ),
+      onEvent(
+        [merge.updates],
+        { role: 'response', row: 'signal', isDetail: true },
+        ({ member, state }) =>
+          memberStates[state] === 'dead' && [
+            'The verdict spread.',
+            `A peer’s report that n${member} is dead **overrides** another node’s own entry. So the verdict spreads, without every node having to check.`,
+          ],
+      ),
+      onEvent(
+        [merge.updates],
+        { role: 'response', row: 'signal', isDetail: true },
+        ({ member, state, version }, run) =>
+          memberStates[state] === 'alive' &&
+          run.follows('declared') && [
+            'The newer entry won.',
+            `A peer reports n${member} as alive, at version ${version}. When nodes merge their lists of members, the **higher version wins**.`,
           ],
       ),
     ],

@@ -89,10 +89,29 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
       'The database works, and no running pod is hung.',
       'dependencies',
     ],
+    kill: ['crashed a pod', 'a pod crashed', 'A pod is one running copy of a service.', 'pods'],
+    slowDb: [
+      'slowed the database',
+      'the database slowed down',
+      'The pods, the running copies of each service, all wait for it.',
+      'dependencies',
+    ],
+  },
+  targets: {
+    hang: [
+      'replica',
+      (replica) => [`made pod ${hostName(replica)} hang`, `pod ${hostName(replica)} hung`, hostName(replica)],
+    ],
+    kill: [
+      'replica',
+      (replica) => [`crashed pod ${hostName(replica)}`, `pod ${hostName(replica)} crashed`, hostName(replica)],
+    ],
   },
   settings: {
     arrivalRate: ['The pods, the running copies of each service, share that load.', 'users'],
     hungShare: ['A pod is one copy of a service. A hung one responds to nothing.', 'pods'],
+    readyFall: ['After that many failed health tests, a pod loses its traffic.', 'pods'],
+    liveFall: ['After that many failed health tests, a pod is restarted.', 'pods'],
   },
   mechanism: {
     object: 'pods',

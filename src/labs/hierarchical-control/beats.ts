@@ -85,6 +85,8 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
   settings: {
     crowd: ['One cell, or group of servers, gets that multiple of the usual traffic.', 'cells'],
     loss: ['That share of messages from the cells to their parent controller never arrives.', 'parent'],
+    reportEvery: ['Each cell renews its quota with the parent that often.', 'parent'],
+    lease: ['A cell’s quota stays valid for that many report intervals.', 'cells'],
   },
   mechanism: {
     object: 'cells',

@@ -60,6 +60,8 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
     level: ['A switch should turn on spare servers whenever that is high.', 'level'],
     noise: ['Readings of the load scatter by that much, and a switch acts on them.', 'readings'],
     band: ['That is the gap between the thresholds for turning on and off.', 'thresholds'],
+    inARow: ['That many readings in a row must agree before the switch acts.', 'readings'],
+    hold: ['The switch waits at least that long between two changes.', 'pool'],
   },
   mechanism: {
     object: 'pool',

@@ -69,10 +69,18 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
       'For 5 s, it cannot tell the agents how many workers to run.',
       'controller',
     ],
+    cut: [
+      'cut off half of the agents',
+      'half of the agents were cut off',
+      'For 12 s, they cannot learn how many workers to run.',
+      'delivery',
+    ],
   },
   settings: {
     changes: ['The controller changes the number of workers that each agent should run that often.', 'controller'],
     loss: ['That share of messages between the controller and its agents never arrives.', 'delivery'],
+    resyncEvery: ['A watching agent checks its own workers that often.', 'agents'],
+    spread: ['Agents add a random delay of up to that before reconnecting.', 'agents'],
   },
   mechanism: {
     object: 'agents',

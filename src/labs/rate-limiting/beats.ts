@@ -11,7 +11,7 @@ import type { LimiterParams, params } from './params/index.ts'
 type Run = Instant<typeof params, LimiterWorld>
 
 const { bucket } = partRegistry.parts
-const { onCaption, onEvent } = createBeatRules<typeof params, LimiterWorld>()
+const { onCaption, onEvent, onState } = createBeatRules<typeof params, LimiterWorld>()
 
 type Algorithm = LimiterParams['focus']
 
@@ -45,9 +45,28 @@ const algorithms: Readonly<Record<Algorithm, readonly [rule: string, exhausted: 
 const CALM = 1500
 
 const laneOf = (run: Run): number => limiterIndex[run.params.focus]
-const countRejected = (run: Run): number =>
-  run.world.totals.refused[laneOf(run)]! - run.before.totals.refused[laneOf(run)]!
+const countRejected = (run: Run, lane = laneOf(run)): number =>
+  run.world.totals.refused[lane]! - run.before.totals.refused[lane]!
 const hasBursts = ({ params: { pattern, patternCalls } }: Run): boolean => pattern === 'bursts' && patternCalls > 0
+
+const tiers = { gateUser: 'One user’s', gateAddress: 'One IP address’s', gateGlobal: 'The global' } as const
+
+/** Names the tier of the multi-tier limiter that has rejected calls, if only one has. */
+function describeEmptyTier({ before, world }: Run): string | undefined {
+  const [tier, other] = (Object.keys(tiers) as (keyof typeof tiers)[]).filter(
+    (key) => world.totals.reasons[key] > before.totals.reasons[key],
+  )
+  return tier && !other ? `${tiers[tier]} limit ran out` : undefined
+}
+
+/** With several users, the question is whose calls were rejected. */
+function describeFairness({ before, params: { users }, world }: Run): string | undefined {
+  const others = world.totals.droppedOthers - before.totals.droppedOthers
+  if (users === 1) return undefined
+  return others > 0
+    ? `Users other than user 1 made ${formatNumber(others)} of them.`
+    : 'All came from user 1, so the others were unaffected.'
+}
 
 const decisions = (Object.keys(algorithms) as Algorithm[]).flatMap((key) => {
   const [rule, exhausted, relieved] = algorithms[key]
@@ -59,7 +78,7 @@ const decisions = (Object.keys(algorithms) as Algorithm[]).flatMap((key) => {
       (_, run) =>
         decides(run) && [
           'The limiter began rejecting calls.',
-          `${rule}. ${exhausted}, so the limiter **rejects** further calls before they reach the backend.`,
+          `${rule}. ${(key === 'gates' && describeEmptyTier(run)) || exhausted}, so the limiter **rejects** further calls before they reach the backend.`,
         ],
     ),
     onEvent(
@@ -100,7 +119,7 @@ function standing(run: Run): Standing {
     return [
       'caution',
       'Excess calls are rejected.',
-      `The limiter has **rejected ${total}** so far, the latest moments ago. The backend gets only the calls that fit the limit.`,
+      `The limiter has **rejected ${total}** so far, the latest moments ago. ${describeFairness(run) ?? 'The backend gets only the calls that fit the limit.'}`,
     ]
   if (run.shows(queueing))
     return [
@@ -137,12 +156,17 @@ export const beats: LabBeats<typeof params, LimiterWorld> = {
       'The gateways can reach it again.',
       'limiter',
     ],
+    flood: ['started a flood from user 1', 'user 1 began a flood', 'That user sends 20 calls a second.', 'clients'],
+    endFlood: ['ended the flood', 'the flood ended', 'User 1 now sends one call every two seconds.', 'clients'],
   },
   settings: {
     background: ['That is how often clients call the backend.', 'clients'],
     patternCalls: ['That many extra calls arrive close together, again and again.', 'clients'],
     capacity: ['That is the largest burst that the limiter accepts.', 'limiter'],
     refill: ['That is the rate that the limiter allows in the long run.', 'limiter'],
+    limit: ['The limiter allows that many calls per window of time.', 'limiter'],
+    patternRate: ['That user’s calls come on top of the other traffic.', 'clients'],
+    userRate: ['Each user may call that often in the long run.', 'limiter'],
   },
   mechanism: {
     object: 'limiter',
@@ -180,6 +204,20 @@ export const beats: LabBeats<typeof params, LimiterWorld> = {
             'Each call needs a token, and the bucket ran out. Calls **wait** for the refill instead of being rejected.',
           ],
       ),
+      onState({ after: 'tokenBucket', role: 'response', isDetail: true }, (run) => {
+        const { focus, showLeakyQueue, showSlidingLog } = run.params
+        const [tokens, log, queue] = (['tokenBucket', 'slidingLog', 'leakyQueue'] as const).map((key) =>
+          formatNumber(countRejected(run, limiterIndex[key])),
+        )
+        return (
+          focus === 'tokenBucket' &&
+          showSlidingLog &&
+          showLeakyQueue && [
+            'Other algorithms got the same calls.',
+            `The token bucket has rejected ${tokens}, the sliding log ${log}, and the leaky bucket ${queue}. The leaky bucket **queues** the rest, and releases them evenly.`,
+          ]
+        )
+      }),
     ],
     standing,
   },

@@ -95,11 +95,27 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
       'followers',
     ],
   },
+  targets: {
+    crash: [
+      'node',
+      (node) => [
+        `crashed node ${nodeLetter(node)}`,
+        `node ${nodeLetter(node)} crashed`,
+        objectOf(node),
+        'It can neither vote nor store writes.',
+      ],
+    ],
+    restart: [
+      'node',
+      (node) => [`restarted node ${nodeLetter(node)}`, `node ${nodeLetter(node)} restarted`, objectOf(node)],
+    ],
+  },
   settings: {
     writeRate: ['One node, the leader, must copy every write to the others.', 'leader'],
     loss: ['That share of the messages between nodes never arrives.', 'followers'],
     votesNeeded: ['A node needs that many votes to become leader.', 'quorum'],
     copiesNeeded: ['A write is committed once that many nodes have it.', 'quorum'],
+    electionTimeout: ['A node waits at least that long for a silent leader.', 'followers'],
   },
   mechanism: {
     object: 'logs',

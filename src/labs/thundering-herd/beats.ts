@@ -61,6 +61,18 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
       'A fresh one must come from the database.',
       'cache',
     ],
+    crowd: [
+      'sent a flash crowd',
+      'a flash crowd arrived',
+      'Every client makes one extra read from the cache.',
+      'clients',
+    ],
+    kill: [
+      'crashed a refreshing reader',
+      'a refreshing reader crashed',
+      'Its query will never fill the cache.',
+      'database',
+    ],
   },
   settings: {
     clients: ['They all read from a cache, which saves them from querying the database.', 'clients'],
@@ -120,6 +132,15 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
         'Readers got a stale value.',
         'The value has expired, but may still be served while a query refreshes it. Readers get this **stale value** instead of waiting.',
       ]),
+      onEvent(
+        [entry.renews],
+        { role: 'response', row: 'signal', isDetail: true },
+        (_, run) =>
+          !run.follows('missed') && [
+            'The cache was refreshed early.',
+            'A query starts **before the value expires**. If it finishes in time, no reader has to wait for the database.',
+          ],
+      ),
     ],
     standing,
   },

@@ -84,10 +84,14 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
       'Each tries to use all of the link that it can get.',
       'uploads',
     ],
+    stop: ['stopped the uploads', 'the uploads stopped', 'That leaves more of the link for other traffic.', 'uploads'],
   },
   settings: {
     uploads: ['Uploads take all the bandwidth that they can, on a link shared with voice calls.', 'uploads'],
     lostOnWay: ['That share of packets is lost on the way, outside the router’s queues.', 'link'],
+    room: ['Each of the router’s queues holds that many.', 'router'],
+    shapedTo: ['The shaper limits how much of the link the router uses.', 'router'],
+    shaperBurst: ['That much may pass before the router limits its rate.', 'router'],
   },
   mechanism: {
     object: 'router',
@@ -112,6 +116,15 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
           !isFooled(run) && [
             'The router decided who goes first.',
             `Traffic now competes for the link. The router ${policies[run.params.scheduler]}.`,
+          ],
+      ),
+      onState(
+        { role: 'response', object: 'link', isDetail: true },
+        (run) =>
+          run.shows(degraded)?.isByLoss &&
+          run.params.lostOnWay > 0 && [
+            'The router cannot prevent the loss.',
+            'The router only decides which packet goes first. It **cannot help** packets that are lost on the way, outside its queues.',
           ],
       ),
       onCaption(starved, { role: 'harm', row: 'signal' }, ({ starvedClass }) => [

@@ -1,4 +1,4 @@
-import { formatCount, pluralize } from '../../base/units.ts'
+import { formatCount, nodeLetter, pluralize } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { evaluateRun, type ShopWorld, selectedStrategy } from './model/world.ts'
@@ -62,6 +62,12 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
       'partition',
     ],
     heal: ['healed the network', 'the network healed', 'The two groups of shops can exchange updates again.', 'shops'],
+    crash: ['closed a shop', 'a shop closed', 'It keeps its copy of the data, but responds to nobody.', 'shops'],
+    restart: ['reopened a shop', 'a shop reopened', 'It starts from the data that it had saved.', 'shops'],
+  },
+  targets: {
+    crash: ['node', (node) => [`closed shop ${nodeLetter(node)}`, `shop ${nodeLetter(node)} closed`, 'shops']],
+    restart: ['node', (node) => [`reopened shop ${nodeLetter(node)}`, `shop ${nodeLetter(node)} reopened`, 'shops']],
   },
   settings: {
     rate: ['Those requests go to several shops, which share the same data.', 'shops'],

@@ -126,7 +126,11 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
                   label={status === 'down' ? findInside(at(node), scene) : isNamed ? 'inside' : 'none'}
                   {...looks[status]}
                   ring={rumor > 0 && node === source ? { fraction: 1 } : undefined}
-                  object={status === 'down' || status === 'missed' ? `n${node} ${status}` : `n${node}`}
+                  object={
+                    status === 'down' || status === 'missed'
+                      ? `n${node} ${status === 'down' ? 'down crashed' : status}`
+                      : `n${node}`
+                  }
                   badge={badges[overlay ?? (isNamed && rumor > 0 ? status : '')]}
                   press={isNamed || node === Math.max(0, source) ? pressNode(frame, node) : undefined}
                 />

@@ -34,12 +34,13 @@ export function ActorMarker() {
   const layer = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(layer)
   const object = useDisplayedRun(({ frame, walkthrough }) => (walkthrough?.subject ?? frame?.step)?.object)
+  const isBeat = useDisplayedRun(({ walkthrough }) => walkthrough !== undefined)
   const playing = useDisplayedRun((state) => state.playing)
   const frame = useDisplayedRun((state) => object && state.frame)
   useEffect(() => {
     const element = layer.current
     if (!element || !object || !frame || width === 0 || height === 0) return undefined
-    const place = (): void => void element.toggleAttribute('data-found', placeMarker(element, object))
+    const place = (): void => void element.toggleAttribute('data-found', placeMarker(element, object, isBeat))
     // The picture draws the frame after this component has, and may still be loading.
     const request = requestAnimationFrame(place)
     const observer = new MutationObserver(place)
@@ -49,7 +50,7 @@ export function ActorMarker() {
       cancelAnimationFrame(request)
       observer.disconnect()
     }
-  }, [object, frame, playing, width, height])
+  }, [object, isBeat, frame, playing, width, height])
   return (
     <div ref={layer} className="tracked-layer actor-layer">
       {object && <i className="tracked-ring" data-actor={object} />}
@@ -57,12 +58,21 @@ export function ActorMarker() {
   )
 }
 
+function unite(a: DOMRect, b: DOMRect): DOMRect {
+  const left = Math.min(a.left, b.left)
+  const top = Math.min(a.top, b.top)
+  return new DOMRect(left, top, Math.max(a.right, b.right) - left, Math.max(a.bottom, b.bottom) - top)
+}
+
 /** Sets an object's bounds as percentages, which also hold on a scaled slide. Returns false if it is not drawn. */
-function placeMarker(layer: HTMLElement, object: string): boolean {
+function placeMarker(layer: HTMLElement, object: string, coversAll = false): boolean {
   const area = layer.getBoundingClientRect()
-  const found = layer.parentElement?.querySelector(`[data-object~="${object}"]`)?.getBoundingClientRect()
-  // A phone hides some objects.
-  const box = found?.width ? found : area
+  const found = [...(layer.parentElement?.querySelectorAll(`[data-object~="${object}"]`) ?? [])]
+    .slice(0, coversAll ? undefined : 1)
+    .map((each) => each.getBoundingClientRect())
+    // A phone hides some objects.
+    .filter(({ width }) => width > 0)
+  const box = found.length > 0 ? found.reduce(unite) : area
   const shares = {
     left: (box.left - area.left) / area.width,
     top: (box.top - area.top) / area.height,

@@ -57,6 +57,8 @@ class Player {
   /** The last beat, or the reason why there is none. */
   #comparison: Promise<WithoutBeat | string> | undefined
   #runWithout: SecondaryRun | undefined
+  /** Whether the latest move is played, and not a jump. */
+  isPlayingToBeat = false
 
   constructor(lab: AnyLab) {
     this.#lab = lab
@@ -107,6 +109,7 @@ class Player {
     const signal = this.#beginMove()
     const beat = incident.beats[index]
     const start = isPlayed && !prefersStillness() ? incident.beats[beat ? index - 1 : 0] : undefined
+    this.isPlayingToBeat = start !== undefined
     useWalkthrough.setState({ index, text: undefined })
     const text = await (beat ? this.#showBeat(beat, start, signal) : this.#showWithout(incident, start, signal))
     if (!signal.aborted) useWalkthrough.setState({ text })
@@ -191,7 +194,7 @@ export const showPreviousBeat = (): void => showBeat(useWalkthrough.getState().i
 /** Plays to the next beat. On the way there it skips the rest of the way, so that no sentence is missed. */
 export function showNextBeat(): void {
   const { index, text } = useWalkthrough.getState()
-  if (text === undefined) showBeat(index)
+  if (text === undefined && player?.isPlayingToBeat) showBeat(index)
   else void player?.show(index + 1, true)
 }
 

@@ -1,0 +1,64 @@
+import { expect, test } from 'vitest'
+import type { Action } from '../../src/explain/beats/action-beat.ts'
+import { chooseBeats, type Sighting } from '../../src/explain/beats/choose.ts'
+import type { Beat } from '../../src/explain/types.ts'
+
+/** The rules of a made-up lab, the most important first. */
+const RULES = ['opens', 'fails', 'closes', 'probes', 'queues', 'sheds']
+const HARMS = ['fails', 'queues']
+
+const toBeat = (title: string, time: number): Beat => ({
+  role: HARMS.includes(title) ? 'harm' : 'response',
+  position: { time, event: time },
+  tone: 'failed',
+  title,
+  text: title,
+  part: title,
+})
+
+/** Returns the titles of the beats for some moments. A word that names no rule is an action. */
+function tell(moments: string): string {
+  const words = moments.split(' ')
+  const actions = words.flatMap((word, time): Action | [] =>
+    RULES.includes(word)
+      ? []
+      : {
+          control: word,
+          positions: [{ time, event: time }],
+          isYours: false,
+          clauses: { whole: word, begun: word, further: word },
+          meaning: undefined,
+          object: undefined,
+          kind: word === 'heal' ? 'back' : 'cause',
+        },
+  )
+  const sightings = words.flatMap((word, time): Sighting | [] =>
+    RULES.includes(word)
+      ? { beat: toBeat(word, time), rank: RULES.indexOf(word), isDetail: false, isRecovery: word === 'closes' }
+      : [],
+  )
+  const observations = { sightings, standings: [toBeat('end', 100)], purpose: toBeat('purpose', 100) }
+  return chooseBeats(actions, observations, 1)
+    .map(({ title }) => title)
+    .join(' ')
+}
+
+test.each([
+  ['repeats become one beat', 'kill fails fails opens fails opens', 'Kill. fails opens end'],
+  [
+    'a second fault keeps its response',
+    'kill fails opens burst fails opens',
+    'Kill. fails opens Burst. Again: opens end',
+  ],
+  [
+    'a recovery that did not last is followed by the relapse',
+    'kill opens closes opens',
+    'Kill. opens closes Again: opens end',
+  ],
+  ['a mechanism that did not respond says what it waits for', 'kill fails', 'Kill. fails purpose end'],
+  [
+    'a long story keeps the only effect of a fault',
+    'kill fails queues opens probes burst sheds',
+    'Kill. fails opens probes Burst. sheds end',
+  ],
+])('%s', (_, moments, titles) => expect(tell(moments)).toBe(titles))
