@@ -5,6 +5,7 @@ import type { params } from './params.ts'
 export const beats: LabBeats<typeof params> = {
   buttons: {
     burst: ['sent a burst of requests', 'a burst of requests arrived', 'Each needs a free slot.', 'bulkhead'],
+    slow: ['slowed the service', 'the service slowed down', 'Each request keeps its slot for longer.', 'bulkhead'],
   },
   settings: {
     rate: ['That is how often requests arrive.', 'bulkhead'],

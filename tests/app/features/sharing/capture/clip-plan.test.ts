@@ -73,7 +73,7 @@ describe('a clip and a playing link', () => {
   test('never show what is still to come', async () => {
     const { from, plan, told } = await share('circuit-breaker', '3000:kill;30000:heal', 4834.56)
     expect([from, plan.times.at(-1)]).toEqual([1000, 4834.56])
-    expect(told).toEqual(['action', 'flow.fails', 'outcome'])
+    expect(told).toEqual(['action', 'flow.fails', 'response', 'outcome'])
   })
 
   test('of a run in which nothing happened are its last ten seconds, and the whole run', async () => {
