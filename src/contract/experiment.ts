@@ -42,6 +42,8 @@ export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
   readonly watch: string
   /** Ends the step, once the run has shown what `watch` promises. */
   until(seen: Observation<P>): boolean
+  /** The virtual time after the gesture before the hint asks for the next one. An earlier gesture counts all the same. */
+  readonly watchFor?: Millis
   /**
    * Substitutes for the gesture, which count once `until` holds: keys of settings and acts, or 'faults' for any fault. The
    * step's own slider stands for a value short of `within`.

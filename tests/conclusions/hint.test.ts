@@ -62,6 +62,12 @@ describe('a step', () => {
     expect(user.wait(8).progress).toMatchObject({ done: 1, gesture: { press: 'heal' } })
   })
 
+  test('lets an outage run, but accepts an earlier restore', () => {
+    const user = open('circuit-breaker').make({ press: 'kill' }).wait(6)
+    expect(user.progress).toEqual({ done: 0 })
+    expect(user.make({ press: 'heal' }).wait(10).progress.conclusion).toMatch(/Probes closed it/)
+  })
+
   test('is ending while the run is paused on the transition that it waits for', () => {
     const user = open('circuit-breaker').make({ press: 'kill' }).wait(6).make({ press: 'heal' })
     expect(user.send({ kind: 'breakpoints', names: ['machine.closes'] }).wait(20).progress.isEnding).toBeUndefined()
@@ -351,7 +357,7 @@ test.each([
   ['tells the loss from a substitute', 'backpressure', 840_022, /lost 209/],
   ['times no expiry by an earlier one', 'distributed-lock', 994_040, /the lock expired\.$/],
   ['does not blame the loss for another fault', 'gossip', 954_005, /^(?!.*loss)/],
-  ['leaves earlier rejections out of its period', 'circuit-breaker', 954_057, /25 more calls/],
+  ['leaves earlier rejections out of its period', 'circuit-breaker', 954_057, /47 more calls/],
   ['takes its rates from one load', 'hierarchical-control', 964_094, /Leases averaged 61 more .* not 275/],
   ['says when leases lost their lead', 'hierarchical-control', 964_018, /7,655 requests, and static quotas 9,190/],
   ['does not let one rumor stand for the fault', 'gossip', 964_062, /missed some in the fault\. All knew/],
@@ -362,7 +368,7 @@ test.each([
     'says that settings differed when a breaker closed under overload',
     'circuit-breaker',
     974_038,
-    /^With .* 2,302 calls/,
+    /^With .* 2,430 calls/,
   ],
   ['does not time a cure by other pods', 'health-checks', 974_044, /one hang, but/],
   ['counts from the gesture, not from an earlier press', 'backpressure', 974_079, /of 37 items/],

@@ -113,7 +113,9 @@ export function readProgress(log: ExperimentLog): ExperimentProgress {
     if (!conclusions.has(seen)) conclusions.set(seen, drawConclusion(log, seen))
     return { done, ...conclusions.get(seen)!, period: seen.at(-1)!.span, notes }
   }
-  if (isEnding) return { done, isEnding }
+  const watchFor = experiment.steps[done - 1]?.watchFor
+  if (missing && waited === undefined && watchFor && log.now < seen.at(-1)!.start + watchFor) return { done: done - 1 }
+  if (isEnding) return experiment.steps[done]!.watchFor ? { done } : { done, isEnding }
   const obstacle = findObstacle(log, status)
   if (obstacle) return { done, gesture: toPlain(obstacle), isRestoring: true, isBlocked: true }
   const isLate = missing ? isPending : (waited ?? 0) > USUAL_STEP_TIME

@@ -1,7 +1,6 @@
 import { formatCount, formatNumber, formatRoundedDuration } from '../../base/units.ts'
 import type { Experiment, Observation } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
-import { hasFault } from './without.ts'
 
 /** In a shorter outage, the breaker can reject more calls after the recovery than it saved from a timeout. */
 const MIN_OUTAGE = 9000
@@ -19,8 +18,8 @@ export const experiment: Experiment<typeof params> = {
       press: 'kill',
       or: ['faults'],
       watch: 'the breaker open and reject calls',
-      until: ({ growth, lasted, params }) =>
-        growth('without.rejected') >= 5 && (lasted >= MIN_OUTAGE || !hasFault(params)),
+      until: ({ growth }) => growth('without.rejected') >= 5,
+      watchFor: MIN_OUTAGE,
     },
     {
       press: 'heal',

@@ -10,8 +10,7 @@ import type { BreakerParams, params } from './params/index.ts'
 /** A user waits about this many seconds for the breaker to react to a fault. */
 const EXPECTED_REACTION = 10
 
-export const hasFault = ({ backend, connectionErrors }: BreakerParams): boolean =>
-  backend !== 'up' || connectionErrors > 0
+const hasFault = ({ backend, connectionErrors }: BreakerParams): boolean => backend !== 'up' || connectionErrors > 0
 
 /** During a fault, names a minimum that the calls are slow to reach, such as a library's default of 100. */
 function noGainReason(values: BreakerParams, { designSlot }: BreakerWorld): string {
