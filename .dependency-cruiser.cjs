@@ -178,6 +178,7 @@ const featureImports = {
   'play/parameters': ['play/compare', 'play/plan', 'play/playback', 'play/tracking', 'play/tuning', 'sharing/import'],
   'play/playback': ['play/plan'],
   'play/stage': [
+    'site/glossary',
     'builder/system',
     'builder/traces',
     'play/code',

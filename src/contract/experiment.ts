@@ -78,6 +78,8 @@ export interface ConclusionNote {
 
 /** Two to four steps that answer a lab's question. Play's hint and `tests/conclusions/` both follow them. */
 export interface Experiment<P extends Params = Params> {
+  /** What the mechanism is for, in everyday words and at most 90 characters. The hint opens with it. */
+  readonly purpose?: string
   readonly steps: readonly ExperimentStep<P>[]
   /** The probe whose extremes the conclusion needs. */
   readonly rangeOf?: string

@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { formatNumber, formatTimestamp } from '../../base/units.ts'
 import type { DiagramDefinition } from '../../machine/mermaid.ts'
+import { TermsOf } from '../ui/terms/TermsOf.tsx'
 import { placeTooltip } from '../ui/tooltip-place.ts'
 import type { DiagramFrame } from './diagram-frame.ts'
 import type { DiagramTarget } from './interaction.ts'
@@ -45,6 +46,7 @@ export function DiagramTooltip({ id, target, definition, toDrawn, offset, frame 
         {route && <Badge node={nodeInfo(definition, toDrawn(route.to))} />}
       </div>
       {description !== '' && <p>{description}</p>}
+      {!part && <TermsOf name={nodeInfo(definition, target.key).label} />}
       {part && <TransitionCount index={offset + definition.partKeys.indexOf(target.key)} frame={frame()} />}
       <div className="diagram-tip-keys">
         <span>

@@ -51,9 +51,18 @@ export function attachInteraction(
     if (line) return targets.find((target) => target.element === (line.label?.group ?? line.group))
     return targets.find(({ kind, key }) => kind === 'state' && key === element?.dataset['state'])
   }
+  // A finger cannot hover, so its first tap on a state describes it, and the second selects it.
+  let isFirstTap = false
+  listen('pointerdown', (event) => {
+    isFirstTap = event.pointerType === 'touch' && targetOf(event)?.element !== document.activeElement
+  })
   listen('click', (event) => {
     const target = targetOf(event)
-    if (target && !frame?.hasAttribute('data-dragging')) pick(target)
+    if (!target || frame?.hasAttribute('data-dragging')) return
+    if (isFirstTap && target.kind === 'state') {
+      target.element.focus({ preventScroll: true })
+      inspect(target, 'focus')
+    } else pick(target)
   })
   // A diagram that scrolls under a resting pointer gets `pointerover`, although the user points at nothing.
   listen('pointermove', (event) => {

@@ -63,6 +63,11 @@ const dialog = {
 const Tooltip = lazyComponent('The tooltips', () => afterFirstPicture(() => import('../ui/Tooltip.tsx')), {
   frame: () => null,
 })
+const Definitions = lazyComponent(
+  'The definitions',
+  () => afterFirstPicture(() => import('../features/site/glossary/Definitions.tsx')),
+  { frame: () => null },
+)
 const Palette = lazyComponent('The search', () => import('../features/site/search/CommandPalette.tsx'), dialog)
 const HelpDialog = lazyComponent('The help', () => import('../features/site/help/HelpDialog.tsx'), dialog)
 const ShareDialog = lazyComponent('This dialog', () => import('../features/sharing/share/ShareDialog.tsx'), dialog)
@@ -107,6 +112,7 @@ export function App() {
       <Notices />
       <CurrentDialog />
       <Tooltip />
+      <Definitions />
     </>
   )
 }

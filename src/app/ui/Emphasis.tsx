@@ -2,7 +2,7 @@ const UNITS =
   'ms|s|min|h|d|MiB|Mbit/s|CPUs?|' +
   '(?:byte|call|evaluation|instance|item|message|node|packet|pod|request|round|thread|token|worker)s?'
 /** A number with its unit, or a duration in two units. */
-const QUANTITY = new RegExp(`(\\d(?:[\\d,.]*\\d)? (?:${UNITS})\\b(?: \\d+ (?:s|min|h)\\b)?)`)
+export const QUANTITY = new RegExp(`(\\d(?:[\\d,.]*\\d)? (?:${UNITS})\\b(?: \\d+ (?:s|min|h)\\b)?)`)
 const UNIT_AFTER_BOLD = new RegExp(`(\\d)\\*\\* (${UNITS})\\b`, 'g')
 
 /** Renders text in which each number stays on one line with its unit. The spaces stay plain, for copying and searching. */
@@ -22,16 +22,22 @@ export function Quantities({ text }: { readonly text: string }) {
 /** Extends a bold span that ends with a number over its unit, so that one element can hold both. */
 export const emboldenUnits = (text: string): string => text.replace(UNIT_AFTER_BOLD, '$1 $2**')
 
+interface EmphasisProps {
+  readonly text: string
+  /** Renders a bold or plain piece, which starts at `offset` in the text. */
+  readonly render?: (piece: string, offset: number) => React.ReactNode
+}
+
 /** Renders text with `**bold**` spans. */
-export function Emphasis({ text }: { readonly text: string }) {
+export function Emphasis({ text, render }: EmphasisProps) {
   return emboldenUnits(text)
     .split('**')
-    .map((piece, i) => {
+    .map((piece, i, pieces) => {
       const Tag = i % 2 === 1 ? 'strong' : 'span'
       return (
         // biome-ignore lint/suspicious/noArrayIndexKey: text fragments are identified only by position
         <Tag key={i} className={Tag === 'strong' && /\d/.test(piece) ? 'tabular' : undefined}>
-          <Quantities text={piece} />
+          {render?.(piece, [...pieces.slice(0, i), ''].join('**').length) ?? <Quantities text={piece} />}
         </Tag>
       )
     })

@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { TermsOf } from './terms/TermsOf.tsx'
 import { placeTooltip } from './tooltip-place.ts'
 
 const DELAY = 350
@@ -60,6 +61,7 @@ export default function Tooltip() {
   return (
     <div className="hint" ref={tooltip} aria-hidden>
       {text}
+      <TermsOf name={shown?.querySelector('.control-label')?.textContent ?? ''} />
     </div>
   )
 }

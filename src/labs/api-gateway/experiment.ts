@@ -6,6 +6,7 @@ const describeFailed = ({ growth }: Observation<typeof params>): string =>
   `${formatNumber(growth('hurt'))} of ${formatNumber(growth('hurt') + growth('legitimateOk'))}`
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'A gateway guards a service’s entrance, and sends requests to servers that work.',
   steps: [
     {
       press: 'break',

@@ -5,6 +5,7 @@ import type { params } from './params/index.ts'
 const NARROW_GAP = 0.205
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'An autoscaler adds servers when traffic grows, and removes them to save money.',
   steps: [
     {
       set: 'rate',

@@ -3,6 +3,7 @@ import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'A deadline tells each service when the user gives up, so that no work is wasted.',
   steps: [
     {
       set: 'passesDeadline',

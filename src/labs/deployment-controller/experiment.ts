@@ -6,6 +6,7 @@ import type { params } from './params/index.ts'
 const LATE_ROLLBACKS = 1
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'A canary tries a new version on a few users, so that a bad one does little harm.',
   steps: [
     {
       press: 'breakVersion',

@@ -3,6 +3,7 @@ import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'How clients react to failure can calm an overloaded service, or keep it down.',
   steps: [
     {
       set: 'arrivalRate',

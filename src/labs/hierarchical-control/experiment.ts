@@ -7,6 +7,7 @@ const gainOf = ({ growth, lasted }: Observation<typeof params>): number =>
   Math.round((1000 * (growth('byHanded') - growth('byOwn'))) / lasted)
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'A parent divides a limit among regions, so that each can decide quickly by itself.',
   steps: [
     {
       set: 'crowd',

@@ -11,6 +11,7 @@ const hasHelped = ({ growth }: Observation<typeof params>): boolean => 3 * growt
 const isGapNarrow = ({ params: { band, noise } }: Observation<typeof params>): boolean => band <= noise
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'Hysteresis keeps a switch from flipping at every small change, as in a thermostat.',
   steps: [
     {
       set: 'noise',

@@ -3,6 +3,7 @@ import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'A controller keeps a value near its target, but swings if it reacts too hard or late.',
   steps: [
     {
       set: 'delay',

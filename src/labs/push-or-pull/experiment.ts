@@ -3,6 +3,7 @@ import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'Machines stay up to date by being sent each change, or by asking regularly.',
   steps: [
     {
       press: 'kill',

@@ -3,6 +3,7 @@ import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'A rate limiter turns away excess requests, so that a service is not overwhelmed.',
   steps: [
     {
       set: 'background',

@@ -3,6 +3,7 @@ import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'A quorum lets only the larger side of a split network change the data.',
   steps: [
     {
       press: 'part',

@@ -3,6 +3,7 @@ import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'A shaper decides what goes first on a busy link, so that calls stay clear.',
   steps: [
     {
       set: 'uploads',

@@ -3,6 +3,7 @@ import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params.ts'
 
 export const experiment: Experiment<typeof params> = {
+  purpose: 'Copies of data can accept changes on their own, and merge them later.',
   steps: [
     {
       set: 'rate',

@@ -1,5 +1,6 @@
 import './builder-bar.css'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { FirstLoad } from '../../features/builder/system/builder/FirstLoad.tsx'
 import { GraphEditBar } from '../../features/builder/system/graph/editing/EditBar.tsx'
 import { JourneyBar } from '../../features/builder/system/journey/JourneyBar.tsx'
 import type { Layout } from '../../ui/layout.ts'
@@ -9,6 +10,7 @@ import SystemMenu from './SystemMenu.tsx'
 export default function BuilderBar({ lab, layout }: { readonly lab: AnyLab; readonly layout: Layout }) {
   return (
     <>
+      {layout === 'phone' && <FirstLoad lab={lab} />}
       {layout === 'phone' && <GraphEditBar />}
       {layout === 'tablet' && <SystemMenu lab={lab} />}
       <JourneyBar lab={lab} />

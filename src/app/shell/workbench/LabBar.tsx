@@ -37,7 +37,8 @@ interface LabBarProps {
   readonly place?: OutlinePlace
   /** Follows the lab's name, unless the bar is compact. */
   readonly beside?: ReactNode
-  readonly afterTabs?: ReactNode
+  /** Takes the place of the tabs, which move into the tools. */
+  readonly insteadOfTabs?: ReactNode
   /** Precedes the tools. */
   readonly history?: ReactNode
   /** Tools with a button of their own, where there is space. */
@@ -62,7 +63,7 @@ export function LabBar({
   compact,
   place,
   beside,
-  afterTabs,
+  insteadOfTabs,
   history,
   buttons = [],
   tools = [],
@@ -74,8 +75,10 @@ export function LabBar({
   const inCourse = tab !== 'play'
   const stop = useEveningStop(lab.id, tab === 'lesson' ? '' : place?.key)
   const items = [
+    ...(insteadOfTabs === undefined ? [] : listTabItems(lab)),
     ...(compact ? [...buttons, ...tools, theme] : tools),
     ...(stop === undefined ? [] : eveningTools),
+    { key: 'glossary', label: 'Glossary', onSelect: () => location.assign('#/glossary') },
     { key: 'help', label: 'Help', onSelect: () => openDialog({ shown: 'help' }) },
   ]
   return (
@@ -91,16 +94,17 @@ export function LabBar({
         <SwitcherButton number={workbenchOf(lab).isCourseLab ? lab.number : undefined} title={lab.title} />
         {!compact && beside}
       </div>
-      <nav className="lab-tabs" aria-label="Lab">
-        <RunTab lab={lab} tab="play" current={tab} href={playLink(lab.id)}>
-          {workbenchOf(lab).tab}
-        </RunTab>
-        <RunTab lab={lab} tab="lesson" current={tab} href={lessonLink(lab.id)}>
-          Lesson
-        </RunTab>
-        <PracticeTab lab={lab.id} place={place} />
-      </nav>
-      {afterTabs}
+      {insteadOfTabs ?? (
+        <nav className="lab-tabs" aria-label="Lab">
+          <RunTab lab={lab} tab="play" current={tab} href={playLink(lab.id)}>
+            {workbenchOf(lab).tab}
+          </RunTab>
+          <RunTab lab={lab} tab="lesson" current={tab} href={lessonLink(lab.id)}>
+            Lesson
+          </RunTab>
+          <PracticeTab lab={lab.id} place={place} />
+        </nav>
+      )}
       <div className="lab-bar-end">
         {history}
         {!compact &&
@@ -129,6 +133,19 @@ export function LabBar({
     </header>
   )
 }
+
+const listTabItems = (lab: AnyLab): readonly MenuItem[] => [
+  { key: 'lesson', label: 'Lesson', onSelect: () => resumeTab(lab, 'lesson') || location.assign(lessonLink(lab.id)) },
+  {
+    key: 'practice',
+    label: 'Practice',
+    onSelect: () =>
+      import('../../features/course/outline/PracticeTab.tsx').then(
+        ({ findPracticeLink }) => location.assign(findPracticeLink(lab.id)),
+        () => location.assign('#/course'),
+      ),
+  },
+]
 
 const eveningTools: readonly MenuItem[] = [
   { key: 'hand-in', label: 'Hand in the evening', onSelect: () => location.assign(ENDING_LINK) },

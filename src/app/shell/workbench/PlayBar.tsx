@@ -46,7 +46,7 @@ export function PlayBar({ lab, compact }: { readonly lab: AnyLab; readonly compa
       tab="play"
       compact={compact}
       beside={isSystem(lab) && <SystemMenu lab={lab} />}
-      afterTabs={isPhone && lab.play && <WalkthroughButton />}
+      insteadOfTabs={isPhone ? lab.play !== undefined && <WalkthroughButton /> : undefined}
       history={undoButtons}
       buttons={tools.filter(({ checked }) => checked)}
       tools={[...(compact ? history : []), ...tools.filter(({ checked }) => !checked)]}

@@ -17,7 +17,7 @@ const MAX_GOAL_SHARE = 0.4
 const TABS_HEIGHT = 44
 
 const FIGURES = [
-  { key: 'picture', label: 'Picture' },
+  { key: 'picture', label: 'System' },
   { key: 'diagram', label: 'Diagram' },
 ] as const
 

@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import { PLAY } from '../../../contract/play.ts'
 import { subscribeToRun, useSession } from '../session/session.ts'
 import { type Preferences, type ResultsTab, setPreferences, usePreferences } from '../storage/preferences.ts'
 
@@ -56,10 +57,19 @@ export function showCourseItem(course: string | undefined): void {
   scrollTo(0, 0)
 }
 
-/** A phone opens with the diagram, unless the link has an expanded timeline. */
-export function selectFigure({ isWhyOpen, isExpanded, figure }: PanelState): PhoneFigure {
+/** Whether a phone leads with the picture, which has what Play's hint talks about. The user's own choice ends that. */
+export function useLeadsWithPicture(): boolean {
+  const hasHint = useSession(({ design, lab, preset }) => preset === PLAY && !design && lab?.play !== undefined)
+  return usePanels(({ figure }) => figure === undefined) && hasHint
+}
+
+/** A phone opens with `opening`, unless the link has an expanded timeline. */
+export function selectFigure(
+  { isWhyOpen, isExpanded, figure }: PanelState,
+  opening: PhoneFigure = 'diagram',
+): PhoneFigure {
   if (isWhyOpen) return 'results'
-  return figure ?? (isExpanded ? 'results' : 'diagram')
+  return figure ?? (isExpanded ? 'results' : opening)
 }
 
 export const showFigure = (figure: PhoneFigure): void => usePanels.setState({ figure, isWhyOpen: false })

@@ -19,7 +19,12 @@ export function ChoiceControl(props: ChoiceControlProps) {
   const menu = param.as === 'menu' || (param.as === undefined && (options.length > 4 || letters > 44))
   const chosen = param.options[value]
   return (
-    <div className="control choice" data-changed={value !== original || undefined} data-hint={param.help}>
+    <div
+      className="control choice"
+      data-changed={value !== original || undefined}
+      data-hint={param.help}
+      data-value={chosen?.label}
+    >
       <span className="control-label" id={id}>
         {param.label}
       </span>

@@ -13,7 +13,7 @@ export default function ReadMore({ lab }: { readonly lab: AnyLab }) {
   const tools = useLabTools(lab)
   return (
     <>
-      <section className="panel-section">{html && <LessonText html={html} />}</section>
+      <section className="panel-section">{html && <LessonText html={html} lab={lab.id} />}</section>
       <TheoryLinks tools={tools} />
       <ModelLimits sentences={lab.omissions} />
       <ExportLinks targets={tools?.exporters ?? []} />

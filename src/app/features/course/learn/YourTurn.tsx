@@ -35,7 +35,9 @@ export function YourTurn({ lab, active, turn, fill }: YourTurnProps) {
       </button>
     </>
   )
-  const tone = report?.solved ? 'fine' : 'caution'
+  const hasTried = Object.keys(move.set ?? {}).length > 0 || Boolean(move.faults?.length)
+  const [unmetTone, unmetTitle] = hasTried ? (['caution', 'Not yet'] as const) : (['plain', 'Starting point'] as const)
+  const tone = isMet ? 'fine' : unmetTone
   return (
     <section className="step-task" aria-labelledby="step-task-title">
       <header>
@@ -60,7 +62,7 @@ export function YourTurn({ lab, active, turn, fill }: YourTurnProps) {
         {report ? (
           <div className="turn-verdict" data-tone={tone} data-solved={report.solved}>
             <p className="turn-verdict-title">
-              <ToneShape tone={tone} /> {report.solved ? 'Goal met' : 'Not yet'}{' '}
+              <ToneShape tone={tone} /> {report.solved ? 'Goal met' : unmetTitle}{' '}
               <ResultTime lab={lab} active={active} />
             </p>
             <p>

@@ -17,7 +17,13 @@ import {
 /** The link of the task that was open last in each lab. */
 const lastLinks = new Map<string, string>()
 
-/** Leads to the task that the learner left, or the first open one. On a task's page, at `place`, it lists the others. */
+/** The link to the task that the learner left, or to the first open one. */
+export function findPracticeLink(lab: string): string {
+  const [, ...items] = listOutline(lab, useProgress.getState())
+  return lastLinks.get(lab) ?? (items.find(({ done }) => !done) ?? items[0])?.link ?? '#/course'
+}
+
+/** Leads to the lab's tasks. On a task's page, at `place`, it lists the others. */
 export default function PracticeTab({
   lab,
   place,
@@ -45,9 +51,8 @@ export default function PracticeTab({
     </>
   )
   if (!current) {
-    const link = lastLinks.get(lab) ?? (items.find(({ done }) => !done) ?? items[0])?.link
     return (
-      <a className="lab-tab" href={link} aria-label={label}>
+      <a className="lab-tab" href={findPracticeLink(lab)} aria-label={label}>
         {text}
       </a>
     )

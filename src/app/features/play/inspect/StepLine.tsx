@@ -10,7 +10,7 @@ import { requestStep } from '../../../state/run/inspection.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { isSeeking, type Session, useSession } from '../../../state/session/session.ts'
 import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
-import { Quantities } from '../../../ui/Emphasis.tsx'
+import { Explained } from '../../../ui/terms/Explained.tsx'
 import { openWhy } from './WhyButton.tsx'
 
 /** Returns the event at which the run is paused, if it recorded any part. */
@@ -52,7 +52,7 @@ export function StepLine({ diagram }: { readonly diagram: string | undefined }) 
   if (moment && !step)
     return (
       <p className="transition-guard" data-testid="guard">
-        <Quantities text={moment.firstText ?? moment.text} />
+        <Explained text={moment.firstText ?? moment.text} />
       </p>
     )
   // A lesson names transitions only while the learner steps through them.
@@ -65,7 +65,7 @@ export function StepLine({ diagram }: { readonly diagram: string | undefined }) 
         {tab === undefined && <span aria-hidden>.</span>}
       </button>
       {tab !== undefined && ` (${tab} tab).`}
-      <Quantities text={` ${lessonStep?.captionExplains ? '' : step.reason}`} />
+      <Explained text={` ${lessonStep?.captionExplains ? '' : step.reason}`} />
       {step.skipped && (
         <small>
           {` Passed over ${formatCount(step.skipped.count, 'repeats')}`}

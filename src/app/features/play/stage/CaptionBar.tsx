@@ -1,11 +1,11 @@
 import { Pause } from 'lucide-react'
-import { useContext, useEffect, useState } from 'react'
+import { useContext, useEffect, useRef, useState } from 'react'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import { formatStepTitle } from '../../../../contract/step.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
-import { Emphasis } from '../../../ui/Emphasis.tsx'
+import { Explained, useHeld } from '../../../ui/terms/Explained.tsx'
 import { describeBreakpoint } from '../inspect/part-labels.ts'
 import { StepLine } from '../inspect/StepLine.tsx'
 import { useScenarioSummary } from '../summary/Headline.tsx'
@@ -37,13 +37,15 @@ export function CaptionBar({ tab, withSummary = false, prefersStep = false, chil
   const hasCodeFailed = useSession(({ stop }) => stop?.isCodeFailure === true)
   const summary = useScenarioSummary()
   const caption = summary && withSummary ? { tone: live?.tone ?? 'fine', text: summary[1] } : live
+  const root = useRef<HTMLDivElement>(null)
+  const held = useHeld(caption, root)
   return (
-    <div className="caption" data-long={(caption?.text.length ?? 0) > LONG || undefined}>
-      {caption && <ToneShape tone={caption.tone} />}
+    <div ref={root} className="caption" data-long={(held?.text.length ?? 0) > LONG || undefined}>
+      {held && <ToneShape tone={held.tone} />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
       <div className="caption-text" tabIndex={0} data-prefers-step={prefersStep && !hasCodeFailed}>
         {first && caption === live && <StepLine diagram={diagram} />}
-        <p>{caption && <Emphasis text={caption.text} />}</p>
+        <p>{caption && <Explained text={caption.text} />}</p>
       </div>
       {first && <StopNote />}
       {children}

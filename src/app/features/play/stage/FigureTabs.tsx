@@ -25,7 +25,7 @@ export function FigureTabs({ lab, tab, views, figure }: FigureTabsProps) {
   const results = useResultsTabs()
   const overview = listViewTabs(lab).find(({ kind }) => kind === 'overview') ?? tab
   const other = tab.key === overview.key ? undefined : tab.key
-  // The next lab opens with its diagram again.
+  // The next lab opens with its own figure.
   useEffect(() => () => usePanels.setState({ figure: undefined }), [])
   useEffect(() => {
     if (other !== undefined) usePanels.setState({ figure: undefined })

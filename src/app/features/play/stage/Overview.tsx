@@ -6,7 +6,7 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { useSize } from '../../../../view/use-width.ts'
 import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
-import type { PhoneFigure } from '../../../state/page/panels.ts'
+import { type PhoneFigure, useLeadsWithPicture } from '../../../state/page/panels.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
@@ -20,6 +20,8 @@ export const DEFAULT_SYSTEM_HEIGHT = 200
 const PICTURE_WIDTH = 840
 const MAX_PICTURE_SCALE = 1.5
 const SCENE_SHARE = 0.54
+/** In a phone's width, a lower picture would be crowded. */
+const MIN_LEADING_HEIGHT = 160
 const NATURAL_SCENE_HEIGHT = 220
 /** How far the label of a tracked request extends below the picture. */
 const TRACKED_LABEL_HEIGHT = 22
@@ -51,7 +53,9 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
   const usual = lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT
   const hasSystemView = lab.views?.some(({ key }) => key === tab.key)
   const space = { width, height, needed: usual + needed.min, figure, design: diagram === DESIGN ? needed : undefined }
-  const arrangement = natural || !hasSystemView ? 'column' : arrangeFigures(space)
+  // A phone opens with both figures if the picture can shrink enough.
+  const fitsBoth = useLeadsWithPicture() && figure === 'picture' && height >= MIN_LEADING_HEIGHT + needed.min
+  const arrangement = natural || !hasSystemView || fitsBoth ? 'column' : arrangeFigures(space)
   const isColumn = arrangement === 'column'
   const room = natural ? Math.max(usual, NATURAL_SCENE_HEIGHT) : height - (isColumn ? needed.min : 0)
   // The effect of a user's design shows only in the picture, so that one stays. So does a picture that is being used.

@@ -3,7 +3,7 @@ import { hasOwnTab, isTabInactive, listViewTabs, type ViewTab } from '../../../.
 import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { useIsCapturing } from '../../../state/page/dialogs.ts'
-import { selectFigure, usePanels } from '../../../state/page/panels.ts'
+import { selectFigure, useLeadsWithPicture, usePanels } from '../../../state/page/panels.ts'
 import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
 import { openTab } from '../../../state/run/examples.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
@@ -49,7 +49,8 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !pairing && !isInWalkthrough
   const hasColumn = usePreferences((state) => state.controlsOpen || layout === 'tablet')
   const hasSummary = usePanels(({ tool }) => tool === undefined) && hasColumn && layout !== 'phone'
-  const chosen = usePanels(selectFigure)
+  const opening = useLeadsWithPicture() && tab.kind === 'overview' ? 'picture' : 'diagram'
+  const chosen = usePanels((panels) => selectFigure(panels, opening))
   const isCapturing = useIsCapturing()
   const figure = results && !isCapturing ? chosen : undefined
   const isSingle = !showAll && !comparing

@@ -18,6 +18,7 @@ import { Menu } from '../../../ui/Menu.tsx'
 import { describeActivation, openView } from './open-view.ts'
 
 const DiagramKey = lazyComponent('The diagram key', () => import('../../../diagram/DiagramKey.tsx'))
+const SymbolKey = lazyComponent('The symbols', () => import('../../site/glossary/SymbolKey.tsx'))
 
 interface MoreViewsProps {
   readonly lab: AnyLab
@@ -85,7 +86,12 @@ export function ViewOptionsMenu() {
       multiple
       button={icon}
       items={items}
-      footer={<DiagramKey />}
+      footer={
+        <>
+          <DiagramKey />
+          <SymbolKey />
+        </>
+      }
     />
   )
 }

@@ -1,22 +1,30 @@
+import { useRef } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { lessonLink } from '../../../state/page/lab-links.ts'
 import { showResultsTab } from '../../../state/page/panels.ts'
+import { startOver } from '../../../state/routing/choose-preset.ts'
 import { useBandDrag } from '../../../state/run/band-drag.ts'
-import { pause, zoomTo } from '../../../state/run/playback.ts'
+import { pause, play, zoomTo } from '../../../state/run/playback.ts'
 import { setParam, triggerAction } from '../../../state/run/run.ts'
 import { startTuning } from '../../../state/run/tuning.ts'
 import { openWalkthrough } from '../../../state/run/walkthrough/open.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { useSession, useSessionItems } from '../../../state/session/session.ts'
-import { Emphasis } from '../../../ui/Emphasis.tsx'
+import { useLayout } from '../../../ui/layout.ts'
+import { Explained, useHeld } from '../../../ui/terms/Explained.tsx'
 import { describeDesignHint } from './design-hint.ts'
-import { describeHint, type Suggestion, suggestNext } from './hint.ts'
+import { describeHint, STEP_LABELS, type StepAction, type Suggestion, selectStepAction, suggestNext } from './hint.ts'
 import { useHintStage } from './store.ts'
 
-function makeGesture(): void {
+function takeStep(lab: AnyLab, action: StepAction): void {
   const gesture = selectExperiment(useSession.getState())?.gesture
-  if (!gesture) return
-  if ('press' in gesture) void triggerAction(gesture.press)
-  else setParam(gesture.set, gesture.to)
+  if (action === 'wait') return
+  if (action === 'restart') startOver(lab)
+  else if (gesture && action !== 'resume') {
+    if ('press' in gesture) void triggerAction(gesture.press)
+    else setParam(gesture.set, gesture.to)
+  }
+  play()
 }
 
 /** Pauses, and zooms the charts to the period of the conclusion, with a tenth of it on each side. */
@@ -57,47 +65,58 @@ function follow(suggestion: Suggestion): void {
 }
 
 /**
- * A box of fixed size with the lab's question and the experiment's present step, or with its conclusion and a button
- * for what to try next. A lab without an experiment shows `fallback`.
+ * A box of fixed size with the experiment's present step, below the mechanism's purpose and later the lab's question.
+ * It ends with the conclusion and a button for what to try next. A lab without an experiment shows `fallback`.
  */
 export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fallback: string | undefined }) {
   const stage = useHintStage()
+  const isStacked = useLayout() !== 'laptop'
   const knowsEditing = useBandDrag(({ isKnown }) => isKnown)
-  const text =
-    useSession((session) => describeHint(stage, lab, session) ?? describeDesignHint(lab, session)) ?? fallback
-  const next = useSessionItems((session) => suggestNext(stage, lab, session, knowsEditing))
-  const hasSteps = useSession((session) => stage === 'experiment' && selectExperiment(session) !== undefined)
-  const isWaiting = useSession((session) => selectExperiment(session)?.gesture === undefined)
-  const isRestoring = useSession((session) => selectExperiment(session)?.isRestoring)
-  const showsConclusion = useSession((session) => selectExperiment(session)?.period !== undefined) && next !== undefined
-  const stepLabel = isRestoring ? 'Restore' : 'Do it'
+  const root = useRef<HTMLDivElement>(null)
+  const live = {
+    text: useSession((session) => describeHint(stage, lab, session, isStacked) ?? describeDesignHint(lab, session)),
+    next: useSessionItems((session) => suggestNext(stage, lab, session, knowsEditing)),
+    action: useSession((session) =>
+      stage === 'experiment' && selectExperiment(session) ? selectStepAction(session) : undefined,
+    ),
+    isOpening: useSession((session) => selectExperiment(session)?.done === 0),
+    hasPeriod: useSession((session) => selectExperiment(session)?.period !== undefined),
+  }
+  const { action, hasPeriod, isOpening, next, text } = useHeld(live, root)
+  const purpose = isOpening && lab.play?.experiment?.purpose
+  const asksForControl = action === 'gesture' || action === 'restore'
+  // A laptop has every step's control in view. Any other button takes the heading's room.
+  const needsButton = next !== undefined || (action !== undefined && action !== 'gesture' && action !== 'wait')
   return (
-    <div className="play-hint" data-steps={hasSteps || undefined} data-next={next?.kind}>
-      <h3 className={next || isRestoring ? 'unseen' : 'headline'}>{lab.question}</h3>
+    <div ref={root} className="play-hint" data-steps={asksForControl || undefined} data-next={next?.kind}>
+      {needsButton ? (
+        <h3 className="unseen">{lab.question}</h3>
+      ) : (
+        <h3 className="headline">
+          <Explained text={purpose || lab.question} /> {purpose && <a href={lessonLink(lab.id)}>Lesson</a>}
+        </h3>
+      )}
       <p id="play-hint-text" className={next && 'play-conclusion'} aria-live="polite">
-        {showsConclusion ? (
+        <Explained text={text ?? fallback ?? ''} />
+        {next && hasPeriod && (
           <button
             type="button"
             className="play-hint-frame"
             title="Show this period in the charts"
             onClick={frameConclusion}
-          >
-            <Emphasis text={text ?? ''} />
-          </button>
-        ) : (
-          <Emphasis text={text ?? ''} />
+          />
         )}
       </p>
-      {(next || hasSteps) && (
+      {(next || action) && (
         <button
           type="button"
-          className={next || isRestoring ? 'button' : 'button hint-step'}
+          className={needsButton ? 'button' : 'button hint-step'}
           aria-describedby={next ? undefined : 'play-hint-text'}
-          aria-disabled={!next && isWaiting}
-          data-marked={!isWaiting || undefined}
-          onClick={next ? () => follow(next) : makeGesture}
+          aria-disabled={!next && action === 'wait'}
+          data-marked={asksForControl || undefined}
+          onClick={() => (next ? follow(next) : takeStep(lab, action!))}
         >
-          {next?.label ?? stepLabel}
+          {next?.label ?? STEP_LABELS[action!]}
         </button>
       )}
     </div>

@@ -2,8 +2,8 @@ import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { findPreset } from '../../../state/session/scenario-edits.ts'
 import { useSession } from '../../../state/session/session.ts'
-import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { ScrollPane } from '../../../ui/ScrollPane.tsx'
+import { Explained } from '../../../ui/terms/Explained.tsx'
 import { useScenarioSummary } from './Headline.tsx'
 import { PausePointActions } from './PausePointActions.tsx'
 import { PlayHint } from './PlayHint.tsx'
@@ -21,7 +21,7 @@ export function ScenarioSummary({ lab }: { readonly lab: AnyLab }) {
           <ScrollPane className="scenario-text" tabIndex={0}>
             <h3 className="headline">{headline}</h3>
             <p>
-              <Emphasis text={text} />
+              <Explained text={text} />
             </p>
           </ScrollPane>
           <PausePointActions />
@@ -30,7 +30,7 @@ export function ScenarioSummary({ lab }: { readonly lab: AnyLab }) {
         <div className="play-hint" role="status">
           <h3 className="headline">Example: {preset.example.question}</h3>
           <p>
-            <Emphasis text={preset.watch ?? ''} />
+            <Explained text={preset.watch ?? ''} />
           </p>
         </div>
       ) : (

@@ -30,17 +30,52 @@ function settingToTune(lab: AnyLab, params: ParamValues): string | undefined {
   return name ?? main[0]
 }
 
-function describeGesture(lab: AnyLab, gesture: ExperimentGesture): string {
-  if ('press' in gesture) return `Press **${lab.acts[gesture.press]!.label}**`
+/** What the hint's own button does during a step. */
+export type StepAction = keyof typeof STEP_LABELS
+
+export const STEP_LABELS = {
+  gesture: 'Do it',
+  wait: 'Do it',
+  restore: 'Restore',
+  resume: 'Resume',
+  restart: 'Start over',
+} as const
+
+/** Whether a playing link has actions still to come, or the run already holds the gesture, as it does after a rewind. */
+function isReplaying({ frame, leadIn }: Session, gesture: ExperimentGesture | undefined): boolean {
+  if (!frame || !gesture) return false
+  return frame.scenario.acts.some(
+    ({ at, do: button, set = {} }) =>
+      at > frame.position.time &&
+      (leadIn !== undefined || ('press' in gesture ? button === gesture.press : gesture.set in set)),
+  )
+}
+
+export function selectStepAction(session: Session): StepAction {
+  const { gesture, isOverdue, isRestoring, oldFault, oldTimer } = selectExperiment(session) ?? {}
+  if (gesture && !isReplaying(session, gesture)) return isRestoring ? 'restore' : 'gesture'
+  if (oldFault || oldTimer || isOverdue) return 'restart'
+  return session.playing ? 'wait' : 'resume'
+}
+
+/** Asks for a gesture on its own control, or through the hint's `button` where that control may be out of view. */
+function describeGesture(lab: AnyLab, gesture: ExperimentGesture, button: string | undefined): string {
+  if ('press' in gesture) {
+    const { label } = lab.acts[gesture.press]!
+    return button ? `Press **${button}** to ${label[0]!.toLowerCase()}${label.slice(1)}` : `Press **${label}**`
+  }
   const param: Param = lab.params[gesture.set]
   const value = formatParamValue(param, gesture.to)
+  if (button) return `Press **${button}** to set ${param.label} to ${value}`
   if (param.kind === 'switch') return `Turn **${param.label}** ${value}`
   return `Set **${param.label}** to ${param.kind === 'number' && gesture.to !== param.min ? 'about ' : ''}${value}`
 }
 
-function describeObstacle(lab: AnyLab, gesture: ExperimentGesture): string {
-  if ('press' in gesture) return `Another fault may be in the way. ${describeGesture(lab, gesture)}`
+function describeObstacle(lab: AnyLab, gesture: ExperimentGesture, button: string | undefined): string {
+  if ('press' in gesture)
+    return `Another fault may be in the way. Press **${button ?? lab.acts[gesture.press]!.label}**`
   const param: Param = lab.params[gesture.set]
+  if (button) return `${param.label} may be in the way. Press **${button}**`
   const verb = param.kind === 'switch' ? 'Turn it' : 'Set it to'
   return `**${param.label}** may be in the way. ${verb} ${formatParamValue(param, gesture.to)}`
 }
@@ -51,33 +86,38 @@ function describeDelay(lab: AnyLab, { oldFault, oldTimer }: ExperimentProgress):
   return `An earlier, longer **${lab.params[oldTimer].label}** may have delayed this step`
 }
 
-function describeStep(lab: AnyLab, progress: ExperimentProgress, isPlaying: boolean): string {
-  const { done, gesture, isBlocked, isEnding, isOverdue, isRepeat, isRestoring, miss, oldFault, oldTimer } = progress
+function describeStep(lab: AnyLab, progress: ExperimentProgress, session: Session, isStacked: boolean): string {
+  const { done, gesture, isBlocked, isEnding, isRepeat, isRestoring, miss } = progress
   const { steps } = lab.play!.experiment!
   const { watch } = steps[done]!
   const count = `${done + 1} of ${steps.length}:`
-  if (gesture && isBlocked) return `${count} ${describeObstacle(lab, gesture)} to continue.`
-  if (oldFault || oldTimer || isOverdue)
-    return `${count} ${describeDelay(lab, progress)}. Keep playing, or press **Start over**.`
-  if (gesture && isRestoring) return `${count} ${describeGesture(lab, gesture)} to continue the experiment.`
-  if (gesture && progress.isShort) return `${count} Not there yet. ${describeGesture(lab, gesture)}.`
-  if (gesture && miss)
-    return `${count} ${miss} ${describeGesture(lab, gesture)} ${isRepeat ? 'again' : 'to try again'}.`
-  if (gesture) return `${count} ${describeGesture(lab, gesture)}${isRepeat ? ' again' : ''}, and watch ${watch}.`
-  if (!isPlaying && isEnding)
-    return `${count} Done. Press **Play** to ${steps[done + 1] ? 'continue' : 'see the conclusion'}.`
-  if (!isPlaying) return `${count} Press **Play**, and watch ${watch}.`
+  const action = selectStepAction(session)
+  if (action === 'restart') return `${count} ${describeDelay(lab, progress)}. Keep playing, or press **Start over**.`
+  if (action === 'resume' && isEnding)
+    return `${count} Done. Press **Resume** to ${steps[done + 1] ? 'continue' : 'see the conclusion'}.`
+  if (isReplaying(session, gesture))
+    return `${count} The recorded actions replay by themselves. ${session.playing ? 'Watch what they do' : 'Press **Resume**'}.`
+  if (action === 'resume') return `${count} Press **Resume**, and watch ${watch}.`
+  if (gesture) {
+    const button = isStacked ? STEP_LABELS[action] : undefined
+    const request = describeGesture(lab, gesture, button)
+    if (isBlocked) return `${count} ${describeObstacle(lab, gesture, button)} to continue.`
+    if (isRestoring) return `${count} ${request} ${button ? 'and' : 'to'} continue the experiment.`
+    if (progress.isShort) return `${count} Not there yet. ${request}.`
+    if (miss) return `${count} ${miss} ${request} ${isRepeat ? 'again' : 'to try again'}.`
+    return `${count} ${request}${isRepeat ? ' again' : ''}, and watch ${watch}.`
+  }
   return `${count} Now watch ${watch}.`
 }
 
 /** Says what to do next or what the experiment showed. Returns undefined if the page is not following an experiment. */
-export function describeHint(stage: HintStage, lab: AnyLab, session: Session): string | undefined {
+export function describeHint(stage: HintStage, lab: AnyLab, session: Session, isStacked = false): string | undefined {
   if (session.comparison.kind === 'tuning')
     return 'Try other values and watch the trade-off. **Keep** continues with the After run.'
   const progress = selectExperiment(session)
   if (!progress) return undefined
   if (stage === 'done') return 'Try another fault and ask **Why?**, or **Share** this run.'
-  return progress.conclusion ?? describeStep(lab, progress, session.playing)
+  return progress.conclusion ?? describeStep(lab, progress, session, isStacked)
 }
 
 /** The one thing that the hint's button offers after the conclusion. */

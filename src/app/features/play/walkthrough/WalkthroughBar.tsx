@@ -11,7 +11,7 @@ import {
 } from '../../../state/run/walkthrough/player.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
 import { type Session, useSession } from '../../../state/session/session.ts'
-import { Emphasis } from '../../../ui/Emphasis.tsx'
+import { Explained } from '../../../ui/terms/Explained.tsx'
 
 const KEYS: Readonly<Record<string, () => void>> = {
   ArrowRight: showNextBeat,
@@ -83,7 +83,7 @@ export default function WalkthroughBar() {
   return (
     <section className="walkthrough" aria-label="Walkthrough">
       <div className="walkthrough-text">
-        <p role="status">{text && <Emphasis text={text} />}</p>
+        <p role="status">{text && <Explained text={text} />}</p>
         {text === undefined && <Progress />}
       </div>
       <div className="walkthrough-buttons">

@@ -1,4 +1,5 @@
 import { scenarioTerms } from './scenario-terms.ts'
+import { systemTerms } from './system-terms.ts'
 
 /** A glossary entry. */
 export interface GlossaryTerm {
@@ -8,6 +9,10 @@ export interface GlossaryTerm {
   readonly text: string
   /** Ids of the labs that demonstrate the term. */
   readonly labs: readonly string[]
+  /** Set for a word that has this meaning only in its own labs. */
+  readonly isLocal?: boolean
+  /** Set for a widely known word, which is marked only if its sentence has no harder ones. */
+  readonly isBasic?: boolean
 }
 
 /** All glossary entries, in alphabetical order. */
@@ -87,6 +92,7 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   },
   {
     term: 'drift',
+    isLocal: true,
     text: 'Divergence of the actual state from the desired state, caused by crashes or manual changes.',
     labs: ['push-or-pull'],
   },
@@ -107,6 +113,7 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   },
   {
     term: 'fan-out',
+    isLocal: true,
     text: 'The number of peers that a node contacts in each round.',
     labs: ['gossip'],
   },
@@ -126,6 +133,7 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   },
   {
     term: 'gain',
+    isLocal: true,
     text: 'How strongly a controller responds to an error. High gain combined with delay causes oscillation.',
     labs: ['oscillation', 'autoscaling'],
   },
@@ -218,8 +226,13 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   {
     term: 'probe',
     also: ['probes'],
-    text: 'A request that tests whether a service is healthy. In scenario files and the CLI, a probe is a named metric.',
+    text: 'A request that tests whether a service is healthy.',
     labs: ['circuit-breaker', 'health-checks'],
+  },
+  {
+    term: 'probe (files and CLI)',
+    text: 'In scenario files and the CLI, a probe is a named metric.',
+    labs: ['circuit-breaker'],
   },
   {
     term: 'quorum',
@@ -303,6 +316,7 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   },
   {
     term: 'suspicion',
+    isLocal: true,
     also: ['suspect', 'suspected'],
     text: 'A grace period in which an unresponsive member can prove that it is alive before it is declared dead.',
     labs: ['gossip'],
@@ -349,4 +363,5 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
     labs: ['thundering-herd'],
   },
   ...scenarioTerms,
+  ...systemTerms,
 ].sort((a, b) => a.term.localeCompare(b.term, 'en'))

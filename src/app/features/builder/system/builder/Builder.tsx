@@ -1,4 +1,5 @@
 import { requireSystem } from '../../../../../contract/system/lab.ts'
+import { useLayout } from '../../../../ui/layout.ts'
 import '../system.css'
 import { Plus } from 'lucide-react'
 import { Fragment, useMemo, useState } from 'react'
@@ -130,6 +131,8 @@ function MechanismsInUse({ spec }: Pick<SystemProps, 'spec'>) {
 function Loads({ lab, spec }: SystemProps) {
   const keys = listLoadKeys(spec)
   const owners = [...listSources(spec), ...listQueues(spec)]
+  // A phone has `FirstLoad`.
+  if (useLayout() === 'phone' && keys.length < 2) return null
   if (keys.length < 2)
     return (
       <section className="control-group" aria-label="Load">

@@ -1,0 +1,87 @@
+import { distanceTo, findMarkedTerm, findNearby, findSetting, type Subject } from './subjects.ts'
+import type { TermFinder } from './term-finder.ts'
+
+/** A subject whose note is open. One that was pressed stays open when the pointer leaves. */
+export type Question = Subject & { readonly by: 'hover' | 'focus' | 'press' }
+
+/** Milliseconds for which a mouse must rest. */
+const HOVER_DELAY = 300
+/** This many pixels around a line of text make a target of 44 px. */
+const FINGER_REACH = 14
+/** In pixels. It spans the gap between a subject and its note, so that the mouse can move onto the note. */
+const HOVER_SLACK = 6
+
+/** Reports what the user asks about by hover, focus or tap, until the returned function is called. */
+export function listenForQuestions(
+  lab: string,
+  finder: TermFinder,
+  onChange: (question?: Question) => void,
+): () => void {
+  const listening = new AbortController()
+  let open: Question | undefined
+  let pressed: Subject | undefined
+  let resting: ReturnType<typeof setTimeout> | undefined
+  const show = (subject?: Subject, by: Question['by'] = 'press'): void => {
+    clearTimeout(resting)
+    if (!open && !subject) return
+    open = subject && { ...subject, by }
+    onChange(open)
+  }
+  const listen = <Type extends keyof WindowEventMap>(
+    type: Type,
+    act: (event: WindowEventMap[Type], target: Element) => void,
+  ): void =>
+    addEventListener(
+      type,
+      (event) => act(event, event.target instanceof Element ? event.target : document.documentElement),
+      { capture: true, signal: listening.signal },
+    )
+
+  listen('pointermove', (event, target) => {
+    if (event.pointerType === 'touch' || event.buttons !== 0 || (open && open.by !== 'hover')) return
+    const boxes = open ? [open.box, document.querySelector('.term-note')?.getBoundingClientRect()] : []
+    if (boxes.some((box) => box && distanceTo(box, event) <= HOVER_SLACK)) return
+    show()
+    resting = setTimeout(
+      () => target.isConnected && show(findMarkedTerm(target) ?? findNearby(event, 0, lab, finder), 'hover'),
+      HOVER_DELAY,
+    )
+  })
+  // The subject is taken as the finger lands, since it may move. It is shown at the click, which scrolling prevents.
+  listen('pointerdown', (event, target) => {
+    const isTouch = event.pointerType === 'touch'
+    const subject =
+      findMarkedTerm(target) ??
+      findSetting(target) ??
+      (isTouch ? findNearby(event, FINGER_REACH, lab, finder) : undefined)
+    pressed = open?.by === 'press' && open.term === subject?.term ? undefined : subject
+    if (!subject && !target.closest('.term-note')) show()
+  })
+  listen('click', (event, target) => {
+    // A label would pass the click on to its control.
+    if (findSetting(target)) event.preventDefault()
+    if (pressed && target.matches('.play-hint-frame')) event.stopPropagation()
+    if (!target.closest('.term-note button')) show(pressed)
+    pressed = undefined
+  })
+  listen('pointercancel', () => {
+    pressed = undefined
+  })
+  listen('focusin', (_, target) => {
+    if (target.matches(':focus-visible')) show(findMarkedTerm(target), 'focus')
+  })
+  listen('keydown', (event) => {
+    // Escape closes only the note, and not the walkthrough around it.
+    if (open && open.by !== 'hover' && event.key === 'Escape') event.preventDefault()
+    show()
+  })
+  listen('scroll', (_, target) => {
+    if (open && target.contains(open.element))
+      show(open.by === 'focus' ? findMarkedTerm(open.element) : undefined, 'focus')
+  })
+  for (const type of ['resize', 'hashchange'] as const) listen(type, () => show())
+  return () => {
+    show()
+    listening.abort()
+  }
+}

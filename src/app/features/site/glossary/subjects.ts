@@ -1,0 +1,72 @@
+import type { Definition } from '../../../ui/terms/store.ts'
+import { glossaryTerms } from './glossary-terms.ts'
+import { listSymbols } from './symbols.ts'
+import type { TermFinder } from './term-finder.ts'
+
+/** Something on the page that the user asks about, with its explanation. */
+export interface Subject extends Definition {
+  readonly element: Element
+  readonly box: DOMRect
+  /** The control, if the subject is a setting's name. */
+  readonly control?: Element
+}
+
+const PICTURES = '.overview-system, .without-picture'
+
+export const distanceTo = ({ left, right, top, bottom }: DOMRect, { clientX: x, clientY: y }: MouseEvent): number =>
+  Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom))
+
+export function findMarkedTerm(target: Element): Subject | undefined {
+  const element = target.closest<HTMLElement>('.term')
+  const entry = element && glossaryTerms.find(({ term }) => term === element.dataset['term'])
+  return entry ? { ...entry, element, box: element.getBoundingClientRect() } : undefined
+}
+
+/** Returns the help of the setting that `target` names, followed by that of its chosen option. */
+export function findSetting(target: Element): Subject | undefined {
+  const element = target.closest('.control-label')
+  const control = element?.closest<HTMLElement>('.control[data-hint]')
+  if (!element || !control) return undefined
+  const chosen = control.querySelector('option:checked, .segment:has(:checked)')
+  const optionHelp = chosen?.closest<HTMLElement>('select, .segment')?.dataset['hint']
+  const text = `${control.dataset['hint']}${optionHelp ? `\n${chosen?.textContent}: ${optionHelp}` : ''}`
+  return { term: element.textContent, text, element, control, box: control.getBoundingClientRect() }
+}
+
+function* listWords(root: Element, finder: TermFinder): Generator<Subject> {
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT)
+  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+    const element = node.parentElement!
+    if (element.closest('.unseen, button')) continue
+    for (const use of finder.findAll(node.textContent ?? '')) {
+      const range = new Range()
+      range.setStart(node, use.start)
+      range.setEnd(node, use.end)
+      for (const box of range.getClientRects()) yield { ...use, element, box }
+    }
+  }
+}
+
+/**
+ * Finds the nearest symbol or term, marked or not, within `reach` pixels of a pointer in a picture or a sentence. It
+ * goes by position, because most parts of a picture take no pointer events.
+ */
+export function findNearby(event: MouseEvent, reach: number, lab: string, finder: TermFinder): Subject | undefined {
+  const target = event.target as Element
+  const root = target.closest(`${PICTURES}, .caption-text, .hint-box, .walkthrough-text`)
+  // Scissors are the only control without a word on it.
+  const isControl =
+    target.closest('a, button:not(.play-hint-frame), input, select, [role="slider"], [data-hint]') &&
+    !target.closest('.scene-link')
+  if (!root || isControl) return undefined
+  const symbols = listSymbols(lab).flatMap((symbol) =>
+    [...root.querySelectorAll(symbol.selector)].map((element) => ({
+      ...symbol,
+      element,
+      box: element.getBoundingClientRect(),
+    })),
+  )
+  return [...symbols, ...listWords(root, finder)]
+    .filter(({ box }) => box.width > 0 && distanceTo(box, event) <= reach)
+    .sort((a, b) => distanceTo(a.box, event) - distanceTo(b.box, event))[0]
+}
