@@ -94,6 +94,7 @@ test('a comparison links to its first difference, can be shrunk, and survives a 
     const parts = ['.run-head', '.d-drawing', '.caption-text'].map((part) => `[aria-label="Run ${run}"] ${part}`)
     await expect.poll(() => findCutParts(page, parts)).toEqual([])
   }
+  expect(await findCutParts(page, ['[data-param="arrivalRate"] .slider'])).toEqual([])
   await page.getByRole('tab', { name: 'Charts' }).click()
   await expect(difference).toBeInViewport()
   expect(errors).toEqual([])

@@ -124,6 +124,7 @@ function waitForStableDiagram(page: Page): Promise<void> {
 
 async function checkGeometry(page: Page, view: string, size: Size): Promise<void> {
   await page.setViewportSize({ width: size[0], height: size[1] })
+  if (size === PHONE && view === 'Overview') await page.locator('#view-diagram').click()
   const svg = page.locator('#view .d-drawing')
   await svg.waitFor({ timeout: 60_000 })
   await waitForStableDiagram(page)
@@ -254,7 +255,7 @@ for (const lab of catalog) {
     await checkViewport(page, lab, [800, 450], [...mainControls(page, lab), firstChart(page)])
     for (const size of NARROW_EMBED_SIZES) await checkViewport(page, lab, size, mainControls(page, lab))
     // A narrow embed shows one figure at a time.
-    await page.getByRole('tab', { name: 'Picture' }).click()
+    await page.getByRole('tab', { name: 'System' }).click()
     await expect(page.locator('.overview-system')).toBeInViewport({ ratio: 0.99 })
     await page.getByRole('tab', { name: 'Charts' }).click()
     await firstChart(page).scrollIntoViewIfNeeded()

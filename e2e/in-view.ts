@@ -53,3 +53,28 @@ export const measureControls = (page: Page, selector = FIRST_CONTROLS): Promise<
       return [x, y + scrolled, width, height].map(Math.round).join()
     }),
   )
+
+/** Names the main settings whose chosen option is larger than its menu. */
+export const findCutChoices = (page: Page): Promise<(string | null)[]> =>
+  page.locator('.main-group select').evaluateAll((menus: HTMLSelectElement[]) =>
+    menus.flatMap((menu) => {
+      const { content, height } = getComputedStyle(menu.parentElement!, '::after')
+      const isWhole = content.includes(menu.selectedOptions[0]!.text) && Number.parseFloat(height) <= menu.clientHeight
+      return isWhole ? [] : menu.ariaLabel
+    }),
+  )
+
+/** Describes the touch targets of the main settings that are under 44 px, or that overlap another. */
+export const findPoorTargets = (page: Page): Promise<string[]> =>
+  page
+    .locator('.main-group :is(.control-label, .slider input, .number-field, button, select, .segment):visible')
+    .evaluateAll((targets) => {
+      const boxes = targets.map((target) => target.getBoundingClientRect())
+      const overlap = (a: DOMRect, b: DOMRect): boolean =>
+        a !== b && Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top) > 0.5
+      return boxes.flatMap((box, i) =>
+        Math.min(box.width, box.height) < 43.5 || boxes.some((other) => overlap(box, other))
+          ? `${targets[i]!.outerHTML.slice(0, 90)}: ${box.width} x ${box.height}`
+          : [],
+      )
+    })

@@ -326,7 +326,7 @@ test.describe('on a phone', () => {
         if (step.stepThrough) {
           await page.getByRole('tab', { name: 'Diagram' }).tap()
           await expect(page.locator('#view .step-diagram')).toBeInViewport()
-          await page.getByRole('tab', { name: 'Picture' }).tap()
+          await page.getByRole('tab', { name: 'System' }).tap()
         }
         if (step.turn) await solveWithPointer(page, await fingerOf(page), step.turn)
         else await skipToResult(page, step)

@@ -54,7 +54,7 @@ export async function compareSettings(page: Page): Promise<void> {
 }
 
 /** Shows one of a phone's figures. */
-export const showFigure = (page: Page, name: 'Diagram' | 'Picture' | 'Charts'): Promise<void> =>
+export const showFigure = (page: Page, name: 'Diagram' | 'System' | 'Charts'): Promise<void> =>
   page.getByRole('tab', { name, exact: true }).click()
 
 /** The link to Play, Lesson or Practice. */

@@ -28,13 +28,15 @@ test.describe('on a phone', () => {
     await expect(page.getByRole('slider', { name: 'Position in the run' })).toBeVisible()
     await expect(page.getByRole('slider', { name: 'Arrival rate' })).toBeVisible()
     await page.getByRole('slider', { name: 'Arrival rate' }).press('ArrowRight')
-    await expect(button(page, 'Reset Arrival rate')).toBeVisible()
+    await page.locator('[data-param="arrivalRate"] label').tap()
+    await button(page, 'Reset Arrival rate').tap()
+    await expect(page.locator('.control[data-changed]')).toHaveCount(0)
     await page.getByRole('tab', { name: 'Log' }).tap()
     await expect(page.getByRole('searchbox', { name: 'Filter the log' })).toBeVisible()
     const sizes = await page
       .locator(
         '.playback button, .playback select, .top-bar .icon-button, .column-head button:visible, ' +
-          '.main-group :is(.button, .slider, .number-field, .reset-arrow), .comparison-row input',
+          '.main-group :is(.button, .slider, .number-field, .reset-arrow):visible, .comparison-row input',
       )
       .evaluateAll((elements) => elements.map((element) => element.getBoundingClientRect().height))
     expect(sizes.length).toBeGreaterThan(8)
@@ -83,6 +85,7 @@ test.describe('on a phone', () => {
     await button(page, 'Take backend down').tap()
     await runUntil(page, page.locator('.overview-diagram .d-current[data-state="open"]'))
     await runFor(page, 500)
+    await showFigure(page, 'Diagram')
     const viewBox = await page.locator(diagram).getAttribute('viewBox')
     await button(page, 'Previous transition').tap()
     await expect(page.getByTestId('guard')).toContainText('Closed → Open')
@@ -96,7 +99,7 @@ test.describe('on a phone', () => {
     await runUntil(page, page.locator('.without-account[data-kind="helps"]'))
     await expectWhole(diagram, '.without-account')
     await expect(page.locator(diagram)).toHaveAttribute('viewBox', viewBox!)
-    await showFigure(page, 'Picture')
+    await showFigure(page, 'System')
     await expectWhole('.without-picture:first-child', '.without-account')
     await showFigure(page, 'Diagram')
     await page.locator('.overview-diagram .d-label', { hasText: 'succeeded' }).tap()
@@ -123,13 +126,13 @@ test.describe('on a phone', () => {
 
   test('the hint’s own button is in view, and leads the experiment to its conclusion', async ({ page }) => {
     await openAt(page, '/rate-limiting/play', 3000)
-    await button(page, 'Play').tap()
     const marked = page.locator('.play-hint [data-marked]')
     for (const step of ['1 of 2', '2 of 2']) {
       await runUntil(page, page.locator('.play-hint', { hasText: step }))
       const { y, height } = (await marked.boundingBox())!
       expect(y + height).toBeLessThan((await page.locator('.playback').boundingBox())!.y)
       await marked.tap()
+      await expect(button(page, 'Pause')).toBeVisible()
     }
     await runUntil(page, page.locator('.play-conclusion'))
   })
@@ -169,7 +172,7 @@ test('at 200% zoom, the picture is whole beside the controls in Play, a lesson a
   for (const address of ['push-or-pull/play?at=1000', 'circuit-breaker?lesson=1', 'rate-limiting?task=2.3']) {
     await page.goto('about:blank')
     await page.goto(`./#/${address}`)
-    if (address.includes('/play')) await showFigure(page, 'Picture')
+    if (address.includes('/play')) await showFigure(page, 'System')
     const picture = page.locator('#main :is(.overview-system, .step-pictures)')
     await expect(picture, address).toBeInViewport({ ratio: 0.99 })
     const { x, width } = (await picture.boundingBox())!

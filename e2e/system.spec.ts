@@ -267,6 +267,7 @@ for (const [screen, viewport] of [...screens, ['narrow', { width: 320, height: 6
     await page.emulateMedia({ colorScheme: screen === 'laptop' ? 'dark' : 'light' })
     await openAt(page, '/system/shop', 3000)
     const firstScreen = ['.graph-frame', '.caption-text', '.edit-bar', '.journey ol', '#results-charts']
+    if (screen === 'phone') firstScreen.push('.slider')
     if (screen !== 'narrow') await expect.poll(() => findCutParts(page, firstScreen)).toEqual([])
     await part(page, 'Service orders').click()
     await button(page, 'Inject errors').click()

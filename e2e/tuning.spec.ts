@@ -60,7 +60,7 @@ test('on a phone, the trade-off is in Charts, follows the keyboard, and returns 
   await page.locator('[data-param="capacity"]').getByRole('slider').press('End')
   await expect(page.getByTestId('guard')).toContainText(/held 9,9\d\d\stokens/)
   expect(await band.evaluate((box) => box.clientHeight)).toBe(height)
-  await showFigure(page, 'Picture')
+  await showFigure(page, 'System')
   await expect(page.locator('.without-pictures')).toContainText('allowed')
   await expect(page.locator('.without-pictures')).not.toContainText(/\d\s(allowed|rejected)/)
 

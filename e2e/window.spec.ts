@@ -8,7 +8,7 @@ import { HintFollower } from '../tests/conclusions/hint-follower.ts'
 import { SEED, sampleOf } from '../tests/sample.ts'
 import { catalog } from './catalog.ts'
 import { test } from './fixtures.ts'
-import { findCutParts, measureControls } from './in-view.ts'
+import { findCutChoices, findCutParts, findPoorTargets, measureControls } from './in-view.ts'
 import { button, collectErrors, openAt, openLab, release, showFigure } from './page.ts'
 import { DESKTOP, HALF_SCREEN, LAPTOP, PHONE, TABLET } from './windows.ts'
 
@@ -57,6 +57,9 @@ async function expectInView(page: Page, size: Size, when: string, parts?: readon
     for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame)
   })
   const layout = await page.locator('.workbench').getAttribute('data-layout')
+  // A phone opens with the picture. A real click would scroll the page.
+  if (layout === 'phone' && (parts ?? ALWAYS).includes(DIAGRAM))
+    await page.locator('#view-diagram').dispatchEvent('click')
   await expect
     .configure({ soft: true })
     .poll(() => findCutParts(page, parts ?? IN_VIEW[layout!]!), `${when} at ${size.width} x ${size.height}`)
@@ -87,8 +90,11 @@ for (const [index, lab] of catalog.entries()) {
 
     await openLab(page, linkTo(lab, user))
     await expectInView(page, LAPTOP, 'tabs', ['.stage .tab'])
+    await expectInView(page, PHONE, 'first figure', ['.overview-system .view-pane', '.switcher'])
+    expect.soft(await findPoorTargets(page)).toEqual([])
     for (const size of [LAPTOP, HALF_SCREEN, PHONE]) {
       await expectInView(page, size, 'opening')
+      expect.soft(await findCutChoices(page)).toEqual([])
       await expectStill(size, 'at the opening')
     }
 
@@ -102,7 +108,7 @@ for (const [index, lab] of catalog.entries()) {
     }
 
     if (lab.id === 'circuit-breaker') {
-      await page.locator('.play-conclusion > button').click()
+      await page.locator('.play-conclusion > button').click({ position: { x: 2, y: 2 } })
       const reset = (await page.getByRole('button', { name: 'Reset zoom' }).boundingBox())!
       const firstTick = (await page.locator('.chart-axis text:visible').first().boundingBox())!
       expect(firstTick.x).toBeGreaterThanOrEqual(reset.x + reset.width)

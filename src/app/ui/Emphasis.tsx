@@ -1,8 +1,5 @@
-const UNITS =
-  'ms|s|min|h|d|MiB|Mbit/s|CPUs?|' +
-  '(?:byte|call|evaluation|instance|item|message|node|packet|pod|request|round|thread|token|worker)s?'
-/** A number with its unit, or a duration in two units. */
-export const QUANTITY = new RegExp(`(\\d(?:[\\d,.]*\\d)? (?:${UNITS})\\b(?: \\d+ (?:s|min|h)\\b)?)`)
+import { QUANTITY, UNITS } from './quantity-pattern.ts'
+
 const UNIT_AFTER_BOLD = new RegExp(`(\\d)\\*\\* (${UNITS})\\b`, 'g')
 
 /** Renders text in which each number stays on one line with its unit. The spaces stay plain, for copying and searching. */

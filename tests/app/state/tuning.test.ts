@@ -6,6 +6,8 @@ import {
   describeHint,
   type HintStage,
   nextHintStage,
+  STEP_LABELS,
+  selectStepAction,
   suggestNext,
 } from '../../../src/app/features/play/summary/hint.ts'
 import { startBaselineRun } from '../../../src/app/state/lesson/baseline-run.ts'
@@ -231,8 +233,8 @@ test('the hint leads through the experiment, Without and the replay, and starts 
 })
 
 test.each([
-  [{ done: 0, isEnding: true }, 'Press **Play** to continue.'],
-  [{ done: 1, isEnding: true }, 'Press **Play** to see the conclusion.'],
+  [{ done: 0, isEnding: true }, 'Press **Resume** to continue.'],
+  [{ done: 1, isEnding: true }, 'Press **Resume** to see the conclusion.'],
   [{ done: 0, gesture: { set: 'slowdown', to: 6 }, isShort: true }, 'Not there yet. Set **Consumer slowdown**'],
   [{ done: 1 }, 'whether the queue drains.'],
 ] as const)('the hint of a run that is paused at %o says “%s”', (experiment, text) => {
@@ -287,6 +289,26 @@ test.each([
   expect(frame().position.time > 8000).toBe(wasPlaying)
 })
 
+test.each([
+  [{ gesture: { set: 'slowdown', to: 6 } }, 'Do it'],
+  [{ gesture: { press: 'stop' } }, 'Do it'],
+  [{ gesture: { set: 'slowdown', to: 6 }, isRestoring: true, isBlocked: true }, 'Restore'],
+  [{}, 'Resume'],
+  [{ isOverdue: true }, 'Start over'],
+] as const)('at %o, a phone’s hint names only its own button, %s', (progress, label) => {
+  const paused = { ...session(), playing: false, frame: { ...frame(), experiment: { done: 0, ...progress } } }
+  expect(describeHint('experiment', lab, paused, true)?.match(/\*\*.+?\*\*/g)).toEqual([`**${label}**`])
+  expect(STEP_LABELS[selectStepAction(paused)]).toBe(label)
+})
+
+test('the hint does not ask for an action that is about to be replayed', () => {
+  const scenario = { ...frame().scenario, acts: [{ at: 60_000, set: { slowdown: 6 } }] }
+  const experiment = { done: 0, gesture: { set: 'slowdown', to: 6 } }
+  const replaying = { ...session(), playing: true, frame: { ...frame(), experiment, scenario } }
+  expect(describeHint('experiment', lab, replaying)).toContain('replay by themselves')
+  expect(selectStepAction(replaying)).toBe('wait')
+})
+
 test('a lesson’s playback waits for its baseline', async () => {
   held = []
   const stop = startBaselineRun()
@@ -301,7 +323,7 @@ test('a lesson’s playback waits for its baseline', async () => {
 test('a design’s hint says that a fault in a paused run needs Play', async () => {
   const hint = () => describeDesignHint(lab, { ...session(), design: 'stateDiagram-v2' })
   await act(() => triggerAction('stop'))
-  expect(hint()).toContain('Press **Play**')
+  expect(hint()).toContain('Resume it')
   await act(() => seek(5000))
   expect(hint()).toContain('Why?')
 })

@@ -26,7 +26,8 @@ export function findMarkedTerm(target: Element): Subject | undefined {
 export function findSetting(target: Element): Subject | undefined {
   const element = target.closest('.control-label')
   const control = element?.closest<HTMLElement>('.control[data-hint]')
-  if (!element || !control) return undefined
+  // Without and a dialog's options are not settings of the run, and their names operate them.
+  if (!element || !control || control.matches(':is(.without-switch, dialog) .switch-row')) return undefined
   const chosen = control.querySelector('option:checked, .segment:has(:checked)')
   const optionHelp = chosen?.closest<HTMLElement>('select, .segment')?.dataset['hint']
   const text = `${control.dataset['hint']}${optionHelp ? `\n${chosen?.textContent}: ${optionHelp}` : ''}`

@@ -8,7 +8,7 @@ const symbols: readonly PictureSymbol[] = [
     term: 'Scissors',
     selector: '.scene-handle',
     text: 'Cuts this network link, so that its messages are lost.',
-    labs: ['distributed-lock', 'split-brain', 'hierarchical-control', 'push-or-pull', 'without-consensus'],
+    labs: ['distributed-lock', 'split-brain', 'hierarchical-control', 'push-or-pull'],
   },
   {
     term: 'Heart',

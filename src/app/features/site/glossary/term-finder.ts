@@ -1,4 +1,4 @@
-import { QUANTITY } from '../../../ui/Emphasis.tsx'
+import { QUANTITY } from '../../../ui/quantity-pattern.ts'
 import type { TermUse } from '../../../ui/terms/store.ts'
 import { type GlossaryTerm, glossaryTerms } from './glossary-terms.ts'
 

@@ -1,0 +1,90 @@
+import { expect, type Locator, type Page } from '@playwright/test'
+import { lesson } from '../src/labs/circuit-breaker/course/steps.ts'
+import { test } from './fixtures.ts'
+import { findCutChoices, findCutParts, findPoorTargets } from './in-view.ts'
+import { runFor, runUntil } from './lockstep.ts'
+import { button, collectErrors, findViolations, openAt, openTool, showFigure } from './page.ts'
+import { PHONE, TOUCH_PHONE } from './windows.ts'
+
+const noteOf = (page: Page): Locator => page.locator('.term-note')
+
+test('hover and focus define a term, and its sentence stays until it has been read', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play?acts=3000:kill', 2500)
+  const caption = page.locator('.caption-text')
+  await button(page, 'Resume').click()
+  await caption.locator('[data-term="closed"]').hover()
+  await expect(noteOf(page)).toContainText('calls pass through')
+  const sentence = (await caption.textContent())!
+  await runUntil(page, page.locator('.d-current[data-state="open"]'))
+  await runFor(page, 500)
+  await expect(caption).toHaveText(sentence)
+  expect(await findViolations(page, '.caption, .play-hint, .term-note')).toEqual([])
+  await page.mouse.move(0, 0)
+  await expect(caption).not.toHaveText(sentence)
+
+  await button(page, 'Show me what happened').press('Enter')
+  const term = page.locator('.walkthrough [data-term="backend"]')
+  await term.focus()
+  await expect(noteOf(page)).toContainText('The service that does the work')
+  await page.keyboard.press('Escape')
+  await expect(noteOf(page)).toBeHidden()
+  await expect(term).toBeFocused()
+})
+
+test('a lesson’s goal is not judged before an attempt', async ({ page }) => {
+  await page.goto(`./#/circuit-breaker?lesson=${lesson.steps.findIndex(({ key }) => key === 'tipping-point') + 1}`)
+  await button(page, 'Skip to it').click()
+  await expect(page.locator('.turn-verdict-title')).toContainText('Starting point')
+})
+
+test.describe('on a phone', () => {
+  test.use(TOUCH_PHONE)
+
+  test('one tap explains a term, symbol, setting or state, and changes nothing', async ({ page }) => {
+    const errors = collectErrors(page)
+    const expectNote = async (target: Locator, text: string): Promise<void> => {
+      await target.tap()
+      await expect(noteOf(page)).toContainText(text)
+      await expect(noteOf(page)).toBeInViewport({ ratio: 1 })
+      await noteOf(page).tap()
+      await expect(noteOf(page)).toBeHidden()
+    }
+    await openAt(page, '/distributed-lock/play', 3000)
+    for (const size of [{ width: 750, height: 342 }, PHONE]) {
+      await page.setViewportSize(size)
+      await expect.poll(() => findCutParts(page, ['[data-object="storage"]', '.play-hint', '.play-hint a'])).toEqual([])
+      expect((await page.locator('#view').boundingBox())!.y, 'two rows of navigation').toBeLessThan(100)
+      expect([...(await findPoorTargets(page)), ...(await findCutChoices(page))]).toEqual([])
+    }
+    await expectNote(page.locator('.play-hint .term', { hasText: 'fencing' }), 'Storage rejects writes')
+    await expectNote(page.locator('.lock-gate .scene-chip'), 'at least this number')
+    await expectNote(page.locator('.scene-name', { hasText: 'Storage' }), 'holds the shared data')
+    await expectNote(page.locator('[data-param="ttl"] .control-label'), 'Time to live')
+    await expectNote(page.locator('[data-param="fencing"] .control-label'), 'Registered by service:')
+    await expect(page.locator('.control[data-changed]')).toHaveCount(0)
+    await showFigure(page, 'Diagram')
+    await page.locator('.d-drawing [data-state="extended"]').tap()
+    await expect(page.getByRole('tooltip')).toContainText('The holder has extended')
+    await button(page, 'View options').tap()
+    await expect(page.getByRole('menu')).toContainText(/Scissors.*Heart/)
+
+    await openAt(page, '/split-brain/play', 1000)
+    await expectNote(page.locator('.main-group .switch-row label'), 'Check quorum')
+    await expect(page.locator('.control[data-changed]')).toHaveCount(0)
+    expect(errors).toEqual([])
+  })
+
+  test('Tools leads to the lesson, the tasks and the glossary', async ({ page }) => {
+    await openAt(page, '/circuit-breaker/play', 1000)
+    for (const [tool, content] of [
+      ['Lesson', '[data-step-screen]'],
+      ['Practice', 'button.lab-tab'],
+      ['Glossary', '.terms'],
+    ] as const) {
+      await openTool(page, tool)
+      await expect(page.locator(content)).toBeVisible()
+      await page.goBack()
+      await page.locator('.play-hint').waitFor()
+    }
+  })
+})
