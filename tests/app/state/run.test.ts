@@ -363,9 +363,9 @@ test('a scheduled action fires on time and survives earlier actions, and each ed
     [() => seek(2000), [], params?.['rate']],
     [() => addActs([planned]), [5000], params?.['rate']],
     [() => triggerAction('oil'), [2000, 5000], params?.['rate']],
-    [() => changeAction(1, { start: 1000, end: undefined }), [1000, 2000], 40],
-    [() => removeAction(1), [1000], 40],
-    [() => removeAction(0), [], params?.['rate']],
+    [() => changeAction('rate 1', { start: 1000, end: undefined }), [1000, 2000], 40],
+    [() => removeAction('oil 1'), [1000], 40],
+    [() => removeAction('rate 1'), [], params?.['rate']],
     [undo, [1000], 40],
   ]
   for (const [step, acts, rate] of steps) {
