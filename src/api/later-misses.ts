@@ -8,9 +8,9 @@ import { type AnyRun, isWithinGoal, readVerdictValue } from '../experiment/condi
 
 /** Checkpoints in a row at which a level must miss its goal, before and after the horizon. */
 const STREAK = { near: 3, far: 10 }
-/** A total has changed its pace if it grows this many times as fast as before. */
+/** A total has changed its pace if it grows this many times as fast in one period as in another. */
 const SPEED_UP = 2
-/** After the horizon, fewer outcomes than this can be chance. */
+/** In a long run, fewer outcomes than this can be chance. */
 const MIN_OUTCOMES = 10
 
 /**
@@ -24,11 +24,19 @@ export function watchLaterMiss(lab: AnyLab, run: AnyRun, goal: Goal, horizon: Mi
   const history = [trial]
   let streak = 0
 
+  const findHalfway = () => history.findLast(({ at }) => at <= run.now / 2) ?? trial
+
   function hasSpedUp(value: number): boolean {
     const isNear = run.now <= horizon
-    const before = (isNear ? trial : history.findLast(({ at }) => at <= run.now / 2)) ?? trial
+    const before = isNear ? trial : findHalfway()
     const expected = (before.value * run.now) / Math.max(1, before.at)
     return value > SPEED_UP * expected + (isNear ? 0 : MIN_OUTCOMES)
+  }
+
+  /** A total that passes its bound and then levels off belongs to an incident that outlasted the trial. */
+  function hasLevelledOff(value: number): boolean {
+    const halfway = findHalfway().value
+    return !isWithinGoal(goal, halfway) && halfway - trial.value > SPEED_UP * (value - halfway) + MIN_OUTCOMES
   }
   return () => {
     history.push(read())
@@ -37,7 +45,7 @@ export function watchLaterMiss(lab: AnyLab, run: AnyRun, goal: Goal, horizon: Mi
     const isKnown = covers === 'latest' ? unfinished && Number.isFinite(value) : !Number.isNaN(value)
     streak = isKnown && !isWithinGoal(goal, value) ? streak + 1 : 0
     if (streak === 0) return false
-    if (covers === 'total') return hasSpedUp(value)
+    if (covers === 'total') return hasSpedUp(value) || hasLevelledOff(value)
     if (run.now <= horizon) return streak >= STREAK.near
     // A peak keeps every chance event.
     return streak >= STREAK.far && (covers === 'now' || unit === 'share' || value === UNFINISHED)

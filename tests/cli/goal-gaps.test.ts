@@ -83,6 +83,16 @@ describe('a passed goal', () => {
     expect([kind, (await sim(`${options} --until ${at}`)).status]).toEqual(['later', 5])
   })
 
+  test.each([
+    ['circuit-breaker', '--set openWait=5m --act 5s:kill --act 15s:heal --goal unserved:atMost:400'],
+    ['distributed-lock', '--set ttl=5m --act 10s:crash --goal gaveUp:atMost:40'],
+  ])('is followed to the end of an incident that outlasts the trial: %s %s', async (lab, settings) => {
+    const options = `${play(lab)} ${settings} --seeds 1`
+    const [{ at, kind }] = await gapsOf(`${options} --until 1m`)
+    expect([kind, (await sim(`${options} --until ${at}`)).status]).toEqual(['later', 5])
+    expect(at).toBeGreaterThan(300_000)
+  })
+
   test('on a percentile names the waits that timed out', async () => {
     const options = `${play('distributed-lock')} --set ttl=60s --act 10s:crash --until 1m --goal runP95:atMost:2000`
     expect(await gapsOf(`${options} --seeds 1`)).toContainEqual({
