@@ -139,6 +139,11 @@ test.each([
   [LOST_SIGNAL, 'The green signal was lost'],
   [`${CONSUL_WAN}&at=40000`, 'at least 6 probe intervals of 5 s'],
   [SLOW_AIMD, 'adds only 0.1/s to each producer’s rate every 5 s'],
+  ['distributed-lock?ttl=30000&acts=30000:loseRelease&at=50000', '30 s TTL'],
+  [
+    'autoscaling?policy=hpa&minInstances=3&hpaDownWindow=300000&hpaCpu=0.8&acts=30000:rate=50&at=70000',
+    'by the minimum',
+  ],
   ['distributed-lock?ttl=60000&acts=10000:crash&at=30000', '1 min TTL'],
   ['distributed-lock?service=election&acts=20000:crash&at=30000', 'unchanged for 15 s'],
 ])('Why names the setting that decides in %s', async (address, text) => {

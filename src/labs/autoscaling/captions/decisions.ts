@@ -95,7 +95,8 @@ export function describeHpaRule(last: Evaluation): string {
     `${exact < wanted ? `, rounded up to ${wanted}` : ''}`
   const recommendation =
     Math.ceil(exact) === wanted ? formula : `${formatCount(wanted, 'pods')} from a ratio of ${ratio}`
-  const limit = limitExplanations[why]
+  // Kubernetes stabilizes first, but at the minimum no window would let the count fall.
+  const limit = why === 'ScaleDownStabilized' && current === last.min ? 'the minimum' : limitExplanations[why]
   return `The HPA recommends ${recommendation}${limit ? `, but is held at ${current} by ${limit}` : ''}.`
 }
 

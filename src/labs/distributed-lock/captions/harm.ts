@@ -1,4 +1,4 @@
-import { formatDuration, formatNumber, formatRoundedDuration } from '../../../base/units.ts'
+import { formatDuration, formatNumber, formatRoundedDuration, type Millis } from '../../../base/units.ts'
 import type { Cause, DecisionEvidence } from '../../../contract/account.ts'
 import { selectTone } from '../../../contract/caption.ts'
 import type { RunState } from '../../../contract/run-state.ts'
@@ -85,13 +85,23 @@ const expiry = defineEvent([life.expires, life.invalid], {
   ],
 })
 
+/** Names the TTL, if it alone has kept the lock from a client since it began to wait. */
+function describeUnrenewedLock(world: LockWorld, client: number, since: Millis): string {
+  const holder = world.groundTruth.holder[actorOf(world, client).lock.resource]
+  if (!holder || holder === client) return ''
+  const { renewedAt, ttl } = actorOf(world, holder).obstacles
+  return ttl > 0 && renewedAt < since ? `, while client ${holder} kept the lock on its ${formatDuration(ttl)} TTL` : ''
+}
+
 const timeout = defineEvent([clientParts.givesUp], {
   account: ({ values: { client, waited } }, { now, world }) => ({
     causes: listCauses(
       `Client ${client} got no lock`,
       findSetback(actorOf(world, client).obstacles, now, now - waited),
     ),
-    rule: `Client ${client} reached its acquire timeout after ${formatRoundedDuration(waited)}.`,
+    rule:
+      `Client ${client} reached its acquire timeout after ${formatRoundedDuration(waited)}` +
+      `${describeUnrenewedLock(world, client, now - waited)}.`,
   }),
 })
 
