@@ -117,7 +117,12 @@ async function testPeriod(
   const { combined, lastResort, likely } = rules.listSuspects(specOfLab(request.lab), record)
   for (const groups of [likely, lastResort, combined]) {
     const confirmed = await confirmGroups(groups, screen, measureWhole)
-    if (confirmed.length > 0) return confirmed
+    if (confirmed.length === 0) continue
+    if (groups === combined || confirmed.some(({ removed }) => removed >= NEARLY_ALL)) return confirmed
+    // A call that hangs also exhausts its caller's workers, which explains only part of the harm.
+    const waits = combined.map((group) => group.filter(({ isUnlimitedWait }) => isUnlimitedWait))
+    const further = await confirmGroups(waits, screen, measureWhole)
+    return [...confirmed, ...further].sort((a, b) => b.removed - a.removed).slice(0, MAX_WEAKNESSES)
   }
   return []
 }

@@ -138,6 +138,8 @@ export interface Inspection {
 export interface SuspectedWeakness {
   /** Whether it is a mechanism that the run recorded in action, as opposed to capacity or a missing mechanism. */
   readonly hasActed?: boolean
+  /** Its calls have no timeout, and none of them failed. */
+  readonly isUnlimitedWait?: boolean
   /** What the run recorded: "the pool of 5 connections from api to db ran out". */
   readonly text: string
   /** Completes "a replay with …". */

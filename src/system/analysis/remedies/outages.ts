@@ -7,6 +7,7 @@ import { isCall, limitTime, type RemedyEvidence, safeTimeout } from '../../mecha
 import { expectedLatencies } from '../../model/expected.ts'
 import type { EdgePlan, Plan } from '../../model/plan.ts'
 import { plainTitle } from '../../model/titles.ts'
+import { listUnlimitedQueries } from '../unlimited-queries.ts'
 
 function describeOutage({ services }: Plan, fault: FaultSpec): string | undefined {
   const { callee, kind, operation, replicas, value } = fault
@@ -26,8 +27,8 @@ export const listOutages = (plan: Plan): readonly Outage[] =>
     return condition ? { from: fault.at, to: fault.at + (fault.for ?? Infinity), condition } : []
   })
 
-/** Whether a fault makes a typical call take longer than any healthy one. Hardly any request can do without its database. */
-function hangs(
+/** Whether a fault makes a typical call take longer than any healthy one. */
+function delays(
   plan: Plan,
   edge: EdgePlan,
   { kind, replicas = Infinity, set = {}, targets, value }: FaultSpec,
@@ -37,8 +38,13 @@ function hangs(
   const isSlowed = kind === 'slow' && replicas >= spec.replicas && (targets.includes(name) || targets.includes(key))
   const serviceTime = isSlowed ? value * timing.serviceTime : Number(set[`${key}.serviceTime`] ?? 0)
   const time = serviceTime + 2 * Number(set[`${edge.key}.latency`] ?? 0)
-  return time > expectedLatencies(plan)[edge.index]!.longest && inferStores(plan.spec)[edge.to] !== 'database'
+  return time > expectedLatencies(plan)[edge.index]!.longest
 }
+
+/** Hardly any service can do without its database, so a hung one counts for the callers of that service. */
+const hangs = (plan: Plan, edge: EdgePlan, fault: FaultSpec): boolean =>
+  inferStores(plan.spec)[edge.to] !== 'database' &&
+  [edge, ...listUnlimitedQueries(plan, edge)].some((call) => delays(plan, call, fault))
 
 /** Lets the callers of a dependency that is wholly down, or that hangs, fail fast, and respond without it. */
 export function proposeFallback(evidence: RemedyEvidence): Remedy | undefined {

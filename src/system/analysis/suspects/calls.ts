@@ -7,6 +7,7 @@ import { expectedLatencies } from '../../model/expected.ts'
 import type { EdgePlan } from '../../model/plan.ts'
 import { listUpstreamEdges } from '../../model/symptoms.ts'
 import { edgeSpec } from '../../model/topology.ts'
+import { listUnlimitedQueries } from '../unlimited-queries.ts'
 import { AMPLE, type Recorded, type Rule } from './rule.ts'
 
 // Suspects among the settings of a call.
@@ -151,11 +152,16 @@ const requiredCall: Rule<EdgePlan> = (edge, recorded) => {
 /** When a required call hangs, a timeout alone turns late requests into failed ones, and a fallback alone is never used. */
 const hungRequiredCall: Rule<EdgePlan> = (edge, recorded) => {
   const timeout = longTimeout(edge, recorded)
-  const fallback = requiredCall(edge, recorded)
+  const { diagnosed, plan } = recorded
+  const nameOf = ({ to }: EdgePlan): string => plan.services[to]!.name
+  // To its callers, a service hangs when its database does.
+  const waitsForCause = listUnlimitedQueries(plan, edge).some((query) => diagnosed.includes(nameOf(query)))
+  const fallback = requiredCall(edge, waitsForCause ? { ...recorded, diagnosed: [nameOf(edge)] } : recorded)
   if (!timeout || !fallback) return false
   return {
     // A timeout that is longer than the hang records nothing, so the diagnosis is the evidence.
     evidence: 1 + timeout.evidence,
+    isUnlimitedWait: edge.timeout === Infinity && countFailed(edge, recorded) === 0,
     text: `${timeout.text}, and ${fallback.text}`,
     replay: `a fallback and ${timeout.replay}`,
     set: { ...timeout.set, ...fallback.set },
