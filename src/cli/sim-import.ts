@@ -57,7 +57,9 @@ export function readLabFiles(inputs: readonly string[], importers: readonly Impo
   // NGINX includes files of any name, such as proxy_params and sites-enabled/example.org. Spring reads properties like YAML.
   const isSource = (name: string): boolean =>
     !name.startsWith('.') &&
-    (types.includes('.conf') || [...types, '.properties'].includes(extname(name).toLowerCase()))
+    (types.includes('.conf') ||
+      name === 'Kustomization' ||
+      [...types, '.properties'].includes(extname(name).toLowerCase()))
   const files = inputs.map(splitImport).flatMap(({ path, wanted }) => {
     if (!isFolder(path)) return [{ name: path, text: readTextFile(path, maxLength), wanted }]
     const folder = `The folder ${quoteUntrusted(path)}`
@@ -73,7 +75,7 @@ export function readLabFiles(inputs: readonly string[], importers: readonly Impo
     // A file that is unreadable, too large or binary counts as empty, and so is named and skipped.
     return names.map((name) => {
       const text = tryReading(() => readTextFile(name, maxLength)) ?? ''
-      return { name, text: text.includes('\0') ? '' : text, wanted, isInFolder: true }
+      return { name, text: text.includes('\0') ? '' : text, wanted, isInFolder: true, isFound: true }
     })
   })
   if (files.length === 0)

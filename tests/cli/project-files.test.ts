@@ -126,6 +126,28 @@ describe('Spring Boot files', () => {
     expect([params.openWait, messages]).toEqual([7000, expect.not.stringContaining('Not among')])
   })
 
+  test.each([
+    ['config/application.yml', 'src/main/resources/application.properties'],
+    ['application.yml', 'src/main/resources/config/application.yml'],
+    ['config/application.yml', 'application.properties'],
+    ['application.yml', 'bootstrap.yml'],
+  ])('%s overrides %s', async (winner, loser) => {
+    const wait = `${key}.waitDurationInOpenState`
+    const files = { [winner]: `${wait}: 7s`, [loser]: wait + (loser.endsWith('.yml') ? ': 1s' : '=1s') }
+    expect((await readFolder('circuit-breaker', files)).params.openWait).toBe(7000)
+  })
+
+  test('a profile that the base does not activate applies only if it is chosen, or has the only breaker', async () => {
+    const active = 'spring.profiles.active: prod\n'
+    const files = { 'application.yml': active + base('7s'), 'application-test.yml': base('1s') }
+    expect(await readFolder('circuit-breaker', files)).toMatchObject({
+      params: { openWait: 7000 },
+      messages: expect.stringContaining('not imported: application-test.yml.'),
+    })
+    expect((await read('circuit-breaker', files)).params.openWait).toBe(1000)
+    expect((await readFolder('circuit-breaker', { ...files, 'application.yml': active })).params.openWait).toBe(1000)
+  })
+
   test('an import that was not given is named', async () => {
     const { messages } = await read('circuit-breaker', { 'application.yml': imports('classpath:breaker.yml') })
     expect(messages).toContain('loads it: classpath:breaker.yml')
@@ -434,6 +456,19 @@ spec:
       params: { hpaCpu: 0.8 },
       messages: expect.stringContaining(notice),
     })
+  })
+
+  test.each(['kustomization.yaml', 'Kustomization'])('no used or unused patch of a %s is read', async (name) => {
+    const pods = 'selector: {}, template: { spec: { containers: [{ name: shop }] } }'
+    const files = {
+      'base/hpa.yaml': whole,
+      'base/shop.yaml': `apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: shop }\nspec: { ${pods} }`,
+      [`prod/${name}`]: 'resources: [../base]\npatches: [{ path: patches/hpa.yaml }]',
+      'prod/patches/hpa.yaml': change,
+      'prod/patches/unused.yaml': change,
+    }
+    expect((await readFolder('autoscaling', files)).params).toMatchObject({ maxInstances: 8, hpaCpu: 0.5 })
+    expect((await readFolder('system', files)).params.spec).toContain('min: 2, max: 8')
   })
 
   test('an HPA without behavior replaces the preset’s scale-down window with the controller’s', async () => {

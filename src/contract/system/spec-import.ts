@@ -10,7 +10,8 @@ export const isEnvFile = (path: string): boolean =>
 
 /** Whether an import of a folder looks at the file with this name. */
 export const isFolderSource = (name: string): boolean =>
-  isEnvFile(name) || /^[^.].*\.(?:ya?ml|jsonl?|ndjson|mmd|mermaid|conf|conf\.template|cfg)$|^Caddyfile$/i.test(name)
+  isEnvFile(name) ||
+  /^[^.].*\.(?:ya?ml|jsonl?|ndjson|mmd|mermaid|conf|conf\.template|cfg)$|^(?:Caddyfile|Kustomization)$/i.test(name)
 
 /** Whether an import of a folder looks into the subfolder with this name. */
 export const isSearchedFolder = (name: string): boolean => !/^\.|^(?:node_modules|vendor|venv)$/.test(name)

@@ -1,8 +1,8 @@
 import { groupBy } from '../../base/group-by.ts'
 import { findNearest, folderOf } from '../syntax/paths.ts'
-import { formatOf, hasSpringName, type ProjectFile, stemOf } from '../syntax/project.ts'
+import { formatOf, hasSpringName, type ProjectFile, springProfileOf, stemOf } from '../syntax/project.ts'
 import { parseConfig } from './config.ts'
-import { readApplicationName } from './spring.ts'
+import { listActiveProfiles, readApplicationName } from './spring.ts'
 import { isDefaultFile, isVariantOf, listImportedFiles } from './spring-files.ts'
 
 // Which Spring Boot files belong to which application. A module has its application.yml. In a repository of Spring Cloud
@@ -39,6 +39,11 @@ const moduleOf = (file: ProjectFile): string =>
     .replace(/(?:^|\/)config$/, '')
     .replace(MAIN_RESOURCES, '')
 
+async function readDocuments({ text }: ProjectFile): Promise<readonly unknown[]> {
+  const config = await parseConfig(text)
+  return 'failed' in config ? [] : config.documents
+}
+
 /** Reads the Spring files and those that they import, which need not look like Spring's. */
 async function readDeclarations<File extends ProjectFile>(
   files: readonly File[],
@@ -46,8 +51,7 @@ async function readDeclarations<File extends ProjectFile>(
   const declarations = new Map<File, Declarations<File>>()
   const pending = new Set(files.filter((file) => formatOf(file) === 'spring'))
   for (const file of pending) {
-    const config = await parseConfig(file.text)
-    const documents = 'failed' in config ? [] : config.documents
+    const documents = await readDocuments(file)
     const named = listImportedFiles(files, { ...file, documents })
     const imports = files.filter((other) => named.some((base) => other.name === base.name || isVariantOf(other, base)))
     declarations.set(file, { name: readApplicationName(documents), imports })
@@ -95,6 +99,17 @@ function findShared<File>(family: Family<File>, all: readonly Family<File>[]): r
     ...findNearest(namesakes, family.folder, ({ folder }) => folder).slice(-1),
     ...defaults.filter(({ declared, folder, isClosed }) => declared === undefined && !isClosed && encloses(folder)),
   ]
+}
+
+/** Finds the files of an application's only profile, if its base files activate another one. */
+export async function findInactiveProfile<File extends ProjectFile>(files: readonly File[]): Promise<readonly File[]> {
+  const imported = [...(await readDeclarations(files)).values()].flatMap(({ imports }) => imports)
+  const profiled = files.filter((file) => springProfileOf(file) && !imported.includes(file))
+  const [profile, another] = new Set(profiled.map((file) => springProfileOf(file)))
+  if (profile === undefined || another !== undefined) return []
+  const bases = await Promise.all(files.filter((file) => !profiled.includes(file)).map(readDocuments))
+  const active = listActiveProfiles(bases.flat())
+  return active.includes(profile) || active.includes('default') ? [] : profiled
 }
 
 /** Separates the Spring Boot files among `files` by application. A later application takes precedence. */

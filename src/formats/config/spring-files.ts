@@ -110,8 +110,10 @@ export function layerSpringFiles(files: readonly SpringFile[]): {
     .flatMap((document) => (profileOf(document) ? [] : { ...document, 'spring.config.import': [] }))
   const conditional = inactive.flatMap((file) => toConditional(file, springProfileOf(file, own)))
   const activation = isChosen ? [{ 'spring.profiles.active': given.join() }] : []
+  const hasNamesakes = new Set(applied.map(baseNameOf)).size < applied.length
+  const order = applied.map((file) => (hasNamesakes ? file.name : baseNameOf(file)))
   const notices = [
-    applied.length > 1 && `Each file overrides those before it: ${applied.map(baseNameOf).join(', ')}.`,
+    applied.length > 1 && `Each file overrides those before it: ${order.join(', ')}.`,
     isChosen && bases.length > 0 && `The profile ${given[0]} was applied, although the base file does not activate it.`,
     inactive.length > 0 &&
       `The base file does not activate ${formatList(inactive.map(baseNameOf))}. To use a profile, set spring.profiles.active, or import only its file and the base.`,

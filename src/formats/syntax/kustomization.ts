@@ -16,7 +16,7 @@ const listPaths = (kustomization: unknown, fields: readonly string[]): readonly 
     .map((entry) => (isFields(entry) ? entry['path'] : entry))
     .filter((path) => typeof path === 'string')
 
-/** Finds the files that are listed as patches, and the others beside a kustomization that none lists as a resource. */
+/** Finds the files that are listed as patches, and the others beside a kustomization or a patch that none lists as a resource. */
 export async function findNonResources<File extends ProjectFile>(
   files: readonly File[],
 ): Promise<{ readonly patches: readonly File[]; readonly unlisted: readonly File[] }> {
@@ -37,6 +37,7 @@ export async function findNonResources<File extends ProjectFile>(
     // Such files can also come from the folder of a base.
     if (listed.length > 0 && (folderOf(file) !== '' || found.length === listed.length)) folders.add(folderOf(file))
   }
+  for (const folder of [...patches].map(folderOf)) if (folder !== '') folders.add(folder)
   const others = distinct.filter((file) => !resources.has(file))
   return {
     patches: others.filter((file) => patches.has(file)),

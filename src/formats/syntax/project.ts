@@ -1,6 +1,8 @@
 // A project splits one configuration over several files. They are joined into one text, which can be shown and edited,
 // and in which a comment names each file.
 
+import { folderOf } from './paths.ts'
+
 export interface ProjectFile {
   /** Its name or path. */
   readonly name: string
@@ -90,10 +92,20 @@ export function groupFiles<File extends ProjectFile>(files: readonly File[]): re
   return files.map((file) => grouped.get(file) ?? [file]).filter((group, index) => group.at(-1) === files[index])
 }
 
-/** In Spring Boot, a profile overrides the base files, among which properties override YAML. */
-function springRank(file: ProjectFile): number {
-  if (springProfileOf(file) || !hasSpringName(file)) return 2
-  return file.name.endsWith('.properties') ? 1 : 0
+/** Sorts files so that later ones override earlier ones. Locations are those of Spring Boot's `ConfigDataEnvironment`. */
+function sortSpringFiles(files: readonly ProjectFile[]): readonly ProjectFile[] {
+  const isBase = (file: ProjectFile): boolean => hasSpringName(file) && !springProfileOf(file)
+  // Files that the user lists keep their order, wherever they are.
+  const hasLocations = files.every(({ isInFolder }) => isInFolder)
+  // The first test that tells two files apart decides, and the file that passes it wins.
+  const tests: readonly ((file: ProjectFile) => boolean)[] = [
+    (file) => !isBase(file),
+    (file) => stemOf(file) !== 'bootstrap',
+    (file) => hasLocations && !/\bsrc\/main\/resources\b/.test(folderOf(file)),
+    (file) => hasLocations && /(?:^|\/)config$/.test(folderOf(file)),
+    (file) => isBase(file) && file.name.endsWith('.properties'),
+  ]
+  return files.toSorted((a, b) => tests.map((test) => Number(test(a)) - Number(test(b))).find(Boolean) ?? 0)
 }
 
 /** Joins one group. A later file takes precedence, so it comes first where readers select the first entry. */
@@ -101,7 +113,7 @@ export function joinFiles(group: readonly ProjectFile[]): string {
   const [first, second] = group
   if (!first || !second) return first?.text ?? ''
   const format = group.some((file) => formatOf(file) === 'spring') ? 'spring' : formatOf(first)
-  const ordered = format === 'spring' ? group.toSorted((a, b) => springRank(a) - springRank(b)) : group.toReversed()
+  const ordered = format === 'spring' ? sortSpringFiles(group) : group.toReversed()
   const separator = format === 'nginx' || format === 'terraform' ? '' : '--- '
   return ordered
     .map(({ name, text }) => `${separator}# ==> ${name} <==\n${text.replace(/\r\n?/g, '\n').trimEnd()}\n`)

@@ -12,6 +12,8 @@ import { importText } from './import.ts'
 interface ChosenFile extends ProjectFile {
   /** The entry that the user selected in it. Such a file is never skipped. */
   readonly wanted?: string | undefined
+  /** A search of a folder found it. On the page, the user picks a folder's files, and so can pick a profile. */
+  readonly isFound?: boolean
 }
 
 interface Selection<File> {
@@ -70,11 +72,18 @@ async function listConfigurations<File extends ChosenFile>(
   importers: readonly Importer<Params>[],
 ): Promise<readonly (readonly File[])[]> {
   if (files.length < 2 || !files.some((file) => formatOf(file) === 'spring')) return groupFiles(files)
-  const { findSpringApplications } = await import('../../formats/config/spring-applications.ts')
+  const { findInactiveProfile, findSpringApplications } = await import('../../formats/config/spring-applications.ts')
   const applications = await findSpringApplications(files)
   const spring = new Set(applications.flatMap((application) => application.files))
+  /** A single profile counts as the user's choice, unless it only came with its folder and the others suffice. */
+  async function listActive({ files: all }: SpringApplication<File>): Promise<readonly File[]> {
+    const inactive = await findInactiveProfile(all)
+    const active = all.filter((file) => !(file.isFound && inactive.includes(file)))
+    return active.length < all.length && (await applies(active, importers)) ? active : all
+  }
+  const chosen = await chooseApplications(applications, importers)
   return [
-    ...(await chooseApplications(applications, importers)).map((application) => application.files),
+    ...(await Promise.all(chosen.map(listActive))),
     ...groupFiles(files.filter((file) => !spring.has(file))),
   ].sort((a, b) => files.indexOf(a.at(-1)!) - files.indexOf(b.at(-1)!))
 }

@@ -81,6 +81,14 @@ async function explainRejection({ name, text }: SourceFile, kind: string | undef
   return { failed: await describeUnsupported(text), unrecognized: true }
 }
 
+/** Finds the listed patches, and the manifests beside them that no kustomization uses. */
+async function findPatchFiles(files: readonly SourceFile[]): Promise<ReadonlySet<SourceFile>> {
+  const { patches, unlisted } = await findNonResources(files)
+  const folders = new Set(patches.map(({ name }) => folderOf(name)))
+  const unused = unlisted.filter(({ name, text }) => folders.has(folderOf(name)) && KUBERNETES_OBJECT.test(text))
+  return new Set([...patches, ...unused])
+}
+
 /** Reads files of any supported kinds. Their order matters only where one overrides another. Never throws. */
 export async function readSourceFiles(
   input: readonly SourceFile[],
@@ -89,7 +97,7 @@ export async function readSourceFiles(
   if (totalLength(input) > MAX_SOURCE_LENGTH) return { failed: describeTooLong(MAX_SOURCE_LENGTH) }
   if (input.length === 0) return { failed: 'There is no file to import.' }
   const files = sortFiles(input)
-  const patches = new Set((await findNonResources(files)).patches)
+  const patches = await findPatchFiles(files)
   const needsRendering = (file: SourceFile): boolean => isUnrendered(file) || patches.has(file)
   const detected = files.map((file) =>
     file.isInFolder && needsRendering(file) ? undefined : detectTopology(file.text),
