@@ -72,6 +72,8 @@ export interface Highlight {
   readonly levels?: Readonly<Record<string, number>>
   /** Flowcharts only: the condition of each check or other input, by node key. One that is not `fine` is filled. */
   readonly inputs?: Readonly<Record<string, Tone>>
+  /** The nodes that are in trouble now, such as a full buffer. Each is filled in this tone instead of its own. */
+  readonly troubled?: Readonly<Record<string, Tone>>
   /** State machines only: the counts, levels and timers of the transitions that declare `hasProgress`. */
   readonly guards?: Guards
   /** Designs only: the variables and the values that conditions compare, as text by name. */

@@ -61,7 +61,13 @@ const listHighlightedKeys = ({
   unreachable = [],
   notes = {},
   population = {},
-}: Highlight): readonly string[] => [...current, ...unreachable, ...Object.keys(notes), ...Object.keys(population)]
+  inputs = {},
+  troubled = {},
+}: Highlight): readonly string[] => [
+  ...current,
+  ...unreachable,
+  ...[notes, population, inputs, troubled].flatMap(Object.keys),
+]
 
 export const viewRules: readonly ContractRule[] = [
   {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { nodeInfo } from '../../src/app/diagram/topology.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { apiGateway } from '../../src/labs/api-gateway/lab.ts'
@@ -20,7 +21,7 @@ function overviewOf(lab: AnyLab, settings: ParamValues = {}) {
     .highlight(run.world, params, run.now)
   return {
     notes,
-    states: current.map((state) => lab.partRegistry.diagrams[key].states[state].label),
+    states: current.map((state) => nodeInfo(lab.partRegistry.diagrams[key], state).label),
     count: (edge: string) => run.tally.counts[lab.partRegistry.names.indexOf(`${key}.${edge}`)]!,
     probe: (name: string) => lab.probes[name]!.read(run.world, params, run.now),
   }

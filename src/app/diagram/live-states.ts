@@ -2,10 +2,11 @@ import { formatDuration, type Millis } from '../../base/units.ts'
 import type { Highlight } from '../../contract/lab.ts'
 import { topLevelState } from '../../machine/machine.ts'
 import type { DiagramDefinition } from '../../machine/mermaid.ts'
+import type { Tone } from '../../machine/part.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import type { Emphasis, NodeMark } from './emphasis/marks.ts'
 import { formatNodeNotes } from './notes.ts'
-import { findToneClass } from './tone-mark.ts'
+import { setNodeTone } from './tone-mark.ts'
 import { nodeInfo } from './topology.ts'
 
 /** Updates the highlights and notes of nodes. */
@@ -27,6 +28,7 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
   const unreachable = new NodeClassToggle(graphics, 'd-unreachable')
   const passed = new NodeClassToggle(graphics, 'd-passed')
   const fill = (nodes: Emphasis['nodes']): void => {
+    const toneOf = (key: string): Tone => nodes.get(key)?.tone ?? nodeInfo(definition, key).tone
     const listWith = (wanted: NodeMark['fill']): string[] =>
       [...nodes.keys()].filter((key) => nodes.get(key)?.fill === wanted)
     for (const key of current.keys)
@@ -34,13 +36,9 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
     current.set(listWith('solid'))
     occupied.set(listWith('tint'))
     passed.set(listWith('passed'))
-    for (const [key, { group }] of graphics.nodes) {
-      const wanted = `d-tone-${nodes.get(key)?.tone ?? nodeInfo(definition, key).tone}`
-      const shown = findToneClass(group)
-      if (shown && shown !== wanted) group.classList.replace(shown, wanted)
-    }
+    for (const [key, { group }] of graphics.nodes) setNodeTone(group, toneOf(key))
     for (const [box, elements] of graphics.contents) {
-      const tint = current.keys.includes(box) ? tints[nodeInfo(definition, box).tone] : ''
+      const tint = current.keys.includes(box) ? tints[toneOf(box)] : ''
       for (const element of elements) element.style.setProperty('--ground', tint)
     }
   }

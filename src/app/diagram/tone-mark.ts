@@ -11,6 +11,14 @@ export function createStatusIcon(tone: Tone): SVGGElement | undefined {
 export const findToneClass = ({ classList }: Element): string | undefined =>
   [...classList].find((name) => name.startsWith('d-tone-'))
 
+/** Changes a node's colour, and its status icon if it has one. */
+export function setNodeTone(node: Element, tone: Tone): void {
+  const shown = findToneClass(node)
+  if (!shown || shown === `d-tone-${tone}`) return
+  node.classList.replace(shown, `d-tone-${tone}`)
+  node.querySelector(':scope > .d-mark')?.replaceChildren(...(shapes[tone]?.() ?? []))
+}
+
 const square = () => [
   svgElement('rect', { class: 'd-mark-fill', x: -6.5, y: -6.5, width: 13, height: 13, rx: 2 }),
   svgElement('path', { class: 'd-mark-cross', d: 'M-3-3 3 3M3-3-3 3' }),

@@ -43,6 +43,9 @@ export const WIDTH = { trace: 1.5, routine: 2, recent: 2.5, fired: 4, full: 6 } 
 export const isFailure = (tone: Tone | undefined): boolean =>
   tone === 'failed' || tone === 'refused' || tone === 'suspect'
 
+export const markTroubled = ({ troubled = {} }: Highlight): readonly (readonly [string, NodeMark])[] =>
+  Object.entries(troubled).map(([node, tone]) => [node, { fill: 'solid', tone }])
+
 export const startsIn = ({ from }: Pick<Arrow, 'from'>, state: string): boolean =>
   state === from || state.startsWith(`${from}.`)
 

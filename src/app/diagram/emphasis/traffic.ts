@@ -11,6 +11,7 @@ import {
   type DecideEmphasis,
   isFailure,
   listGreatest,
+  markTroubled,
   type NodeMark,
   WIDTH,
 } from './marks.ts'
@@ -65,13 +66,18 @@ function findPrevailing(flow: Flow, shares: ReadonlyMap<string, number>, recent:
   return listGreatest(isFailing ? failures : [...shares], ([, share]) => share)[0]?.[0]
 }
 
-/** A failing input colours its arrow, and those that pass step back. */
-function markLink(flow: Flow, { from, isData, key, tone }: Link, width: number, { inputs }: Highlight): ArrowMark {
+/** A failing input colours its arrow, and those that pass step back. No arrow into trouble is green. */
+function markLink(
+  flow: Flow,
+  { from, isData, key, to, tone }: Link,
+  width: number,
+  { inputs, troubled }: Highlight,
+): ArrowMark {
   const input = flow.nodes[from]!.shape === 'start' ? inputs?.[from] : undefined
   return {
     key,
     width: isData ? WIDTH.trace : input === 'fine' ? Math.min(width, WIDTH.routine) : width,
-    tone: input ?? tone,
+    tone: input ?? (tone === 'fine' ? troubled?.[to] : undefined) ?? tone,
   }
 }
 
@@ -148,11 +154,12 @@ export function createTrafficEmphasis(flow: Flow, offset: number, drawn: readonl
     const prevailing = isBusy
       ? findPrevailing(flow, shares, recent)
       : lit.findLast(({ to }) => outcomes.includes(to))?.to
+    const nodes = markNodes(flow, outcomes, [...coloured, ...lit], prevailing, highlight)
     return {
       arrows,
       latest: latest.map(({ arrow }) => arrow),
       next: [],
-      nodes: markNodes(flow, outcomes, [...coloured, ...lit], prevailing, highlight),
+      nodes: new Map([...nodes, ...markTroubled(highlight)]),
       shares: outcomes.length > 1 ? shares : new Map(),
     }
   }

@@ -12,6 +12,7 @@ import {
   type DecideEmphasis,
   isFailure,
   listGreatest,
+  markTroubled,
   type NodeMark,
   startsIn,
   WIDTH,
@@ -57,21 +58,24 @@ function listTransitions(
 function markStates(definition: DiagramDefinition, highlight: Highlight): Map<string, NodeMark> {
   const states = listActiveStates(highlight).flatMap((state) => [topLevelState(state), state])
   const isSolid = (state: string): boolean => !highlight.population || isFailure(nodeInfo(definition, state).tone)
-  return new Map(states.map((state) => [state, { fill: isSolid(state) ? 'solid' : 'tint' }]))
+  const marks = states.map((state): [string, NodeMark] => [state, { fill: isSolid(state) ? 'solid' : 'tint' }])
+  return new Map([...marks, ...markTroubled(highlight)])
 }
 
 interface Situation {
   readonly latest: readonly Transition[]
   readonly states: ReadonlyMap<string, NodeMark>
+  readonly isMachine: boolean
   readonly isPopulation: boolean
   readonly hasFailure: boolean
 }
 
 /** The width of a transition that has just fired. */
-function widthOf(transition: Transition, { latest, states, isPopulation, hasFailure }: Situation): number {
+function widthOf(transition: Transition, { latest, states, isMachine, isPopulation, hasFailure }: Situation): number {
   const { isRoutine, stays, to, tone } = transition
   if (stays) return isFailure(tone) && states.has(to) ? WIDTH.recent : WIDTH.routine
-  if (isFailure(tone)) return WIDTH.fired
+  // A sequence has no current state, so only the width can show that a later message has superseded a failure.
+  if (isMachine && isFailure(tone)) return WIDTH.fired
   if (!isPopulation) return latest.includes(transition) ? WIDTH.fired : WIDTH.recent
   if (hasFailure) return WIDTH.routine
   return isRoutine ? WIDTH.recent : WIDTH.fired
@@ -138,7 +142,7 @@ export function createTransitionEmphasis(
       latest.map(({ key }) => key),
     ).flatMap((key) => mark(key, WIDTH.trace, 'plain'))
     for (const each of fired)
-      mark(each.key, widthOf(each, { latest, states: nodes, isPopulation, hasFailure }), each.tone)
+      mark(each.key, widthOf(each, { latest, states: nodes, isMachine, isPopulation, hasFailure }), each.tone)
     for (const { stays, to } of fired) if (isMachine && !stays && !nodes.has(to)) nodes.set(to, { fill: 'passed' })
     return { ...marks, latest: latestArrows }
   }

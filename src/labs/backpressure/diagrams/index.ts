@@ -62,6 +62,7 @@ function flowHighlight(world: PressureWorld, params: PressureParams): Highlight 
   const signal = currentSignal(world)
   return {
     current: [signal],
+    troubled: signal === 'green' ? {} : { signal: signal === 'red' ? 'refused' : 'caution' },
     notes: {
       ...sending(world, params),
       queue: `${formatNumber(queue.fifo.size)} of ${formatNumber(effectiveCapacity(params))}`,
@@ -82,8 +83,10 @@ const layers: readonly BufferLayer[] = ['application', 'tcp', 'os']
 function fills(chain: BufferChain, { bufferSize }: PressureParams): Highlight {
   const levels = layers.map((layer) => [layer, bufferedCount(chain, layer) / bufferSize] as const)
   const notes = levels.map(([layer, level]) => [layer, `${formatFill(level)} full`])
+  const current = layers.filter((layer) => chain.buffers[layer].backpressured)
   return {
-    current: layers.filter((layer) => chain.buffers[layer].backpressured),
+    current,
+    troubled: Object.fromEntries(current.map((layer) => [layer, 'caution'])),
     levels: Object.fromEntries(levels),
     notes: Object.fromEntries(notes),
   }

@@ -30,8 +30,11 @@ export function mergeHighlight(world: GossipWorld): Highlight {
         return side === 'merged' ? `${text} (${findOrigin(entry)})` : text
       })
       .join('\n')
+  const states = entries.flatMap(({ merged }) => (merged === UNKNOWN ? [] : memberStates[stateOf(merged)]))
+  const trouble = states.includes('dead') ? 'failed' : states.includes('suspect') && 'suspect'
   return {
     current: world.latestMerge ? ['merged'] : [],
+    troubled: trouble ? { merged: trouble } : {},
     notes: { local: list('local'), remote: list('remote') || 'no updates', merged: list('merged') },
   }
 }

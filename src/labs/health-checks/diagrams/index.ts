@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, pluralize } from '../../../base/units.ts'
 import { nearestGuards } from '../../../contract/guard.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
@@ -131,14 +131,17 @@ function checkLabels(params: HealthParams): Readonly<Record<string, string>> {
 /** Hides late responses, aborts and resets until they occur. */
 const checkOmits = (): readonly string[] => ['exceeds', 'ignores', 'breaksOff', 'forgets']
 
+const labelFailures = (probe: string, count: number): string =>
+  `${probe}:<br/>if ${count} ${pluralize(count, 'fails', 'fail')}`
+
 /** Narrow labels, with which the diagram fits below the picture in a lesson. */
 const containerLabels = (values: HealthParams): Readonly<Record<string, string>> => ({
   starts: 'start',
-  startsUp: 'if startup<br/>passes',
-  readies: getEnabledProbes(values).readiness ? `if readiness<br/>passes ${values.readyRise}×` : 'ready',
-  unreadies: `if readiness<br/>fails ${values.readyFall}×`,
-  startupKills: `if startup<br/>fails ${values.startupFall}×`,
-  livenessKills: `if liveness<br/>fails ${values.liveFall}×`,
+  startsUp: 'once<br/>started',
+  readies: getEnabledProbes(values).readiness ? `readiness<br/>passes ${values.readyRise}×` : 'ready',
+  unreadies: labelFailures('readiness', values.readyFall),
+  startupKills: labelFailures('startup', values.startupFall),
+  livenessKills: labelFailures('liveness', values.liveFall),
 })
 
 /** Hides the edges of disabled probes, and the crash edge until a crash occurs. */

@@ -31,7 +31,7 @@ const readingEdges = {
   fails: {
     from: 'evaluate',
     to: 'unhealthy',
-    label: 'any critical<br/>fails',
+    label: 'any critical fails',
     description: 'A critical check is failing, or the service is starting or stopping.',
     numbers: counted,
     rule: 'failing critical checks {critical} ≥ 1, or the service is starting or stopping',

@@ -51,18 +51,18 @@ export const responseNodes = {
     group: 'aggregator',
   },
   unhealthy: {
-    label: '503<br/>unhealthy',
+    label: '503 unhealthy',
     description: 'A critical check fails, or the process is starting or stopping.',
     shape: 'step',
     tone: 'failed',
   },
   degraded: {
-    label: '200<br/>degraded',
+    label: '200 degraded',
     description: 'Only non-critical checks are failing. The status code is the same as for a healthy service.',
     shape: 'step',
     tone: 'caution',
   },
-  healthy: { label: '200<br/>healthy', description: 'No check is failing.', shape: 'step', tone: 'fine' },
+  healthy: { label: '200 healthy', description: 'No check is failing.', shape: 'step', tone: 'fine' },
   nothing: {
     label: 'No response',
     description: 'The probe was lost, the connection was refused, or the process is hung.',
@@ -70,7 +70,7 @@ export const responseNodes = {
     tone: 'suspect',
   },
   counts: {
-    label: 'Threshold<br/>reached?',
+    label: 'Threshold reached?',
     description: 'The orchestrator and load balancer act only after enough consecutive successes or failures.',
     shape: 'question',
   },

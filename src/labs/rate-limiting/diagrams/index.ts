@@ -42,10 +42,11 @@ const keysText = (world: LimiterWorld, { users }: LimiterParams, lane: number): 
 
 const checkNodes = { user: 'user', address: 'address', everyone: 'global' }
 
-/** Returns the nodes of the checks that the latest call failed. */
-function listFailedChecks({ configs, limiters: { gates } }: LimiterWorld): readonly string[] {
+/** Marks the checks that the latest call failed. */
+function markFailedChecks({ configs, limiters: { gates } }: LimiterWorld): Highlight {
   const failed = configs.gates.tiers.filter((_, tier) => tier < gates.evaluated && !gates.decisions[tier]!.allowed)
-  return [...new Set(failed.map(({ by }) => checkNodes[by]))]
+  const current = [...new Set(failed.map(({ by }) => checkNodes[by]))]
+  return { current, troubled: Object.fromEntries(current.map((node) => [node, 'refused'])) }
 }
 
 /** Shows, for each key, the limit that has the least quota left for the selected user. */
@@ -56,7 +57,7 @@ function customLimitsHighlight(world: LimiterWorld, settings: LimiterParams, now
     return tightest ? `${formatNumber(tightest.remaining)} left` : 'no limit'
   }
   return {
-    current: listFailedChecks(world),
+    ...markFailedChecks(world),
     notes: { userLimits: note('user'), addressLimits: note('address'), globalLimit: note('everyone') },
   }
 }
@@ -78,7 +79,7 @@ function gatesHighlight(world: LimiterWorld, settings: LimiterParams, now: Milli
   const byUser = <T>(read: (left: number) => T): Record<string, T> =>
     Object.fromEntries(buckets.map((node, index) => [node, read(tokens(0, index + 1))]))
   return {
-    current: listFailedChecks(world),
+    ...markFailedChecks(world),
     levels: byUser((left) => left / settings.userBurst),
     notes: {
       ...byUser((left) => of(left, settings.userBurst)),

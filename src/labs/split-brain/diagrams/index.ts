@@ -8,11 +8,14 @@ import { roleGuards } from './guards.ts'
 import { describeEntry, describeNode, markNode } from './moves.ts'
 
 /** Highlights each occupied role and lists the nodes in it. */
-function roles({ nodes }: ClusterWorld): Highlight {
+function roles({ leaders, nodes }: ClusterWorld): Highlight {
   const notes: Record<string, string> = {}
   for (const { id, role } of nodes)
     notes[topLevelState(role)] = `${notes[topLevelState(role)] ?? ''} ${nodeLetter(id)}`.trim()
-  return { current: [...new Set(nodes.map(({ role }) => role))], notes }
+  const current = [...new Set(nodes.map(({ role }) => role))]
+  if (current.includes('leader.unheard'))
+    return { current, notes, troubled: { leader: 'caution', 'leader.unheard': 'caution' } }
+  return { current, notes, troubled: leaders.count > 1 ? { leader: 'caution' } : {} }
 }
 
 /** Hides crashes, the unused election path and a disabled quorum check until one of their transitions occurs. */

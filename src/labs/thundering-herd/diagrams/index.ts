@@ -1,5 +1,5 @@
 import { formatDuration, formatNumber, pluralize } from '../../../base/units.ts'
-import type { Diagram } from '../../../contract/lab.ts'
+import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { populationOf, stateOf } from '../../../engines/cache/cache.ts'
 import type { HerdWorld } from '../model/world.ts'
@@ -17,6 +17,16 @@ function readOmits(values: HerdParams, taken: (part: string) => boolean): readon
     ...(early !== 'never' || grace > 0 || earlyParts.some(taken) ? [] : earlyParts),
     ...(rareParts.some(taken) ? [] : rareParts),
   ]
+}
+
+/** A stampede's queries are a small share of the reads, so their arrow alone would not show it. */
+function readHighlight({ cache, queries, reads, rules, watched }: HerdWorld): Highlight {
+  const trouble = queries.used > rules.cores ? 'failed' : cache.running[watched]! > 1 && 'caution'
+  return {
+    current: [],
+    troubled: trouble ? { query: trouble } : {},
+    notes: { query: `${formatNumber(queries.used)} running`, value: formatNumber(reads.fresh + reads.waited) },
+  }
 }
 
 type HerdMove = Move<typeof params, HerdWorld>
@@ -65,10 +75,7 @@ export const diagrams: readonly Diagram<typeof params, HerdWorld>[] = [
     key: 'read',
     governs: { scope: ['queries', 'waits'], early: ['early'], ttl: ['hits', 'misses'] },
     tab: 'Read flow',
-    highlight: ({ queries, reads }) => ({
-      current: [],
-      notes: { query: `${formatNumber(queries.used)} running`, value: formatNumber(reads.fresh + reads.waited) },
-    }),
+    highlight: readHighlight,
     omits: readOmits,
     describeMove: describeRead,
   },
