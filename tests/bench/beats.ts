@@ -43,7 +43,7 @@ function describeTruth(
     return `- ${name}, ${formatEventTime(to.time)}. Caption: ${caption.text}${logged.join('')} Totals: ${figures.join('; ') || 'all zero'}.`
   }
   return [
-    `Link: #${encodeShortLink({ scenario, position: { time: end.time, event: LAST_EVENT } }, lab)}`,
+    `Link: #${encodeShortLink({ scenario, position: { time: end.time, event: LAST_EVENT }, breakpoints: [] }, lab)}`,
     `Acts: ${scenario.acts.map((act) => describeChange(lab, act, scenario.params)).join('; ')}`,
     `Why, at the end: ${why?.account?.join(' ')}`,
     'Moments:',
