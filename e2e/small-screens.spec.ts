@@ -102,7 +102,7 @@ test.describe('on a phone', () => {
     await showFigure(page, 'System')
     await expectWhole('.without-picture:first-child', '.without-account')
     await showFigure(page, 'Diagram')
-    await page.locator('.overview-diagram .d-label', { hasText: 'succeeded' }).tap()
+    await page.locator('.overview-diagram .d-label', { hasText: 'succeed' }).tap()
     await expect(button(page, 'Make it happen')).toBeInViewport({ ratio: 1 })
     await button(page, 'Make it happen').tap()
     await runUntil(page, page.getByTestId('guard').filter({ hasText: 'Half-open → Closed' }))

@@ -42,8 +42,8 @@ test.describe('on a phone', () => {
 
   test('one tap explains a term, symbol, setting or state, and changes nothing', async ({ page }) => {
     const errors = collectErrors(page)
-    const expectNote = async (target: Locator, text: string): Promise<void> => {
-      await target.tap()
+    const expectNote = async (target: Locator, text: string, force = false): Promise<void> => {
+      await target.tap({ force })
       await expect(noteOf(page)).toContainText(text)
       await expect(noteOf(page)).toBeInViewport({ ratio: 1 })
       await noteOf(page).tap()
@@ -58,7 +58,8 @@ test.describe('on a phone', () => {
     }
     await expectNote(page.locator('.play-hint .term', { hasText: 'fencing' }), 'Storage rejects writes')
     await expectNote(page.locator('.lock-gate .scene-chip'), 'at least this number')
-    await expectNote(page.locator('.scene-name', { hasText: 'Storage' }), 'holds the shared data')
+    // A picture's labels take no pointer events.
+    await expectNote(page.locator('.scene-name', { hasText: 'Storage' }), 'holds the shared data', true)
     await expectNote(page.locator('[data-param="ttl"] .control-label'), 'Time to live')
     await expectNote(page.locator('[data-param="fencing"] .control-label'), 'Registered by service:')
     await expect(page.locator('.control[data-changed]')).toHaveCount(0)

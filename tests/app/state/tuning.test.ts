@@ -219,9 +219,9 @@ test('the hint leads through the experiment, Without and the replay, and starts 
   }
   unsubscribe()
   expect(seen).toEqual([
-    'Play',
+    'Resume',
     'Consumer slowdown',
-    'Play',
+    'Resume',
     'See it without backpressure',
     'Drag an action in the charts',
     'Tune Capacity',

@@ -3,7 +3,7 @@ import type { Experiment } from '../../../src/contract/experiment.ts'
 import type { params } from './params.ts'
 
 export const experiment: Experiment<typeof params> = {
-  purpose: 'A limit turns away excess requests, so that the rest are served in time.',
+  purpose: 'A bulkhead limits how many requests run at once, so that slow ones cannot pile up.',
   steps: [
     {
       set: 'serviceTime',
