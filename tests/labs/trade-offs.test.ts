@@ -232,6 +232,21 @@ test('a choice leads with the user’s incident, and a catch at another load sta
   expect(first!.after).toBeLessThan(first!.before)
 })
 
+test('a TTL that allows no work has the lost writes as its catch, and its chart does not favour 300 ms', async () => {
+  const { drawCharts, findVerdict } = tune(labNamed('distributed-lock'), '8000:pause;19000:crash;25000:ttl=100')
+  expect((await findVerdict()).price).toMatchObject({ key: 'writes', own: 0 })
+  const { after, points } = (await drawCharts())[0]!
+  expect(points).toContainEqual({ value: 300, mean: after })
+})
+
+test.each([110_000, 130_000])('a flapping autoscaler gains nothing for callers from a surge at %i ms', async (at) => {
+  const lab = labNamed('autoscaling')
+  const { change, findVerdict } = tune(lab, `${at}:rate=1500;250000:lower=0.75`)
+  const verdict = await findVerdict()
+  expect([verdict.gain?.key, verdict.price?.key]).toEqual(['billed', 'failed'])
+  expect(describeVerdict(lab, verdict, change).join()).toContain('Flaps also rose.')
+})
+
 test('a window is not judged by the calls per window', async () => {
   const { price } = await tune(labNamed('rate-limiting'), '3000:burst;8000:window=20000').findVerdict()
   expect(price?.key).not.toBe('peak')

@@ -130,7 +130,23 @@ function listComparable({ play }: AnyLab, params: ParamValues, reference: ParamV
   )
 }
 
-/** Lists where `params` do worse than `reference`: by severity, then in the lab's order of figures, and then by size. */
+/** Losses in different units compare only roughly, so one of this part of the largest counts as equally large. */
+const COMPARABLE = 0.5
+
+/** Sorts by severity, and then puts the largest losses first. Among those, the lab's order of figures (`keys`) decides. */
+function rankPrices(prices: readonly Price[], keys: readonly string[]): readonly Price[] {
+  const isLarge = (price: Price): boolean =>
+    prices.every((other) => severityOf(other) !== severityOf(price) || weightOf(price) >= COMPARABLE * weightOf(other))
+  return prices.toSorted(
+    (a, b) =>
+      severityOf(b) - severityOf(a) ||
+      Number(isLarge(b)) - Number(isLarge(a)) ||
+      keys.indexOf(a.key) - keys.indexOf(b.key) ||
+      weightOf(b) - weightOf(a),
+  )
+}
+
+/** Lists where `params` do worse than `reference`. */
 export async function listPrices(judge: Judge, params: ParamValues, reference: ParamValues): Promise<Prices> {
   const figures = listComparable(judge.lab, params, reference)
   const prices: Price[] = []
@@ -146,7 +162,11 @@ export async function listPrices(judge: Judge, params: ParamValues, reference: P
       if (loss) prices.push({ ...loss, incident })
     }
   }
-  const rankOf = (price: Price): number => figures.findIndex(([key]) => key === price.key)
-  prices.sort((a, b) => severityOf(b) - severityOf(a) || rankOf(a) - rankOf(b) || weightOf(b) - weightOf(a))
-  return { prices, tried }
+  return {
+    prices: rankPrices(
+      prices,
+      figures.map(([key]) => key),
+    ),
+    tried,
+  }
 }

@@ -1,7 +1,7 @@
 import type { Millis } from '../../base/units.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Scenario } from '../scenario.ts'
-import { findLongestTimer, type Incident } from './incidents.ts'
+import { findLongestTimer, type Incident, postpone } from './incidents.ts'
 import {
   findLoss,
   hasSameFigure,
@@ -19,6 +19,8 @@ export interface Verdict {
   readonly gain: Price | undefined
   /** The catch, which is the price of After's settings. */
   readonly price: Price | undefined
+  /** A sign of trouble in the mechanism, such as flapping, that also rose in the catch's incident. */
+  readonly symptom?: Price | undefined
   /** The incidents that could be simulated to their end. */
   readonly tried: readonly Incident[]
   /** The most typical of the runs that show the catch. */
@@ -70,19 +72,40 @@ async function followToEnd(judge: Judge, price: Price, after: ParamValues, befor
 }
 
 /**
- * One lucky run is no gain. Of equally severe gains, the one in the user's own incident is what the change was for.
- * Otherwise one in another figure than the catch is preferred, so that the two do not seem to contradict each other.
+ * Whether a gain becomes a loss in any run if the faults come a little later. A flapping autoscaler, for example, can
+ * happen to be at its peak when a surge comes.
  */
-function selectGain(prices: readonly Price[], caught: Price | undefined): Price | undefined {
-  const gains = prices.filter(({ isOutlier }) => !isOutlier)
-  const own = gains.find((gain) => isOwn(gain) && severityOf(gain) === severityOf(gains[0]!))
-  return own ?? gains.find((gain) => !hasSameFigure(gain, caught)) ?? gains[0]
+async function isLuckOfTiming(judge: Judge, gain: Price, after: ParamValues, before: ParamValues): Promise<boolean> {
+  const incident = postpone(judge.lab, gain.incident)
+  for (const run of gain.runs) if (await findLoss(judge, { ...gain, incident, runs: [run] }, after, before)) return true
+  return false
+}
+
+/**
+ * Selects among Before's prices. Luck is no gain. Of equally severe gains, the one in the user's own incident is what the
+ * change was for. Otherwise another figure than the catch's is preferred, so that the two do not seem to contradict each other.
+ */
+async function findGain(
+  judge: Judge,
+  after: ParamValues,
+  before: ParamValues,
+  caught: Price | undefined,
+): Promise<Price | undefined> {
+  let gains = (await listPrices(judge, before, after)).prices.filter(({ isOutlier }) => !isOutlier)
+  while (gains.length > 0) {
+    const first = gains[0]!
+    const own = gains.find((each) => isOwn(each) && severityOf(each) === severityOf(first))
+    const gain = own ?? gains.find((each) => !hasSameFigure(each, caught)) ?? first
+    if (!(await isLuckOfTiming(judge, gain, after, before))) return gain
+    gains = gains.filter((each) => each !== gain)
+  }
+  return undefined
 }
 
 /** Finds the gain and the catch of a change. Both come from the same runs. */
 export async function findVerdict(judge: Judge, after: ParamValues, before: ParamValues): Promise<Verdict> {
   const { prices, tried } = await listPrices(judge, after, before)
-  const gain = selectGain((await listPrices({ ...judge, incidents: tried }, before, after)).prices, prices[0])
+  const gain = await findGain({ ...judge, incidents: tried }, after, before, prices[0])
   if (!prices[0]) return { gain, price: undefined, tried }
 
   const price = await followToEnd(judge, prices[0], after, before)
@@ -90,5 +113,8 @@ export async function findVerdict(judge: Judge, after: ParamValues, before: Para
   const gaps = await listGaps(judge, price, after, before)
   const distances = gaps.map((gap) => (gap > 0 ? Math.abs(gap - mean) : Infinity))
   const typical = incident.runs[runs[distances.indexOf(Math.min(...distances))]!]!
-  return { gain, price, tried, example: { after: { ...typical, params: after }, until: incident.until } }
+  const symptom = prices.find(
+    (each) => each.figure.isSymptom && each.incident === prices[0]!.incident && !hasSameFigure(each, price),
+  )
+  return { gain, price, symptom, tried, example: { after: { ...typical, params: after }, until: incident.until } }
 }

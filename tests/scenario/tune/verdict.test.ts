@@ -39,7 +39,7 @@ const judge = (flags: Flags, ...tables: readonly Results[]) => findVerdict(creat
 
 describe('the catch', () => {
   test.each<[string, Flags, string]>([
-    ['follows the lab’s order before the size', { small: {}, large: {} }, 'small'],
+    ['is the largest harm, whatever the lab’s order', { small: {}, large: {} }, 'large'],
     ['is a broken guarantee before anything else', { large: {}, small: { isViolation: true } }, 'small'],
     ['is what callers experience before internal costs', { large: { isInternal: true }, small: {} }, 'small'],
     ['is not a momentary figure', { large: { isMomentary: true }, small: {} }, 'small'],
@@ -55,6 +55,10 @@ describe('the catch', () => {
     ['does not take one event against none for the largest loss', [1, 0], [900, 100], 900],
   ])('%s', async (_, own, other, value) => {
     expect((await judge({ harm: {} }, { harm: own }, { harm: other })).price?.own).toBe(value)
+  })
+
+  test('follows the lab’s order if two harms are about as large', async () => {
+    expect((await judge({ first: {}, second: {} }, { first: [80, 10], second: [90, 10] })).price?.key).toBe('first')
   })
 
   test('is one severalfold loss, and Show me opens that run', async () => {

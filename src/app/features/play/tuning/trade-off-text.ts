@@ -61,7 +61,7 @@ export type VerdictLine = readonly [heading: string, text: string]
 /** Tells the gain and the catch of After's settings. It never recommends a value. */
 export function describeVerdict(
   lab: AnyLab,
-  { gain, price, tried }: Verdict,
+  { gain, price, symptom, tried }: Verdict,
   { after, before }: SettingChange,
 ): readonly VerdictLine[] {
   if (listOwnChanges(lab, after, before).length === 0) return [['', 'Both runs have the same settings.']]
@@ -75,9 +75,10 @@ export function describeVerdict(
     const clauses = [[length, runs].filter(Boolean).join(' '), describeMeanDifference(lab, told, after)]
     return `${clauses.filter(Boolean).join(', ')}.`
   }
+  const further = symptom ? ` ${symptom.figure.label} also rose.` : ''
   return [
     ['Gain:', gain ? tell({ ...gain, own: gain.other, other: gain.own }) : 'none is clear with these faults.'],
-    ['Catch:', price ? tell(price) : 'none is clear, but these faults may not test this setting.'],
+    ['Catch:', price ? tell(price) + further : 'none is clear, but these faults may not test this setting.'],
   ]
 }
 
