@@ -23,6 +23,8 @@ export interface Account<P extends Params = Params> {
   readonly rule?: string | undefined
   /** How things stand when the user asks, if that has changed since the event. */
   readonly present?: string | undefined
+  /** Why callers are harmed, if `rule` tells only the mechanism's response. Why quotes it once the run is calm again. */
+  readonly harmReason?: string | undefined
   /** The key of the figure that the caption reports, if causes are to be weighed by it before any harm. */
   readonly figure?: string
 }

@@ -26,6 +26,8 @@ export interface ActionSource {
   readonly scheduled?: Scheduled | undefined
   /** The present settings, if a told value could be taken for the present one. */
   readonly params?: ParamValues
+  /** Set to leave out a slider's starting value, in a sentence that has other numbers. */
+  readonly omitsStart?: boolean
 }
 
 /** An action, which can be told in the active or the passive voice: raised, “Load”, from 1/s to 2/s. */
@@ -104,10 +106,12 @@ function listClauses(
   const { history, lab } = source
   const told = episodes.filter(({ acts }) => uses.includes(acts[0]!))
   const [first] = told
-  const hasOthers = episodes.some((each) => each !== first && each.control === first?.control)
+  // Only the time tells apart two presses of a button, or two drags to the same value.
+  const hasOthers = episodes.some(
+    (each) => each !== first && each.control === first?.control && each.values?.extreme === first.values?.extreme,
+  )
   const at = first?.kind === 'button' && first.out.length === 1 ? 'at' : 'starting at'
-  const when =
-    first && told.length === 1 && hasOthers ? ` (${at} ${formatEventTime(findToldStart(history, first))})` : ''
+  const when = first && told.length === 1 && hasOthers ? ` ${at} ${formatEventTime(findToldStart(history, first))}` : ''
   const presses = uses.filter((index) => history.acts[index]!.do !== undefined)
   if (presses.length > 0)
     return [
@@ -120,11 +124,14 @@ function listClauses(
   if (!first)
     return listSwings(lab, history, uses)
       .slice(0, MAX_TOLD)
-      .map((swing) => tellSwing(lab, swing))
+      .map((swing) => tellSwing(source, swing))
   if (told.length > MAX_TOLD || told.some((each) => goesBackAndForth(source, each, uses)))
     return [tellRange(source, first, uses, when)]
   return told.flatMap((episode, index) => {
-    const clauses = tellEpisode(source, episode, uses)
+    // The act with which a drag crosses its starting value belongs to the next episode, but also ends this one.
+    const crossing = episodes.find(({ acts, kind }) => kind === 'setting' && acts[0] === episode.back.at(-1))
+    const isWhole = crossing && uses.at(-1) === episode.acts.at(-2)
+    const clauses = tellEpisode(source, episode, isWhole ? episode.acts : uses)
     return index === 0
       ? clauses.map(([verb, object, rest]): Clause => [verb, object, rest + when])
       : clauses.slice(0, 1).map(([verb, , rest]): Clause => [`later ${verb}`, 'it', rest])
@@ -152,7 +159,7 @@ function tellEpisode(source: ActionSource, episode: Episode, uses: ControlUses):
   const [firstMove] = listSwings(lab, history, moves[0]!.acts)
   return swings.map((swing) => {
     const [verb, object, rest] = tellSwing(
-      lab,
+      source,
       swing,
       swing.setting === firstMove?.setting ? firstMove.extreme : undefined,
     )
@@ -172,11 +179,11 @@ function tellEpisode(source: ActionSource, episode: Episode, uses: ControlUses):
   })
 }
 
-/** Gives a setting's present value, if a button has changed it since its last move. */
-function tellOverride({ history, lab, params }: ActionSource, { last, setting }: Swing, moved: ControlUses): string {
+/** Says that a slider's last value no longer applies, if a button has changed the setting since. */
+function tellOverride({ history, params }: ActionSource, { last, setting }: Swing, moved: ControlUses): string {
   const present = params?.[setting] ?? last
   const isLastMove = moved.includes(history.acts.findLastIndex(({ set = {} }) => setting in set))
-  return isLastMove && present !== last ? ` (now ${formatParamValue(lab.params[setting], present)})` : ''
+  return isLastMove && present !== last ? ' for a while' : ''
 }
 
 /** Returns when a finished episode last came back to its starting value. A drag beyond that can end the episode later. */
@@ -203,7 +210,11 @@ function goesBackAndForth({ history, lab }: ActionSource, { acts, values }: Epis
 }
 
 /** `stopover` is a value at which it rested on the way out, and which may have done the harm. */
-function tellSwing(lab: AnyLab, { extreme, from, last, setting }: Swing, stopover = extreme): Clause {
+function tellSwing(
+  { lab, omitsStart }: ActionSource,
+  { extreme, from, last, setting }: Swing,
+  stopover = extreme,
+): Clause {
   const param: Param = lab.params[setting]
   const show = (value: ParamValue): string => formatParamValue(param, value)
   const label = `“${qualifiedLabel(param)}”`
@@ -213,7 +224,7 @@ function tellSwing(lab: AnyLab, { extreme, from, last, setting }: Swing, stopove
   if (param.kind !== 'number' || from === extreme) return ['set', label, way]
   // A named value, such as “Never”, need not be where its number is.
   const direction = extreme > from ? 'raised' : 'lowered'
-  return [param.valueNames ? 'changed' : direction, label, ` from ${show(from)}${way}`]
+  return [param.valueNames ? 'changed' : direction, label, omitsStart ? way : ` from ${show(from)}${way}`]
 }
 
 /** Tells all values that some acts gave a setting, from the start of their first episode. */
@@ -227,5 +238,5 @@ function tellRange({ history, lab, params }: ActionSource, first: Episode, uses:
   if (param.kind !== 'number') return ['changed', label, ` several times, last to ${last}`]
   const range = [Math.min, Math.max].map((select) => show(select(...values.map(Number)))).join(' and ')
   const present = show(params?.[setting] ?? values.at(-1)!)
-  return ['varied', label, ` between ${range}${when}${present === last ? `, ending at ${last}` : ` (now ${present})`}`]
+  return ['varied', label, ` between ${range}${when}${present === last ? `, ending at ${last}` : ' for a while'}`]
 }

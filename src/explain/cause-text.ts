@@ -26,6 +26,10 @@ function tellContributor(source: CauseSource, named: readonly ControlUses[], { c
   return ` (${name}${when} ${contributor.isLarger ? 'contributed more to that figure' : 'also contributed'})`
 }
 
+/** Even a healthy run has requests in flight, so unserved requests are told as the number that the actions added. */
+const subtractBaseline = (harm: Harm): Harm =>
+  harm.figure.isShortfall && !harm.isBetter && !harm.contributor ? { ...harm, own: harm.gap, other: 0 } : harm
+
 /** Tells some actions and what they changed, without a full stop. */
 function tell(
   source: CauseSource,
@@ -33,9 +37,10 @@ function tell(
   amounts: readonly Harm[] = [],
   link = 'as a result',
 ): string {
-  const actions = describeActions(source, named, source.episodes).slice(0, -1)
+  const actions = describeActions({ ...source, omitsStart: true }, named, source.episodes).slice(0, -1)
   const clauses = amounts.map(
-    (each) => describeDifference(source.lab, each, source.params) + tellContributor(source, named, each),
+    (each) =>
+      describeDifference(source.lab, subtractBaseline(each), source.params) + tellContributor(source, named, each),
   )
   return clauses.length > 0 ? `${actions}, and ${link} ${clauses.join(', but ')}` : actions
 }

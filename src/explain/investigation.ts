@@ -8,6 +8,7 @@ import type { Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { Episode } from '../scenario/episodes.ts'
 import { applyAct } from '../scenario/run.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 import { type ControlUses, countActs, listEpisodesUpTo } from './act-history.ts'
 import { type Causes, NO_CULPRITS } from './counterfactual/causes.ts'
 import { testCauses } from './counterfactual/index.ts'
@@ -44,13 +45,14 @@ export interface Finding {
   readonly episodes: readonly Episode[]
 }
 
-/** Replays an effect's event, and tests its causes. Returns undefined if there is nothing to explain. */
-export function* investigate(
+/** Replays a question's event, and asks the lab to account for it. `present` is the run where the question is asked. */
+export function* readAccount(
   inspected: Inspected,
+  present: AnySimulation,
   { caption, part, step, event: chosen }: Question,
-): Generator<number, Finding | undefined> {
-  const { budget, history, lab, run } = inspected
-  const { position: asked, tally } = run.simulation
+): Generator<number, Omit<Finding, 'causes' | 'episodes'> | undefined> {
+  const { budget, lab, run } = inspected
+  const { position: asked, tally } = present
   const event = part === undefined ? asked.event : (chosen ?? tally.lastEvent[part] ?? 0)
   if (event === 0 && !caption) return undefined
   const copy = run.replay(Math.max(0, event - JOURNAL_EVENTS))
@@ -66,15 +68,25 @@ export function* investigate(
   if (!taken && !caption) return undefined
   if (!taken) copy.advance(asked)
   const occurrence = taken && toOccurrence(lab, taken, copy.now)
-  const inquiry = createInquiry(inspected, journal, replayed, occurrence, caption)
+  const inquiry = createInquiry(inspected, present, journal, replayed, occurrence, caption)
   const explanations = selectExplanations<Finding['explanations'][number]>(lab.explanations ?? [], caption, taken?.part)
   let account: Account | undefined
   for (const explanation of explanations) account ??= explanation.account?.(inquiry)
+  return { journal, replayed, taken, occurrence, explanations, account }
+}
 
-  const effect = { position: caption ? asked : copy.position, part: taken?.part, caption, figure: account?.figure }
+/** Replays an effect's event, and tests its causes. Returns undefined if there is nothing to explain. */
+export function* investigate(inspected: Inspected, question: Question): Generator<number, Finding | undefined> {
+  const { history, lab, run } = inspected
+  const read = yield* readAccount(inspected, run.simulation, question)
+  if (!read) return undefined
+  const { account, replayed, taken } = read
+  const { caption } = question
+  const { position } = caption ? run.simulation : replayed.simulation
+  const effect = { position, part: taken?.part, caption, figure: account?.figure }
   const tested = yield* testCauses(inspected, effect, account?.causes?.flatMap((cause) => cause ?? []) ?? [])
   // An act that is the event itself is a recorded cause, even if the same would soon have happened without it.
-  const ownEvent = taken && !caption?.event?.isStandIn ? event : undefined
+  const ownEvent = caption?.event?.isStandIn ? undefined : taken?.event
   const reported = hasKind(caption, 'intercepted') ? lab.interceptions?.(run.simulation.world).at(-1)?.event : ownEvent
   const episodes = listEpisodesUpTo(lab, history, countActs(history, effect.position.event))
   const direct = history.events.flatMap((each, act) => (each === reported ? [widenToDrag(episodes, act)] : []))
@@ -82,7 +94,7 @@ export function* investigate(
     tested.controls.length > 0 || tested.kind === 'fix' || direct.length === 0
       ? tested
       : { ...NO_CULPRITS, kind: 'plain', controls: direct, cause: tested.cause, figure: tested.figure }
-  return { journal, replayed, taken, occurrence, explanations, account, causes, episodes }
+  return { ...read, causes, episodes }
 }
 
 /** One value on a slider's way is no action of its own. */
@@ -98,7 +110,8 @@ const toOccurrence = (lab: AnyLab, { part, event, numbers }: Taken, time: number
 })
 
 function createInquiry(
-  { history, lab, run }: Inspected,
+  { history, lab }: Inspected,
+  present: AnySimulation,
   journal: Journal,
   { simulation }: Replayed,
   occurrence: Occurrence | undefined,
@@ -110,7 +123,7 @@ function createInquiry(
       .reduce((values, act) => applyAct(lab, values, act), history.params)
   return {
     ...createRunState(lab, simulation),
-    present: createRunState(lab, run.simulation),
+    present: createRunState(lab, present),
     caption,
     occurrence,
     paramsAt: ({ event }) => (journal.events.get(event)?.params ?? paramsBefore(event)) as never,

@@ -13,6 +13,7 @@ import { chainOf } from './causal-chain.ts'
 import { type ToldActions, tellCauses } from './cause-text.ts'
 import type { Harm } from './counterfactual/causes.ts'
 import { findDecisiveArrow } from './design-arrow.ts'
+import { tellHarmReason } from './harm-reason.ts'
 import { type Finding, investigate, type Question } from './investigation.ts'
 import { MIN_CALM } from './moment-log.ts'
 import { listRunMoments, type RecordedRun, toActionSource } from './moment-search.ts'
@@ -116,27 +117,43 @@ function shorten(sentences: Sentences, optional: Sentences): readonly string[] {
   return [...kept]
 }
 
+/** What decides which sentences an answer has, besides its causes. */
+interface Circumstances {
+  /** Whether the explained event came after the fix. */
+  readonly followsFix: boolean
+  /** Whether the caption is calm and reports only normal operation, such as a served request. */
+  readonly isRoutine: boolean
+  readonly isStep: boolean
+  /** The sentences on why past harm occurred, and on how it ended. */
+  readonly reason: string | undefined
+  readonly recovery: string | undefined
+}
+
 /** Tells the way from the user's actions to the present. */
 function tellAccount(
   { account, causes }: Finding,
   { harmful, harmless, helpful, second }: ToldActions,
   move: ToldMove | undefined,
-  { followsFix, isStep }: Readonly<Record<'followsFix' | 'isStep', boolean>>,
-  recovery: string | undefined,
+  { followsFix, isRoutine, isStep, reason, recovery }: Circumstances,
 ): readonly string[] {
   const { blamesLoad, cause } = causes
   // A reason can call the actor “it”, so it needs its title, unless that is the line above.
   const needsTitle = !account?.causes && (harmful !== undefined || !isStep)
   const rule = account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
-  const link = cause?.text ?? (account?.present ? undefined : recovery)
+  const link = cause?.text ?? reason ?? (account?.present ? undefined : recovery)
   const hasNoGain = causes.kind === 'fix' && causes.differences.length === 0
   const ending = hasNoGain ? (account?.present ?? helpful) : (helpful ?? account?.present)
   const notice = causes.kind === 'tooFarBack' ? TOO_FAR_BACK : undefined
   if (!harmful && !cause)
     return shorten([helpful ?? second ?? harmless, link, rule, account?.present, notice], [notice, link, harmless])
   if (notice) return shorten([harmful, link, rule, UNTESTED_FAULT], [link, rule])
-  // The recovery came after the fix.
-  if (helpful && recovery && link === recovery) return shorten([harmful, helpful, recovery], [recovery])
+  // The recovery came after the fix. A fault's name implies the reason for its harm, but a rise in load does not.
+  if (helpful && recovery && !cause && !account?.present && !(reason && blamesLoad))
+    return shorten([harmful, helpful, recovery], [recovery])
+  if (reason && isRoutine) {
+    const outcome = account?.present ?? recovery
+    return shorten([harmful, reason, helpful ?? second ?? outcome], [outcome, reason])
+  }
   // A fault's name and the lab's rule imply the cause. A rise in load does not say which limit it exceeded.
   const needsCause = cause && (blamesLoad || !account?.rule) && (second || (helpful && ending === helpful))
   const [lesser, greater] = needsCause ? [rule, link] : [link, rule]
@@ -210,13 +227,14 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   // After a recovery, the latest routine step adds nothing. After an untold action, it would seem the told one's result.
   const isStepUnrelated =
     isRoutine && causes.kind !== 'second' && listUntold(finding).some(({ start }) => start > fixedAt)
-  const sentences = tellAccount(
-    finding,
-    actions,
-    recovery || isStepUnrelated ? undefined : move,
-    { followsFix, isStep: step !== undefined },
+  const reason = caption && isCalm(caption) && !causes.cause ? yield* tellHarmReason(recorded, finding) : undefined
+  const sentences = tellAccount(finding, actions, recovery || isStepUnrelated ? undefined : move, {
+    followsFix,
+    isRoutine: Boolean(isRoutine),
+    isStep: step !== undefined,
+    reason,
     recovery,
-  )
+  })
   const answer = {
     ...context,
     account: sentences,

@@ -182,6 +182,11 @@ describe('the sentence', () => {
     expect(tell('kill', { ...naming([0]), bystanders: [[0]], harm }).harmful).toBe('You pressed “Take backend down”.')
   })
 
+  test('dates a contributor that is another use of the same control', () => {
+    const shared = { ...harm, contributor: { uses: [0], isLarger: false } }
+    expect(tell('kill heal kill', { ...naming([2]), harm: shared }).harmful).toContain('at 00:01.0 also contributed')
+  })
+
   test('tells a shared harm once', () => {
     const uses = [1]
     const shared = { ...harm, contributor: { uses, isLarger: false } }

@@ -41,7 +41,7 @@ test.each([
     'health-checks',
     '7000:hungShare=0.7;13000:hungShare=0.65;16500:hungShare=0.6',
     20_510,
-    /^You raised “Hung pods” from 0% to 70%, then down to 60%/,
+    /^You raised “Hung pods” to 70%, then down to 60%/,
   ],
   [
     'quotes the value that did the harm',
@@ -55,14 +55,14 @@ test.each([
     'rate-limiting',
     '3000:background=50;5000:background=2;12000:background=3;13000:background=2',
     16_000,
-    /^You raised “Request rate” to 50\/s for 2 s \(starting at 00:03\.0\), and as(?!.*to 3\/s)/,
+    /^You raised “Request rate” to 50\/s for 2 s, and as(?!.*to 3\/s)/,
   ],
   [
-    'tells both sides of a drag across the start',
+    'tells the harmful side of a drag across the start',
     'circuit-breaker',
     '2000:arrivalRate=1;6000:arrivalRate=3;6300:arrivalRate=400',
     9000,
-    /raised (it|“Arrival rate”) from 1\/s to 400\/s/,
+    /raised (it|“Arrival rate”) to 400\/s/,
   ],
   [
     'does not credit a fault for hiding another',
@@ -122,7 +122,7 @@ test.each([
     'hysteresis',
     '20920:wild;32918:level=0.78',
     42_654,
-    /^You pressed “Inject outlier”.*At [\d:.]+, you raised/,
+    /^You pressed “Inject outlier”.*“Pool utilization” is set to 78%/,
   ],
   [
     'does not count only the hung pods that probes have met',
@@ -150,7 +150,7 @@ test.each([
     'hierarchical-control',
     '8828:cutAll;14266:heal',
     19_182,
-    /^You pressed “Stop the parent”\. At [\d:.]+, you pressed “Heal”/,
+    /^You pressed “Stop the parent”\..* At [\d:.]+, you pressed “Heal”/,
   ],
   ['tells the recovery after the fix', 'api-gateway', '9400:break;14000:heal', 19_300, /Heal all.*available again/],
   [
@@ -386,7 +386,7 @@ test.each([
     13_182,
     /^(?!.*you lowered).*3\.2%/,
   ],
-  ['dates a reading', 'hysteresis', '19497:wild', 55_854, /At 00:55\.\d, the noisy/],
+  ['dates a reading', 'hysteresis', '19497:noise=0.02', 55_854, /At 00:55\.\d, the noisy/],
   [
     'does not call requests in flight failed',
     'feedback-loops',

@@ -174,7 +174,7 @@ test('Why credits the end of flapping to the fix, despite its cost, and not to a
     { at: 269_900, set: { lower: 0.35 } },
   ]
   const { account } = askWhy(openPlay((await loadLab('autoscaling'))!, acts, 374_000))
-  expect(account![1]).toMatch(/from 75% to 35%, and that helped: the autoscaler flapped \d times instead of \d/)
+  expect(account!.at(-1)).toMatch(/to 35%, and that helped: the autoscaler flapped \d times instead of \d/)
   expect(account![2]).toMatch(/^Operation returned to normal/)
 })
 

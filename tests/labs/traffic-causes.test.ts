@@ -106,7 +106,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'cascading-timeouts',
     'play?acts=7100:arrivalRate=100;9200:arrivalRate=2&at=17700',
     {
-      why: /^You raised “Arrival rate” to 100\/s for 2\.1 s.*\d+ requests failed or were still waiting instead of/,
+      why: /^You raised “Arrival rate” to 100\/s for 2\.1 s.*\d+ requests failed or were still waiting\./,
       never: /more requests/,
     },
   ],
@@ -135,7 +135,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'cascading-timeouts',
     'play?seed=3494&acts=7300:stop;11100:arrivalRate=223.9&at=19600',
-    { why: /Arrival rate.*Stop C.*that alone.* 25 requests .* instead of 1\./ },
+    { why: /Arrival rate.*Stop C.*that alone.* 24 requests failed or were still waiting\./ },
   ],
   [
     'health-checks',
@@ -235,7 +235,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'hierarchical-control',
     'play?seed=7489&alone=goOn&acts=4500:crowd=6.5;7400:crowd=1.5&at=15900',
-    { why: /divide its budget/, never: /00:06/ },
+    { why: /received 195 requests per second, but its leased quota was 92/, never: /00:06/ },
   ],
   ['split-brain', 'play?seed=9452&acts=2400:part;6500:heal&at=12000', { why: /A had to step down.*higher term 2/ }],
   [

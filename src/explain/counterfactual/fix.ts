@@ -1,7 +1,7 @@
 // Tests whether the latest action helped, by the replay that lacks it.
 import type { Difference } from '../../contract/display/differences.ts'
 import { type ControlUses, isSameDrag } from '../act-history.ts'
-import { type Amounts, compare, isHarm, type Measure, type NamedFigure, prefer } from '../effect.ts'
+import { type Amounts, compare, isHarm, listWeighedFigures, type Measure, type NamedFigure, prefer } from '../effect.ts'
 import type { Causes, Culprits } from './causes.ts'
 import { listTakenBack, type ReplaySet, roleOf, takesBackOneOf } from './replay-set.ts'
 import { findSecondCause } from './weighing.ts'
@@ -32,12 +32,21 @@ export function findUnfixed(replays: ReplaySet): Amounts | undefined {
     : without({ acts: latest })
 }
 
+/** Fewer requests fail if fewer are sent, so a change of load has helped only if more of them succeed. */
+function onlyChangesLoad({ actual, history, lab, latest }: ReplaySet, unfixed: Amounts): boolean {
+  const { do: button = '', set } = history.acts[latest[0]!]!
+  const successes = listWeighedFigures(lab).filter(([, { isBenefit }]) => isBenefit)
+  const servesMore = compare(successes, actual.total, unfixed.total).some(({ isBetter }) => isBetter)
+  return lab.dials[0] in { ...lab.acts[button]?.sets, ...set } && !servesMore
+}
+
 /** Returns what an action has saved so far and its price, if it clearly improves the first figure that it changes. */
 export function measureGain(
   replays: ReplaySet,
   figures: readonly NamedFigure[],
   unfixed: Amounts,
 ): readonly Difference[] {
+  if (onlyChangesLoad(replays, unfixed)) return []
   const { around, total } = replays.actual
   const saves = (share: number) => (each: Difference) => each.isBetter && each.gap >= share * each.other
   const changes = compare(figures, around, unfixed.around)

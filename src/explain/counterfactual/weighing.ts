@@ -122,8 +122,9 @@ export function findDeciding(
     .find(({ measure, weighed }) => weighed.length > 0 || selectCause(replays, measure, []))
 }
 
-/** Of a control's episodes, returns the only one that weighs about as much as all of them, or else the whole control. */
-function narrowToEpisode(replays: ReplaySet, measure: Measure, uses: ControlUses): Removal {
+/** Returns the one episode that caused most of a control's effect, both lately and in the whole run, or else all of them. */
+function narrowToEpisode(replays: ReplaySet, deciding: Measure, uses: ControlUses): Removal {
+  const measure: Measure = { ...deciding, periods: [...deciding.periods, 'total'] }
   const needed = Math.max(measure.needed, COMPARABLE * weigh(replays, measure, { acts: uses }))
   const replayed = replays.repeats.filter(({ acts: [first = -1] }) => uses.includes(first) && first >= replays.firstAct)
   const heavy = replayed.filter((each) => weigh(replays, measure, each) >= needed)

@@ -146,7 +146,8 @@ function listCauses(run: LoopRunState): readonly (Cause<typeof params> | undefin
 function describeEvaluation({ world: { acted } }: LoopRunState): string {
   const { error, gain, order, rule, waited } = acted
   if (rule === 'hand') return 'The count follows only manual adjustments.'
-  const size = (count: number): string => formatCount(Math.round(Math.abs(count) * 10) / 10, 'instances')
+  const size = (count: number): string =>
+    Math.abs(count) < 1 ? 'less than one instance' : formatCount(Math.round(Math.abs(count) * 10) / 10, 'instances')
   const seen = `The controller last saw ${size(error)} ${error < 0 ? 'too many' : 'missing'}`
   if (Math.abs(order) < 0.05) return `${seen}, and ${waited ? 'waited for its cooldown' : 'changed nothing'}.`
   return (

@@ -161,10 +161,12 @@ export const explanations = [
     if (outcome === 'corrected')
       return { rule: 'The count moves back within its limits at once, whatever the metrics or a cooldown say.' }
     const change = `${desired > current ? 'added' : 'removed'} ${formatCount(Math.abs(desired - current), 'instances')}`
+    const shortage = isLate ? explainShortage(inquiry.present).rule : undefined
     return {
       causes: desired > current ? [blameIdleMemory(action), blameCrash(inquiry)] : [blameSurgeEnd(inquiry)],
       rule: `At a load of ${formatRate(measureLoad(inquiry).load)}, the autoscaler ${change} ${describeCause(action)}.`,
-      present: isLate ? explainShortage(inquiry.present).rule : undefined,
+      present: shortage,
+      harmReason: shortage,
     }
   }),
   explainCaption(captions.manual, () => ({

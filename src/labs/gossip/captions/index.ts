@@ -169,11 +169,13 @@ export const explanations = [
     const sender = isPush ? 'spreading node' : 'node'
     const isIdle = phase === 'complete' && world.concurrentBegun === then.concurrentBegun
     const isLossUntried = isIdle && values.loss > 0 && !then.lostBy.loss
+    const lost = phase === 'complete' && then.lostBy.loss
+    const setback = lost ? `, but message loss cost this rumor ${formatCount(lost, 'messages')}` : ''
     return {
       causes: phase === 'complete' ? [] : explainLostMessages(world.number, world.lostBy),
       rule: values.forwards
         ? `Each ${sender} contacts ${formatCount(fanout, 'peers')} ` +
-          `at random every ${formatDuration(values.roundPeriod)}.`
+          `at random every ${formatDuration(values.roundPeriod)}${setback}.`
         : `Node n${source} sends the rumor to every other node once, and no node forwards it.`,
       present: isLossUntried
         ? 'This rumor reached every node without losing a message, and no other has started since.'
