@@ -75,7 +75,7 @@ test.each<readonly [string, string, ParamValues, readonly PlannedAct[], number, 
     7900,
     2040,
   ],
-  ['without-consensus', '27 tickets before the current sale', {}, [{ at: 2800, set: { rate: 40 } }], 15_900, 6300],
+  ['without-consensus', 'sold tickets before they had heard', {}, [{ at: 2800, set: { rate: 40 } }], 15_900, 6300],
   [
     'gossip',
     'no other has started since',

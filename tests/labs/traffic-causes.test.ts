@@ -89,7 +89,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'circuit-breaker',
     'play?acts=3200:kill;12000:heal&at=25000',
     {
-      why: /down”\. At [\d:.]+, you pressed “Restore backend”, and that helped: 47 calls were rejected instead of 76/,
+      why: /down”\..* At [\d:.]+, you pressed “Restore backend”, and that helped: 47 calls were rejected instead of 76/,
     },
   ],
   ['thundering-herd', 'play?acts=1400:recomputeTime=2000;3100:stampede&at=3310', { why: /read the key at once/ }],

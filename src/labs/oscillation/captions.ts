@@ -184,7 +184,10 @@ const NOISE: Cause<typeof params> = {
 
 export const explanations = [
   explainCaption(observed, (_, { present }) => ({ rule: describeEvaluation(present) })),
-  explainCaption(settled, (_, { present }) => ({ rule: describeDamping(present) ?? describeEvaluation(present) })),
+  explainCaption(settled, (_, { present }) => ({
+    rule: describeDamping(present) ?? describeEvaluation(present),
+    present: describeDamping(present),
+  })),
   explainCaption(swinging, (_, { present }) => ({
     causes: listCauses(present),
     rule: describeCure(present) ?? describeCount(present),
