@@ -30,7 +30,7 @@ export interface Dot {
   readonly kind: string
   /** `UNFINISHED` is drawn above the scale, as "never". */
   readonly value: number
-  /** How long the process that it ends took. A line leads to the dot from its start. */
+  /** The duration of the process that ended with this event. */
   readonly lasted?: Millis
   /** Written beside it if there is room. */
   readonly text?: string | undefined

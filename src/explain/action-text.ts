@@ -46,7 +46,7 @@ export function listPlanned({ history, lab }: ActionSource): readonly PlannedAct
 export const precedes = (own: ControlUses, others: readonly ControlUses[]): boolean =>
   others.every((uses) => Math.max(...own) < uses[0]!)
 
-/** A list of actions reads as their order, so one that is out of order says so. */
+/** Returns “earlier” or “also” for an action that is listed after a later one. */
 function markOrder(uses: ControlUses, before: readonly ControlUses[]): string {
   if (before.length > 0 && precedes(uses, before)) return 'earlier '
   return before.some(([first = -1]) => first > uses[0]!) ? 'also ' : ''
@@ -138,7 +138,7 @@ function listClauses(
   })
 }
 
-/** An episode that is over is told by its own length, and any other from where its drag began. */
+/** Returns the start of a finished episode or, for one still in force, the start of the drag that began it. */
 const findToldStart = ({ acts }: ActHistory, { end, moves, start }: Episode): number =>
   end === undefined ? acts[moves[0]!.acts[0]!]!.at : start
 
@@ -209,7 +209,7 @@ function goesBackAndForth({ history, lab }: ActionSource, { acts, values }: Epis
   return way.some((dip, at) => [way.slice(0, at), way.slice(at)].every((side) => Math.max(...side) - dip >= TURN))
 }
 
-/** `stopover` is a value at which it rested on the way out, and which may have done the harm. */
+/** Tells how far a slider moved. `stopover` is a value at which it rested before its extreme. */
 function tellSwing(
   { lab, omitsStart }: ActionSource,
   { extreme, from, last, setting }: Swing,

@@ -60,14 +60,14 @@ function toQuestion(recorded: RecordedRun, { event, moment, part, step }: WhyQue
   ]
 }
 
-/** A shortfall without any failure must not be told as one. */
+/** Words unserved requests as “in flight” while none has failed. */
 function markPending({ run: { simulation } }: RecordedRun, harm: Harm): Harm {
   const { failures, pendingText } = harm.figure
   const isPending = pendingText && failures?.read(simulation.world, simulation.params as never, simulation.now) === 0
   return isPending ? { ...harm, figure: { ...harm.figure, shortfallText: pendingText } } : harm
 }
 
-/** Lists the episodes other than an answer's culprits and fix, if it has any. */
+/** Lists the episodes that an answer does not name. Empty if it names no action at all. */
 function listUntold({ causes, episodes }: Finding): Finding['episodes'] {
   const told = [...causes.controls.flat(), ...(causes.kind === 'fix' ? causes.uses : [])]
   return told.length > 0 ? episodes.filter(({ peak }) => !told.includes(peak)) : []
@@ -129,7 +129,7 @@ interface Circumstances {
   readonly recovery: string | undefined
 }
 
-/** Tells the way from the user's actions to the present. */
+/** Selects and orders the answer's sentences: the actions, the reason for the harm, the rule and the outcome. */
 function tellAccount(
   { account, causes }: Finding,
   { harmful, harmless, helpful, second }: ToldActions,

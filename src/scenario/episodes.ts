@@ -19,7 +19,7 @@ import type { Scenario } from './scenario.ts'
 export const REST: Millis = 3000
 /** A retreat by this share of the way out is a turn. Anything less corrects an overshoot. */
 export const TURN = 0.25
-/** A hand misses its aim by about this share of the way. */
+/** A slider has returned once it is this close to its start, as a share of the distance to its extreme. */
 const SLACK = 0.05
 
 /** One press, or one movement of a slider up to a turn or a rest. */
@@ -45,11 +45,11 @@ export interface Episode {
   readonly end: Millis | undefined
   /** `out`, and then `back`. */
   readonly acts: readonly number[]
-  /** No act is on the way out of two episodes. */
+  /** The acts that begin or increase it. Each belongs to the `out` of only one episode. */
   readonly out: readonly number[]
-  /** Its last act can also end other episodes, as Heal does, or begin the next. */
+  /** The acts that reduce or end it. The last can also end other episodes, as Heal does, or begin the next. */
   readonly back: readonly number[]
-  /** A drag across the starting value is one move, which the later episode has from the turning point. */
+  /** Its presses and drags. With a start of 40, a whole drag from 80 to 20 is the first move of the episode below 40. */
   readonly moves: readonly EpisodeMove[]
   /** The press, or the act that first reached the extreme. */
   readonly peak: number

@@ -126,14 +126,6 @@ function blameAll(replays: ReplaySet, measure = timeouts) {
 }
 
 test.each([
-  ['more harm but no more events', 'timedOut', 4],
-  ['more events and more of a benefit', 'succeeded', 7],
-])('a recorded cause stands if the run without it has %s', (_, key, occurrences) => {
-  const table = { played: { [key]: 100, occurrences: 4 }, no0: { [key]: 200, occurrences } }
-  expect(blameAll(replaysOf(SETTINGS, table, { suspects }), measureOf(key)).cause).toBe(suspects[0])
-})
-
-test.each([
   ['is an ordinary setting', SETTINGS, 0],
   ['was not needed for the event', 'workers=9 kill', 1],
 ])('a later trigger does not replace the cause if it %s', (_, made, occurrences) => {

@@ -57,20 +57,12 @@ function explain(
   return (tone === 'fine' ? explainCalm : explainTrouble)(replays, listMeasures(lab, effect, actual))
 }
 
-test('a calm run that did no worse than one without actions blames none', () => {
-  expect(decide('fine', [timeouts(10), timeouts(0), timeouts(10), timeouts(10)]).controls).toEqual([])
-})
-
 test('of two actions that each suffice for past harm, the recorded one is named', () => {
   expect(decide('fine', [timeouts(10), timeouts(10), timeouts(10), timeouts(0)], [1]).controls).toEqual([[1]])
 })
 
 test('a past event’s trigger must cause most of its occurrences alone', () => {
   expect(decide('fine', [events(10), events(1), events(9), events(0)], [0, 1]).controls).toEqual([[0]])
-})
-
-test('of two actions that an event needs together, the recorded one is named', () => {
-  expect(decide('failed', [events(5), events(0), events(0), events(0)], [1]).controls).toEqual([[1]])
 })
 
 test('an action that only makes a routine event more frequent is not its cause', () => {
@@ -112,11 +104,6 @@ test('actions are not cleared while fewer calls succeed', () => {
 })
 
 const harm = (timedOut: number, occurrences: number) => amounts({ timedOut, occurrences })
-
-test('a recorded cause gives way if the run has more harm and more events without it', () => {
-  const worse = amounts({ timedOut: 200 }, { timedOut: 200, occurrences: 7 })
-  expect(decide('failed', [harm(100, 4), harm(0, 2), worse, amounts()], [1, 0]).cause?.text).toBe('workers')
-})
 
 test('a later action is named if this occurrence needs it, although the event has occurred before', () => {
   const onlyEarlier = amounts({ timedOut: 100 }, { timedOut: 100, occurrences: 3 })

@@ -82,7 +82,7 @@ test.each<readonly [string, string, ParamValues, readonly PlannedAct[], number, 
     {},
     [
       { at: 2600, set: { loss: 0.72 } },
-      { at: 5400, set: { rumorRate: 48 } },
+      { at: 5400, set: { rumorRate: 20 } },
     ],
     5900,
     9747,
@@ -175,7 +175,7 @@ test('Why credits the end of flapping to the fix, despite its cost, and not to a
   ]
   const { account } = askWhy(openPlay((await loadLab('autoscaling'))!, acts, 374_000))
   expect(account!.at(-1)).toMatch(/to 35%, and that helped: the autoscaler flapped \d times instead of \d/)
-  expect(account![2]).toMatch(/^Operation returned to normal/)
+  expect(account!.join(' ')).not.toMatch(/cooldown/i)
 })
 
 test('the first of several pods to return is not told as the recovery', async () => {

@@ -2,7 +2,7 @@
 import type { ControlUses } from '../act-history.ts'
 import { isHarm, listWeighedFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
 import { type Causes, type Culprits, namesNothing } from './causes.ts'
-import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, raisesLoad, withFix } from './fix.ts'
+import { endsCulprit, findUnfixed, measureGain, preferUnnamedCause, withFix } from './fix.ts'
 import { allBut, isRecorded, type ReplaySet, roleOf, takesBackOneOf } from './replay-set.ts'
 import {
   blame,
@@ -21,8 +21,6 @@ import {
 } from './weighing.ts'
 
 function weighControls(replays: ReplaySet, measure: Measure): readonly ControlUses[] {
-  // A run that did no worse than one without actions has nothing to blame on them.
-  if (weigh(replays, measure, allBut(replays)) <= 0) return []
   const necessary = listNecessary(replays, measure)
   if (necessary.length > 0) return necessary
   const sufficient = listSufficient(replays, measure)
@@ -47,7 +45,7 @@ function findPastTriggers(replays: ReplaySet): readonly ControlUses[] {
   return controls.filter(isRecorded(replays)).filter(causesMost)
 }
 
-/** What triggered the caption's event comes before harm that is over. */
+/** Names the triggers of the caption's event or, if it has none, the controls that did the past harm. */
 function findCulprits(replays: ReplaySet, measures: readonly Measure[]): Culprits {
   const triggers = findPastTriggers(replays)
   const deciding = findDeciding(replays, measures, weighControls)
@@ -55,24 +53,23 @@ function findCulprits(replays: ReplaySet, measures: readonly Measure[]): Culprit
   return blame(replays, deciding, triggers.length > 0 ? triggers : deciding.weighed, triggers)
 }
 
-/** A fix follows the culprits, because alone it would seem to have caused the harm that it limited. */
+/** Reports the latest action as a fix if it improved a figure or ended a culprit. */
 function findFix(replays: ReplaySet, found: Culprits): Causes | undefined {
   const { controls, lab, latest } = replays
   const unfixed = findUnfixed(replays)
-  // More load changes the sample behind a mean. With no earlier culprit to make up for, its gain is chance.
-  if (!unfixed || (raisesLoad(replays) && listEarlier(replays, found).length === 0)) return undefined
+  if (!unfixed) return undefined
   // Many changes save messages or instances. That counts as a fix only if the change takes back an earlier one.
   const takesBack = controls.at(-1)?.[0] !== latest[0] || roleOf(replays, latest) === 'end'
   const figures = listWeighedFigures(lab).filter(([, figure]) => takesBack || isHarm(figure))
   const differences = measureGain(replays, figures, unfixed)
-  const [gain] = differences
-  // Such a saving must not take the place of what callers suffered.
-  const hidesHarm = gain && !isHarm(gain.figure) && !gain.figure.isSymptom && found.harm && isHarm(found.harm.figure)
-  if (gain && !hidesHarm) return withFix(replays, found, differences)
+  if (differences.length > 0) return withFix(replays, found, differences)
   return endsCulprit(replays, found, unfixed) ? withFix(replays, found, []) : undefined
 }
 
-/** A recovery needs the button that ended its fault, also if other actions have followed. */
+/**
+ * Names the button that ended a culprit's fault, if the caption's event needed it, as a breaker needs a restored
+ * backend to close.
+ */
 function findEnding(replays: ReplaySet, found: Culprits): Causes {
   const uses = replays.controls.find(
     (each) => roleOf(replays, each) === 'end' && takesBackOneOf(replays, each.slice(-1), found.controls),

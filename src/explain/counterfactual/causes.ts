@@ -4,13 +4,13 @@ import type { ControlUses } from '../act-history.ts'
 
 /** How much worse the run has done so far than a replay without some acts. */
 export interface Harm extends Difference {
-  /** Another action without which much of it goes too, and whether clearly more does. */
+  /** Another action that caused much of this harm. `isLarger` means clearly more than the named action caused. */
   readonly contributor?: { readonly uses: ControlUses; readonly isLarger: boolean }
 }
 
 /** The actions and the recorded cause that replays hold responsible for an effect. */
 export interface Culprits {
-  /** Each is necessary or sufficient, and the largest comes first. */
+  /** The controls that are necessary or sufficient for the effect, the largest first. */
   readonly controls: readonly ControlUses[]
   readonly cause: Cause | undefined
   /** The key of the measure by which these were weighed. */
@@ -38,7 +38,7 @@ export interface SecondCause {
   readonly isAlone: boolean
 }
 
-/** The latest action if it helped or took back a cause, or else the press that let the run recover. */
+/** The latest action if it reduced the harm or ended a cause, or else the press that let the run recover. */
 interface Fix {
   readonly kind: 'fix'
   readonly uses: ControlUses

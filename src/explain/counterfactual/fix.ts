@@ -10,12 +10,15 @@ import { findSecondCause } from './weighing.ts'
 const MIN_SAVED = 0.25
 const MIN_SAVED_SO_FAR = 0.05
 
-export const raisesLoad = ({ episodes, lab, latest }: ReplaySet): boolean =>
+const raisesLoad = ({ episodes, lab, latest }: ReplaySet): boolean =>
   episodes.some(
     ({ peak, values }) => latest.includes(peak) && values?.setting === lab.dials[0] && values.extreme > values.from,
   )
 
-/** Without such an action, its slider would stay at a value that the hand only passed. */
+/**
+ * Whether the latest action continues a drag. A replay without it would leave the slider at a value where it never
+ * rested.
+ */
 function beginsMidDrag({ controls, history: { acts }, lab, latest: [first = -1] }: ReplaySet): boolean {
   const previous = controls.find((uses) => uses.includes(first))?.findLast((act) => act < first)
   return previous !== undefined && isSameDrag(lab, acts[previous]!, acts[first]!)
@@ -32,12 +35,13 @@ export function findUnfixed(replays: ReplaySet): Amounts | undefined {
     : without({ acts: latest })
 }
 
-/** Fewer requests fail if fewer are sent, so a change of load has helped only if more of them succeed. */
-function onlyChangesLoad({ actual, history, lab, latest }: ReplaySet, unfixed: Amounts): boolean {
+/** Fewer requests fail if fewer are sent, and more succeed if more are. So only less load with more successes has helped. */
+function onlyChangesLoad(replays: ReplaySet, unfixed: Amounts): boolean {
+  const { actual, history, lab, latest } = replays
   const { do: button = '', set } = history.acts[latest[0]!]!
   const successes = listWeighedFigures(lab).filter(([, { isBenefit }]) => isBenefit)
   const servesMore = compare(successes, actual.total, unfixed.total).some(({ isBetter }) => isBetter)
-  return lab.dials[0] in { ...lab.acts[button]?.sets, ...set } && !servesMore
+  return lab.dials[0] in { ...lab.acts[button]?.sets, ...set } && (raisesLoad(replays) || !servesMore)
 }
 
 /** Returns what an action has saved so far and its price, if it clearly improves the first figure that it changes. */
@@ -50,7 +54,7 @@ export function measureGain(
   const { around, total } = replays.actual
   const saves = (share: number) => (each: Difference) => each.isBetter && each.gap >= share * each.other
   const changes = compare(figures, around, unfixed.around)
-  // The longer period has ruled out chance, so a small start counts.
+  // The period around the question has ruled out chance, so the saving so far need not exceed the noise.
   const improved = changes
     .filter(saves(MIN_SAVED))
     .map(({ key, figure: { isNoisy: _, ...exact } }) => [key, exact] as const)
@@ -69,7 +73,7 @@ export function measureGain(
 export const listEarlier = ({ latest: [first = -1] }: ReplaySet, { controls }: Culprits): readonly ControlUses[] =>
   controls.map((uses) => uses.filter((act) => act < first)).filter((uses) => uses.length > 0)
 
-/** Tells the latest action apart from the culprits. Its gain replaces their amount, unless the two are unrelated. */
+/** Reports the latest action as a fix. Its gain replaces the culprits' harm if both concern the same control or figure. */
 export function withFix(replays: ReplaySet, found: Culprits, differences: readonly Difference[]): Causes {
   const { latest } = replays
   const [gain] = differences
@@ -78,7 +82,7 @@ export function withFix(replays: ReplaySet, found: Culprits, differences: readon
   return { ...found, controls: listEarlier(replays, found), harm, kind: 'fix', uses: latest, differences }
 }
 
-/** Whether the latest action, which has no gain to show, took a culprit back without adding to its harm, or ended its fault. */
+/** Whether the latest action moved a culprit's slider back without adding harm, or was the button that ends its fault. */
 export function endsCulprit(replays: ReplaySet, found: Culprits, unfixed: Amounts): boolean {
   const { cause, controls, harm } = found
   const addsNoHarm = harm && !cause && isHarm(harm.figure) && (unfixed.total[harm.key] ?? 0) >= harm.own
@@ -87,9 +91,9 @@ export function endsCulprit(replays: ReplaySet, found: Culprits, unfixed: Amount
 }
 
 /**
- * If a fix takes back an episode that is not named, that episode's harm says more than what its end saved. Failing
- * that, the fix is left out beside culprits that have no amount of their own, which it would seem to have ended. A
- * setting of the mechanism stays, because it acts on those culprits' harm.
+ * Handles a fix that ends an episode other than the culprits', such as a flood during an outage. If the flood did
+ * harm, it becomes the second cause. Otherwise the fix is dropped where it would seem to have ended the outage. A
+ * restored setting of the mechanism is always kept, because it does affect the outage's harm.
  */
 export function preferUnnamedCause(
   replays: ReplaySet,

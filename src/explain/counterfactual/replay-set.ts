@@ -6,7 +6,7 @@ import { type ControlUses, countActs, findLatestAction, listControls, listEpisod
 import type { Effect } from '../effect.ts'
 import { type Inspected, type Removal, type ReplayResult, type Replays, replayWithout } from '../replays.ts'
 
-/** Each costs replays, so only this many are tested: the latest controls and episodes, and an account's first causes. */
+/** Each candidate costs a replay, so only the latest controls and episodes and the lab's first causes are tested. */
 const MAX_CONTROLS = 5
 const MAX_EPISODES = 6
 const MAX_CAUSES = 3
@@ -15,9 +15,9 @@ const MAX_CAUSES = 3
 export interface ReplaySet extends Inspected, Replays {
   readonly actual: ReplayResult
   readonly episodes: readonly Episode[]
-  /** Each was replayed alone, and left out. */
+  /** The tested controls. Each has one replay without it, and one without all the others. */
   readonly controls: readonly ControlUses[]
-  /** The single episodes of the controls that have several. Each was left out. */
+  /** For each control that was used several times, the removal of each single episode. */
   readonly repeats: readonly Removal[]
   /** The latest action, which may be a fix. */
   readonly latest: ControlUses
@@ -29,7 +29,7 @@ export interface ReplaySet extends Inspected, Replays {
   readonly isComplete: boolean
 }
 
-/** Whether a button sets what a slider has moved. It then ends that fault too, even if another episode has taken over. */
+/** Whether a button resets a slider's setting, as fixing version 2 resets its error rate. */
 const resets = ({ history: { acts }, lab }: Inspected, [press = -1]: ControlUses, [move = -1]: ControlUses): boolean =>
   Object.keys(lab.acts[acts[press]?.do ?? '']?.sets ?? {}).some((setting) => acts[move]?.set?.[setting] !== undefined)
 
@@ -52,11 +52,11 @@ export function roleOf(
   return listButtons(lab).some(([, end]) => end === button) ? 'end' : 'other'
 }
 
-/** Lists the episodes on whose way back some acts lie. */
+/** Lists the episodes that these acts reduce or end. */
 export const listTakenBack = ({ episodes }: Pick<ReplaySet, 'episodes'>, uses: ControlUses): readonly Episode[] =>
   episodes.filter(({ back }) => back.some((act) => uses.includes(act)))
 
-/** Whether some acts take back an episode of one of these controls. */
+/** Whether these acts reduce or end an episode of one of the controls. */
 export const takesBackOneOf = (
   replays: Pick<ReplaySet, 'episodes'>,
   uses: ControlUses,
@@ -98,8 +98,8 @@ function toSuspect(inspected: Inspected, cause: Cause, applied: readonly number[
 }
 
 /**
- * Lists the removal of each episode of a control, if it has several. An act that ends one and begins the next still
- * does the other job.
+ * Lists the removal of each episode of a control, if it has several. A drag across the starting value ends one episode
+ * and begins the next with the same act, so removing either episode keeps that act's effect on the other.
  */
 function listRepeats(episodes: readonly Episode[], uses: ControlUses): readonly Removal[] {
   const own = episodes.filter(({ peak }) => uses.includes(peak))

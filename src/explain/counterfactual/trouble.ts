@@ -2,7 +2,7 @@
 import type { ControlUses } from '../act-history.ts'
 import { isHarm, listWeighedFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
 import { type Causes, type Culprits, namesNothing, type SecondCause } from './causes.ts'
-import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, raisesLoad, withFix } from './fix.ts'
+import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, withFix } from './fix.ts'
 import { allBut, blamesControl, hasActed, isRecorded, isStillOn, type ReplaySet, roleOf } from './replay-set.ts'
 import {
   blame,
@@ -25,8 +25,9 @@ function weighControls(replays: ReplaySet, measure: Measure): readonly ControlUs
 }
 
 /**
- * An earlier fault can have caused the same kind of event, and more harm. Lists the later ones that this occurrence
- * needs, or that suffice for it and are the lab's first recorded cause.
+ * Lists the later faults behind this occurrence of an event that an earlier, more harmful fault also caused, such as a
+ * pod that hangs after a larger outage. Each is necessary for the occurrence, or sufficient and the first recorded
+ * cause.
  */
 function findRepeatTriggers(replays: ReplaySet, weighed: readonly ControlUses[]): readonly ControlUses[] {
   if (weighed.length === 0 || !hasUnusualEvent(replays)) return []
@@ -56,7 +57,7 @@ function findLastingTriggers(replays: ReplaySet, weighed: readonly ControlUses[]
     .filter((uses) => isUnexplained || (roleOf(replays, uses) === 'dial' && isRecorded(replays)(uses)))
 }
 
-/** What did the harm comes before what triggered the event. */
+/** Names the controls that did the harm, and then those that only triggered the event. */
 function findCulprits(replays: ReplaySet, measures: readonly Measure[]): Culprits {
   const triggers = findTriggers(replays)
   const deciding = findDeciding(replays, measures, weighControls)
@@ -67,7 +68,7 @@ function findCulprits(replays: ReplaySet, measures: readonly Measure[]): Culprit
       ? triggers
       : [...findRepeatTriggers(replays, deciding.weighed), ...findLastingTriggers(replays, deciding.weighed)]
   const found = blame(replays, deciding, isAboutEvent ? triggers : deciding.weighed, further)
-  // The caption gives its own amount. A single cause repeats it only if it and another each have a clear share.
+  // The caption already gives an amount, so a single culprit gets one only if it shares the harm with another action.
   const { cause, controls, harm } = found
   const isShared = harm?.contributor && harm.gap >= MIN_ADDED * harm.own
   return cause && controls.length < 2 && !isShared ? { ...found, harm: undefined } : found
@@ -79,17 +80,14 @@ function hasRebounded({ history, lab, latest }: ReplaySet): boolean {
   return values.at(-1)! > Math.min(...values)
 }
 
-/** While the trouble lasts, a fix must lessen the harm that is explained, or a more important one. */
+/** While the trouble lasts, the latest action is a fix only if it reduces harm to callers or ends a culprit. */
 function findFix(replays: ReplaySet, found: Culprits): Causes | undefined {
   const unfixed = findUnfixed(replays)
   const isCulprit = listEarlier(replays, found).length < found.controls.length
-  // More load can only move harm between figures, as when an open breaker rejects calls that would have failed.
-  if (!unfixed || isCulprit || raisesLoad(replays) || hasRebounded(replays)) return undefined
+  if (!unfixed || isCulprit || hasRebounded(replays)) return undefined
   const harms = listWeighedFigures(replays.lab).filter(([, figure]) => isHarm(figure))
   const differences = measureGain(replays, harms, unfixed)
-  const [gain] = differences
-  const [leading] = harms.find(([key]) => key === gain?.key || key === found.figure) ?? []
-  if (gain && leading === gain.key) return withFix(replays, found, differences)
+  if (differences.length > 0) return withFix(replays, found, differences)
   return endsCulprit(replays, found, unfixed) ? withFix(replays, found, []) : undefined
 }
 
@@ -102,7 +100,7 @@ function findEarlierHarm(replays: ReplaySet, found: Culprits, measures: readonly
   return findSecondCause(replays, found, relaxMargins(measures, found), 'total', candidates)
 }
 
-/** One press can cause so many events that no replay reaches back to it. The others must not then seem the only causes. */
+/** Whether the latest fault caused more events than a replay may take, as a stampede can, and so was not tested. */
 function hasUntestedPress(replays: ReplaySet, { controls }: Culprits): boolean {
   const [press = Infinity] = replays.latest
   return press < replays.firstAct && roleOf(replays, replays.latest) === 'fault' && !controls.flat().includes(press)

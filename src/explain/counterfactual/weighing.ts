@@ -19,7 +19,7 @@ import { type Culprits, type Harm, NO_CULPRITS, type SecondCause } from './cause
 import { allBut, blamesControl, hasActed, isRecorded, listTakenBack, type ReplaySet, roleOf } from './replay-set.ts'
 import { COMPARABLE, measureShare, withContributor } from './shares.ts'
 
-/** A second cause must have added this share of the amount that is told, and harmless actions less. */
+/** The share of a figure's total that an action must have added to count as harmful. */
 export const MIN_ADDED = 0.25
 /** A control that has added at most this share of what another has is not blamed for the amount. */
 const NEGLIGIBLE = 0.05
@@ -34,7 +34,10 @@ export interface Weighing {
 export const weigh = ({ actual, without }: ReplaySet, measure: Measure, removal: Removal): number =>
   findRemovedShare(measure, actual, without(removal))
 
-/** A replay without a fault's end has an endless fault, which can hide anything. Only a recorded cause can blame the end. */
+/**
+ * Lists the controls that can be blamed. Removing a button such as Heal makes its fault endless, which can hide any
+ * other harm, so that button is a candidate only if a recorded cause blames it.
+ */
 const listBlamable = (replays: ReplaySet): readonly ControlUses[] =>
   replays.controls.filter(
     (uses) => roleOf(replays, uses) !== 'end' || listTakenBack(replays, uses).length === 0 || isRecorded(replays)(uses),
@@ -47,16 +50,15 @@ const rankControls = (replays: ReplaySet, measure: Measure): readonly ControlUse
 export const listNecessary = (replays: ReplaySet, measure: Measure): readonly ControlUses[] =>
   rankControls(replays, measure).filter((acts) => weigh(replays, measure, { acts }) >= measure.needed)
 
-/** Lists the controls that each bring about most of an effect alone. Those that have changed a figure are preferred. */
+/** Lists the controls that each bring about most of an effect alone. */
 export function listSufficient(replays: ReplaySet, measure: Measure): readonly ControlUses[] {
   const { without } = replays
   if (weigh(replays, measure, allBut(replays)) < measure.needed) return []
-  const sufficient = rankControls(replays, measure).filter((uses) => {
+  return rankControls(replays, measure).filter((uses) => {
     const others = allBut(replays, uses)
     const keepsEffect = weigh(replays, measure, others) <= MAJORITY
     return keepsEffect && findRemovedShare(measure, without(others), without(allBut(replays))) >= MAJORITY
   })
-  return prefer(sufficient, (uses) => hasActed(replays, uses))
 }
 
 /**
@@ -93,22 +95,14 @@ export function findTriggers(replays: ReplaySet): readonly ControlUses[] {
   const necessary = listNecessaryForEvent(replays)
   const sufficient = necessary.filter((uses) => !neverHasEvent(replays, allBut(replays, uses)))
   const joint = necessary.filter((acts) => neverHasEvent(replays, { acts }))
-  return sufficient.length > 0 ? sufficient : prefer(joint, isRecorded(replays))
+  return sufficient.length > 0 ? sufficient : joint
 }
-
-/** Whether the run would have had both more of an effect and more of its event without a recorded cause. */
-const isRefuted = ({ actual, without }: ReplaySet, measure: Measure, cause: Removal): boolean =>
-  !measure.figure.isBenefit &&
-  [measure.key, OCCURRENCES].every((key) => (without(cause)?.total[key] ?? NaN) > actual.total[key]!)
 
 /** Selects the first recorded cause that blames one of these controls, or else weighs about as much as any. */
 function selectCause(replays: ReplaySet, measure: Measure, controls: readonly ControlUses[]): Cause | undefined {
   const weights = replays.suspects.map((cause) => weigh(replays, measure, cause))
   const needed = Math.max(measure.needed, COMPARABLE * Math.max(...weights))
-  const fitting = replays.suspects.filter(
-    (cause, at) => weights[at]! >= needed || blamesControl(replays, cause, controls.flat()),
-  )
-  return prefer(fitting, (cause) => !isRefuted(replays, measure, cause))[0]
+  return replays.suspects.find((cause, at) => weights[at]! >= needed || blamesControl(replays, cause, controls.flat()))
 }
 
 /** Returns the first measure that a control or a recorded cause explains. */
@@ -131,7 +125,7 @@ function narrowToEpisode(replays: ReplaySet, deciding: Measure, uses: ControlUse
   return heavy.length === 1 ? heavy[0]! : { acts: uses }
 }
 
-/** Compares the run so far with a replay. What callers suffered says more than an internal figure that decided. */
+/** Returns the harm to tell for a removal. A figure that callers suffer is preferred to an internal one. */
 function measureHarm(replays: ReplaySet, measure: Measure, removal: Removal): Harm | undefined {
   const other = replays.without(removal)
   if (measure.key === OCCURRENCES || !other || Math.min(...removal.acts) < replays.firstAct) return undefined
@@ -148,7 +142,10 @@ function measureHarm(replays: ReplaySet, measure: Measure, removal: Removal): Ha
   return harm && withContributor(replays, harm, removal.acts)
 }
 
-/** Lists the controls that have added next to nothing to a harm. If none has, those that each suffice share it. */
+/**
+ * Lists the controls that added almost nothing to a harm. If no single removal reduces it, all weighed controls share
+ * it.
+ */
 function listBystanders(
   replays: ReplaySet,
   { measure, weighed }: Weighing,
@@ -164,7 +161,7 @@ function listBystanders(
   return responsible.length > 0 ? controls.filter((uses) => !responsible.includes(uses)) : []
 }
 
-/** Measures the harm of some controls by the replay that lacks just those which added to it, and ranks them by it. */
+/** Ranks the culprits by their shares of the harm, and measures its amount without counting the bystanders. */
 function apportion(
   replays: ReplaySet,
   { measure, weighed }: Weighing,
@@ -201,7 +198,7 @@ export function blame(
   triggers: readonly ControlUses[],
 ): Culprits {
   const weightiest = selectCause(replays, measure, [...main, ...triggers])
-  // What did the harm must not pass for the cause of an event that needed a later fault.
+  // If errors did the harm, but the queue grew only after a later pause, the recorded cause to tell is the pause.
   const needed = triggers.filter(
     (uses) =>
       uses[0]! > Math.max(...main.flat()) &&
@@ -220,8 +217,9 @@ export function blame(
 }
 
 /**
- * Tests whether a control is necessary or sufficient for most of what the actions added to a harm in a period. Load
- * multiplies any harm, so it must suffice, and a control beside it counts however small its share.
+ * Tests whether a control is necessary or sufficient for most of the harm that the actions added in a period. Load
+ * multiplies any harm, so it counts only if it is sufficient. If load is the culprit, any control that does harm alone
+ * counts.
  */
 function weighSecondCause(
   replays: ReplaySet,
@@ -251,7 +249,10 @@ function weighSecondCause(
   return undefined
 }
 
-/** Harm within a figure's margin names no cause, but if much of it came with the actions, it does not clear them either. */
+/**
+ * Whether the actions together made nothing worse for callers. A rise from 1 failure to 3 is too small to blame on
+ * them, but too large a share to clear them.
+ */
 export function isHarmless(replays: ReplaySet, measures: readonly Measure[]): boolean {
   const { actual, controls, lab, without } = replays
   const undisturbed = without(allBut(replays))
