@@ -65,3 +65,8 @@ test('a run must stay settled for 20 s, and for a fifth of the time since its la
   expect([30, 40, 50].map((time) => short!(time).staysSettled())).toEqual([false, false, true])
   expect([225, 270, 275].map((time) => long!(time).staysSettled())).toEqual([false, false, true])
 })
+
+test('the 20 s count from the last unsettled moment', () => {
+  const at = watch(brief)
+  expect([10, 34, 53, 54].map((time) => at(time).staysSettled())).toEqual([false, false, false, true])
+})
