@@ -80,14 +80,16 @@ function hasRebounded({ history, lab, latest }: ReplaySet): boolean {
   return values.at(-1)! > Math.min(...values)
 }
 
-/** While the trouble lasts, the latest action is a fix only if it reduces harm to callers or ends a culprit. */
+/** While the trouble lasts, a fix must reduce the explained harm or a more important one, or end a culprit. */
 function findFix(replays: ReplaySet, found: Culprits): Causes | undefined {
   const unfixed = findUnfixed(replays)
   const isCulprit = listEarlier(replays, found).length < found.controls.length
   if (!unfixed || isCulprit || hasRebounded(replays)) return undefined
   const harms = listWeighedFigures(replays.lab).filter(([, figure]) => isHarm(figure))
   const differences = measureGain(replays, harms, unfixed)
-  if (differences.length > 0) return withFix(replays, found, differences)
+  const [gain] = differences
+  const [leading] = harms.find(([key]) => key === gain?.key || key === found.figure) ?? []
+  if (gain && leading === gain.key) return withFix(replays, found, differences)
   return endsCulprit(replays, found, unfixed) ? withFix(replays, found, []) : undefined
 }
 

@@ -50,15 +50,16 @@ const rankControls = (replays: ReplaySet, measure: Measure): readonly ControlUse
 export const listNecessary = (replays: ReplaySet, measure: Measure): readonly ControlUses[] =>
   rankControls(replays, measure).filter((acts) => weigh(replays, measure, { acts }) >= measure.needed)
 
-/** Lists the controls that each bring about most of an effect alone. */
+/** Lists the controls that each bring about most of an effect alone. Those that have changed a figure are preferred. */
 export function listSufficient(replays: ReplaySet, measure: Measure): readonly ControlUses[] {
   const { without } = replays
   if (weigh(replays, measure, allBut(replays)) < measure.needed) return []
-  return rankControls(replays, measure).filter((uses) => {
+  const sufficient = rankControls(replays, measure).filter((uses) => {
     const others = allBut(replays, uses)
     const keepsEffect = weigh(replays, measure, others) <= MAJORITY
     return keepsEffect && findRemovedShare(measure, without(others), without(allBut(replays))) >= MAJORITY
   })
+  return prefer(sufficient, (uses) => hasActed(replays, uses))
 }
 
 /**
