@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { measureControls } from './in-view.ts'
-import { runUntil } from './lockstep.ts'
+import { runFor, runUntil } from './lockstep.ts'
 import {
   button,
   collectErrors,
@@ -65,7 +65,8 @@ test('dragging the load and failure sliders changes the diagram, caption and cha
 
   await holdSliderAt(page, 'connectionErrors', 1)
   await runUntil(page, () => open.isVisible())
-  // Read without retrying: the caption must change together with the diagram.
+  // Read without retrying: the caption must tell the response within a second.
+  await runFor(page, 1000)
   expect(await page.locator('.caption-text').textContent()).toMatch(/opened|probing/)
   await runUntil(page, async () => (await rate('succeeded')) === 0)
   await expect(button(page, 'Pause')).toBeVisible()

@@ -26,6 +26,8 @@ export interface Caption {
   readonly text: string
   /** The text without its note on guessed values, for a page that has a notice of its own. */
   readonly unqualified?: string
+  /** It tells how the mechanism responds. The first after an action need not wait until the caption before it is read. */
+  readonly isResponse?: boolean
   /** How far lasting trouble has gone, if no total shows that. What happened tells the clause of the largest size. */
   readonly extent?: { readonly size: number; readonly clause: string } | undefined
 }
@@ -55,6 +57,21 @@ export function defineCaption<Given extends Figures>(
   return Object.assign(create, { kind })
 }
 
+/** Declares a kind of caption that tells the mechanism's response, or does so with the figures that `responds` accepts. */
+export function defineResponse<Given extends Figures>(
+  kind: string,
+  tone: CaptionTone | ((figures: Given) => CaptionTone),
+  write: (figures: Given) => string,
+  responds: (figures: NoInfer<Given>) => boolean = () => true,
+): CaptionKind<Given> {
+  const createPlain = defineCaption(kind, tone, write)
+  const create = (figures: Given, event?: Occurrence<never>): Caption => ({
+    ...createPlain(figures, event),
+    isResponse: responds(figures),
+  })
+  return Object.assign(create, { kind })
+}
+
 /** Whether a caption reports no trouble. */
 export const isCalm = ({ tone }: Pick<Caption, 'tone'>): boolean => tone === 'fine' || tone === 'idle'
 
@@ -78,6 +95,7 @@ export function joinCaptions(first: Caption, second: Caption | undefined): Capti
     figures: { ...first.figures, ...second.figures },
     event: main.event ?? (isCalm(other) ? undefined : other.event),
     text: `${first.text} ${second.text}`,
+    ...((first.isResponse || second.isResponse) && { isResponse: true }),
     ...(first.unqualified && { unqualified: `${first.unqualified} ${second.text}` }),
   }
 }

@@ -42,6 +42,8 @@ export interface RunState<P extends Params, World> {
   readonly numbers: <Given extends number>(part: Given) => OccurrenceOf<Given>['values']
   /** Returns the sentence that an occurrence's part declares as its reason, filled with the recorded values. */
   readonly tell: (occurrence: Occurrence<never>) => string
+  /** Returns a caption about something that happened at `time`, until Play has run for long enough to read it. */
+  readonly untilRead: <Told extends { readonly text: string }>(caption: Told, time: Millis) => Told | undefined
 }
 
 /** Returns the latest occurrence of any of these parts, if it is less than `within` old. */

@@ -1,6 +1,6 @@
 import { formatTimestamp, type Millis } from '../base/units.ts'
 import type { Caption } from '../contract/caption.ts'
-import { type CaptionTone, defineCaption } from '../contract/caption.ts'
+import { type CaptionTone, defineCaption, defineResponse, isCalm } from '../contract/caption.ts'
 import type { DesignReport } from '../contract/design/design-slot.ts'
 import { nameVariable } from '../contract/design/design-wording.ts'
 import { formatTemplateValue } from '../contract/display/text.ts'
@@ -90,7 +90,7 @@ type RunningFigures = Readonly<{
   variables: string
 }>
 
-const running = defineCaption(
+const running = defineResponse(
   'design',
   ({ tone }) => tone,
   ({ component, member, isCode, state, since, decision, variables }: RunningFigures) => {
@@ -104,6 +104,7 @@ const running = defineCaption(
       decision === undefined ? '' : ` Its last decision${state === undefined ? subject : ''} was “${decision}”.`
     return position + decided + variables
   },
+  ({ tone }) => !isCalm({ tone }),
 )
 
 /** Creates the highlight, report and caption functions for the displayed instance. */

@@ -1,6 +1,8 @@
+import { readingTime } from '../base/reading-time.ts'
 import { formatReason, valuesByName } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
+import { playSpeedOf } from '../contract/play.ts'
 import type { RunState } from '../contract/run-state.ts'
 import { type Simulation, VALUES_PER_PART } from '../sim/simulation.ts'
 
@@ -8,6 +10,7 @@ import { type Simulation, VALUES_PER_PART } from '../sim/simulation.ts'
 export function createRunState(
   lab: AnyLab,
   simulation: Simulation<unknown, unknown, unknown>,
+  now = simulation.now,
 ): RunState<never, unknown> {
   const { tally } = simulation
   const numbers = (part: number) => valuesByName(lab.partRegistry.texts[part]!, tally.numbers, part * VALUES_PER_PART)
@@ -15,11 +18,12 @@ export function createRunState(
   return {
     world: simulation.world,
     params: simulation.params as never,
-    now: simulation.now,
+    now,
     count: (part) => tally.counts[part] ?? 0,
     last: (part) => tally.lastTime[part] ?? NaN,
     numbers: numbers as never,
     tell: ({ part, recorded }) => formatReason(lab, part, recorded, simulation.params as ParamValues),
+    untilRead: (caption, time) => (now - time < readingTime(caption.text) * playSpeedOf(lab) ? caption : undefined),
     latest(...parts) {
       const part = parts.reduce((newest, each) => (eventOf(each) > eventOf(newest) ? each : newest), -1)
       if (part < 0) return undefined

@@ -2,8 +2,7 @@ import { formatCount, type Millis, pluralize } from '../base/units.ts'
 import { type Caption, defineCaption, isCalm, joinCaptions, MAX_CAPTION_LENGTH } from '../contract/caption.ts'
 import { describeInterception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { playSpeedOf } from '../contract/play.ts'
-import type { Numbers } from '../contract/run-state.ts'
+import type { Numbers, RunState } from '../contract/run-state.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
@@ -21,9 +20,6 @@ const violated = defineCaption(
   ({ invariant }: { readonly invariant: string }) => `An invariant is **violated**: “${invariant}”.`,
 )
 
-/** How much playback the caption spends on a dropped or delayed message. */
-const INTERCEPTION_NOTICE: Millis = 3000
-
 const intercepted = defineCaption(
   'intercepted',
   'idle',
@@ -32,14 +28,14 @@ const intercepted = defineCaption(
 )
 
 /** Adds what the user just did to a message. A caption that reports harm stands alone, because it may have another cause. */
-function withInterception(lab: AnyLab, caption: Caption, world: unknown, now: Millis): Caption {
+function withInterception(lab: AnyLab, caption: Caption, { untilRead, world }: RunState<never, unknown>): Caption {
   const latest = lab.interceptions?.(world).at(-1)
-  if (!latest || now - latest.time >= INTERCEPTION_NOTICE * playSpeedOf(lab)) return caption
+  if (!latest) return caption
   const notice = intercepted({
     addedDelay: latest.delay < Infinity ? latest.delay : undefined,
     message: latest.message,
   })
-  const joined = joinCaptions(caption, notice)
+  const joined = joinCaptions(caption, untilRead(notice, latest.time))
   return joined.text.length <= MAX_CAPTION_LENGTH ? joined : caption
 }
 
@@ -48,7 +44,8 @@ function withInterception(lab: AnyLab, caption: Caption, world: unknown, now: Mi
  * A sample between two events passes its own time.
  */
 export function readCaption(lab: AnyLab, simulation: AnySimulation, now: Millis = simulation.now): Caption {
-  const caption = lab.caption({ ...createRunState(lab, simulation), now } as never)
+  const run = createRunState(lab, simulation, now)
+  const caption = lab.caption(run as never)
   if (!isCalm(caption)) return caption
   const broken = lab.invariants.find(
     ({ holds }) => holds(simulation.world, simulation.params as never, simulation.now) === false,
@@ -56,6 +53,6 @@ export function readCaption(lab: AnyLab, simulation: AnySimulation, now: Millis 
   if (broken) return joinCaptions(caption, violated({ invariant: broken.label }, caption.event))
   const overdueRequests = countOverdue(lab, simulation)
   return overdueRequests === 0
-    ? withInterception(lab, caption, simulation.world, now)
+    ? withInterception(lab, caption, run)
     : joinCaptions(caption, hanging({ overdueRequests }))
 }

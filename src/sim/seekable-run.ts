@@ -170,6 +170,14 @@ export class SeekableRun<Params, World, Event, Stream extends string = string> {
     return simulation
   }
 
+  /** Creates an independent run at the start, which seeks with this one's checkpoints. */
+  fork(): SeekableRun<Params, World, Event, Stream> {
+    const fork = new SeekableRun(this.#setup, this.#acts)
+    fork.#checkpoints = [...this.#checkpoints]
+    fork.#spacing = this.#spacing
+    return fork
+  }
+
   /** Undoes the latest act if the user made it at the current position. Returns whether it did. */
   undoLastAct(): boolean {
     const { simulation } = this

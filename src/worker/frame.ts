@@ -21,6 +21,7 @@ import type {
   WhyExplanation,
 } from './protocol.ts'
 import type { Recorder } from './recorder.ts'
+import type { ShownCaption } from './shown-caption.ts'
 
 const LOG_LINES = 500
 
@@ -32,6 +33,7 @@ export interface ActiveRun {
   readonly scenario: Scenario
   readonly run: SeekableRun<unknown, unknown, unknown>
   readonly recorder: Recorder
+  readonly shownCaption: ShownCaption
 }
 
 /** The command-specific fields of a response frame. */
@@ -77,7 +79,7 @@ export function buildFrame(
     sources: recorder.sources(tally),
     traffic: recorder.traffic.read(speed),
     speed,
-    caption,
+    ...running.shownCaption.update(caption, simulation, request, done.stop !== undefined),
     readings: recorder.history.read(simulation.now, simulation.world, simulation.params, probes),
     ...(without
       ? { outcome: readOutcome(without, simulation as never, lab.interceptions?.(simulation.world), caption) }

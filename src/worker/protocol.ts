@@ -64,10 +64,19 @@ export type Command =
       readonly position?: Position
       /** The run is simulated up to this time first, so that a rewound run keeps its timeline. */
       readonly furthest?: Millis | undefined
+      /** Shows the caption of this earlier time. */
+      readonly captionAt?: Millis | undefined
       readonly breakpoints?: readonly string[]
     }
   /** Moves to a position. Used for playback, stepping and scrubbing. With `jump`, breakpoints are ignored. */
-  | { readonly kind: 'go'; readonly to: Position; readonly budget: Millis; readonly jump?: boolean }
+  | {
+      readonly kind: 'go'
+      readonly to: Position
+      readonly budget: Millis
+      readonly jump?: boolean
+      /** Whether this is playback, which keeps a caption until it is read. By default, a move to a time without `jump` is. */
+      readonly holdsCaption?: boolean
+    }
   /**
    * Moves to the next transition of the visible diagram or moment of the run or, with `back`, the previous one. Stays
    * if there is none.
@@ -290,6 +299,8 @@ export interface Frame {
   readonly traffic: Readonly<Record<number, EdgeTraffic>>
   readonly speed: number
   readonly caption: Caption
+  /** When the run last had `caption`, if it has moved on while that is being read. */
+  readonly captionAt?: Millis
   /** The step at which the run is paused, after a `transition` or `step` command. */
   readonly step?: Step
   /** The moment at which the run is paused, after a `transition` or `moment` command. */

@@ -9,6 +9,7 @@ import { formatStepResult, type Step } from '../contract/step.ts'
 import { asSystem, isSystem } from '../contract/system/lab.ts'
 import type { TraceQuery } from '../contract/system/tracing.ts'
 import { explainExceededLimit } from '../experiment/limit-diagnosis.ts'
+import { readCaption } from '../explain/caption.ts'
 import { findIncidentSpan } from '../explain/incident-span.ts'
 import type { RecordedRun } from '../explain/moment-search.ts'
 import { stepper } from '../explain/step-loader.ts'
@@ -27,6 +28,7 @@ import { type ActiveRun, buildFrame, type CommandOutcome } from './frame.ts'
 import type { Command, CommandProgress, Frame, Moment, Recipe, Request, StopReason } from './protocol.ts'
 import { Recorder } from './recorder.ts'
 import { createRunHistory } from './run-history.ts'
+import { ShownCaption } from './shown-caption.ts'
 
 /** Default wall-clock time that a command may run before it reports progress. */
 const SLICE: Millis = 50
@@ -122,7 +124,9 @@ export class Session {
   #execute(command: Command): CommandOutcome {
     switch (command.kind) {
       case 'open':
-        return this.#begin(this.#open(command.scenario, command.position, command.breakpoints, command.furthest))
+        return this.#begin(
+          this.#open(command.scenario, command.position, command.breakpoints, command.furthest, command.captionAt),
+        )
       case 'go':
         return this.#go(command.to, command.jump === true)
       case 'transition':
@@ -186,6 +190,7 @@ export class Session {
     position: Position = START,
     breakpoints: readonly string[] = [],
     furthest: Millis = 0,
+    captionAt: Millis = Infinity,
   ): Work {
     const named = this.#labs.find((candidate) => candidate.id === scenario.lab)
     if (!named) throw new Error(`Unknown lab ${scenario.lab}`)
@@ -196,7 +201,8 @@ export class Session {
     )
     const recorder = new Recorder(lab, run.simulation, () => this.#acts)
     run.simulation.observer = recorder
-    this.#running = { lab, scenario, run, recorder }
+    const shownCaption = new ShownCaption()
+    this.#running = { lab, scenario, run, recorder, shownCaption }
     this.#acts = scenario.acts
     this.#abandoned = []
     this.#step = undefined
@@ -204,6 +210,10 @@ export class Session {
     this.#stopAt(breakpoints)
     if (furthest > position.time) yield* this.#seek({ time: furthest, event: Infinity })
     for (const step of stepsToPosition(position, run.simulation)) yield* this.#seek(position, step)
+    if (captionAt >= 0 && captionAt < run.simulation.now) {
+      const { simulation } = (yield* this.#recordedAt(captionAt)).run
+      shownCaption.hold({ caption: readCaption(lab, simulation), time: captionAt }, run.simulation)
+    }
     return yield* this.#finish({ digest: true })
   }
 
@@ -305,6 +315,15 @@ export class Session {
     const history = { acts: this.#acts, events: recorder.actEvents, params: scenario.params }
     const { moments: log, violations } = recorder
     return { lab, run, history, log, violations, budget: this.#budget }
+  }
+
+  /** Returns a copy of the run as it was at an earlier time. */
+  *#recordedAt(time: Millis): Generator<CommandProgress, RecordedRun> {
+    const recorded = this.#recorded
+    const run = recorded.run.fork()
+    while (run.seek({ time, event: Infinity }, this.#budget) === 'behind')
+      yield replayingIncident(run.simulation.now / time)
+    return { ...recorded, run }
   }
 
   *#tellStep(diagram: VisibleDiagram | undefined, skipped: Step['skipped']): Work {
@@ -415,7 +434,9 @@ export class Session {
   *#why(command: Extract<Command, { kind: 'why' }>): Work {
     const { lab } = this.#current
     const question = { ...command, step: this.#currentStep, moment: this.#currentMoment }
-    const why = yield* mapProgress(explainer.value.explain(this.#recorded, question), tracingCauses)
+    const heldAt = (question.part ?? question.step ?? question.moment) ? undefined : this.#current.shownCaption.heldAt
+    const recorded = heldAt === undefined ? this.#recorded : yield* this.#recordedAt(heldAt)
+    const why = yield* mapProgress(explainer.value.explain(recorded, question), tracingCauses)
     if (!isSystem(lab) || !why.taken) return { digest: false, why }
     const history = createRunHistory(this.#current, this.#acts, this.#budget)
     const traced = yield* mapProgress(lab.tracer.explain(history, why.part!, why.taken.position.event), tracingCauses)

@@ -127,7 +127,7 @@ test('a client whose grant is on its way is not said to wait for its own lock', 
   const session = openPlay((await loadLab('distributed-lock'))!, [], 0)
   const diagram = { key: 'life', compact: true }
   const { caption } = session.handle({ id: 0, kind: 'transition', diagram, budget: Infinity })
-  expect(caption.text).toMatch(/has been granted\*\* the lock, but does not know it yet\.$/)
+  expect(caption.text).toMatch(/granted\*\* to client \d, with 0 waiting for a turn\.$/)
 })
 
 test('the lock’s picture does not count its holder as waiting', async () => {

@@ -59,5 +59,5 @@ test('a canary without a router explains why its traffic differs from its weight
 
 test('a single agent is described in the singular', async () => {
   const { text } = await readCaption('push-or-pull', 'agents=1&at=100')
-  expect(text).toMatch(/1 of 1 agent runs the desired 3 workers\./)
+  expect(text).toMatch(/1 of 1 agent is in sync\./)
 })

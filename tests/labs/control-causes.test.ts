@@ -48,7 +48,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'feedback-loops',
     'play?seed=4757&late=less&acts=5400:arrivalRate=480;9900:errors=0.8&at=18400',
-    { caption: /^Requests fail: the service \*\*returns errors/, why: /Arrival rate.*Error rate/ },
+    { caption: /^Requests failed because the service \*\*returned errors/, why: /Arrival rate.*Error rate/ },
   ],
   ['feedback-loops', 'play?acts=4100:pause&at=7100', { why: /queue holds/, never: /does no work/ }],
   [

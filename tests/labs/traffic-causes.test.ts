@@ -25,7 +25,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'circuit-breaker',
     'play?acts=3000:kill&at=4200',
     {
-      caption: /down\*\*, but no call has timed out/,
+      caption: /down\*\*, so calls began to wait/,
       why: /backend was down.*times out, after 1\.5 s/,
       never: /succeeded/,
     },

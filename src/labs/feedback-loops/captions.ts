@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../base/units.ts'
 import { type Account, createExplainers } from '../../contract/account.ts'
-import { type Caption, defineCaption, joinCaptions } from '../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse, joinCaptions } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { isRecentFailure } from '../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../kits/requests/probes.ts'
@@ -21,26 +21,25 @@ type FeedbackRunState = RunState<typeof params, FeedbackWorld>
 const { call, condition } = partRegistry.parts
 const { defineEvent, explainCaption } = createExplainers<typeof params, FeedbackWorld, FeedbackEvent>()
 
-const paused = defineCaption(
+const paused = defineCaption<{ readonly isCollapsed: boolean }>(
   'paused',
   ({ isCollapsed }) => (isCollapsed ? 'failed' : 'caution'),
-  ({ isCollapsed }: { readonly isCollapsed: boolean }) =>
-    `The service is **paused**, and requests are queueing.${isCollapsed ? ' Most recent requests have not succeeded.' : ''}`,
+  () => 'The service is **paused**, so requests queue.',
 )
 
 const steady = defineCaption('steady', 'fine', () => 'The queue is short, so the service **responds in time**.')
 
-const throttling = defineCaption('throttling', 'caution', () => 'Clients are throttling requests.')
+const throttling = defineResponse('throttling', 'caution', () => 'Clients are throttling requests.')
 
 const retrying = defineCaption('retrying', 'caution', () => 'Some responses are errors, and their retries add load.')
 
 const justFailed = defineCaption('justFailed', 'caution', () => 'Some requests have just failed.')
 
-const erring = defineCaption(
+/** It gives no error rate, because the failures may be due to an earlier one. */
+const erring = defineCaption<{ readonly isCollapsed: boolean }>(
   'erring',
   ({ isCollapsed }) => (isCollapsed ? 'failed' : 'caution'),
-  ({ errors }: Numbers<'errors'> & { readonly isCollapsed: boolean }) =>
-    `Requests fail: the service **returns errors** for ${formatQuantity(errors, 'share')} of attempts.`,
+  () => 'Requests failed because the service **returned errors**.',
 )
 
 /** Attempts and the retries among them are those of the last second. */
@@ -48,11 +47,9 @@ type Load = Numbers<'attempts' | 'retries' | 'capacity'>
 
 function describeLoad({ attempts, retries, capacity: exact }: Load): string {
   const capacity = Math.round(exact)
-  if (attempts <= capacity) return 'Attempts are within the capacity, so **the queue can drain**.'
-  const load =
-    `The service receives **${formatCount(attempts, 'attempts')} ` +
-    `per second** but can handle only ${formatNumber(capacity)}.`
-  return attempts - retries <= capacity ? `${load} Only the retries keep it overloaded.` : load
+  if (attempts <= capacity) return 'The load now lets **the queue drain**.'
+  if (attempts - retries <= capacity) return '**Only the retries** keep the service overloaded.'
+  return `**${formatCount(attempts, 'attempts')} per second** exceed the capacity of ${formatNumber(capacity)}.`
 }
 
 const strained = defineCaption('strained', 'caution', (load: Load & { readonly hasBacklog: boolean }) =>
@@ -88,7 +85,7 @@ export function caption(run: FeedbackRunState): Caption {
   const isOverloaded =
     backlogSeconds(world) * 1000 > timeout / 2 || isRecent(last(call.expires)) || isRecent(world.rejectedAt)
   if (errors > 0 && isRecent(world.erredAt) && !isOverloaded && isRecent(last(call.leaves)))
-    return erring({ errors, isCollapsed: world.state === 'collapsed' }, latest(call.leaves))
+    return erring({ isCollapsed: world.state === 'collapsed' }, latest(call.leaves))
   if (world.state === 'steady') return joinCaptions(steady({}, latest(call.answers)), findNotice(run))
   const load = measureLoad(world)
   if (world.state === 'strained')

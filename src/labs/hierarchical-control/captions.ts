@@ -1,6 +1,6 @@
 import { formatDuration, formatNumber, pluralize } from '../../base/units.ts'
 import { type Account, type Cause, createExplainers } from '../../contract/account.ts'
-import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../contract/caption.ts'
+import { type Caption, type CaptionTone, defineCaption, defineResponse, joinCaptions } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import type { LeaseFallback } from '../../engines/leasing-budget.ts'
 import { isRecentFailure, withFailureNotice } from '../../kits/failure-notice.ts'
@@ -19,7 +19,7 @@ export const perSecond = (rate: number): string => formatNumber(Math.round(rate)
 type Load = Numbers<'hotspot' | 'demand'> & { readonly isEven: boolean }
 
 const describeLoad = ({ hotspot, demand, isEven }: Load): string =>
-  `${isEven ? 'Each cell receives' : `Cell ${hotspot} is the hotspot, with`} **${perSecond(demand)} requests per second**.`
+  `${isEven ? 'Each cell receives' : `Hotspot cell ${hotspot} gets`} **${perSecond(demand)} requests per second**.`
 
 const staticQuota = defineCaption(
   'staticQuota',
@@ -44,9 +44,7 @@ const leased = defineCaption(
   'leased',
   ({ isShort }) => (isShort ? 'caution' : 'fine'),
   (load: Load & Numbers<'quota'> & { readonly isShort: boolean }) =>
-    load.isEven
-      ? describeLoad(load)
-      : `${describeLoad(load)} The parent has leased it a quota of ${perSecond(load.quota)}.`,
+    load.isEven ? describeLoad(load) : `${describeLoad(load)} Its leased quota is ${perSecond(load.quota)}.`,
 )
 
 type Expiry = Numbers<'expired'> & { readonly fallback: LeaseFallback }
@@ -63,13 +61,14 @@ const describeFallback = ({ expired, fallback }: Expiry): string =>
 const expiryTone = ({ expired, fallback }: Expiry): CaptionTone =>
   expired > 0 && fallback === 'stop' ? 'failed' : 'caution'
 
-const losingReports = defineCaption(
+const losingReports = defineResponse(
   'losingReports',
   expiryTone,
   (expiry: Expiry) =>
-    'Reports are not reaching the parent, ' +
-    `and **${expiry.expired} of ${CELL_COUNT} leases** ${pluralize(expiry.expired, 'has', 'have')} expired.` +
-    describeFallback(expiry),
+    expiry.expired === 0
+      ? 'Reports are **not reaching** the parent.'
+      : `Reports were lost, so **${expiry.expired} of ${CELL_COUNT} leases** expired.${describeFallback(expiry)}`,
+  ({ expired }) => expired > 0,
 )
 
 const expiredLeases = defineCaption(
@@ -90,9 +89,7 @@ const rejecting = defineCaption(
   'rejecting',
   'caution',
   ({ cell, isSpike }: Numbers<'cell'> & { readonly isSpike: boolean }) =>
-    isSpike
-      ? `Cell ${cell} has just rejected some requests, but its quota now covers its average load.`
-      : `Cell ${cell} rejected the requests above its quota.`,
+    isSpike ? `Cell ${cell} has just rejected some.` : `Cell ${cell} rejected its excess.`,
 )
 
 /** Describes the cells, and warns while the selected strategy rejects requests or overloads the database. */

@@ -1,6 +1,6 @@
-import { formatCount, formatDuration, formatEventTime, formatPercent, formatQuantity } from '../../base/units.ts'
+import { formatDuration, formatEventTime, formatNumber, formatPercent, formatQuantity } from '../../base/units.ts'
 import { type Cause, createExplainers, type DecisionEvidence } from '../../contract/account.ts'
-import { type Caption, defineCaption, selectTone } from '../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse, selectTone } from '../../contract/caption.ts'
 import { findRecent, type Numbers, type RunState } from '../../contract/run-state.ts'
 import { CONTROL_PERIOD, recentHistoryRows } from '../../kits/control/loop.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -21,22 +21,20 @@ const FLAPPING_CHANGES = 3
 export const percent = (ratio: number): string => formatQuantity(ratio, 'share')
 
 const describeComparison = ({ changes: own, singleChanges }: Numbers<'changes' | 'singleChanges'>): string =>
-  singleChanges > own ? `; a single threshold would have made ${formatCount(singleChanges, 'changes')}` : ''
+  singleChanges > own ? `; a single threshold would have made ${formatNumber(singleChanges)}` : ''
 
 export const flapping = defineCaption(
   'flapping',
   'failed',
   (figures: Numbers<'recentChanges' | 'changes' | 'singleChanges'>) =>
     `The spare pool is **flapping**: it switched ${figures.recentChanges} times in the last ` +
-    (`${formatDuration(FLAPPING_READINGS * CONTROL_PERIOD)}. ` +
-      `The switch has changed state ${formatCount(figures.changes, 'times')}`) +
-    `${describeComparison(figures)}.`,
+    `${formatDuration(FLAPPING_READINGS * CONTROL_PERIOD)}.`,
 )
 
 type PoolFigures = Numbers<'changes' | 'singleChanges'> &
   Readonly<Record<'isOn' | 'isNeeded' | 'isPending' | 'wasMisled', boolean>>
 
-const pool = defineCaption(
+const pool = defineResponse(
   'pool',
   ({ isOn, isNeeded }) => selectTone({ failed: isNeeded && !isOn, caution: isOn && !isNeeded }),
   (figures: PoolFigures) => {
@@ -44,13 +42,10 @@ const pool = defineCaption(
     const crossing = wasMisled ? 'a misleading reading crossed its threshold' : 'its threshold has not been crossed yet'
     const why = isPending ? 'the change is still pending' : crossing
     const state = `${isOn ? 'on' : 'off'} ${isOn === isNeeded ? 'and' : 'but'} ${isNeeded ? 'needed' : 'not needed'}`
-    const times = count === 1 ? 'once' : formatCount(count, 'times')
-    const history = count === 0 ? 'not changed state' : `changed state ${times}`
-    return (
-      `The spare pool is **${state}**${isOn === isNeeded ? '' : `, because ${why}`}. ` +
-      `The switch has ${history}${describeComparison(figures)}.`
-    )
+    if (isOn !== isNeeded) return `The spare pool is **${state}**: ${why}.`
+    return `The spare pool is **${state}**, after ${formatCount(count, 'changes')}${describeComparison(figures)}.`
   },
+  ({ isOn, isNeeded }) => isOn && isNeeded,
 )
 
 /** Reports whether the user's switch is in the correct state and how often each switch has changed. */

@@ -28,14 +28,14 @@ const observed = defineCaption(
 
 type Range = Numbers<'needed' | 'lowest' | 'highest'>
 
-const describeRange = ({ needed, lowest, highest }: Range, verb: string): string =>
-  `The load needs ${instances(needed)}. The count has **${verb} between ${Math.round(lowest)} and ${Math.round(highest)}**.`
+const describeRange = ({ lowest, highest }: Range, verb: string): string =>
+  `The count has **${verb} between ${Math.round(lowest)} and ${instances(highest)}**.`
 
 export const swinging = defineCaption(
   'swinging',
   'failed',
   (range: Range & { readonly isDelayed: boolean }) =>
-    describeRange(range, 'swung') + (range.isDelayed ? ' Old metrics made the controller repeat its corrections.' : ''),
+    describeRange(range, 'swung') + (range.isDelayed ? ' Old metrics caused repeated corrections.' : ''),
 )
 
 const measureSwing = ({ lowest, highest }: Range) => ({
@@ -49,10 +49,9 @@ const adjusting = defineCaption(
   'adjusting',
   ({ needed, ready }) => (needed - ready > SETTLING_TOLERANCE ? 'failed' : 'caution'),
   ({ needed, ready }: Numbers<'needed' | 'ready'>) => {
-    const demand = `The load needs ${instances(needed)}.`
-    if (needed - ready > SETTLING_TOLERANCE) return `${demand} The service has **too few**, so it rejects requests.`
-    if (ready - needed > SETTLING_TOLERANCE) return `${demand} The service has **too many**, so some are idle.`
-    return `${demand} The count has reached that target, but **has not settled yet**.`
+    if (needed - ready > SETTLING_TOLERANCE) return '**Too few** instances were ready, so requests were rejected.'
+    if (ready - needed > SETTLING_TOLERANCE) return '**Too many** instances are ready, so some are idle.'
+    return `The count has reached ${instances(needed)}, but **has not settled yet**.`
   },
 )
 

@@ -31,10 +31,9 @@ export const losses = [
 type Fleet = Numbers<'right' | 'agents' | 'desired'> & { readonly way: keyof typeof captionPrefixes }
 
 /** Agents fall behind and catch up faster than a sentence can be read, so only its figures change. */
-const describeFleet = ({ right, agents, desired, way }: Fleet): string =>
+const describeFleet = ({ right, agents, way }: Fleet): string =>
   `${captionPrefixes[way]}, **${formatNumber(right)} of ` +
-  `${formatCount(agents, 'agents')}** ${pluralize(right, 'runs', 'run')} the desired ` +
-  `${formatCount(desired, 'workers')}.`
+  `${formatCount(agents, 'agents')}** ${pluralize(agents, 'is', 'are')} in sync.`
 
 /** Declares the caption of a lasting condition. `behind` is its tone while any agent is out of sync. */
 const defineCondition = (kind: string, behind: CaptionTone, explain: (way: Fleet['way']) => string) =>
@@ -44,17 +43,11 @@ const defineCondition = (kind: string, behind: CaptionTone, explain: (way: Fleet
     (fleet: Fleet) => `${describeFleet(fleet)} ${explain(fleet.way)}`,
   )
 
-/** The rate explains why the figures keep moving in a healthy run. */
 const delivering = defineCaption(
   'delivering',
   ({ right, agents, isLagging }) => selectTone({ caution: isLagging, idle: right < agents }),
   (fleet: Fleet & Numbers<'changeRate'> & { readonly isLagging: boolean }) => {
-    const delivery = fleet.way === 'pull' ? 'each agent at its next poll' : 'them after the network latency'
-    const change =
-      fleet.changeRate > 0
-        ? `That count changes about ${formatCount(fleet.changeRate, 'times')} a minute, and a change`
-        : 'A change'
-    return `${describeFleet(fleet)} ${change} reaches ${delivery}.`
+    return `${describeFleet(fleet)} Each change arrives ${fleet.way === 'pull' ? 'at an agent’s next poll' : 'after the network latency'}.`
   },
 )
 
@@ -77,17 +70,13 @@ const losing = defineCaption(
   (fleet: Fleet) => `${describeFleet(fleet)} ${LOSS_EFFECTS[fleet.way]}`,
 )
 
-export const reconnecting = defineCondition(
-  'reconnecting',
-  'caution',
-  () => 'Some streams are broken, so those agents must reconnect.',
-)
+export const reconnecting = defineCondition('reconnecting', 'caution', () => 'Broken streams must reconnect.')
 
 const REPAIRS: Readonly<Record<Fleet['way'], string>> = {
   push: 'and push never notices',
   ack: 'and acknowledged push never notices',
-  pull: 'and each agent replaces its own at its next poll',
-  watch: 'and each agent replaces its own at its next resync',
+  pull: 'and each poll replaces them',
+  watch: 'and each resync replaces them',
 }
 
 const dying = defineCaption(

@@ -70,21 +70,14 @@ const likes = defineCaption(
 /** `most` is the largest stock that any shop shows, and `shop` names that shop. */
 type Sale = Harm & Numbers<'good' | 'stock' | 'most'> & Readonly<Record<'way' | 'shop', string>>
 
-const sale = defineCaption('sale', toneOf, ({ good, bad, refused, stock, most, way, shop }: Sale) => {
+const sale = defineCaption('sale', toneOf, ({ good, bad, refused, stock, most, way }: Sale) => {
   const count = good + bad
-  const summary =
-    count > stock
-      ? `**${formatCount(count, 'tickets')}** have been sold ${soldBy[way]}, ` +
-        `from a stock of ${formatNumber(stock)}, because replicas were stale.`
-      : `**${formatNumber(count)} of ${formatCount(stock, 'tickets')}** ` +
-        `${pluralize(count, 'has', 'have')} been sold ${soldBy[way]}.`
-  if (way === 'majority' && refused > 0)
-    return `${summary} Shops that could not reach a majority rejected buyers while tickets remained.`
-  if (!(most > 0)) return `${summary} No shop shows any tickets left.`
-  return (
-    `${summary} Shop ${shop} ` +
-    `${way === 'rights' ? 'has a remaining quota of' : 'thinks it can still sell'} ${formatNumber(most)}.`
-  )
+  if (count > stock)
+    return `Stale replicas sold **${formatCount(count, 'tickets')}** ${soldBy[way]}, from a stock of ${formatNumber(stock)}.`
+  const summary = `Shops sold **${formatNumber(count)} of ${formatCount(stock, 'tickets')}** ${soldBy[way]}`
+  if (way === 'majority' && refused > 0) return `${summary}. Those without a majority rejected buyers.`
+  if (!(most > 0)) return `${summary}. No shop shows any left.`
+  return `${summary}. Each ${way === 'rights' ? 'has' : 'sees'} at most ${formatNumber(most)} left.`
 })
 
 const lossIgnored = defineCaption(
@@ -92,11 +85,7 @@ const lossIgnored = defineCaption(
   'idle',
   () => 'Message loss is not modelled for quorums, but a partition is.',
 )
-const partitioned = defineCaption(
-  'partitioned',
-  'caution',
-  () => 'The partition hides each side’s sales from the other.',
-)
+const partitioned = defineCaption('partitioned', 'caution', () => 'The partition hides the other side’s sales.')
 const lossy = defineCaption('lossy', 'caution', () => 'Lost gossip keeps the replicas out of date.')
 
 /** Summarizes the results, and says why the replicas of a sale are stale. */

@@ -44,6 +44,8 @@ export interface DisplayOptions {
   readonly expanded?: boolean | undefined
   /** What the open Why panel explains: `WHY_SENTENCE`, a part's name, or that name and an event number as `name~12`. */
   readonly why?: string | undefined
+  /** The time, in milliseconds, of an earlier caption that was still being read when the run was paused. */
+  readonly captionAt?: number | undefined
   /** Opens the walkthrough of an incident: `true` for the latest, or a time in it, in milliseconds. */
   readonly walkthrough?: string | undefined
 }
@@ -73,6 +75,7 @@ export function parseDisplayOptions(link: string): DisplayOptions {
     playing: query.get('playing') === 'true' || undefined,
     expanded: query.get('expanded') === 'true' || undefined,
     why: query.get('why') || undefined,
+    captionAt: Number(query.get('captionAt')) || undefined,
     walkthrough: query.get('walkthrough') || undefined,
   }
 }

@@ -34,6 +34,7 @@ export const RESERVED_LINK_KEYS: readonly string[] = [
   'playing',
   'expanded',
   'why',
+  'captionAt',
   'walkthrough',
   'end',
 ]

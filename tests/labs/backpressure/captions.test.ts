@@ -23,5 +23,5 @@ test('the caption says why the producers are still paused when backpressure ends
   const at = watchPlay(backpressure, { slowdown: 7.5 })
   let second = 0
   while (second < 30 && at(second).count('machine.relaxes') === 0) second += 0.1
-  expect(at(second).caption.text).toContain('react 300 ms later, and now send 0 items per second')
+  expect(at(second).caption.text).toContain('switches on and off, and producers now send 0 per second')
 })

@@ -86,11 +86,9 @@ describe('the caption of an open breaker says when it probes', () => {
   })
 
   test('before the timeout, after it, and with a timer', () => {
-    expect(called(opens, {})).toMatch(/Calls get the fallback at once, and a probe is allowed within 5 s\.$/)
+    expect(called(opens, {})).toMatch(/Calls get the fallback for 5 s\.$/)
     expect(called(opens, {}, 9000)).toMatch(/The recovery timeout has expired, so the next call is a probe\.$/)
-    expect(called(opens, { recovery: 'timer', fallback: false })).toMatch(
-      /Calls fail fast, and a probe is allowed within 5 s\.$/,
-    )
+    expect(called(opens, { recovery: 'timer', fallback: false })).toMatch(/Calls fail fast for 5 s\.$/)
   })
 })
 
@@ -101,7 +99,7 @@ test('only the close that follows an outage says how long the backend had been b
     { at: 10_000, do: 'badCall' },
   ]
   const at = (until: number): string => caption(play(until, { connectionErrors: 0, failuresToOpen: 1 }, acts))
-  expect(at(9000)).toContain('The backend had been back for')
+  expect(at(9000)).toContain('after the backend came back')
   expect(at(17_000)).toMatch(/closed and allows calls again\.$/)
 })
 
@@ -114,14 +112,11 @@ describe('the half-open caption reports probe progress', () => {
 
   test('results, calls in flight and the half-open timeout', () => {
     const library = { profile: 'resilience4j', slowAfter: 1000, probes: 4 } as const
-    expect(probing(library, 2)).toBe(
-      'Earlier, 10 of the last 10 calls failed. The half-open breaker is probing: 2 of 4 results are in, ' +
-        'waiting for the next call.',
-    )
+    expect(probing(library, 2)).toBe('The half-open breaker began probing: 2 of 4 results in.')
     const hanging = probing({ ...library, halfOpenLongest: 5000 }, 4, 2)
     expect(hanging).toContain('0 of 4 results are in, 4 in flight, all other calls are rejected.')
     expect(hanging).toContain('If still undecided, it reopens at 00:11.2.')
-    expect(probing({ probesToClose: 3 }, 1)).toContain('1 of 3 probes has succeeded, waiting for the next call.')
+    expect(probing({ probesToClose: 3 }, 1)).toContain('1 of 3 succeeded.')
   })
 
   test('the reason for reopening', () => {

@@ -9,7 +9,7 @@ test('a tracked request is followed through its own retries', () => {
 })
 
 test('the caption tells errors from a retry storm', () => {
-  expect(watchPlay(lab, { errors: 0.9, late: 'none' })(4).caption.text).toContain('returns errors')
+  expect(watchPlay(lab, { errors: 0.9, late: 'none' })(4).caption.text).toContain('returned errors')
   expect(watchPlay(lab, { arrivalRate: 140, room: 600 }, { at: 0, do: 'pause' })(8).caption.text).toContain(
     'Only the retries',
   )
@@ -21,4 +21,9 @@ test('the caption does not report failed requests while retries save them', () =
   expect(caption.text).toMatch(/^Attempts timed out, and clients retry them\./)
   const withoutRetries = watchPlay(lab, { tries: 0 }, { at: 4200, do: 'pause' })(6.5)
   expect(withoutRetries.caption.text).toMatch(/^Most recent requests have not succeeded\./)
+})
+
+test('failures from an earlier error rate are not blamed on the latest one', () => {
+  const { caption } = watchPlay(lab, {}, { at: 8000, set: { errors: 1 } }, { at: 10_000, set: { errors: 0.01 } })(12.2)
+  expect(caption.text).toBe('Requests failed because the service **returned errors**.')
 })

@@ -197,7 +197,12 @@ export function toOpening(
   const view = active ? { lesson: active.index + 1 } : describeView(session)
   return {
     shared: isPlaying ? rewound : shared,
-    options: { say: session.sentence, ...view, playing: isPlaying && rewound.position !== undefined },
+    options: {
+      say: session.sentence,
+      ...view,
+      captionAt: playing || active ? undefined : session.frame?.captionAt,
+      playing: isPlaying && rewound.position !== undefined,
+    },
   }
 }
 

@@ -170,7 +170,11 @@ export async function showCurrentRoute(): Promise<void> {
     // A run that this tab has saved is newer than its address.
     const options = { ...parseDisplayOptions(link), ...(saved && { speed: undefined, picture: undefined }) }
     const play = saved?.playing ?? options.playing ?? opened.shared.position === undefined
-    void showLab(opened, { ...(opened === before && saved), play }, isPlay ? PLAY : undefined).then(async () => {
+    void showLab(
+      opened,
+      { ...(opened === before && saved), play, captionAt: options.captionAt },
+      isPlay ? PLAY : undefined,
+    ).then(async () => {
       if (navigationId === navigationCount && options.why !== undefined && !isEmbedded) openSharedWhy(options.why)
       if (navigationId === navigationCount && options.walkthrough)
         await openWalkthrough({ incident: options.walkthrough, isShared: true })

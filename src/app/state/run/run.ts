@@ -77,6 +77,7 @@ export type OpenOptions = { readonly [Field in keyof Snapshot]?: Snapshot[Field]
   readonly guided?: boolean
   /** Preserves the undo history, even across labs. */
   readonly undoable?: boolean
+  readonly captionAt?: OpenCommand['captionAt']
 }
 
 /** Restores a snapshot, or opens a new run. Within a lab, that keeps the selected transition, goals and comparison. */
@@ -90,6 +91,7 @@ export function openSession({
   position = guided ? getPresetStart(named, preset) : undefined,
   furthest,
   undoable,
+  captionAt,
   system,
   comparison,
   study,
@@ -126,7 +128,12 @@ export function openSession({
     opened: { guided, undone: undoable === true, system },
   })
   if (!same && !undoable) useSession.setState({ past: [], future: [] })
-  const opened = sendOpenCommand({ kind: 'open', scenario, breakpoints, ...(position && { position, furthest }) })
+  const opened = sendOpenCommand({
+    kind: 'open',
+    scenario,
+    breakpoints,
+    ...(position && { position, furthest, captionAt }),
+  })
   const { pinned } = useSession.getState()
   if (pinned !== undefined) void sendCommand({ kind: 'why', part: pinned })
   return opened

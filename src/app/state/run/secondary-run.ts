@@ -23,7 +23,13 @@ const settled = ({ position, underway, scenario }: Frame): Pick<Frame, 'position
 
 const atTime = ({ position }: Pick<Frame, 'position'>) => ({ time: position.time, event: Number.MAX_SAFE_INTEGER })
 
-const goTo = (to: Pick<Frame, 'position'>): Command => ({ kind: 'go', to: atTime(to), jump: true, budget: BUDGET })
+const goTo = (to: Pick<Frame, 'position'>, holdsCaption = false): Command => ({
+  kind: 'go',
+  holdsCaption,
+  to: atTime(to),
+  jump: true,
+  budget: BUDGET,
+})
 
 const isActPrefix = (prefix: readonly PlannedAct[], other: readonly PlannedAct[]): boolean =>
   prefix.every((act, i) => {
@@ -147,7 +153,7 @@ export class SecondaryRun {
       this.#shown = { ...this.#shown, acts: wanted.acts.slice(0, this.#shown.acts.length + 1) }
       return { kind: 'act', act: action }
     }
-    if (first.position.time !== second.position.time) return goTo(first)
+    if (first.position.time !== second.position.time) return goTo(first, playing)
     // During playback, refresh only if the window moved. When paused, all data must match the exact position.
     const known = this.#store.getState().detail?.window
     const moved = !known || !isSameWindow(known, toChartWindow(view))

@@ -158,7 +158,7 @@ function playTo(elapsed: Millis): Command | undefined {
   const time = Math.max(frame.position.time, Math.round((frame.position.time + elapsed * speed) * 1000) / 1000)
   const end = destination ?? pauseAt
   const to = end && time >= end.time ? end : { time, event: Infinity }
-  return { kind: 'go', to, budget: PLAY_BUDGET, ...(destination && { jump: true }) }
+  return { kind: 'go', to, budget: PLAY_BUDGET, holdsCaption: to !== end, ...(destination && { jump: true }) }
 }
 
 function handleFrame(frame: Frame): void {

@@ -8,7 +8,7 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse } from '../../../contract/caption.ts'
 import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { canEject } from '../../../engines/health/outlier.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -62,17 +62,17 @@ const faulty = defineCaption(
   'fine',
   ({ condition, faultyBackend, isCapped, looksIdle, router, watchedShare }: Faulty) =>
     `Backend ${faultyBackend} ${faults[condition]}${looksIdle ? ', so it looks idle' : ''}.` +
-    (Number.isNaN(watchedShare) ? '' : ` ${router} sends it ${formatPercent(watchedShare)} of all attempts.`) +
+    (Number.isNaN(watchedShare) ? '' : ` ${router} sends it ${formatPercent(watchedShare)} of attempts.`) +
     (isCapped ? ' The ejection limit keeps it in the pool.' : ''),
 )
 
 type Ejections = Numbers<'ejected' | 'backends'> & { readonly checks: string }
 
-const ejections = defineCaption(
+const ejections = defineResponse(
   'ejections',
   'fine',
   ({ backends, cause, checks, ejected }: Ejections & { readonly cause: Obstacle }) =>
-    `${checks} have ejected ${ejected} of ${formatCount(backends, 'backends')} because of ${ejectionCauses[cause]}.`,
+    `${checks} have ejected ${ejected} of ${formatCount(backends, 'backends')} for ${ejectionCauses[cause]}.`,
 )
 
 /** Random errors eject and restore backends all the time, so one kind covers both. */
@@ -102,7 +102,7 @@ const backlog = defineCaption(
     `${formatCount(queued, 'attempts')} ${pluralize(queued, 'is', 'are')} queued at the backends.`,
 )
 
-const floodLimited = defineCaption(
+const floodLimited = defineResponse(
   'floodLimited',
   'fine',
   ({ recentlyLimited }: Numbers<'recentlyLimited'>) =>

@@ -25,7 +25,7 @@ export const idle = defineCaption(
     `second.${pending > 0 ? ` The gateway is still handling ${formatNumber(pending)}.` : ''}`,
 )
 
-const served = defineCaption('served', 'fine', () => '**Every legitimate request** in the last second succeeded.')
+const served = defineCaption('served', 'fine', () => 'Legitimate requests **succeed**.')
 
 export const slow = defineCaption(
   'slow',

@@ -108,7 +108,7 @@ export function explainBlockedScaling(last: Evaluation): string | undefined {
   const isSkipped = last.outcome === 'skipped' && !isHpa(last.why)
   if ((isSkipped || last.outcome === 'ignored') && last.state === 'stable')
     return 'The **cooldown has ended**, so the next evaluation may scale'
-  if (isSkipped) return `${recommendation}, but scaling was **skipped**: ${describeCooldown(last)}`
+  if (isSkipped) return `${describeDecisionInput(last)}, but scaling was **skipped**: ${describeCooldown(last)}`
   if (last.outcome === 'ignored') return `Metrics were **ignored**: ${describeCooldown(last)}`
   if (last.outcome === 'bounded' && !isHpa(last.why))
     return `${recommendation}, but ${last.desired} is the **${last.wanted > last.desired ? 'maximum' : 'minimum'}**`
@@ -122,10 +122,10 @@ export function describeCorrection({ current, desired, max, min, policy }: Evalu
   return `The count of ${current} was **outside the limits** of ${min} to ${max} and is now ${desired}`
 }
 
-const describeCooldown = ({ actedFrom, actedTo, cooldownLeft }: Evaluation): string =>
+const describeCooldown = ({ cooldownLeft }: Evaluation): string =>
   cooldownLeft === undefined
     ? 'the last action is still in progress'
-    : `the cooldown after scaling from ${actedFrom} to ${actedTo} has ${wholeSeconds(cooldownLeft)} left`
+    : `the cooldown has ${wholeSeconds(cooldownLeft)} left`
 
 /** Explains why step scaling or target tracking is not scaling yet. */
 function alarmGuard(last: Evaluation): string | undefined {
@@ -211,7 +211,7 @@ export function describeSteadyState(last: Evaluation): string {
   if (last.measure === 'load') return `the load at its last evaluation was ${formatMetricValue('load', last.measured)}`
   const text = `its last reading was ${describeMetric(last.measure, last.measured)}`
   if (last.why === 'between' && last.policy === 'thresholds')
-    return `it last measured ${formatMetricValue('cpu', last.measured)} CPU utilization, which crosses neither threshold`
+    return `CPU utilization was ${formatMetricValue('cpu', last.measured)}, between its thresholds`
   if (!isHpa(last.why)) return text
   const tolerance = last.why === 'WithinTolerance' ? ', within the tolerance' : ''
   return `${text} (target ${formatMetricValue(last.measure, last.bound)})${tolerance}`

@@ -1,5 +1,4 @@
 import type { Millis } from '../../../base/units.ts'
-import { hasSharedCooldown } from '../model/config.ts'
 import type { DecisionRecord } from '../model/decision-log.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import type { ScalingParams } from '../params/index.ts'
@@ -27,7 +26,7 @@ export function readEvaluation(world: ScalingWorld, params: ScalingParams, recor
     state,
     unready,
     cooldownLeft: state === 'cooldown.waiting' ? since + cooldown - now : undefined,
-    hasCooldown: hasSharedCooldown(params) && record.outcome === 'applied' && cooldown > 0,
+
     actedFrom: marks.from,
     actedTo: marks.to,
     breaches: Math.max(high, low),

@@ -1,5 +1,5 @@
 import { formatCount, formatNumber, formatPercent, type Millis, pluralize } from '../../../base/units.ts'
-import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse, joinCaptions } from '../../../contract/caption.ts'
 import { asStandIn, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
@@ -23,7 +23,6 @@ import {
   describeLimit,
   describeSteadyState,
   explainBlockedScaling,
-  wholeSeconds,
 } from './decisions.ts'
 import { type Evaluation, readEvaluation } from './evaluation.ts'
 
@@ -51,12 +50,7 @@ function describeInProgress({ pending, starting, warming, terminating }: Service
   return terminating > 0 ? `${formatNumber(terminating)} ${are(terminating)} still terminating` : undefined
 }
 
-function describeWait({ cooldownLeft, hasCooldown, state }: Evaluation): string {
-  if (cooldownLeft !== undefined) return ` The cooldown has ${wholeSeconds(cooldownLeft)} left.`
-  return hasCooldown && state === 'stable' ? ' The cooldown has ended.' : ''
-}
-
-export const crash = defineCaption('crash', 'caution', () => 'A crash has reduced capacity.')
+export const crash = defineCaption('crash', 'caution', () => 'A crash cut capacity.')
 
 export const crashing = defineCaption(
   'crashing',
@@ -86,17 +80,16 @@ export const flapping = defineCaption(
   () => 'The autoscaler has been **flapping**: it has repeatedly added instances and removed them again.',
 )
 
-export const scaled = defineCaption(
+export const scaled = defineResponse(
   'scaled',
   ({ isLate }) => (isLate ? 'failed' : 'caution'),
   (figures: Evaluation & Service) => {
-    const { current, desired, isLate, outcome, ready, waiting } = figures
-    const progress = describeInProgress(figures) ?? `${instances(ready)} ${are(ready)} ready`
-    const after = isLate ? `${progress}, with ${formatNumber(waiting)} queued` : progress
-    if (outcome === 'corrected') return `${describeCorrection(figures)}; ${after}.`
+    const { current, desired, outcome, pending } = figures
+    const obstacle = pending > 0 ? `, with ${describeInProgress(figures)}` : ''
+    if (outcome === 'corrected') return `${describeCorrection(figures)}${obstacle}.`
     return (
       `The autoscaler **scaled ${desired > current ? 'up' : 'down'}** from ${current} to ${desired} ` +
-      `${describeCause(figures)}${describeLimit(figures)}. Now ${after}.${describeWait(figures)}`
+      `${describeCause(figures)}${describeLimit(figures)}${obstacle}.`
     )
   },
 )

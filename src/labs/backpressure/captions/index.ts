@@ -1,6 +1,5 @@
 import { sum } from '../../../base/math.ts'
 import {
-  capitalize,
   formatCount,
   formatDuration,
   formatEventTime,
@@ -9,7 +8,7 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse, joinCaptions } from '../../../contract/caption.ts'
 import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { bufferedCount } from '../../../engines/backpressure/chain/chain.ts'
 import type { BufferLayer } from '../../../engines/backpressure/chain/config.ts'
@@ -39,9 +38,11 @@ const losses = [
   outbound.overloaded,
 ]
 
-/** A shorter wait changes with every item, too quickly to be read. */
+/** From this wait on, the queue is no longer healthy. */
 const NOTABLE_WAIT: Millis = 1000
-/** How long the caption reports a full queue or CoDel's drops, which recur faster than they can be read. */
+/** From this wait on, the depth alone understates the harm. */
+const LONG_WAIT: Millis = 5000
+/** Overflows and CoDel's drops recur, so the queue counts as losing items for this long after one. */
 const LOSS_DURATION: Millis = 3000
 /** Under overload, backpressure that started this recently counts as switching on and off. */
 const CYCLE_DURATION: Millis = 10_000
@@ -61,11 +62,9 @@ const stopped = defineCaption(
 
 type Overload = Numbers<'consumers' | 'depth' | 'fullRate' | 'serviceRate'> & { readonly isSlow: boolean }
 
-const overload = defineCaption('overload', 'caution', ({ consumers, depth, isSlow }: Overload) => {
-  const who = `${isSlow ? 'slow ' : ''}${pluralize(consumers, 'consumer', 'consumers')}`
-  if (depth === 0) return `The full load is more than the ${who} can sustain.`
-  return isSlow ? `The ${who} cannot keep up.` : `The load is too high for the ${who}.`
-})
+const overload = defineCaption('overload', 'caution', ({ consumers, isSlow }: Overload) =>
+  isSlow ? `The ${pluralize(consumers, 'consumer is', 'consumers are')} too slow.` : 'The full load exceeds capacity.',
+)
 
 export const unbounded = defineCaption(
   'unbounded',
@@ -79,12 +78,12 @@ export const outOfMemory = defineCaption(
   (queue: Queue) => `The queue ran **out of memory**, which would crash a real process: ${describeWait(queue)}.`,
 )
 
-const dropping = defineCaption(
+const dropping = defineResponse(
   'dropping',
   'failed',
   (figures: Queue) =>
-    'Queue delay stayed above its target, so CoDel **dropped** items at the head. ' +
-    `${capitalize(describeWait(figures))}; ${formatNumber(figures.lost)} lost so far.`,
+    'Queue delay stayed above its target, so CoDel **dropped** items at the head: ' +
+    `${formatNumber(figures.lost)} lost so far.`,
 )
 
 const bottlenecks = {
@@ -99,14 +98,13 @@ export const accepting = defineCaption(
   'accepting',
   ({ isHalfFull, oldestWait }) => (isHalfFull || oldestWait >= NOTABLE_WAIT ? 'caution' : 'fine'),
   ({ bottleneck, depth, heldBack, oldestWait }: Accepting) =>
-    'The queue is **accepting** new items, and ' +
-    `${oldestWait >= NOTABLE_WAIT ? `the oldest has waited ${formatDuration(Math.round(oldestWait))}` : queued(depth)}.` +
+    `The queue **accepts** items and holds ${formatNumber(depth)}${oldestWait >= LONG_WAIT ? `, the oldest for ${formatDuration(Math.round(oldestWait))}` : ''}.` +
     (heldBack > 0 ? ` Producers are holding back ${formatNumber(heldBack)}.` : bottlenecks[bottleneck]),
 )
 
 export const justLost = defineCaption('justLost', 'caution', () => 'Items were just lost.')
 
-const notReading = defineCaption(
+const notReading = defineResponse(
   'notReading',
   'caution',
   ({ mark, startedAt }: Numbers<'mark' | 'startedAt'>) =>
@@ -128,20 +126,14 @@ export const onCredit = defineCaption(
 )
 
 /** One wording serves while the signal travels and after it, so that the rate on screen follows the picture. */
-const pressuring = defineCaption(
+const pressuring = defineResponse(
   'pressuring',
   'caution',
-  ({ feedbackDelay, isCycling, sendRate }: Numbers<'feedbackDelay' | 'sendRate'> & { readonly isCycling: boolean }) => {
-    const signal = isCycling
-      ? 'switches on and off as the queue fills and drains'
-      : 'started, and its signal slows the producers once it reaches them'
-    const reaction = isCycling && feedbackDelay > 0 ? `react ${formatDuration(feedbackDelay)} later, and ` : ''
-    const rate = formatCount(Math.round(sendRate * 10) / 10, 'items')
-    return `**Backpressure** ${signal}. The producers ${reaction}now send ${rate} per second.`
-  },
+  ({ isCycling, sendRate }: Numbers<'feedbackDelay' | 'sendRate'> & { readonly isCycling: boolean }) =>
+    `**Backpressure** ${isCycling ? 'switches on and off' : 'started'}, and producers now send ${formatNumber(Math.round(sendRate * 10) / 10)} per second.`,
 )
 
-const blocking = defineCaption('blocking', 'caution', ({ depth, outside }: Numbers<'depth' | 'outside'>) =>
+const blocking = defineResponse('blocking', 'caution', ({ depth, outside }: Numbers<'depth' | 'outside'>) =>
   depth + outside === 0
     ? 'The queue became **full** and blocked the producers, and has since run empty.'
     : `The queue became **full**. Its depth is ${formatNumber(depth)}, ` +
@@ -161,8 +153,8 @@ export const fullReasons: Readonly<Record<FullReason, string>> = {
 const full = defineCaption(
   'full',
   'failed',
-  ({ isFull, lost, reason }: Queue & Readonly<{ isFull: boolean; reason: FullReason }>) =>
-    `The queue ${isFull ? 'is' : 'became'} **full** because ${fullReasons[reason]}` +
+  ({ lost, reason }: Queue & Readonly<{ isFull: boolean; reason: FullReason }>) =>
+    `The queue became **full** because ${fullReasons[reason]}` +
     `${lost > 0 ? `, with ${formatNumber(lost)} lost so far` : ''}.`,
 )
 
@@ -183,7 +175,7 @@ function describeUpstreamEffect({ isOutbound, layer, obeys, osItems }: Buffer): 
   }[layer]
 }
 
-export const buffer = defineCaption(
+export const buffer = defineResponse(
   'buffer',
   'caution',
   (figures: Buffer) =>

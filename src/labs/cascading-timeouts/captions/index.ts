@@ -7,7 +7,7 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, joinCaptions, selectTone } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse, joinCaptions, selectTone } from '../../../contract/caption.ts'
 import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../../kits/requests/probes.ts'
@@ -42,8 +42,7 @@ const slowCallNotes = {
 export const stopped = defineCaption(
   'stopped',
   'failed',
-  ({ line }: Numbers<'line'>) =>
-    `C is **stopped**: ${calls(line)} ${pluralize(line, 'is', 'are')} waiting in its queue.`,
+  ({ line }: Numbers<'line'>) => `C is **stopped**, and its queue holds ${formatNumber(line)}.`,
 )
 
 export const erring = defineCaption(
@@ -79,8 +78,7 @@ export const work = defineCaption(
       return `C is processing **${calls(busy)}** and finished none ${last}.${busy > 0 ? slowCallNotes[slowCalls] : ''}`
     if (isMostlyWasted(figures))
       return (
-        `C ${cancels ? 'finished or cancelled' : 'finished'} ${calls(finished)} ${last}, ` +
-        `**${formatNumber(abandoned)} of them wasted** because the caller had given up.` +
+        `Callers gave up, so C **wasted ${formatNumber(abandoned)} of ${calls(finished)}** ${last}.` +
         (slowCallNotes[slowCalls] ||
           (figures.checksLateDeadline ? ' The deadline that C checks is later than A’s.' : ''))
       )
@@ -109,10 +107,10 @@ export const rejectsAll = defineCaption(
     'Its estimate changes only when a call finishes, so raise the timeout or relax the check.',
 )
 
-export const rejectsLate = defineCaption<{ readonly isFailing: boolean }>(
+export const rejectsLate = defineResponse<{ readonly isFailing: boolean }>(
   'rejectsLate',
   ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
-  () => 'The **deadline check** rejects calls that have too little time left, which keeps C’s workers for the others.',
+  () => 'The **deadline check** rejects calls with too little time left.',
 )
 
 const retryCondition = defineCaption(

@@ -7,8 +7,8 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
-import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import { type Caption, defineCaption, defineResponse, joinCaptions } from '../../../contract/caption.ts'
+import type { Numbers, RunState } from '../../../contract/run-state.ts'
 import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
 import { measureTripProgress } from '../../../engines/circuit-breaker/statistics.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
@@ -19,11 +19,6 @@ import type { params } from '../params/index.ts'
 export type BreakerRunState = RunState<typeof params, BreakerWorld>
 
 const { flow, machine, threads } = partRegistry.parts
-
-/** How long the caption reports a close or reset. */
-const CAPTION_DURATION: Millis = 5000
-
-const LOSS_DURATION: Millis = 3000
 
 const ALLOWS = 'The breaker is **closed** and allows every call'
 
@@ -64,14 +59,14 @@ function describeProgress(progress: Progress): string {
 export const tolerating = defineCaption('tolerating', 'caution', (progress: Progress) => {
   if (progress.isNear) return describeProgress(progress)
   return progress.bad > 0
-    ? `${ALLOWS}, since failures are below its threshold. A call failed recently.`
+    ? 'The breaker stays **closed** below its threshold. A call failed recently.'
     : `${ALLOWS}. A recent failure is not in its current count.`
 })
 
 export const unanswered = defineCaption(
   'unanswered',
   'caution',
-  () => 'The backend is **down**, but no call has timed out yet, so the closed breaker still allows every call.',
+  () => 'The backend went **down**, so calls began to wait for a timeout.',
 )
 
 const overflowing = defineCaption(
@@ -97,12 +92,14 @@ const presumed = defineCaption(
     `Half-open timed out after ${formatDuration(stayed)}: the breaker **closed** at ${formatEventTime(closedAt)}.`,
 )
 
-const recovered = defineCaption(
+const recovered = defineResponse(
   'recovered',
   'fine',
   ({ successes, seen, recovery }: Numbers<'successes' | 'seen'> & { readonly recovery: Millis | undefined }) =>
-    `${formatNumber(successes)} of ${formatCount(seen, 'probes')} succeeded, so the breaker **closed** and allows calls again.` +
-    (recovery === undefined ? '' : ` The backend had been back for ${formatDuration(Math.round(recovery / 10) * 10)}.`),
+    `${formatNumber(successes)} of ${formatCount(seen, 'probes')} succeeded, so the breaker **closed** ` +
+    (recovery === undefined
+      ? 'and allows calls again.'
+      : `${formatDuration(Math.round(recovery / 10) * 10)} after the backend came back.`),
 )
 
 /** Measures how near the breaker is to tripping, by slow calls if they are closer to their threshold than failures. */
@@ -118,7 +115,7 @@ function measureProgress({ now, world: { breaker, config, history } }: BreakerRu
 }
 
 function describeClosing(run: BreakerRunState): Caption | undefined {
-  const event = findRecent(run, CAPTION_DURATION, machine.closes, machine.presumes, machine.resets)
+  const event = run.latest(machine.closes, machine.presumes, machine.resets)
   if (!event) return undefined
   if (event.part === machine.resets) return reset({ closedAt: event.time }, event)
   if (event.part === machine.presumes)
@@ -146,6 +143,11 @@ export function closedCaption(run: BreakerRunState): Caption {
   const hasResults = world.requests.served.succeeded + world.totals.failed > 0
   const withoutFailures = progress.among === 0 && hasResults ? 'nothing' : 'successes'
   const calm = closed({ counts: progress.bad > 0 ? 'failures' : withoutFailures }, latest(machine.succeeds))
-  const loss = findRecent(run, LOSS_DURATION, threads.loses)
-  return loss ? joinCaptions(calm, lostUpdate({}, loss)) : (describeClosing(run) ?? calm)
+  const loss = latest(threads.loses)
+  const closing = describeClosing(run)
+  return (
+    (loss && run.untilRead(joinCaptions(calm, lostUpdate({}, loss)), loss.time)) ??
+    (closing && run.untilRead(closing, closing.event!.time)) ??
+    calm
+  )
 }

@@ -6,7 +6,7 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse } from '../../../contract/caption.ts'
 import type { Numbers, Occurrence } from '../../../contract/run-state.ts'
 import { type BreakerConfig, backoffWait, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { hasFreePermit } from '../../../engines/circuit-breaker/probing.ts'
@@ -75,32 +75,27 @@ function describeWait({ earlyDecision, fallback, hasEarlierTimeout, isTimed, wai
   // Whole seconds keep the caption readable during playback.
   const left = formatDuration(Math.max(1, Math.ceil(waitLeft / 1000)) * 1000)
   if (hasEarlierTimeout) return `Its earlier timeout still runs, so a probe is allowed within ${left}.`
-  return `${fallback ? 'Calls get the fallback at once' : 'Calls fail fast'}, and a probe is allowed within ${left}.`
+  return `Calls ${fallback ? 'get the fallback' : 'fail fast'} for ${left}.`
 }
 
 function describeProbing(probing: Probing): string {
   const { decidesAt, hasPermit, isByRate, probesDone, probesNeeded, probesOut, thenOpens } = probing
-  const progress = isByRate
-    ? `${formatCount(probesNeeded, 'results')} ${pluralize(probesDone, 'is', 'are')} in`
-    : `${formatCount(probesNeeded, 'probes')} ${pluralize(probesDone, 'has', 'have')} succeeded`
-  const idle = hasPermit ? 'waiting for the next call' : 'no permit is left'
-  const busy = `${formatNumber(probesOut)} in flight${hasPermit ? '' : ', all other calls are rejected'}`
-  const waits = probesOut > 0 ? busy : idle
+  const progress = isByRate ? `${formatCount(probesNeeded, 'results')} in` : `${formatNumber(probesNeeded)} succeeded`
+  const stuck = probesOut === 0 && !hasPermit ? ', and no permit is left' : ''
   const fallback = thenOpens ? 'reopens' : 'closes'
   const limit = decidesAt === undefined ? '' : ` If still undecided, it ${fallback} at ${formatEventTime(decidesAt)}.`
-  return `The half-open breaker is **probing**: ${formatNumber(probesDone)} of ${progress}, ${waits}.${limit}`
+  return `The half-open breaker began **probing**: ${formatNumber(probesDone)} of ${progress}${stuck}.${limit}`
 }
 
-/** Half-open can be over in milliseconds, so it shares a kind with Open, and tells the cause of the opening as past. */
-export const tripped = defineCaption(
+/** Half-open can be over in milliseconds, so it shares a kind with Open. */
+export const tripped = defineResponse(
   'tripped',
   ({ isProbing }) => (isProbing ? 'caution' : 'failed'),
   (figures: Opening & ((Open & { readonly isProbing: false }) | (Probing & { readonly isProbing: true }))) => {
     const { hasWaited, limit = 0, rule, seen = 0 } = figures
     const verb = ['timeout', 'ignoredProbe', 'failedProbes', 'slowProbes'].includes(rule) ? 'reopened' : 'opened'
     const cause = describeCause(figures)
-    if (figures.isProbing)
-      return `Earlier, ${cause.charAt(0).toLowerCase()}${cause.slice(1)}. ${describeProbing(figures)}`
+    if (figures.isProbing) return describeProbing(figures)
     const excess = hasWaited
       ? ` Its threshold of ${formatNumber(limit)} applies only after ${formatCount(seen, 'calls')}.`
       : ''

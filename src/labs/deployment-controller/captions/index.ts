@@ -1,5 +1,12 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
-import { type Caption, defineCaption, isCalm, joinCaptions, selectTone } from '../../../contract/caption.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
+import {
+  type Caption,
+  defineCaption,
+  defineResponse,
+  isCalm,
+  joinCaptions,
+  selectTone,
+} from '../../../contract/caption.ts'
 import { asStandIn, type Numbers, type Occurrence } from '../../../contract/run-state.ts'
 import { meanTime } from '../../../engines/canary-analysis/judge.ts'
 import { getRolloutSteps, isReleasing } from '../../../engines/rollout/rollout.ts'
@@ -27,8 +34,6 @@ const { judge, machine, reconcile } = partRegistry.parts
 const UNHEALTHY_ERROR_RATE = 0.05
 /** How long a caption reports requests that a release made fail. Releases play at ten times real speed or more. */
 const HARM_NOTICE_SECONDS = 15
-/** A faulty release can be over too quickly to read about, so the rollback before it stays the subject this long. */
-const RETRY_NOTICE: Millis = 20_000
 
 /** The count covers all releases so far, so a pipeline does not show it. */
 type Affected = Numbers<'hurt'> & { readonly isPipeline: boolean }
@@ -66,7 +71,7 @@ export const stable = defineCaption(
     ` ${describeReleaseImpact(figures)}`,
 )
 
-const rolledBack = defineCaption(
+const rolledBack = defineResponse(
   'rolledBack',
   ({ isHealthy, phase }) =>
     selectTone({ failed: phase === 'aborting', caution: phase === 'retrying' && !isHealthy, idle: true }),
@@ -75,9 +80,7 @@ const rolledBack = defineCaption(
     const cause = describeRollbackCause(figures)
     if (figures.phase === 'aborting')
       return `${version} is **aborted** and has ${describeShare(figures)}, because ${cause}. ${describeReleaseImpact(figures)}`
-    const next =
-      figures.phase === 'done' ? describeReleaseImpact(figures) : `Its next release has ${describeShare(figures)}.`
-    return `${version} was **rolled back** because ${cause}. ${next}`
+    return `${version} was **rolled back** because ${cause}.${figures.isPipeline ? '' : ` ${describeReleaseImpact(figures)}`}`
   },
 )
 
@@ -115,17 +118,10 @@ export const releasing = defineCaption(
   'releasing',
   ({ failedCheck, isHealthy }) => selectTone({ failed: !!failedCheck, caution: !isHealthy }),
   (figures: Releasing) => {
-    const { canaryPods, canaryVersion, failedCheck, failuresLeft } = figures
-    if (!failedCheck)
-      return (
-        `Version ${canaryVersion} has **${describeShare(figures)}**, ` +
-        `on ${formatCount(canaryPods, 'ready pods')}.${describeRounding(figures)}`
-      )
+    const { canaryVersion, failedCheck, failuresLeft } = figures
+    if (!failedCheck) return `Version ${canaryVersion} has **${describeShare(figures)}**.${describeRounding(figures)}`
     const next = failuresLeft > 0 ? `After ${failuresLeft} more it is rolled back.` : 'The failure limit is exceeded.'
-    return (
-      `Version ${canaryVersion} has ${describeShare(figures)}, and failed a check ` +
-      `(**${describeFailedCheck(figures)}**). ${next}`
-    )
+    return `Version ${canaryVersion} failed a check ` + `(**${describeFailedCheck(figures)}**). ${next}`
   },
 )
 
@@ -223,12 +219,9 @@ function findRoundedWeight(world: ReleaseWorld): number | undefined {
   return isScaling || weight === 100 || percentage === weight ? undefined : weight
 }
 
-/** Whether a pipeline is repeating a release that it rolled back, and that release is young or failing again. */
-const isRetrying = ({ last, now, params: set, world: { release, rollout } }: ReleaseState): boolean =>
-  set.releaseGap > 0 &&
-  rollout.state.startsWith('progressing') &&
-  last(machine.retries) === release.at &&
-  (now - release.at < RETRY_NOTICE || rollout.analysis.failed > 0)
+/** Whether a pipeline is repeating a release that it rolled back. */
+const isRetrying = ({ last, params: set, world: { release, rollout } }: ReleaseState): boolean =>
+  set.releaseGap > 0 && rollout.state.startsWith('progressing') && last(machine.retries) === release.at
 
 function describeRelease(run: ReleaseState): Caption {
   const { latest, params: set, world } = run
@@ -255,10 +248,11 @@ function describeRelease(run: ReleaseState): Caption {
   if (!isReleasing(rollout) || isRetrying(run)) {
     const afterAbort = state === 'degraded' ? 'done' : 'retrying'
     const phase = state === 'rollingBack' ? 'aborting' : afterAbort
-    return rolledBack(
+    const report = rolledBack(
       { ...figures, ...readRollbackCause(run), phase },
       findRollback(run) ?? asStandIn(findLatestDecision(run)),
     )
+    if (!isReleasing(rollout) || analysis.failed > 0 || run.untilRead(report, release.at)) return report
   }
   if (state === 'stuck') return stalled({ ...figures, deadline: world.missedDeadline }, latest(machine.stalls))
   const plannedWeight = findRoundedWeight(world)

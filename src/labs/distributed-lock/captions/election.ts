@@ -1,5 +1,5 @@
 import { formatDuration, formatRoundedDuration, type Millis } from '../../../base/units.ts'
-import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse } from '../../../contract/caption.ts'
 import { asStandIn, findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { isLeader } from '../../../engines/lock/election.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -10,8 +10,6 @@ import { defineEvent, explainCaption, explainLockLoss, listCauses } from './caus
 
 const { election } = partRegistry.parts
 
-/** How long the caption reports a leader change. */
-const CAPTION_DURATION: Millis = 6000
 /** A response that takes this much longer than usual counts as missing. */
 const LATE_RESPONSE: Millis = 1000
 
@@ -21,9 +19,9 @@ export const twoLeaders = defineCaption(
   ({ leader, rival }: Numbers<'leader' | 'rival'>) => `Clients ${leader} and ${rival} are **both acting as leader**.`,
 )
 
-const elected = defineCaption('elected', 'fine', ({ reason }: { readonly reason: string }) => reason)
+const elected = defineResponse('elected', 'fine', ({ reason }: { readonly reason: string }) => reason)
 
-export const stopped = defineCaption(
+export const stopped = defineResponse(
   'stopped',
   'caution',
   ({ client, tried }: Numbers<'client' | 'tried'>) =>
@@ -70,8 +68,10 @@ export function electionCaption(run: RunState<typeof params, LockWorld>): Captio
   const { candidate, lock, pausedUntil } = first
   const leader = lock.number
   if (second) return twoLeaders({ leader, rival: second.lock.number }, latest(election.wins))
-  const win = findRecent(run, CAPTION_DURATION, election.wins)
-  if (win?.values.client === leader && now >= pausedUntil) return elected({ ...win.values, reason: run.tell(win) }, win)
+  const win = latest(election.wins)
+  const news =
+    win?.values.client === leader && run.untilRead(elected({ ...win.values, reason: run.tell(win) }, win), win.time)
+  if (news && now >= pausedUntil) return news
   if (now < pausedUntil) return leaderPaused({ leader, pauseLeft: pausedUntil - now }, renewal)
   if (candidate.deadline !== Infinity && candidate.hasRead)
     return notRenewing({ leader }, latest(election.checks, election.fails))

@@ -1,6 +1,6 @@
-import { formatCount, formatDuration, formatNumber, type Millis, pluralize } from '../../../base/units.ts'
-import { type Caption, defineCaption, selectTone } from '../../../contract/caption.ts'
-import { asStandIn, findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
+import { capitalize, formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
+import { type Caption, defineCaption, defineResponse, selectTone } from '../../../contract/caption.ts'
+import { asStandIn, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { isHolding } from '../../../engines/lock/client.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -15,9 +15,6 @@ type LockRunState = RunState<typeof params, LockWorld>
 
 const { client: clientParts, life, storage } = partRegistry.parts
 
-/** How long the caption reports a conflict, rejection or expiry. */
-const CAPTION_DURATION: Millis = 4000
-
 const quote = ({ reason }: { readonly reason: string }): string => reason
 
 /** The events that a caption reports in their part's own words, the most harmful first. */
@@ -27,19 +24,18 @@ const harms = [
   [storage.rejects, defineCaption('rejection', 'caution', quote)],
 ] as const
 
-const expiry = defineCaption(
+const expiry = defineResponse(
   'expiry',
   'caution',
   ({ client, wroteSafely }: Numbers<'client'> & { readonly wroteSafely: boolean }) =>
-    `The lease of client ${client} **expired** because it was not renewed in time.` +
+    `The lease of client ${client} **expired** without renewal.` +
     (wroteSafely ? ' Its late write was safe: no other client had the lock.' : ''),
 )
 
 const orphaned = defineCaption(
   'orphaned',
   'failed',
-  ({ owner, waiting }: Numbers<'owner' | 'waiting'>) =>
-    `Client ${owner} crashed but still **holds** the lock, and ${describeWaiting(waiting)}.`,
+  ({ owner }: Numbers<'owner' | 'waiting'>) => `Client ${owner} **crashed** holding the lock.`,
 )
 
 const gaveUp = defineCaption(
@@ -60,27 +56,24 @@ const holding = defineCaption(
   ({ owner, user, userToken, pauseLeft, waiting, denied, hasSeveralLocks, isOtherLock, isOwnerWaiting }: Holding) => {
     const first = hasSeveralLocks ? 'the first lock' : 'the lock'
     const lock = isOtherLock ? 'a lock' : first
-    const queue = denied > 0 ? `client ${denied} was denied, so it retries with backoff` : describeWaiting(waiting)
-    if (user === 0 && isOwnerWaiting) return `Client ${owner} **has been granted** ${lock}, but does not know it yet.`
-    if (user === 0)
-      return owner === 0
-        ? `No client holds ${lock}, so it is **available**, and ${queue}.`
-        : `Client ${owner} **has been granted** ${lock} but is not using it, and ${queue}.`
+    const queue =
+      denied > 0
+        ? `. Client ${denied} was denied, so it retries with backoff`
+        : `, with ${waiting - Number(user === 0 && isOwnerWaiting)} waiting for a turn`
+    if (user === 0 && owner === 0) return `${capitalize(lock)} is **available**.`
+    // This holds from the grant to the release, also while either is on its way.
+    if (user === 0 || (user === owner && pauseLeft === 0))
+      return `${capitalize(lock)} is **granted** to client ${owner}${queue}.`
     const held = userToken > 0 ? `${lock} with token ${formatNumber(userToken)}` : lock
     const truth = `In fact, ${owner === 0 ? 'nobody' : `client ${owner}`} holds it.`
     const paused = `is **paused** for another ${formatDuration(Math.ceil(pauseLeft / 100) * 100)}`
     if (pauseLeft > 0)
       return user === owner
-        ? `Client ${user} holds ${lock} but ${paused}. Its TTL keeps counting down.`
+        ? `Client ${user} is **paused** while holding ${lock}.`
         : `Client ${user} ${paused} and thinks it holds ${lock}. ${truth}`
-    return user === owner
-      ? `Client ${user} **holds** ${held}, and ${queue}.`
-      : `Client ${user} **thinks** it holds ${held}. ${truth}`
+    return `Client ${user} **thinks** it holds ${held}. ${truth}`
   },
 )
-
-const describeWaiting = (waiting: number): string =>
-  waiting === 0 ? 'nobody is waiting' : `${waiting} ${pluralize(waiting, 'client is', 'clients are')} waiting`
 
 /** Whether a holder has crashed since an event, which then is old news. */
 function isBeforeCrash({ last, world }: LockRunState, { time }: { readonly time: Millis }): boolean {
@@ -91,9 +84,9 @@ function isBeforeCrash({ last, world }: LockRunState, { time }: { readonly time:
 /** Reports the most harmful recent event, or else a stale holder, or else who holds the first lock. */
 export function caption(run: LockRunState): Caption {
   const [harm] = harms.flatMap(([part, report]) => {
-    const event = findRecent(run, CAPTION_DURATION, part)
+    const event = run.latest(part)
     if (!event || (part === storage.rejects && isBeforeCrash(run, event))) return []
-    return report({ ...event.values, reason: run.tell(event) }, event)
+    return run.untilRead(report({ ...event.values, reason: run.tell(event) }, event), event.time) ?? []
   })
   if (run.params.service === 'election') return harm ?? electionCaption(run)
   const { gaveUp: count, gaveUpAt } = run.world.totals
@@ -106,14 +99,14 @@ export function caption(run: LockRunState): Caption {
 }
 
 function describeExpiry(run: LockRunState): Caption | undefined {
-  const expired = findRecent(run, CAPTION_DURATION, life.expires)
+  const expired = run.latest(life.expires)
   if (!expired || isBeforeCrash(run, expired)) return undefined
   const write = run.latest(storage.harmless)
   const wroteLate = write !== undefined && write.time > expired.time && write.values.client === expired.values.client
   // The event that ends a lease also grants the lock to a queued client.
   const wasTakenOver = run.last(life.acquires) >= expired.time
   const wroteSafely = run.params.resources === 1 && wroteLate && !wasTakenOver
-  return expiry({ ...expired.values, wroteSafely }, expired)
+  return run.untilRead(expiry({ ...expired.values, wroteSafely }, expired), expired.time)
 }
 
 function describeHolder({ latest, now, params: values, world }: LockRunState): Caption {

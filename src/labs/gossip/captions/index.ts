@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber, formatTimestamp, pluralize } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatTimestamp } from '../../../base/units.ts'
 import { type Caption, defineCaption, selectTone } from '../../../contract/caption.ts'
 import { asStandIn, type Numbers } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
@@ -23,7 +23,7 @@ const HEAVY_LOSS = 0.25
 
 const obstacles = {
   partition: ' Messages cannot cross the partition.',
-  loss: ' The network drops many of the messages.',
+  loss: ' Many messages are lost.',
   replacement: ' This rumor replaced the previous one before that reached every node.',
   none: '',
 } as const
@@ -37,10 +37,9 @@ type Round = Numbers<'source' | 'roundNumber' | 'callers' | 'fanout' | 'rounds'>
 
 const nodes = (count: number): string => formatCount(count, 'nodes')
 const describeShare = ({ informedNodes, up }: Progress): string =>
-  `**${formatNumber(informedNodes)} of ${formatNumber(up)}** ${pluralize(informedNodes, 'is', 'are')} informed`
+  `**${formatNumber(informedNodes)} of ${formatNumber(up)}**`
 const describeSpread = (progress: Progress): string =>
-  `${progress.rumorNumber > 1 ? `Rumor ${formatNumber(progress.rumorNumber)} is spreading, and` : 'So far,'} ` +
-  `${describeShare(progress)}.${obstacles[progress.obstacle]}`
+  `Rumor ${formatNumber(progress.rumorNumber)} has reached ${describeShare(progress)} nodes.${obstacles[progress.obstacle]}`
 
 /** A rumor can reach every node within a second, so one kind follows it from its start to its end. */
 const spreading = defineCaption(
@@ -48,23 +47,11 @@ const spreading = defineCaption(
   ({ obstacle, phase, roundNumber }) =>
     phase === 'complete' ? 'fine' : selectTone({ caution: obstacle !== 'none', idle: roundNumber === 0 }),
   (figures: Progress & Round) => {
-    const { callers, fanout, isPush, isWasteful, obstacle, phase, roundNumber, rounds, source, up } = figures
+    const { obstacle, phase, roundNumber, rounds, up } = figures
     if (phase === 'complete' && figures.informedNodes < up)
-      return `The rumor reached every running node in ${formatCount(rounds, 'rounds')}, but now only ${describeShare(figures)}.`
-    if (phase === 'complete')
-      return (
-        `**All ${formatNumber(up)}** ${pluralize(up, 'node was', 'nodes were')} informed in ` +
-        `${formatCount(rounds, 'rounds')}.` +
-        `${isWasteful ? ' They cannot know that, so they keep sending duplicates.' : ''}`
-      )
-    if (obstacle !== 'none') return describeSpread(figures)
-    if (roundNumber === 0) return `A rumor begins at n${source}: ${describeShare(figures)}.`
-    const peers = `${fanout === 1 ? 'one peer' : `${formatNumber(fanout)} peers`}${callers === 1 ? '' : ' each'}`
-    const outcome = isWasteful ? ' Most messages now reach a node that already has the rumor.' : ''
-    return (
-      `In this round, ${nodes(callers)} ${isPush ? 'sent the rumor to' : 'contacted'} ${peers}, ` +
-      `and ${describeShare(figures)}.${outcome}`
-    )
+      return `The rumor reached every running node in ${formatCount(rounds, 'rounds')}, but now only ${describeShare(figures)} know it.`
+    if (phase !== 'complete' && obstacle !== 'none') return describeSpread(figures)
+    return `The rumor has spread to ${describeShare(figures)} nodes by round ${formatNumber(phase === 'complete' ? rounds : roundNumber)}.`
   },
 )
 
@@ -76,8 +63,8 @@ const missed = defineCaption(
     const { hasDetector, missedNodes, obstacle, phase, rumorNumber } = figures
     if (phase === 'spreading')
       return `Rumor ${formatNumber(rumorNumber - 1)} missed ${nodes(missedNodes)}. ${describeSpread(figures)}`
-    const traffic = hasDetector && obstacle !== 'none' ? ' Failure detection keeps sending its own messages.' : ''
-    return `The rumor **missed ${nodes(missedNodes)}**, and no node is spreading it any more.${obstacles[obstacle]}${traffic}`
+    const traffic = hasDetector && obstacle !== 'none' ? ' Failure detection keeps sending.' : ''
+    return `The rumor **missed ${nodes(missedNodes)}** and stopped.${obstacles[obstacle]}${traffic}`
   },
 )
 

@@ -8,8 +8,8 @@ import {
   pluralize,
 } from '../../../base/units.ts'
 import type { DecisionEvidence } from '../../../contract/account.ts'
-import { type Caption, type CaptionTone, defineCaption, isCalm } from '../../../contract/caption.ts'
-import { findRecent, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
+import { type Caption, type CaptionTone, defineCaption, defineResponse, isCalm } from '../../../contract/caption.ts'
+import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
 import { isRunning } from '../../../kits/replicas/nodes.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { MEMBERSHIP_HISTORY_CAPACITY } from '../model/history.ts'
@@ -21,9 +21,6 @@ export type GossipRunState = RunState<typeof params, GossipWorld>
 
 const { members, rumor } = partRegistry.parts
 
-/** How long a state change remains in the caption. */
-const CAPTION_DURATION: Millis = 8000
-
 const { accuses, renews, ...changes } = members
 const changeParts = Object.values(changes)
 const { condemns, confirms, convicts, drops, expires, quiets, suspects } = members
@@ -33,23 +30,22 @@ export const findLatestChange = ({ latest }: GossipRunState) => latest(...change
 
 /** Tells the observer's latest membership change, if it is recent, and the member's true state. */
 export function describeChange(run: GossipRunState): Caption | undefined {
-  const event = findRecent(run, CAPTION_DURATION, ...changeParts)
+  const event = findLatestChange(run)
   if (!event) return undefined
   const { member } = event.values
   const downAt = run.world.stats.downAt[member]!
   const downFor = downAt === NEVER ? undefined : run.now - downAt
   const tone = partRegistry.texts[event.part]!.tone as CaptionTone
-  return memberChange({ member, downFor, tone, reason: run.tell(event) }, event)
+  return run.untilRead(memberChange({ member, downFor, tone, reason: run.tell(event) }, event), event.time)
 }
 
 type Change = Readonly<{ member: number; downFor: Millis | undefined; tone: CaptionTone; reason: string }>
 
-const memberChange = defineCaption(
+const memberChange = defineResponse(
   'memberChange',
   ({ tone }) => tone,
   ({ downFor, member, reason }: Change) =>
-    `${reason} In fact **n${member} ` +
-    `${downFor === undefined ? 'is up' : `has been down for ${formatRoundedDuration(downFor)}`}**.`,
+    `${reason} In fact **n${member} ` + `${downFor === undefined ? 'is up' : 'is down'}**.`,
 )
 
 const unwatched = defineCaption(

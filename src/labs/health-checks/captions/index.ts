@@ -6,8 +6,8 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, isCalm, joinCaptions } from '../../../contract/caption.ts'
-import { findRecent, type Numbers } from '../../../contract/run-state.ts'
+import { type Caption, defineCaption, defineResponse, isCalm, joinCaptions } from '../../../contract/caption.ts'
+import type { Numbers } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { isAvailable } from '../model/rotation.ts'
@@ -26,14 +26,14 @@ import {
 
 const { container, flow } = partRegistry.parts
 
-/** How long a state change remains in the caption. */
-const CAPTION_DURATION: Millis = 6000
+/** An overload comes and goes with the queue, so it counts as lasting for this long. */
+const OVERLOAD_WINDOW: Millis = 6000
 
 const replicas = (count: number): string => formatCount(count, 'pods')
 const describeStreak = (inRow: number): string => (inRow === 1 ? 'one probe' : `${formatNumber(inRow)} probes in a row`)
 
 export const hanging = defineCaption('hanging', 'caution', ({ restarts }: Numbers<'restarts'>) =>
-  restarts > 0 ? 'Pods keep hanging, even if restarted.' : 'Pods are hanging.',
+  restarts > 0 ? 'Pods keep hanging.' : 'Pods are hanging.',
 )
 
 export const overloaded = defineCaption(
@@ -87,18 +87,15 @@ type Change<Name extends string = never> = Numbers<'replica' | 'left' | 'replica
   readonly isComplete: boolean
 }
 
-function describeRemaining({ isInPanic, left, replica, replicas: all }: Change): string {
-  const service = serviceNames[getServiceIndex(replica)]
-  if (isInPanic) return `${service} is in panic mode, so all of its pods still get traffic.`
-  return `${service} has ${formatNumber(left)} of its ${replicas(all)} in rotation.`
-}
+const describePanicMode = ({ isInPanic, replica }: Change): string =>
+  isInPanic ? ` ${serviceNames[getServiceIndex(replica)]} is in panic mode, so all of its pods still get traffic.` : ''
 
-const takenOut = defineCaption(
+const takenOut = defineResponse(
   'takenOut',
   'failed',
   (change: Change<'inRow'>) =>
     `Pod ${hostName(change.replica)} went **out of rotation** because ` +
-    `${describeStreak(change.inRow)} failed. ${describeRemaining(change)}`,
+    `${describeStreak(change.inRow)} failed.${describePanicMode(change)}`,
 )
 
 /** A kill does not take a replica out of rotation, so a count of available replicas may still include it. */
@@ -108,34 +105,33 @@ const afterKill = {
   serving: 'It has restarted and is in rotation.',
 } as const
 
-const killed = defineCaption(
+const killed = defineResponse(
   'killed',
   'failed',
   (change: Change<'inRow'> & { readonly phase: keyof typeof afterKill | undefined }) =>
-    `Pod ${hostName(change.replica)} was **killed for a restart** because ${describeStreak(change.inRow)} failed. ` +
-    (change.phase ? afterKill[change.phase] : describeRemaining(change)),
+    `Pod ${hostName(change.replica)} was **killed for a restart** because ${describeStreak(change.inRow)} failed.` +
+    (change.phase ? ` ${afterKill[change.phase]}` : describePanicMode(change)),
 )
 
-const ejected = defineCaption(
+const ejected = defineResponse(
   'ejected',
   'caution',
   (change: Change<'errors'>) =>
     `Pod ${hostName(change.replica)} was **ejected**: ` +
-    `${formatCount(change.errors, 'requests')} in a row failed. ${describeRemaining(change)}`,
+    `${formatCount(change.errors, 'requests')} in a row failed.${describePanicMode(change)}`,
 )
 
 const letIn = defineCaption(
   'letIn',
   ({ isComplete }) => (isComplete ? 'fine' : 'caution'),
   (change: Change<'inRow'>) =>
-    `Pod ${hostName(change.replica)} came **into rotation** because ${describeStreak(change.inRow)} passed. ` +
-    `${describeRemaining(change)}`,
+    `Pod ${hostName(change.replica)} came **into rotation** because ${describeStreak(change.inRow)} passed.${describePanicMode(change)}`,
 )
 
 const returned = defineCaption(
   'returned',
   ({ isComplete }) => (isComplete ? 'fine' : 'caution'),
-  (change: Change) => `The **ejection of ${hostName(change.replica)}** ended. ${describeRemaining(change)}`,
+  (change: Change) => `The **ejection of ${hostName(change.replica)}** ended.${describePanicMode(change)}`,
 )
 
 export const panic = defineCaption(
@@ -167,11 +163,12 @@ export const ejectionLimit = defineCaption(
 /** Describes the most important recent event or, if there is none, the current health. */
 export function caption(run: HealthRunState): Caption {
   const cause = findLastingCause(run)
+  const change = describeLatestChange(run)
   const main =
     (cause && describeChurn(run)) ??
     describeRestartStorm(run) ??
     describeEmptyRotation(run) ??
-    describeRecentChange(run) ??
+    (change && run.untilRead(change, change.event!.time)) ??
     describePanic(run) ??
     describeEjectionLimit(run) ??
     faultCaption(run) ??
@@ -202,7 +199,7 @@ function findLastingCause(run: HealthRunState): Caption | undefined {
   if (values.hungShare > 0) return hanging({ restarts: world.totals.restarts }, findLatestProbe(run))
   const isProbed = values.readyReads !== 'none' || values.liveReads !== 'none' || values.rotationBy === 'active'
   const isOverloaded =
-    values.sharedThreads && world.replicas.some(({ overloadedAt }) => now - overloadedAt < CAPTION_DURATION)
+    values.sharedThreads && world.replicas.some(({ overloadedAt }) => now - overloadedAt < OVERLOAD_WINDOW)
   return isOverloaded ? overloaded({ isProbed }, findLatestProbe(run)) : undefined
 }
 
@@ -232,10 +229,10 @@ function describeRestartStorm(run: HealthRunState): Caption | undefined {
   return restartStorm({ down, pods: all.length, falseRestarts, kills, killsDuringStartup, restarts, startTime }, event)
 }
 
-/** Describes the latest routing change or restart, if it is recent. */
-function describeRecentChange(run: HealthRunState): Caption | undefined {
+/** Describes the latest routing change or restart. */
+function describeLatestChange(run: HealthRunState): Caption | undefined {
   const { now, world } = run
-  const event = findRecent(run, CAPTION_DURATION, flow.takesOut, flow.kills, flow.ejects, flow.letsIn, flow.returns)
+  const event = run.latest(flow.takesOut, flow.kills, flow.ejects, flow.letsIn, flow.returns)
   if (!event || run.last(flow.panics) >= event.time) return undefined
   const replica = world.replicas[event.values.replica]!
   const { available: left, hosts, panic: isInPanic } = world.rotations[getServiceIndex(replica.host)]!

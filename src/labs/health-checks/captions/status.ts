@@ -65,8 +65,8 @@ export const faulty = defineCaption(
   ({ faultyPod, fault, isServing, isProbed }: Fault) => {
     const subject = `Pod **${hostName(faultyPod)} ${faultTexts[fault]}**`
     if (!isServing) return `${subject}. It is out of rotation, so it gets no requests.`
-    const probes = isProbed ? 'too few of its probes have failed' : 'it has no readiness probe'
-    return `${subject}, but it is still in rotation because ${fault === 'gray' ? 'its health checks pass' : probes}.`
+    if (fault === 'gray') return `${subject}, but it is still in rotation because its health checks pass.`
+    return `${subject}, but still in rotation${isProbed ? '' : ' because it has no readiness probe'}.`
   },
 )
 
@@ -86,7 +86,7 @@ export function faultCaption(run: HealthRunState): Caption | undefined {
 
 const checkEffects = {
   degraded: '. That is not critical, so the service is only degraded and stays in rotation.',
-  unready: ' on at least one pod, which therefore fails its readiness probes.',
+  unready: ', so readiness probes fail.',
   ignored: ', but readiness does not check dependencies, so pods stay in rotation.',
 } as const
 
@@ -105,8 +105,7 @@ export const countAvailable = ({ replicas, rotations }: HealthWorld): Numbers<'a
 })
 
 export const describeRotation = ({ available, pods }: Numbers<'available' | 'pods'>): string =>
-  `**${formatNumber(available)} of ${formatCount(pods, 'pods')}** ` +
-  `${pluralize(available, 'is', 'are')} in rotation across all services`
+  `**${formatNumber(available)} of ${formatCount(pods, 'pods')}** ` + `${pluralize(available, 'is', 'are')} in rotation`
 
 export const status = defineCaption(
   'status',

@@ -1,11 +1,4 @@
-import {
-  capitalize,
-  formatCount,
-  formatEventTime,
-  formatNumber,
-  formatQuantity,
-  type Millis,
-} from '../../../base/units.ts'
+import { capitalize, formatCount, formatEventTime, formatNumber, formatQuantity } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
 import { type Caption, defineCaption, type Figures, selectTone } from '../../../contract/caption.ts'
 import type { Numbers } from '../../../contract/run-state.ts'
@@ -13,9 +6,6 @@ import { type LaneKey, lanes, limiterIndex } from '../model/lanes.ts'
 import { expectedRejectionRate } from '../theory/expected.ts'
 import { describeSource } from '../view/data.ts'
 import { findDecision, type LimiterRunState, listCaptionLimiters, nameInSentence } from './limiters.ts'
-
-/** How long the caption reports a manual burst. */
-const BURST_DURATION: Millis = 6000
 
 /** The calls that some limiters allowed, by their keys. */
 type Allowed = Readonly<Partial<Record<LaneKey, number>>>
@@ -40,9 +30,9 @@ const burst = defineCaption(
 /** Reports how much of the last manual burst each visible limiter allowed. */
 export function describeBurst(run: LimiterRunState): Caption | undefined {
   const { burst: last, stats } = run.world
-  if (last.at < stats.since || last.calls < 2 || run.now - last.at > BURST_DURATION) return undefined
+  if (last.at < stats.since || last.calls < 2) return undefined
   const allowed = countAllowed(run, (lane) => last.allowed[lane]!)
-  return burst({ ...allowed, sent: last.calls, sentAt: last.at }, findDecision(run, 'rejects'))
+  return run.untilRead(burst({ ...allowed, sent: last.calls, sentAt: last.at }, findDecision(run, 'rejects')), last.at)
 }
 
 type Fairness = Numbers<'othersLost'> & Readonly<{ limiter: LaneKey; rejectsFirst: boolean; hasEarlierLoss: boolean }>

@@ -27,14 +27,8 @@ import { describeUsers } from './users.ts'
 
 const { bucket } = partRegistry.parts
 
-/** The minimum time for which the caption reports a limit violation. */
-const CAPTION_DURATION: Millis = 6000
-
-/** How long a violation displaces the explanation of the only limiter that is shown. */
-const BRIEF_DURATION: Millis = 3000
-
-/** How long the caption reports a manually set token balance. */
-const SET_TOKENS_CAPTION_DURATION: Millis = 15_000
+/** How long a manually set token balance waits for the call that shows its refill. */
+const REFILL_WINDOW: Millis = 15_000
 
 type Limiter = { readonly limiter: LaneKey }
 
@@ -55,7 +49,7 @@ export const overloaded = defineCaption(
   'overloaded',
   'failed',
   ({ limiter }: { readonly limiter: LaneKey | undefined; readonly peak: number }) =>
-    'The backend is **overloaded**: it received more calls than it can handle, because ' +
+    'The backend is **overloaded**, because ' +
     `${limiter ? `${nameInSentence(limiter)} allows too many` : 'there is no limit'}.`,
 )
 
@@ -178,12 +172,22 @@ function describeBackendLoad(run: LimiterRunState): Caption | undefined {
 function describeViolation(run: LimiterRunState): Caption | undefined {
   const { now, params: settings, world } = run
   const { peak, peakAt } = world.stats
-  const displayTime = showsOnlySelected(settings) ? BRIEF_DURATION : Math.max(CAPTION_DURATION, 2 * settings.window)
+
   const excessOf = (lane: number): number => peak[lane]! / nominalLimit(settings, lane)
-  const [worst] = listComparedLimiters(settings)
-    .filter((lane) => excessOf(lane) > 1 && now - peakAt[lane]! <= displayTime)
+  return listComparedLimiters(settings)
+    .filter((lane) => excessOf(lane) > 1)
     .sort((a, b) => excessOf(b) - excessOf(a))
-  if (worst === undefined) return undefined
+    .flatMap((lane) => {
+      const report = describeExcess(run, lane)
+      // Side by side, the windows in which the limit was exceeded are still in view.
+      const isInView = !showsOnlySelected(settings) && now - peakAt[lane]! <= 2 * settings.window
+      return isInView ? report : (run.untilRead(report, peakAt[lane]!) ?? [])
+    })[0]
+}
+
+function describeExcess(run: LimiterRunState, worst: number): Caption {
+  const { params: settings, world } = run
+  const { peak, peakAt } = world.stats
   const { cost, gateways, window } = settings
   const limiter = lanes[worst]!.key
   const resetAt = limiter === 'fixedWindow' ? nextWindowBoundary(peakAt[worst]! - window, world.rules.at(-1)!) : 0
@@ -254,7 +258,7 @@ function describeWaiting(run: LimiterRunState): Caption | undefined {
 /** Reports a manually set token balance and the next call's effect on it. */
 function describeSetBalance({ latest, now, numbers, params: { cost }, world }: LimiterRunState): Caption | undefined {
   const { at: setAt, tokens: balance } = world.manualTokens
-  if (setAt < 0 || now - setAt > SET_TOKENS_CAPTION_DURATION) return undefined
+  if (setAt < 0 || now - setAt > REFILL_WINDOW) return undefined
   const call = latest(bucket.takes)
   if (!call || call.time <= setAt) return balanceSet({ balance, setAt })
   const { elapsed } = numbers(bucket.reads)

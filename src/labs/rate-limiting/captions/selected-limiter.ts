@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse } from '../../../contract/caption.ts'
 import { selectedBranch } from '../diagrams/algorithm-flow.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { limiterIndex } from '../model/lanes.ts'
@@ -9,8 +9,8 @@ import type { LimiterParams } from '../params/index.ts'
 import { getQuotaStatus } from '../view/quota-status.ts'
 import { findDecision, type LimiterRunState } from './limiters.ts'
 
-/** How long the caption explains a rejection. It spans the gap between the bursts of Play. */
-const NOTICE_DURATION: Millis = 4500
+/** A limiter counts as rejecting for this long after a rejection. It spans the gap between the bursts of Play. */
+export const REJECTION_WINDOW: Millis = 4500
 
 /** Under sparser traffic it lasts for this many calls, or a little longer than the gap between bursts. */
 const NOTICE_CALLS = 9
@@ -20,8 +20,8 @@ function noticeDuration(settings: LimiterParams): Millis {
   const { background, pattern, patternCalls, patternRate } = settings
   const hasRounds = pattern === 'bursts' || pattern === 'straddler'
   const rate = background + (hasRounds || pattern === 'none' ? 0 : patternRate)
-  if (hasRounds && patternCalls > 0) return Math.max(NOTICE_DURATION, NOTICE_ROUNDS * roundLength(settings))
-  return Math.max(NOTICE_DURATION, rate > 0 ? (1000 * NOTICE_CALLS) / rate : 0)
+  if (hasRounds && patternCalls > 0) return Math.max(REJECTION_WINDOW, NOTICE_ROUNDS * roundLength(settings))
+  return Math.max(REJECTION_WINDOW, rate > 0 ? (1000 * NOTICE_CALLS) / rate : 0)
 }
 
 /** Why each limiter allows calls, and why it rejects them. */
@@ -79,7 +79,7 @@ const allowing = defineCaption(
   'fine',
   ({ rule }: Selected) => `${reasons[rule][0]}, so every call is **allowed**.`,
 )
-const rejecting = defineCaption(
+const rejecting = defineResponse(
   'rejecting',
   'caution',
   ({ rule, inOutage }: Selected & { readonly inOutage: boolean }) =>
@@ -106,7 +106,7 @@ export function describeSelected(run: LimiterRunState): Caption {
     return rejecting({ rule, inOutage: rejection?.part === partRegistry.parts.algorithm['outageRejects'] }, rejection)
   }
   const event = findDecision(run, 'allows')
-  if (getQuotaStatus(world, settings, lane, now).wait > NOTICE_DURATION) return usedUp({}, event)
+  if (getQuotaStatus(world, settings, lane, now).wait > REJECTION_WINDOW) return usedUp({}, event)
   return settings.focus === 'leakyQueue' && levelNow(world, lane, now) > 0
     ? queueing({}, event)
     : allowing({ rule }, event)

@@ -1,11 +1,9 @@
-import { capitalize, type Millis } from '../../../base/units.ts'
+import { capitalize } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
-import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse } from '../../../contract/caption.ts'
 import { findRejectingLimit, showsEachUser } from '../model/users.ts'
 import { findDecision, type LimiterRunState } from './limiters.ts'
-
-/** How long the caption reports a user's rejection. */
-const NOTICE_DURATION: Millis = 4500
+import { REJECTION_WINDOW } from './selected-limiter.ts'
 
 const limitNames = { user: 'per-user', address: 'per-IP', global: 'global' }
 
@@ -17,7 +15,7 @@ function nameUsers({ user1, user2, user3 }: Outcomes, outcome: string): string {
   return numbers.length === 0 ? '' : `${numbers.length === 1 ? 'user' : 'users'} ${formatList(numbers)}`
 }
 
-const usersRejected = defineCaption('usersRejected', 'caution', (outcomes: Outcomes) => {
+const usersRejected = defineResponse('usersRejected', 'caution', (outcomes: Outcomes) => {
   const clauses = Object.entries(limitNames)
     .filter(([limit]) => nameUsers(outcomes, limit))
     .map(([limit, name], index) =>
@@ -41,7 +39,7 @@ export function describeUsers(run: LimiterRunState): Caption | undefined {
   if (!showsEachUser(params)) return undefined
   const limits = world.userRejections
     .slice(0, params.users)
-    .map((each) => findRejectingLimit(each, now - NOTICE_DURATION))
+    .map((each) => findRejectingLimit(each, now - REJECTION_WINDOW))
   if (!limits.some(Boolean)) return usersServed({}, findDecision(run, 'allows'))
   const [user1, user2, user3] = limits.map((limit) => limit ?? 'served')
   return usersRejected({ user1, user2, user3 }, findDecision(run, 'rejects'))

@@ -7,7 +7,7 @@ import {
   nodeLetter,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse, joinCaptions } from '../../../contract/caption.ts'
 import { asStandIn, findRecent, type Numbers, type Occurrence } from '../../../contract/run-state.ts'
 import { pendingReplicaCount, type RaftNode } from '../../../engines/raft/node.ts'
 import { hasSafeQuorums } from '../../../engines/raft/quorums.ts'
@@ -22,8 +22,8 @@ const { decision, leaders, request, roles } = partRegistry.parts
 
 /** From this rate on, message loss disturbs heartbeats and forwarded requests noticeably. */
 const HEAVY_LOSS = 0.1
-/** How long the caption reports that a healthy leader was deposed. */
-const DISRUPTION_NOTICE: Millis = 5000
+/** An older failure does not show the present trouble. */
+const FAILURE_WINDOW: Millis = 5000
 
 /** The leader with the highest term, if there is one. */
 type Leading = { readonly leader: string | undefined; readonly leaderTerm: number | undefined }
@@ -63,20 +63,16 @@ type Rivals = Leading &
     readonly isSafe: boolean
   }
 
-export const rivals = defineCaption(
+export const rivals = defineResponse(
   'rivals',
   ({ isSafe }) => (isSafe ? 'caution' : 'failed'),
   (figures: Rivals) => {
-    const { acknowledgements, copiesNeeded, rival, rivalTerm, uncommitted } = figures
+    const { rival, rivalTerm } = figures
     const both =
       `**${figures.leaders > 2 ? 'Several' : 'Two'} leaders**: ${describeLeader(figures)}. ` +
       `${rival} still thinks it leads term ${formatNumber(rivalTerm)}`
     if (!figures.isSafe) return `${both}. Writes that it commits now can be lost.`
-    if (uncommitted === 0) return `${both}, but cannot commit.`
-    return (
-      `${both}, but cannot commit ${formatCount(uncommitted, 'writes')}: ` +
-      `a commit needs a copy on ${formatCount(copiesNeeded, 'nodes')}, and it has only ${acknowledgements}.`
-    )
+    return `${both}, but cannot commit.`
   },
 )
 
@@ -85,8 +81,7 @@ export const noQuorum = defineCaption(
   ({ copiesNeeded, reached }) => (reached < copiesNeeded ? 'failed' : 'caution'),
   (figures: Leading & Numbers<'reached' | 'copiesNeeded'>) =>
     figures.reached < figures.copiesNeeded
-      ? `${describeLeader(figures)}, but **cannot commit**: it reaches only ${figures.reached} of the ` +
-        `${figures.copiesNeeded} nodes required.`
+      ? `Leader ${figures.leader} **cannot commit** without ${figures.copiesNeeded} nodes.`
       : `${describeLeader(figures)}, but has **lost contact with the majority**.`,
 )
 
@@ -148,7 +143,7 @@ const failing = defineCaption('failing', 'caution', (figures: Failures) => {
       `${summary}, ${sinceStall === failedCount ? 'all' : `${formatNumber(sinceStall)} of them`} since the ` +
       `disk stall on ${lastStalled} began.`
     )
-  return firstDown ? `${summary}. ${firstDown} is down and cannot serve its clients.` : `${summary}.`
+  return firstDown ? `${summary}. ${firstDown} is down.` : `${summary}.`
 })
 
 export const unsafe = defineCaption(
@@ -179,7 +174,7 @@ export function caption(run: ClusterRunState): Caption {
 
 /** The diagram records only the requests of the selected side, so a troubled cluster may have no failure to show. */
 const findFailure = (run: ClusterRunState): Occurrence<never> | undefined =>
-  findRecent(run, DISRUPTION_NOTICE, request.unanswered, request.refused) ??
+  findRecent(run, FAILURE_WINDOW, request.unanswered, request.refused) ??
   asStandIn(run.latest(request.asks, decision.decides, roles.wins, roles.asks, roles.timesOut))
 
 function describeUnsteadyCluster(run: ClusterRunState, leading: Leading): Caption | undefined {
@@ -215,9 +210,11 @@ function describeLeaders(run: ClusterRunState, leading: Leading): Caption {
   const { copiesNeeded, electionTimeout, votesNeeded } = values
   const [leader, old] = findLeaders(world)
   const { lost } = world.ledger.population
-  const stepDown = findRecent(run, DISRUPTION_NOTICE, roles.outdated)
-  if (stepDown?.event === world.disruptedBy && Number.isNaN(world.faultAt) && !old)
-    return deposed({ ...leading, ...stepDown.values }, stepDown)
+  const stepDown = latest(roles.outdated)
+  const disruption =
+    stepDown?.event === world.disruptedBy &&
+    run.untilRead(deposed({ ...leading, ...stepDown.values }, stepDown), stepDown.time)
+  if (disruption && Number.isNaN(world.faultAt) && !old) return disruption
   if (!leader) {
     const largestGroup = Math.max(...world.nodes.map((node) => countReachable(world, node)))
     return noLeader({ largestGroup, votesNeeded }, latest(leaders.vacant))

@@ -4,7 +4,6 @@ import {
   formatEventTime,
   formatNumber,
   formatRoundedDuration,
-  type Millis,
   pluralize,
 } from '../../../base/units.ts'
 import { type Caption, type CaptionTone, defineCaption, joinCaptions, selectTone } from '../../../contract/caption.ts'
@@ -17,9 +16,6 @@ import { params } from '../params.ts'
 export type HerdRunState = RunState<typeof params, HerdWorld>
 
 const { entry, read, refresh } = partRegistry.parts
-
-/** How long the caption reports a refill, which can be over too quickly to read. */
-const REFILL_NOTICE: Millis = 3000
 
 /** Formats a count, such as “1 query” or “857 queries”. */
 export const formatQueries = (count: number): string => `${formatNumber(count)} ${pluralize(count, 'query', 'queries')}`
@@ -74,8 +70,8 @@ export const stampede = defineCaption(
   'stampede',
   ({ cores, running }) => (running > cores ? 'failed' : 'caution'),
   (figures: Load & Numbers<'copies'> & { readonly isPerServer: boolean }) =>
-    `${formatNumber(figures.copies)} readers ran the same query at once, although one is enough. ${describeLoad(figures)}` +
-    (figures.isPerServer ? ' Coalescing allows one query per server.' : ''),
+    `${formatNumber(figures.copies)} readers ran the **same query** at once` +
+    (figures.isPerServer ? ': coalescing allows one query per server.' : ', although one is enough.'),
 )
 
 type Refill = Load &
@@ -91,8 +87,8 @@ const refill = defineCaption(
     return tone === 'fine' && figures.progress !== 'one query refilled' ? 'caution' : tone
   },
   (figures: Refill) =>
-    `The key ${figures.loss} at ${formatEventTime(figures.lostAt)}, and ${figures.progress} it. ` +
-    describeLoad(figures) +
+    `The key ${figures.loss} at ${formatEventTime(figures.lostAt)}, and ${figures.progress} it.` +
+    (figures.waiting > 0 ? ` ${describeWaiting(figures.waiting)}.` : '') +
     describeSlowReads(figures),
 )
 
@@ -104,10 +100,10 @@ export const hits = defineCaption(
     // A routine early refresh is too brief for a sentence of its own.
     if (waiting > 0 || running > Number(refreshesEarly))
       return `New readers get a fresh value. ${describeLoad(figures)}${describeSlowReads(figures)}`
+    if (figures.wasSlow) return `Every read is a **hit** again.${describeSlowReads(figures)}`
     return (
       'Every read is a ' +
       `**hit**${refreshesEarly ? '. Early refresh tries to renew the key before it expires' : ', and the database is idle'}.` +
-      describeSlowReads(figures) +
       (isTtlLong ? ' The TTL is long: use “Expire the key” to see the expiry now.' : '')
     )
   },
@@ -158,8 +154,8 @@ function findStampede({ latest, now, world }: HerdRunState): Occurrence<'copies'
   const { filledAt, from } = world.trace.herd
   const isCurrent =
     duplicate.time >= from
-      ? world.queries.used > 0 || now - Math.min(filledAt, now) < REFILL_NOTICE
-      : filledAt > now && now - duplicate.time < REFILL_NOTICE
+      ? world.queries.used > 0 || isRecentFailure(now - Math.min(filledAt, now))
+      : filledAt > now && isRecentFailure(now - duplicate.time)
   return isCurrent ? duplicate : undefined
 }
 
@@ -173,14 +169,15 @@ function describeCache(run: HerdRunState): Caption {
   if (duplicate) return stampede({ ...load, ...duplicate.values, isPerServer: rules.scope === 'process' }, duplicate)
   const { from, state } = trace.history.at(-1)!
   const lost = latest(entry.expires, entry.graceEnds, entry.ages, entry.drops, entry.dropsStale)
-  const wasJustRefilled = now - from < REFILL_NOTICE && trace.herd.from <= from
-  if (lost && (state !== 'fresh' || wasJustRefilled)) {
+
+  if (lost && (state !== 'fresh' || trace.herd.from <= from)) {
     const isDeleted = lost.part === entry.drops || lost.part === entry.dropsStale
     const expiry = lost.part === entry.ages ? 'went stale' : 'expired'
     const loss = isDeleted ? 'was deleted' : expiry
     const pending = cache.running[0]! > 0 ? 'a query is refilling' : 'no query is refilling'
     const progress = state === 'fresh' ? 'one query refilled' : pending
-    return refill({ ...load, lostAt: lost.time, loss, progress }, lost)
+    const report = refill({ ...load, lostAt: lost.time, loss, progress }, lost)
+    if (state !== 'fresh' || run.untilRead(report, from)) return report
   }
   const policy = { refreshesEarly: rules.early !== 'never', isTtlLong: rules.ttl > params.ttl.max }
   // The latest query can be a routine refresh that began after the slow reads.

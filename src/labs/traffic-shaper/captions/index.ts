@@ -46,8 +46,8 @@ const MEASUREMENT_ERROR = 0.02
 
 /** A modem backlog longer than this is reported. */
 const MAX_MODEM_DELAY: Millis = 50
-/** Random loss degrades the calls on and off, so the caption reports it for this long afterwards. */
-const RECOVERY_NOTICE: Millis = 1000
+/** Random loss degrades the calls on and off, so they count as recovered only after this long. */
+const RECOVERY_WINDOW: Millis = 1000
 
 type Calls = { readonly areCallsGood: boolean }
 
@@ -117,7 +117,7 @@ export const degraded = defineCaption(
   (figures: Calls & Numbers<'callP99' | 'quality'> & { readonly isByLoss: boolean }) => {
     const when = figures.areCallsGood ? 'a moment ago' : 'in the last second'
     return figures.isByLoss
-      ? `Voice calls were **degraded** by packet loss ${when}. The voice packets that arrived ${describeWait(figures)}.`
+      ? `Voice calls were **degraded** by packet loss ${when}.`
       : `Voice calls were **degraded** ${when}: voice packets ${describeWait(figures)}.`
   },
 )
@@ -149,7 +149,7 @@ export const flowing = defineCaption(
 )
 
 const mislabelling = defineCaption('mislabelled', 'idle', () => 'Mislabelled traffic counts as voice.')
-const separated = defineCaption('separated', 'idle', () => 'The uploads queue separately from the calls.')
+const separated = defineCaption('separated', 'idle', () => 'Uploads queue separately.')
 
 /** The token buckets of the HTB root or the shaper. */
 function listRootBuckets({ router }: ShaperWorld): readonly Bucket[] {
@@ -235,7 +235,7 @@ function describeTraffic(run: ShaperRunState): Caption {
   )
   if (type >= 0) return starved({ areCallsGood, starvedClass: trafficNames[type]! }, sent)
   const isByLoss = callP99 < 50 && rateOf(world.flows.dropped, CALLS, areCallsGood ? 3000 : 1000, now) > 0
-  if (!areCallsGood || (isByLoss && findRecent(run, RECOVERY_NOTICE, quality.recovers)))
+  if (!areCallsGood || (isByLoss && findRecent(run, RECOVERY_WINDOW, quality.recovers)))
     return degraded(
       { areCallsGood, callP99, quality: world.calls.quality, isByLoss },
       isByLoss ? latest(packet[world.voiceDrop]) : sent,

@@ -1,5 +1,7 @@
 import { Pause } from 'lucide-react'
 import { useContext, useEffect, useRef, useState } from 'react'
+import { readingTime } from '../../../../base/reading-time.ts'
+import { formatTimestamp } from '../../../../base/units.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import { formatStepTitle } from '../../../../contract/step.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
@@ -10,8 +12,8 @@ import { describeBreakpoint } from '../inspect/part-labels.ts'
 import { StepLine } from '../inspect/StepLine.tsx'
 import { useScenarioSummary } from '../summary/Headline.tsx'
 
-/** Minimum time between screen reader announcements, in milliseconds. */
-const ANNOUNCE_INTERVAL = 2000
+/** How often the announcer looks for a new caption, in milliseconds. */
+const POLL_INTERVAL = 2000
 
 /** Captions with more characters use a smaller font. */
 const LONG = 170
@@ -32,6 +34,7 @@ export function CaptionBar({ tab, withSummary = false, prefersStep = false, chil
   const tone = useDisplayedRun(({ frame }) => frame?.caption.tone)
   const text = useDisplayedRun(({ frame }) => frame?.caption.unqualified ?? frame?.caption.text)
   const live = tone && text !== undefined ? { tone, text } : undefined
+  const captionAt = useDisplayedRun(({ frame }) => frame?.captionAt)
   const first = useContext(DisplayedRunContext) === useSession
   // Only the caption has the error of the user's code.
   const hasCodeFailed = useSession(({ stop }) => stop?.isCodeFailure === true)
@@ -39,13 +42,23 @@ export function CaptionBar({ tab, withSummary = false, prefersStep = false, chil
   const caption = summary && withSummary ? { tone: live?.tone ?? 'fine', text: summary[1] } : live
   const root = useRef<HTMLDivElement>(null)
   const held = useHeld(caption, root)
+  const heldAt = useHeld(caption === live ? captionAt : undefined, root)
   return (
     <div ref={root} className="caption" data-long={(held?.text.length ?? 0) > LONG || undefined}>
       {held && <ToneShape tone={held.tone} />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
       <div className="caption-text" tabIndex={0} data-prefers-step={prefersStep && !hasCodeFailed}>
         {first && caption === live && <StepLine diagram={diagram} />}
-        <p>{caption && <Explained text={caption.text} />}</p>
+
+        <p>
+          {caption && <Explained text={caption.text} />}
+          {heldAt !== undefined && (
+            <span className="caption-time" title="The run has moved on since this time.">
+              {' '}
+              ({formatTimestamp(heldAt)})
+            </span>
+          )}
+        </p>
       </div>
       {first && <StopNote />}
       {children}
@@ -81,14 +94,16 @@ function CaptionAnnouncer() {
   const step = useSession(({ frame }) => frame?.step && `${formatStepTitle(frame.step)}. ${frame.step.reason}`)
   useEffect(() => {
     let spoken: string | undefined
-    const timer = setInterval(() => {
+    let timer = setTimeout(announce, POLL_INTERVAL)
+    function announce(): void {
       const { frame, playing } = useSession.getState()
       const condition = `${frame?.caption.kind} ${frame?.caption.tone}`
-      if (!frame || (playing && condition === spoken)) return
+      const news = playing && condition === spoken ? undefined : (frame?.caption.unqualified ?? frame?.caption.text)
       spoken = condition
-      setText((frame.caption.unqualified ?? frame.caption.text).replaceAll('**', ''))
-    }, ANNOUNCE_INTERVAL)
-    return () => clearInterval(timer)
+      if (news) setText(news.replaceAll('**', ''))
+      timer = setTimeout(announce, news && playing ? readingTime(news) : POLL_INTERVAL)
+    }
+    return () => clearTimeout(timer)
   }, [])
   return (
     <p className="unseen" role="status" aria-live="polite">

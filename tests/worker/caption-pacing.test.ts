@@ -1,0 +1,112 @@
+import { describe, expect, test } from 'vitest'
+import { type CaptionTone, hasKind, isCalm } from '../../src/contract/caption.ts'
+import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
+import { CaptionPacer } from '../../src/worker/caption-pacer.ts'
+import { Session } from '../../src/worker/session.ts'
+import { followExperiment, listFaultButtons, listSentences, pressAt, watch } from './caption-reader.ts'
+
+const labs = await Promise.all(labIds.map(async (id) => (await loadLabCore(id))!))
+const labNamed = (id: string) => labs.find((lab) => lab.id === id)!
+
+describe.each([
+  ['along the experiments', labs.map((lab) => watch(lab, followExperiment(lab)).sights)],
+  [
+    'after the fault buttons',
+    labs.flatMap((lab) => listFaultButtons(lab).map((act) => watch(lab, pressAt(lab, act)).sights)),
+  ],
+])('%s', (_, runs) => {
+  const sentences = runs.flatMap(listSentences)
+
+  test('at most one caption in five leaves before it can be read', () => {
+    expect(sentences.filter(({ isEarly }) => isEarly).length).toBeLessThanOrEqual(sentences.length / 5)
+  })
+
+  test('captions have at most 90 characters on average, and none has more than 130', () => {
+    const texts = sentences.map(({ text }) => text.replaceAll('**', ''))
+    expect(texts.join('').length / texts.length).toBeLessThanOrEqual(90)
+    expect(texts.filter(({ length }) => length > 130)).toEqual([])
+  })
+
+  test('trouble is never shown as health', () => {
+    expect(runs.flat().filter(({ caption, live }) => isCalm(caption) && !isCalm(live))).toEqual([])
+  })
+
+  test('a caption that is not the present one is dated', () => {
+    expect(
+      runs.flat().filter(({ caption, captionAt, live }) => caption.text !== live.text && captionAt === undefined),
+    ).toEqual([])
+  })
+})
+
+test.each([
+  ['circuit-breaker', 'kill', 'machine.opens', 'tripped'],
+  ['rate-limiting', 'burst', 'bucket.lacks', 'rejecting'],
+  ['distributed-lock', 'pause', 'life.expires', 'expiry'],
+  ['distributed-lock', 'crash', 'life.expires', 'expiry'],
+  ['backpressure', 'stop', 'machine.presses', 'pressuring'],
+  ['autoscaling', 'outage', 'machine.exceeds', 'scaled'],
+  ['autoscaling', 'surge', 'machine.exceeds', 'scaled'],
+  ['gossip', 'crash', 'members.suspects', 'memberChange'],
+  ['health-checks', 'hang', 'flow.takesOut', 'takenOut'],
+  ['health-checks', 'dbDown', 'flow.takesOut', 'takenOut'],
+  ['thundering-herd', 'stampede', 'refresh.repeats', 'stampede'],
+  ['split-brain', 'part', 'leaders.rival', 'rivals'],
+  ['api-gateway', 'break', 'backend.barred', 'ejections'],
+  ['deployment-controller', 'breakVersion', 'machine.fails', 'rolledBack'],
+  ['hysteresis', 'wild', 'own.turnsOn', 'pool'],
+  ['hierarchical-control', 'cutAll', 'lease.expires', 'losingReports'],
+])('%s: after %s, the first %s is told within a second', (id, act, name, kind) => {
+  const lab = labNamed(id)
+  const part = lab.partRegistry.names.indexOf(name)
+  const { sights } = watch(lab, { ...pressAt(lab, act), length: 12 })
+  const before = sights[sights.findIndex(({ isAction }) => isAction) - 1]!.counts[part]!
+  const after = sights.filter(({ counts }) => counts[part]! > before)
+  const told = after.find(({ caption, captionAt }) => hasKind(caption, kind) && captionAt === undefined)
+  expect(told!.second - after[0]!.second).toBeLessThan(1)
+})
+
+describe('a held caption', () => {
+  const lab = labNamed('circuit-breaker')
+  const pause = () => watch(lab, { ...pressAt(lab, 'kill'), length: 8 }).session
+
+  test('stays in a pause, and Why explains it', () => {
+    const { caption, captionAt, position, why } = pause().handle({ id: 0, kind: 'why' })
+    expect(caption.kind).toBe('unanswered')
+    expect(captionAt).toBeLessThan(position.time)
+    expect(why!.subject).toEqual({ time: captionAt, caption })
+  })
+
+  test('opens from a link, unless its time is not in the past', () => {
+    const { caption, captionAt, position, scenario } = pause().handle({ id: 0, kind: 'inspect' })
+    const open = (time: number | undefined) =>
+      new Session([lab], () => 0).handle({ id: 0, kind: 'open', scenario, position, captionAt: time })
+    expect(open(captionAt)).toMatchObject({ caption, captionAt, position })
+    for (const time of [undefined, -1, 1e12]) expect(open(time).caption.kind).toBe('tolerating')
+  })
+
+  test.each([{ jump: true }, { holdsCaption: false }])('gives way at a move with %o', (options) => {
+    const session = pause()
+    const to = { time: session.handle({ id: 0, kind: 'inspect' }).position.time + 1, event: Infinity }
+    expect(session.handle({ id: 0, kind: 'go', to, budget: Infinity, ...options }).caption.kind).toBe('tolerating')
+  })
+})
+
+/** Each letter is a quarter of a second of a caption that takes 2 s to read. `f` is a failure, and `r` a response. */
+test.each([
+  ['waits for the reader', 'abbbbbbbbb', 'aaaaaaaabb'],
+  ['leaves out a brief condition', 'aaaaaaaaabaa', 'aaaaaaaaaaaa'],
+  ['tells worse news at once, but only once', 'afaaaaaaaaff', 'affffffffaaa'],
+  ['tells only the first response at once', 'araaaaaaaarr', 'arrrrrrrraaa'],
+  ['finishes a sentence that is nearly read, and still tells a brief response', 'aaaaaarbbb', 'aaaaaaaarr'],
+])('the pacer %s', (_, live, expected) => {
+  const captions = [...live].map((kind, time) => {
+    const tone: CaptionTone = kind === 'f' ? 'failed' : 'caution'
+    return { time, caption: { kind, tone, text: kind.repeat(40), isResponse: kind === 'r' } }
+  })
+  const pacer = new CaptionPacer(captions[0]!)
+  const shown = captions.map((each, index) => {
+    pacer.play(each, index && 250)
+    return pacer.shown.caption.kind
+  })
+  expect(shown.join('')).toBe(expected)
+})
