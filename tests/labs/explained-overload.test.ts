@@ -69,8 +69,8 @@ test('the step of a rollback passes through Aborting, and gives the failed check
   expect(step.reason).toContain('That makes 2 failed checks, and the failure limit allows 1.')
 })
 
-test('the shaper attributes a short wait to voice packets, not to the queued uploads', async () => {
+test('the shaper blames loss when voice packets wait only briefly beside queued uploads', async () => {
   const { caption, probe } = await open('traffic-shaper', 'play?uploads=8&lostOnWay=0.1&at=3000')
   expect(caption.figures).toMatchObject({ isByLoss: true, callP99: probe('callP99') })
-  expect(caption.text).toContain('The voice packets that arrived waited')
+  expect(caption.text).toBe('Voice calls were **degraded** by packet loss in the last second.')
 })

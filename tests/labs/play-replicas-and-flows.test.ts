@@ -61,7 +61,7 @@ test('the rumor rate replaces the rumor interval, and the picture counts only th
 test('the consumer slowdown divides the throughput, and the caption names it', async () => {
   const { caption, probe } = await play('backpressure', { offered: 20, slowdown: 5 }, {}, 10.4)
   expect(probe('served')).toBe(20)
-  expect(caption.text).toContain('slow consumer')
+  expect(caption.text).toContain('consumer is too slow')
 })
 
 test('the credit diagram shows each producer spending its credit and then waiting', async () => {

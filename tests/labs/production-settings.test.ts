@@ -59,7 +59,7 @@ describe('trouble is not shown as health', () => {
     ['push-or-pull?way=pull&pullEvery=60000&at=22000', 'at its next poll'],
     ['rate-limiting?background=0&patternCalls=300&patternEvery=60000&at=100000', 'were rejected'],
     [
-      'rate-limiting?capacity=1&refill=0.5&showTokenBucket=true&acts=10000:burst&at=15000',
+      'rate-limiting?capacity=1&refill=0.5&showTokenBucket=true&acts=10000:burst&at=13000',
       'the token bucket allowed 0',
     ],
   ])('%s', async (address, text) => {

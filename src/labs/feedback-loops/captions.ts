@@ -24,7 +24,8 @@ const { defineEvent, explainCaption } = createExplainers<typeof params, Feedback
 const paused = defineCaption<{ readonly isCollapsed: boolean }>(
   'paused',
   ({ isCollapsed }) => (isCollapsed ? 'failed' : 'caution'),
-  () => 'The service is **paused**, so requests queue.',
+  ({ isCollapsed }) =>
+    `The service is **paused**, ${isCollapsed ? 'and most recent requests have not succeeded' : 'so requests queue'}.`,
 )
 
 const steady = defineCaption('steady', 'fine', () => 'The queue is short, so the service **responds in time**.')

@@ -1,4 +1,11 @@
-import { formatDuration, formatEventTime, formatNumber, formatPercent, formatQuantity } from '../../base/units.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatEventTime,
+  formatNumber,
+  formatPercent,
+  formatQuantity,
+} from '../../base/units.ts'
 import { type Cause, createExplainers, type DecisionEvidence } from '../../contract/account.ts'
 import { type Caption, defineCaption, defineResponse, selectTone } from '../../contract/caption.ts'
 import { findRecent, type Numbers, type RunState } from '../../contract/run-state.ts'

@@ -79,7 +79,7 @@ const hpa: readonly Case[] = [
     'pods that are not ready',
     46_000,
     { rate: 900, startUp: 120_000 },
-    'with the 4 not ready assumed idle, no scaling is needed',
+    'with the 4 not ready assumed idle, the HPA does not scale',
   ],
   [
     'a metric that cannot be read',

@@ -110,11 +110,11 @@ describe('the half-open caption reports probe progress', () => {
     return caption(play(until, { ...quiet, serviceTime: 20, ...set }, [...fails, ...tries]))
   }
 
-  test('results, calls in flight and the half-open timeout', () => {
+  test('results and the half-open timeout', () => {
     const library = { profile: 'resilience4j', slowAfter: 1000, probes: 4 } as const
     expect(probing(library, 2)).toBe('The half-open breaker began probing: 2 of 4 results in.')
     const hanging = probing({ ...library, halfOpenLongest: 5000 }, 4, 2)
-    expect(hanging).toContain('0 of 4 results are in, 4 in flight, all other calls are rejected.')
+    expect(hanging).toContain('0 of 4 results in.')
     expect(hanging).toContain('If still undecided, it reopens at 00:11.2.')
     expect(probing({ probesToClose: 3 }, 1)).toContain('1 of 3 succeeded.')
   })

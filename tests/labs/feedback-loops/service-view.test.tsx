@@ -28,5 +28,5 @@ test('a service that has collapsed despite spare capacity gives the reason', () 
 
 test('the caption admits that requests fail although their errors are retried', () => {
   const state = createRunState(feedbackLoops, play({ errors: 0.7 }))
-  expect(feedbackLoops.caption(state as never).text).toMatch(/^Requests fail.*70% of attempts/)
+  expect(feedbackLoops.caption(state as never).text).toMatch(/^Requests failed.*returned errors/)
 })

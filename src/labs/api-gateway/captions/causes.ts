@@ -72,7 +72,7 @@ const ejections = defineResponse(
   'ejections',
   'fine',
   ({ backends, cause, checks, ejected }: Ejections & { readonly cause: Obstacle }) =>
-    `${checks} have ejected ${ejected} of ${formatCount(backends, 'backends')} for ${ejectionCauses[cause]}.`,
+    `${checks} have ejected ${ejected} of ${formatCount(backends, 'backends')} because of ${ejectionCauses[cause]}.`,
 )
 
 /** Random errors eject and restore backends all the time, so one kind covers both. */

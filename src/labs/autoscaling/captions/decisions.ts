@@ -183,7 +183,7 @@ function describeAdjustedPods(last: Evaluation): string | undefined {
   ]
   return (
     `${describeDecisionInput(last)} on measured pods; ` +
-    `with the **${pods.join(' and ')}** assumed ${assumed}, no scaling is needed`
+    `with the **${pods.join(' and ')}** assumed ${assumed}, the HPA does not scale`
   )
 }
 

@@ -33,7 +33,7 @@ const replicas = (count: number): string => formatCount(count, 'pods')
 const describeStreak = (inRow: number): string => (inRow === 1 ? 'one probe' : `${formatNumber(inRow)} probes in a row`)
 
 export const hanging = defineCaption('hanging', 'caution', ({ restarts }: Numbers<'restarts'>) =>
-  restarts > 0 ? 'Pods keep hanging.' : 'Pods are hanging.',
+  restarts > 0 ? 'Pods hang, even if restarted.' : 'Pods are hanging.',
 )
 
 export const overloaded = defineCaption(
