@@ -133,8 +133,9 @@ const selectSliders = (lab: AnyLab, names: readonly string[], params: ParamValue
  * Draws one to three uses of Play's first controls in any order, and then a wait. With `isAwkward`, at least one is a
  * drag, and every drag goes out and back, overshoots, wiggles or is nudged.
  */
-export function drawSequence(lab: AnyLab, seed: number, isAwkward: boolean): Hand {
+export function drawSequence(lab: AnyLab, seed: number, isAwkward: boolean, params?: ParamValues): Hand {
   const hand = new Hand(lab, seed)
+  if (params) hand.params = params
   const { mainSettings } = lab.layout
   const main = typeof mainSettings === 'function' ? mainSettings(hand.params as never) : mainSettings
   const count = hand.pick([1, 2, 2, 3])

@@ -40,7 +40,8 @@ export function findIncidentSpan(
     const pause = (start - findLastChange(earlier)) / speed
     const isInForce = log !== undefined && earlier.some(({ end }) => end === undefined)
     const isTroubled = findTrouble(start - MIN_CALM * speed, start) !== undefined
-    return pause < MEMORY ? pause < REACTION || isInForce || isTroubled : isInForce && isTroubled
+    const mayStillShow = pause < REACTION && (pause < MIN_CALM || !findTrouble(earlier.at(-1)!.start, start))
+    return pause < MEMORY ? mayStillShow || isInForce || isTroubled : isInForce && isTroubled
   }
   const groups: Episode[][] = []
   const applied = history.events.filter((_, act) => history.acts[act]!.at <= now).length

@@ -9,6 +9,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
 import { withoutMechanism } from '../scenario/without.ts'
 import type { Position } from '../sim/model.ts'
+import { fitsBeat } from './beats/action-beat.ts'
 import { readCaption } from './caption.ts'
 
 /** The runs are compared at the ends of this many equal parts of the incident. */
@@ -114,8 +115,13 @@ export function* findWithoutBeat(
     isFirst ? readings.at(-1)!.outcome : omitEarlier(lab.play!.without, readings)
   const periods = isFirst ? ['Overall', 'So far'] : ['This time', 'This time so far']
   const account = summarizeWithout(lab, sumUp(own), sumUp(other), periods[isOver ? 0 : 1]!)
+  // A hint that has lapsed during the incident asks for what was just done.
+  const hint = own.slice(WINDOW).every(({ outcome }) => outcome.hint) ? sumUp(own).hint : ''
   const [lead] = account.figures
   const time = times[lead === undefined ? PARTS : findPlainest(lead, own, other)]!
   const gain = findChartedGain(lab, account, sumUp(own), sumUp(other))
-  return { position: { time, event: LAST_EVENT }, text: account.text, gain }
+  // A mechanism that does not help against this fault may help against another, which the lab's hint names.
+  const lacksGain = account.kind === 'same' || (account.kind === 'costs' && lead !== gain)
+  const hinted = `${account.text} ${hint}`.trim()
+  return { position: { time, event: LAST_EVENT }, text: lacksGain && fitsBeat(hinted) ? hinted : account.text, gain }
 }

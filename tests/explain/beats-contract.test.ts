@@ -6,6 +6,7 @@ import { loadBeats } from '../../src/labs/beat-catalog.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { listButtons, listPlayFaults, type PlayFault, pressButton } from '../../src/scenario/play-faults.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
+import { readLink } from '../../src/scenario/sharing/codec.ts'
 import type { Incident } from '../../src/worker/protocol.ts'
 import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
 import { SEED, sampleOf, sampleSize } from '../sample.ts'
@@ -42,6 +43,33 @@ test.each([
   const session = await playForBeats(lab, playScenario(lab, {}, [1, gesture]), virtualTime(lab, 2))
   expect(askBeats(session).beats[0]).toMatchObject({ title, object })
 })
+
+async function tellLink(link: string): Promise<string> {
+  const read = readLink(link, labs)
+  if (read.kind !== 'lab') throw new Error('the link is not valid')
+  const { position, scenario } = read.shared
+  const session = await playForBeats(labs.find(({ id }) => id === scenario.lab)!, scenario, position!.time)
+  return askBeats(session)
+    .beats.map(({ text }) => text)
+    .join(' ')
+}
+
+test.each([
+  [
+    'a fault after a recovery is a new incident',
+    'circuit-breaker',
+    '3000:kill;9000:heal;16000:connectionErrors=1&at=20000',
+    /^You raised/,
+  ],
+  ['a call can fail after the outage', 'circuit-breaker', '3000:kill;4000:heal&at=6000', /sent during the outage/],
+  ['a press that changes nothing is not told', 'circuit-breaker', '3000:kill;7000:kill&at=8000', /^You(?!.*You)/],
+  [
+    'a crash can hit a client without the lock',
+    'distributed-lock',
+    '3100:crash(client=1)&at=4000',
+    /crash hit client 1/,
+  ],
+])('%s', async (_, id, acts, told) => expect(await tellLink(`#/${id}/play?acts=${acts}`)).toMatch(told))
 
 describe.each(labs)('the beats of $id', (lab) => {
   const faults = listPlayFaults(lab, playParams(lab))

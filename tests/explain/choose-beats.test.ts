@@ -61,4 +61,9 @@ test.each([
     'kill fails queues opens probes burst sheds',
     'Kill. fails opens probes Burst. sheds end',
   ],
+  [
+    'a long story keeps a repeated response to another fault',
+    'kill fails opens burst queues opens heal',
+    'Kill. fails opens Burst. Again: opens Heal. end',
+  ],
 ])('%s', (_, moments, titles) => expect(tell(moments)).toBe(titles))

@@ -51,6 +51,14 @@ test('it says so if there was no gain', () => {
   expect(compareBreaker(outage(5000, 5300), 4000, 12_000).text).toBe('Overall, the breaker brought no clear gain.')
 })
 
+test('without a gain, it names a fault that would show one', () => {
+  const gossip = labs.find(({ id }) => id === 'gossip')!
+  const scenario = { ...presetScenario(gossip, 'play'), acts: [{ at: 3000, set: { rumorRate: 20 } }] }
+  expect(compare(gossip, { scenario, from: 2000, to: 12_000, isOver: true }).text).toMatch(
+    /no clear gain.*message loss/,
+  )
+})
+
 test.each([1, 2, 4, 30])('following the breaker’s hint at pace %d gains more than it costs', (pace) => {
   const { scenario, end } = new HintFollower(breaker, pace).followAll(pace).frame
   const [own, other, price = 0] = countsIn(compare(breaker, { scenario, from: 0, to: end.time, isOver: true }))

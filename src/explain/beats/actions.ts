@@ -94,10 +94,18 @@ function classify({ lab }: ActionSource, episode: Episode, act: number, swing: S
   ) {
     const param = lab.params[swing.setting]
     const share = trackDistance(param, swing.from, swing.last) / trackDistance(param, values.from, values.extreme)
-    if (Math.abs(share) < TURN) return 'nudge'
+    // On a logarithmic track, a short move can double a value.
+    if (Math.abs(share) < TURN && Math.abs(Number(swing.last) / Number(swing.from) - 1) < TURN) return 'nudge'
   }
   if (group === 'mechanism') return 'tuning'
   return out.includes(act) ? 'cause' : 'back'
+}
+
+/** Whether a press only sets what is already set. Telling it would suggest a recovery since the previous one. */
+function changesNothing({ history, lab }: ActionSource, index: number): boolean {
+  const { event, sets } = lab.acts[history.acts[index]!.do!]!
+  const before = readSettingsBefore(lab, history, index)
+  return !event && typeof sets === 'object' && Object.entries(sets).every(([name, value]) => before[name] === value)
 }
 
 /** Lists what was done in some episodes, in order. What a control stands for is said at its first use. */
@@ -112,6 +120,7 @@ export function listActions(source: ActionSource, declared: LabBeats, episodes: 
     if (!isPress && !swing) return []
     const isYours = !planned.some((act) => isSameAct(act, history.acts[last]!))
     const told = swing ? tellMove(source, declared, swing, isYours) : tellPress(source, declared, last, isYours)
+    if (isPress && explained.has(told.control) && changesNothing(source, last)) return []
     const meaning = explained.has(told.control) ? undefined : told.meaning
     explained.add(told.control)
     const kind = classify(source, episodes.findLast(({ acts }) => acts.includes(last))!, last, swing)

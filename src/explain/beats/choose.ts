@@ -57,7 +57,7 @@ function listPhases(steps: readonly Step[]): readonly Phase[] {
 function findEcho({ action, sightings }: Phase, firsts: ReadonlySet<Sighting>): Sighting | undefined {
   // A condition that merely still holds has no part, and is no news.
   const repeats = sightings.filter((each) => !firsts.has(each) && each.beat.part && !each.isDetail).sort(byRank)
-  const told = sightings.filter((each) => firsts.has(each))
+  const told = sightings.filter((each) => firsts.has(each) && !each.isDetail)
   const recovery = told.find(({ isRecovery }) => isRecovery)
   if (recovery)
     return repeats.find(
@@ -107,25 +107,31 @@ function findSpareAction(actions: readonly Action[]): Action | undefined {
   return actions.find(isBetween) ?? actions.find(({ kind }) => kind === 'tuning') ?? actions[1]
 }
 
+/** Lists the most important response to the first use of each fault, or else its most important harm. */
+function listMainEffects(steps: readonly Step[]): readonly Sighting[] {
+  const phases = listPhases(steps).filter(({ action }) => action?.kind === 'cause')
+  return phases.flatMap(({ action, sightings }, index) => {
+    if (phases.slice(0, index).some((each) => each.action!.control === action!.control)) return []
+    const ranked = sightings.toSorted(byRank)
+    return ranked.find(({ beat }) => beat.role === 'response') ?? ranked[0] ?? []
+  })
+}
+
 /**
  * Picks the sighting that says least: a repeat, or else the least important. The only response stays, as does the only
- * harm if it comes first, and if possible the only effect of an action.
+ * harm if it comes first, and if possible the main effect of each fault.
  */
 function findSpareSighting(steps: readonly Step[]): Sighting | undefined {
   const ranked = steps.filter(isSighting).sort(byRank)
   if (ranked.length <= MIN_SIGHTINGS) return undefined
-  const sole = listPhases(steps).flatMap(({ action, sightings }) =>
-    action?.kind === 'cause' && sightings.length === 1 ? sightings : [],
-  )
+  const main = listMainEffects(steps)
   const isNeeded = (each: Sighting): boolean =>
     (each.beat.role === 'response' || each === steps.find(isSighting)) &&
     ranked.every((other) => other === each || other.beat.role !== each.beat.role)
   const spare = ranked.filter((each) => !isNeeded(each))
-  return (
-    ranked.findLast(({ rank }, index) => rank === ranked[index - 1]?.rank) ??
-    spare.findLast((each) => !sole.includes(each)) ??
-    spare.at(-1)
-  )
+  const repeats = ranked.filter(({ rank }, index) => rank === ranked[index - 1]?.rank)
+  const candidates = [...spare, ...repeats]
+  return candidates.findLast((each) => !main.includes(each)) ?? candidates.at(-1)
 }
 
 function omit(steps: readonly Step[], spare: Sighting | Action | undefined): readonly Step[] | undefined {

@@ -83,7 +83,7 @@ class Witness {
     const run = this.#look(this.#copy.now)
     this.#readStanding(run)
     const off = this.#lab.play?.off?.(run.params as never)
-    const wording: Wording = off ? ['The mechanism is off.', off.text] : this.#mechanism.purpose(run)
+    const wording: Wording = off ? ['These settings turn the response off.', off.text] : this.#mechanism.purpose(run)
     const purpose: Beat = { ...this.#place(run, wording, { row: 'signal' }), role: 'response', tone: 'plain' }
     return { sightings: this.sightings, standings: this.standings, purpose }
   }

@@ -30,9 +30,9 @@ const countEjected = ({ world }: Run): number => pooledBackends(world).filter(({
 /** Lists the faults that are still in force, as clauses. */
 function listFaults(run: Run): readonly string[] {
   const { backends, flaky, noisyRate, workers } = run.params
-  const broken = pooledBackends(run.world).findIndex(({ condition }) => condition !== 'healthy')
+  const isBroken = pooledBackends(run.world).some(({ condition }) => condition !== 'healthy')
   return [
-    broken >= 0 && `backend ${broken + 1} is still faulty`,
+    isBroken && 'a backend is still faulty',
     flaky > 0 && 'connection errors continue',
     noisyRate > 0 && 'the flood continues',
     countQueuedAttempts(run.world) > workers * backends && 'the backends are overloaded',
@@ -42,13 +42,11 @@ function listFaults(run: Run): readonly string[] {
 function standing(run: Run): Standing {
   const failed = rise(run, (counts) => counts.failed)
   const losses =
-    failed > 0
-      ? `**${formatCount(failed, 'legitimate requests')} failed** along the way.`
-      : '**No legitimate request has failed**.'
+    failed > 0 ? `**${formatCount(failed, 'legitimate requests')} failed**.` : '**No legitimate request has failed**.'
   const ejected = countEjected(run)
   const pool =
     ejected > 0
-      ? `${formatCount(ejected, 'backends')} ${pluralize(ejected, 'is', 'are')} ejected.`
+      ? `${ejected} of ${formatCount(pooledBackends(run.world).length, 'backends')} ${pluralize(ejected, 'is', 'are')} ejected.`
       : 'Every backend is in use.'
   const faults = listFaults(run).slice(0, 2)
   if (faults.length > 0)

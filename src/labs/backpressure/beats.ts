@@ -87,7 +87,7 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
     burst: [
       'sent a burst of items',
       'a burst of items arrived',
-      'The producers suddenly have 100 more items for the queue.',
+      'The producers suddenly have many more items for the queue.',
       'producers',
     ],
     slowNetwork: [
@@ -124,7 +124,7 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
         ({ depth }, run) =>
           reactionOf(run) !== undefined && [
             'The queue asked producers to slow down.',
-            `At ${formatCount(depth, 'items')}, the queue crossed its high watermark. It applies **backpressure**: a signal that asks the producers to slow down.`,
+            `At ${formatCount(depth, 'items')}, the queue crossed its warning level, the high watermark. It applies **backpressure**: a signal that asks producers to slow down.`,
           ],
       ),
       onEvent([flow.loses], { role: 'harm', object: 'lost' }, (_, { world }) => [

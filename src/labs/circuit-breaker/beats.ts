@@ -21,8 +21,10 @@ const obstacles: Readonly<Record<number, string>> = {
 }
 
 /** Gives the recorded cause of the call that has just failed. */
-function because({ world }: Run): string {
-  const obstacle = obstacles[rankObstacles(world, 1)[0] ?? -1]
+function because({ params: { backend }, world }: Run): string {
+  const [met = -1] = rankObstacles(world, 1)
+  if (met === DOWN && backend !== 'down') return 'because it was sent during the outage'
+  const obstacle = obstacles[met]
   if (obstacle) return `because ${obstacle}`
   return world.failedWith === TIMEOUT ? 'because no response came' : 'with an error'
 }

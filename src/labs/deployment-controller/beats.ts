@@ -53,7 +53,7 @@ function standing(run: Run): Standing {
     return [
       isCalm(run.caption()) ? 'fine' : 'caution',
       'One version serves everyone.',
-      `No release is under way, and the **stable version** gets all traffic. ${losses}`,
+      `${run.since(machine.completes) > 0 ? 'A new version was **promoted**, and' : 'No release is under way, and the **stable version**'} gets all traffic. ${losses}`,
       'traffic',
     ]
   return [
@@ -147,7 +147,7 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
       ),
       onEvent([machine.retries], { role: 'response', isDetail: true }, (_, run) => [
         'Version 2 was released again.',
-        `Version 2 is **released again**${isFaulty(run) ? ', although it is still faulty' : ''}, and starts from the first step.`,
+        `Version 2 is **released again**${isFaulty(run) ? ', although it is still faulty' : ''}, and its rollout starts over.`,
       ]),
     ],
     standing,

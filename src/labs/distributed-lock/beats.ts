@@ -90,16 +90,16 @@ function standing(run: Run): Standing {
 export const beats: LabBeats<typeof params, LockWorld> = {
   buttons: {
     pause: [
-      'paused the lock’s holder',
-      'the lock’s holder was paused',
-      'Clients take turns: only the one that holds the lock should write to the shared storage.',
-      'lock',
+      'paused a client',
+      'a client was paused',
+      'The pause is aimed at the holder of the lock, the only client that should write to the shared storage.',
+      'clients',
     ],
     crash: [
-      'crashed the lock’s holder',
-      'the lock’s holder crashed',
-      'A holder normally releases the lock after its work, so that the next client can write.',
-      'lock',
+      'crashed a client',
+      'a client crashed',
+      'The crash is aimed at the holder of the lock, which normally releases it for the next client.',
+      'clients',
     ],
     cut: [
       'cut off the lock’s holder',
@@ -154,11 +154,22 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         { role: 'response', object: 'storage', row: 'result' },
         ({ client, highest, token }) => [
           'The storage rejected a stale write.',
-          `Client ${client} wrote after losing the lock. Its fencing token, grant number ${token}, is older than ${highest}, so the storage **rejected** the write.`,
+          `Client ${client} wrote after losing the lock. Its fencing token was ${token}, but grants have reached ${highest}, so the storage **rejected** the write.`,
         ],
       ),
       onExpiry(false),
       onExpiry(true),
+      onEvent(
+        [clients.crashes],
+        { role: 'harm', row: 'response' },
+        ({ client }, run) =>
+          run.params.service !== 'election' &&
+          !run.world.groundTruth.holder.includes(client) && [
+            'The crash blocked no lock.',
+            `The crash hit client ${client}, which did **not hold** the lock at that moment. It abandons its work, and the others carry on.`,
+            `client-${client}`,
+          ],
+      ),
       onEvent([life.snatches], { role: 'harm' }, ({ client, holder }) => [
         'The wrong client freed the lock.',
         `A **late release** from client ${client} freed the lock of client ${holder}, because the service does not check who owns it.`,

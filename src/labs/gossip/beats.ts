@@ -114,6 +114,7 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
     rumorRate: ['A rumor is a piece of news that every node should learn.', 'cluster'],
     loss: ['That share of the messages between nodes never arrives.', 'cluster'],
     fanout: ['A node contacts that many random peers in each round.', 'cluster'],
+    k: ['The higher it is, the longer nodes keep repeating a rumor.', 'cluster'],
     roundPeriod: ['Each node passes on its news that often.', 'cluster'],
     probeInterval: ['Each node checks on one of its peers that often.', 'cluster'],
     suspicionMultiplier: ['That scales how long a silent node has before it counts as dead.', 'cluster'],
@@ -191,11 +192,11 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
       ),
       onEvent(
         [merge.updates],
-        { role: 'response', row: 'signal', isDetail: true },
+        { after: 'declared', role: 'response', row: 'signal', isDetail: true },
         ({ member, state }) =>
           memberStates[state] === 'dead' && [
             'The verdict spread.',
-            `A peer’s report that n${member} is dead **overrides** another node’s own entry. So the verdict spreads, without every node having to check.`,
+            `A peer’s report that n${member} is dead **updates** another node’s list of members. So the verdict spreads, without every node having to check.`,
           ],
       ),
       onEvent(

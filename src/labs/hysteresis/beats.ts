@@ -34,7 +34,7 @@ function standing(run: Run): Standing {
   const [changes, plain] = (['own', 'single'] as const).map(
     (key) => run.world[key].switch.changeCount - run.before[key].switch.changeCount,
   ) as [number, number]
-  const counts = `The switch made ${formatCount(changes, 'changes')}, where a single threshold made ${plain}.`
+  const counts = `The switch made ${formatCount(changes, 'changes')}, and one without hysteresis made ${plain}.`
   if (run.shows(flapping))
     return ['failed', 'The pool has been flapping.', `The spare pool has been **flapping** on and off. ${counts}`]
   const isRight = isOn(run) === isSparePoolNeeded(run.params)
@@ -59,7 +59,7 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
   settings: {
     level: ['A switch should turn on spare servers whenever that is high.', 'level'],
     noise: ['Readings of the load scatter by that much, and a switch acts on them.', 'readings'],
-    band: ['That is the gap between the thresholds for turning on and off.', 'thresholds'],
+    band: ['The on and off thresholds each lie that far from the center.', 'thresholds'],
     inARow: ['That many readings in a row must agree before the switch acts.', 'readings'],
     hold: ['The switch waits at least that long between two changes.', 'pool'],
   },
@@ -96,7 +96,7 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
             read < high &&
             run.world.single.switch.on !== isOn(run) && [
               'The switch held its state.',
-              `A reading of ${percent(read)} would flip a single threshold. It lies between this switch’s two thresholds, so nothing changes. That is **hysteresis**.`,
+              `A reading of ${percent(read)} lies between the thresholds for turning spare servers on and off, so nothing changes. Having two thresholds is called **hysteresis**.`,
             ]
           )
         },

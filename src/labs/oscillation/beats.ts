@@ -45,7 +45,7 @@ function standing(run: Run): Standing {
     : [
         'caution',
         'The count is still adjusting.',
-        `The count has **not settled** yet: there are ${instances(run.world.ready)}, and the load needs ${Math.round(neededBy(run))}. ${losses}`,
+        `It is **too early** to call it settled: there are ${instances(run.world.ready)}, with ${Math.round(neededBy(run))} needed. ${losses}`,
       ]
 }
 

@@ -27,7 +27,7 @@ function describeFault(run: Run): string | undefined {
   if (run.params.lifetime > 0) return 'Workers keep dying.'
   if (run.params.loss > 0) return 'Messages are still being lost.'
   if (run.shows(reconnecting)) return 'Some agents have yet to reconnect.'
-  return run.shows(drifting) && 'Nothing detects the agents that have drifted.'
+  return run.shows(drifting) && 'Nothing detects the agents that run the wrong number.'
 }
 
 function standing(run: Run): Standing {
@@ -54,7 +54,7 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
     kill: [
       'made workers die at random',
       'workers began dying at random',
-      'Each agent should keep a set number running, and that number stops changing.',
+      'A controller tells agents how many workers to keep running. That target now stays fixed.',
       'agents',
     ],
     resume: [

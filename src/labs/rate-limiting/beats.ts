@@ -162,9 +162,9 @@ export const beats: LabBeats<typeof params, LimiterWorld> = {
   settings: {
     background: ['That is how often clients call the backend.', 'clients'],
     patternCalls: ['That many extra calls arrive close together, again and again.', 'clients'],
-    capacity: ['That is the largest burst that the limiter accepts.', 'limiter'],
-    refill: ['That is the rate that the limiter allows in the long run.', 'limiter'],
-    limit: ['The limiter allows that many calls per window of time.', 'limiter'],
+    capacity: ['That limits a bucket’s size, but does not fill it.', 'limiter'],
+    refill: ['Limiters with a bucket allow that rate in the long run.', 'limiter'],
+    limit: ['Limiters with a time window allow that many in each.', 'limiter'],
     patternRate: ['That user’s calls come on top of the other traffic.', 'clients'],
     userRate: ['Each user may call that often in the long run.', 'limiter'],
   },

@@ -91,7 +91,7 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
         (run) =>
           run.world.queries.used > run.params.cores && [
             'The database was overloaded.',
-            `Many readers are refreshing the cache at once, a **thundering herd**. The database has ${formatQueries(run.world.queries.used)} for ${formatCount(run.params.cores, 'cores')}, so each takes longer.`,
+            `Many readers are refreshing the cache at once, a **thundering herd**. The database has ${formatQueries(run.world.queries.used)} for ${formatCount(run.params.cores, 'CPU cores')}, so each takes longer.`,
           ],
       ),
       onEvent([read.waits], { role: 'response', object: 'waiting' }, (_, run) => [

@@ -129,7 +129,7 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
       ),
       onCaption(starved, { role: 'harm', row: 'signal' }, ({ starvedClass }) => [
         'One class was starved.',
-        `The “${starvedClass}” class is **starved**: it gets far less than its fair share of the link.`,
+        `“${starvedClass}” traffic is **starved**: it gets far less than its fair share of the bandwidth.`,
       ]),
       onCaption(video, { role: 'harm', row: 'signal' }, ({ isShort }) => [
         'The video suffered.',

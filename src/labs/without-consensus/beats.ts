@@ -6,7 +6,7 @@ import type { params } from './params.ts'
 
 type Run = Instant<typeof params, ShopWorld>
 
-const { replica } = partRegistry.parts
+const { replica, rights } = partRegistry.parts
 const { onEvent, onState } = createBeatRules<typeof params, ShopWorld>()
 
 /** What the shops get wrong, for each type of shared data. */
@@ -28,7 +28,7 @@ const hasQuotas = (run: Run): boolean => selectedStrategy(run.params) === 'right
 function describeStrategy(run: Run): string {
   if (needsQuorum(run)) return 'A shop serves a request only if enough shops, a **quorum**, take part.'
   return hasQuotas(run)
-    ? 'Each shop sells only its own **quota** of the tickets, without asking the others.'
+    ? 'Each shop sells only its own **quota** of the tickets, so no sale needs agreement.'
     : 'Each shop decides alone, from its own copy of the data, a **replica**.'
 }
 
@@ -131,6 +131,15 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
           !needsQuorum(run) && [
             'An update was lost.',
             'An update between two shops was **lost**. The receiver keeps serving from its own copy of the data, which may be out of date.',
+          ],
+      ),
+      onEvent(
+        [rights.asks],
+        { role: 'response' },
+        (_, run) =>
+          hasQuotas(run) && [
+            'A shop asked for more quota.',
+            'Each shop may sell only its own quota of the tickets. One is running out, so it **asks another** for half of theirs.',
           ],
       ),
       onEvent([replica.merges], { role: 'response', row: 'signal' }, (_, run) => {

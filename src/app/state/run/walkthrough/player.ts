@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import type { Millis } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { quoteUntrusted } from '../../../../scenario/notice.ts'
 import { paramsAt } from '../../../../scenario/run.ts'
@@ -25,6 +26,8 @@ export interface WalkthroughRequest {
   readonly incident?: string
   /** The index of the beat to open. `without` plays to the last. */
   readonly beat?: number | 'without'
+  /** An earlier start for the comparison, because an experiment can have several incidents. */
+  readonly since?: Millis
   /** The reader did not perform the actions. */
   readonly isShared?: boolean
 }
@@ -64,12 +67,13 @@ class Player {
     this.#lab = lab
   }
 
-  async open({ incident: time, beat = 0, isShared }: WalkthroughRequest): Promise<void> {
+  async open({ incident: time, beat = 0, isShared, since = Infinity }: WalkthroughRequest): Promise<void> {
     const signal = this.#beginMove()
-    const incident = await requestIncident(Number(time) >= 0 ? { at: Number(time) } : {}, isShared)
+    const found = await requestIncident(Number(time) >= 0 ? { at: Number(time) } : {}, isShared)
     const { frame } = useSession.getState()
     if (signal.aborted || !frame) return
-    if (!incident?.beats.length) return useWalkthrough.setState({ text: incident ? NOTHING : STOPPED })
+    if (!found?.beats.length) return useWalkthrough.setState({ text: found ? NOTHING : STOPPED })
+    const incident = { ...found, from: Math.min(found.from, since) }
     this.#incident = incident
     const last = this.#lab.play!.without.label(paramsAt(this.#lab, frame.scenario, incident.to) as never)
     useWalkthrough.setState({ titles: [...incident.beats.map(({ title }) => title), last] })
@@ -138,7 +142,7 @@ class Player {
     this.#runWithout ??= startRunWithout(this.#lab, incident.to)
     useBaselineRun.setState({ gain: beat.gain })
     pointAt({ row: 'gain' }, true)
-    await this.#travel(start, beat.position, signal)
+    await this.#travel(start && { ...start, position: { time: incident.from, event: Infinity } }, beat.position, signal)
     return beat.text
   }
 

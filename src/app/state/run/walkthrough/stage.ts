@@ -1,5 +1,7 @@
 import { findTabDiagram, findViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { type Machine, topLevelState } from '../../../../machine/machine.ts'
+import type { Drawable } from '../../../../machine/part.ts'
 import { type PhoneFigure, showFigure, usePanels } from '../../page/panels.ts'
 import { findPreset } from '../../session/scenario-edits.ts'
 import { useSession, type Walkthrough } from '../../session/session.ts'
@@ -37,10 +39,20 @@ export function borrowStage(lab: AnyLab, walkthrough: Walkthrough, onEnd: () => 
   })
 }
 
+/** The Overview does not draw the arrows inside a state. */
+function isNested(diagram: Drawable | undefined, key: string): boolean {
+  const edge = diagram?.kind === 'machine' ? (diagram as Machine).edges[key] : undefined
+  return (
+    edge !== undefined &&
+    [edge.from].flat().every((from) => from !== edge.to && topLevelState(from) === topLevelState(edge.to))
+  )
+}
+
 function findFigure({ subject = {}, showsWithout }: Walkthrough): PhoneFigure {
   const { frame, lab } = useSession.getState()
   const diagram = lab && findTabDiagram(lab, findViewTab(lab, undefined), frame?.params, frame?.highlight)
-  if (subject.part?.startsWith(`${diagram}.`)) return 'diagram'
+  const [owner, key = ''] = subject.part?.split('.') ?? []
+  if (diagram && owner === diagram && !isNested(lab.partRegistry.diagrams[diagram], key)) return 'diagram'
   // Where the picture fits above the diagram, it stays there.
   if (subject.object && document.querySelector('.overview[data-arrangement="column"]')) return 'diagram'
   return subject.object || showsWithout || !subject.row ? 'picture' : 'results'
