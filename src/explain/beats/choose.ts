@@ -89,13 +89,17 @@ function foldRepeats(steps: readonly Step[]): readonly Step[] {
 }
 
 /** Joins the first two neighbouring steps of actions that `accepts`, and that fit in one beat. */
-function joinActions(steps: readonly Step[], accepts: (a: Action, b: Action) => boolean): readonly Step[] | undefined {
+function joinActions(
+  steps: readonly Step[],
+  accepts: (joined: readonly Action[]) => boolean,
+): readonly Step[] | undefined {
   for (const [index, step] of steps.entries()) {
     const next = steps[index + 1]
-    if (!next || isSighting(step) || isSighting(next) || !accepts(step.at(-1)!, next[0]!)) continue
+    if (!next || isSighting(step) || isSighting(next)) continue
     const joined = [...step, ...next]
     // A drag that has only begun has the longest wording.
-    if (fitsBeat(tellActions(joined, next.at(-1)!.positions[0]).text)) return steps.toSpliced(index, 2, joined)
+    if (accepts(joined) && fitsBeat(tellActions(joined, next.at(-1)!.positions[0]).text))
+      return steps.toSpliced(index, 2, joined)
   }
   return undefined
 }
@@ -143,17 +147,17 @@ function omit(steps: readonly Step[], spare: Sighting | Action | undefined): rea
   )
 }
 
-const keepsMeaning = (a: Action, b: Action): boolean => tellActions([a, b], undefined).text.endsWith(a.meaning ?? '')
+/** Whether actions use one control, and leave room to say what it stands for. */
+const belongTogether = (actions: readonly Action[]): boolean =>
+  actions.every(({ control }) => control === actions[0]!.control) &&
+  tellActions(actions, undefined).text.endsWith(actions[0]!.meaning ?? '')
 
 /** Takes the next step towards a story that fits, by giving up what says least. Returns undefined once it fits. */
 function shorten(steps: readonly Step[]): readonly Step[] | undefined {
   const actions = listActions(steps)
   const sightings = steps.filter(isSighting)
   if (actions.length > MAX_ACTIONS) return omit(steps, findSpareAction(actions))
-  const joined = joinActions(
-    steps,
-    (a, b) => a.control === b.control && (steps.length > MAX_STEPS || keepsMeaning(a, b)),
-  )
+  const joined = joinActions(steps, belongTogether)
   if (joined || steps.length <= MAX_STEPS) return joined
   return (
     omit(
@@ -164,6 +168,7 @@ function shorten(steps: readonly Step[]): readonly Step[] | undefined {
       steps,
       sightings.toSorted((a, b) => b.rank - a.rank).find(({ isDetail }) => isDetail),
     ) ??
+    joinActions(steps, (each) => each[0]!.control === each.at(-1)!.control) ??
     joinActions(steps, () => true) ??
     omit(steps, findSpareSighting(steps) ?? findSpareAction(actions))
   )

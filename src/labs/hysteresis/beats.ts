@@ -57,7 +57,7 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
     ],
   },
   settings: {
-    level: ['A switch should turn on spare servers whenever that is high.', 'level'],
+    level: ['A switch should turn on spare servers whenever that is high.', 'readings'],
     noise: ['Readings of the load scatter by that much, and a switch acts on them.', 'readings'],
     band: ['The on and off thresholds each lie that far from the center.', 'thresholds'],
     inARow: ['That many readings in a row must agree before the switch acts.', 'readings'],

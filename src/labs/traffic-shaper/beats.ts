@@ -84,10 +84,10 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
       'Each tries to use all of the link that it can get.',
       'uploads',
     ],
-    stop: ['stopped the uploads', 'the uploads stopped', 'That leaves more of the link for other traffic.', 'uploads'],
+    stop: ['stopped the uploads', 'the uploads stopped', 'That leaves more of the link for other traffic.', 'link'],
   },
   settings: {
-    uploads: ['Uploads take all the bandwidth that they can, on a link shared with voice calls.', 'uploads'],
+    uploads: ['Uploads take all the bandwidth that they can, on a link shared with voice calls.', 'link'],
     lostOnWay: ['That share of packets is lost on the way, outside the router’s queues.', 'link'],
     room: ['Each of the router’s queues holds that many.', 'router'],
     shapedTo: ['The shaper limits how much of the link the router uses.', 'router'],
@@ -97,7 +97,7 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
     object: 'router',
     purpose: (run) => ['The router orders the packets.', `The router ${policies[run.params.scheduler]}.`],
     rules: [
-      onEvent([calls.suffers], { role: 'harm', object: 'calls' }, (_, run) => [
+      onEvent([calls.suffers], { role: 'harm', object: 'voice' }, (_, run) => [
         'Voice calls degraded.',
         `Voice calls **degraded**, because ${describeDamage(run)}. Listeners hear gaps or delays.`,
       ]),
