@@ -35,7 +35,8 @@ const layers = {
     'system/lab.ts',
   ],
   system: ['base', 'machine', 'sim', 'engines', 'contract', 'formats', 'kits', 'scenario', 'experiment/sweep.ts'],
-  scenario: ['base', 'sim', 'contract', 'formats/syntax'],
+  // Choosing a project's files needs what Spring's files declare. That reader loads on demand.
+  scenario: ['base', 'sim', 'contract', 'formats/syntax', 'formats/config/spring-applications.ts'],
   experiment: ['base', 'sim', 'contract', 'scenario'],
   course: [
     'base',

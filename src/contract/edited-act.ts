@@ -1,5 +1,8 @@
 import type { PlannedAct } from './preset.ts'
 
+/** Whether two acts have the same time and content. The scenario's encoding decides that. */
+export type ActEquality = (a: PlannedAct, b: PlannedAct) => boolean
+
 /** An act of an edited scenario. The indices refer to the scenario's acts before the edit. */
 export interface EditedAct {
   readonly act: PlannedAct

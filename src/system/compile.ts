@@ -87,7 +87,7 @@ export function compileText(text: string): Derivation<CompiledLab> {
   const lab = compileSystem(spec)
   const file = { text, spec, acts: lab.acts }
   return {
-    lab: { ...lab, specWarnings, confirm, editFaults: (before, after) => editFaults(file, before, after) },
+    lab: { ...lab, specWarnings, confirm, editFaults: (...edit) => editFaults(file, ...edit) },
     diagnostics,
   }
 }

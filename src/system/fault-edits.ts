@@ -1,9 +1,8 @@
 // Carries an edit of a run's acts over to the entries of `faults` that scheduled them.
-import type { EditedAct } from '../contract/edited-act.ts'
+import type { ActEquality, EditedAct } from '../contract/edited-act.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import type { FaultEdit } from '../contract/system/lab.ts'
-import { isSameAct, sortActs } from '../scenario/scenario.ts'
 import { argumentNames, planFaults } from './declarations/acts.ts'
 import type { Path } from './format/address.ts'
 import type { Value } from './format/edit.ts'
@@ -32,7 +31,7 @@ interface Entry {
 }
 
 /** Gives each act to one entry, even if two entries schedule the same act. */
-function listEntries({ faults }: SystemSpec, acts: Acts): readonly Entry[] {
+function listEntries({ faults }: SystemSpec, acts: Acts, isSameAct: ActEquality): readonly Entry[] {
   const taken = new Set<number>()
   return faults.map((fault) => {
     const found = planFaults([fault]).flatMap((planned) => {
@@ -103,8 +102,13 @@ function rewriteEntry(
 }
 
 /** Returns the text whose faults follow an edit, and the run's acts: those that the text schedules, and the user's own. */
-export function editFaults(file: SystemFile, before: Acts, after: readonly EditedAct[]): FaultEdit {
-  const entries = listEntries(file.spec, before)
+export function editFaults(
+  file: SystemFile,
+  before: Acts,
+  after: readonly EditedAct[],
+  isSameAct: ActEquality,
+): FaultEdit {
+  const entries = listEntries(file.spec, before, isSameAct)
   // Going backwards keeps the indices valid when an entry is added or removed.
   const text = entries.reduceRight(
     (patched, entry, index) => rewriteEntry({ ...file, text: patched }, index, entry, before, after),
@@ -127,5 +131,5 @@ export function editFaults(file: SystemFile, before: Acts, after: readonly Edite
     else if (edited.act.at === lastScheduled?.at) trailing.push(edited.act)
     else leading.push(edited.act)
   }
-  return { text, acts: sortActs([...leading, ...planned, ...trailing]) }
+  return { text, acts: [...leading, ...planned, ...trailing].sort((a, b) => a.at - b.at) }
 }

@@ -1,4 +1,4 @@
-import type { EditedAct } from '../edited-act.ts'
+import type { ActEquality, EditedAct } from '../edited-act.ts'
 import type { AnyLab } from '../lab.ts'
 import type { ParamValues } from '../param.ts'
 import type { PlannedAct } from '../preset.ts'
@@ -34,7 +34,11 @@ export interface SystemLab extends AnyLab {
   /** The acts that the specification schedules, sorted by time. */
   readonly plannedActs: readonly PlannedAct[]
   /** Carries an edit of a run's acts over to the entries of `faults` that scheduled them. */
-  readonly editFaults?: (before: readonly PlannedAct[], after: readonly EditedAct[]) => FaultEdit
+  readonly editFaults?: (
+    before: readonly PlannedAct[],
+    after: readonly EditedAct[],
+    isSameAct: ActEquality,
+  ) => FaultEdit
   /** The builder shows its exporters and challenges at once, so they need no loading. */
   readonly exporters: Awaited<ReturnType<AnyLab['loadTools']>>['exporters']
   readonly challenges: Awaited<ReturnType<AnyLab['loadChallenges']>>

@@ -16,7 +16,7 @@ import { type Snapshot, useSession } from '../../../state/session/session.ts'
 /** A run B with its own text gets the same acts, so its faults must follow too. */
 function editComparison(lab: AnyLab, { comparison, scenario }: Snapshot, edited: readonly EditedAct[]): Comparison {
   if (comparison.kind !== 'settings' || !(SPEC in comparison.overrides)) return comparison
-  const file = asSystem(labOf(lab, comparison.overrides))?.editFaults?.(scenario.acts, edited)
+  const file = asSystem(labOf(lab, comparison.overrides))?.editFaults?.(scenario.acts, edited, isSameAct)
   return file && 'text' in file
     ? { ...comparison, overrides: { ...comparison.overrides, [SPEC]: file.text } }
     : comparison
@@ -26,7 +26,7 @@ function editComparison(lab: AnyLab, { comparison, scenario }: Snapshot, edited:
 function applyEdit(lab: AnyLab, before: Snapshot, edited: readonly EditedAct[]): Snapshot | string {
   if (edited.length > MAX_ACTS) return `A run can have at most ${formatNumber(MAX_ACTS)} actions. Nothing was changed.`
   const system = asSystem(lab)
-  const file = system?.editFaults?.(before.scenario.acts, edited)
+  const file = system?.editFaults?.(before.scenario.acts, edited, isSameAct)
   if (!system || !file) return { ...before, scenario: { ...before.scenario, acts: edited.map(({ act }) => act) } }
   if ('problem' in file) return `The system’s YAML cannot express this change. ${file.problem}`
   const { diagnostics, lab: next } = system.derive(file.text)
