@@ -15,7 +15,7 @@ test('a run is shared as a short link and exported as images, Markdown and CSV',
   const link = dialog.getByLabel('Link', { exact: true })
   await expect(link).toHaveValue(/#\/circuit-breaker\/outage\?s=\d+&at=8000~\d+&picture=\w+&end$/)
   const address = await link.inputValue()
-  await dialog.getByRole('switch').uncheck()
+  await dialog.getByRole('switch', { name: 'Open paused' }).uncheck()
   await expect(link).toHaveValue(/#\/circuit-breaker\/outage\?s=\d+&at=\d+&picture=\w+&playing=true&end$/)
   await button(page, 'Close').click()
   await openTool(page, 'Export')

@@ -18,6 +18,8 @@ const PARTS = 60
 const WINDOW = 6
 /** An instant is a candidate if the gain grows by at least this share of its fastest growth. */
 const MIN_GROWTH = 0.7
+/** A gauge peaks by chance, even just after the fault has ended, so this share of the sharpest contrast is as good. */
+const MIN_CONTRAST = 0.7
 /** Progress is reported after this many events. */
 const SLICE = { events: 50_000 }
 
@@ -88,7 +90,7 @@ function findPlainest(key: string, own: readonly Reading[], other: readonly Read
   const candidates = growth.flatMap((each, index) => (each >= MIN_GROWTH * fastest ? index : []))
   const contrastAt = (index: number): number => other[index]!.severity - own[index]!.severity
   const sharpest = Math.max(...candidates.map(contrastAt))
-  const plainest = candidates.filter((index) => contrastAt(index) === sharpest)
+  const plainest = candidates.filter((index) => contrastAt(index) >= Math.min(sharpest, MIN_CONTRAST * sharpest))
   return plainest[Math.floor((plainest.length - 1) / 2)] ?? own.length - 1
 }
 

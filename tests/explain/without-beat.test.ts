@@ -47,6 +47,11 @@ test('a second incident leaves out the totals of the first', () => {
   expect(without).toBeLessThan(50)
 })
 
+test('the beat stands in the outage, wherever the incident is taken to end', () => {
+  for (let to = 18_000; to <= 24_000; to += 500)
+    expect(compareBreaker(outage(5000, 15_000), 4000, to).position.time).toBeLessThan(15_000)
+})
+
 test('it says so if there was no gain', () => {
   expect(compareBreaker(outage(5000, 5300), 4000, 12_000).text).toBe('Overall, the breaker brought no clear gain.')
 })
