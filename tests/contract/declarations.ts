@@ -78,7 +78,8 @@ export const declarationRules: readonly ContractRule[] = [
     name: 'diagrams and charts refer only to declared keys',
     *violations({ lab }) {
       const { diagrams, charts, partRegistry, main, probes } = lab
-      for (const key of findDuplicates([...diagrams, ...(lab.views ?? [])].map(({ key }) => key)))
+      // A view that shares a diagram's key embeds it.
+      for (const key of [diagrams, lab.views ?? []].flatMap((list) => findDuplicates(list.map(({ key }) => key))))
         yield `the diagram ${key} is duplicated`
       for (const { key, labels } of diagrams) {
         if (!Object.hasOwn(partRegistry.diagrams, key)) yield `the diagram ${key} is not in the part registry`

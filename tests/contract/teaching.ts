@@ -1,7 +1,7 @@
 import type { Challenge } from '../../src/contract/challenge.ts'
+import { isFreePlay } from '../../src/contract/example.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
-import { PLAY } from '../../src/contract/play.ts'
 import type { PlannedAct, Preset } from '../../src/contract/preset.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
@@ -45,8 +45,9 @@ export const teachingRules: readonly ContractRule[] = [
         for (const name of error)
           if (name !== undefined && !Object.hasOwn(lab.acts, name))
             yield `the preset ${key} has the unknown fault ${name}`
-        // A healthy system may take no transition. Play's own rules check that its diagram reacts.
-        if (key !== PLAY && Object.keys(shows.parts).length === 0) yield `the preset ${key} declares no expected parts`
+        // A healthy system may take no transition. The tests of Play and of the examples check that a diagram reacts.
+        if (!isFreePlay(lab, key) && Object.keys(shows.parts).length === 0)
+          yield `the preset ${key} declares no expected parts`
         yield* unknownParts(lab, Object.keys(shows.parts), `the preset ${key}`)
       }
     },

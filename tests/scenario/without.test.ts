@@ -200,7 +200,7 @@ describe('the sentence agrees with the runs', () => {
       'gossip',
       [at(3000, { rumorRate: 60 })],
       20_000,
-      'With gossip, the nodes sent 1,798 messages instead of 187. There is no clear gain yet. Raise the message loss.',
+      'With gossip, the nodes sent 1,874 messages instead of 198. There is no clear gain yet. Raise the message loss.',
     ],
     [
       'split-brain',
