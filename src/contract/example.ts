@@ -13,7 +13,7 @@ export interface Example<P extends Params = Params> {
   /** Replace the lab's load and fault sliders, and its main settings. */
   readonly dials?: readonly (keyof P & string)[]
   readonly settings?: readonly (keyof P & string)[]
-  /** Whether another run with these settings can show the subject too, so that the tab need not offer the example. */
+  /** Whether a guided scenario with these settings shows the subject too, so that the tab need not offer the example. */
   isShownBy?(params: Values<P>): boolean
 }
 

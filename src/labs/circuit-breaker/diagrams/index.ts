@@ -37,7 +37,7 @@ function threadsHighlight(
       release: lock ? 'release lock' : 'no lock',
       line: formatCount(threads.queue.size, 'calls'),
       wiped: formatNumber(threads.lost),
-      stampede: formatCount(totals.extraProbes, 'extra probes'),
+      stampede: `+${formatCount(totals.extraProbes, 'probes')}`,
     },
   }
 }

@@ -108,7 +108,7 @@ export function SpeedSelect() {
           </option>
         ))}
       </select>
-      {actual !== undefined && (
+      {actual !== undefined && actual < speed && (
         <span className="pace" data-hint="This device cannot simulate the run at the selected speed">
           only {formatQuantity(Number(actual.toPrecision(2)), 'x')}
         </span>

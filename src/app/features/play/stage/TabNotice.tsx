@@ -1,6 +1,6 @@
 import { useContext } from 'react'
 import type { ViewTab } from '../../../../contract/display/layout.ts'
-import { exampleOf, findExamplePreset } from '../../../../contract/example.ts'
+import { exampleOf, findExamplePreset, isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { leaveExample, openExample } from '../../../state/run/examples.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
@@ -19,7 +19,9 @@ export function TabNotice({ lab, tab: { key, kind }, offersExample }: TabNoticeP
   const running = useSession(({ preset }) => exampleOf(lab, preset))
   const preset = findExamplePreset(lab, key)
   const example = exampleOf(lab, preset)
-  const isShown = useSession(({ frame }) => !frame || example?.isShownBy?.(frame.params as never))
+  const isShown = useSession(
+    ({ frame, preset }) => !frame || (!isFreePlay(lab, preset) && example?.isShownBy?.(frame.params as never)),
+  )
   const change = useDisplayedRun(({ frame }) => describeActivation(lab, key, frame?.params))
   if (canOpen && example && example !== running && !isShown)
     return <Notice text={example.question} label="Open example" run={() => openExample(lab, preset!)} />
