@@ -123,5 +123,7 @@ export interface ExperimentProgress {
   readonly isMissed?: true
   /** The part of the run that the conclusion is about. */
   readonly period?: Period
+  /** With a conclusion: when the first step began. */
+  readonly began?: Millis
   readonly notes?: readonly ConclusionNote[]
 }

@@ -43,16 +43,23 @@ export const isUnderName = ({ labelLeft, labelRight, left, right }: LabelledSpan
   labelLeft < right && labelRight > left && (labelLeft < left || labelRight > right)
 
 /** The places for a marker's label, best first: inside its span, after it, before it, or else across it. */
-function listLabelPlaces(marker: TimelineMarker, view: TimeRange, width: number): readonly LabelledSpan[] {
+function listLabelPlaces(
+  marker: TimelineMarker,
+  view: TimeRange,
+  width: number,
+  isTight: boolean,
+): readonly LabelledSpan[] {
   const { left, right } = toPixels(marker, view, width)
   const label = fitText(marker.text, width)
   const size = textWidth(label)
   const place = (labelLeft: number) => ({ left, right, label, labelLeft, labelRight: labelLeft + size })
   const centred = (left + right - size) / 2
   if (size + LABEL_GAP <= right - left) return [place(centred)]
+  const across = Math.max(0, Math.min(centred, width - size))
+  if (isTight && right - left > size / 3) return [place(across)]
   const beside = [right + LABEL_GAP, left - LABEL_GAP - size].filter((x) => x >= 0 && x + size <= width)
   if (beside.length > 0) return beside.map(place)
-  return [left - LABEL_GAP - size, Math.max(0, Math.min(centred, width - size))].map(place)
+  return [left - LABEL_GAP - size, across].map(place)
 }
 
 function extentOf({ left, right, labelLeft, labelRight }: LabelledSpan): readonly [number, number] {
@@ -76,8 +83,15 @@ interface BandArea {
   readonly overhang?: number
 }
 
-/** Puts each marker in the first lane that has room for it and its name. One that finds none is left out. */
-function pack(markers: readonly TimelineMarker[], { lanes, overhang = 0, titleWidth, view, width }: BandArea): Band[] {
+/**
+ * Puts each marker in the first lane that has room for it and its name. One that finds none is left out.
+ * With `isTight`, names stand on all but the shortest bands instead of beside them.
+ */
+function pack(
+  markers: readonly TimelineMarker[],
+  { lanes, overhang = 0, titleWidth, view, width }: BandArea,
+  isTight = false,
+): Band[] {
   const bands: Band[] = []
   const overhangIn = (lane: number): number =>
     lane === 0 ? 0 : lane < lanes - 1 ? overhang : Math.max(0, overhang - COUNT_WIDTH)
@@ -86,7 +100,7 @@ function pack(markers: readonly TimelineMarker[], { lanes, overhang = 0, titleWi
     (band.lane > 0 || titleWidth <= 0 || extentOf(band)[0] >= titleWidth) &&
     !bands.some((other) => other.lane === band.lane && collide(band, other))
   for (const marker of markers) {
-    const places = listLabelPlaces(marker, view, width)
+    const places = listLabelPlaces(marker, view, width, isTight)
     const free = Array.from({ length: lanes }, (_, lane) => places.map((place) => ({ ...place, marker, lane })))
       .flat()
       .filter(isFree)
@@ -117,11 +131,10 @@ function sortByClaim(markers: readonly TimelineMarker[]): readonly TimelineMarke
 /** Lays out the markers, which are sorted by time, each with its name. Those without room, or before the view, are folded. */
 export function layoutBands(markers: readonly TimelineMarker[], area: BandArea) {
   const inView = markers.filter((marker) => isInView(marker, area.view))
-  const inOrder = inView.length <= MAX_BANDS ? pack(inView, area) : []
+  const inOrder = inView.length <= MAX_BANDS ? [pack(inView, area), pack(inView, area, true)] : []
   const bands =
-    inOrder.length === inView.length
-      ? inOrder
-      : pack(sortByClaim(inView).slice(0, MAX_BANDS), area).sort((a, b) => a.marker.at - b.marker.at)
+    inOrder.find(({ length }) => length === inView.length) ??
+    pack(sortByClaim(inView).slice(0, MAX_BANDS), area).sort((a, b) => a.marker.at - b.marker.at)
   const shown = new Set(bands.map(({ marker }) => marker))
   return { bands, folded: markers.filter((marker) => marker.at <= area.view.to && !shown.has(marker)) }
 }

@@ -111,7 +111,7 @@ export function readProgress(log: ExperimentLog): ExperimentProgress {
   if (done === experiment.steps.length) {
     const notes = experiment.notes?.(...seen) ?? []
     if (!conclusions.has(seen)) conclusions.set(seen, drawConclusion(log, seen))
-    return { done, ...conclusions.get(seen)!, period: seen.at(-1)!.span, notes }
+    return { done, ...conclusions.get(seen)!, period: seen.at(-1)!.span, began: seen[0]!.start, notes }
   }
   const watchFor = experiment.steps[done - 1]?.watchFor
   if (missing && waited === undefined && watchFor && log.now < seen.at(-1)!.start + watchFor) return { done: done - 1 }

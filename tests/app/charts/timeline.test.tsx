@@ -6,7 +6,13 @@ import { markAnswer } from '../../../src/app/charts/answer-markers.ts'
 import Charts from '../../../src/app/charts/Charts.tsx'
 import type { ChartsProps } from '../../../src/app/charts/chart-props.ts'
 import { listTimelineRows, listVisibleCharts } from '../../../src/app/charts/rows.ts'
-import { elapsedRange, toChartWindow } from '../../../src/app/state/session/time-range.ts'
+import {
+  elapsedRange,
+  maxAutoChartSpan,
+  slidingRange,
+  toChartWindow,
+  widenForConclusion,
+} from '../../../src/app/state/session/time-range.ts'
 import { labOf } from '../../../src/contract/derive.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { defaults } from '../../../src/contract/param.ts'
@@ -89,6 +95,22 @@ describe.each(labs)('$id', (lab) => {
     )
     expect(shown).toEqual(expect.arrayContaining(listVisibleCharts(lab, params).flatMap(listSeries)))
   })
+})
+
+test.each([20, 60])('the first step is in view beside the conclusion of a user who takes %i s per step', (reaction) => {
+  const lab = labs.find(({ id }) => id === 'health-checks')!
+  const { experiment, position, scenario } = new HintFollower(lab).followAll(3.1 / reaction).frame
+  const usual = maxAutoChartSpan(lab.sampleInterval, 2)
+  const startOfView = (now: number) =>
+    slidingRange({ from: 0, to: 1 }, now, widenForConclusion(usual, now, experiment)).from
+  for (let read = 0; read < 40_000; read += 1000)
+    expect(startOfView(position.time + read)).toBeLessThan(scenario.acts[0]!.at)
+  expect(widenForConclusion(usual, position.time + 2 * usual, experiment)).toBe(usual)
+})
+
+test('gossip’s two lanes of actions hold all of its experiment', () => {
+  const { texts } = open('gossip', 'nodes=200&acts=19350:loss=0.7;33700:loss=0;43050:crash', 55_550)
+  expect(texts('.chart-band text')).toEqual(['Nodes raised from 12 to 200', 'Message loss 70%', 'Crash'])
 })
 
 describe('the breaker’s outage', () => {

@@ -19,7 +19,7 @@ const MAX_LABELS = 8
 const STAGGER = 3
 /** The top of a scale on which every value is zero. */
 const EMPTY_SPAN = { duration: 1000, share: 0.1 }
-const SIDES = ['right', 'left', 'below'] as const
+const SIDES = ['right', 'left', 'below', 'belowLeft'] as const
 const SIDES_OF_LINE = ['belowLeft', 'right', 'aboveLeft', 'belowBefore'] as const
 /** A lower scale has no room for a middle tick. */
 const MIN_SCALE_HEIGHT = 28
@@ -77,12 +77,15 @@ export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
       (back) => placeBefore(dot, back),
     ),
   )
-  const sides = dots.some(({ lasted }) => lasted) ? SIDES_OF_LINE : SIDES
+  const guidePoints = guide.map(([time, value]): Point => [x(time), y(value)])
+  // Among several lines, a label could be taken for its neighbour's, so only the latest of each kind has one.
+  const hasLines = dots.some(({ lasted }) => lasted)
+  const sides = hasLines ? SIDES_OF_LINE : SIDES
   const groups = Object.entries(track.markLooks)
     .map(([kind, look]) => ({ kind, look, own: dots.filter((dot) => dot.kind === kind) }))
     .filter(({ own }) => own.length > 0)
   const labels = (dots.length > CROWD ? groups.slice(-1) : groups)
-    .flatMap(({ own }) => (own.length > CROWD ? own.slice(-1) : own))
+    .flatMap(({ own }) => (hasLines || own.length > CROWD ? own.slice(-1) : own))
     .flatMap((dot) =>
       dot.text === undefined ? [] : { text: dot.text, at: place(dot), tone: track.markLooks[dot.kind]!.tone },
     )
@@ -96,7 +99,7 @@ export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
           className="chart-mark-line"
           type="stepAfter"
           fill="none"
-          points={guide.map(([time, value]) => ({ x: x(time), y: y(value) }))}
+          points={guidePoints.map(([x, y]) => ({ x, y }))}
         />
         {earlier.length > 0 && (
           <g className="chart-earlier">
@@ -122,7 +125,7 @@ export function DotsPlot(props: TrackPlotProps<DotsTrack>) {
             radius={dots.length > CROWD && look.shape !== 'cross' ? 2 : 3.5}
           />
         ))}
-        <Labels labels={placeLabels(labels, sides, occupied, { start: 0, width, height })} />
+        <Labels labels={placeLabels(labels, sides, [...occupied, ...guidePoints], { start: 0, width, height })} />
       </OnTimeAxis>
       {dots.length + guide.length === 0 && (
         <p className="chart-empty">

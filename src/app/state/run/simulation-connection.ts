@@ -17,7 +17,13 @@ import {
   showTextNotice,
   useSession,
 } from '../session/session.ts'
-import { elapsedRange, maxAutoChartSpan, slidingRange, toChartWindow } from '../session/time-range.ts'
+import {
+  elapsedRange,
+  maxAutoChartSpan,
+  slidingRange,
+  toChartWindow,
+  widenForConclusion,
+} from '../session/time-range.ts'
 import { useBandDrag } from './band-drag.ts'
 import { FrameScheduler, type SchedulerHost, type SimulationClient } from './frame-scheduler.ts'
 import { getPresetSpeed, measurePlaybackSpeed, trackSlowOperation } from './playback-rate.ts'
@@ -197,17 +203,18 @@ function reportLimit({ position: { event }, stop }: Frame): void {
   if (stop.stays) stayed = { title, event }
 }
 
-function viewAt({ position, end, underway, params }: Frame, before: Session): Session['view'] {
+function viewAt({ position, end, experiment, underway, params }: Frame, before: Session): Session['view'] {
   const { zoomed, view, speed, actualSpeed, lab, since, whole } = before
   const now = position.time
   // During a short seek, hold the time range until the seek completes.
   if (zoomed || !lab || (underway && since === undefined)) return view
   const slow = actualSpeed === undefined ? speed : 10 ** Math.ceil(Math.log10(actualSpeed))
-  const span = maxAutoChartSpan(
+  const usual = maxAutoChartSpan(
     lab.sampleInterval,
     Math.max(Math.min(speed, slow), getPresetSpeed(before)),
     neededChartSpan(lab, params),
   )
+  const span = widenForConclusion(usual, now, experiment)
   const least = isFreePlay(before.lab, before.preset) ? PLAY_AXIS * getPresetSpeed(before) : 0
   const all = elapsedRange(Math.max(now, end.time, least), lab.sampleInterval)
   const next = underway || whole || all.to <= span ? all : slidingRange(view, now, span)

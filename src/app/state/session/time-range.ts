@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import type { ExperimentProgress } from '../../../contract/experiment.ts'
 import type { ChartWindow, TimelineMarker } from '../../../worker/protocol.ts'
 
 /** A range of simulated time, with `from` < `to`. */
@@ -27,6 +28,15 @@ function roundUpDuration(time: Millis): Millis {
  */
 export const maxAutoChartSpan = (sampleInterval: Millis, speed: number, needed: Millis = 0): Millis =>
   roundUpDuration(Math.max(1200 * sampleInterval, 30_000 * speed, needed))
+
+/**
+ * Widens a span so that the whole experiment is in view beside its conclusion, until one `span` after its end. The margin
+ * covers the eighth by which a range slides.
+ */
+export function widenForConclusion(span: Millis, now: Millis, progress: ExperimentProgress | undefined): Millis {
+  const { began = now, period } = progress ?? {}
+  return period && now <= period.end + span ? Math.max(span, roundUpDuration(1.2 * (now - began))) : span
+}
 
 /** The range from 0 that fits a run of length `end`. It grows in steps. */
 export const elapsedRange = (end: Millis, sampleInterval: Millis): TimeRange => ({
