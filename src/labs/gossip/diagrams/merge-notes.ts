@@ -35,6 +35,10 @@ export function mergeHighlight(world: GossipWorld): Highlight {
   return {
     current: world.latestMerge ? ['merged'] : [],
     troubled: trouble ? { merged: trouble } : {},
-    notes: { local: list('local'), remote: list('remote') || 'no updates', merged: list('merged') },
+    notes: {
+      local: list('local') || 'no entries',
+      remote: list('remote') || 'no updates',
+      merged: list('merged') || 'no entries',
+    },
   }
 }

@@ -24,6 +24,9 @@ const tierCheck = ['const passes =']
 const tierAnchors: Anchors = {
   'gates.asks': ['function allowAll'],
   'gates.readsUser': tierCheck,
+  'gates.readsFirst': tierCheck,
+  'gates.readsSecond': tierCheck,
+  'gates.readsThird': tierCheck,
   'gates.toAddress': tierCheck,
   'gates.readsAddress': tierCheck,
   'gates.toGlobal': tierCheck,
