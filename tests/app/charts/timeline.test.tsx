@@ -109,8 +109,13 @@ test.each([20, 60])('the first step is in view beside the conclusion of a user w
 })
 
 test('gossip’s two lanes of actions hold all of its experiment', () => {
-  const { texts } = open('gossip', 'nodes=200&acts=19350:loss=0.7;33700:loss=0;43050:crash', 55_550)
-  expect(texts('.chart-band text')).toEqual(['Nodes raised from 12 to 200', 'Message loss 70%', 'Crash'])
+  const flags = [
+    { at: 0, end: Infinity, text: 'Nodes raised from 12 to 200' },
+    { at: 19_350, end: 33_700, text: 'Message loss 70%' },
+    { at: 43_050, end: Infinity, text: 'Crash' },
+  ]
+  const { texts } = open('gossip', 'seed=1', 55_550, { flags })
+  expect(texts('.chart-band text')).toEqual(flags.map(({ text }) => text))
 })
 
 describe('the breaker’s outage', () => {
