@@ -30,7 +30,7 @@ export interface ActionSource {
   readonly omitsStart?: boolean
 }
 
-/** An action, which can be told in the active or the passive voice: raised, “Load”, from 1/s to 2/s. */
+/** The words for one action: raised, “Load”, from 1/s to 2/s. */
 type Clause = readonly [verb: string, object: string, rest: string]
 
 /** Lists the acts that the user did not make. A click in Play can coincide with an act of another preset. */
@@ -64,8 +64,7 @@ export function describeActions(
   const { history, interceptions, scheduled = [] } = source
   const miss = interceptions.find(({ event }) => event === history.events[controls[0]![0]!])
   if (miss && miss.message === undefined && controls.flat().length === 1) return describeInterception(miss)
-  const isPassive = scheduled === 'unknown'
-  const planned = isPassive ? [] : [...scheduled, ...listPlanned(source)]
+  const planned = scheduled === 'unknown' ? history.acts : [...scheduled, ...listPlanned(source)]
   const actors = controls.map((uses) =>
     planned.some((act) => isSameAct(act, history.acts[uses.at(-1)!]!)) ? 'the scenario' : 'you',
   )
@@ -73,9 +72,8 @@ export function describeActions(
     const order = markOrder(uses, controls.slice(0, index))
     const actor = order + (actors[index] === actors[index - 1] ? '' : `${actors[index]} `)
     const hits = describeHits(source, uses)
-    if (hits) return `${isPassive ? 'a user ' : actor}${hits}`
+    if (hits) return actor + hits
     const clauses = listClauses(source, uses, episodes, actors[index] === 'you' ? 'pressed' : 'triggered')
-    if (isPassive) return clauses.map(([verb, object, rest]) => `${object} was ${verb}${rest}`).join(' and ')
     return actor + clauses.map(([verb, object, rest]) => `${verb} ${object}${rest}`).join(' and ')
   })
   return `${capitalize(parts.length > 1 ? `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}` : parts[0]!)}.`

@@ -539,9 +539,3 @@ test('a total that rises without any action is not told after a harmless one', a
   const { moments } = askWhy(await open('push-or-pull', '1000:resyncEvery=6000', 30_000))
   expect(moments!.map(({ kind }) => kind)).toEqual(['action'])
 })
-
-test('the moments of a clip name no actor', async () => {
-  const session = await open('circuit-breaker', '2000:kill', 3000)
-  const { moments } = session.handle({ id: 0, kind: 'cancel', detail: { from: 0, to: 3000, points: 10 } })
-  expect(moments![0]!.text).toBe('“Take backend down” was pressed.')
-})

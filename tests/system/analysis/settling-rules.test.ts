@@ -74,7 +74,7 @@ test.each<[Unsettled['kind'], string, string, Script]>([
   [
     'saturated',
     'only a connection pool is full',
-    database('pool: { size: 4 }'),
+    database('').replace('calls:', 'pools: { db: { size: 4 } }, calls:'),
     (t, { edges, services }) => {
       edges.at(-1)!.inFlight = 4
       services[0]!.queued = swing(t, 8)
