@@ -162,7 +162,10 @@ export function describeGoalGap({ lab, notation, shared }: RunRequest, goal: Goa
   const passed = `“${describeGoal(lab, goal)}” passed`
   const { until } = notation.options
   if (kind === 'unreached')
-    return `${passed}, but ${setting} is ${formatDuration(value!)}, and the run was followed only for ${formatDuration(at)}. Use ${until} for a longer run.`
+    return (
+      `${passed}, but ${setting} is ${formatDuration(value!)}, ` +
+      `and the run was followed only for ${formatDuration(at)}. Use ${until} for a longer run.`
+    )
   const amount = value === null ? 'no result' : formatQuantity(value, lab.probes[omits ?? goal.probe]!.unit)
   const advice =
     use === undefined
@@ -171,7 +174,10 @@ export function describeGoalGap({ lab, notation, shared }: RunRequest, goal: Goa
         ? `Add a goal on ${use} (${lab.probes[use]!.label})`
         : `To require that it holds for longer, use ${use}`
   if (kind === 'later')
-    return `${passed} after ${formatDuration(shared.trial.until)}, but is missed after ${formatDuration(at)}, with ${amount}. ${advice}.`
+    return (
+      `${passed} after ${formatDuration(shared.trial.until)}, ` +
+      `but is missed after ${formatDuration(at)}, with ${amount}. ${advice}.`
+    )
   if (kind === 'omitted') return `${passed}, but ${goal.probe} leaves out ${amount}, which ${omits} counts. ${advice}.`
   const scope = lab.probes[goal.probe]!.resets ? 'was reset during the run' : 'covers only the end of the run'
   return `${passed}, but ${goal.probe} ${scope}. It was ${amount} at ${formatTimestamp(at)}. ${advice}.`

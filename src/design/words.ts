@@ -166,7 +166,10 @@ const ALTERNATIVE = anyOf(
 /** Ends inside parentheses that follow a condition. In "trip (5 errors or 50%)", they hold the condition itself. */
 const IN_REMARK = /(?:\d|fail|error|succe)[^()]{0,80}\([^()]{0,80}/
 
-/** Splits "5 failures or a 50% error rate" into alternatives. "Errors or timeouts", "5 or more" and a remark in parentheses stay whole. */
+/**
+ * Splits "5 failures or a 50% error rate" into alternatives. "Errors or timeouts", "5 or more" and a remark in
+ * parentheses stay whole.
+ */
 export const splitAlternatives = (label: string): readonly string[] =>
   label
     .replace(/<br ?\/?>|\\n/gi, ' ')

@@ -68,7 +68,10 @@ function listNarrower({ acts }: AnyLab, ending: Gesture | undefined): readonly G
   )
 }
 
-/** Lists what could end an episode, its own ending first. That may not do, because a button such as Heal also ends other faults. */
+/**
+ * Lists what could end an episode, its own ending first. That may not do, because a button such as Heal also
+ * ends other faults.
+ */
 export function listEndings(lab: AnyLab, scenario: Scenario, { episode, gesture }: Placement): readonly Gesture[] {
   const { acts, end, peak, values } = episode
   const restored = values && { [values.setting]: values.from }

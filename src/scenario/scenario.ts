@@ -129,7 +129,10 @@ export function withDesign(lab: AnyLab, scenario: Scenario, design: string): Sce
   return withSettings({ ...scenario, acts }, { ...needsOf(lab, design), [DESIGN]: design })
 }
 
-/** Returns what remains of the acts after a new one: all but the later changes of the settings that it has moved, unless `kept`. */
+/**
+ * Returns what remains of the acts after a new one: all but the later changes of the settings that it has moved,
+ * unless `kept`.
+ */
 export const listActsAfter = (
   acts: readonly PlannedAct[],
   added: PlannedAct,

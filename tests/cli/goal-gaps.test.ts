@@ -54,7 +54,8 @@ describe('a passed goal', () => {
     ],
     [
       'a ratio before its reset',
-      `${play('backpressure')} --set reaction=ignore --act 2s:offered=500 --act 10s:offered=5 --until 40s --goal lossShare:atMost:0.05`,
+      `${play('backpressure')} --set reaction=ignore --act 2s:offered=500 --act 10s:offered=5 ` +
+        '--until 40s --goal lossShare:atMost:0.05',
       { kind: 'earlier', use: 'lost' },
       '--goal lost:atMost:0',
     ],

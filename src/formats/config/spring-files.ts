@@ -116,7 +116,8 @@ export function layerSpringFiles(files: readonly SpringFile[]): {
     applied.length > 1 && `Each file overrides those before it: ${order.join(', ')}.`,
     isChosen && bases.length > 0 && `The profile ${given[0]} was applied, although the base file does not activate it.`,
     inactive.length > 0 &&
-      `The base file does not activate ${formatList(inactive.map(baseNameOf))}. To use a profile, set spring.profiles.active, or import only its file and the base.`,
+      `The base file does not activate ${formatList(inactive.map(baseNameOf))}. ` +
+        'To use a profile, set spring.profiles.active, or import only its file and the base.',
   ]
   return {
     documents: [...leading, ...documents, ...conditional, ...activation],

@@ -129,7 +129,11 @@ spec:
 test('imports a paused ScaledObject with a notice', async () => {
   const paused = `kind: ScaledObject
 metadata: { annotations: { autoscaling.keda.sh/paused-replicas: "3" } }
-spec: { scaleTargetRef: { name: web }, minReplicaCount: 2, maxReplicaCount: 20, triggers: [{ type: cpu, metadata: { value: "70" } }] }
+spec:
+  scaleTargetRef: { name: web }
+  minReplicaCount: 2
+  maxReplicaCount: 20
+  triggers: [{ type: cpu, metadata: { value: "70" } }]
 `
   expect(await read(paused)).toMatchObject({
     set: { minInstances: 2, hpaCpu: 0.7 },

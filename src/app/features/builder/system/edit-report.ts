@@ -21,7 +21,10 @@ function describeReplay(before: Frame, after: Frame): string {
   // A seek that runs out of its budget resolves with the frame of the next command.
   const isComparable = before !== after && before.position.time === after.position.time
   if (!isComparable || countFailed(before) + countFailed(after) === 0) return `${replayed}.`
-  return `${replayed}: ${formatCount(countFailed(after), 'requests')} failed, against ${formatNumber(countFailed(before))} before.`
+  return (
+    `${replayed}: ${formatCount(countFailed(after), 'requests')} failed, ` +
+    `against ${formatNumber(countFailed(before))} before.`
+  )
 }
 
 /** The replay whose result has not arrived yet. */
