@@ -84,6 +84,8 @@ export interface Highlight {
   readonly sources?: Readonly<Record<string, readonly string[]>>
   /** Sequence diagrams only: keys of messages whose latest transmission was lost. */
   readonly lost?: readonly string[]
+  /** Sequence diagrams only: earlier messages were another participant's, and are not lit. */
+  readonly tracedSince?: Millis
 }
 
 export interface Diagram<P extends Params, World> extends Scoped {

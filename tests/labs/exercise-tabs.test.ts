@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { createEmphasis } from '../../src/app/diagram/emphasis/index.ts'
 import { hasBeenTaken } from '../../src/app/diagram/last-taken.ts'
 import { isTabInactive, listActivatingSettings } from '../../src/contract/display/layout.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
@@ -9,6 +10,7 @@ import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import type { Amount } from '../../src/labs/rate-limiting/view/amounts.ts'
 import type { SideBySideData } from '../../src/labs/rate-limiting/view/data.ts'
 import { findMatchingPreset, presetScenario } from '../../src/scenario/scenario.ts'
+import { Session } from '../../src/worker/session.ts'
 import { listSteps } from '../contract/explaining/steps.ts'
 import { drag, openPlay, playParams, playUntil } from '../contract/play-session.ts'
 import { type Visit, visitTab } from './tab-visit.ts'
@@ -68,6 +70,11 @@ const exercises: Record<string, Record<string, Outcome>> = {
           ['Leaky bucket (queue)', 1, 14],
         ])
         expect(rows[2]!.passed.slice(-11)).toEqual(Array.from({ length: 11 }, (_, index) => [at + index * 500, 1]))
+        expect(rows.map(({ bound, burst }) => [bound - burst, burst])).toEqual([
+          [10, 10],
+          [10, 0],
+          [10, 0],
+        ])
         expect(rows.flatMap(({ resets }) => resets)).toEqual([])
       },
     ],
@@ -77,6 +84,7 @@ const exercises: Record<string, Record<string, Outcome>> = {
       'one of three buckets runs empty, and the other users are served',
       ({ highlights, probe }, vary) => {
         const { first, second, third } = highlights.at(-1)!.levels!
+        for (const { current } of highlights.slice(30)) expect(current).toEqual(['user'])
         expect(first).toBeLessThan(0.1)
         expect(Math.min(second!, third!)).toBeGreaterThan(0.5)
         expect(probe('refusedByUser')).toBeGreaterThan(100)
@@ -195,6 +203,17 @@ test.each<[string, string, string, ParamValues, string]>([
 test('a burst’s caption does not count the calls that follow it', () => {
   const bursts = visitTab(rateLimiting, 'side', 'burst').captions.filter(({ kind }) => kind === 'burst')
   expect(new Set(bursts.map(({ figures }) => figures!['tokenBucket']))).toEqual(new Set([10]))
+})
+
+test('a paused client’s sequence does not light the messages of the client that it followed before', () => {
+  const lab = labs.find(({ id }) => id === 'distributed-lock')!
+  const { diagrams, names } = lab.partRegistry
+  const arrows = [{ keys: ['held'], from: 'service' }]
+  const emphasize = createEmphasis('acquisition', diagrams['acquisition'], names.indexOf('acquisition.acquire'), arrows)
+  const scenario = { ...presetScenario(lab, 'acquisition'), acts: [{ at: 3000, do: 'pause' }] }
+  const frameAt = (time: number) =>
+    new Session([lab], () => 0).handle({ id: 1, kind: 'open', scenario, position: { time, event: Infinity } })
+  expect([2900, 5000].map((time) => emphasize(frameAt(time)).arrows.size)).toEqual([1, 0])
 })
 
 test('a step names the user who was rejected, and the limit', () => {

@@ -118,7 +118,9 @@ export function createTransitionEmphasis(
       }
 
     const eventOf = ({ part }: Transition): number => lastEvent[part]!
-    const taken = transitions.filter(({ part }) => counts[part]).sort((a, b) => eventOf(a) - eventOf(b))
+    const taken = transitions
+      .filter(({ part }) => counts[part] && lastTime[part]! >= (highlight.tracedSince ?? -Infinity))
+      .sort((a, b) => eventOf(a) - eventOf(b))
     const moves = taken.filter(({ stays }) => !stays)
     const fired = taken.filter(({ part }) => position.time - lastTime[part]! <= JUST_FIRED * speed)
     const isPopulation = highlight.population !== undefined || active.length > 1

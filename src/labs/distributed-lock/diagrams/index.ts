@@ -59,7 +59,12 @@ const sequenceHighlight =
       const [diagram, key] = (part === undefined ? '' : (partRegistry.names[part] ?? '')).split('.')
       return diagram === sequence && key !== undefined && world.tracking.lost[kind] === 1 ? [key] : []
     })
-    return { current: [], lost, notes: { client: clientLabel(actorOf(world, client), now) } }
+    return {
+      current: [],
+      lost,
+      tracedSince: world.tracking.tracedSince,
+      notes: { client: clientLabel(actorOf(world, client), now) },
+    }
   }
 
 function clientLabel({ lock: { number: client, state, token }, pausedUntil }: ClientActor, now: Millis): string {

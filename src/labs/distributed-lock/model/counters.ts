@@ -81,6 +81,8 @@ export interface FaultAndCauseState {
   partitionedClient: number
   /** The client that was last paused or crashed, or else the first. */
   affectedClient: number
+  /** When the sequence diagrams moved on to that client. */
+  tracedSince: Millis
   /** Per message kind, 1 if the traced client's latest message of that kind was lost. */
   readonly lost: Uint8Array
 }
@@ -141,5 +143,6 @@ export const createFaultAndCauseState = (clients: number, resources: number): Fa
   apiDownUntil: 0,
   partitionedClient: 0,
   affectedClient: 1,
+  tracedSince: 0,
   lost: new Uint8Array(32),
 })

@@ -20,9 +20,12 @@ import { ACQUIRE, EXTEND, READ, RELEASE, UPDATE } from './message-kinds.ts'
 import { ASSUMED_HELD, closeSpan, DOWN, openSpan, PAUSED, WAITING } from './spans.ts'
 import { actorOf, type ClientActor, clientNode, type LockContext, type LockWorld, serverNode } from './world.ts'
 
-/** Diagrams that move on to this client must not show the previous one's lost messages. */
+/** Diagrams that move on to this client must not show the previous one's messages. */
 function markAffected({ tracking }: LockWorld, ctx: LockContext, client: number): void {
-  if (ctx.params.traced === 0 && client !== tracking.affectedClient) tracking.lost.fill(0)
+  if (ctx.params.traced === 0 && client !== tracking.affectedClient) {
+    tracking.lost.fill(0)
+    tracking.tracedSince = ctx.now
+  }
   tracking.affectedClient = client
 }
 

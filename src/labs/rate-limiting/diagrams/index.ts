@@ -42,10 +42,13 @@ const keysText = (world: LimiterWorld, { users }: LimiterParams, lane: number): 
 
 const checkNodes = { user: 'user', address: 'address', everyone: 'global' }
 
-/** Marks the checks that the latest call failed. */
-function markFailedChecks({ configs, limiters: { gates } }: LimiterWorld): Highlight {
-  const failed = configs.gates.tiers.filter((_, tier) => tier < gates.evaluated && !gates.decisions[tier]!.allowed)
-  const current = [...new Set(failed.map(({ by }) => checkNodes[by]))]
+/** A failed check stays marked for this long, so that it does not blink with each call that passes during a flood. */
+const FAILURE_HOLD: Millis = 1000
+
+function markFailedChecks({ checkFailedAt }: LimiterWorld, now: Millis): Highlight {
+  const current = Object.entries(checkNodes)
+    .filter(([by]) => now - (checkFailedAt[by] ?? -Infinity) < FAILURE_HOLD)
+    .map(([, node]) => node)
   return { current, troubled: Object.fromEntries(current.map((node) => [node, 'refused'])) }
 }
 
@@ -57,7 +60,7 @@ function customLimitsHighlight(world: LimiterWorld, settings: LimiterParams, now
     return tightest ? `${formatNumber(tightest.remaining)} left` : 'no limit'
   }
   return {
-    ...markFailedChecks(world),
+    ...markFailedChecks(world, now),
     notes: { userLimits: note('user'), addressLimits: note('address'), globalLimit: note('everyone') },
   }
 }
@@ -79,7 +82,7 @@ function gatesHighlight(world: LimiterWorld, settings: LimiterParams, now: Milli
   const byUser = <T>(read: (left: number) => T): Record<string, T> =>
     Object.fromEntries(buckets.map((node, index) => [node, read(tokens(0, index + 1))]))
   return {
-    ...markFailedChecks(world),
+    ...markFailedChecks(world, now),
     levels: byUser((left) => left / settings.userBurst),
     notes: {
       ...byUser((left) => of(left, settings.userBurst)),

@@ -149,6 +149,8 @@ function decideSeveral(world: LimiterWorld, ctx: LimiterContext, call: number, u
     gateSteps,
   )
   recordTierPath(ctx, call, user)
+  for (let tier = 0; tier < limiters.gates.evaluated; tier += 1)
+    if (!limiters.gates.decisions[tier]!.allowed) world.checkFailedAt[configs.gates.tiers[tier]!.by] = ctx.now
   if (!decision.allowed && user <= userArrows.length) {
     // The reason for a cost that can never fit names no tier.
     const tier = limiters.gates.decisions.findIndex((each) => each.reason === decision.reason)

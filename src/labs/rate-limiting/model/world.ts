@@ -80,6 +80,8 @@ export interface LimiterWorld extends HasDesignSlot {
   readonly rejectedAt: Float64Array
   /** For each user that can be drawn, from user 1. */
   readonly userRejections: (UserRejection | undefined)[]
+  /** When a call last failed a multi-tier check, by what the check counts. */
+  readonly checkFailedAt: Record<string, Millis>
   /** Who sent the most recent call. */
   lastUser: number
   stats: LimiterStats
@@ -170,6 +172,7 @@ export function createWorld(params: LimiterParams, now: Millis): LimiterWorld {
     trackedLane: 0,
     rejectedAt: new Float64Array(LIMITER_COUNT).fill(NaN),
     userRejections: userArrows.map(() => undefined),
+    checkFailedAt: {},
     lastUser: 1,
     stats: createLimiterStats(now),
     earlierStats: [],

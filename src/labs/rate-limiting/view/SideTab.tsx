@@ -124,12 +124,13 @@ const Figures = ({ compact, row }: { readonly row: LimiterRow; readonly compact:
 
 const PEAK_HINT = 'The peak number of calls allowed in any window-length interval, and the limiter’s nominal limit.'
 
-const Peak = ({ row: { bound, peak }, window }: { readonly row: LimiterRow; readonly window: number }) => (
+const Peak = ({ row: { bound, burst, peak }, window }: { readonly row: LimiterRow; readonly window: number }) => (
   <p className="limiter-most" data-hint={PEAK_HINT}>
     Peak in {formatDuration(window)}
     <b>
       {bound < Infinity && <ToneShape tone={peak > bound ? 'failed' : 'fine'} />} <Total>{formatNumber(peak)}</Total>
     </b>
-    {bound === Infinity ? 'no limit' : `${peak > bound ? 'over ' : ''}limit ${formatNumber(bound)}`}
+    {bound === Infinity ? 'no limit' : `${peak > bound ? 'over ' : ''}limit ${formatNumber(bound - burst)}`}
+    {burst > 0 && <span>+ burst {formatNumber(burst)}</span>}
   </p>
 )

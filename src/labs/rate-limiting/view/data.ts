@@ -34,6 +34,7 @@ export interface LimiterRow {
   readonly peak: number
   readonly peakAt: Millis
   readonly bound: number
+  readonly burst: number
   /** Alternating times and levels. */
   readonly curve: Float64Array
 }
@@ -120,6 +121,7 @@ function designRow(world: LimiterWorld): readonly LimiterRow[] {
     delay: NaN,
     reset: NaN,
     bound: Infinity,
+    burst: 0,
     curve: new Float64Array(),
   }
   return [
@@ -131,6 +133,10 @@ function designRow(world: LimiterWorld): readonly LimiterRow[] {
     },
   ]
 }
+
+/** The part of the nominal limit that is available only once, until the bucket has recovered. */
+const burstOf = ({ capacity }: LimiterParams, lane: number): number =>
+  (['tokenBucket', 'leakyMeter', 'gcra'] as const).some((key) => limiterIndex[key] === lane) ? capacity : 0
 
 function rowOf(world: LimiterWorld, params: LimiterParams, lane: number, from: Millis, now: Millis): LimiterRow {
   const { stats, rules, history } = world
@@ -153,6 +159,7 @@ function rowOf(world: LimiterWorld, params: LimiterParams, lane: number, from: M
     peak: stats.peak[lane] as number,
     peakAt: stats.peakAt[lane] as number,
     bound: nominalLimit(params, lane),
+    burst: burstOf(params, lane),
     curve: Float64Array.from(curve),
   }
 }
@@ -199,8 +206,7 @@ export function readSystem(world: LimiterWorld, params: LimiterParams, now: Mill
     hasBuckets: hasTiers ? !isCustom : params.focus === 'tokenBucket' && !world.designSlot,
     senders: readSenders(world, params, now),
     received: countReceived(world, params, now),
-    /** The part of the nominal limit that is available only once, until the bucket has recovered. */
-    burst: ['tokenBucket', 'leakyMeter', 'gcra'].includes(params.focus) && !world.designSlot ? params.capacity : 0,
+    burst: world.designSlot ? 0 : burstOf(params, limiterIndex[params.focus]),
     capacity: backendCapacity(params),
     isUnlimited: isUnlimited(params),
     isLimiting: params.limiting,
