@@ -5,7 +5,7 @@ import type { params } from './params/index.ts'
 const PODS = 6
 
 export const experiment: Experiment<typeof params> = {
-  purpose: 'Health checks find broken servers, keep users away from them and restart them.',
+  purpose: 'Health checks find broken servers (pods), keep users away and restart them.',
   steps: [
     {
       press: 'hang',

@@ -219,9 +219,9 @@ test('the hint leads through the experiment, Without and the replay, and starts 
   }
   unsubscribe()
   expect(seen).toEqual([
-    'Resume',
+    'Play',
     'Consumer slowdown',
-    'Resume',
+    'Play',
     'See it without backpressure',
     'Drag an action in the charts',
     'Tune Capacity',
@@ -233,8 +233,8 @@ test('the hint leads through the experiment, Without and the replay, and starts 
 })
 
 test.each([
-  [{ done: 0, isEnding: true }, 'Press **Resume** to continue.'],
-  [{ done: 1, isEnding: true }, 'Press **Resume** to see the conclusion.'],
+  [{ done: 0, isEnding: true }, 'Press **Play** to continue.'],
+  [{ done: 1, isEnding: true }, 'Press **Play** to see the conclusion.'],
   [{ done: 0, gesture: { set: 'slowdown', to: 6 }, isShort: true }, 'Not there yet. Set **Consumer slowdown**'],
   [{ done: 1 }, 'whether the queue drains.'],
 ] as const)('the hint of a run that is paused at %o says “%s”', (experiment, text) => {

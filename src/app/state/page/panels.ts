@@ -57,10 +57,9 @@ export function showCourseItem(course: string | undefined): void {
   scrollTo(0, 0)
 }
 
-/** Whether a phone leads with the picture, which has what Play's hint talks about. The user's own choice ends that. */
+/** Whether a phone leads with the picture, which has what Play's hint talks about. */
 export function useLeadsWithPicture(): boolean {
-  const hasHint = useSession(({ design, lab, preset }) => preset === PLAY && !design && lab?.play !== undefined)
-  return usePanels(({ figure }) => figure === undefined) && hasHint
+  return useSession(({ design, lab, preset }) => preset === PLAY && !design && lab?.play !== undefined)
 }
 
 /** A phone opens with `opening`, unless the link has an expanded timeline. */

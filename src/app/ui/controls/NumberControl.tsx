@@ -97,6 +97,9 @@ export function NumberControl({ param, limits, value, original, hasSlider = true
   )
 }
 
+/** A phone's field has room for a unit of this many characters beside any number. */
+const SHORT_UNIT = 3
+
 interface NumberFieldProps {
   readonly id: string
   readonly param: NumberParam
@@ -140,7 +143,11 @@ export function NumberField({ id, param, limits, value, onChange, onMessage }: N
           if (event.key === 'Escape') setDraft(undefined)
         }}
       />
-      {suffix !== '' && <span className="unit">{suffix}</span>}
+      {suffix !== '' && (
+        <span className="unit" data-long={suffix.length > SHORT_UNIT || undefined}>
+          {suffix}
+        </span>
+      )}
     </span>
   )
 }

@@ -18,6 +18,7 @@ import { isSeeking, useIsInWalkthrough, useSession } from '../../../state/sessio
 import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { Quantities } from '../../../ui/Emphasis.tsx'
+import { Explained } from '../../../ui/terms/Explained.tsx'
 import { LatestBeats } from '../walkthrough/LatestBeats.tsx'
 import { CausalChain, FailurePath } from './CausalChain.tsx'
 import { Moments } from './Moments.tsx'
@@ -201,7 +202,7 @@ function Subject({ name, labels, namesOneSource, children }: SubjectProps) {
       <p className="why-description">
         {describeCount(count, namesOneSource)}
         {count > 0 && <TimeLink time={last} event={event} />}
-        {count > 0 && '. '} {labels.text.description}
+        {count > 0 && '. '} <Explained text={labels.text.description} />
       </p>
       {chosen && (
         <p className="why-description">

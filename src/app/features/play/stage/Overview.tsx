@@ -53,7 +53,7 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
   const usual = lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT
   const hasSystemView = lab.views?.some(({ key }) => key === tab.key)
   const space = { width, height, needed: usual + needed.min, figure, design: diagram === DESIGN ? needed : undefined }
-  // A phone opens with both figures if the picture can shrink enough.
+  // A phone shows both figures if the picture can shrink enough.
   const fitsBoth = useLeadsWithPicture() && figure === 'picture' && height >= MIN_LEADING_HEIGHT + needed.min
   const arrangement = natural || !hasSystemView || fitsBoth ? 'column' : arrangeFigures(space)
   const isColumn = arrangement === 'column'

@@ -85,8 +85,8 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
   const { action, hasPeriod, isOpening, next, text } = useHeld(live, root)
   const purpose = isOpening && lab.play?.experiment?.purpose
   const asksForControl = action === 'gesture' || action === 'restore'
-  // A laptop has every step's control in view. Any other button takes the heading's room.
-  const needsButton = next !== undefined || (action !== undefined && action !== 'gesture' && action !== 'wait')
+  // A laptop shows no button for a control that is in view. These buttons and their longer texts take the heading's room.
+  const needsButton = next !== undefined || action === 'restore' || (isStacked && action === 'restart')
   return (
     <div ref={root} className="play-hint" data-steps={asksForControl || undefined} data-next={next?.kind}>
       {needsButton ? (

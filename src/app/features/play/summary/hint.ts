@@ -92,12 +92,14 @@ function describeStep(lab: AnyLab, progress: ExperimentProgress, session: Sessio
   const { watch } = steps[done]!
   const count = `${done + 1} of ${steps.length}:`
   const action = selectStepAction(session)
+  // Only a laptop's playback buttons have words on them.
+  const resume = `Press **${isStacked ? STEP_LABELS.resume : 'Play'}**`
   if (action === 'restart') return `${count} ${describeDelay(lab, progress)}. Keep playing, or press **Start over**.`
   if (action === 'resume' && isEnding)
-    return `${count} Done. Press **Resume** to ${steps[done + 1] ? 'continue' : 'see the conclusion'}.`
+    return `${count} Done. ${resume} to ${steps[done + 1] ? 'continue' : 'see the conclusion'}.`
   if (isReplaying(session, gesture))
-    return `${count} The recorded actions replay by themselves. ${session.playing ? 'Watch what they do' : 'Press **Resume**'}.`
-  if (action === 'resume') return `${count} Press **Resume**, and watch ${watch}.`
+    return `${count} The recorded actions replay by themselves. ${session.playing ? 'Watch what they do' : resume}.`
+  if (action === 'resume') return `${count} ${resume}, and watch ${watch}.`
   if (gesture) {
     const button = isStacked ? STEP_LABELS[action] : undefined
     const request = describeGesture(lab, gesture, button)

@@ -24,7 +24,7 @@ export default function Definitions() {
   return <div aria-live="polite">{question && <Note {...question} />}</div>
 }
 
-function Note({ box, by, control, element, term, text }: Question) {
+function Note({ action, box, by, control, element, term, text }: Question) {
   const root = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const note = root.current!
@@ -36,16 +36,14 @@ function Note({ box, by, control, element, term, text }: Question) {
     note.style.left = within(box.left, document.documentElement.clientWidth - note.offsetWidth)
     note.style.top = within(above >= GAP ? above : bottom + GAP, innerHeight - note.offsetHeight)
   }, [box, element])
-  // A slider that shares a phone's row with a fault button has no room for its own Reset.
-  const reset = control?.querySelector<HTMLElement>('.reset-arrow')
   return (
     <div ref={root} className="term-note" popover="manual" role="tooltip" data-by={by}>
       <strong>{term}</strong>
       <p>{text}</p>
       {control && <TermsOf name={term} help={text} />}
-      {reset?.offsetWidth === 0 && (
-        <button type="button" className="button" onClick={() => reset.click()}>
-          {reset.ariaLabel}
+      {action && (
+        <button type="button" className="button" onClick={() => action.click()}>
+          {action.ariaLabel}
         </button>
       )}
     </div>

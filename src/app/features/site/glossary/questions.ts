@@ -1,4 +1,4 @@
-import { distanceTo, findMarkedTerm, findNearby, findSetting, type Subject } from './subjects.ts'
+import { distanceTo, findMarkedTerm, findNearby, findPictureControl, findSetting, type Subject } from './subjects.ts'
 import type { TermFinder } from './term-finder.ts'
 
 /** A subject whose note is open. One that was pressed stays open when the pointer leaves. */
@@ -10,6 +10,11 @@ const HOVER_DELAY = 300
 const FINGER_REACH = 14
 /** In pixels. It spans the gap between a subject and its note, so that the mouse can move onto the note. */
 const HOVER_SLACK = 6
+
+function findTouched(event: PointerEvent, target: Element, lab: string, finder: TermFinder): Subject | undefined {
+  const nearby = findNearby(event, FINGER_REACH, lab, finder)
+  return findPictureControl(target, nearby) ?? nearby
+}
 
 /** Reports what the user asks about by hover, focus or tap, until the returned function is called. */
 export function listenForQuestions(
@@ -49,18 +54,17 @@ export function listenForQuestions(
   })
   // The subject is taken as the finger lands, since it may move. It is shown at the click, which scrolling prevents.
   listen('pointerdown', (event, target) => {
-    const isTouch = event.pointerType === 'touch'
-    const subject =
-      findMarkedTerm(target) ??
-      findSetting(target) ??
-      (isTouch ? findNearby(event, FINGER_REACH, lab, finder) : undefined)
-    pressed = open?.by === 'press' && open.term === subject?.term ? undefined : subject
+    const touched = event.pointerType === 'touch' ? findTouched(event, target, lab, finder) : undefined
+    const subject = findMarkedTerm(target) ?? findSetting(target) ?? touched
+    const isRepeat = open?.by === 'press' && open.element === subject?.element && open.term === subject.term
+    pressed = isRepeat ? undefined : subject
     if (!subject && !target.closest('.term-note')) show()
   })
   listen('click', (event, target) => {
     // A label would pass the click on to its control.
     if (findSetting(target)) event.preventDefault()
-    if (pressed && target.matches('.play-hint-frame')) event.stopPropagation()
+    // A browser may move a tap's click to a button beside the finger.
+    if (pressed && target.closest('.play-hint-frame, .press')) event.stopPropagation()
     if (!target.closest('.term-note button')) show(pressed)
     pressed = undefined
   })

@@ -1,3 +1,4 @@
+import { useSession } from '../../../state/session/session.ts'
 import type { Definition } from '../../../ui/terms/store.ts'
 import { glossaryTerms } from './glossary-terms.ts'
 import { listSymbols } from './symbols.ts'
@@ -9,9 +10,17 @@ export interface Subject extends Definition {
   readonly box: DOMRect
   /** The control, if the subject is a setting's name. */
   readonly control?: Element
+  /** A button without a visible label, whose action the note offers. */
+  readonly action?: HTMLElement | undefined
 }
 
 const PICTURES = '.overview-system, .without-picture'
+
+/** Returns the button over a picture's object, unless it shows the name of its action. */
+function findUnlabelledButton(target: Element): HTMLElement | undefined {
+  const button = target.closest<HTMLElement>('.press')
+  return button?.matches('[data-quiet]') || button?.querySelector('span')?.offsetWidth === 0 ? button : undefined
+}
 
 export const distanceTo = ({ left, right, top, bottom }: DOMRect, { clientX: x, clientY: y }: MouseEvent): number =>
   Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom))
@@ -31,7 +40,10 @@ export function findSetting(target: Element): Subject | undefined {
   const chosen = control.querySelector('option:checked, .segment:has(:checked)')
   const optionHelp = chosen?.closest<HTMLElement>('select, .segment')?.dataset['hint']
   const text = `${control.dataset['hint']}${optionHelp ? `\n${chosen?.textContent}: ${optionHelp}` : ''}`
-  return { term: element.textContent, text, element, control, box: control.getBoundingClientRect() }
+  // A slider that shares a phone's row with a fault button has no room for its own Reset.
+  const reset = control.querySelector<HTMLElement>('.reset-arrow')
+  const action = reset?.offsetWidth === 0 ? reset : undefined
+  return { action, term: element.textContent, text, element, control, box: control.getBoundingClientRect() }
 }
 
 function* listWords(root: Element, finder: TermFinder): Generator<Subject> {
@@ -55,11 +67,8 @@ function* listWords(root: Element, finder: TermFinder): Generator<Subject> {
 export function findNearby(event: MouseEvent, reach: number, lab: string, finder: TermFinder): Subject | undefined {
   const target = event.target as Element
   const root = target.closest(`${PICTURES}, .caption-text, .hint-box, .walkthrough-text`)
-  // Scissors are the only control without a word on it.
-  const isControl =
-    target.closest('a, button:not(.play-hint-frame), input, select, [role="slider"], [data-hint]') &&
-    !target.closest('.scene-link')
-  if (!root || isControl) return undefined
+  const control = target.closest('a, button:not(.play-hint-frame), input, select, [role="slider"], [data-hint]')
+  if (!root || (control && !findUnlabelledButton(target))) return undefined
   const symbols = listSymbols(lab).flatMap((symbol) =>
     [...root.querySelectorAll(symbol.selector)].map((element) => ({
       ...symbol,
@@ -70,4 +79,16 @@ export function findNearby(event: MouseEvent, reach: number, lab: string, finder
   return [...symbols, ...listWords(root, finder)]
     .filter(({ box }) => box.width > 0 && distanceTo(box, event) <= reach)
     .sort((a, b) => distanceTo(a.box, event) - distanceTo(b.box, event))[0]
+}
+
+/** A finger cannot hover, so a tap asks about a picture's handle or unlabelled button, as it does about a word. */
+export function findPictureControl(target: Element, nearby: Subject | undefined): Subject | undefined {
+  const action = findUnlabelledButton(target)
+  const element = action ?? target.closest('[role="slider"]')
+  if (!element?.closest(PICTURES)) return undefined
+  const box = element.getBoundingClientRect()
+  if (action) return { term: '', text: '', ...nearby, element, box, action }
+  const name = element.closest<HTMLElement>('[data-changes]')?.dataset['changes'] ?? ''
+  const param = useSession.getState().lab?.params[name]
+  return param && { term: param.label, text: `${param.help} Drag the handle to change it.`, element, box }
 }
