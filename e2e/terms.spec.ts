@@ -75,7 +75,10 @@ test.describe('on a phone', () => {
     await button(page, 'View options').tap()
     await expect(page.getByRole('menu')).toContainText(/Scissors.*Heart/)
 
-    await openAt(page, '/backpressure/play', 500)
+    await openAt(page, '/rate-limiting/play', 500)
+    await button(page, 'Burst (Clients)').tap()
+    await expect(noteOf(page).getByRole('button')).toHaveText('Burst (Clients)')
+    await page.keyboard.press('Escape')
     await expectNote(page.locator('.overview-system').getByRole('slider').first(), 'Drag the handle')
     await expect(page.locator('.control[data-changed]')).toHaveCount(0)
 

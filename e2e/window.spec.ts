@@ -91,6 +91,10 @@ for (const [index, lab] of catalog.entries()) {
     await openLab(page, linkTo(lab, user))
     await expectInView(page, LAPTOP, 'tabs', ['.stage .tab'])
     await expectInView(page, PHONE, 'first figure', ['.overview-system .view-pane', '.switcher'])
+    const fields = page.locator('.main-group .number-field input')
+    expect
+      .soft(await fields.evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth + 1).length))
+      .toBe(0)
     expect.soft(await findPoorTargets(page)).toEqual([])
     for (const size of [LAPTOP, HALF_SCREEN, PHONE]) {
       await expectInView(page, size, 'opening')
@@ -126,7 +130,7 @@ for (const [index, lab] of catalog.entries()) {
     await page.setViewportSize(LAPTOP)
     await page.locator('#left .play-hint').waitFor()
 
-    await page.locator('.play-hint > .button').click()
+    await page.locator('.without-switch').getByRole('switch').click()
     await page.locator('.without-account[data-kind]').waitFor()
     for (const size of [PHONE, HALF_SCREEN, LAPTOP]) {
       await expectInView(page, size, 'Without', VERDICT)

@@ -31,15 +31,20 @@ export function PlayBar({ lab, compact }: { readonly lab: AnyLab; readonly compa
   const undoButtons =
     !compact &&
     history.some(({ disabled }) => !disabled) &&
-    history.map(({ key, label, disabled, onSelect }) => (
-      <IconButton
-        key={key}
-        label={label}
-        icon={key === 'undo' ? Undo2 : Redo2}
-        disabled={disabled}
-        onClick={onSelect}
-      />
-    ))
+    history.map(({ key, label, disabled, onSelect }) =>
+      key === 'redo' && disabled ? (
+        // Redo keeps its place, so that Undo does not move under the pointer.
+        <span key={key} className="icon-button" inert />
+      ) : (
+        <IconButton
+          key={key}
+          label={label}
+          icon={key === 'undo' ? Undo2 : Redo2}
+          disabled={disabled}
+          onClick={onSelect}
+        />
+      ),
+    )
   return (
     <LabBar
       lab={lab}

@@ -79,7 +79,10 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
     action: useSession((session) =>
       stage === 'experiment' && selectExperiment(session) ? selectStepAction(session) : undefined,
     ),
-    isOpening: useSession((session) => selectExperiment(session)?.done === 0),
+    isOpening: useSession(
+      (session) =>
+        selectExperiment(session) && !session.frame?.scenario.acts.some(({ at }) => at <= session.frame!.position.time),
+    ),
     hasPeriod: useSession((session) => selectExperiment(session)?.period !== undefined),
   }
   const { action, hasPeriod, isOpening, next, text } = useHeld(live, root)
