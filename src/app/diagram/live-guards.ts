@@ -49,5 +49,7 @@ function chooseGuard({ from, group, keys, labelKey }: EdgeGraphics, highlight: H
   const progressOf = (key: string): number => guardOf(key)?.progress ?? -1
   const candidates = group.classList.contains('d-lit') ? [] : keys
   const key = candidates.reduce((best, each) => (progressOf(each) > progressOf(best) ? each : best), labelKey)
-  return { key, guard: guardOf(key) }
+  // In a population, another member's empty guard would contradict the arrow that has just fired.
+  const isMisleading = group.classList.contains('d-strong') && progressOf(key) === 0
+  return { key, guard: isMisleading ? undefined : guardOf(key) }
 }

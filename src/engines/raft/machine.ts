@@ -50,7 +50,7 @@ export const roleMachine = defineMachine({
       hasProgress: true,
       from: 'follower',
       to: 'asking',
-      label: 'after<br/>timeout',
+      label: 'on timeout',
       description:
         'The election timeout elapsed without contact from a leader. The node starts a pre-vote, and repeats ' +
         'it after each timeout.',
@@ -72,7 +72,7 @@ export const roleMachine = defineMachine({
       hasProgress: true,
       from: ['follower', 'candidate'],
       to: 'candidate',
-      label: 'after<br/>timeout',
+      label: 'on timeout',
       description: 'Without pre-vote, the node increments its term at every election timeout.',
       numbers: ['node:node', 'term'],
       message: '{node} timed out and started an election for term {term}',
@@ -160,7 +160,7 @@ export const roleMachine = defineMachine({
       hasProgress: true,
       from: 'leader',
       to: 'follower.leaderless',
-      label: 'if no quorum',
+      label: 'if isolated',
       description:
         'No majority responded for a full election timeout, so the leader steps down without changing its term.',
       numbers: ['node:node', 'term'],

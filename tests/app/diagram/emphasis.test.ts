@@ -3,6 +3,7 @@ import { formatShare } from '../../../src/app/diagram/share-labels.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { loadLabCore } from '../../../src/labs/catalog.ts'
+import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { playScenario } from '../../contract/play-session.ts'
 import { readEmphasis, watchRun } from './watched-run.ts'
 
@@ -115,6 +116,31 @@ test.each([
 ])('a member of a population in %s lights only the arrow that it took', async (lab, diagram, act, key, source) => {
   const { arrows } = (await open(lab, diagram, [{ at: 2000, do: act }])).shownAt(5500)
   expect([...arrows.keys()].filter(({ keys }) => keys.includes(key)).map(({ from }) => from)).toEqual([source])
+})
+
+test.each([
+  ['thundering-herd', 'read', 'query', 'failed', { at: 2000, set: { clients: 5000 } }, 4500],
+  ['thundering-herd', 'read', 'query', 'caution', { at: 2000, set: { clients: 5000 } }, 4200],
+  ['distributed-lock', 'life', 'acquired', 'suspect', { at: 3000, do: 'pause' }, 4000],
+  ['without-consensus', 'replica', 'oversold', 'failed', { at: 2000, set: { rate: 35 } }, 12_000],
+  ['split-brain', 'roles', 'leader', 'caution', { at: 3000, do: 'part' }, 8000],
+  ['backpressure', 'flow', 'signal', 'caution', { at: 3000, set: { slowdown: 6 } }, 8000],
+  ['autoscaling', 'machine', 'cooldown', 'failed', { at: 60_000, set: { rate: 1500 } }, 110_000],
+])('trouble in %s fills the %s diagram’s node %s as %s', async (lab, diagram, node, tone, act, time) => {
+  const { shownAt } = await open(lab, diagram, [act])
+  expect(shownAt(act.at - 1).nodes.get(node)?.tone).toBeUndefined()
+  expect(shownAt(time).nodes.get(node)).toEqual({ fill: 'solid', tone })
+})
+
+test('in a sequence, a grant is wider than the denial before it', async () => {
+  const lab = (await loadLabCore('distributed-lock'))!
+  const { marks } = readEmphasis(lab, 'acquisition', watchRun(lab, presetScenario(lab, 'acquisition')).at(8000))
+  expect(marks).toMatchObject({ grant: { width: 4 }, held: { width: 2.5 } })
+})
+
+test('an open breaker fills Fallback, although earlier calls are still ending', async () => {
+  const { nodes } = (await open('circuit-breaker', 'flow', [{ at: 3000, do: 'kill' }])).shownAt(7500)
+  expect([...nodes.keys()].filter((node) => nodes.get(node)!.fill === 'solid')).toEqual(['fallback'])
 })
 
 test('a rare outcome is not rounded away', () => {

@@ -1,10 +1,12 @@
 import { formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
+import { topLevelState } from '../../../machine/machine.ts'
 import { explainEvaluation } from '../captions/decisions.ts'
 import { readEvaluation } from '../captions/evaluation.ts'
 import { hasSharedCooldown } from '../model/config.ts'
 import { lastDecision } from '../model/decision-log.ts'
+import { isBacklogged } from '../model/transitions.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import { usesThresholds } from '../params/conditions.ts'
 import type { params, ScalingParams } from '../params/index.ts'
@@ -15,6 +17,12 @@ import { hpaHighlight } from './hpa-highlight.ts'
 import { listOtherBranches } from './policy-flow.ts'
 import { policyHighlight } from './policy-highlight.ts'
 
+/** Says why an autoscaler that waits is not a sign of health. */
+function describeTrouble(world: ScalingWorld, { metricFault }: ScalingParams): string | undefined {
+  if (isBacklogged(world)) return 'backlog'
+  return metricFault === 'gone' || metricFault === 'frozen' ? 'no data' : undefined
+}
+
 /** Highlights the anti-flapping state and names the latest action. */
 function machineHighlight(world: ScalingWorld, params: ScalingParams, now: Millis): Highlight {
   const { autoscaler, marks } = world
@@ -24,9 +32,30 @@ function machineHighlight(world: ScalingWorld, params: ScalingParams, now: Milli
   if (scaler.state === 'scalingUp' || scaler.state === 'scalingDown') notes[scaler.state] = acting
   if (scaler.state === 'stable' && findRecentAction(world, now)) notes['stable'] = `after ${acting}`
   if (scaler.state === 'stable' && isFlapping(world, now)) notes['stable'] = 'only briefly'
+  const state = topLevelState(scaler.state)
+  const trouble = (state === 'stable' || state === 'cooldown') && describeTrouble(world, params)
+  if (trouble) notes[state] = trouble
   const unreachable = hasCooldown(params, params.cooldownUp + params.cooldownDown) ? [] : ['cooldown']
-  return { current: [scaler.state], since: scaler.since, notes, unreachable, guards: scalerGuards(world, params, now) }
+  return {
+    current: [scaler.state],
+    since: scaler.since,
+    notes,
+    troubled: trouble ? { [state]: 'failed' } : {},
+    unreachable,
+    guards: scalerGuards(world, params, now),
+  }
 }
+
+type ReadHighlight = Diagram<typeof params, ScalingWorld>['highlight']
+
+/** Marks a flowchart's outcomes that change nothing, while that leaves the service in trouble. */
+const withTrouble =
+  (read: ReadHighlight, ...unchanged: readonly string[]): ReadHighlight =>
+  (world, settings, now) => {
+    const highlight = read(world, settings, now)
+    const node = highlight.current.find((key) => unchanged.includes(key))
+    return node && describeTrouble(world, settings) ? { ...highlight, troubled: { [node]: 'failed' } } : highlight
+  }
 
 type Labels = Readonly<Record<string, string>>
 
@@ -124,7 +153,7 @@ export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
   {
     key: 'decision',
     tab: 'Decision flow',
-    highlight: decisionHighlight,
+    highlight: withTrouble(decisionHighlight, 'hold'),
     labels: decisionLabels,
     omits: decisionOmits,
     // These happen between evaluations, so only captions and Why use them.
@@ -152,7 +181,7 @@ export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
   {
     key: 'hpa',
     tab: 'Kubernetes HPA in full',
-    highlight: hpaHighlight,
+    highlight: withTrouble(hpaHighlight, 'keep'),
     omits: hpaOmits,
     describeMove: describeEvaluation,
   },
@@ -169,7 +198,7 @@ export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
       cooldownUp: ['matrixWaits', 'predictiveWaits', 'scheduledWaits'],
     },
     tab: 'Selected policy',
-    highlight: policyHighlight,
+    highlight: withTrouble(policyHighlight, 'keeps', 'waits'),
     unselected: listOtherBranches,
     describeMove: describeEvaluation,
   },

@@ -26,9 +26,19 @@ const machineHighlight = (world: PressureWorld): Highlight => ({
   guards: depthGuards(world),
 })
 
-const codelHighlight = ({ queue }: PressureWorld): Highlight => ({ current: [queue.codel.state] })
+/** Marks a node while the queue signals. CoDel and the limiters learn nothing from items that are stuck in it. */
+function markPressure(world: PressureWorld, node: string): Pick<Highlight, 'troubled'> {
+  const signal = currentSignal(world)
+  return signal === 'green' ? {} : { troubled: { [node]: signal === 'red' ? 'refused' : 'caution' } }
+}
 
-function creditHighlight({ limit, limiter, producers, queue }: PressureWorld, params: PressureParams): Highlight {
+function codelHighlight(world: PressureWorld): Highlight {
+  const { state } = world.queue.codel
+  return { current: [state], ...(state === 'below' && markPressure(world, state)) }
+}
+
+function creditHighlight(world: PressureWorld, params: PressureParams): Highlight {
+  const { limit, limiter, producers, queue } = world
   const usesCredit = params.reaction === 'credit'
   const isWaiting = usesCredit && producers.some(({ demand }, index) => demand < 1 && isCompliant(params, index))
   const notes: Record<string, string> = {}
@@ -36,7 +46,8 @@ function creditHighlight({ limit, limiter, producers, queue }: PressureWorld, pa
   const max = formatNumber(currentLimit(limiter, limit))
   if (limit.limiter === 'fixed') notes['admitted'] = `${formatNumber(limiter.inFlight)} of ${max}`
   else if (limit.limiter !== 'none') notes['finished'] = `limit: ${max}`
-  return { current: isWaiting ? ['waiting'] : [], notes }
+  const gauge = limit.limiter === 'none' ? 'queue' : limit.limiter === 'fixed' ? 'admitted' : 'finished'
+  return { current: isWaiting ? ['waiting'] : [], notes, ...markPressure(world, gauge) }
 }
 
 const producerNodes = ['first', 'second', 'third'] as const
@@ -62,7 +73,7 @@ function flowHighlight(world: PressureWorld, params: PressureParams): Highlight 
   const signal = currentSignal(world)
   return {
     current: [signal],
-    troubled: signal === 'green' ? {} : { signal: signal === 'red' ? 'refused' : 'caution' },
+    ...markPressure(world, 'signal'),
     notes: {
       ...sending(world, params),
       queue: `${formatNumber(queue.fifo.size)} of ${formatNumber(effectiveCapacity(params))}`,

@@ -12,7 +12,7 @@ import { electionGuards, lockGuards } from './guards.ts'
 import { partRegistry } from './parts.ts'
 
 /** Highlights the state and holder of the first lock on the first node. */
-function lifeHighlight(world: LockWorld, { fencing, service }: LockParams): Highlight {
+function lifeHighlight(world: LockWorld, { fencing, service }: LockParams, now: Millis): Highlight {
   const isFenced = fencing !== 'none'
   const { lease: object, store, nodes } = world
   if (service === 'election') {
@@ -20,7 +20,7 @@ function lifeHighlight(world: LockWorld, { fencing, service }: LockParams): High
     return {
       current: [object.state],
       since: object.since,
-      notes: heldNote(object.state, client, isFenced ? transitions : 0),
+      ...markHolder(world, now, object.state, client, isFenced ? transitions : 0),
     }
   }
   const [node] = nodes
@@ -30,7 +30,7 @@ function lifeHighlight(world: LockWorld, { fencing, service }: LockParams): High
     return {
       current: [lock.state],
       since: lock.since,
-      notes: heldNote(lock.state, key?.client, isFenced ? key?.createRevision : 0),
+      ...markHolder(world, now, lock.state, key?.client, isFenced ? key?.createRevision : 0),
     }
   }
   const lock = lockOf(node, 0)
@@ -38,16 +38,31 @@ function lifeHighlight(world: LockWorld, { fencing, service }: LockParams): High
   return {
     current: [lock.state],
     ...(held ? { since: lock.since } : {}),
-    notes: heldNote(lock.state, held ? lock.client : undefined, isFenced ? lock.token : 0),
+    ...markHolder(world, now, lock.state, held ? lock.client : undefined, isFenced ? lock.token : 0),
   }
 }
 
 /** Names the holder, and its token if the storage checks it. */
-function heldNote(state: string, client = 0, token = 0): Readonly<Record<string, string>> {
+function markHolder(
+  { actors }: LockWorld,
+  now: Millis,
+  state: string,
+  client = 0,
+  token = 0,
+): Pick<Highlight, 'notes' | 'troubled'> {
   const parent = topLevelState(state)
-  if (client === 0 || (parent !== 'acquired' && parent !== 'extended')) return {}
+  if (client === 0 || (parent !== 'acquired' && parent !== 'extended')) return { notes: {} }
+  const holder = actors[client - 1]
+  const isDown = holder?.lock.state === 'down'
+  if (isDown || now < (holder?.pausedUntil ?? 0)) {
+    const tone = isDown ? 'failed' : 'suspect'
+    return {
+      notes: { [parent]: `client ${client}, ${isDown ? 'down' : 'paused'}` },
+      troubled: { [parent]: tone, [state]: tone },
+    }
+  }
   const by = token > 0 ? `client ${client}, token ${formatNumber(token)}` : `client ${client}`
-  return { [parent]: by }
+  return { notes: { [parent]: by } }
 }
 
 /** Labels the traced client in a sequence diagram and marks messages whose latest transmission was lost. */
@@ -204,7 +219,10 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
       sweepEvery: ['reclaims'],
     },
     tab: 'Token state machine',
-    highlight: (world, values, now) => ({ ...lifeHighlight(world, values), guards: lockGuards(world, values, now) }),
+    highlight: (world, values, now) => ({
+      ...lifeHighlight(world, values, now),
+      guards: lockGuards(world, values, now),
+    }),
     labels: machineLabels,
     omits: lifeOmits,
     describeMove: describeLock,

@@ -132,12 +132,12 @@ function checkLabels(params: HealthParams): Readonly<Record<string, string>> {
 const checkOmits = (): readonly string[] => ['exceeds', 'ignores', 'breaksOff', 'forgets']
 
 const labelFailures = (probe: string, count: number): string =>
-  `${probe}:<br/>if ${count} ${pluralize(count, 'fails', 'fail')}`
+  `${probe}<br/>if ${count} ${pluralize(count, 'fails', 'fail')}`
 
 /** Narrow labels, with which the diagram fits below the picture in a lesson. */
 const containerLabels = (values: HealthParams): Readonly<Record<string, string>> => ({
   starts: 'start',
-  startsUp: 'once<br/>started',
+  startsUp: 'startup<br/>passes',
   readies: getEnabledProbes(values).readiness ? `readiness<br/>passes ${values.readyRise}×` : 'ready',
   unreadies: labelFailures('readiness', values.readyFall),
   startupKills: labelFailures('startup', values.startupFall),

@@ -1,4 +1,4 @@
-import { formatDuration, formatNumber, pluralize } from '../../../base/units.ts'
+import { formatDuration, formatNumber, type Millis, pluralize } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { populationOf, stateOf } from '../../../engines/cache/cache.ts'
@@ -19,13 +19,24 @@ function readOmits(values: HerdParams, taken: (part: string) => boolean): readon
   ]
 }
 
+/** A stampede can be over too soon to be seen, so it stays marked for this long. */
+const STAMPEDE_NOTICE: Millis = 1500
+
 /** A stampede's queries are a small share of the reads, so their arrow alone would not show it. */
-function readHighlight({ cache, queries, reads, rules, watched }: HerdWorld): Highlight {
-  const trouble = queries.used > rules.cores ? 'failed' : cache.running[watched]! > 1 && 'caution'
+function readHighlight(world: HerdWorld, _: HerdParams, now: Millis): Highlight {
+  const { busy, cache, queries, reads, rules, trace, watched } = world
+  const hasJustEnded =
+    queries.used === 0 &&
+    busy.peak > 1 &&
+    trace.herd.size > 1 &&
+    trace.herd.filledAt <= now &&
+    now - trace.herd.filledAt < STAMPEDE_NOTICE
+  const trouble = queries.used > rules.cores ? 'failed' : (hasJustEnded || cache.running[watched]! > 1) && 'caution'
+  const query = hasJustEnded ? `${formatNumber(trace.herd.size)} just ran` : `${formatNumber(queries.used)} running`
   return {
     current: [],
     troubled: trouble ? { query: trouble } : {},
-    notes: { query: `${formatNumber(queries.used)} running`, value: formatNumber(reads.fresh + reads.waited) },
+    notes: { query, value: formatNumber(reads.fresh + reads.waited) },
   }
 }
 

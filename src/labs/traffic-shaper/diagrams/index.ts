@@ -40,7 +40,14 @@ function packetHighlight(world: ShaperWorld, values: ShaperParams, now: Millis):
 
 function schedulerHighlight(world: ShaperWorld, values: ShaperParams, now: Millis): Highlight {
   const { arrival = '', drop = '', line = '', queue = '' } = packetHighlight(world, values, now).notes ?? {}
-  return { current: [], notes: { arrival, drop, line, [selectedBranch(values) ?? 'fifo']: queue }, totals: ['drop'] }
+  const branch = selectedBranch(values) ?? 'fifo'
+  const { tone } = partRegistry.diagrams.calls.states[world.calls.state]!
+  return {
+    current: [],
+    troubled: tone === 'failed' ? { [branch]: tone } : {},
+    notes: { arrival, drop, line, [branch]: queue },
+    totals: ['drop'],
+  }
 }
 
 /** Returns the selected scheduler's own diagram, unless packets can also be held or dropped outside it. */

@@ -13,7 +13,12 @@ function replicaHighlight(world: ShopWorld, values: ShopParams): Highlight {
   if (values.shared !== 'tickets') return { current, notes: { peer } }
   const { correct, incorrect } = evaluateStrategy(world, optimisticStrategy(values), values)
   const local = `${formatCount(correct + incorrect, 'tickets')} sold`
-  return { current, notes: { peer, local, oversold: formatCount(incorrect, 'tickets') }, totals: ['oversold'] }
+  return {
+    current,
+    troubled: incorrect > 0 ? { oversold: 'failed' } : {},
+    notes: { peer, local, oversold: formatCount(incorrect, 'tickets') },
+    totals: ['oversold'],
+  }
 }
 
 const priceEdges = ['asksHomes', 'answersYes', 'answersOld', 'answersNo']
