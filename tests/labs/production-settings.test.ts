@@ -49,6 +49,7 @@ describe('trouble is not shown as health', () => {
   test.each([
     [TWO_HOLDERS, 'Client 3 **thinks** it holds the lock. In fact, client 1 holds it.'],
     [LOW_CREDIT, '**Credit is the bottleneck**: producers wait for it while the consumers are 98% idle.'],
+    ['distributed-lock?ttl=30000&acts=30000:loseRelease&at=34000', '**has not arrived**'],
     [LOST_SIGNAL, 'no green signal has reached them'],
     [`${CONSUL_WAN}&at=13000`, '11 of 12 nodes are up'],
     [SLOW_AIMD, 'AIMD raises their rate slowly'],

@@ -15,6 +15,9 @@ type LockRunState = RunState<typeof params, LockWorld>
 
 const { client: clientParts, life, storage } = partRegistry.parts
 
+/** A release that takes this much longer than the network's latency counts as missing. */
+const LATE_RELEASE: Millis = 1000
+
 const quote = ({ reason }: { readonly reason: string }): string => reason
 
 /** The events that a caption reports in their part's own words, the most harmful first. */
@@ -47,19 +50,32 @@ const gaveUp = defineCaption(
 
 /** `owner` is the client that the service lists, and `user` the one that thinks it holds the lock. 0 is nobody. */
 type Holding = Numbers<'owner' | 'user' | 'userToken' | 'pauseLeft' | 'waiting' | 'denied'> &
-  Readonly<Record<'hasSeveralLocks' | 'isOtherLock' | 'isOwnerWaiting', boolean>>
+  Readonly<Record<'hasSeveralLocks' | 'isOtherLock' | 'isOwnerWaiting' | 'isReleaseMissing', boolean>>
 
 /** The lock changes hands faster than a sentence can be read, so one kind covers every ordinary moment. */
 const holding = defineCaption(
   'holding',
-  ({ owner, user, pauseLeft }) => (user === 0 ? 'idle' : selectTone({ suspect: user !== owner || pauseLeft > 0 })),
-  ({ owner, user, userToken, pauseLeft, waiting, denied, hasSeveralLocks, isOtherLock, isOwnerWaiting }: Holding) => {
+  ({ owner, user, pauseLeft, isReleaseMissing }) =>
+    selectTone({ idle: user === 0, caution: isReleaseMissing, suspect: user > 0 && (user !== owner || pauseLeft > 0) }),
+  ({
+    owner,
+    user,
+    userToken,
+    pauseLeft,
+    waiting,
+    denied,
+    hasSeveralLocks,
+    isOtherLock,
+    isOwnerWaiting,
+    isReleaseMissing,
+  }: Holding) => {
     const first = hasSeveralLocks ? 'the first lock' : 'the lock'
     const lock = isOtherLock ? 'a lock' : first
     const queue =
       denied > 0
         ? `. Client ${denied} was denied, so it retries with backoff`
         : `, with ${waiting - Number(user === 0 && isOwnerWaiting)} waiting for a turn`
+    if (isReleaseMissing) return `The release of client ${owner} **has not arrived**, so ${lock} stays taken.`
     if (user === 0 && owner === 0) return `${capitalize(lock)} is **available**.`
     // This holds from the grant to the release, also while either is on its way.
     if (user === 0 || (user === owner && pauseLeft === 0))
@@ -128,8 +144,16 @@ function describeHolder({ latest, now, params: values, world }: LockRunState): C
       ({ lock, requestedAt }) =>
         lock.number === refusal.values.client && lock.number !== owner && requestedAt < refusal.time,
     )
+  const release = latest(clientParts.releases, life.acquires)
+  const isReleaseMissing =
+    !assumed &&
+    values.resources === 1 &&
+    release?.part === clientParts.releases &&
+    release.values.client === owner &&
+    now - release.time > LATE_RELEASE + values.latency
   const figures = {
     owner,
+    isReleaseMissing,
     user: assumed?.lock.number ?? 0,
     // A token matters only where the storage checks it.
     userToken: values.fencing === 'none' ? 0 : (assumed?.lock.token ?? 0),
