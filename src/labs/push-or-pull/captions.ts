@@ -47,7 +47,10 @@ const delivering = defineCaption(
   'delivering',
   ({ right, agents, isLagging }) => selectTone({ caution: isLagging, idle: right < agents }),
   (fleet: Fleet & Numbers<'changeRate'> & { readonly isLagging: boolean }) => {
-    return `${describeFleet(fleet)} A change reaches ${fleet.way === 'pull' ? 'each at its next poll' : 'them after the network latency'}.`
+    return (
+      `${describeFleet(fleet)} ` +
+      `A change reaches ${fleet.way === 'pull' ? 'each at its next poll' : 'them after the network latency'}.`
+    )
   },
 )
 

@@ -98,7 +98,8 @@ export const accepting = defineCaption(
   'accepting',
   ({ isHalfFull, oldestWait }) => (isHalfFull || oldestWait >= NOTABLE_WAIT ? 'caution' : 'fine'),
   ({ bottleneck, depth, heldBack, oldestWait }: Accepting) =>
-    `The queue **accepts** items and holds ${formatNumber(depth)}${oldestWait >= LONG_WAIT ? `, the oldest for ${formatDuration(Math.round(oldestWait))}` : ''}.` +
+    `The queue **accepts** items and holds ${formatNumber(depth)}` +
+    `${oldestWait >= LONG_WAIT ? `, the oldest for ${formatDuration(Math.round(oldestWait))}` : ''}.` +
     (heldBack > 0 ? ` Producers are holding back ${formatNumber(heldBack)}.` : bottlenecks[bottleneck]),
 )
 
@@ -130,7 +131,8 @@ const pressuring = defineResponse(
   'pressuring',
   'caution',
   ({ isCycling, sendRate }: Numbers<'feedbackDelay' | 'sendRate'> & { readonly isCycling: boolean }) =>
-    `**Backpressure** ${isCycling ? 'switches on and off' : 'started'}, and producers now send ${formatNumber(Math.round(sendRate * 10) / 10)} per second.`,
+    `**Backpressure** ${isCycling ? 'switches on and off' : 'started'}, ` +
+    `and producers now send ${formatNumber(Math.round(sendRate * 10) / 10)} per second.`,
 )
 
 const blocking = defineResponse('blocking', 'caution', ({ depth, outside }: Numbers<'depth' | 'outside'>) =>

@@ -11,7 +11,8 @@ const raced = defineResponse(
   'raced',
   'failed',
   ({ inFlight, permitted }: Numbers<'inFlight' | 'permitted'>) =>
-    `Without the lock, threads took the **same permit** and sent ${formatCount(inFlight, 'probes')} instead of ${formatNumber(permitted)}.`,
+    `Without the lock, threads took the **same permit** and sent ${formatCount(inFlight, 'probes')} ` +
+    `instead of ${formatNumber(permitted)}.`,
 )
 
 const tookTurns = defineResponse(

@@ -181,7 +181,9 @@ export const explanations = [
       'The service cannot tell a crashed holder from a slow one, ' +
       `so the lock stays taken until its ${describeTtl(world, owner)} expires.`,
   })),
-  explainCaption(holding, ({ owner, pauseLeft, user }, { occurrence, present: { world } }) => {
+  explainCaption(holding, ({ isReleaseMissing, owner, pauseLeft, user }, { occurrence, present: { world } }) => {
+    if (isReleaseMissing)
+      return { rule: `Without a release, the lock stays taken until its ${describeTtl(world, owner)} expires.` }
     if (user > 0 && user !== owner)
       return {
         causes: explainLockLoss(world, user),

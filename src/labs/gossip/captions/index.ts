@@ -49,9 +49,15 @@ const spreading = defineCaption(
   (figures: Progress & Round) => {
     const { obstacle, phase, roundNumber, rounds, up } = figures
     if (phase === 'complete' && figures.informedNodes < up)
-      return `The rumor reached every running node in ${formatCount(rounds, 'rounds')}, but now only ${describeShare(figures)} know it.`
+      return (
+        `The rumor reached every running node in ${formatCount(rounds, 'rounds')}, ` +
+        `but now only ${describeShare(figures)} know it.`
+      )
     if (phase !== 'complete' && obstacle !== 'none') return describeSpread(figures)
-    return `The rumor has spread to ${describeShare(figures)} nodes by round ${formatNumber(phase === 'complete' ? rounds : roundNumber)}.`
+    return (
+      `The rumor has spread to ${describeShare(figures)} nodes ` +
+      `by round ${formatNumber(phase === 'complete' ? rounds : roundNumber)}.`
+    )
   },
 )
 

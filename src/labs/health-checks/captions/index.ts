@@ -125,7 +125,8 @@ const letIn = defineCaption(
   'letIn',
   ({ isComplete }) => (isComplete ? 'fine' : 'caution'),
   (change: Change<'inRow'>) =>
-    `Pod ${hostName(change.replica)} came **into rotation** because ${describeStreak(change.inRow)} passed.${describePanicMode(change)}`,
+    `Pod ${hostName(change.replica)} came **into rotation** because ${describeStreak(change.inRow)} passed.` +
+    describePanicMode(change),
 )
 
 const returned = defineCaption(

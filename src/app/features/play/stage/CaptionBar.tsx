@@ -1,7 +1,7 @@
 import { Pause } from 'lucide-react'
 import { useContext, useEffect, useRef, useState } from 'react'
 import { readingTime } from '../../../../base/reading-time.ts'
-import { formatTimestamp } from '../../../../base/units.ts'
+import { formatEventTime } from '../../../../base/units.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import { formatStepTitle } from '../../../../contract/step.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
@@ -55,7 +55,7 @@ export function CaptionBar({ tab, withSummary = false, prefersStep = false, chil
           {heldAt !== undefined && (
             <span className="caption-time" title="The run has moved on since this time.">
               {' '}
-              ({formatTimestamp(heldAt)})
+              ({formatEventTime(heldAt)})
             </span>
           )}
         </p>
