@@ -45,11 +45,14 @@ const measureSwing = ({ lowest, highest }: Range) => ({
 
 export const jittering = defineCaption('jittering', 'caution', (range: Range) => describeRange(range, 'varied'))
 
+/** A small load can go mostly unserved although the count is within the settling tolerance. */
+const isShort = (needed: number, ready: number): boolean => needed - ready > Math.min(SETTLING_TOLERANCE, needed / 2)
+
 const adjusting = defineCaption(
   'adjusting',
-  ({ needed, ready }) => (needed - ready > SETTLING_TOLERANCE ? 'failed' : 'caution'),
+  ({ needed, ready }) => (isShort(needed, ready) ? 'failed' : 'caution'),
   ({ needed, ready }: Numbers<'needed' | 'ready'>) => {
-    if (needed - ready > SETTLING_TOLERANCE) return '**Too few** instances were ready, so requests were rejected.'
+    if (isShort(needed, ready)) return '**Too few** instances were ready, so requests were rejected.'
     if (ready - needed > SETTLING_TOLERANCE) return '**Too many** instances are ready, so some are idle.'
     return `The count has reached ${instances(needed)}, but **has not settled yet**.`
   },
@@ -86,7 +89,7 @@ export function caption({ latest, now, params, world }: LoopRunState): Caption {
     return isSwinging(world)
       ? { ...swinging({ ...range, isDelayed: hasRepeated({ now, world }) }, miss), extent: measureSwing(range) }
       : adjusting({ needed, ready }, miss)
-  if (Math.abs(needed - ready) > SETTLING_TOLERANCE) return adjusting({ needed, ready })
+  if (isShort(needed, ready) || ready - needed > SETTLING_TOLERANCE) return adjusting({ needed, ready })
   // Only a cooldown waits, so a wait as the event would credit it with any calm.
   return settled({ needed }, latest(loopEdges.lacks, loopEdges.exceeds, loopEdges.fits))
 }
