@@ -12,7 +12,7 @@ async function readCounts(sentence: Locator, pattern: RegExp): Promise<readonly 
   return [Number(first.replaceAll(',', '')), Number(second.replaceAll(',', ''))]
 }
 
-test('the README’s steps: break the backend, step, ask why, compare, recover, walk through, edit, find the catch, and share it', async ({
+test('the README’s steps: break, step, ask why, compare, recover, walk through, edit, find the catch, and share', async ({
   page,
   browser,
 }) => {

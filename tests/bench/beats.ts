@@ -40,7 +40,10 @@ function describeTruth(
       .filter(({ event }) => event === to.event)
       .slice(0, 3)
       .map(({ text }) => ` Log: ${text}.`)
-    return `- ${name}, ${formatEventTime(to.time)}. Caption: ${caption.text}${logged.join('')} Totals: ${figures.join('; ') || 'all zero'}.`
+    return (
+      `- ${name}, ${formatEventTime(to.time)}. Caption: ${caption.text}${logged.join('')} ` +
+      `Totals: ${figures.join('; ') || 'all zero'}.`
+    )
   }
   return [
     `Link: #${encodeShortLink({ scenario, position: { time: end.time, event: LAST_EVENT }, breakpoints: [] }, lab)}`,

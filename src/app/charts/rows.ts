@@ -1,7 +1,6 @@
 import type { Chart } from '../../contract/chart.ts'
-import { lines, series } from '../../contract/declare.ts'
 import { DESIGN } from '../../contract/design/design-slot.ts'
-import { isTabInactive } from '../../contract/display/layout.ts'
+import { isTabInactive, listGainCharts } from '../../contract/display/layout.ts'
 import { formatScope } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { defaults, type ParamValues } from '../../contract/param.ts'
@@ -14,7 +13,6 @@ import {
   type TimelineRows,
 } from '../../contract/timeline.ts'
 import type { Track } from '../../contract/track.ts'
-import { listChartedFigures } from '../../contract/without.ts'
 import { getMainStateMachine } from './tones.ts'
 
 /** Whose data a row reads: this run's, that of the algorithm with which it began, or that of the run beside it. */
@@ -196,19 +194,17 @@ function withOtherRun(rows: readonly TimelineRow[], { other, params }: RowContex
   })
 }
 
-/** The rows that draw a gain for the runs with and without the mechanism: its figure, and the lab's gauge if it has one. */
+/** The rows that draw a gain for the runs with and without the mechanism. */
 function listGainRows(lab: AnyLab, gain: string): readonly QuantityRow[] {
-  const figures = lab.play ? listChartedFigures(lab.play.without) : {}
-  return Object.entries({ gain, gauge: 'gauge' }).flatMap(([key, name]): QuantityRow[] => {
-    const probe = `without.${name}`
-    if (!figures[probe]) return []
-    const { label: title, unit } = figures[probe]
-    const chart = lines(key, title, unit ? 's' : '', 'Nothing to compare yet.', [series(probe, 'with')], {
-      floor: unit ? 100 : 2,
-    })
-    const common = { kind: 'chart', role: 'result', source: 'own', peer: 'other', peerName: 'without' } as const
-    return [{ ...common, id: key, key, title, chart, isGain: true }]
-  })
+  const common = { kind: 'chart', role: 'result', source: 'own', peer: 'other', peerName: 'without' } as const
+  return listGainCharts(lab, gain).map((chart) => ({
+    ...common,
+    id: chart.key,
+    key: chart.key,
+    title: chart.title,
+    chart,
+    isGain: true,
+  }))
 }
 
 /**

@@ -72,7 +72,7 @@ function findEcho({ action, sightings }: Phase, firsts: ReadonlySet<Sighting>): 
     : undefined
 }
 
-/** Keeps the first sighting of each rule, and the echoes. All are news again if the system recovered and was disturbed once more. */
+/** Keeps the first sighting of each rule, and the echoes. All are news again after a recovery and another fault. */
 function foldRepeats(steps: readonly Step[]): readonly Step[] {
   const ranks = new Set<number>()
   const firsts = new Set<Sighting>()
@@ -104,7 +104,7 @@ function joinActions(
   return undefined
 }
 
-/** Picks the action that says least: a use between a control's first and last, a change of the mechanism, or the second oldest. */
+/** Picks the action that says least: a use between a control's first and last, tuning, or the second oldest. */
 function findSpareAction(actions: readonly Action[]): Action | undefined {
   const isBetween = ({ control }: Action, index: number): boolean =>
     [actions.slice(0, index), actions.slice(index + 1)].every((side) => side.some((each) => each.control === control))

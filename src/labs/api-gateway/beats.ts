@@ -102,7 +102,10 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
         return (
           index >= 0 && [
             `The gateway ejected backend ${index + 1}.`,
-            `Backend ${index + 1} failed too often because of ${ejectionCauses[world.backends[index]!.lastFailure]}, so ${guard === 'breaker' ? 'its circuit breaker' : 'the gateway'} **ejected** it: requests avoid it for a while.`,
+            `Backend ${index + 1} failed too often because of ` +
+              `${ejectionCauses[world.backends[index]!.lastFailure]}, ` +
+              `so ${guard === 'breaker' ? 'its circuit breaker' : 'the gateway'} **ejected** it: ` +
+              'requests avoid it for a while.',
             `backend${index + 1}`,
           ]
         )
@@ -124,19 +127,22 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
         (run) =>
           rise(run, ({ attempts, firstAttempts }) => attempts - firstAttempts) > 0 && [
             'The gateway retried a request.',
-            'An attempt at one backend failed, so the gateway **retried** the request on another. If that works, the user sees no error.',
+            'An attempt at one backend failed, so the gateway **retried** the request on another. ' +
+              'If that works, the user sees no error.',
           ],
       ),
       onEvent([users.slows], { role: 'harm', object: 'backends' }, ({ slow }, { world }) => [
         'Requests became slow.',
-        `${formatPercent(slow)} of recent legitimate requests were **slow**.${countQueuedAttempts(world) > 0 ? ' Requests are queueing at the backends, waiting for a free worker.' : ''}`,
+        `${formatPercent(slow)} of recent legitimate requests were **slow**.` +
+          (countQueuedAttempts(world) > 0 ? ' Requests are queueing at the backends, waiting for a free worker.' : ''),
       ]),
       onState(
         { after: 'ejected', role: 'recovery', object: 'backends' },
         (run) =>
           countEjected(run) === 0 && [
             'Every backend is back in use.',
-            `${run.params.guard === 'breaker' ? 'Test requests succeeded' : 'The ejection has ended'}, so **every backend is back in use**.`,
+            `${run.params.guard === 'breaker' ? 'Test requests succeeded' : 'The ejection has ended'}, ` +
+              'so **every backend is back in use**.',
           ],
       ),
     ],

@@ -40,7 +40,8 @@ const onScaling = (isUp: boolean) =>
       return (
         (isUp ? desired > current : desired < current) && [
           `The autoscaler scaled ${direction}.`,
-          `${describeReading(run, isUp)}, so the autoscaler **scaled ${direction}** from ${current} to ${formatCount(desired, 'instances')}. ${isUp ? 'New ones take time to start.' : 'That saves money.'}`,
+          `${describeReading(run, isUp)}, so the autoscaler **scaled ${direction}** from ${current} to ` +
+            `${formatCount(desired, 'instances')}. ${isUp ? 'New ones take time to start.' : 'That saves money.'}`,
         ]
       )
     },
@@ -64,7 +65,8 @@ function standing(run: Run): Standing {
     return [
       'failed',
       'The service has not caught up.',
-      `The service has **not caught up** with the load. ${fleet}${serving >= maxInstances ? ', the maximum' : coming}. ${failed > 0 ? `${formatCount(failed, 'requests')} failed.` : ''}`.trim(),
+      `The service has **not caught up** with the load. ${fleet}${serving >= maxInstances ? ', the maximum' : coming}.` +
+        (failed > 0 ? ` ${formatCount(failed, 'requests')} failed.` : ''),
       'instances',
     ]
   if (crashRate > 0)
@@ -125,7 +127,8 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
     object: 'autoscaler',
     purpose: () => [
       'The autoscaler watches the load.',
-      'An **autoscaler** adds or removes instances when its policy calls for it. It checks only at intervals, so it reacts with a delay.',
+      'An **autoscaler** adds or removes instances when its policy calls for it. ' +
+        'It checks only at intervals, so it reacts with a delay.',
     ],
     rules: [
       onScaling(true),
@@ -149,7 +152,8 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
         const { ready, warming } = readService(run)
         return [
           'A crash reduced capacity.',
-          `A **crash** left ${formatCount(ready + warming, 'instances')} to carry the whole load. Replacements start automatically, but that takes time.`,
+          `A **crash** left ${formatCount(ready + warming, 'instances')} to carry the whole load. ` +
+            'Replacements start automatically, but that takes time.',
         ]
       }),
       onCaption(flapping, { role: 'harm', row: 'response' }, () => [
@@ -171,7 +175,13 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
         (run) =>
           isFailing(run) && [
             'Requests began to fail.',
-            `Requests **fail**, because ${run.world.traffic.refused > run.before.traffic.refused ? 'the queue is full' : 'they wait so long that users give up'}. There are too few running instances.`,
+            'Requests **fail**, ' +
+              'because ' +
+              (run.world.traffic.refused > run.before.traffic.refused
+                ? 'the queue is full'
+                : 'they wait so long that users give up') +
+              '. ' +
+              'There are too few running instances.',
           ],
       ),
       onEvent([machine.exceeds], { after: 'up', role: 'response', isDetail: true }, (_, run) => {
@@ -180,7 +190,8 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
           desired > current &&
           run.since(machine.exceeds) > 1 && [
             'The autoscaler scaled up again.',
-            `${describeReading(run, true)}, so the autoscaler **scaled up again**, to ${formatCount(desired, 'instances')}. It closes the gap in steps.`,
+            `${describeReading(run, true)}, so the autoscaler **scaled up again**, ` +
+              `to ${formatCount(desired, 'instances')}. It closes the gap in steps.`,
           ]
         )
       }),

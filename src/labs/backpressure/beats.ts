@@ -115,7 +115,8 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
     object: 'queue',
     purpose: () => [
       'The queue absorbs the load.',
-      'Items wait in a queue for the consumer. **Backpressure**, which slows the producers, is needed only when too many pile up.',
+      'Items wait in a queue for the consumer. ' +
+        '**Backpressure**, which slows the producers, is needed only when too many pile up.',
     ],
     rules: [
       onEvent(
@@ -124,7 +125,8 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
         ({ depth }, run) =>
           reactionOf(run) !== undefined && [
             'The queue asked producers to slow down.',
-            `At ${formatCount(depth, 'items')}, the queue crossed its warning level, the high watermark. It applies **backpressure**: a signal that asks producers to slow down.`,
+            `At ${formatCount(depth, 'items')}, the queue crossed its warning level, the high watermark. ` +
+              'It applies **backpressure**: a signal that asks producers to slow down.',
           ],
       ),
       onEvent([flow.loses], { role: 'harm', object: 'lost' }, (_, { world }) => [
@@ -154,7 +156,8 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
           ({ layer, obeys }) =>
             layer === key && [
               `The ${name} buffer filled.`,
-              `The ${name} buffer has filled, so it applies **backpressure**: it asks the stage before it to wait.${obeys ? ' Items now pile up there.' : ''}`,
+              `The ${name} buffer has filled, so it applies **backpressure**: ` +
+                `it asks the stage before it to wait.${obeys ? ' Items now pile up there.' : ''}`,
             ],
         ),
       ),
@@ -164,7 +167,8 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
           run.params.reaction === 'credit' &&
           run.world.producers.every(({ demand }) => demand < 1) && [
             'The producers ran out of credit.',
-            'Producers need a **credit** for each item, and have used them all. They must wait until the consumer catches up and grants more.',
+            'Producers need a **credit** for each item, and have used them all. ' +
+              'They must wait until the consumer catches up and grants more.',
           ],
       ),
       onEvent(
@@ -178,7 +182,8 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
       ),
       onEvent([machine.relaxes], { after: 'signalled', role: 'recovery', row: 'signal' }, ({ depth }) => [
         'Backpressure ended.',
-        `The queue is down to ${formatCount(depth, 'items')}, so **backpressure ends**. It signals the producers that they may speed up again.`,
+        `The queue is down to ${formatCount(depth, 'items')}, so **backpressure ends**. ` +
+          'It signals the producers that they may speed up again.',
       ]),
       onState(
         { role: 'harm', row: 'signal', isDetail: true },
@@ -188,7 +193,11 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
           (isStopped(run) || isOverloaded(run)) &&
           depthOf(run) > run.before.queue.fifo.size + 3 && [
             'Items piled up.',
-            `${isStopped(run) ? 'Items keep arriving and none is served' : 'Items arrive faster than the consumer serves them'}, so they **pile up** in the queue. Each new item waits longer.`,
+            (isStopped(run)
+              ? 'Items keep arriving and none is served'
+              : 'Items arrive faster than the consumer serves them') +
+              ', ' +
+              'so they **pile up** in the queue. Each new item waits longer.',
           ],
       ),
     ],

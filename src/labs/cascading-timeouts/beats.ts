@@ -84,7 +84,8 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
         { key: 'abandoned', role: 'harm', object: 'callers', row: 'signal' },
         (_, run) => [
           'A caller gave up.',
-          `A call was still ${run.last(call.forsakenInLine) === run.now ? 'queued' : 'running'} at ${nameOf(run)} when a caller **timed out** and stopped waiting. Nobody needs its result any more.`,
+          `A call was still ${run.last(call.forsakenInLine) === run.now ? 'queued' : 'running'} at ` +
+            `${nameOf(run)} when a caller **timed out** and stopped waiting. Nobody needs its result any more.`,
         ],
       ),
       onEvent([call.cancelled], { role: 'response' }, (_, run) => [
@@ -96,7 +97,8 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
         ({ before, world }) =>
           world.stats.deadlineRejectedAt > (before.stats.deadlineRejectedAt || 0) && [
             'A hopeless call was rejected.',
-            'A call had too little time left before its **deadline**, so it was rejected unstarted. That keeps workers for calls that can still succeed.',
+            'A call had too little time left before its **deadline**, so it was rejected unstarted. ' +
+              'That keeps workers for calls that can still succeed.',
           ],
       ),
       onEvent(
@@ -105,7 +107,8 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
         (_, run) =>
           !run.world.rules.cancels && [
             'Work was wasted.',
-            `Nobody told ${nameOf(run)} that the caller had given up, so it **wastes** a worker’s time on a result that nobody will read.`,
+            `Nobody told ${nameOf(run)} that the caller had given up, ` +
+              'so it **wastes** a worker’s time on a result that nobody will read.',
           ],
       ),
       onState(
@@ -122,7 +125,8 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
           queueOf(run) > 1 &&
           !run.follows('abandoned') && [
             'Calls queued at C.',
-            `${run.params.service === 'stopped' ? 'C takes no calls' : 'All of C’s workers are busy'}, so calls **queue**. The services before it wait too, while their timeouts run.`,
+            `${run.params.service === 'stopped' ? 'C takes no calls' : 'All of C’s workers are busy'}, ` +
+              'so calls **queue**. The services before it wait too, while their timeouts run.',
           ],
       ),
     ],

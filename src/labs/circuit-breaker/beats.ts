@@ -44,7 +44,8 @@ function standing(run: Run): Standing {
     return [
       'failed',
       'The backend cannot keep up.',
-      'More calls arrive than the backend can serve. It is **overloaded** whenever the breaker closes, and callers are rejected whenever it opens.',
+      'More calls arrive than the backend can serve. ' +
+        'It is **overloaded** whenever the breaker closes, and callers are rejected whenever it opens.',
       'backend',
     ]
   if (audit.state === 'forcedOpen')
@@ -57,13 +58,15 @@ function standing(run: Run): Standing {
     return [
       'caution',
       'The breaker is testing the backend.',
-      `The breaker is **half-open**: only test calls, called probes, reach the backend${backend === 'down' ? ', which is still down' : ''}. Other callers are rejected until the probes succeed.`,
+      'The breaker is **half-open**: only test calls, called probes, reach the backend' +
+        `${backend === 'down' ? ', which is still down' : ''}. Other callers are rejected until the probes succeed.`,
     ]
   if (audit.state === 'open')
     return [
       'failed',
       'Callers are still rejected.',
-      `The breaker is **open**${backend === 'down' ? ', and the backend is still down' : ''}. Callers get ${rejection(run)} at once, until test calls succeed.`,
+      `The breaker is **open**${backend === 'down' ? ', and the backend is still down' : ''}. ` +
+        `Callers get ${rejection(run)} at once, until test calls succeed.`,
     ]
   const state = audit.state === 'disabled' ? 'The breaker is **disabled**' : 'The breaker is **closed**'
   if (backend === 'down')
@@ -76,7 +79,9 @@ function standing(run: Run): Standing {
     return [
       'caution',
       'Some calls are failing.',
-      `Some calls have just failed. ${state}${audit.state === 'closed' ? ', because it has not counted enough failures to open' : ''}. Every call goes to the backend.`,
+      'Some calls have just failed. ' +
+        `${state}${audit.state === 'closed' ? ', because it has not counted enough failures to open' : ''}. ` +
+        'Every call goes to the backend.',
     ]
   if (arrivalRate * serviceTime > 1000 * workers)
     return [
@@ -175,7 +180,8 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
           run.since(machine.closes) > 0 &&
           run.shows(overloadCycle) && [
             'The overload came back.',
-            'Once the breaker closed, the full load overwhelmed the backend again, so it **opened again**. A breaker cannot add capacity.',
+            'Once the breaker closed, the full load overwhelmed the backend again, so it **opened again**. ' +
+              'A breaker cannot add capacity.',
           ],
       ),
       onCaption(probeHangs, { role: 'harm' }, () => [
@@ -184,11 +190,21 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
       ]),
       onEvent([machine.reopens], { role: 'response' }, ({ wait }, run) => [
         'The breaker tried again, and reopened.',
-        `The breaker let a test call through. ${run.last(flow.probeFails) === run.now && !run.params.slow && run.world.failedAt === run.now ? `It failed ${because(run)}` : 'The test did not pass'}, so the breaker **reopened** for ${formatDuration(Math.round(wait))}.`,
+        'The breaker let a test call through. ' +
+          (run.last(flow.probeFails) === run.now && !run.params.slow && run.world.failedAt === run.now
+            ? `It failed ${because(run)}`
+            : 'The test did not pass') +
+          ', ' +
+          `so the breaker **reopened** for ${formatDuration(Math.round(wait))}.`,
       ]),
       onEvent([machine.givesUp, machine.presumes], { role: 'response' }, (_, { world }) => [
         'The test took too long.',
-        `The test calls gave no verdict in time, so the breaker ${world.audit.state === 'open' ? '**reopened**, and keeps rejecting calls' : '**closed**, and lets every call through'}.`,
+        'The test calls gave no verdict in time, ' +
+          'so the breaker ' +
+          (world.audit.state === 'open'
+            ? '**reopened**, and keeps rejecting calls'
+            : '**closed**, and lets every call through') +
+          '.',
       ]),
       onEvent(
         [machine.halfOpens],
@@ -196,7 +212,8 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
         ({ wait }, run) =>
           !isFaulty(run) && [
             'The breaker tried again.',
-            `After waiting ${formatDuration(Math.round(wait))}, the breaker is **half-open**: it lets test calls, called probes, through to see whether the backend has recovered.`,
+            `After waiting ${formatDuration(Math.round(wait))}, the breaker is **half-open**: ` +
+              'it lets test calls, called probes, through to see whether the backend has recovered.',
           ],
       ),
     ],

@@ -53,7 +53,12 @@ function standing(run: Run): Standing {
     return [
       isCalm(run.caption()) ? 'fine' : 'caution',
       'One version serves everyone.',
-      `${run.since(machine.completes) > 0 ? 'A new version was **promoted**, and' : 'No release is under way, and the **stable version**'} gets all traffic. ${losses}`,
+      (run.since(machine.completes) > 0
+        ? 'A new version was **promoted**, and'
+        : 'No release is under way, and the **stable version**') +
+        ' ' +
+        'gets all traffic. ' +
+        losses,
       'traffic',
     ]
   return [
@@ -85,7 +90,8 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
     object: 'controller',
     purpose: () => [
       'The controller runs the release.',
-      'The **controller** moves traffic from the old version to the new one. A fault in the new version shows only once it gets requests.',
+      'The **controller** moves traffic from the old version to the new one. ' +
+        'A fault in the new version shows only once it gets requests.',
     ],
     rules: [
       onEvent(
@@ -93,7 +99,8 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
         { key: 'rolledBack', role: 'response' },
         (_, run) => [
           'The controller rolled the release back.',
-          `The new version is **rolled back**, because ${describeRollbackCause(readRollbackCause(run))}. Traffic returns to the old version.`,
+          `The new version is **rolled back**, because ${describeRollbackCause(readRollbackCause(run))}. ` +
+            'Traffic returns to the old version.',
         ],
       ),
       onState(
@@ -104,7 +111,8 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
           shareOf(run) > 0 &&
           run.world.calls.failed > run.before.calls.failed && [
             'Users got errors.',
-            `Version 2 gets ${formatPercent(shareOf(run))} of the traffic, and **returns errors** to some of those users.${shareOf(run) < 1 ? ' The rest still use the old version.' : ''}`,
+            `Version 2 gets ${formatPercent(shareOf(run))} of the traffic, and **returns errors** ` +
+              `to some of those users.${shareOf(run) < 1 ? ' The rest still use the old version.' : ''}`,
           ],
       ),
       onState(
@@ -121,7 +129,11 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
         (_, run) =>
           isFaulty(run) && [
             'A faulty version was promoted.',
-            `${run.params.strategy === 'rolling' || run.params.strategy === 'recreate' ? 'This strategy never checks for errors' : 'No check stopped the release'}, so the **faulty version became the stable one**. All users are exposed to it.`,
+            (run.params.strategy === 'rolling' || run.params.strategy === 'recreate'
+              ? 'This strategy never checks for errors'
+              : 'No check stopped the release') +
+              ', ' +
+              'so the **faulty version became the stable one**. All users are exposed to it.',
           ],
       ),
       onCaption(staleEndpoints, { role: 'harm', object: 'traffic' }, () => [
@@ -134,7 +146,8 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
       ]),
       onEvent([judge.bad], { role: 'response', object: 'checks', row: 'signal' }, ({ answers, failed }) => [
         'A check of the new version failed.',
-        `The controller checks the new version regularly. ${formatNumber(failed)} of its ${formatCount(answers, 'requests')} failed, which is too many, so this **check fails**.`,
+        `The controller checks the new version regularly. ${formatNumber(failed)} of its ` +
+          `${formatCount(answers, 'requests')} failed, which is too many, so this **check fails**.`,
       ]),
       onEvent(
         [machine.completes],

@@ -43,7 +43,8 @@ function standing(run: Run): Standing {
     return [
       'failed',
       'The data may be corrupt.',
-      `The storage has **accepted ${formatCount(conflicts, 'stale writes')}**, made after the writer had lost the lock. The lock did not protect the data.`,
+      `The storage has **accepted ${formatCount(conflicts, 'stale writes')}**, ` +
+        'made after the writer had lost the lock. The lock did not protect the data.',
       'storage',
     ]
   const rejected = run.since(storage.rejects)
@@ -147,14 +148,16 @@ export const beats: LabBeats<typeof params, LockWorld> = {
     rules: [
       onEvent([storage.conflicts], { role: 'harm', object: 'storage' }, ({ client, holder }) => [
         'The storage accepted a stale write.',
-        `Client ${client} wrote after the lock had passed to client ${holder}. The storage **accepted** this stale write, which can overwrite newer data.`,
+        `Client ${client} wrote after the lock had passed to client ${holder}. ` +
+          'The storage **accepted** this stale write, which can overwrite newer data.',
       ]),
       onEvent(
         [storage.rejects],
         { role: 'response', object: 'storage', row: 'result' },
         ({ client, highest, token }) => [
           'The storage rejected a stale write.',
-          `Client ${client} wrote after losing the lock. Its fencing token was ${token}, but grants have reached ${highest}, so the storage **rejected** the write.`,
+          `Client ${client} wrote after losing the lock. Its fencing token was ${token}, ` +
+            `but grants have reached ${highest}, so the storage **rejected** the write.`,
         ],
       ),
       onExpiry(false),
@@ -166,13 +169,15 @@ export const beats: LabBeats<typeof params, LockWorld> = {
           run.params.service !== 'election' &&
           !run.world.groundTruth.holder.includes(client) && [
             'The crash blocked no lock.',
-            `The crash hit client ${client}, which did **not hold** the lock at that moment. It abandons its work, and the others carry on.`,
+            `The crash hit client ${client}, which did **not hold** the lock at that moment. ` +
+              'It abandons its work, and the others carry on.',
             `client-${client}`,
           ],
       ),
       onEvent([life.snatches], { role: 'harm' }, ({ client, holder }) => [
         'The wrong client freed the lock.',
-        `A **late release** from client ${client} freed the lock of client ${holder}, because the service does not check who owns it.`,
+        `A **late release** from client ${client} freed the lock of client ${holder}, ` +
+          'because the service does not check who owns it.',
       ]),
       onEvent([life.forgets], { key: 'expired', role: 'harm' }, ({ client }) => [
         'The service forgot the lock.',
@@ -196,7 +201,8 @@ export const beats: LabBeats<typeof params, LockWorld> = {
       ]),
       onEvent([clients.givesUp], { role: 'harm', row: 'response' }, ({ client, waited }) => [
         'A client gave up.',
-        `Client ${client} waited ${formatRoundedDuration(waited)} without getting the lock, and **gave up**. Its work was not done.`,
+        `Client ${client} waited ${formatRoundedDuration(waited)} without getting the lock, and **gave up**. ` +
+          'Its work was not done.',
         `client-${client}`,
       ]),
       onState(
@@ -205,7 +211,8 @@ export const beats: LabBeats<typeof params, LockWorld> = {
           isOrphaned(run) &&
           holderOf(run) > 0 && [
             'A crashed client holds the lock.',
-            `Client ${holderOf(run)} crashed **without releasing** the lock. The lock service cannot tell, so everyone else must wait until the lock expires.`,
+            `Client ${holderOf(run)} crashed **without releasing** the lock. ` +
+              'The lock service cannot tell, so everyone else must wait until the lock expires.',
           ],
       ),
       onState(
@@ -213,7 +220,8 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         (run) =>
           isPaused(run, holderOf(run)) && [
             'The holder froze.',
-            `Client ${holderOf(run)} is **paused** while it holds the lock. The lock has a time limit, which keeps running while the others must wait.`,
+            `Client ${holderOf(run)} is **paused** while it holds the lock. ` +
+              'The lock has a time limit, which keeps running while the others must wait.',
             `client-${holderOf(run)}`,
           ],
       ),
@@ -223,7 +231,10 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         ({ client, token }, run) =>
           holderOf(run) === client && [
             `Client ${client} got the lock.`,
-            `Client ${client} **got the lock**, so work continues.${run.params.fencing === 'none' ? '' : ` Each grant has a higher number, called a fencing token. This one is ${token}.`}`,
+            `Client ${client} **got the lock**, so work continues.` +
+              (run.params.fencing === 'none'
+                ? ''
+                : ` Each grant has a higher number, called a fencing token. This one is ${token}.`),
             `client-${client}`,
           ],
       ),
@@ -233,7 +244,8 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         ({ client }, run) =>
           run.params.workTime > run.params.ttl && [
             'The holder renewed its lock.',
-            `The work takes longer than the lock lasts, so client ${client} keeps **renewing** it with heartbeats. Nobody else can have it meanwhile.`,
+            'The work takes longer than the lock lasts, ' +
+              `so client ${client} keeps **renewing** it with heartbeats. Nobody else can have it meanwhile.`,
           ],
       ),
     ],

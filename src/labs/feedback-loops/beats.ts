@@ -67,7 +67,8 @@ function standing(run: Run): Standing {
     return [
       'caution',
       'The service is still behind.',
-      `The service has **not recovered yet**. Its queue holds ${formatRoundedDuration(backlogSeconds(world) * 1000)} of work. ${losses}`,
+      'The service has **not recovered yet**. ' +
+        `Its queue holds ${formatRoundedDuration(backlogSeconds(world) * 1000)} of work. ${losses}`,
     ]
   if (run.isRecent(call.holds))
     return [
@@ -107,11 +108,13 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
       ]),
       onEvent([call.holds], { role: 'response', object: 'clients' }, () => [
         'Clients held back.',
-        'Recent attempts failed or were slow, so clients **throttle** themselves: they drop some requests unsent. That takes load off the service.',
+        'Recent attempts failed or were slow, so clients **throttle** themselves: ' +
+          'they drop some requests unsent. That takes load off the service.',
       ]),
       onEvent([condition.strains], { role: 'harm', row: 'signal' }, ({ work }, run) => [
         'The queue grew.',
-        `Attempts arrive faster than they are served, so the **queue** holds ${formatRoundedDuration(work)} of work. Clients wait only ${formatDuration(run.params.timeout)} for a response.`,
+        `Attempts arrive faster than they are served, so the **queue** holds ${formatRoundedDuration(work)} ` +
+          `of work. Clients wait only ${formatDuration(run.params.timeout)} for a response.`,
       ]),
       onState(
         { role: 'harm', object: 'attempts', row: 'response' },
@@ -120,7 +123,8 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
           run.isRecent(call.expires) &&
           isKeptBusyByRetries(run) && [
             'Retries fed the overload.',
-            'Retries lengthen the queue, so more attempts time out, which causes more retries. This **positive feedback loop** prolongs the overload.',
+            'Retries lengthen the queue, so more attempts time out, which causes more retries. ' +
+              'This **positive feedback loop** prolongs the overload.',
           ],
       ),
       onState(
@@ -130,16 +134,19 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
           (capacity > NOMINAL_CAPACITY
             ? [
                 'The service added capacity.',
-                'The queue made the service **add capacity**, which drains the queue faster. This is negative feedback: it counters the problem.',
+                'The queue made the service **add capacity**, which drains the queue faster. ' +
+                  'This is negative feedback: it counters the problem.',
               ]
             : [
                 'The service lost capacity.',
-                'The queue made the service **lose capacity**, so the queue drains more slowly. This is positive feedback: it worsens the problem.',
+                'The queue made the service **lose capacity**, so the queue drains more slowly. ' +
+                  'This is positive feedback: it worsens the problem.',
               ]),
       ),
       onEvent([condition.collapses], { role: 'harm', object: 'failed' }, ({ answered }, run) => [
         'Most requests stopped succeeding.',
-        `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded.${explainCollapse(run)}`,
+        `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded.` +
+          explainCollapse(run),
       ]),
       onEvent([call.leaves], { role: 'harm', object: 'failed', isDetail: true }, () => [
         'A client gave up.',

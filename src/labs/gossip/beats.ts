@@ -27,7 +27,8 @@ const onVerdict = (isRight: boolean) =>
     ({ member, observer }, run) =>
       isDown(run, member) === isRight && [
         isRight ? `Node n${member} was declared dead.` : 'A running node was declared dead.',
-        `Node n${member} was not heard from in time, so n${observer} marks it **dead**. ${isRight ? 'That is correct: it is down.' : 'In fact it is running, but silence looks like a crash.'}`,
+        `Node n${member} was not heard from in time, so n${observer} marks it **dead**. ` +
+          (isRight ? 'That is correct: it is down.' : 'In fact it is running, but silence looks like a crash.'),
         `n${member}`,
       ],
   )
@@ -37,7 +38,8 @@ function standing(run: Run): Standing {
   const [alive = 0] = stats.stateCounts
   const reach =
     number > 0
-      ? ` The newest rumor has reached ${spread.informed} of ${formatCount(replicas.up, 'running nodes')}${countMissing(run) > 0 && !hasStopped(run) ? ' so far' : ''}.`
+      ? ` The newest rumor has reached ${spread.informed} of ${formatCount(replicas.up, 'running nodes')}` +
+        `${countMissing(run) > 0 && !hasStopped(run) ? ' so far' : ''}.`
       : ''
   const say = (tone: Standing[0], title: string, text: string): Standing => [tone, title, text + reach]
   if (replicas.partitioned)
@@ -56,7 +58,8 @@ function standing(run: Run): Standing {
     return say(
       'caution',
       'Some views are wrong.',
-      `${run.params.loss > 0 ? 'With messages being lost,' : 'Node'} n${stats.observer} does **not count every running node** as alive.`,
+      `${run.params.loss > 0 ? 'With messages being lost,' : 'Node'} n` +
+        `${stats.observer} does **not count every running node** as alive.`,
     )
   if (run.params.loss > 0)
     return say(
@@ -148,12 +151,14 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
       ),
       onEvent([members.rejoins, members.beats], { role: 'recovery', row: 'signal' }, ({ member, observer }) => [
         `Node n${member} counts as alive again.`,
-        `Fresh news from n${member} reached n${observer}, which marks it **alive** again. Newer information replaces the old verdict.`,
+        `Fresh news from n${member} reached n${observer}, which marks it **alive** again. ` +
+          'Newer information replaces the old verdict.',
         `n${member}`,
       ]),
       onEvent([suspects, quiets], { key: 'suspected', role: 'response', row: 'signal' }, ({ member, observer }) => [
         `Node n${member} came under suspicion.`,
-        `Nodes check on each other, and n${member} was not heard from. So n${observer} **suspects** it, but gives it time to prove that it is alive.`,
+        `Nodes check on each other, and n${member} was not heard from. ` +
+          `So n${observer} **suspects** it, but gives it time to prove that it is alive.`,
         `n${member}`,
       ]),
       onState(
@@ -163,7 +168,8 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
           hasStopped(run) &&
           run.since(rumor.tires) > 0 && [
             'A rumor died out early.',
-            `Nodes repeat a rumor only for a while. All have stopped, so this one **missed ${formatCount(countMissing(run), 'nodes')}**.`,
+            'Nodes repeat a rumor only for a while. ' +
+              `All have stopped, so this one **missed ${formatCount(countMissing(run), 'nodes')}**.`,
           ],
       ),
       onEvent(
@@ -187,7 +193,8 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
           countMissing(run) === 0 &&
           isLostBy(run, 'loss') && [
             'A rumor got through anyway.',
-            'The rumor **reached every running node** despite the losses. Many nodes pass it on, so another message makes up for a lost one.',
+            'The rumor **reached every running node** despite the losses. ' +
+              'Many nodes pass it on, so another message makes up for a lost one.',
           ],
       ),
       onEvent(
@@ -196,7 +203,8 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
         ({ member, state }) =>
           memberStates[state] === 'dead' && [
             'The verdict spread.',
-            `A peer’s report that n${member} is dead **updates** another node’s list of members. So the verdict spreads, without every node having to check.`,
+            `A peer’s report that n${member} is dead **updates** another node’s list of members. ` +
+              'So the verdict spreads, without every node having to check.',
           ],
       ),
       onEvent(
@@ -206,7 +214,8 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
           memberStates[state] === 'alive' &&
           run.follows('declared') && [
             'The newer entry won.',
-            `A peer reports n${member} as alive, at version ${version}. When nodes merge their lists of members, the **higher version wins**.`,
+            `A peer reports n${member} as alive, at version ${version}. ` +
+              'When nodes merge their lists of members, the **higher version wins**.',
           ],
       ),
     ],

@@ -31,7 +31,9 @@ const conditions = {
 
 function because(failure: Failure | undefined): string {
   if (!failure) return ''
-  return ` because ${'dependency' in failure ? `the ${dependencyNames[failure.dependency]} was ${failure.reason}` : conditions[failure.reason]}`
+  return 'dependency' in failure
+    ? ` because the ${dependencyNames[failure.dependency]} was ${failure.reason}`
+    : ` because ${conditions[failure.reason]}`
 }
 
 const countFailed = ({ totals }: Run['world']): number => totals.dependency + totals.refused + totals.replica
@@ -44,7 +46,8 @@ const onRemoval = (isDependency: boolean) =>
     return (
       (failure !== undefined && 'dependency' in failure) === isDependency && [
         'A pod was taken out of rotation.',
-        `Pod ${hostName(replica)} failed its ${probes}${because(failure)}. It is **out of rotation**${run.params.panicThreshold > 0 ? '' : ', and gets no requests'}.`,
+        `Pod ${hostName(replica)} failed its ${probes}${because(failure)}. ` +
+          `It is **out of rotation**${run.params.panicThreshold > 0 ? '' : ', and gets no requests'}.`,
         hostName(replica),
       ]
     )
@@ -124,7 +127,8 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
       onRemoval(true),
       onEvent([flow.kills], { role: 'response' }, ({ replica }, { world }) => [
         'Kubernetes is restarting a pod.',
-        `Pod ${hostName(replica)} kept failing its health tests${because(world.replicas[replica]!.restartCause)}. Kubernetes takes it for dead, and **kills it** for a restart.`,
+        `Pod ${hostName(replica)} kept failing its health tests${because(world.replicas[replica]!.restartCause)}` +
+          '. Kubernetes takes it for dead, and **kills it** for a restart.',
         hostName(replica),
       ]),
       onState({ role: 'harm', object: 'failed' }, ({ before, world }) => {
@@ -139,12 +143,14 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
       }),
       onEvent([flow.ejects], { role: 'response' }, ({ errors, replica }) => [
         'The load balancer ejected a pod.',
-        `Pod ${hostName(replica)} failed ${formatCount(errors, 'requests')} in a row, so the load balancer **ejected** it: it avoids that pod for a while.`,
+        `Pod ${hostName(replica)} failed ${formatCount(errors, 'requests')} in a row, ` +
+          'so the load balancer **ejected** it: it avoids that pod for a while.',
         hostName(replica),
       ]),
       onEvent([flow.panics], { role: 'response', object: 'balancer' }, () => [
         'The load balancer panicked.',
-        'Too few pods look healthy, so the load balancer enters **panic mode**: it ignores the checks and sends requests to all of them.',
+        'Too few pods look healthy, so the load balancer enters **panic mode**: ' +
+          'it ignores the checks and sends requests to all of them.',
       ]),
       onState({ role: 'harm', object: 'failed' }, (run) => {
         const { world } = run
@@ -153,7 +159,10 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
           pod &&
           countFailed(world) > countFailed(run.before) && [
             'A request failed.',
-            `A request to pod ${hostName(pod.host)} **failed**${because(pod.requestFailure)}. ${isAvailable(world, pod.host) ? 'That pod still gets traffic.' : 'The request was sent while that pod still got traffic.'}`,
+            `A request to pod ${hostName(pod.host)} **failed**${because(pod.requestFailure)}. ` +
+              (isAvailable(world, pod.host)
+                ? 'That pod still gets traffic.'
+                : 'The request was sent while that pod still got traffic.'),
           ]
         )
       }),

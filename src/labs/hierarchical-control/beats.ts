@@ -37,7 +37,8 @@ function standing(run: Run): Standing {
     return [
       'failed',
       'Leases are still expired.',
-      `**${expired} of ${CELL_COUNT} cells** ${pluralize(expired, 'has', 'have')} no lease, ${alone === 'stop' ? 'so all requests there are rejected' : 'but serving continues there'}. ${losses}`,
+      `**${expired} of ${CELL_COUNT} cells** ${pluralize(expired, 'has', 'have')} no lease, ` +
+        `${alone === 'stop' ? 'so all requests there are rejected' : 'but serving continues there'}. ${losses}`,
     ]
   if (way !== 'own' && (cut > 0 || loss > 0))
     return [
@@ -94,7 +95,8 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
       'The cells share a budget.',
       {
         handed:
-          'A parent lends each cell a share of the database’s capacity, as a **lease**. The cell then admits requests alone, until that expires.',
+          'A parent lends each cell a share of the database’s capacity, as a **lease**. ' +
+          'The cell then admits requests alone, until that expires.',
         own: 'Each cell has a **static quota**, a fixed share of the database’s capacity. It needs no messages and no parent.',
         central:
           'Cells ask the parent about **every request**, and it approves those that fit the database’s capacity.',
@@ -107,7 +109,8 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
         ({ cell }, run) =>
           isLeasing(run) && [
             'A lease expired.',
-            `Cell ${cell} could not renew its lease on database capacity, so the lease **expired**. ${fallbacks[run.params.alone]}`,
+            `Cell ${cell} could not renew its lease on database capacity, so the lease **expired**. ` +
+              fallbacks[run.params.alone],
             `cell${cell}`,
           ],
       ),
@@ -126,7 +129,8 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
         ({ reached }, run) =>
           run.params.way === 'central' && [
             'Requests were rejected.',
-            `Every request needs the parent’s approval. This one was **rejected**, because ${reached ? 'the database’s budget was used up' : 'its cell could not reach the parent'}.`,
+            'Every request needs the parent’s approval. This one was **rejected**, ' +
+              `because ${reached ? 'the database’s budget was used up' : 'its cell could not reach the parent'}.`,
           ],
       ),
       onEvent(
@@ -135,7 +139,8 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
         ({ cell, limit }, run) =>
           run.params.way === 'own' && [
             'A cell hit its fixed quota.',
-            `Cell ${cell} **rejects** requests above its fixed quota of ${perSecond(limit)} per second. It cannot borrow what other cells leave unused.`,
+            `Cell ${cell} **rejects** requests above its fixed quota of ${perSecond(limit)} per second. ` +
+              'It cannot borrow what other cells leave unused.',
             `cell${cell}`,
           ],
       ),
@@ -147,7 +152,8 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
           run.world.states[cell - 1] !== 'alone' &&
           demandOf(run, cell) > limit && [
             'A cell outgrew its quota.',
-            `Cell ${cell} gets ${perSecond(demandOf(run, cell))} requests per second, but its quota of the database is ${perSecond(limit)}. It **rejects** the excess.`,
+            `Cell ${cell} gets ${perSecond(demandOf(run, cell))} requests per second, ` +
+              `but its quota of the database is ${perSecond(limit)}. It **rejects** the excess.`,
             `cell${cell}`,
           ],
       ),
@@ -157,7 +163,8 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
         ({ cell }, run) =>
           isLeasing(run) && [
             'A cell got a new lease.',
-            `A report from cell ${cell} reached the parent, which granted a **new lease**. The cell serves requests within that quota.`,
+            `A report from cell ${cell} reached the parent, which granted a **new lease**. ` +
+              'The cell serves requests within that quota.',
             `cell${cell}`,
           ],
       ),
@@ -168,7 +175,8 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
           demandOf(run, cell) > earlier &&
           limit > NOTABLE_GROWTH * earlier && [
             'The parent shifted the quotas.',
-            `Cell ${cell} reported its higher demand, so the parent **raised its quota** to ${perSecond(limit)} per second, out of the budget that all cells share.`,
+            `Cell ${cell} reported its higher demand, so the parent **raised its quota** ` +
+              `to ${perSecond(limit)} per second, out of the budget that all cells share.`,
           ]
         )
       }),
@@ -179,7 +187,8 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
           isLeasing(run) &&
           run.world.states[cell - 1] !== 'alone' && [
             'A cell carried on alone.',
-            `Cell ${cell} could not reach the parent. It keeps serving on its **lease**, a quota that stays valid for a limited time.`,
+            `Cell ${cell} could not reach the parent. ` +
+              'It keeps serving on its **lease**, a quota that stays valid for a limited time.',
             `cell${cell}`,
           ],
       ),

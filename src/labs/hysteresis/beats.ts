@@ -24,7 +24,10 @@ const onSwitch = (turnsOn: boolean, isRight: boolean) =>
       return (
         (isNeeded === turnsOn) === isRight && [
           `The spare pool turned ${state}${isRight ? '' : ' by mistake'}.`,
-          `A ${isRight ? '' : 'misleading '}reading of ${percent(utilization)} was ${side} threshold of ${percent(limit)}, so the spare pool **turned ${state}**. ${isRight ? 'It' : 'But it'} is ${isNeeded ? '' : 'not '}needed.`,
+          `A ${isRight ? '' : 'misleading '}reading of ` +
+            `${percent(utilization)} was ${side} threshold of ${percent(limit)}, ` +
+            `so the spare pool **turned ${state}**. ` +
+            `${isRight ? 'It' : 'But it'} is ${isNeeded ? '' : 'not '}needed.`,
         ]
       )
     },
@@ -69,7 +72,8 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
       const { high, low } = userSwitchRules(run.params)
       return [
         'The switch watches the readings.',
-        `The switch turns a spare pool on above ${percent(high)} and off below ${percent(low)}. A gap between those thresholds is called **hysteresis**.`,
+        `The switch turns a spare pool on above ${percent(high)} and off below ${percent(low)}. ` +
+          'A gap between those thresholds is called **hysteresis**.',
         'thresholds',
       ]
     },
@@ -80,7 +84,8 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
       onSwitch(false, true),
       onCaption(flapping, { role: 'harm', row: 'response' }, ({ recentChanges }) => [
         'The pool flapped.',
-        `Readings keep crossing both thresholds, so the spare pool has switched ${recentChanges} times in quick succession. This is called **flapping**.`,
+        'Readings keep crossing both thresholds, ' +
+          `so the spare pool has switched ${recentChanges} times in quick succession. This is called **flapping**.`,
       ]),
       onEvent([own.asksOn, own.asksOff], { role: 'response', object: 'readings', row: 'signal' }, () => [
         'The switch waited.',
@@ -96,7 +101,8 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
             read < high &&
             run.world.single.switch.on !== isOn(run) && [
               'The switch held its state.',
-              `A reading of ${percent(read)} lies between the thresholds for turning spare servers on and off, so nothing changes. Having two thresholds is called **hysteresis**.`,
+              `A reading of ${percent(read)} lies between the thresholds for turning spare servers on and off, ` +
+                'so nothing changes. Having two thresholds is called **hysteresis**.',
             ]
           )
         },

@@ -40,12 +40,14 @@ function standing(run: Run): Standing {
     ? [
         'failed',
         'The count has not settled.',
-        `The count has **not settled**: lately it has swung between ${Math.round(range.lowest)} and ${instances(range.highest)}. ${losses}`,
+        'The count has **not settled**: ' +
+          `lately it has swung between ${Math.round(range.lowest)} and ${instances(range.highest)}. ${losses}`,
       ]
     : [
         'caution',
         'The count is still adjusting.',
-        `It is **too early** to call it settled: there are ${instances(run.world.ready)}, with ${Math.round(neededBy(run))} needed. ${losses}`,
+        `It is **too early** to call it settled: there are ${instances(run.world.ready)}, ` +
+          `with ${Math.round(neededBy(run))} needed. ${losses}`,
       ]
 }
 
@@ -74,13 +76,16 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
     object: 'actual',
     purpose: () => [
       'The controller watches the gap.',
-      'The **controller** compares the instances that it sees with those that the load needs, and adds or removes some to close the gap.',
+      'The **controller** compares the instances that it sees with those that the load needs, ' +
+        'and adds or removes some to close the gap.',
     ],
     rules: [
       onEvent([balance.overshoots, balance.undershoots], { role: 'harm', row: 'signal' }, (_, run) =>
         unlessBlind(run, [
           'The count went past its target.',
-          `${hasRepeated(run) ? 'Old metrics hid its last correction, so the controller repeated it. ' : ''}The count is now **past the target**: ${instances(run.world.ready)}, with ${Math.round(neededBy(run))} needed.`,
+          `${hasRepeated(run) ? 'Old metrics hid its last correction, so the controller repeated it. ' : ''}The ` +
+            'count is now **past the target**: ' +
+            `${instances(run.world.ready)}, with ${Math.round(neededBy(run))} needed.`,
         ]),
       ),
       onEvent([loop.lacks, loop.exceeds], { role: 'response', object: 'correction' }, (_, run) => {
@@ -90,7 +95,11 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
           Math.abs(order) >= 1 &&
           Math.abs(error) >= 1 && [
             `The controller ${order > 0 ? 'added' : 'removed'} instances.`,
-            `The controller saw ${instances(Math.abs(error))} too ${error > 0 ? 'few' : 'many'}, and **${order > 0 ? 'added' : 'removed'} ${Math.round(Math.abs(order))}**. ${run.params.delay > 0 ? 'Its metrics are delayed, so it will see the effect late.' : 'It then measures again, and corrects what is left.'}`,
+            `The controller saw ${instances(Math.abs(error))} too ${error > 0 ? 'few' : 'many'}, ` +
+              `and **${order > 0 ? 'added' : 'removed'} ${Math.round(Math.abs(order))}**. ` +
+              (run.params.delay > 0
+                ? 'Its metrics are delayed, so it will see the effect late.'
+                : 'It then measures again, and corrects what is left.'),
           ]
         )
       }),
@@ -100,7 +109,8 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
         ({ isDelayed }) =>
           isDelayed && [
             'The count oscillated.',
-            'Each late correction goes too far and causes the next. The count **oscillates**: too few instances reject requests, and too many sit idle.',
+            'Each late correction goes too far and causes the next. ' +
+              'The count **oscillates**: too few instances reject requests, and too many sit idle.',
           ],
       ),
       onState({ role: 'harm', row: 'signal' }, (run) => {

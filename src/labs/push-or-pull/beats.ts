@@ -33,7 +33,9 @@ function describeFault(run: Run): string | undefined {
 function standing(run: Run): Standing {
   const agents = run.world.unacked.length
   const { outOfSync } = fleetOf(run)
-  const state = `Right now, **${formatNumber(agents - outOfSync)} of ${formatCount(agents, 'agents')}** ${pluralize(agents - outOfSync, 'runs', 'run')} the desired number of workers.`
+  const state =
+    `Right now, **${formatNumber(agents - outOfSync)} of ${formatCount(agents, 'agents')}** ` +
+    `${pluralize(agents - outOfSync, 'runs', 'run')} the desired number of workers.`
   const fault = describeFault(run)
   if (fault) return ['caution', fault, `${fault} ${state}`]
   if (outOfSync === 0)
@@ -88,10 +90,15 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
       'Agents follow the controller.',
       {
         push: 'With **push**, the controller sends each change to every agent once. Agents are behind until it arrives.',
-        ack: 'With **acknowledged push**, the controller sends each change until the agent confirms it. Agents are behind until it arrives.',
-        pull: 'With **pull**, each agent regularly asks the controller what to run. After a change, it is behind until its next poll.',
+        ack:
+          'With **acknowledged push**, the controller sends each change until the agent confirms it. ' +
+          'Agents are behind until it arrives.',
+        pull:
+          'With **pull**, each agent regularly asks the controller what to run. ' +
+          'After a change, it is behind until its next poll.',
         watch:
-          'With a **watch**, each agent keeps a connection open, on which the controller streams every change. Agents are behind until it arrives.',
+          'With a **watch**, each agent keeps a connection open, on which the controller streams every change. ' +
+          'Agents are behind until it arrives.',
       }[way],
     ],
     rules: [
@@ -101,7 +108,10 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
         (_, run) =>
           fleetOf(run).drifted.includes(1) && [
             'An agent drifted.',
-            `A worker died, so its agent runs too few. This is **drift**. ${run.params.way === 'push' || run.params.way === 'ack' ? 'Push never checks, so only a new command can correct it.' : 'The desired state has not changed, so no message announces it.'}`,
+            'A worker died, so its agent runs too few. This is **drift**. ' +
+              (run.params.way === 'push' || run.params.way === 'ack'
+                ? 'Push never checks, so only a new command can correct it.'
+                : 'The desired state has not changed, so no message announces it.'),
           ],
       ),
       onEvent(
@@ -121,7 +131,8 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
         (_, run) =>
           run.params.way === 'pull' && [
             'A poll corrected an agent.',
-            'An agent **polled** the controller for the desired number of workers, and corrected the difference. That works whatever it had missed.',
+            'An agent **polled** the controller for the desired number of workers, and corrected the difference. ' +
+              'That works whatever it had missed.',
           ],
       ),
       onEvent(
@@ -155,7 +166,8 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
       ),
       onEvent([controller.unheard], { key: 'behind', role: 'harm', object: 'controller' }, () => [
         'A change went undelivered.',
-        'The desired number of workers changed while the controller was down. **No agent hears of it**, so all keep their old number.',
+        'The desired number of workers changed while the controller was down. ' +
+          '**No agent hears of it**, so all keep their old number.',
       ]),
       onEvent(
         [watch.breaks],
@@ -163,7 +175,8 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
         (_, run) =>
           run.params.way === 'watch' && [
             'The agents lost their connection.',
-            'The connections on which agents **watch** for changes broke. They keep their workers running, and try to reconnect after random delays.',
+            'The connections on which agents **watch** for changes broke. ' +
+              'They keep their workers running, and try to reconnect after random delays.',
           ],
       ),
       onEvent(
@@ -172,7 +185,10 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
         (_, { params: { way } }) =>
           way !== 'watch' && [
             'The controller restarted.',
-            `The controller **restarted**. ${way === 'pull' ? 'Agents catch up at their next poll.' : 'It can send commands again, but never checks what the agents run.'}`,
+            'The controller **restarted**. ' +
+              (way === 'pull'
+                ? 'Agents catch up at their next poll.'
+                : 'It can send commands again, but never checks what the agents run.'),
           ],
       ),
     ],

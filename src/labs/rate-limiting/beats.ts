@@ -78,7 +78,8 @@ const decisions = (Object.keys(algorithms) as Algorithm[]).flatMap((key) => {
       (_, run) =>
         decides(run) && [
           'The limiter began rejecting calls.',
-          `${rule}. ${(key === 'gates' && describeEmptyTier(run)) || exhausted}, so the limiter **rejects** further calls before they reach the backend.`,
+          `${rule}. ${(key === 'gates' && describeEmptyTier(run)) || exhausted}, ` +
+            'so the limiter **rejects** further calls before they reach the backend.',
         ],
     ),
     onEvent(
@@ -119,7 +120,8 @@ function standing(run: Run): Standing {
     return [
       'caution',
       'Excess calls are rejected.',
-      `The limiter has **rejected ${total}** so far, the latest moments ago. ${describeFairness(run) ?? 'The backend gets only the calls that fit the limit.'}`,
+      `The limiter has **rejected ${total}** so far, the latest moments ago. ` +
+        (describeFairness(run) ?? 'The backend gets only the calls that fit the limit.'),
     ]
   if (run.shows(queueing))
     return [
@@ -177,11 +179,13 @@ export const beats: LabBeats<typeof params, LimiterWorld> = {
     rules: [
       onCaption(outage, { role: 'harm' }, ({ failsOpen }) => [
         'The gateways lost their count.',
-        `Without the shared server, the gateways cannot count calls. They **fail ${failsOpen ? 'open**: every call is allowed' : 'closed**: every call is rejected'}.`,
+        'Without the shared server, the gateways cannot count calls. ' +
+          `They **fail ${failsOpen ? 'open**: every call is allowed' : 'closed**: every call is rejected'}.`,
       ]),
       onCaption(overloaded, { role: 'harm', object: 'backend', row: 'response' }, ({ limiter }) => [
         'The backend was overloaded.',
-        `The backend got **more calls than it can handle**, because ${limiter ? 'the limiter allowed too many' : 'nothing limits them'}.`,
+        'The backend got **more calls than it can handle**, ' +
+          `because ${limiter ? 'the limiter allowed too many' : 'nothing limits them'}.`,
       ]),
       onCaption(
         violation,
@@ -190,7 +194,8 @@ export const beats: LabBeats<typeof params, LimiterWorld> = {
           limiter === run.params.focus &&
           cost === 1 && [
             'Too many calls got through.',
-            `**${formatCount(peak, 'calls')}** got through within ${formatDuration(window)}, although the limit is ${formatNumber(nominal)}.` +
+            `**${formatCount(peak, 'calls')}** got through within ${formatDuration(window)}, ` +
+              `although the limit is ${formatNumber(nominal)}.` +
               (cause === 'boundary' ? ' The count was reset between them, when a new window began.' : ''),
           ],
       ),
@@ -214,7 +219,8 @@ export const beats: LabBeats<typeof params, LimiterWorld> = {
           showSlidingLog &&
           showLeakyQueue && [
             'Other algorithms got the same calls.',
-            `The token bucket has rejected ${tokens}, the sliding log ${log}, and the leaky bucket ${queue}. The leaky bucket **queues** the rest, and releases them evenly.`,
+            `The token bucket has rejected ${tokens}, the sliding log ${log}, and the leaky bucket ${queue}. ` +
+              'The leaky bucket **queues** the rest, and releases them evenly.',
           ]
         )
       }),

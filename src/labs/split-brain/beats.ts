@@ -121,12 +121,14 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
     object: 'logs',
     purpose: () => [
       'Decisions need a quorum.',
-      'Electing a leader and committing a write each need enough nodes to agree, a **quorum**. Nodes seek a new leader when theirs falls silent.',
+      'Electing a leader and committing a write each need enough nodes to agree, a **quorum**. ' +
+        'Nodes seek a new leader when theirs falls silent.',
     ],
     rules: [
       onEvent([decision.loses], { role: 'harm' }, ({ node }) => [
         'A committed write was lost.',
-        `${nodeLetter(node)} replaced its log with the leader’s, which lacked a committed write. That write is **lost**, although it had counted as safe.`,
+        `${nodeLetter(node)} replaced its log with the leader’s, which lacked a committed write. ` +
+          'That write is **lost**, although it had counted as safe.',
       ]),
       onEvent([roles.wins], { role: 'response' }, ({ node, votes }, run) => {
         const old = findLeaders(run.world).find(({ id }) => id !== node)
@@ -145,14 +147,17 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
         return (
           leader && [
             'The leader lost its quorum.',
-            `Leader ${nodeLetter(leader.id)} reaches only ${formatCount(countReachable(run.world, leader), 'nodes')}, itself included. A write needs copies on ${copiesNeeded}, a **quorum**, so it cannot commit new writes.`,
+            `Leader ${nodeLetter(leader.id)} reaches only ` +
+              `${formatCount(countReachable(run.world, leader), 'nodes')}, itself included. ` +
+              `A write needs copies on ${copiesNeeded}, a **quorum**, so it cannot commit new writes.`,
             objectOf(leader.id),
           ]
         )
       }),
       onCaption(saturated, { key: 'saturated', role: 'harm' }, () => [
         'The disks fell behind.',
-        'Writes arrive **faster than a disk can store them**, so they queue. A leader that waits for its disk sends no heartbeats.',
+        'Writes arrive **faster than a disk can store them**, so they queue. ' +
+          'A leader that waits for its disk sends no heartbeats.',
       ]),
       onCaption(
         stalled,
@@ -166,7 +171,8 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
       ),
       onEvent([roles.outdated], { role: 'response' }, ({ node }) => [
         'The old leader stepped down.',
-        `${nodeLetter(node)} learned that a newer election had begun since its own, so it **stepped down** and became a follower.`,
+        `${nodeLetter(node)} learned that a newer election had begun since its own, ` +
+          'so it **stepped down** and became a follower.',
         objectOf(node),
       ]),
       onEvent([roles.stepsDown], { role: 'response' }, ({ node }) => [
@@ -176,7 +182,8 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
       ]),
       onEvent([roles.asks, roles.timesOut], { role: 'response' }, ({ node }) => [
         'A node called for an election.',
-        `${nodeLetter(node)} has heard no heartbeat from a leader for too long, so it **asks the others** to support it as the next leader.`,
+        `${nodeLetter(node)} has heard no heartbeat from a leader for too long, ` +
+          'so it **asks the others** to support it as the next leader.',
         objectOf(node),
       ]),
       onEvent([request.unanswered, request.refused], { role: 'harm' }, (_, run) => [

@@ -30,14 +30,16 @@ function standing(run: Run): Standing {
     return [
       'caution',
       'Readers are waiting.',
-      `**${formatCount(readers.used, 'readers')}** ${pluralize(readers.used, 'is', 'are')} waiting for the value, while the database runs ${formatQueries(queries.used)}. ${losses}`,
+      `**${formatCount(readers.used, 'readers')}** ${pluralize(readers.used, 'is', 'are')} ` +
+        `waiting for the value, while the database runs ${formatQueries(queries.used)}. ${losses}`,
       'waiting',
     ]
   if (run.since(entry.expires) > 1 && !isCalm(run.caption()))
     return [
       'caution',
       'The value has expired repeatedly.',
-      `No reader is waiting now, but the value has **expired ${run.since(entry.expires)} times** without a replacement ready. ${losses}`,
+      'No reader is waiting now, ' +
+        `but the value has **expired ${run.since(entry.expires)} times** without a replacement ready. ${losses}`,
     ]
   const load = queries.used > run.params.cores ? 'the database is still overloaded' : 'the database is not overloaded'
   return [
@@ -91,18 +93,28 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
         (run) =>
           run.world.queries.used > run.params.cores && [
             'The database was overloaded.',
-            `Many readers are refreshing the cache at once, a **thundering herd**. The database has ${formatQueries(run.world.queries.used)} for ${formatCount(run.params.cores, 'CPU cores')}, so each takes longer.`,
+            'Many readers are refreshing the cache at once, a **thundering herd**. ' +
+              `The database has ${formatQueries(run.world.queries.used)} for ` +
+              `${formatCount(run.params.cores, 'CPU cores')}, so each takes longer.`,
           ],
       ),
       onEvent([read.waits], { role: 'response', object: 'waiting' }, (_, run) => [
         'Readers shared a query.',
         run.params.scope === 'process'
-          ? 'A reader finds its server already querying the database, so it sends **no query of its own**. That is called request coalescing.'
-          : 'Another reader holds the right to refresh the value, so this one sends **no query of its own**. That spares the database.',
+          ? 'A reader finds its server already querying the database, so it sends **no query of its own**. ' +
+            'That is called request coalescing.'
+          : 'Another reader holds the right to refresh the value, so this one sends **no query of its own**. ' +
+            'That spares the database.',
       ]),
       onEvent([read.misses], { key: 'missed', role: 'harm', row: 'signal' }, (_, run) => [
         'Readers missed the cache.',
-        `${run.last(entry.renews) > run.now - run.params.ttl && run.params.recomputeTime > run.params.ttl - run.params.refreshAfter ? 'The value expired before its early refresh finished' : 'The cache has no valid value'}, so a read **misses**. A new value must first come from the database.`,
+        (run.last(entry.renews) > run.now - run.params.ttl &&
+        run.params.recomputeTime > run.params.ttl - run.params.refreshAfter
+          ? 'The value expired before its early refresh finished'
+          : 'The cache has no valid value') +
+          ', ' +
+          'so a read **misses**. ' +
+          'A new value must first come from the database.',
       ]),
       onCaption(crashed, { role: 'harm', object: 'lock' }, () => [
         'The refresh was abandoned.',
@@ -122,15 +134,20 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
       ),
       onEvent([entry.stores], { after: 'missed', role: 'recovery', row: 'signal' }, ({ took }) => [
         'The cache was refilled.',
-        `A query finished after ${formatDuration(Math.round(took))} and **refilled the cache**. New readers get the value at once, until it expires again.`,
+        `A query finished after ${formatDuration(Math.round(took))} and **refilled the cache**. ` +
+          'New readers get the value at once, until it expires again.',
       ]),
       onEvent([refresh.repeats], { role: 'harm', object: 'database', row: 'response' }, (_, run) => [
         'The same query ran twice.',
-        `Another reader started **the same query**, although one is enough. ${run.params.scope === 'process' ? 'Readers share a query only if they are on the same server.' : 'That is needless work for the database.'}`,
+        'Another reader started **the same query**, although one is enough. ' +
+          (run.params.scope === 'process'
+            ? 'Readers share a query only if they are on the same server.'
+            : 'That is needless work for the database.'),
       ]),
       onEvent([entry.replaces], { role: 'response' }, () => [
         'Readers got a stale value.',
-        'The value has expired, but may still be served while a query refreshes it. Readers get this **stale value** instead of waiting.',
+        'The value has expired, but may still be served while a query refreshes it. ' +
+          'Readers get this **stale value** instead of waiting.',
       ]),
       onEvent(
         [entry.renews],

@@ -106,7 +106,8 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
         (run) =>
           isFooled(run) && [
             'The router trusted the false label.',
-            'The router sorts packets into queues by their label, so the mislabelled traffic **joins the voice queue**. Real voice packets wait behind it.',
+            'The router sorts packets into queues by their label, ' +
+              'so the mislabelled traffic **joins the voice queue**. Real voice packets wait behind it.',
           ],
       ),
       onState(
@@ -124,7 +125,8 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
           run.shows(degraded)?.isByLoss &&
           run.params.lostOnWay > 0 && [
             'The router cannot prevent the loss.',
-            'The router only decides which packet goes first. It **cannot help** packets that are lost on the way, outside its queues.',
+            'The router only decides which packet goes first. ' +
+              'It **cannot help** packets that are lost on the way, outside its queues.',
           ],
       ),
       onCaption(starved, { role: 'harm', row: 'signal' }, ({ starvedClass }) => [
@@ -139,7 +141,8 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
       ]),
       onEvent([codel.begins], { role: 'response' }, () => [
         'The router dropped packets early.',
-        'Packets in one queue kept waiting too long, so the router **drops some** early. An upload slows down when it notices a loss.',
+        'Packets in one queue kept waiting too long, so the router **drops some** early. ' +
+          'An upload slows down when it notices a loss.',
       ]),
       onEvent([scheduler['full']!], { role: 'response', isDetail: true }, () => [
         'A queue overflowed.',

@@ -34,7 +34,8 @@ function describeStrategy(run: Run): string {
 
 function standing(run: Run): Standing {
   const [noun, fault] = errors[run.params.shared]
-  const [wrong, rejected] = [rise(run, 'incorrect'), rise(run, 'rejected')]
+  const wrong = rise(run, 'incorrect')
+  const rejected = rise(run, 'rejected')
   const harm =
     wrong > 0 ? `${formatCount(wrong, noun)} ${pluralize(wrong, 'was', 'were')} ${fault}` : `no ${noun} were ${fault}`
   const price =
@@ -86,7 +87,8 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
             {
               tickets: [
                 'A ticket was oversold.',
-                'The stock was gone, but a shop’s own copy of the count lacked some sales by others. It **sold a ticket that does not exist**.',
+                'The stock was gone, but a shop’s own copy of the count lacked some sales by others. ' +
+                  'It **sold a ticket that does not exist**.',
               ],
               likes: [
                 'A like was lost.',
@@ -110,7 +112,8 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
           (needsQuorum(run) || hasQuotas(run)) && [
             'A request was rejected.',
             hasQuotas(run)
-              ? 'A shop had used up its own quota, so it **rejected** a buyer although tickets remained elsewhere. That is the price of never overselling.'
+              ? 'A shop had used up its own quota, so it **rejected** a buyer although tickets remained elsewhere. ' +
+                'That is the price of never overselling.'
               : 'A shop could not reach enough of the others, so it **rejected** a request rather than risk a wrong result.',
           ],
       ),
@@ -119,7 +122,10 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
         (run) =>
           run.world.wasPartitioned && [
             needsQuorum(run) ? 'Only a quorum may decide.' : 'Both sides carried on.',
-            `${describeStrategy(run)} ${needsQuorum(run) ? 'A side with too few must stop.' : 'Both sides keep serving, unaware of each other’s changes.'}`,
+            `${describeStrategy(run)} ` +
+              (needsQuorum(run)
+                ? 'A side with too few must stop.'
+                : 'Both sides keep serving, unaware of each other’s changes.'),
           ],
       ),
       onEvent(
@@ -130,7 +136,8 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
           !run.world.wasPartitioned &&
           !needsQuorum(run) && [
             'An update was lost.',
-            'An update between two shops was **lost**. The receiver keeps serving from its own copy of the data, which may be out of date.',
+            'An update between two shops was **lost**. ' +
+              'The receiver keeps serving from its own copy of the data, which may be out of date.',
           ],
       ),
       onEvent(
@@ -139,7 +146,8 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
         (_, run) =>
           hasQuotas(run) && [
             'A shop asked for more quota.',
-            'Each shop may sell only its own quota of the tickets. One is running out, so it **asks another** for half of theirs.',
+            'Each shop may sell only its own quota of the tickets. ' +
+              'One is running out, so it **asks another** for half of theirs.',
           ],
       ),
       onEvent([replica.merges], { role: 'response', row: 'signal' }, (_, run) => {
@@ -151,8 +159,10 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
           (way === 'merge' || way === 'overwrite') && [
             'Shops exchanged their data.',
             way === 'merge'
-              ? 'A shop got another’s copy and **merged** it with its own, keeping every update of both. Merging cannot undo what was already decided.'
-              : 'A shop got another’s copy and kept only the newer one. This is **last-writer-wins**, which forgets updates that only the older copy had.',
+              ? 'A shop got another’s copy and **merged** it with its own, keeping every update of both. ' +
+                'Merging cannot undo what was already decided.'
+              : 'A shop got another’s copy and kept only the newer one. ' +
+                'This is **last-writer-wins**, which forgets updates that only the older copy had.',
           ]
         )
       }),

@@ -15,7 +15,7 @@ import { usePanels } from './panels.ts'
 /** How much playback a clip or a playing link shows before an incident. */
 const LEAD_IN: Millis = 2000
 
-/** The result is rounded down to a tenth of a second, or of a second of playback if that is slower, so that it is short to write. */
+/** Rounds down to a tenth of a second, or of a second of playback if that is slower, so that it is short to write. */
 export function toLeadInStart(time: Millis, speed: number, leadIn = LEAD_IN): Millis {
   const grid = Math.max(1, Math.round(100 * Math.min(1, speed)))
   return Math.max(0, Math.floor((time - leadIn * speed) / grid) * grid)
