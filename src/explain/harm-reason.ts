@@ -38,7 +38,9 @@ function findWorstMoment(
 /** Gives the reason for harm that is over: the recorded cause that blames a tested culprit, or else the rule that applied. */
 export function* tellHarmReason(recorded: RecordedRun, finding: Finding): Generator<number, string | undefined> {
   const { budget, lab, run } = recorded
-  const { bystanders = [], controls } = finding.causes
+  const { blamesLoad, bystanders = [], cause: tested, controls } = finding.causes
+  // A tested cause is the reason. Only after a rise in load does it say more than the action's name and the rule.
+  if (tested) return blamesLoad ? tested.text : undefined
   const culprits = controls.flat().filter((act) => !bystanders.flat().includes(act))
   const position = culprits.length > 0 && findWorstMoment(recorded, finding, culprits)
   if (!position) return undefined

@@ -150,8 +150,8 @@ function tellAccount(
   // The recovery came after the fix. A fault's name implies the reason for its harm, but a rise in load does not.
   if (helpful && recovery && !cause && !account?.present && !(reason && blamesLoad))
     return shorten([harmful, helpful, recovery], [recovery])
-  if (reason && isRoutine) {
-    const outcome = account?.present ?? recovery
+  if (reason && (isRoutine || blamesLoad)) {
+    const outcome = isRoutine ? (account?.present ?? recovery) : rule
     return shorten([harmful, reason, helpful ?? second ?? outcome], [outcome, reason])
   }
   // A fault's name and the lab's rule imply the cause. A rise in load does not say which limit it exceeded.
@@ -227,7 +227,7 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   // After a recovery, the latest routine step adds nothing. After an untold action, it would seem the told one's result.
   const isStepUnrelated =
     isRoutine && causes.kind !== 'second' && listUntold(finding).some(({ start }) => start > fixedAt)
-  const reason = caption && isCalm(caption) && !causes.cause ? yield* tellHarmReason(recorded, finding) : undefined
+  const reason = caption && isCalm(caption) ? yield* tellHarmReason(recorded, finding) : undefined
   const sentences = tellAccount(finding, actions, recovery || isStepUnrelated ? undefined : move, {
     followsFix,
     isRoutine: Boolean(isRoutine),

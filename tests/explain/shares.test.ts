@@ -172,6 +172,14 @@ test.each([
 
 test.each([
   [
+    'leaves out a later fault that changed neither the caption nor much of the harm',
+    'autoscaling',
+    2266,
+    '56000:rate=2400;67000:outage',
+    122_000,
+    /^(?!.*Fail a zone).*Request rate/,
+  ],
+  [
     'leaves out a press after the event',
     'distributed-lock',
     7,

@@ -3,7 +3,7 @@ import type { ControlUses } from '../act-history.ts'
 import { isHarm, listWeighedFigures, MAJORITY, type Measure, OCCURRENCES } from '../effect.ts'
 import { type Causes, type Culprits, namesNothing, type SecondCause } from './causes.ts'
 import { endsCulprit, findUnfixed, listEarlier, measureGain, preferUnnamedCause, withFix } from './fix.ts'
-import { allBut, blamesControl, hasActed, isRecorded, isStillOn, type ReplaySet, roleOf } from './replay-set.ts'
+import { allBut, blamesControl, isRecorded, isStillOn, type ReplaySet, roleOf } from './replay-set.ts'
 import {
   blame,
   blameTriggers,
@@ -26,8 +26,8 @@ function weighControls(replays: ReplaySet, measure: Measure): readonly ControlUs
 
 /**
  * Lists the later faults behind this occurrence of an event that an earlier, more harmful fault also caused, such as a
- * pod that hangs after a larger outage. Each is necessary for the occurrence, or sufficient and the first recorded
- * cause.
+ * pod that hangs after a larger outage. Each is necessary for the occurrence, or else is the first recorded
+ * cause, suffices for the event and changes the kind of caption.
  */
 function findRepeatTriggers(replays: ReplaySet, weighed: readonly ControlUses[]): readonly ControlUses[] {
   if (weighed.length === 0 || !hasUnusualEvent(replays)) return []
@@ -35,11 +35,11 @@ function findRepeatTriggers(replays: ReplaySet, weighed: readonly ControlUses[])
   const suffices = (uses: ControlUses): boolean =>
     blamesControl(replays, replays.suspects[0]!, uses) &&
     Boolean(replays.without(allBut(replays, uses))?.recent[OCCURRENCES])
+  const changesCaption = (acts: ControlUses): boolean =>
+    replays.without({ acts })?.captionKind !== replays.actual.captionKind
   return later
     .filter(isRecorded(replays))
-    .filter(
-      (acts) => replays.without({ acts })?.recent[OCCURRENCES] === 0 || (suffices(acts) && hasActed(replays, acts)),
-    )
+    .filter((acts) => replays.without({ acts })?.recent[OCCURRENCES] === 0 || (suffices(acts) && changesCaption(acts)))
 }
 
 /**
