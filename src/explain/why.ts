@@ -151,7 +151,7 @@ function tellAccount(
   if (helpful && recovery && !cause && !account?.present && !(reason && blamesLoad))
     return shorten([harmful, helpful, recovery], [recovery])
   if (reason && (isRoutine || blamesLoad)) {
-    const outcome = isRoutine ? (account?.present ?? recovery) : rule
+    const outcome = account?.present ?? (isRoutine ? recovery : rule)
     return shorten([harmful, reason, helpful ?? second ?? outcome], [outcome, reason])
   }
   // A fault's name and the lab's rule imply the cause. A rise in load does not say which limit it exceeded.

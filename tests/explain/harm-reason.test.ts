@@ -38,7 +38,7 @@ test.each([
     'deployment-controller',
     '67000:arrivalRate=400;89000:arrivalRate=25',
     124_000,
-    /to 400\/s for 22 s, .* can serve only 100\./,
+    /to 400\/s for 22 s, .* could serve only 50\./,
   ],
   [
     'mentions the loss that slowed a completed rumor',

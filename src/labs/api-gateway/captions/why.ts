@@ -35,7 +35,7 @@ function explainLimit(inquiry: GatewayInquiry, stage: string | undefined, isShar
 function noteNewReason({ present, world }: GatewayInquiry, number: number): { readonly present: string } | undefined {
   const [earlier, now] = [world, present.world].map((each) => pooledBackends(each)[number - 1])
   if (!now?.lastFailure || now.state === 'used' || now.lastFailure === earlier?.lastFailure) return undefined
-  return { present: `It is now ejected for another reason: ${listPoolReasons(present, number)[0]!.clause}.` }
+  return { present: `The backend is now ejected for another reason: ${listPoolReasons(present, number)[0]!.clause}.` }
 }
 
 function toEvidence(title: string, requests: readonly GatewayRequest[]): DecisionEvidence {
