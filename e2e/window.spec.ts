@@ -130,7 +130,7 @@ for (const [index, lab] of catalog.entries()) {
     await page.setViewportSize(LAPTOP)
     await page.locator('#left .play-hint').waitFor()
 
-    await page.locator('.without-switch').getByRole('switch').click()
+    await page.locator('.without-switch').getByRole('switch').first().click()
     await page.locator('.without-account[data-kind]').waitFor()
     for (const size of [PHONE, HALF_SCREEN, LAPTOP]) {
       await expectInView(page, size, 'Without', VERDICT)

@@ -36,7 +36,8 @@ export function YourTurn({ lab, active, turn, fill }: YourTurnProps) {
     </>
   )
   const hasTried = Object.keys(move.set ?? {}).length > 0 || Boolean(move.faults?.length)
-  const [unmetTone, unmetTitle] = hasTried ? (['caution', 'Not yet'] as const) : (['plain', 'Starting point'] as const)
+  const unmetTone = hasTried ? 'caution' : 'plain'
+  const unmetTitle = hasTried ? 'Not yet' : 'Starting point'
   const tone = isMet ? 'fine' : unmetTone
   return (
     <section className="step-task" aria-labelledby="step-task-title">
