@@ -200,6 +200,7 @@ const runtimeModules = [
   '/contract/condition.ts',
   '/contract/param.ts',
   '/contract/play.ts',
+  '/contract/example.ts',
   '/contract/display/first-screen.ts',
   '/contract/range.ts',
   '/contract/step.ts',

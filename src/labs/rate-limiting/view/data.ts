@@ -90,7 +90,9 @@ export function readSideBySide(world: LimiterWorld, params: LimiterParams, now: 
   const retained = oldest === 0 ? span : Math.max(MIN, now - (history.time[historySlot(oldest)] as number))
   // A long window holds more calls than the history, which would leave most of the plot empty.
   const from = Math.max(0, now - Math.min(span, retained))
-  const range = { from, now, interval: span / BARS / 2 ** Math.floor(Math.log2(Math.max(1, span / retained))) }
+  let interval = span / BARS
+  while (interval * BARS >= 2 * retained) interval /= 2
+  const range = { from, now, interval }
   const boundaries = boundariesBetween(world.rules.at(-1) as LevelCurveSettings, from, now)
   const rows = listLanes(listComparedLimiters(params), params).map((lane) => rowOf(world, params, lane, from, now))
   return {
