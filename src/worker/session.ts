@@ -20,6 +20,7 @@ import { stepsToPosition } from '../scenario/position.ts'
 import { simulationSetup, toIntervention, toInterventions } from '../scenario/run.ts'
 import { listActsAfter, type Scenario } from '../scenario/scenario.ts'
 import { withSpec } from '../scenario/spec-positions.ts'
+import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { AdvanceResult, Budget } from '../sim/budget.ts'
 import type { Position } from '../sim/model.ts'
 import { SeekableRun } from '../sim/seekable-run.ts'
@@ -87,6 +88,8 @@ export class Session {
   #abandoned: readonly PlannedAct[] = []
   #breakpoints: readonly string[] = []
   #step: Step | undefined
+  /** Where the run opened, if it was given a time and no event. */
+  #openedAtTime: Position | undefined
   #moment: Moment | undefined
   #recipeSearch: { readonly search: number; readonly work: Generator<void, Recipe> } | undefined
   /** A stack of unfinished commands, so that a query can interrupt a long seek. Only the first can move the run. */
@@ -134,6 +137,7 @@ export class Session {
       case 'moment':
         return this.#begin(this.#toMoment(command.moment))
       case 'step':
+        if (this.#showsTraffic(command.diagram)) return { digest: true }
         return this.#ask('step', this.#tellStep(command.diagram, this.#currentStep?.skipped))
       case 'act':
         return this.#act(command.act, command.grid)
@@ -192,6 +196,8 @@ export class Session {
     furthest: Millis = 0,
     captionAt: Millis = Infinity,
   ): Work {
+    // A variation reopens the run at its present time, where a step is told again.
+    const keepsStep = this.#running?.run.simulation.now === position.time && this.#openedAtTime?.time !== position.time
     const named = this.#labs.find((candidate) => candidate.id === scenario.lab)
     if (!named) throw new Error(`Unknown lab ${scenario.lab}`)
     const lab = labOf(named, scenario.params)
@@ -210,6 +216,7 @@ export class Session {
     this.#stopAt(breakpoints)
     if (furthest > position.time) yield* this.#seek({ time: furthest, event: Infinity })
     for (const step of stepsToPosition(position, run.simulation)) yield* this.#seek(position, step)
+    this.#openedAtTime = position.event >= LAST_EVENT && !keepsStep ? run.simulation.position : undefined
     if (captionAt >= 0 && captionAt < run.simulation.now) {
       const { simulation } = (yield* this.#recordedAt(captionAt)).run
       shownCaption.hold({ caption: readCaption(lab, simulation), time: captionAt }, run.simulation)
@@ -332,6 +339,14 @@ export class Session {
     const step = yield* mapProgress(describeStep(lab, run, this.#stepParts(diagram), this.#budget), findingTransition)
     this.#step = step && skipped ? { ...step, skipped } : step
     return { digest: true }
+  }
+
+  /** A link to a round time often meets a request by chance. Its single path would hide a flowchart's traffic. */
+  #showsTraffic(diagram: VisibleDiagram | undefined): boolean {
+    const { lab, run } = this.#current
+    const shown = this.#stepParts(diagram).diagram
+    const isFlow = shown !== undefined && lab.partRegistry.diagrams[shown.key].kind === 'flow'
+    return isFlow && isSamePosition(this.#openedAtTime, run.simulation.position)
   }
 
   /** Forgets the step once the run has left it. */

@@ -4,6 +4,7 @@ import type { ParamValues } from '../../../src/contract/param.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { loadLabCore } from '../../../src/labs/catalog.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
+import { LAST_EVENT } from '../../../src/scenario/valid-values.ts'
 import { playScenario } from '../../contract/play-session.ts'
 import { readEmphasis, watchRun } from './watched-run.ts'
 
@@ -58,6 +59,19 @@ test('with little traffic, the whole path of the latest call is lit, although it
   const { latest, shares } = shownAt(lastFired('succeeds', 5000), 0.1)
   expect(latest.flatMap(({ keys }) => keys)).toEqual(['asks', 'whenClosed', 'ends', 'succeeds'])
   expect(shares.size).toBe(0)
+})
+
+test('a link to a time shows the traffic, and a link to an event shows its step', async () => {
+  const { at, session } = await open('rate-limiting', 'bucket', flood)
+  const { position, scenario } = at(7000)
+  const stepAt = (event: number) => {
+    session.handle({ id: 0, kind: 'open', scenario, position: { ...position, event } })
+    return session.handle({ id: 0, kind: 'step' }).step
+  }
+  at(0)
+  expect(stepAt(LAST_EVENT)).toBeUndefined()
+  expect(stepAt(position.event)?.diagram).toBe('bucket')
+  expect(stepAt(LAST_EVENT)?.diagram, 'a variation keeps the step').toBe('bucket')
 })
 
 test('a single path replaces the traffic', async () => {
