@@ -9,7 +9,7 @@ type Stepper = Pick<typeof Moments, 'findNextMoment' | 'findPreviousMoment'> &
 
 export const stepper = new LateBinding<Stepper>('The script that steps through a run')
 
-/** Loads the code that finds and describes steps. It must have finished before a session gets a `step` or `transition` command. */
+/** Loads the code for stepping. It must have finished before a session gets a `step` or `transition` command. */
 export async function loadStepper(): Promise<void> {
   const [{ findNextMoment, findPreviousMoment }, { describeStep }, { findNextStep, findPreviousStep }] =
     await Promise.all([import('./moment-search.ts'), import('./step.ts'), import('./transition-search.ts')])

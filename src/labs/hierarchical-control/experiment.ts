@@ -33,7 +33,10 @@ export const experiment: Experiment<typeof params> = {
   // All strategies run side by side, so one step gives every figure at the same load.
   explainMiss({ growth }, _central, _leased, whole) {
     if (gainOf(whole) <= 0)
-      return `Leases did not keep their lead: they served ${formatCount(whole.growth('byHanded'), 'requests')}, and static quotas ${formatNumber(whole.growth('byOwn'))}.`
+      return (
+        `Leases did not keep their lead: they served ${formatCount(whole.growth('byHanded'), 'requests')}, ` +
+        `and static quotas ${formatNumber(whole.growth('byOwn'))}.`
+      )
     return (
       growth('reports') >= growth('questions') &&
       'Leases saved no messages: they asked the parent at least as often as central control did.'

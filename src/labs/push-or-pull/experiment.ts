@@ -23,7 +23,8 @@ export const experiment: Experiment<typeof params> = {
   ],
   explainMiss: ({ value }) =>
     value('wrongPull') >= value('wrongPush') &&
-    `Pull did no better than push: it had ${formatCount(value('wrongPull'), 'agents')} out of sync, against ${value('wrongPush')} with push and ${value('wrongWatch')} with watch.`,
+    `Pull did no better than push: it had ${formatCount(value('wrongPull'), 'agents')} out of sync, ` +
+      `against ${value('wrongPush')} with push and ${value('wrongWatch')} with watch.`,
   conclude: ({ end, start, substitute, value }) =>
     `Let agents reconcile: ${substitute === 'loss' ? 'with message loss' : `after ${formatRoundedDuration(end - start)}`}, ` +
     `push had ${formatCount(value('wrongPush'), 'agents')} out of sync, ` +

@@ -27,7 +27,10 @@ export const experiment: Experiment<typeof params> = {
     `The quorum did not keep the data safe: ${formatCount(growth('lost'), 'committed writes')} got lost.`,
   conclude(_parted, _healed, { growth }) {
     const rejected = growth('refused') > 0 ? `, and ${formatNumber(growth('refused'))} got rejected` : ''
-    return `Two nodes led, but a commit needs a quorum, so none was lost. ${formatCount(growth('unanswered'), 'writes')} timed out${rejected}.`
+    return (
+      `Two nodes led, but a commit needs a quorum, so none was lost. ` +
+      `${formatCount(growth('unanswered'), 'writes')} timed out${rejected}.`
+    )
   },
   notes: (parted, _healed, { growth, span }) => [
     { row: 'response', text: `${parted.value('leaders')} leaders`, start: parted.end },

@@ -26,7 +26,8 @@ export const experiment: Experiment<typeof params> = {
   ],
   explainMiss: (_herd, _locked, { growth }) =>
     growth('without.failed') > 0 &&
-    `The shared lock stopped the duplicate queries, but not every reader was served: ${formatCount(growth('without.failed'), 'reads')} failed.`,
+    `The shared lock stopped the duplicate queries, but not every reader was served: ` +
+      `${formatCount(growth('without.failed'), 'reads')} failed.`,
   conclude: (_herd, locked, whole) =>
     `The servers ran ` +
     `${formatNumber(whole.growth('duplicates'))} duplicate queries, but with a shared lock, ` +

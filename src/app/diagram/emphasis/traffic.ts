@@ -130,7 +130,7 @@ export function createTrafficEmphasis(flow: Flow, offset: number, drawn: readonl
               taken.filter(({ isData }) => !isData),
             ),
         )
-    const lit = path || busiest > 0 ? latest : []
+    const highlighted = path || busiest > 0 ? latest : []
     // Beside the latest path, only an earlier failure keeps its colour.
     const coloured = recent.filter(({ tone }) => isBusy || isFailure(tone))
 
@@ -148,13 +148,13 @@ export function createTrafficEmphasis(flow: Flow, offset: number, drawn: readonl
         markLink(flow, coloured.includes(link) ? link : { ...link, tone: 'plain' }, width, highlight),
       )
     }
-    for (const link of lit) arrows.set(link.arrow, markLink(flow, link, WIDTH.fired, highlight))
+    for (const link of highlighted) arrows.set(link.arrow, markLink(flow, link, WIDTH.fired, highlight))
 
     const shares = divideTraffic(flow, isBusy ? outcomes : [], recent)
     const prevailing = isBusy
       ? findPrevailing(flow, shares, recent)
-      : lit.findLast(({ to }) => outcomes.includes(to))?.to
-    const nodes = markNodes(flow, outcomes, [...coloured, ...lit], prevailing, highlight)
+      : highlighted.findLast(({ to }) => outcomes.includes(to))?.to
+    const nodes = markNodes(flow, outcomes, [...coloured, ...highlighted], prevailing, highlight)
     return {
       arrows,
       latest: latest.map(({ arrow }) => arrow),

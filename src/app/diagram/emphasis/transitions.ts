@@ -106,9 +106,10 @@ export function createTransitionEmphasis(
       const own = all.find((arrow) =>
         startsIn(arrow, definition.kind === 'machine' ? definition.enter(source) : source),
       )
-      const lit = own ? [own] : all
-      for (const arrow of lit) if (width >= (arrows.get(arrow)?.width ?? 0)) arrows.set(arrow, { key, width, tone })
-      return lit
+      const highlighted = own ? [own] : all
+      for (const arrow of highlighted)
+        if (width >= (arrows.get(arrow)?.width ?? 0)) arrows.set(arrow, { key, width, tone })
+      return highlighted
     }
     const marks = { arrows, next, nodes, shares: new Map<string, number>() }
     if (path)
