@@ -288,3 +288,6 @@ export const xyPlot = <P extends Params, World>(
   tab: string,
   read: (world: World, params: Values<P>) => XYPlot,
 ): View<P, World> => ({ key, tab, read, plane: true })
+
+/** Data centre round trips and cache lookups take a fraction of a millisecond. */
+export const SUB_MILLISECOND = { min: 0.01, step: 0.001, reason: 'shorter times are negligible in these models' }

@@ -7,11 +7,11 @@ import {
   LAYOUTS,
   type LayoutName,
   MERMAID_VERSION,
-  mermaidConfig,
   RENDERER_REVISION,
 } from '../app/diagram/drawing-options.ts'
 import { chooseLayout, fitScale, MIN_SCALE, type Size } from '../app/diagram/fit.ts'
 import type { PrerenderedDrawing } from '../app/diagram/layouts.ts'
+import { mermaidConfig } from '../app/diagram/mermaid-config.ts'
 import { getLayoutHints, type LayoutHints } from '../app/diagram/prerender/hints.ts'
 import { listSharedDrawings, type SharedDrawing, toSampleSystem } from '../app/diagram/prerender/system.ts'
 import { listDiagramVariants } from '../app/diagram/prerender/variants.ts'

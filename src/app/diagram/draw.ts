@@ -1,16 +1,15 @@
 import type { LayoutLoaderDefinition } from 'mermaid'
 import { loadModule } from '../ui/module-loading.ts'
-import { DIAGRAM_FONT, type LayoutName, mermaidConfig } from './drawing-options.ts'
+import type { LayoutName } from './drawing-options.ts'
 import type { Size } from './fit.ts'
+import { mermaidConfig } from './mermaid-config.ts'
 import { minifySvg } from './minify-svg.ts'
+import { loadDiagramFont } from './text-metrics.ts'
 
 /** Unstyled SVG markup and its size in drawing units. */
 export interface RenderedSvg extends Size {
   readonly svg: string
 }
-
-/** If the font fails to load, diagrams are drawn in the fallback font. */
-export const loadDiagramFont = (): Promise<unknown> => document.fonts.load(DIAGRAM_FONT).catch(() => [])
 
 export type LayoutPlugin = Awaited<ReturnType<LayoutLoaderDefinition['loader']>>
 

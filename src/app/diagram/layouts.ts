@@ -2,7 +2,8 @@ import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { isCrowded, type LineLengths, type MermaidSource } from '../../machine/mermaid.ts'
 import { getFirstDrawingUrl } from '../ui/first-picture.ts'
-import { loadDiagramFont, type RenderedSvg, renderSvg } from './draw.ts'
+import { loadModule } from '../ui/module-loading.ts'
+import type { RenderedSvg } from './draw.ts'
 import { LAYOUTS, type LayoutName } from './drawing-options.ts'
 import { restoreRepeatedSvgs } from './repeated-svg.ts'
 import {
@@ -13,6 +14,7 @@ import {
   type LabDiagram,
   variantKey,
 } from './source.ts'
+import { loadDiagramFont } from './text-metrics.ts'
 
 /** An entry of a file in `public/drawings`. */
 export interface PrerenderedDrawing extends RenderedSvg {
@@ -56,7 +58,10 @@ function memoize<Args extends string[], T>(load: (...args: Args) => Promise<T>):
 const fetchDrawings = memoize(async (url: string) =>
   restoreRepeatedSvgs<PrerenderedDrawing>(await (await fetch(url)).json()),
 )
-const renderInPage = memoize((source: string, layout: LayoutName) => renderSvg(source, 'dagre', layout))
+const renderInPage = memoize(async (source: string, layout: LayoutName) => {
+  const { renderSvg } = await loadModule(() => import('./draw.ts'))
+  return renderSvg(source, 'dagre', layout)
+})
 
 /** Returns the layouts of the smallest up-to-date prerendered drawing that contains all the required transitions. */
 export function selectPrerendered(

@@ -3,6 +3,9 @@ import { DIAGRAM_FONT, FONT_SIZE } from './drawing-options.ts'
 
 let context: CanvasRenderingContext2D | null | undefined
 
+/** If the font fails to load, diagrams are drawn in the fallback font. */
+export const loadDiagramFont = (): Promise<unknown> => document.fonts.load(DIAGRAM_FONT).catch(() => [])
+
 /** Width of a line of diagram text, in drawing units. Unlike `getBBox`, this does not force a page layout. */
 export function measureText(text: string, weight = 400): number {
   context ??= document.createElement('canvas').getContext('2d')

@@ -8,7 +8,7 @@ import {
   toggle,
   when,
 } from '../../contract/declare.ts'
-import { networkParams } from '../../contract/groups.ts'
+import { networkParams } from '../../contract/network-params.ts'
 import { defineParams, type Values } from '../../contract/param.ts'
 import { raftProfiles } from '../../engines/raft/profiles.ts'
 import { resizeQuorums } from '../../engines/raft/quorums.ts'

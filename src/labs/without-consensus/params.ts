@@ -1,5 +1,5 @@
 import { choice, durationParam, group, numberParam, when } from '../../contract/declare.ts'
-import { networkParams } from '../../contract/groups.ts'
+import { networkParams } from '../../contract/network-params.ts'
 import { defineParams, type Values } from '../../contract/param.ts'
 
 const tickets = when('shared', 'tickets')

@@ -1,5 +1,4 @@
-import { choice, durationParam, group, numberParam, ratioParam } from '../../../contract/declare.ts'
-import { SUB_MILLISECOND } from '../../../contract/groups.ts'
+import { choice, durationParam, group, numberParam, ratioParam, SUB_MILLISECOND } from '../../../contract/declare.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 
 const hasWaves = (params: ParamValues): boolean => params['loadShape'] === 'waves'

@@ -1,5 +1,5 @@
 import { group, ratioParam } from '../../../contract/declare.ts'
-import { networkParams } from '../../../contract/groups.ts'
+import { networkParams } from '../../../contract/network-params.ts'
 
 /** Network and partition settings. */
 export const faultParams = {
