@@ -52,5 +52,12 @@ test('under sustained overload, the backend is at the bucket’s steady limit, a
       <Backend system={readSystem(run.world, run.params, run.now)} allowed={0} other={undefined} isShort={false} />
     </PictureControlsContext>,
   )
-  expect(markup).toMatch(/Last 3\ss: 12.*steady <span>12 in.*burst of 9/)
+  expect(markup).toMatch(/Last 3\ss: 12.*limit <span>12 in.*burst 9/)
+})
+
+test('a lesson gives the limit and the burst apart too', () => {
+  const run = play(begin({ focus: 'tokenBucket', capacity: 9, refill: 4, window: 3000 }), 1000)
+  const system = readSystem(run.world, run.params, run.now)
+  const markup = renderToStaticMarkup(<Backend system={system} allowed={0} other={undefined} isShort={false} />)
+  expect(markup).toMatch(/Peak.*limit <span>12 in.*burst 9/)
 })

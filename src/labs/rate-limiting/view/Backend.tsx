@@ -46,10 +46,11 @@ export function Backend({ allowed, isShort, other, system }: BackendProps) {
   // Without the limiter, its limit is only a mark to compare with.
   const hasLimit = isKnown || (isLimiting && most === bound)
   const borrowed = bound === Infinity ? 'built-in limit' : 'other run’s limit'
-  // Under sustained load, a bucket allows only its refill. A line at the sum would suggest unused room.
-  const burst = isKnown || showsPeak || most < bound || system.burst >= most ? 0 : system.burst
+  const burst = isKnown || most < bound || system.burst >= most ? 0 : system.burst
   const steady = most - burst
-  const own = burst > 0 ? 'steady' : 'rate limit'
+  // Under sustained load, a bucket allows only its refill. A line at the sum would suggest unused room.
+  const line = showsPeak ? most : steady
+  const own = burst > 0 ? 'limit' : 'rate limit'
   const limit = most < bound ? borrowed : own
   const mark = isLimiting ? limit : 'limit (off)'
   const isOver = hasLimit && (received > most || (peak > most && now - peakAt < window))
@@ -63,7 +64,7 @@ export function Backend({ allowed, isShort, other, system }: BackendProps) {
           <span>
             {formatNumber(steady)} in {formatDuration(window)}
           </span>
-          {burst > 0 && <span className="limiter-burst-note">+ burst of {formatNumber(burst)}</span>}
+          {burst > 0 && <span className="limiter-burst-note">+ burst {formatNumber(burst)}</span>}
         </>
       }
       object="backend"
@@ -83,11 +84,11 @@ export function Backend({ allowed, isShort, other, system }: BackendProps) {
       <Pile
         groups={[
           ['fine', count - excess],
-          ['free', Math.max(0, steady - count)],
+          ['free', Math.max(0, line - count)],
           ['failed', excess],
         ]}
         capacity={growCapacity(1.25 * most, count, other ? Math.max(peak, other.peak) : 0)}
-        limit={steady}
+        limit={line}
         object="load"
       />
     </ServiceBox>
