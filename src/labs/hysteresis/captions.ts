@@ -10,6 +10,7 @@ import { type Cause, createExplainers, type DecisionEvidence } from '../../contr
 import { type Caption, defineCaption, defineResponse, selectTone } from '../../contract/caption.ts'
 import { findRecent, type Numbers, type RunState } from '../../contract/run-state.ts'
 import { CONTROL_PERIOD, recentHistoryRows } from '../../kits/control/loop.ts'
+import { countRecentChanges, FLAPPING_CHANGES, FLAPPING_READINGS } from './diagrams/flapping.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { describeReading } from './diagrams/reading-text.ts'
 import { isSparePoolNeeded, type SwitchingEvent, type SwitchingWorld } from './model/index.ts'
@@ -20,10 +21,6 @@ type SwitchingRunState = RunState<typeof params, SwitchingWorld>
 const { own: ownEdges, reading: readingEdges, single: singleEdges } = partRegistry.parts
 const changes = [ownEdges.turnsOn, ownEdges.turnsOff, ownEdges.confirmsOn, ownEdges.confirmsOff]
 const comparisonChanges = [singleEdges.rises, singleEdges.falls]
-
-/** The switch flaps if it changes at least `FLAPPING_CHANGES` times within this many readings. One outlier causes two. */
-const FLAPPING_READINGS = 20
-const FLAPPING_CHANGES = 3
 
 export const percent = (ratio: number): string => formatQuantity(ratio, 'share')
 
@@ -62,8 +59,7 @@ export function caption(run: SwitchingRunState): Caption {
   const { changeCount, consecutiveBreaches, on } = own.switch
   const totals = { changes: changeCount, singleChanges: single.switch.changeCount }
   const rows = recentHistoryRows(loop, FLAPPING_READINGS + 1)
-  const states = rows.map((at) => loop.history.own[at])
-  const recentChanges = states.filter((state, index) => index > 0 && state !== states[index - 1]).length
+  const recentChanges = countRecentChanges(run.world)
   if (recentChanges >= FLAPPING_CHANGES) return flapping({ ...totals, recentChanges }, latest(...changes))
   const isNeeded = isSparePoolNeeded(params)
   const wasMisled = on !== isNeeded && !own.late && changeCount > 0

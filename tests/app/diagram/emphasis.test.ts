@@ -140,10 +140,40 @@ test.each([
   ['split-brain', 'roles', 'leader', 'caution', { at: 3000, do: 'part' }, 8000],
   ['backpressure', 'flow', 'signal', 'caution', { at: 3000, set: { slowdown: 6 } }, 8000],
   ['autoscaling', 'machine', 'cooldown', 'failed', { at: 60_000, set: { rate: 1500 } }, 110_000],
+  ['health-checks', 'container', 'ready', 'caution', { at: 6000, do: 'hang' }, 6500],
+  ['health-checks', 'check', 'waiting', 'caution', { at: 6000, do: 'hang' }, 16_000],
+  ['split-brain', 'roles', 'leader', 'caution', { at: 3000, set: { writeRate: 30 } }, 3500],
+  ['split-brain', 'roles', 'leader', 'failed', { at: 3000, do: 'stall' }, 3100],
+  ['hysteresis', 'own', 'off', 'failed', { at: 3100, set: { level: 0.9 } }, 3200],
 ])('trouble in %s fills the %s diagram’s node %s as %s', async (lab, diagram, node, tone, act, time) => {
   const { shownAt } = await open(lab, diagram, [act])
   expect(shownAt(act.at - 1).nodes.get(node)?.tone).toBeUndefined()
   expect(shownAt(time).nodes.get(node)).toEqual({ fill: 'solid', tone })
+})
+
+test('a flapping switch is marked in whichever state it is', async () => {
+  const { at } = await open('hysteresis', 'own', [], { noise: 0.3 })
+  const { current, notes, troubled } = at(30_000).highlight['own']!
+  expect([notes?.[current[0]!], troubled?.[current[0]!]]).toEqual(['flapping', 'failed'])
+})
+
+test('timeouts lose their colour and their share once the service has recovered', async () => {
+  const { lastFired, shownAt } = await open('feedback-loops', 'call', [{ at: 5000, do: 'pause' }])
+  const last = lastFired('expires', 12_000)
+  expect(shownAt(last).marks['expires']?.tone).toBe('failed')
+  const { marks, nodes, shares } = shownAt(last + 2000)
+  expect(marks).toMatchObject({ expires: { tone: 'plain' }, again: { tone: 'plain' } })
+  expect([...nodes]).toEqual([['answered', { fill: 'solid' }]])
+  expect(shares.size).toBe(0)
+})
+
+test('a healthy state that has been left is not tinted', async () => {
+  const { nodes } = (await open('distributed-lock', 'life', [{ at: 3000, do: 'pause' }])).shownAt(8000)
+  expect([...nodes.keys()].sort()).toEqual(['available', 'expired', 'released'])
+})
+
+test('packets that wait their turn in a healthy shaper are not a warning', async () => {
+  expect((await open('traffic-shaper', 'scheduler')).shownAt(4000).marks['priorityWaits']?.tone).toBe('plain')
 })
 
 test('in a sequence, a grant is wider than the denial before it', async () => {

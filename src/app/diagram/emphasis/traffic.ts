@@ -66,6 +66,12 @@ function findPrevailing(flow: Flow, shares: ReadonlyMap<string, number>, recent:
   return listGreatest(isFailing ? failures : [...shares], ([, share]) => share)[0]?.[0]
 }
 
+/** The links of a resolved failure that has stopped. There are none while anything else fails. */
+function listEnded(recent: readonly Taken[], { resolved }: Highlight): readonly Taken[] {
+  const ended = recent.filter(({ isOngoing, key }) => !isOngoing && resolved?.includes(key))
+  return recent.some((link) => isFailure(link.tone) && !ended.includes(link)) ? [] : ended
+}
+
 /** A failing input colours its arrow, and those that pass step back. No arrow into trouble is green. */
 function markLink(
   flow: Flow,
@@ -131,8 +137,9 @@ export function createTrafficEmphasis(flow: Flow, offset: number, drawn: readonl
             ),
         )
     const highlighted = path || busiest > 0 ? latest : []
+    const ended = listEnded(recent, highlight)
     // Beside the latest path, only an earlier failure keeps its colour.
-    const coloured = recent.filter(({ tone }) => isBusy || isFailure(tone))
+    const coloured = recent.filter((link) => (isBusy || isFailure(link.tone)) && !ended.includes(link))
 
     const arrows = new Map<Arrow, ArrowMark>()
     for (const { arrow, key } of latest) arrows.set(arrow, { key, width: WIDTH.trace, tone: 'plain' })
@@ -150,9 +157,9 @@ export function createTrafficEmphasis(flow: Flow, offset: number, drawn: readonl
     }
     for (const link of highlighted) arrows.set(link.arrow, markLink(flow, link, WIDTH.fired, highlight))
 
-    const shares = divideTraffic(flow, isBusy ? outcomes : [], recent)
+    const shares = divideTraffic(flow, isBusy ? outcomes : [], coloured)
     const prevailing = isBusy
-      ? findPrevailing(flow, shares, recent)
+      ? findPrevailing(flow, shares, coloured)
       : highlighted.findLast(({ to }) => outcomes.includes(to))?.to
     const nodes = markNodes(flow, outcomes, [...coloured, ...highlighted], prevailing, highlight)
     return {
@@ -160,7 +167,8 @@ export function createTrafficEmphasis(flow: Flow, offset: number, drawn: readonl
       latest: latest.map(({ arrow }) => arrow),
       next: [],
       nodes: new Map([...nodes, ...markTroubled(highlight)]),
-      shares: outcomes.length > 1 ? shares : new Map(),
+      // Shares of the whole window would report an ended failure as present.
+      shares: outcomes.length > 1 && ended.length === 0 ? shares : new Map(),
     }
   }
 }

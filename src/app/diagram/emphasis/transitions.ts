@@ -146,7 +146,10 @@ export function createTransitionEmphasis(
     ).flatMap((key) => mark(key, WIDTH.trace, 'plain'))
     for (const each of fired)
       mark(each.key, widthOf(each, { latest, states: nodes, isMachine, isPopulation, hasFailure }), each.tone)
-    for (const { stays, to } of fired) if (isMachine && !stays && !nodes.has(to)) nodes.set(to, { fill: 'passed' })
+    // A green tint on a state that has been left would suggest that all is still well.
+    for (const { stays, to } of fired)
+      if (isMachine && !stays && !nodes.has(to) && nodeInfo(definition, to).tone !== 'fine')
+        nodes.set(to, { fill: 'passed' })
     return { ...marks, latest: latestArrows }
   }
 }

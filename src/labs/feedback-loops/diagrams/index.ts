@@ -11,6 +11,7 @@ function requestRates(world: FeedbackWorld): Highlight {
     formatQuantity(counterIncrease(world, counter, EVALUATIONS_PER_SECOND), '/s')
   return {
     current: [],
+    resolved: world.state === 'steady' ? ['expires', 'again', 'leaves'] : [],
     notes: {
       user: rate('users'),
       line: `${formatWork(backlogSeconds(world) * 1000)} of work`,

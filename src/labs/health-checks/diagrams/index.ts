@@ -11,7 +11,7 @@ import { getEnabledProbes } from '../model/config.ts'
 import type { HealthEvent } from '../model/events.ts'
 import { endpointOf } from '../model/kubelet-probes.ts'
 import { CHECK_COUNT, checkNames, checkLabels as checkTitles, hostName } from '../model/topology.ts'
-import type { HealthWorld, Replica } from '../model/world.ts'
+import { type HealthWorld, HUNG, NOT_FAULTY, type Replica } from '../model/world.ts'
 import type { HealthParams, params } from '../params/index.ts'
 import { checkGuards, containerGuards } from './guards.ts'
 import { partRegistry } from './parts.ts'
@@ -73,7 +73,22 @@ function checkHighlight(world: HealthWorld, values: HealthParams, now: Millis): 
   const guards = nearestGuards(
     replicas.flatMap(({ checks }) => checks.map((check, each) => checkGuards(check, rules.checks[each], now))),
   )
-  return { current: [], population, guards, sources: { ...world.sources.check } }
+  return { current: [], population, guards, sources: { ...world.sources.check }, ...markRestart(replicas) }
+}
+
+/** A restart resets a pod's checks, which empties Failed and Timeout before the pod is back. */
+function markRestart(replicas: readonly Replica[]): Pick<Highlight, 'notes' | 'troubled'> {
+  const isRestarting = ({ checks, container: { generation, state } }: Replica): boolean =>
+    state !== 'ready' && generation > (state === 'waiting' ? 0 : 1) && checks.some((check) => check.state === 'waiting')
+  return replicas.some(isRestarting) ? { notes: { waiting: 'restart' }, troubled: { waiting: 'caution' } } : {}
+}
+
+/** A faulty pod stays Ready until its probes detect the fault. */
+function markUndetected(replicas: readonly Replica[]): Pick<Highlight, 'notes' | 'troubled'> {
+  const faulty = replicas.filter(({ container, fault }) => container.state === 'ready' && fault !== NOT_FAULTY)
+  if (faulty.length === 0) return {}
+  const condition = faulty.every(({ fault }) => fault === HUNG) ? 'hung' : 'faulty'
+  return { notes: { ready: `${faulty.length} ${condition}` }, troubled: { ready: 'caution' } }
 }
 
 function containerHighlight({ replicas, rules, sources }: HealthWorld, values: HealthParams, now: Millis): Highlight {
@@ -81,6 +96,7 @@ function containerHighlight({ replicas, rules, sources }: HealthWorld, values: H
     const replica = replicas[selectedReplica(values, replicas.length)] as Replica
     const { container } = replica
     return {
+      ...markUndetected([replica]),
       current: [container.state],
       notes: { [container.state]: hostName(container.id) },
       guards: containerGuards(replica, rules.container, now),
@@ -89,7 +105,7 @@ function containerHighlight({ replicas, rules, sources }: HealthWorld, values: H
   const population: Record<string, number> = { waiting: 0, starting: 0, unready: 0, ready: 0, stopping: 0 }
   for (const { container } of replicas) population[container.state] = (population[container.state] ?? 0) + 1
   const guards = nearestGuards(replicas.map((replica) => containerGuards(replica, rules.container, now)))
-  return { current: [], population, guards, sources: { ...sources.container } }
+  return { current: [], population, guards, sources: { ...sources.container }, ...markUndetected(replicas) }
 }
 
 /** Edge labels that depend on the current settings. */

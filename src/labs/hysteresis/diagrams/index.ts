@@ -1,9 +1,10 @@
 import { formatQuantity } from '../../../base/units.ts'
-import type { Diagram } from '../../../contract/lab.ts'
+import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { CONTROL_PERIOD } from '../../../kits/control/loop.ts'
-import { type SwitchingWorld, switchState } from '../model/index.ts'
+import { isSparePoolNeeded, type SwitchingWorld, switchState } from '../model/index.ts'
 import { type params, type SwitchingParams, userSwitchRules } from '../params.ts'
+import { countRecentChanges, FLAPPING_CHANGES } from './flapping.ts'
 import { switchGuards } from './guards.ts'
 import { describeReading } from './reading-text.ts'
 
@@ -12,6 +13,20 @@ function labels(values: SwitchingParams): Readonly<Record<string, string>> {
   const above = `if above ${formatQuantity(high, 'share')}`
   const below = `if below ${formatQuantity(low, 'share')}`
   return { turnsOn: above, asksOn: above, turnsOff: below, asksOff: below }
+}
+
+/** Neither on nor off is good in itself, so the state says whether the pool is needed. */
+function switchHighlight(world: SwitchingWorld, values: SwitchingParams): Highlight {
+  const state = switchState(world.own.switch)
+  const highlight = { current: [state], guards: switchGuards(world, values) }
+  if (countRecentChanges(world) >= FLAPPING_CHANGES)
+    return { ...highlight, notes: { [state]: 'flapping' }, troubled: { [state]: 'failed' } }
+  const isNeeded = isSparePoolNeeded(values)
+  return {
+    ...highlight,
+    notes: { [state]: isNeeded ? 'needed' : 'not needed' },
+    troubled: world.own.switch.on === isNeeded ? {} : { [state]: isNeeded ? 'failed' : 'caution' },
+  }
 }
 
 const describeSwitch = ({ params: values, world }: Move<typeof params, SwitchingWorld>): MoveDetails => ({
@@ -26,7 +41,7 @@ export const diagrams: readonly Diagram<typeof params, SwitchingWorld>[] = [
     key: 'own',
     governs: { hold: ['confirmsOn', 'confirmsOff', 'turnsOn', 'turnsOff'] },
     tab: 'Your switch',
-    highlight: (world, values) => ({ current: [switchState(world.own.switch)], guards: switchGuards(world, values) }),
+    highlight: switchHighlight,
     labels,
     describeMove: describeSwitch,
     omits: ({ hold, inARow }) => (inARow > 1 ? ['turnsOn', 'turnsOff'] : hold > 0 ? [] : inTime),

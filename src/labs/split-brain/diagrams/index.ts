@@ -1,18 +1,27 @@
-import { nodeLetter } from '../../../base/units.ts'
+import { type Millis, nodeLetter } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { hasSafeQuorums } from '../../../engines/raft/quorums.ts'
 import { topLevelState } from '../../../machine/machine.ts'
+import { remainingStall } from '../model/stalls.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { ClusterParams, params } from '../params.ts'
 import { roleGuards } from './guards.ts'
 import { describeEntry, describeNode, markNode } from './moves.ts'
 
 /** Highlights each occupied role and lists the nodes in it. */
-function roles({ leaders, nodes }: ClusterWorld): Highlight {
+function roles(world: ClusterWorld, { diskRate, writeRate }: ClusterParams, now: Millis): Highlight {
+  const { leaders, nodes } = world
   const notes: Record<string, string> = {}
   for (const { id, role } of nodes)
     notes[topLevelState(role)] = `${notes[topLevelState(role)] ?? ''} ${nodeLetter(id)}`.trim()
   const current = [...new Set(nodes.map(({ role }) => role))]
+  const leader = leaders.count === 1 ? nodes.find(({ role }) => topLevelState(role) === 'leader') : undefined
+  const isStalled = leader && remainingStall(world, leader.id, now) > 0
+  if (leader && (isStalled || (diskRate > 0 && writeRate > diskRate))) {
+    const tone = isStalled ? 'failed' : 'caution'
+    notes['leader'] += isStalled ? ', stalled' : ', slow disk'
+    return { current, notes, troubled: { leader: tone, [leader.role]: tone } }
+  }
   if (current.includes('leader.unheard'))
     return { current, notes, troubled: { leader: 'caution', 'leader.unheard': 'caution' } }
   return { current, notes, troubled: leaders.count > 1 ? { leader: 'caution' } : {} }
@@ -36,7 +45,7 @@ export const diagrams: readonly Diagram<typeof params, ClusterWorld>[] = [
       checkQuorum: ['stepsDown', 'outdated'],
     },
     tab: 'Node roles',
-    highlight: (world, _, now) => ({ ...roles(world), guards: roleGuards(world, now) }),
+    highlight: (world, values, now) => ({ ...roles(world, values, now), guards: roleGuards(world, now) }),
     omits: unusedRoles,
     reserves: ['stepsDown'],
     describeMove: describeNode,

@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
+import { formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
 import { designOf } from '../../../contract/design/design-slot.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { isCode } from '../../../contract/param.ts'
@@ -31,7 +31,7 @@ function packetHighlight(world: ShaperWorld, values: ShaperParams, now: Millis):
   const rates = {
     arrival: rate(flows.offered),
     line: rate(linkBytes),
-    drop: formatCount(totalDropped(world), 'packets'),
+    drop: `${formatNumber(totalDropped(world))} so far`,
   }
   const queues = { queue: formatDuration(drainTime(world, values)), modem: formatDuration(modemDelay(world, values)) }
   const tokens = router.shaper && { bucket: `${formatNumber(Math.round(tokensOf(router.shaper, now)))} bytes` }

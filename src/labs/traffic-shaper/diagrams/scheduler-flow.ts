@@ -73,7 +73,7 @@ for (const [key, { check, queue, wait }] of Object.entries(branches)) {
   edges[`${key}Joins`] = { from: 'arrival', to: key, description: queue[1] }
   edges[`${key}Asks`] = { from: key, to: from, description: 'The scheduler chooses the next packet.' }
   edges[`${key}Sends`] = { from, to: 'line', label: 'yes', description: 'The scheduler selects it.', tone: 'fine' }
-  edges[`${key}Waits`] = { from, to: `${key}Wait`, label: 'no', description: wait[1], tone: 'caution' }
+  edges[`${key}Waits`] = { from, to: `${key}Wait`, label: 'no', description: wait[1], tone: 'plain' }
 }
 
 /** One branch per scheduler. Only the selected one is drawn and recorded. */
