@@ -9,6 +9,8 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly label: string
   /** A clause with `{n}` for the value, and `{singular|plural}` for words that agree with it: "{n} {call|calls} failed". */
   readonly text: string
+  /** Replaces a `text` that is too long for a beat, or has a number of its own. */
+  readonly briefText?: string
   /** Called for every frame, so keep it cheap. Stuck or late work must not improve it. NaN if it does not apply. */
   readonly read: (world: World, params: Values<P>, now: Millis) => number
   /** Absent for a count, whose noun is in `text`. */

@@ -116,7 +116,12 @@ export function* findWithoutBeat(
   const sumUp = (readings: readonly Reading[]): RunOutcome =>
     isFirst ? readings.at(-1)!.outcome : omitEarlier(lab.play!.without, readings)
   const periods = isFirst ? ['Overall', 'So far'] : ['This time', 'This time so far']
-  const account = summarizeWithout(lab, sumUp(own), sumUp(other), periods[isOver ? 0 : 1]!)
+  const summarize = (period: string, isBrief: boolean) =>
+    summarizeWithout(lab, sumUp(own), sumUp(other), period, isBrief)
+  const period = periods[isOver ? 0 : 1]!
+  const account =
+    [summarize(period, false), summarize(period, true)].find(({ text }) => fitsBeat(text)) ??
+    summarize(isFirst ? period : 'This time', true)
   // A hint that has lapsed during the incident asks for what was just done.
   const hint = own.slice(WINDOW).every(({ outcome }) => outcome.hint) ? sumUp(own).hint : ''
   const [lead] = account.figures

@@ -1,12 +1,17 @@
 import { expect, test } from 'vitest'
 import { listTimelineRows } from '../../src/app/charts/rows.ts'
+import { summarizeWithout } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
+import { figuresOf } from '../../src/contract/without.ts'
+import { fitsBeat } from '../../src/explain/beats/action-beat.ts'
 import { type ComparedPeriod, findWithoutBeat, type WithoutBeat } from '../../src/explain/without-beat.ts'
 import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { Session } from '../../src/worker/session.ts'
 import { HintFollower } from '../conclusions/hint-follower.ts'
+import { playParams } from '../contract/play-session.ts'
+import { listAlgorithms } from './beat-runs.ts'
 
 const labs = (await Promise.all(labIds.map((id) => loadLabCore(id)))).flatMap((lab) => (lab?.play ? lab : []))
 const breaker = labs[0]!
@@ -86,4 +91,35 @@ test.each(labs)('$id: Without charts each gain with the value that its sentence 
     expect(detail!.figures!.here.levels[probe]).toBe(outcome!.figures[gain])
     expect(detail!.figures!.values[probe]!.length).toBeGreaterThan(0)
   }
+})
+
+test('a sentence with four numbers gives way to the brief one', () => {
+  const limiter = labs.find(({ id }) => id === 'rate-limiting')!
+  const scenario = { ...presetScenario(limiter, 'play'), acts: [{ at: 3000, do: 'burst' }] }
+  const beat = compare(limiter, { scenario, from: 2000, to: 9000, isOver: true })
+  expect(beat.text).toMatch(/peak load was \d+ calls instead of \d+\. In return, \d+ calls were rejected\.$/)
+})
+
+test.each(labs)('$id: each gain fits in a beat with each price', (lab) => {
+  const { without } = lab.play!
+  const figures = figuresOf(without)
+  const amountOf = (key: string, isBetter: boolean) =>
+    isBetter === Boolean(figures[key]!.isBenefit) ? 250_000 : 95_000
+  const pairs = Object.keys(without.gains).flatMap((gain) =>
+    Object.keys(without.prices).map((price) => ({ gain, price })),
+  )
+  const texts = [{}, ...listAlgorithms(lab)].flatMap((set) =>
+    pairs.map(({ gain, price }) => {
+      const params = playParams(lab, set) as never
+      const outcome = (hasIt: boolean) => ({
+        name: without.name(params),
+        terms: without.terms?.(params) ?? {},
+        hint: '',
+        isOff: false,
+        figures: { [gain]: amountOf(gain, hasIt), [price]: amountOf(price, !hasIt) },
+      })
+      return summarizeWithout(lab, outcome(true), outcome(false), 'This time', true).text
+    }),
+  )
+  expect(texts.filter((text) => !fitsBeat(text) || !text.includes('In return'))).toEqual([])
 })

@@ -1,4 +1,4 @@
-import { pluralize } from '../../base/units.ts'
+import { formatNumber, pluralize } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
 import type { ParamValues } from '../param.ts'
 import { type Figure, figuresOf, type RunOutcome, type Without } from '../without.ts'
@@ -179,15 +179,35 @@ export function findChartedGain(lab: AnyLab, account: WithoutAccount, own: RunOu
   return reported?.key ?? gains.find((key) => !Number.isNaN(own.figures[key])) ?? gains[0]!
 }
 
+/** Writes "95 s" for "1 min 35 s". */
+const formatAsOneNumber: typeof formatFigure = (figure, value) =>
+  figure.unit === 'ms' && value > 60_000 ? `${formatNumber(Math.round(value / 1000))} s` : formatFigure(figure, value)
+
+/** Tells a gain with both values, and a price with one number. */
+function tellBriefly(difference: Difference): string {
+  const { figure, gap, isBetter, other } = difference
+  const brief = { ...difference, figure: { ...figure, text: figure.briefText ?? figure.text } }
+  if (isToldAsGap(figure)) return tellGap(brief)
+  if (isBetter || other === 0) return tellValues(brief, !isBetter, formatAsOneNumber)
+  return figure.unit ? fillClause(brief, gap, `${formatAsOneNumber(figure, gap)} longer`) : tellGap(brief)
+}
+
 /** Shortens the account of two runs to one gain and one price. `period` opens its sentence: "So far". */
-export function summarizeWithout(lab: AnyLab, own: RunOutcome, other: RunOutcome, period: string): WithoutAccount {
+export function summarizeWithout(
+  lab: AnyLab,
+  own: RunOutcome,
+  other: RunOutcome,
+  period: string,
+  isBrief: boolean,
+): WithoutAccount {
   const account = describeWithout(lab, own, other)
   if (account.kind === 'off' || account.kind === 'pending') return account
   const reported = listReported(lab, account, own, other)
   const gain = reported.find(({ isBetter }) => isBetter)
   const price = reported.find(({ isBetter }) => !isBetter)
-  const tell = (each: Difference): string =>
+  const tellFully = (each: Difference): string =>
     isToldAsGap(each.figure) ? tellGap(each) : tellValues(each, each === price)
+  const tell = isBrief ? tellBriefly : tellFully
   const first = gain ? `with ${own.name}, ${tell(gain)}` : `${own.name} brought no clear gain`
   const second = price ? ` ${gain ? 'In return,' : 'The price:'} ${tell(price)}.` : ''
   const figures = [gain, price].flatMap((each) => each?.key ?? [])

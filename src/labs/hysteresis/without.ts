@@ -26,6 +26,7 @@ export const without = defineWithout<typeof params, SwitchingWorld>({
     wrong: {
       label: 'Time in the wrong state',
       text: 'the switch was in the wrong state for {n}',
+      briefText: 'the state was wrong for {n}',
       read: ({ own }) => own.wrong,
       unit: 'ms',
       margin: 500,

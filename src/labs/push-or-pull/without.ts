@@ -21,6 +21,7 @@ export const without = defineWithout<typeof params, FleetWorld>({
     outOfSync: {
       label: 'Time out of sync',
       text: 'the average agent was out of sync for {n}',
+      briefText: 'the average agent lagged for {n}',
       read: ({ fleets, unacked }, values, now) =>
         totalOutOfSyncTime(fleets[selectedStrategy(values)]!, now) / unacked.length,
       unit: 'ms',

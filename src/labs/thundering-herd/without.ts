@@ -39,6 +39,7 @@ export const without = defineWithout<typeof params, HerdWorld>({
       isPeak: true,
       isInternal: true,
       text: 'the database ran at most {n} {query|queries} at once',
+      briefText: 'the database’s peak load was {n} {query|queries}',
       read: ({ stats }) => stats.peakConcurrency,
       margin: 2,
       isNoisy: true,
@@ -46,6 +47,7 @@ export const without = defineWithout<typeof params, HerdWorld>({
     slow: {
       label: 'Slow reads',
       text: '{n} {read|reads} waited over 200 ms',
+      briefText: '{n} {read was|reads were} slow',
       read: probes.slow.read,
       margin: 3,
       isNoisy: true,
