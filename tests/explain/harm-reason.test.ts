@@ -45,7 +45,14 @@ test.each([
     'gossip',
     '3300:loss=0.63;9000:roundPeriod=70',
     14_200,
-    /message loss cost this rumor 52 messages/,
+    /but 63% message loss cost this rumor 52 messages/,
+  ],
+  [
+    'names no rate of loss that changed during the rumor',
+    'gossip',
+    '3300:loss=0.63;9000:roundPeriod=70;12300:loss=0.01',
+    14_200,
+    /but message loss cost/,
   ],
   [
     'gives no starting value, and does not count requests that are always in flight',

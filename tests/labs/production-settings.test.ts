@@ -52,6 +52,8 @@ describe('trouble is not shown as health', () => {
     ['distributed-lock?ttl=30000&acts=30000:loseRelease&at=34000', '**has not arrived**'],
     [LOST_SIGNAL, 'no green signal has reached them'],
     [`${CONSUL_WAN}&at=13000`, '11 of 12 nodes are up'],
+    ['backpressure?rule=drain&reaction=pause&acts=3000:stop&at=40000', 'started, and producers now send 0 per second'],
+    ['autoscaling?policy=hpa&hpaCpu=0.8&evaluatePeriod=15000&acts=30000:surge&at=70130', 'the HPA does not scale'],
     [SLOW_AIMD, 'AIMD raises their rate slowly'],
     ['distributed-lock?service=election&acts=20000:crash&at=30000', '**No leader**'],
     ['distributed-lock?service=election&acts=20000:cut&at=24000', '**cannot renew**'],
@@ -150,6 +152,12 @@ test.each([
   ['distributed-lock?service=election&acts=20000:crash&at=30000', 'unchanged for 15 s'],
 ])('Why names the setting that decides in %s', async (address, text) => {
   expect((await askWhy(address)).account?.join(' ')).toContain(text)
+})
+
+test.each([64_000, 70_100])('with Kubernetes’ default probes, Why names the hang at %d ms', async (time) => {
+  const probes = 'replicas=3&readyPeriod=10000&readyFall=3&livePeriod=10000&liveFall=3'
+  const { account } = await askWhy(`health-checks?${probes}&acts=30000:hang&at=${time}`)
+  expect(account![0]).toContain('“Hang a process”')
 })
 
 test('the timeline charts startup probe failures up to their threshold', async () => {

@@ -93,11 +93,15 @@ function findFix(replays: ReplaySet, found: Culprits): Causes | undefined {
   return endsCulprit(replays, found, unfixed) ? withFix(replays, found, []) : undefined
 }
 
-/** Harm from before the present trouble is told only for a fault that is still on, or for a setting of the mechanism. */
+/**
+ * Harm from before the present trouble is told only for a fault that is still on, for a setting of the mechanism or, if
+ * nothing else explains the trouble, for its recorded cause.
+ */
 function findEarlierHarm(replays: ReplaySet, found: Culprits, measures: readonly Measure[]): SecondCause | undefined {
   const candidates = replays.controls.filter((uses) => {
     const role = roleOf(replays, uses)
-    return role === 'other' || (role !== 'load' && isStillOn(replays, uses))
+    const lingers = isStillOn(replays, uses) || (namesNothing(found) && isRecorded(replays)(uses))
+    return role === 'other' || (role !== 'load' && lingers)
   })
   return findSecondCause(replays, found, relaxMargins(measures, found), 'total', candidates)
 }

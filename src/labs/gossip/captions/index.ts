@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber, formatTimestamp } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
 import { type Caption, defineCaption, selectTone } from '../../../contract/caption.ts'
 import { asStandIn, type Numbers } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
@@ -157,24 +157,32 @@ export const explanations = [
       present: hasHealed ? HEALED : undefined,
     }
   }),
-  explainCaption(spreading, ({ fanout, isPush, phase, source }, { present, world: then }) => {
-    const { params: values, world } = present
-    const sender = isPush ? 'spreading node' : 'node'
-    const isIdle = phase === 'complete' && world.concurrentBegun === then.concurrentBegun
-    const isLossUntried = isIdle && values.loss > 0 && !then.lostBy.loss
-    const lost = phase === 'complete' && then.lostBy.loss
-    const setback = lost ? `, but message loss cost this rumor ${formatCount(lost, 'messages')}` : ''
-    return {
-      causes: phase === 'complete' ? [] : explainLostMessages(world.number, world.lostBy),
-      rule: values.forwards
-        ? `Each ${sender} contacts ${formatCount(fanout, 'peers')} ` +
-          `at random every ${formatDuration(values.roundPeriod)}${setback}.`
-        : `Node n${source} sends the rumor to every other node once, and no node forwards it.`,
-      present: isLossUntried
-        ? 'This rumor reached every node without losing a message, and no other has started since.'
-        : undefined,
-    }
-  }),
+  explainCaption(
+    spreading,
+    ({ fanout, isPush, phase, source }, { findEarlier, params: { loss }, paramsAt, present, world: then }) => {
+      const { params: values, world } = present
+      const sender = isPush ? 'spreading node' : 'node'
+      const isIdle = phase === 'complete' && world.concurrentBegun === then.concurrentBegun
+      const isLossUntried = isIdle && values.loss > 0 && !then.lostBy.loss
+      const lost = phase === 'complete' && then.lostBy.loss
+      // The latest rate is not to blame for messages that were lost at another.
+      const hasVaried =
+        lost &&
+        findEarlier([parts.begins, parts.lost], (each) => each.time >= then.began && paramsAt(each).loss !== loss)
+      const rate = hasVaried || loss === 0 ? '' : `${formatQuantity(loss, 'share')} `
+      const setback = lost ? `, but ${rate}message loss cost this rumor ${formatCount(lost, 'messages')}` : ''
+      return {
+        causes: phase === 'complete' ? [] : explainLostMessages(world.number, world.lostBy),
+        rule: values.forwards
+          ? `Each ${sender} contacts ${formatCount(fanout, 'peers')} ` +
+            `at random every ${formatDuration(values.roundPeriod)}${setback}.`
+          : `Node n${source} sends the rumor to every other node once, and no node forwards it.`,
+        present: isLossUntried
+          ? 'This rumor reached every node without losing a message, and no other has started since.'
+          : undefined,
+      }
+    },
+  ),
   defineEvent([parts.begins], {
     followUpStats: (_, { world: { complete, messages, replicas, rumor } }) => [
       ['Informed nodes', `${formatNumber(rumor.informed)} of ${formatNumber(replicas.up)}`],

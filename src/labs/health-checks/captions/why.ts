@@ -110,7 +110,10 @@ function explainShortage(run: HealthRunState, rule: string, services?: readonly 
     if (isRestarting(replica, run)) return [replica.restartCause]
     if (isAvailable(run.world, replica.host) && !rotations[getServiceIndex(replica.host)]!.panic) return []
     const { verdict, last } = getCheckState(replica, source)
-    if (verdict === 'fail' || last !== 'pass') return [replica.failures[source] ?? replica.restartCause]
+    const failure = replica.failures[source] ?? replica.restartCause
+    // A probe that came too early failed only because the pod had been restarted.
+    if (verdict === 'fail' || last !== 'pass')
+      return failure?.reason === 'starting' ? [failure, replica.restartCause] : [failure]
     if (isAvailable(run.world, replica.host)) return []
     return [replica.container.ready ? replica.requestFailure : replica.restartCause]
   })
