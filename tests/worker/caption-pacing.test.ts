@@ -55,6 +55,8 @@ test.each([
   ['deployment-controller', 'breakVersion', 'machine.fails', 'rolledBack'],
   ['hysteresis', 'wild', 'own.turnsOn', 'pool'],
   ['hierarchical-control', 'cutAll', 'lease.expires', 'losingReports'],
+  ['push-or-pull', 'kill', 'watch.repairs', 'dying'],
+  ['push-or-pull', 'away', 'watch.resumes', 'reconnecting'],
 ])('%s: after %s, the first %s is told within a second', (id, act, name, kind) => {
   const lab = labNamed(id)
   const part = lab.partRegistry.names.indexOf(name)
@@ -63,6 +65,16 @@ test.each([
   const after = sights.filter(({ counts }) => counts[part]! > before)
   const told = after.find(({ caption, captionAt }) => hasKind(caption, kind) && captionAt === undefined)
   expect(told!.second - after[0]!.second).toBeLessThan(1)
+})
+
+test.each([
+  ['oscillation', 'more', 'The controller added more.'],
+  ['traffic-shaper', 'mislabel', 'Mislabelled traffic counts as voice.'],
+  ['without-consensus', 'cut', 'The partition hides the other side’s sales.'],
+])('%s: the immediate response to %s is told within a second', (id, act, text) => {
+  const lab = labNamed(id)
+  const { sights } = watch(lab, { ...pressAt(lab, act, 6), length: 7 })
+  expect(sights.at(-1)!.caption.text).toContain(text)
 })
 
 describe('a held caption', () => {

@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatNumber, formatPercent, formatTimestamp } from '../../base/units.ts'
 import { type Cause, createExplainers } from '../../contract/account.ts'
-import { type Caption, defineCaption, selectTone } from '../../contract/caption.ts'
+import { type Caption, defineCaption, defineResponse, selectTone } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { CONTROL_PERIOD, recentHistoryRows } from '../../kits/control/loop.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -48,14 +48,16 @@ export const jittering = defineCaption('jittering', 'caution', (range: Range) =>
 /** A small load can go mostly unserved although the count is within the settling tolerance. */
 const isShort = (needed: number, ready: number): boolean => needed - ready > Math.min(SETTLING_TOLERANCE, needed / 2)
 
-const adjusting = defineCaption(
+const adjusting = defineResponse(
   'adjusting',
   ({ needed, ready }) => (isShort(needed, ready) ? 'failed' : 'caution'),
-  ({ needed, ready }: Numbers<'needed' | 'ready'>) => {
-    if (isShort(needed, ready)) return '**Too few** instances were ready, so requests were rejected.'
+  ({ hasAdded, needed, ready }: Numbers<'needed' | 'ready'> & { readonly hasAdded?: boolean }) => {
+    if (isShort(needed, ready))
+      return `**Too few** instances were ready, so requests were rejected.${hasAdded ? ' The controller added more.' : ''}`
     if (ready - needed > SETTLING_TOLERANCE) return '**Too many** instances are ready, so some are idle.'
     return `The count has reached ${instances(needed)}, but **has not settled yet**.`
   },
+  ({ hasAdded = false, needed, ready }) => hasAdded && isShort(needed, ready),
 )
 
 export const settled = defineCaption(
@@ -85,10 +87,12 @@ export function caption({ latest, now, params, world }: LoopRunState): Caption {
   // The end of a slow approach is as small an error, but the count has not left the target again.
   if (hasSteadyLoad && miss && miss.time > plotStart && isJittering(world, needed - ready))
     return jittering(range, miss)
+  const addition = world.acted.rule === 'hand' ? undefined : latest(loopEdges.adds)
+  const hasAdded = addition !== undefined && miss !== undefined && addition.time >= miss.time
   if (state !== 'enough')
     return isSwinging(world)
       ? { ...swinging({ ...range, isDelayed: hasRepeated({ now, world }) }, miss), extent: measureSwing(range) }
-      : adjusting({ needed, ready }, miss)
+      : adjusting({ hasAdded, needed, ready }, miss)
   if (isShort(needed, ready) || ready - needed > SETTLING_TOLERANCE) return adjusting({ needed, ready })
   // Only a cooldown waits, so a wait as the event would credit it with any calm.
   return settled({ needed }, latest(loopEdges.lacks, loopEdges.exceeds, loopEdges.fits))

@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatNumber, type Millis, pluralize } from '../../base/units.ts'
 import { type Account, type Blame, createExplainers, type Inquiry } from '../../contract/account.ts'
-import { type Caption, type CaptionTone, defineCaption, selectTone } from '../../contract/caption.ts'
+import { type Caption, type CaptionTone, defineCaption, defineResponse, selectTone } from '../../contract/caption.ts'
 import { asStandIn, type Numbers, type RunState } from '../../contract/run-state.ts'
 import { WATCHING } from '../../engines/reconciliation/watch.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -73,7 +73,11 @@ const losing = defineCaption(
   (fleet: Fleet) => `${describeFleet(fleet)} ${LOSS_EFFECTS[fleet.way]}`,
 )
 
-export const reconnecting = defineCondition('reconnecting', 'caution', () => 'Broken streams must reconnect.')
+export const reconnecting = defineResponse(
+  'reconnecting',
+  'caution',
+  (fleet: Fleet) => `${describeFleet(fleet)} Broken streams must reconnect.`,
+)
 
 const REPAIRS: Readonly<Record<Fleet['way'], string>> = {
   push: 'and push never notices',
