@@ -82,6 +82,9 @@ test.describe('on a phone', () => {
     await page.getByRole('link', { name: /^1 Circuit breaker/ }).tap()
     await expectWhole(diagram, '.caption-text', '.play-hint', '[data-param="arrivalRate"] .slider', '.fault-button')
     await expect(page.locator('[data-more-below]')).toBeVisible()
+    // The name lies under the button that takes the backend down.
+    await page.locator('[data-object="backend"] h2').tap({ force: true, position: { x: 20, y: 7 } })
+    await expect(page.locator('.term-note strong')).toHaveText('backend')
     await button(page, 'Take backend down').tap()
     await runUntil(page, page.locator('.overview-diagram .d-current[data-state="open"]'))
     await runFor(page, 500)
@@ -103,6 +106,8 @@ test.describe('on a phone', () => {
     await expectWhole('.without-picture:first-child', '.without-account')
     await showFigure(page, 'Diagram')
     await page.locator('.overview-diagram .d-label', { hasText: 'succeed' }).tap()
+    await expect(page.locator('.term-note strong')).toHaveText('probe')
+    await button(page, 'Explain this transition').tap()
     await expect(button(page, 'Make it happen')).toBeInViewport({ ratio: 1 })
     await button(page, 'Make it happen').tap()
     await runUntil(page, page.getByTestId('guard').filter({ hasText: 'Half-open → Closed' }))

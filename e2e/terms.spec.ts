@@ -6,6 +6,8 @@ import { runFor, runUntil } from './lockstep.ts'
 import { button, collectErrors, findViolations, openAt, openTool, showFigure } from './page.ts'
 import { PHONE, TOUCH_PHONE } from './windows.ts'
 
+const LANDSCAPE = { width: PHONE.height, height: PHONE.width }
+
 const noteOf = (page: Page): Locator => page.locator('.term-note')
 
 test('hover and focus define a term, and its sentence stays until it has been read', async ({ page }) => {
@@ -50,9 +52,10 @@ test.describe('on a phone', () => {
       await expect(noteOf(page)).toBeHidden()
     }
     await openAt(page, '/distributed-lock/play', 3000)
-    for (const size of [{ width: 750, height: 342 }, PHONE]) {
+    for (const size of [{ width: 750, height: 342 }, LANDSCAPE, PHONE]) {
       await page.setViewportSize(size)
       await expect.poll(() => findCutParts(page, ['[data-object="storage"]', '.play-hint', '.play-hint a'])).toEqual([])
+      await expect.poll(() => findCutParts(page, ['.lock-gate .scene-name', '#main > .column-head .tab'])).toEqual([])
       expect((await page.locator('#view').boundingBox())!.y, 'two rows of navigation').toBeLessThan(100)
       expect([...(await findPoorTargets(page)), ...(await findCutChoices(page))]).toEqual([])
     }
@@ -85,6 +88,19 @@ test.describe('on a phone', () => {
     await openAt(page, '/split-brain/play', 1000)
     await expectNote(page.locator('.main-group .switch-row label'), 'Check quorum')
     await expect(page.locator('.control[data-changed]')).toHaveCount(0)
+
+    await openAt(page, '/health-checks/play', 500)
+    await expectNote(page.locator('.health-verdict > span').last(), 'latest probe results', true)
+
+    await page.setViewportSize(LANDSCAPE)
+    await openAt(page, '/autoscaling/play', 500)
+    await expectNote(page.locator('[data-object="upper"] > div > span').first(), 'Scale-up threshold', true)
+    await expectNote(button(page, 'Fail a zone'), 'can all fail together')
+    await button(page, 'Play').tap()
+    await runUntil(page, page.locator('.scaling-fleet p', { hasText: 'starting' }))
+    expect(await findCutParts(page, ['.scaling-fleet p'])).toEqual([])
+    await button(page, 'Fail a zone').tap()
+    await expect(noteOf(page)).toBeHidden()
     expect(errors).toEqual([])
   })
 

@@ -38,6 +38,8 @@ export interface Observation<P extends Params = Params> extends Period {
 }
 
 export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
+  /** Describes the gesture on a phone, where its setting is out of view. It follows "Press Do it to": "use 200 nodes". */
+  readonly effect?: string
   /** What follows the gesture, as it reads after "watch": "the breaker open". */
   readonly watch: string
   /** Ends the step, once the run has shown what `watch` promises. */

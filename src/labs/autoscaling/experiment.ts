@@ -20,6 +20,7 @@ export const experiment: Experiment<typeof params> = {
       to: 0.75,
       within: [0.74, 0.8],
       or: ['lower', 'upper'],
+      effect: 'scale down below 75% CPU',
       watch: 'the count flap',
       until: ({ growth, params: { lower, upper } }) => growth('flaps') >= 4 && upper - lower < NARROW_GAP,
     },
@@ -29,6 +30,7 @@ export const experiment: Experiment<typeof params> = {
       within: [0.01, 0.45],
       ends: 1,
       isComparison: true,
+      effect: 'scale down below 35% CPU',
       watch: 'the count settle',
       steady: 'actions',
       until: ({ lasted, params: { lower, upper }, value }) =>

@@ -21,6 +21,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'nodes',
       to: 200,
       within: [100, 1000],
+      effect: 'use 200 nodes',
       watch: 'how long three rumors take',
       until: ({ growth, value }) => growth('endedRumors') >= 3 && value('medianTimeToAll') > 0,
     },
@@ -30,6 +31,7 @@ export const experiment: Experiment<typeof params> = {
       within: [0.6, 0.75],
       or: ['faults'],
       isComparison: true,
+      effect: 'lose 70% of messages',
       watch: 'for a rumor that misses nodes',
       // About 3% of rumors never leave their source at this loss, and some die beside it.
       // They show nothing of how gossip spreads.
@@ -41,6 +43,7 @@ export const experiment: Experiment<typeof params> = {
       to: 0,
       within: [0, 0.2],
       ends: 1,
+      effect: 'stop losing messages',
       watch: 'a rumor reach every node',
       // By then, the run without gossip has also counted the last rumor that began during the fault.
       until: ({ growth, lasted, value }) => lasted >= 6000 && growth('endedRumors') > 0 && value('lastMissed') === 0,

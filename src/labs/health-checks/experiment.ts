@@ -30,6 +30,7 @@ export const experiment: Experiment<typeof params> = {
       to: 0.5,
       within: [0.35, 0.6],
       or: ['hungShare'],
+      effect: 'hang half the pods',
       watch: 'restarted pods hang again',
       until({ growth, params: { hungShare } }) {
         // A drag that overshoots hangs more pods than its final value, and their first restarts are no recurrence.
@@ -41,6 +42,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'hungShare',
       to: 0,
       isCleanup: true,
+      effect: 'end the fault',
       watch: 'the pods return',
       until: ({ value }) => value('available') >= PODS,
     },

@@ -16,6 +16,7 @@ export const experiment: Experiment<typeof params> = {
     {
       set: 'focus',
       to: 'slidingLog',
+      effect: 'switch to a sliding window log',
       watch: 'it limit the same calls',
       until: ({ growth, lasted }) => lasted >= 4000 && growth('refused') > 0,
     },

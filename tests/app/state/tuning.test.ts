@@ -301,6 +301,17 @@ test.each([
   expect(STEP_LABELS[selectStepAction(paused)]).toBe(label)
 })
 
+test.each([
+  [6, true, 'Press **Do it** to make the consumer 6× slower'],
+  [2, true, 'Press **Do it** to set Consumer slowdown to 2'],
+  [6, false, 'Set **Consumer slowdown**'],
+])('only a phone’s hint describes a step’s own change by its effect (%d, %s)', (to, isStacked, text) => {
+  const experiment = { done: 0, gesture: { set: 'slowdown', to } }
+  expect(describeHint('experiment', lab, { ...session(), frame: { ...frame(), experiment } }, isStacked)).toContain(
+    text,
+  )
+})
+
 test('the hint does not ask for an action that is about to be replayed', () => {
   const scenario = { ...frame().scenario, acts: [{ at: 60_000, set: { slowdown: 6 } }] }
   const experiment = { done: 0, gesture: { set: 'slowdown', to: 6 } }

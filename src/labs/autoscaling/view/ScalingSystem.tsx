@@ -63,12 +63,17 @@ export function ScalingSystem({ compact, data, params, speed }: LabViewProps) {
         const { bottom, isLow, isNarrow, left, meter, middle, right, top, y } = layout
         // In a narrow box, the status wraps below the title.
         const heading = right - left < 150 ? 37 : 28
+        // So do the counts of instances, if that leaves room for the instances.
+        const wraps = right - left < 150 && bottom - top >= 140
         const column = bottom - top - 18
         return (
           <>
             <Requests system={system} layout={layout} params={params} speed={speed} />
             <Link from={[right, y]} to={[meter, y]} />
-            <Place box={[left, top, right - left, bottom - top]} className="scaling-fleet">
+            <Place
+              box={[left, top, right - left, bottom - top]}
+              className={wraps ? 'scaling-fleet scaling-wraps' : 'scaling-fleet'}
+            >
               <ServiceBox
                 title="Instances"
                 state={describeCapacity(system)}
@@ -76,7 +81,10 @@ export function ScalingSystem({ compact, data, params, speed }: LabViewProps) {
                 object="instances"
               />
             </Place>
-            <Fleet system={system} box={[left + 4, top + heading, right - left - 8, bottom - top - heading - 24]} />
+            <Fleet
+              system={system}
+              box={[left + 4, top + heading, right - left - 8, bottom - top - heading - (wraps ? 36 : 24)]}
+            />
             <Meter system={system} params={params as ScalingParams} box={[meter, top, isNarrow ? 20 : 30, column]} />
             {canScale && (
               <Autoscaler

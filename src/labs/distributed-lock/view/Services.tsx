@@ -53,6 +53,9 @@ export function LockService({ layout: { hasHandles, isWide, margin, serverSize, 
   )
 }
 
+/** The height in pixels that the shield and its name need above the gate. */
+const GATE_NAME_ROOM = 54
+
 /** The stored value above the latest writes, behind a gate that checks fencing tokens. */
 export function Storage({ layout: { gate, isLow, isTall, margin, size, storage }, system }: LockPartProps) {
   const { highestToken, isFenced, rejected, staleWrite, staleWrites, values } = system
@@ -72,6 +75,7 @@ export function Storage({ layout: { gate, isLow, isTall, margin, size, storage }
         <Place box={[gate[0] - 3, y - size / 2, 6, size]} className="lock-gate" tone={gateTone}>
           <Chip tone={gateTone}>
             <Shield /> {highestToken > 0 && `≥ ${highestToken}`}
+            {y - size / 2 >= GATE_NAME_ROOM && <b className="scene-name">Fencing</b>}
           </Chip>
         </Place>
       )}

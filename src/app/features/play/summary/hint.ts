@@ -71,6 +71,9 @@ function describeGesture(lab: AnyLab, gesture: ExperimentGesture, button: string
   return `Set **${param.label}** to ${param.kind === 'number' && gesture.to !== param.min ? 'about ' : ''}${value}`
 }
 
+const isSameChange = (a: ExperimentGesture, b: ExperimentGesture): boolean =>
+  'set' in a && 'set' in b && a.set === b.set && a.to === b.to
+
 function describeObstacle(lab: AnyLab, gesture: ExperimentGesture, button: string | undefined): string {
   if ('press' in gesture)
     return `Another fault may be in the way. Press **${button ?? lab.acts[gesture.press]!.label}**`
@@ -89,7 +92,8 @@ function describeDelay(lab: AnyLab, { oldFault, oldTimer }: ExperimentProgress):
 function describeStep(lab: AnyLab, progress: ExperimentProgress, session: Session, isStacked: boolean): string {
   const { done, gesture, isBlocked, isEnding, isRepeat, isRestoring, miss } = progress
   const { steps } = lab.play!.experiment!
-  const { watch } = steps[done]!
+  const step = steps[done]!
+  const { effect, watch } = step
   const count = `${done + 1} of ${steps.length}:`
   const action = selectStepAction(session)
   // Only a laptop's playback buttons have words on them.
@@ -102,7 +106,10 @@ function describeStep(lab: AnyLab, progress: ExperimentProgress, session: Sessio
   if (action === 'resume') return `${count} ${resume}, and watch ${watch}.`
   if (gesture) {
     const button = isStacked ? STEP_LABELS[action] : undefined
-    const request = describeGesture(lab, gesture, button)
+    const request =
+      button && effect && isSameChange(gesture, step)
+        ? `Press **${button}** to ${effect}`
+        : describeGesture(lab, gesture, button)
     if (isBlocked) return `${count} ${describeObstacle(lab, gesture, button)} to continue.`
     if (isRestoring) return `${count} ${request} ${button ? 'and' : 'to'} continue the experiment.`
     if (progress.isShort) return `${count} Not there yet. ${request}.`

@@ -24,7 +24,7 @@ export default function Definitions() {
   return <div aria-live="polite">{question && <Note {...question} />}</div>
 }
 
-function Note({ action, box, by, control, element, term, text }: Question) {
+function Note({ action, actionLabel, box, by, control, element, term, text }: Question) {
   const root = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const note = root.current!
@@ -42,8 +42,12 @@ function Note({ action, box, by, control, element, term, text }: Question) {
       <p>{text}</p>
       {control && <TermsOf name={term} help={text} />}
       {action && (
-        <button type="button" className="button" onClick={() => action.click()}>
-          {action.ariaLabel}
+        <button
+          type="button"
+          className="button"
+          onClick={() => action.dispatchEvent(new MouseEvent('click', { bubbles: true }))}
+        >
+          {actionLabel ?? action.ariaLabel}
         </button>
       )}
     </div>

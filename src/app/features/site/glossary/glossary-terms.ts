@@ -19,7 +19,7 @@ export interface GlossaryTerm {
 export const glossaryTerms: readonly GlossaryTerm[] = [
   {
     term: 'arrival rate',
-    also: ['arrival rates'],
+    also: ['arrival rates', 'request rate'],
     text: 'The number of requests that arrive per second, whether or not they are served. Also called offered load.',
     labs: ['circuit-breaker', 'rate-limiting', 'backpressure'],
   },

@@ -1,4 +1,14 @@
-import { distanceTo, findMarkedTerm, findNearby, findPictureControl, findSetting, type Subject } from './subjects.ts'
+import {
+  distanceTo,
+  findArrowTerm,
+  findCoveredTerm,
+  findFaultTerm,
+  findMarkedTerm,
+  findNearby,
+  findPictureControl,
+  findSetting,
+  type Subject,
+} from './subjects.ts'
 import type { TermFinder } from './term-finder.ts'
 
 /** A subject whose note is open. One that was pressed stays open when the pointer leaves. */
@@ -8,12 +18,21 @@ export type Question = Subject & { readonly by: 'hover' | 'focus' | 'press' }
 const HOVER_DELAY = 300
 /** This many pixels around a line of text make a target of 44 px. */
 const FINGER_REACH = 14
+/** In pixels. A term that competes with another target takes only the taps that are this close. */
+const CLOSE_REACH = 4
 /** In pixels. It spans the gap between a subject and its note, so that the mouse can move onto the note. */
 const HOVER_SLACK = 6
 
 function findTouched(event: PointerEvent, target: Element, lab: string, finder: TermFinder): Subject | undefined {
   const nearby = findNearby(event, FINGER_REACH, lab, finder)
-  return findPictureControl(target, nearby) ?? nearby
+  return (
+    findCoveredTerm(event, CLOSE_REACH, finder) ??
+    findMarkedTerm(target) ??
+    findPictureControl(target, nearby, finder) ??
+    nearby ??
+    findArrowTerm(event, FINGER_REACH, finder) ??
+    findFaultTerm(target, finder)
+  )
 }
 
 /** Reports what the user asks about by hover, focus or tap, until the returned function is called. */
@@ -23,12 +42,14 @@ export function listenForQuestions(
   onChange: (question?: Question) => void,
 ): () => void {
   const listening = new AbortController()
+  const explained = new Set<string>()
   let open: Question | undefined
   let pressed: Subject | undefined
   let resting: ReturnType<typeof setTimeout> | undefined
   const show = (subject?: Subject, by: Question['by'] = 'press'): void => {
     clearTimeout(resting)
     if (!open && !subject) return
+    if (subject) explained.add(subject.term)
     open = subject && { ...subject, by }
     onChange(open)
   }
@@ -55,16 +76,18 @@ export function listenForQuestions(
   // The subject is taken as the finger lands, since it may move. It is shown at the click, which scrolling prevents.
   listen('pointerdown', (event, target) => {
     const touched = event.pointerType === 'touch' ? findTouched(event, target, lab, finder) : undefined
-    const subject = findMarkedTerm(target) ?? findSetting(target) ?? touched
+    const subject = findSetting(target) ?? touched ?? findMarkedTerm(target)
     const isRepeat = open?.by === 'press' && open.element === subject?.element && open.term === subject.term
-    pressed = isRepeat ? undefined : subject
+    // A fault button acts at once and is pressed often, so its term is explained only the first time.
+    const isKnown = subject?.element.matches('.fault-button') && explained.has(subject.term)
+    pressed = isRepeat || isKnown ? undefined : subject
     if (!subject && !target.closest('.term-note')) show()
   })
   listen('click', (event, target) => {
     // A label would pass the click on to its control.
     if (findSetting(target)) event.preventDefault()
     // A browser may move a tap's click to a button beside the finger.
-    if (pressed && target.closest('.play-hint-frame, .press')) event.stopPropagation()
+    if (pressed && target.closest('.play-hint-frame, .press, [data-part]')) event.stopPropagation()
     if (!target.closest('.term-note button')) show(pressed)
     pressed = undefined
   })

@@ -10,8 +10,10 @@ export interface Subject extends Definition {
   readonly box: DOMRect
   /** The control, if the subject is a setting's name. */
   readonly control?: Element
-  /** A button without a visible label, whose action the note offers. */
-  readonly action?: HTMLElement | undefined
+  /** A button without a visible label, or an arrow, whose action the note offers. */
+  readonly action?: Element | undefined
+  /** Defaults to the accessible name of `action`. */
+  readonly actionLabel?: string
 }
 
 const PICTURES = '.overview-system, .without-picture'
@@ -24,6 +26,11 @@ function findUnlabelledButton(target: Element): HTMLElement | undefined {
 
 export const distanceTo = ({ left, right, top, bottom }: DOMRect, { clientX: x, clientY: y }: MouseEvent): number =>
   Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom))
+
+const findNearest = (subjects: readonly Subject[], event: MouseEvent, reach: number): Subject | undefined =>
+  subjects
+    .filter(({ box }) => box.width > 0 && distanceTo(box, event) <= reach)
+    .sort((a, b) => distanceTo(a.box, event) - distanceTo(b.box, event))[0]
 
 export function findMarkedTerm(target: Element): Subject | undefined {
   const element = target.closest<HTMLElement>('.term')
@@ -76,18 +83,52 @@ export function findNearby(event: MouseEvent, reach: number, lab: string, finder
       box: element.getBoundingClientRect(),
     })),
   )
-  return [...symbols, ...listWords(root, finder)]
-    .filter(({ box }) => box.width > 0 && distanceTo(box, event) <= reach)
-    .sort((a, b) => distanceTo(a.box, event) - distanceTo(b.box, event))[0]
+  // A word wins over a symbol that contains it.
+  return findNearest([...listWords(root, finder), ...symbols], event, reach)
+}
+
+/**
+ * Finds the term right under a finger in Play, when the tap goes to something else: a browser moves it to a marked term
+ * or a handle nearby, and an object's button covers the object's name.
+ */
+export function findCoveredTerm(event: MouseEvent, reach: number, finder: TermFinder): Subject | undefined {
+  const target = event.target as Element
+  const cover = target.closest('[data-play] :is(.term, .press, [role="slider"])')
+  const root = cover?.closest(`${PICTURES}, .explained`)
+  const label = cover?.matches('.press') && cover.querySelector('span')?.getBoundingClientRect()
+  if (!root || findUnlabelledButton(target) || (label && distanceTo(label, event) <= reach)) return undefined
+  return findNearest([...listWords(root, finder)], event, reach)
+}
+
+/** Finds a term in the label of an arrow in Play. Its note offers Why, which the tap would otherwise open. */
+export function findArrowTerm(event: MouseEvent, reach: number, finder: TermFinder): Subject | undefined {
+  const action = (event.target as Element).closest('[data-play] .overview-diagram .d-label')
+  const word = action && findNearest([...listWords(action, finder)], event, reach)
+  return word ? { ...word, action, actionLabel: 'Explain this transition' } : undefined
+}
+
+/** Finds a term on a fault button, unless it is widely known or a sentence on the page already marks it. */
+export function findFaultTerm(target: Element, finder: TermFinder): Subject | undefined {
+  const element = target.closest('.main-group .fault-button')
+  if (!element) return undefined
+  const use = finder
+    .findAll(element.textContent)
+    .find(({ isBasic, term }) => !isBasic && !document.querySelector(`.term[data-term="${term}"]`))
+  return use && { ...use, element, box: element.getBoundingClientRect() }
 }
 
 /** A finger cannot hover, so a tap asks about a picture's handle or unlabelled button, as it does about a word. */
-export function findPictureControl(target: Element, nearby: Subject | undefined): Subject | undefined {
+export function findPictureControl(
+  target: Element,
+  nearby: Subject | undefined,
+  finder: TermFinder,
+): Subject | undefined {
   const action = findUnlabelledButton(target)
   const element = action ?? target.closest('[role="slider"]')
   if (!element?.closest(PICTURES)) return undefined
   const box = element.getBoundingClientRect()
-  if (action) return { term: '', text: '', ...nearby, element, box, action }
+  if (action)
+    return { term: '', text: '', ...(nearby ?? finder.findAll(action.ariaLabel ?? '')[0]), element, box, action }
   const name = element.closest<HTMLElement>('[data-changes]')?.dataset['changes'] ?? ''
   const param = useSession.getState().lab?.params[name]
   return param && { term: param.label, text: `${param.help} Drag the handle to change it.`, element, box }

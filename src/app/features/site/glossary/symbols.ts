@@ -47,6 +47,60 @@ const symbols: readonly PictureSymbol[] = [
     labs: ['distributed-lock'],
   },
   { term: 'Envelope', selector: '.lucide-mail', text: 'A message that carries the rumor.', labs: ['gossip'] },
+  {
+    term: 'Dots in the breaker',
+    selector: '.breaker-evidence',
+    text: 'The results of recent calls, which decide when the breaker opens or closes.',
+    labs: ['circuit-breaker'],
+  },
+  {
+    term: 'Dashed line',
+    selector: 'p:has(> .limiter-limit)',
+    text: 'The number of calls that the backend should receive in this period. A burst can add to it.',
+    labs: ['rate-limiting'],
+  },
+  {
+    term: 'Scale-up threshold',
+    selector: '.scaling-threshold[data-object="upper"] > div > span',
+    text: 'The upper mark. The autoscaler adds instances when CPU utilization is above it.',
+    labs: ['autoscaling'],
+  },
+  {
+    term: 'Scale-down threshold',
+    selector: '.scaling-threshold[data-object="lower"] > div > span',
+    text: 'The lower mark. The autoscaler removes instances when CPU utilization is below it.',
+    labs: ['autoscaling'],
+  },
+  {
+    term: 'Instance counts',
+    selector: '.scaling-fleet > .station > p',
+    text: 'A ready instance serves requests. One that is pending or starting cannot serve any yet.',
+    labs: ['autoscaling'],
+  },
+  {
+    term: 'Top dot',
+    selector: '.health-verdict > b',
+    text: 'The pod’s state, which its probes decide. A green dot means that it receives requests.',
+    labs: ['health-checks'],
+  },
+  {
+    term: 'Rows of dots',
+    selector: '.health-verdict > span',
+    text: 'The pod’s latest probe results, newest on the right. Green passed, red failed, and hollow has no result yet.',
+    labs: ['health-checks'],
+  },
+  {
+    term: 'n0, n1, …',
+    selector: '.gossip-cluster .scene-node',
+    text: 'Each circle is a node: one machine in the cluster.',
+    labs: ['gossip'],
+  },
+  {
+    term: 'Node counts',
+    selector: '.gossip-legend',
+    text: 'A spreading node passes the rumor on. One that is done has the rumor, but has stopped sending it.',
+    labs: ['gossip'],
+  },
 ]
 
 export const listSymbols = (lab: string): readonly PictureSymbol[] => symbols.filter(({ labs }) => labs.includes(lab))

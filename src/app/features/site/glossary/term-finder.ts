@@ -6,7 +6,7 @@ const MAX_MARKS_PER_SENTENCE = 2
 
 export interface TermFinder {
   /** Every use of a term, in order. */
-  readonly findAll: (text: string) => readonly TermUse[]
+  readonly findAll: (text: string) => readonly (GlossaryTerm & TermUse)[]
   /** The first use of each term, and at most two in a sentence. The lab's own terms win, and basic ones come last. */
   readonly choose: (text: string) => readonly TermUse[]
 }

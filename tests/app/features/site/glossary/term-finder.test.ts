@@ -10,12 +10,12 @@ const listMarked = (lab: string, text: string): string[] =>
 
 test.each([
   ['circuit-breaker', 'probe fallback half-open p99 backend closed open'],
-  ['rate-limiting', 'cost Retry-After token bucket burst'],
+  ['rate-limiting', 'cost Retry-After token bucket burst peak'],
   ['distributed-lock', 'fencing TTL token lock heartbeat holder'],
   ['backpressure', 'producers consumer watermark depth'],
   ['autoscaling', 'instances cooldown CPU flap zone'],
-  ['gossip', 'infective node rumor fan-out partition'],
-  ['health-checks', 'pod rotation readiness liveness replica Kubernetes'],
+  ['gossip', 'infective node rumor fan-out partition suspect dead'],
+  ['health-checks', 'pod rotation readiness liveness replica database Kubernetes'],
   ['split-brain', 'term'],
   ['deployment-controller', 'canary'],
 ])('%s explains: %s', (lab, text) => {
