@@ -59,7 +59,7 @@ export const electionMachine = defineMachine({
     follows: {
       from: 'candidate.reading',
       to: 'candidate.waiting',
-      label: 'if valid',
+      label: 'if still valid',
       description: 'The candidate saw the Lease change less than one lease duration ago, on its own clock.',
       numbers: ['client', 'leader', 'seen:ms', 'duration:ms'],
       rule: 'client {leader} leads; last change seen {seen} ago < lease duration {duration}',
@@ -69,7 +69,7 @@ export const electionMachine = defineMachine({
     claims: {
       from: 'candidate.reading',
       to: 'candidate.claiming',
-      label: 'if expired',
+      label: 'if now expired',
       description: 'The Lease has no holder, or has not changed for a full lease duration on the candidate’s clock.',
       numbers: ['client', 'leader', 'seen:ms', 'duration:ms'],
       rule: 'the Lease was released or is unchanged for {duration}; its last change was seen {seen} ago',
