@@ -13,7 +13,7 @@ const settle = () => vi.waitUntil(() => !app.getPendingOpenCommand(), { timeout:
 
 async function open(link: string): Promise<void> {
   const { opened } = app.state()
-  await follow(`#/rate-limiting/${link}`)
+  follow(`#/rate-limiting/${link}`)
   await vi.waitUntil(() => app.state().opened !== opened, { timeout: 50_000 })
   await settle()
 }

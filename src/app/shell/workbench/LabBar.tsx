@@ -140,7 +140,7 @@ const listTabItems = (lab: AnyLab): readonly MenuItem[] => [
     key: 'practice',
     label: 'Practice',
     onSelect: () =>
-      import('../../features/course/outline/PracticeTab.tsx').then(
+      void import('../../features/course/outline/PracticeTab.tsx').then(
         ({ findPracticeLink }) => location.assign(findPracticeLink(lab.id)),
         () => location.assign('#/course'),
       ),

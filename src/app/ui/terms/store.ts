@@ -1,4 +1,4 @@
-import { create } from 'zustand'
+import { useSyncExternalStore } from 'react'
 
 export interface Definition {
   readonly term: string
@@ -18,4 +18,20 @@ interface Terms {
   readonly reading?: Element | undefined
 }
 
-export const useTerms = create<Terms>()(() => ({ choose: () => [] }))
+let terms: Terms = { choose: () => [] }
+const listeners = new Set<() => void>()
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener)
+  return () => void listeners.delete(listener)
+}
+
+export function updateTerms(change: Partial<Terms>): void {
+  terms = { ...terms, ...change }
+  for (const listener of listeners) listener()
+}
+
+export function useTerms<Value>(select: (terms: Terms) => Value): Value {
+  const read = (): Value => select(terms)
+  return useSyncExternalStore(subscribe, read, read)
+}

@@ -1,7 +1,7 @@
 import './definitions.css'
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { useSession } from '../../../state/session/session.ts'
-import { useTerms } from '../../../ui/terms/store.ts'
+import { updateTerms } from '../../../ui/terms/store.ts'
 import { TermsOf } from '../../../ui/terms/TermsOf.tsx'
 import { listenForQuestions, type Question } from './questions.ts'
 import { createTermFinder } from './term-finder.ts'
@@ -15,10 +15,10 @@ export default function Definitions() {
   const [question, setQuestion] = useState<Question>()
   useEffect(() => {
     const finder = createTermFinder(lab)
-    useTerms.setState({ choose: finder.choose })
+    updateTerms({ choose: finder.choose })
     return listenForQuestions(lab, finder, (asked) => {
       setQuestion(asked)
-      useTerms.setState({ reading: asked?.element })
+      updateTerms({ reading: asked?.element })
     })
   }, [lab])
   return <div aria-live="polite">{question && <Note {...question} />}</div>
