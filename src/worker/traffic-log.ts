@@ -16,8 +16,8 @@ export interface EdgeTraffic {
   readonly count: number
   /** The event that took it last. */
   readonly event: number
-  /** Whether that was in the last third of the window. */
-  readonly isOngoing: boolean
+  /** The time since then, as a share of the window. */
+  readonly silence: number
 }
 
 interface Entry {
@@ -86,7 +86,6 @@ export class TrafficLog {
     if (this.#edges.size === 0) return traffic
     const { now, number, tally } = this.#simulation
     const start = Math.floor((now - TRAFFIC_WINDOW * speed) / GRID)
-    const lately = Math.floor((now - (TRAFFIC_WINDOW / 3) * speed) / GRID)
     for (const [part, { entries, follows }] of this.#edges) {
       const last = entries[countLeading(entries, ({ event }) => event <= number) - 1]
       if (!last) continue
@@ -95,7 +94,7 @@ export class TrafficLog {
       traffic[part] = {
         count: Math.max(0, total - earlier),
         event: follows ? last.event : tally.lastEvent[part]!,
-        isOngoing: last.cell >= lately,
+        silence: Math.max(0, now - (last.cell + 1) * GRID) / (TRAFFIC_WINDOW * speed),
       }
     }
     return traffic

@@ -41,16 +41,20 @@ export function createTransitionDot(overlay: SVGGElement): MoveDot {
   }
 }
 
-/** Converts points of the drawing to positions in the area that shows it. */
+/** Converts points of the drawing to positions in the area that shows it. The dot disappears behind labels. */
 function toKeyframes(points: readonly DOMPoint[], overlay: SVGGElement, area: Element): Keyframe[] {
   const svg = overlay.ownerSVGElement!
   const drawn = svg.getBoundingClientRect()
   const { left, top } = area.getBoundingClientRect()
   const view = svg.viewBox.baseVal
   const scale = drawn.width / view.width
-  const dx = drawn.left - left - view.x * scale
-  const dy = drawn.top - top + area.scrollTop - view.y * scale
-  return points.map(({ x, y }) => ({ transform: `translate(${dx + x * scale}px, ${dy + y * scale}px)`, opacity: 1 }))
+  const labels = [...svg.querySelectorAll('.d-patch')].map((label) => label.getBoundingClientRect())
+  return points.map((point) => {
+    const x = drawn.left + (point.x - view.x) * scale
+    const y = drawn.top + (point.y - view.y) * scale
+    const isOnLabel = labels.some((box) => x > box.left && x < box.right && y > box.top && y < box.bottom)
+    return { transform: `translate(${x - left}px, ${y - top + area.scrollTop}px)`, opacity: isOnLabel ? 0 : 1 }
+  })
 }
 
 /** Samples an edge in root coordinates. Dagre gives composite states their own coordinate system. */

@@ -144,11 +144,45 @@ test.each([
   ['health-checks', 'check', 'waiting', 'caution', { at: 6000, do: 'hang' }, 16_000],
   ['split-brain', 'roles', 'leader', 'caution', { at: 3000, set: { writeRate: 30 } }, 3500],
   ['split-brain', 'roles', 'leader', 'failed', { at: 3000, do: 'stall' }, 3100],
+  ['health-checks', 'check', 'success', 'caution', { at: 6000, do: 'hang' }, 6500],
+  ['distributed-lock', 'acquisition', 'storage', 'caution', { at: 3000, do: 'pause' }, 7000],
+  ['backpressure', 'flow', 'consumer', 'failed', { at: 3000, do: 'stop' }, 3100],
+  ['backpressure', 'flow', 'consumer', 'caution', { at: 3000, set: { slowdown: 6 } }, 3100],
+  ['cascading-timeouts', 'call', 'waiting', 'failed', { at: 3000, do: 'stop' }, 5000],
+  ['feedback-loops', 'call', 'line', 'caution', { at: 5000, do: 'pause' }, 5100],
+  ['feedback-loops', 'call', 'line', 'failed', { at: 5000, set: { arrivalRate: 420 } }, 12_000],
   ['hysteresis', 'own', 'off', 'failed', { at: 3100, set: { level: 0.9 } }, 3200],
 ])('trouble in %s fills the %s diagram’s node %s as %s', async (lab, diagram, node, tone, act, time) => {
   const { shownAt } = await open(lab, diagram, [act])
   expect(shownAt(act.at - 1).nodes.get(node)?.tone).toBeUndefined()
   expect(shownAt(time).nodes.get(node)).toEqual({ fill: 'solid', tone })
+})
+
+test.each([
+  ['backpressure', 'machine', 'accepting', 'overloaded', { at: 3000, set: { slowdown: 6 } }],
+  ['backpressure', 'machine', 'accepting', 'but stalled', { at: 3000, do: 'stop' }],
+  ['split-brain', 'roles', 'leader', '30% loss', { at: 3000, set: { loss: 0.3 } }],
+  ['autoscaling', 'machine', 'stable', 'after a crash', { at: 60_000, do: 'crash' }],
+])('in %s, the %s diagram’s healthy state %s says “%s”', async (lab, diagram, node, note, act) => {
+  const { at } = await open(lab, diagram, [act])
+  expect(at(act.at - 1).highlight[diagram]!.notes?.[node] ?? '').not.toContain(note)
+  expect(at(act.at + 1).highlight[diagram]!.notes?.[node]).toContain(note)
+})
+
+test('a sequence marks the paused client, then the conflict that its write causes, and then neither', async () => {
+  const set = { traced: 0, fencing: 'none' }
+  const { at } = await open('distributed-lock', 'acquisition', [{ at: 3000, do: 'pause' }], set)
+  expect([4000, 7000, 12_000].map((time) => at(time).highlight['acquisition']!.troubled)).toEqual([
+    { client: 'suspect' },
+    { storage: 'failed' },
+    {},
+  ])
+})
+
+test('a shortfall loses its colour once the count has settled', async () => {
+  const { lastFired, shownAt } = await open('oscillation', 'controller', [{ at: 30_000, do: 'more' }])
+  const last = lastFired('few', 60_000)
+  expect([last, last + 7000].map((time) => shownAt(time, 5).marks['few']?.tone)).toEqual(['failed', 'idle'])
 })
 
 test('a flapping switch is marked in whichever state it is', async () => {
@@ -161,8 +195,8 @@ test('timeouts lose their colour and their share once the service has recovered'
   const { lastFired, shownAt } = await open('feedback-loops', 'call', [{ at: 5000, do: 'pause' }])
   const last = lastFired('expires', 12_000)
   expect(shownAt(last).marks['expires']?.tone).toBe('failed')
-  const { marks, nodes, shares } = shownAt(last + 2000)
-  expect(marks).toMatchObject({ expires: { tone: 'plain' }, again: { tone: 'plain' } })
+  const { marks, nodes, shares } = shownAt(last + 400)
+  expect(marks).toMatchObject({ expires: { tone: 'idle' }, again: { tone: 'idle' } })
   expect([...nodes]).toEqual([['answered', { fill: 'solid' }]])
   expect(shares.size).toBe(0)
 })
@@ -176,10 +210,10 @@ test('packets that wait their turn in a healthy shaper are not a warning', async
   expect((await open('traffic-shaper', 'scheduler')).shownAt(4000).marks['priorityWaits']?.tone).toBe('plain')
 })
 
-test('in a sequence, a grant is wider than the denial before it', async () => {
+test('in a sequence, a grant is wider than the denial before it, which is no failure', async () => {
   const lab = (await loadLabCore('distributed-lock'))!
   const { marks } = readEmphasis(lab, 'acquisition', watchRun(lab, presetScenario(lab, 'acquisition')).at(8000))
-  expect(marks).toMatchObject({ grant: { width: 4 }, held: { width: 2.5 } })
+  expect(marks).toMatchObject({ grant: { width: 4 }, held: { width: 2.5, tone: 'plain' } })
 })
 
 test('an open breaker fills Fallback, although earlier calls are still ending', async () => {

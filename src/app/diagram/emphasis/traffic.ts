@@ -20,11 +20,15 @@ import {
 const LITTLE_TRAFFIC = 3
 /** A control loop's latest decision replaces the earlier ones, so it is lit for as long as it can be followed. */
 const FEW_DECISIONS = 9
+/** A link that has missed this many passes at its recent rate has stopped. Chance explains under 1% of such gaps. */
+const MISSED_PASSES = 5
 
 /** A link that has been taken. */
 type Taken = Link & EdgeTraffic
 
 const countAll = (links: readonly Taken[]): number => sum(links.map(({ count }) => count))
+const isOngoing = ({ silence }: Taken): boolean => silence < 1 / 3
+const hasStopped = (link: Taken): boolean => !isOngoing(link) || link.silence * link.count >= MISSED_PASSES
 const listNewest = (links: readonly Taken[]): readonly Taken[] => listGreatest(links, ({ event }) => event)
 
 /** Follows the latest event's links back to a start, because a request's path can span several events. */
@@ -60,7 +64,7 @@ function findPrevailing(flow: Flow, shares: ReadonlyMap<string, number>, recent:
   const fails = (node: string): boolean => isFailure(flow.nodes[node]!.tone ?? borrowTone(flow, node, recent))
   const failures = [...shares].filter(([node]) => fails(node))
   const ongoing = [...shares.keys()].filter((node) =>
-    recent.some(({ from, isOngoing, to }) => isOngoing && (to === node || from === node)),
+    recent.some((link) => isOngoing(link) && (link.to === node || link.from === node)),
   )
   const isFailing = sum(failures.map(([, share]) => share)) >= 0.5 || (ongoing.length > 0 && ongoing.every(fails))
   return listGreatest(isFailing ? failures : [...shares], ([, share]) => share)[0]?.[0]
@@ -68,7 +72,7 @@ function findPrevailing(flow: Flow, shares: ReadonlyMap<string, number>, recent:
 
 /** The links of a resolved failure that has stopped. There are none while anything else fails. */
 function listEnded(recent: readonly Taken[], { resolved }: Highlight): readonly Taken[] {
-  const ended = recent.filter(({ isOngoing, key }) => !isOngoing && resolved?.includes(key))
+  const ended = recent.filter((link) => hasStopped(link) && resolved?.includes(link.key))
   return recent.some((link) => isFailure(link.tone) && !ended.includes(link)) ? [] : ended
 }
 
@@ -150,10 +154,8 @@ export function createTrafficEmphasis(flow: Flow, offset: number, drawn: readonl
       const share = isBusy ? (loads.get(link.arrow) ?? 0) / busiest : 0
       // Half pixels keep small changes in the traffic from repainting the drawing.
       const width = WIDTH.routine + Math.round(2 * share * (WIDTH.full - WIDTH.routine)) / 2
-      arrows.set(
-        link.arrow,
-        markLink(flow, coloured.includes(link) ? link : { ...link, tone: 'plain' }, width, highlight),
-      )
+      const tone = ended.includes(link) ? 'idle' : coloured.includes(link) ? link.tone : 'plain'
+      arrows.set(link.arrow, markLink(flow, { ...link, tone }, width, highlight))
     }
     for (const link of highlighted) arrows.set(link.arrow, markLink(flow, link, WIDTH.fired, highlight))
 

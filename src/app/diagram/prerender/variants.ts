@@ -58,8 +58,8 @@ export function listDiagramVariants(lab: AnyLab, diagram: LabDiagram): DiagramVa
   // A much larger drawing would take the picture's place as soon as a slider moves.
   cover(raisedDialSettings(lab).map(initial), 1)
   const forms = getDiagramDefinition(lab, diagram).kind === 'machine' ? [true, false] : [false]
-  const variants = omissions.flatMap((omit) => forms.map((compact) => ({ omit, compact })))
   const { reserves } = diagram
-  if (reserves) variants.push({ omit: omissions[0]!.filter((part) => !reserves.includes(part)), compact: forms[0]! })
+  if (reserves) omissions.push(omissions[0]!.filter((part) => !reserves.includes(part)))
+  const variants = omissions.flatMap((omit) => forms.map((compact) => ({ omit, compact })))
   return [...new Map(variants.map((variant) => [variantKey(lab, diagram, variant), variant])).values()]
 }

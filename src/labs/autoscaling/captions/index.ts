@@ -12,7 +12,7 @@ import {
   lastDecision,
 } from '../model/decision-log.ts'
 import { offeredLoad } from '../model/service.ts'
-import { isBacklogged } from '../model/transitions.ts'
+import { isBacklogged, isReplacing } from '../model/transitions.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { canScale, findRecentAction, isFlapping } from '../view/data/system.ts'
@@ -190,8 +190,7 @@ export function caption(run: ScalingRunState): Caption {
   const isPattern = crashRate >= FREQUENT_CRASHES && marks.crashAt >= 0 && metricFault === 'fresh'
   if (isPattern && service.offered <= fleet.desired * capacity) return crashing(service, run.latest(decision.crashes))
   const scaling = describeScaling(run, service)
-  const isReplacing = fleet.instances.some(({ phase, since }) => phase === 'starting' && since === marks.crashAt)
-  return isReplacing ? joinCaptions(crash(service, run.latest(decision.crashes)), scaling) : scaling
+  return isReplacing(run.world) ? joinCaptions(crash(service, run.latest(decision.crashes)), scaling) : scaling
 }
 
 /** Describes the most important current condition or recent scaling action. */

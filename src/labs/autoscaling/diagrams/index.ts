@@ -6,7 +6,7 @@ import { explainEvaluation } from '../captions/decisions.ts'
 import { readEvaluation } from '../captions/evaluation.ts'
 import { hasSharedCooldown } from '../model/config.ts'
 import { lastDecision } from '../model/decision-log.ts'
-import { isBacklogged } from '../model/transitions.ts'
+import { isBacklogged, isReplacing } from '../model/transitions.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import { usesThresholds } from '../params/conditions.ts'
 import type { params, ScalingParams } from '../params/index.ts'
@@ -32,6 +32,7 @@ function machineHighlight(world: ScalingWorld, params: ScalingParams, now: Milli
   if (scaler.state === 'scalingUp' || scaler.state === 'scalingDown') notes[scaler.state] = acting
   if (scaler.state === 'stable' && findRecentAction(world, now)) notes['stable'] = `after ${acting}`
   if (scaler.state === 'stable' && isFlapping(world, now)) notes['stable'] = 'only briefly'
+  if (scaler.state === 'stable' && isReplacing(world)) notes['stable'] = 'after a crash'
   const state = topLevelState(scaler.state)
   const trouble = (state === 'stable' || state === 'cooldown') && describeTrouble(world, params)
   if (trouble) notes[state] = trouble

@@ -65,3 +65,7 @@ export function recordBacklog(world: ScalingWorld, ctx: ScalingContext): void {
   if (isBacklogged(world) || ctx.now - failedAt <= TRAFFIC_TICK)
     ctx.recordPart(decision.backlogs, world.decisionLog.total + 1, queue.waiting)
 }
+
+/** Whether the replacement for the latest crash is still starting. */
+export const isReplacing = ({ fleet, marks }: ScalingWorld): boolean =>
+  fleet.instances.some(({ phase, since }) => phase === 'starting' && since === marks.crashAt)

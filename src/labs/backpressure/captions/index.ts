@@ -16,7 +16,14 @@ import { arrivalTimeAt } from '../../../engines/backpressure/timed-queue.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { effectiveCapacity, isCompliant, serviceRateOf, totalBaseRate, totalSlowdown } from '../model/config.ts'
+import {
+  effectiveCapacity,
+  exceedsCapacity,
+  isCompliant,
+  serviceRateOf,
+  totalBaseRate,
+  totalSlowdown,
+} from '../model/config.ts'
 import { keepsConsumersIdle } from '../model/limit.ts'
 import { rateAt } from '../model/producers.ts'
 import { type FullReason, type PressureWorld, totalLost } from '../model/world.ts'
@@ -197,7 +204,7 @@ export function caption(run: PressureRunState): Caption {
   const { consumers, consumerState } = run.params
   const fullRate = totalBaseRate(run.params)
   const serviceRate = serviceRateOf(run.params)
-  const isOverloaded = consumerState === 'stopped' || fullRate > serviceRate
+  const isOverloaded = exceedsCapacity(run.params)
   const queue = describeQueue(run, isOverloaded)
   if (!isOverloaded || queue.kind === starved.kind) return queue
   const isSlow = totalSlowdown(run.params) > 1

@@ -10,8 +10,9 @@ import {
   resumeThreshold,
 } from '../../../engines/backpressure/watermarks.ts'
 import { total } from '../../../kits/flows/counter.ts'
+import { topLevelState } from '../../../machine/machine.ts'
 import { currentSignal } from '../design/driver.ts'
-import { chainConfigOf, effectiveCapacity, isCompliant, queueConfigOf } from '../model/config.ts'
+import { chainConfigOf, effectiveCapacity, exceedsCapacity, isCompliant, queueConfigOf } from '../model/config.ts'
 import { rateAt } from '../model/producers.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
 import type { PressureParams, params } from '../params/index.ts'
@@ -20,11 +21,17 @@ import { depthGuards } from './guards.ts'
 import { describeLimitMove } from './limit-moves.ts'
 import { describeQueueMove } from './moves.ts'
 
-const machineHighlight = (world: PressureWorld): Highlight => ({
-  current: [world.queue.state],
-  since: world.queue.since,
-  guards: depthGuards(world),
-})
+/** An overloaded queue also accepts items. The state keeps the colour of its signal, so a note says it. */
+function machineHighlight(world: PressureWorld, params: PressureParams): Highlight {
+  const { since, state } = world.queue
+  const isOverloaded = topLevelState(state) === 'accepting' && exceedsCapacity(params)
+  return {
+    current: [state],
+    since,
+    guards: depthGuards(world),
+    notes: isOverloaded ? { accepting: params.consumerState === 'stopped' ? 'but stalled' : 'overloaded' } : {},
+  }
+}
 
 /** Marks a node while the queue signals. CoDel and the limiters learn nothing from items that are stuck in it. */
 function markPressure(world: PressureWorld, node: string): Pick<Highlight, 'troubled'> {
@@ -71,14 +78,18 @@ const rounded = (rate: number): string => formatNumber(Math.round(rate * 10) / 1
 function flowHighlight(world: PressureWorld, params: PressureParams): Highlight {
   const { busy, queue, totals } = world
   const signal = currentSignal(world)
+  const isStopped = params.consumerState === 'stopped'
   return {
     current: [signal],
-    ...markPressure(world, 'signal'),
+    troubled: {
+      ...markPressure(world, 'signal').troubled,
+      ...(exceedsCapacity(params) && { consumer: isStopped ? 'failed' : 'caution' }),
+    },
     notes: {
       ...sending(world, params),
       queue: `${formatNumber(queue.fifo.size)} of ${formatNumber(effectiveCapacity(params))}`,
       signal,
-      consumer: `${formatNumber(busy)} of ${formatNumber(params.consumers)} busy`,
+      consumer: isStopped ? 'stopped' : `${formatNumber(busy)} of ${formatNumber(params.consumers)} busy`,
       lost: formatNumber(totalLost(totals)),
       done: formatNumber(total(world.flows.delivered)),
       ...(params.overflow === 'block' ? { outside: formatNumber(queue.blocked.size) } : {}),

@@ -91,6 +91,10 @@ export const totalSlowdown = ({ consumerState, slowdown, slowFactor }: PressureP
 export const serviceRateOf = (params: PressureParams): number =>
   params.consumerState === 'stopped' ? 0 : (1000 * params.consumers) / (params.serviceTime * totalSlowdown(params))
 
+/** Whether the consumers cannot keep up with the producers' full rate. */
+export const exceedsCapacity = (params: PressureParams): boolean =>
+  params.consumerState === 'stopped' || totalBaseRate(params) > serviceRateOf(params)
+
 /** Whether a producer respects backpressure. */
 export const isCompliant = ({ disobedient, producers }: PressureParams, index: number): boolean =>
   index < producers - disobedient

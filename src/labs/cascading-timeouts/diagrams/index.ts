@@ -24,9 +24,12 @@ function callHighlight(world: ChainWorld, values: ChainParams, now: Millis): Hig
   const { requests } = world
   const service = selectedServiceIndex(values)
   const queued = countAbandonedInQueue(requests, service)
+  const population = countCallsByState(requests, service)
+  const isStuck = values.service === 'stopped' && service === values.depth - 1 && Boolean(population['waiting'])
   return {
     current: [],
-    population: countCallsByState(requests, service),
+    population,
+    troubled: isStuck ? { waiting: 'failed' } : {},
     guards: callGuards(world, values, now),
     notes: queued > 0 ? { orphan: `queued: ${formatNumber(queued)}` } : {},
   }

@@ -59,7 +59,7 @@ export const acquisitionSequence = defineSequence({
       description: 'Another client holds the lock.',
       numbers: messageValues,
       rule: 'lock {lock} is held',
-      tone: 'refused',
+      tone: 'caution',
       quiet: true,
     },
     retry: {

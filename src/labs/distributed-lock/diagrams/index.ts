@@ -5,11 +5,10 @@ import { leasedLockOf } from '../../../engines/lock/lease.ts'
 import { lockOf } from '../../../engines/lock/service.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { hasTokens } from '../model/config.ts'
-import { arrowByKind } from '../model/network.ts'
-import { actorOf, type ClientActor, type LockWorld, tracedClient } from '../model/world.ts'
+import { actorOf, type ClientActor, type LockWorld } from '../model/world.ts'
 import type { LockParams, params } from '../params/index.ts'
 import { electionGuards, lockGuards } from './guards.ts'
-import { partRegistry } from './parts.ts'
+import { sequenceHighlight } from './sequence-highlight.ts'
 
 /** Highlights the state and holder of the first lock on the first node. */
 function lifeHighlight(world: LockWorld, { fencing, service }: LockParams, now: Millis): Highlight {
@@ -63,32 +62,6 @@ function markHolder(
   }
   const by = token > 0 ? `client ${client}, token ${formatNumber(token)}` : `client ${client}`
   return { notes: { [parent]: by } }
-}
-
-/** Labels the traced client in a sequence diagram and marks messages whose latest transmission was lost. */
-const sequenceHighlight =
-  (sequence: 'acquisition' | 'holding') =>
-  (world: LockWorld, values: LockParams, now: Millis): Highlight => {
-    const client = tracedClient(world, values)
-    const lost = arrowByKind.flatMap((part, kind) => {
-      const [diagram, key] = (part === undefined ? '' : (partRegistry.names[part] ?? '')).split('.')
-      return diagram === sequence && key !== undefined && world.tracking.lost[kind] === 1 ? [key] : []
-    })
-    return {
-      current: [],
-      lost,
-      tracedSince: world.tracking.tracedSince,
-      notes: { client: clientLabel(actorOf(world, client), now) },
-    }
-  }
-
-function clientLabel({ lock: { number: client, state, token }, pausedUntil }: ClientActor, now: Millis): string {
-  if (state === 'down') return `${client}, crashed`
-  if (pausedUntil > now) return `${client}, paused`
-  if (state === 'waiting.backoff') return `${client}, backoff`
-  return topLevelState(state) === 'holding' && token > 0
-    ? `${client}, token ${formatNumber(token)}`
-    : `number ${client}`
 }
 
 /** Counts members by top-level state and highlights the occupied nested states, which have no space for a count. */

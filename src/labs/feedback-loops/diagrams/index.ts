@@ -1,20 +1,24 @@
-import { formatDuration, formatQuantity } from '../../../base/units.ts'
+import { formatDuration, formatQuantity, type Millis } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import { backlogSeconds, counterIncrease, type FeedbackWorld } from '../model/index.ts'
-import { isThrottled, type params } from '../params.ts'
+import { type FeedbackParams, isThrottled, type params } from '../params.ts'
 import { EVALUATIONS_PER_SECOND } from '../probes.ts'
 import { formatWork } from '../view/format.ts'
 
-function requestRates(world: FeedbackWorld): Highlight {
+function requestHighlight(world: FeedbackWorld, { timeout }: FeedbackParams, now: Millis): Highlight {
   const rate = (counter: 'users' | 'answered' | 'repeated'): string =>
     formatQuantity(counterIncrease(world, counter, EVALUATIONS_PER_SECOND), '/s')
+  const isPaused = now < world.resumeAt
+  const work = backlogSeconds(world) * 1000
+  const isDelaying = isPaused || work > timeout / 2
   return {
     current: [],
-    resolved: world.state === 'steady' ? ['expires', 'again', 'leaves'] : [],
+    troubled: isDelaying ? { line: work > timeout ? 'failed' : 'caution' } : {},
+    resolved: isPaused || work > timeout ? [] : ['expires', 'again', 'leaves'],
     notes: {
       user: rate('users'),
-      line: `${formatWork(backlogSeconds(world) * 1000)} of work`,
+      line: isPaused ? 'paused' : `${formatWork(work)} of work`,
       answered: rate('answered'),
       late: `${rate('repeated')} retried`,
     },
@@ -62,7 +66,7 @@ export const diagrams: readonly Diagram<typeof params, FeedbackWorld>[] = [
       strength: ['answers'],
     },
     tab: 'Request path',
-    highlight: requestRates,
+    highlight: requestHighlight,
     describeMove: describeRequest,
     omits: ({ late }) => [...(isThrottled({ late }) ? [] : ['holds']), ...(late === 'again' ? [] : ['again'])],
   },

@@ -73,7 +73,9 @@ function checkHighlight(world: HealthWorld, values: HealthParams, now: Millis): 
   const guards = nearestGuards(
     replicas.flatMap(({ checks }) => checks.map((check, each) => checkGuards(check, rules.checks[each], now))),
   )
-  return { current: [], population, guards, sources: { ...world.sources.check }, ...markRestart(replicas) }
+  const hasFailed = Boolean(population['failed'] || population['timeout'])
+  const trouble = { ...(!hasFailed && markUndetected(replicas, 'success')), ...markRestart(replicas) }
+  return { current: [], population, guards, sources: { ...world.sources.check }, ...trouble }
 }
 
 /** A restart resets a pod's checks, which empties Failed and Timeout before the pod is back. */
@@ -83,12 +85,15 @@ function markRestart(replicas: readonly Replica[]): Pick<Highlight, 'notes' | 't
   return replicas.some(isRestarting) ? { notes: { waiting: 'restart' }, troubled: { waiting: 'caution' } } : {}
 }
 
-/** A faulty pod stays Ready until its probes detect the fault. */
-function markUndetected(replicas: readonly Replica[]): Pick<Highlight, 'notes' | 'troubled'> {
+/** A faulty pod stays Ready, and its checks in Success, until they detect the fault. */
+function markUndetected(
+  replicas: readonly Replica[],
+  state: 'ready' | 'success' = 'ready',
+): Pick<Highlight, 'notes' | 'troubled'> {
   const faulty = replicas.filter(({ container, fault }) => container.state === 'ready' && fault !== NOT_FAULTY)
   if (faulty.length === 0) return {}
   const condition = faulty.every(({ fault }) => fault === HUNG) ? 'hung' : 'faulty'
-  return { notes: { ready: `${faulty.length} ${condition}` }, troubled: { ready: 'caution' } }
+  return { notes: { [state]: `${faulty.length} ${condition}` }, troubled: { [state]: 'caution' } }
 }
 
 function containerHighlight({ replicas, rules, sources }: HealthWorld, values: HealthParams, now: Millis): Highlight {

@@ -47,9 +47,10 @@ function controllerHighlight(world: LoopWorld, values: LoopParams, now: Millis):
   // The error is as old as the metrics, so it can point the other way.
   const count = `${Math.round(world.ready)} of ${Math.round(requiredInstances(values, now))}`
   const notes = { ...(world.state !== 'enough' && !values.blind && { [world.state]: count }), ...settling }
+  const resolved = world.state === 'enough' && !isSwinging(world) ? ['few', 'many'] : []
   const { error, gain, order, rule, waited } = acted
-  if (rule !== values.rule || rule === 'hand') return { current }
-  if (waited) return { current, notes: { ...notes, error: signed(error), correction: 'cooldown' } }
+  if (rule !== values.rule || rule === 'hand') return { current, resolved }
+  if (waited) return { current, resolved, notes: { ...notes, error: signed(error), correction: 'cooldown' } }
   const terms =
     rule === 'thresholds'
       ? { band: signed(controller.direction * values.step) }
@@ -58,7 +59,7 @@ function controllerHighlight(world: LoopWorld, values: LoopParams, now: Millis):
           integral: signed(controller.integral),
           derivative: signed(controller.derivative),
         }
-  return { current, notes: { ...notes, error: signed(error), ...terms, correction: signed(order) } }
+  return { current, resolved, notes: { ...notes, error: signed(error), ...terms, correction: signed(order) } }
 }
 
 export const diagrams: readonly Diagram<typeof params, LoopWorld>[] = [

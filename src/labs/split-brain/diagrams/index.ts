@@ -1,4 +1,4 @@
-import { type Millis, nodeLetter } from '../../../base/units.ts'
+import { formatQuantity, type Millis, nodeLetter } from '../../../base/units.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import { hasSafeQuorums } from '../../../engines/raft/quorums.ts'
 import { topLevelState } from '../../../machine/machine.ts'
@@ -9,7 +9,7 @@ import { roleGuards } from './guards.ts'
 import { describeEntry, describeNode, markNode } from './moves.ts'
 
 /** Highlights each occupied role and lists the nodes in it. */
-function roles(world: ClusterWorld, { diskRate, writeRate }: ClusterParams, now: Millis): Highlight {
+function roles(world: ClusterWorld, { diskRate, loss, writeRate }: ClusterParams, now: Millis): Highlight {
   const { leaders, nodes } = world
   const notes: Record<string, string> = {}
   for (const { id, role } of nodes)
@@ -22,6 +22,7 @@ function roles(world: ClusterWorld, { diskRate, writeRate }: ClusterParams, now:
     notes['leader'] += isStalled ? ', stalled' : ', slow disk'
     return { current, notes, troubled: { leader: tone, [leader.role]: tone } }
   }
+  if (leader && loss > 0) notes['leader'] += `, ${formatQuantity(loss, 'share')} loss`
   if (current.includes('leader.unheard'))
     return { current, notes, troubled: { leader: 'caution', 'leader.unheard': 'caution' } }
   return { current, notes, troubled: leaders.count > 1 ? { leader: 'caution' } : {} }
