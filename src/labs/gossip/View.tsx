@@ -1,18 +1,75 @@
-import type { ComponentType } from 'react'
+import { useMemo, useRef } from 'react'
+import { formatCount, pluralize } from '../../base/units.ts'
 import type { LabViewProps } from '../../view/lab-view.ts'
-import { Merge } from './view/Merge.tsx'
-import { PropagationView } from './view/PropagationView.tsx'
-import { Rounds } from './view/Rounds.tsx'
+import { findPace } from '../../view/scene/Messages.tsx'
+import { DroppedWork } from '../../view/system/DroppedWork.tsx'
+import { Total } from '../../view/Total.tsx'
+import { Gauge } from '../../view/touch/Gauge.tsx'
+import { Options } from '../../view/touch/Options.tsx'
+import { useSize } from '../../view/use-width.ts'
+import { ViewFrame } from '../../view/ViewFrame.tsx'
+import { MAX_CIRCLE_NODES } from './model/geometry.ts'
+import { Deliveries } from './view/Deliveries.tsx'
+import { Disc } from './view/Disc.tsx'
+import type { PropagationFrame } from './view/data/propagation.ts'
+import { MessageLegend, NodeLegend } from './view/Legend.tsx'
+import { arrangeDisc } from './view/layout.ts'
+import { MIN_SHAPED_RADIUS } from './view/Mark.tsx'
+import { Ring } from './view/Ring.tsx'
 import './view/view.css'
 
-const components: Readonly<Record<string, ComponentType<LabViewProps>>> = {
-  propagation: PropagationView,
-  spread: Rounds,
-  merge: Merge,
-}
-
-/** Renders the selected custom (non-Mermaid) view. */
-export default function View(props: LabViewProps) {
-  const Component = components[props.view]
-  return Component ? <Component {...props} /> : null
+/** Shows rumors and membership messages spreading through the cluster. */
+export default function View({ compact = false, compared, data, params, playing, speed }: LabViewProps) {
+  const frame = data as PropagationFrame
+  const { cutShare, flags } = frame
+  const cluster = useRef<HTMLDivElement>(null)
+  const [width, height] = useSize(cluster)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the sides change only with the cut
+  const layout = useMemo(() => arrangeDisc(frame, width, height), [flags.length, cutShare, width, height])
+  const isRing = flags.length <= MAX_CIRCLE_NODES
+  return (
+    <ViewFrame className="gossip-picture">
+      <div className="gossip-side">
+        <NodeLegend frame={frame} asSquares={!isRing && layout.radius < MIN_SHAPED_RADIUS} />
+        {frame.rumor > 0 ? (
+          <Deliveries frame={frame} compared={compared as PropagationFrame | undefined} />
+        ) : (
+          <MessageLegend frame={frame} />
+        )}
+        {frame.convergedIn > 0 && (
+          <p className="gossip-converged">All informed in {formatCount(frame.convergedIn, 'rounds')}</p>
+        )}
+        {frame.incompleteRumors > 0 && (
+          <DroppedWork
+            count={frame.incompleteRumors}
+            label={`${pluralize(frame.incompleteRumors, 'rumor', 'rumors')} missed nodes`}
+          />
+        )}
+        {frame.rumor === 0 && frame.falseDeaths > 0 && (
+          <p className="gossip-mistakes">
+            A live node was declared dead <Total>{formatCount(frame.falseDeaths, 'times')}</Total>
+          </p>
+        )}
+        {compact && (
+          <div className="gossip-controls" data-object="controls">
+            <Gauge param="antiEntropy" />
+            <Gauge param="indirectProbes" />
+            <Options
+              param="suspicion"
+              label="Suspicion"
+              current={params['suspicion'] === true}
+              options={{ false: 'off', true: 'on' }}
+            />
+          </div>
+        )}
+      </div>
+      <div className="gossip-cluster" data-object="cluster" ref={cluster}>
+        {isRing ? (
+          <Ring frame={frame} speed={findPace(speed, playing)} />
+        ) : (
+          width > 0 && <Disc frame={frame} layout={layout} />
+        )}
+      </div>
+    </ViewFrame>
+  )
 }

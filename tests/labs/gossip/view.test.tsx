@@ -3,10 +3,12 @@ import { act, useState } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { gossip } from '../../../src/labs/gossip/lab.ts'
-import View from '../../../src/labs/gossip/View.tsx'
+import Picture from '../../../src/labs/gossip/View.tsx'
 import { readMerge } from '../../../src/labs/gossip/view/data/merge.ts'
 import { readPropagationFrame } from '../../../src/labs/gossip/view/data/propagation.ts'
 import { readRumorRounds } from '../../../src/labs/gossip/view/data/rounds.ts'
+import MergeTab from '../../../src/labs/gossip/view/MergeTab.tsx'
+import SpreadTab from '../../../src/labs/gossip/view/SpreadTab.tsx'
 import { parseDisplayOptions, withDisplayOptions } from '../../../src/scenario/sharing/bookmark.ts'
 import { readLink } from '../../../src/scenario/sharing/codec.ts'
 import { play, playPreset } from './run.ts'
@@ -29,6 +31,7 @@ const nothing = () => null
 
 /** The page keeps a view's edits, which `linked` gives it at first. */
 function Page({ view, data, linked }: { view: string; data: unknown; linked?: string | undefined }) {
+  const View = { merge: MergeTab, spread: SpreadTab }[view] ?? Picture
   const [edits, setEdits] = useState(linked)
   const controls = { onSet: nothing, onAct: nothing, map: nothing, edits, onEdit: setEdits }
   return (

@@ -7,6 +7,7 @@ import type { Point } from '../../../view/system/LaneMarkers.tsx'
 import { useSize } from '../../../view/use-width.ts'
 import { DUPLICATE_DELIVERY, FIRST_DELIVERY, LOST_MESSAGE } from '../model/world.ts'
 import type { RoundStatus, RumorRound, RumorRounds } from './data/rounds.ts'
+import './view.css'
 
 /** In pixels: a round's heading, the gap between rounds, the narrowest round, and the smallest node that has a name. */
 const HEADING = 38
@@ -65,7 +66,7 @@ function describeRumor({ others, phase, rounds, rumor, source, up }: RumorRounds
 }
 
 /** Draws the cluster once for each round of the current rumor. If they do not all fit, it draws the latest. */
-export function Rounds({ data }: LabViewProps) {
+export default function SpreadTab({ data }: LabViewProps) {
   const spread = data as RumorRounds
   const grid = useRef<HTMLOListElement>(null)
   const { columns, count, size } = arrangeGrid(spread.rounds.length, ...useSize(grid))

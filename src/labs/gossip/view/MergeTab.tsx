@@ -13,6 +13,7 @@ import type { MergeData } from './data/merge.ts'
 import { MergeSettings } from './MergeSettings.tsx'
 import { memberLooks } from './member-looks.ts'
 import { decodeMergeEdits, encodeMergeEdits, MAX_ROWS, MAX_VERSION, NO_EDITS, type TablePair } from './merge-edits.ts'
+import './view.css'
 
 const alive = (version: number): MembershipEntry => ({ state: 'alive', version })
 const dead = (version: number): MembershipEntry => ({ state: 'dead', version })
@@ -24,7 +25,7 @@ const example = {
 } as const
 
 /** The run's latest merge as a flow, or the tables that the user edits. A task asks about two whole tables, and shows those. */
-export function Merge(props: LabViewProps) {
+export default function MergeTab(props: LabViewProps) {
   const { compact, data, diagram, edits, onEdit } = props
   const { latest, live } = data as MergeData
   const isEditing = compact || !live || edits !== undefined
