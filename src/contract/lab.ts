@@ -74,7 +74,7 @@ export interface Highlight {
   readonly inputs?: Readonly<Record<string, Tone>>
   /** The nodes that are in trouble now, such as a full buffer. Each is filled in this tone instead of its own. */
   readonly troubled?: Readonly<Record<string, Tone>>
-  /** Flowcharts only: the edges of a failure whose cause is gone. They lose their colour once their traffic stops. */
+  /** Flowcharts only: the edges of a failure whose cause is gone. They turn grey once their traffic stops. */
   readonly resolved?: readonly string[]
   /** State machines only: the counts, levels and timers of the transitions that declare `hasProgress`. */
   readonly guards?: Guards

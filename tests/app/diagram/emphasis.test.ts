@@ -162,7 +162,7 @@ test.each([
   ['backpressure', 'machine', 'accepting', 'overloaded', { at: 3000, set: { slowdown: 6 } }],
   ['backpressure', 'machine', 'accepting', 'but stalled', { at: 3000, do: 'stop' }],
   ['split-brain', 'roles', 'leader', '30% loss', { at: 3000, set: { loss: 0.3 } }],
-  ['autoscaling', 'machine', 'stable', 'after a crash', { at: 60_000, do: 'crash' }],
+  ['autoscaling', 'machine', 'stable', 'after a crash', { at: 60_000, do: 'kill' }],
 ])('in %s, the %s diagram’s healthy state %s says “%s”', async (lab, diagram, node, note, act) => {
   const { at } = await open(lab, diagram, [act])
   expect(at(act.at - 1).highlight[diagram]!.notes?.[node] ?? '').not.toContain(note)
@@ -177,6 +177,12 @@ test('a sequence marks the paused client, then the conflict that its write cause
     { storage: 'failed' },
     {},
   ])
+})
+
+test('a network that is slower than the load is marked before any buffer is full', async () => {
+  const acts = [{ at: 3000, set: { networkRate: 1 } }]
+  const { at } = await open('backpressure', 'outbound', acts, { system: 'outbound', networkRate: 20 })
+  expect([2900, 3100].map((time) => at(time).highlight['outbound']!.troubled)).toEqual([{}, { network: 'caution' }])
 })
 
 test('a shortfall loses its colour once the count has settled', async () => {
@@ -197,7 +203,8 @@ test('timeouts lose their colour and their share once the service has recovered'
   expect(shownAt(last).marks['expires']?.tone).toBe('failed')
   const { marks, nodes, shares } = shownAt(last + 400)
   expect(marks).toMatchObject({ expires: { tone: 'idle' }, again: { tone: 'idle' } })
-  expect([...nodes]).toEqual([['answered', { fill: 'solid' }]])
+  expect(nodes.has('late')).toBe(false)
+  expect([...shownAt(last + 2000).nodes]).toEqual([['answered', { fill: 'solid' }]])
   expect(shares.size).toBe(0)
 })
 

@@ -12,7 +12,14 @@ import {
 import { total } from '../../../kits/flows/counter.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import { currentSignal } from '../design/driver.ts'
-import { chainConfigOf, effectiveCapacity, exceedsCapacity, isCompliant, queueConfigOf } from '../model/config.ts'
+import {
+  chainConfigOf,
+  effectiveCapacity,
+  exceedsCapacity,
+  isCompliant,
+  queueConfigOf,
+  totalBaseRate,
+} from '../model/config.ts'
 import { rateAt } from '../model/producers.ts'
 import { type PressureWorld, totalLost } from '../model/world.ts'
 import type { PressureParams, params } from '../params/index.ts'
@@ -120,6 +127,7 @@ function outboundHighlight(world: PressureWorld, params: PressureParams): Highli
   const { notes, ...buffers } = fills(chain, params)
   return {
     ...buffers,
+    troubled: { ...buffers.troubled, ...(params.networkRate < totalBaseRate(params) && { network: 'caution' }) },
     notes: {
       ...notes,
       client: `${formatNumber(queue.fifo.size)} queued`,

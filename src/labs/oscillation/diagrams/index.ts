@@ -36,17 +36,17 @@ function signed(instances: number): string {
 function balanceHighlight(world: LoopWorld, values: LoopParams, now: Millis): Highlight {
   const { ready, state } = world
   const isOnTarget = Math.abs(requiredInstances(values, now) - ready) <= SETTLING_TOLERANCE
-  const isSettling = state !== 'enough' && isOnTarget && !isSwinging(world)
-  return { current: [state], notes: isSettling ? { [state]: 'settling' } : {} }
+  const isSlight = state !== 'enough' && isOnTarget && !isSwinging(world)
+  return { current: [state], notes: isSlight ? { [state]: 'slightly' } : {} }
 }
 
 /** Gives each term of the selected controller's last evaluation, in instances. */
 function controllerHighlight(world: LoopWorld, values: LoopParams, now: Millis): Highlight {
   const { acted, controller } = world
-  const { current, notes: settling } = balanceHighlight(world, values, now)
+  const { current, notes: slight } = balanceHighlight(world, values, now)
   // The error is as old as the metrics, so it can point the other way.
   const count = `${Math.round(world.ready)} of ${Math.round(requiredInstances(values, now))}`
-  const notes = { ...(world.state !== 'enough' && !values.blind && { [world.state]: count }), ...settling }
+  const notes = { ...(world.state !== 'enough' && !values.blind && { [world.state]: count }), ...slight }
   const resolved = world.state === 'enough' && !isSwinging(world) ? ['few', 'many'] : []
   const { error, gain, order, rule, waited } = acted
   if (rule !== values.rule || rule === 'hand') return { current, resolved }
