@@ -33,7 +33,7 @@ export function createTransitionDot(overlay: SVGGElement): MoveDot {
     const area = overlay.closest('.diagram-window')
     if (!area) return
     if (!animation || !disc.isConnected) {
-      const keyframes = toKeyframes(lines.flatMap(trackOf), overlay, area)
+      const keyframes = toKeyframes(lines.map(trackOf), overlay, area)
       animation = area.appendChild(disc).animate(keyframes, duration)
       animation.onfinish = () => disc.remove()
     }
@@ -41,19 +41,21 @@ export function createTransitionDot(overlay: SVGGElement): MoveDot {
   }
 }
 
-/** Converts points of the drawing to positions in the area that shows it. The dot disappears behind labels. */
-function toKeyframes(points: readonly DOMPoint[], overlay: SVGGElement, area: Element): Keyframe[] {
+/** Converts points of the drawing to positions in the area that shows it. The dot disappears behind labels and nodes. */
+function toKeyframes(tracks: readonly (readonly DOMPoint[])[], overlay: SVGGElement, area: Element): Keyframe[] {
   const svg = overlay.ownerSVGElement!
   const drawn = svg.getBoundingClientRect()
   const { left, top } = area.getBoundingClientRect()
   const view = svg.viewBox.baseVal
   const scale = drawn.width / view.width
   const labels = [...svg.querySelectorAll('.d-patch')].map((label) => label.getBoundingClientRect())
-  return points.map((point) => {
+  const ends = tracks.flatMap((track) => [track[0], track.at(-1)])
+  return tracks.flat().map((point) => {
     const x = drawn.left + (point.x - view.x) * scale
     const y = drawn.top + (point.y - view.y) * scale
-    const isOnLabel = labels.some((box) => x > box.left && x < box.right && y > box.top && y < box.bottom)
-    return { transform: `translate(${x - left}px, ${y - top + area.scrollTop}px)`, opacity: isOnLabel ? 0 : 1 }
+    const isHidden =
+      ends.includes(point) || labels.some((box) => x > box.left && x < box.right && y > box.top && y < box.bottom)
+    return { transform: `translate(${x - left}px, ${y - top + area.scrollTop}px)`, opacity: isHidden ? 0 : 1 }
   })
 }
 

@@ -112,6 +112,15 @@ test('an expiry stays marked, from the state that it left, while the lock passes
   expect(shownAt(expired + 4100).nodes.has('expired')).toBe(false)
 })
 
+test('an older expiry is marked while its former holder’s write is recent', async () => {
+  const { at, lastFired, shownAt } = await open('distributed-lock', 'life', [{ at: 3000, do: 'pause' }])
+  const later = lastFired('expires', 6000) + 4100
+  expect(shownAt(later).nodes.get('expired')).toEqual({ fill: 'passed', tone: 'failed' })
+  expect(shownAt(later).marks['expires']).toMatchObject({ width: 2, tone: 'failed' })
+  expect(at(later).highlight['life']!.notes).toMatchObject({ expired: 'stale write' })
+  expect(shownAt(later + 3000).nodes.has('expired')).toBe(false)
+})
+
 test('in a population, a failure is wider than every routine transition', async () => {
   const { marks, nodes } = (await open('health-checks', 'check', [{ at: 6000, do: 'dbDown' }])).shownAt(20_000, 2)
   expect(Object.keys(marks).filter((key) => marks[key]!.width > 2)).toEqual(['fails'])

@@ -59,7 +59,12 @@ function markStates(definition: DiagramDefinition, highlight: Highlight): Map<st
   const states = listActiveStates(highlight).flatMap((state) => [topLevelState(state), state])
   const isSolid = (state: string): boolean => !highlight.population || isFailure(nodeInfo(definition, state).tone)
   const marks = states.map((state): [string, NodeMark] => [state, { fill: isSolid(state) ? 'solid' : 'tint' }])
-  return new Map([...marks, ...markTroubled(highlight)])
+  // A state that has been left can still cause trouble, but must not look current.
+  const troubled = markTroubled(highlight).map(([state, mark]): [string, NodeMark] => [
+    state,
+    definition.kind === 'machine' && !states.includes(state) ? { ...mark, fill: 'passed' } : mark,
+  ])
+  return new Map([...marks, ...troubled])
 }
 
 interface Situation {
@@ -136,8 +141,9 @@ export function createTransitionEmphasis(
     for (const state of nodes.keys()) {
       const entry = moves.findLast(({ to }) => to === state)
       if (!entry) continue
-      // Members that are still in a state of failure outlast the moment at which they entered it.
-      if (isPopulation && isFailure(entry.tone)) mark(entry.key, WIDTH.routine, entry.tone)
+      // A failure whose members or effects remain outlasts the moment at which it began.
+      if ((isPopulation || nodes.get(state)?.fill === 'passed') && isFailure(entry.tone))
+        mark(entry.key, WIDTH.routine, entry.tone)
       else mark(entry.key, WIDTH.trace, 'plain')
     }
     const latestArrows = sortByPath(

@@ -9,6 +9,7 @@ import { actorOf, type ClientActor, type LockWorld } from '../model/world.ts'
 import type { LockParams, params } from '../params/index.ts'
 import { electionGuards, lockGuards } from './guards.ts'
 import { sequenceHighlight } from './sequence-highlight.ts'
+import { findStaleWrite } from './stale-write.ts'
 
 /** Highlights the state and holder of the first lock on the first node. */
 function lifeHighlight(world: LockWorld, { fencing, service }: LockParams, now: Millis): Highlight {
@@ -62,6 +63,13 @@ function markHolder(
   }
   const by = token > 0 ? `client ${client}, token ${formatNumber(token)}` : `client ${client}`
   return { notes: { [parent]: by } }
+}
+
+/** An expiry does its harm later, when the former holder writes. */
+function withStaleWrite(highlight: Highlight, world: LockWorld, now: Millis): Highlight {
+  if (!findStaleWrite(world, now)?.followsExpiry) return highlight
+  const { notes, troubled } = highlight
+  return { ...highlight, notes: { ...notes, expired: 'stale write' }, troubled: { ...troubled, expired: 'failed' } }
 }
 
 /** Counts members by top-level state and highlights the occupied nested states, which have no space for a count. */
@@ -193,7 +201,7 @@ export const diagrams: readonly Diagram<typeof params, LockWorld>[] = [
     },
     tab: 'Token state machine',
     highlight: (world, values, now) => ({
-      ...lifeHighlight(world, values, now),
+      ...withStaleWrite(lifeHighlight(world, values, now), world, now),
       guards: lockGuards(world, values, now),
     }),
     labels: machineLabels,

@@ -1,13 +1,12 @@
 import { formatNumber, type Millis } from '../../../base/units.ts'
 import type { Highlight } from '../../../contract/lab.ts'
-import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { topLevelState } from '../../../machine/machine.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { arrowByKind } from '../model/network.ts'
-import { ringIndexes, STALE, STORED } from '../model/spans.ts'
 import { actorOf, type ClientActor, type LockWorld, tracedClient } from '../model/world.ts'
 import type { LockParams } from '../params/index.ts'
 import { partRegistry } from './parts.ts'
+import { findStaleWrite } from './stale-write.ts'
 
 /** A participant's note, and its tone if it is in trouble. */
 interface Condition {
@@ -23,13 +22,10 @@ function describeClient({ lock: { number: client, state, token }, pausedUntil }:
   return { note: hasToken ? `${client}, token ${formatNumber(token)}` : `number ${client}` }
 }
 
-/** Reports a recent write, from any client, that was stale or rejected. */
-function describeStorage({ writes }: LockWorld, now: Millis): Condition | undefined {
-  const index = ringIndexes(writes).findLast((each) => (writes.flags[each]! & (STALE | STORED)) !== STORED)
-  if (index === undefined || !isRecentFailure(now - writes.at[index]!)) return undefined
-  return writes.flags[index]! & STORED
-    ? { note: 'conflict', tone: 'failed' }
-    : { note: 'write rejected', tone: 'caution' }
+function describeStorage(world: LockWorld, now: Millis): Condition | undefined {
+  const write = findStaleWrite(world, now)
+  if (!write) return undefined
+  return write.isStored ? { note: 'conflict', tone: 'failed' } : { note: 'write rejected', tone: 'caution' }
 }
 
 /** Labels the participants of a sequence diagram, and marks messages whose latest transmission was lost. */

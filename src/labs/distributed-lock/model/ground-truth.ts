@@ -64,7 +64,9 @@ export function recordLockTransitions(
     if (edge === 'expires' || edge === 'invalid') {
       totals.expired += 1
       groundTruth.expiries[lock - 1]! += 1
-      recordLockLoss(actorOf(world, a).obstacles, ctx.now, ctx.number)
+      const { obstacles } = actorOf(world, a)
+      obstacles.expiredToken = stepValue(trail, i, 2)
+      recordLockLoss(obstacles, ctx.now, ctx.number)
     }
     if (edge === 'releases' || edge === 'snatches') totals.released += 1
     if (edge === 'snatches') totals.releasedByNonOwner += 1

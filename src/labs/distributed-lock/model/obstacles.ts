@@ -33,6 +33,8 @@ export interface ObstacleLog {
   renewedAt: Millis
   pausedAt: Millis
   faultedKind: number
+  /** The token of the client's latest lock that expired. */
+  expiredToken: number | undefined
   /** The latest time that a lock ended without a release from this client. */
   lockLoss: (Setback & { readonly at: Millis; readonly event: number }) | undefined
 }
@@ -43,6 +45,7 @@ export const createObstacleLog = (): ObstacleLog => ({
   renewedAt: 0,
   pausedAt: 0,
   faultedKind: 0,
+  expiredToken: undefined,
   lockLoss: undefined,
 })
 
