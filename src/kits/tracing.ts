@@ -1,6 +1,5 @@
 import type { Millis } from '../base/units.ts'
-import type { Random } from '../sim/random.ts'
-import { type Network, type NetworkConfig, sendDatagram } from './network.ts'
+import type { Network } from './network.ts'
 
 /** The message is in flight. Status codes are small integers so that they fit in typed arrays. */
 export const SENT = 0
@@ -63,25 +62,16 @@ export const createMessageTraceLog = (capacity = 256): MessageTraceLog => ({
   total: 0,
 })
 
-/** Records a message and returns its number. Call it again for a duplicate. */
-export function traceMessage(
-  tracing: MessageTraceLog,
-  from: number,
-  to: number,
-  kind: number,
-  about: number,
-  sentAt: Millis,
-  arrivesAt: Millis,
-  fate: DeliveryStatus,
-): number {
+/** Records a message as delivered at once, and returns its number. If it crosses a network, call `traceDelivery` next. */
+export function traceMessage(tracing: MessageTraceLog, from: number, to: number, kind: number, now: Millis): number {
   const at = tracing.total % tracing.fate.length
   tracing.from[at] = from
   tracing.to[at] = to
   tracing.kind[at] = kind
-  tracing.about[at] = about
-  tracing.sentAt[at] = sentAt
-  tracing.arrivesAt[at] = arrivesAt
-  tracing.fate[at] = fate
+  tracing.about[at] = 0
+  tracing.sentAt[at] = now
+  tracing.arrivesAt[at] = now
+  tracing.fate[at] = DELIVERED
   tracing.total += 1
   return tracing.total - 1
 }
@@ -106,30 +96,25 @@ export function postponeArrival(tracing: MessageTraceLog, number: number, arrive
 }
 
 /**
- * Sends and records a message. Returns the number of copies that arrive. Their delays are in `network.delays` and
- * their numbers start at `tracing.total − copies`. `extraDelay` is added to each delay, and Infinity drops the message
- * without changing the random draws. `transport` is `sendDatagram` or `sendReliable`. `setPayload` adds its content.
+ * Records what the network did with the latest message. `sent` is the result of `sendDatagram` or `sendReliable`.
+ * `extraDelay` is added to each delay, and Infinity drops the message. Returns the number of copies that arrive. Their
+ * delays are in `network.delays`, and their numbers start at `tracing.total − copies`.
  */
-export function sendTraced(
-  tracing: MessageTraceLog,
-  network: Network,
-  { now, params }: { readonly now: Millis; readonly params: NetworkConfig },
-  from: number,
-  to: number,
-  kind: number,
-  random: Random,
-  extraDelay: Millis = 0,
-  transport: typeof sendDatagram = sendDatagram,
-): number {
-  const { delays } = network
-  const sent = transport(network, params, from, to, random)
+export function traceDelivery(tracing: MessageTraceLog, { delays }: Network, sent: number, extraDelay: Millis): number {
   const copies = extraDelay < Infinity ? sent : 0
   if (extraDelay < Infinity) {
     delays[0] = (delays[0] as number) + extraDelay
     delays[1] = (delays[1] as number) + extraDelay
   }
-  traceMessage(tracing, from, to, kind, 0, now, now + (delays[0] as number), copies === 0 ? LOST : SENT)
-  if (copies > 1) traceMessage(tracing, from, to, kind, 0, now, now + (delays[1] as number), DUPLICATE)
+  const at = (tracing.total - 1) % tracing.fate.length
+  const sentAt = tracing.sentAt[at]!
+  tracing.arrivesAt[at] = sentAt + delays[0]!
+  tracing.fate[at] = copies === 0 ? LOST : SENT
+  if (copies > 1) {
+    const duplicate = traceMessage(tracing, tracing.from[at]!, tracing.to[at]!, tracing.kind[at]!, sentAt)
+    postponeArrival(tracing, duplicate, sentAt + delays[1]!)
+    setDeliveryStatus(tracing, duplicate, DUPLICATE)
+  }
   return copies
 }
 

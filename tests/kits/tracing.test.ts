@@ -1,15 +1,16 @@
 import { describe, expect, test } from 'vitest'
-import { createNetwork, type NetworkConfig } from '../../src/kits/network.ts'
+import { createNetwork, type NetworkConfig, sendDatagram } from '../../src/kits/network.ts'
 import {
   createMessageTraceLog,
   DELIVERED,
   DUPLICATE,
   LOST,
   messagesBetween,
+  postponeArrival,
   SENT,
-  sendTraced,
   setDeliveryStatus,
   setPayload,
+  traceDelivery,
   traceMessage,
 } from '../../src/kits/tracing.ts'
 import {
@@ -33,16 +34,9 @@ const plain: NetworkConfig = {
 function sent(config: Partial<NetworkConfig>, late = 0) {
   const tracing = createMessageTraceLog(8)
   const random = new Random(seededStreams(4, ['network']), 0)
-  const copies = sendTraced(
-    tracing,
-    createNetwork(2),
-    { now: 100, params: { ...plain, ...config } },
-    0,
-    1,
-    3,
-    random,
-    late,
-  )
+  const network = createNetwork(2)
+  traceMessage(tracing, 0, 1, 3, 100)
+  const copies = traceDelivery(tracing, network, sendDatagram(network, { ...plain, ...config }, 0, 1, random), late)
   setPayload(tracing, copies, 42, 0)
   return { tracing, copies, next: random.uniform(), messages: messagesBetween(tracing, 0, Infinity) }
 }
@@ -78,15 +72,15 @@ describe('a message that is sent', () => {
 
 test('retains only the newest messages and ignores updates to older ones', () => {
   const tracing = createMessageTraceLog(4)
-  for (let i = 0; i < 6; i += 1) expect(traceMessage(tracing, i, 9, 0, 0, i, i + 1, SENT)).toBe(i)
-  setDeliveryStatus(tracing, 1, DELIVERED)
-  setDeliveryStatus(tracing, 4, DELIVERED)
+  for (let i = 0; i < 6; i += 1) expect(traceMessage(tracing, i, 9, 0, i)).toBe(i)
+  setDeliveryStatus(tracing, 1, LOST)
+  setDeliveryStatus(tracing, 4, LOST)
   const kept = messagesBetween(tracing, 0, 100)
   expect(kept.map(({ number, fate }) => [number, fate])).toEqual([
-    [2, SENT],
-    [3, SENT],
-    [4, DELIVERED],
-    [5, SENT],
+    [2, DELIVERED],
+    [3, DELIVERED],
+    [4, LOST],
+    [5, DELIVERED],
   ])
 })
 
@@ -98,7 +92,7 @@ test('messagesBetween returns the messages in flight during the interval', () =>
     [2, 20, 30],
     [3, 12, 40],
   ] as const)
-    traceMessage(tracing, from, 9, 0, 0, at, until, SENT)
+    postponeArrival(tracing, traceMessage(tracing, from, 9, 0, at), until)
   expect(messagesBetween(tracing, 11, 15).map(({ from }) => from)).toEqual([1, 3])
   expect(messagesBetween(tracing, 15, 20).map(({ from }) => from)).toEqual([1, 2, 3])
   expect(messagesBetween(tracing, 0, 100, 2).map(({ from }) => from)).toEqual([2, 3])

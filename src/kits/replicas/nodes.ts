@@ -3,7 +3,7 @@ import type { Millis } from '../../base/units.ts'
 import type { Random } from '../../sim/random.ts'
 import { type Clocks, createClocks } from '../clocks.ts'
 import { createNetwork, type Network, type NetworkConfig, sendDatagram } from '../network.ts'
-import { createMessageTraceLog, type MessageTraceLog, sendTraced } from '../tracing.ts'
+import { createMessageTraceLog, type MessageTraceLog, traceDelivery, traceMessage } from '../tracing.ts'
 
 /** The state of a crashed node. */
 export const DOWN = 0
@@ -89,8 +89,8 @@ export const UNTRACED = -1
 
 /**
  * Sends a message and returns the number of deliveries: 0 if lost, 2 if duplicated. Each delivery triggers `event`,
- * whose handler must check that the receiver is running. `kind` identifies the message in views. `transport` is `send`
- * for datagrams or `stream` for a connection.
+ * whose handler must check that the receiver is running. `kind` identifies the message in views. `transport` is
+ * `sendDatagram`, or `sendReliable` for a connection.
  */
 export function sendMessage<Event>(
   world: Replicas,
@@ -105,10 +105,11 @@ export function sendMessage<Event>(
   const { messages, network, nodes } = world
   const extraLatency = nodes.extraLatency[to]!
   if (nodes.state[from] !== RUNNING) world.sentWhileDown += 1
-  const copies =
-    kind === UNTRACED
-      ? transport(network, ctx.params, from, to, random)
-      : sendTraced(messages, network, ctx, from, to, kind, random, extraLatency, transport)
+  let copies: number = transport(network, ctx.params, from, to, random)
+  if (kind !== UNTRACED) {
+    traceMessage(messages, from, to, kind, ctx.now)
+    copies = traceDelivery(messages, network, copies, extraLatency)
+  }
   const late = kind === UNTRACED ? extraLatency : 0
   if (copies > 0) ctx.after(network.delays[0]! + late, event)
   if (copies > 1) ctx.after(network.delays[1]! + late, event)

@@ -1,7 +1,7 @@
 import type { Millis } from '../../../base/units.ts'
 import { monotonicTime, monotonicToTrueTime, wallTime, wallToTrueTime } from '../../../kits/clocks.ts'
-import { canReach } from '../../../kits/network.ts'
-import { sendTraced, setPayload } from '../../../kits/tracing.ts'
+import { canReach, sendDatagram } from '../../../kits/network.ts'
+import { setPayload, traceDelivery, traceMessage } from '../../../kits/tracing.ts'
 import type { Part } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { isWallClock } from './config.ts'
@@ -90,7 +90,9 @@ function send(world: LockWorld, ctx: LockContext, from: number, to: number, mess
   const late = takeMessageFault(world.messageFaults, kind, from)
   const about = token > 0 ? token : client
   const { now, params, random } = ctx
-  const copies = sendTraced(tracing, network, ctx, from, to, kind, random.network, late)
+  const sent = sendDatagram(network, params, from, to, random.network)
+  traceMessage(tracing, from, to, kind, now)
+  const copies = traceDelivery(tracing, network, sent, late)
   setPayload(tracing, copies, about, ttl)
   if (late > 0) recordMessageFault(actorOf(world, client).obstacles, kind, late, now)
   else if (copies === 0)

@@ -8,7 +8,7 @@ import { monotonicTime } from '../../../kits/clocks.ts'
 import { recordLatency } from '../../../kits/latencies.ts'
 import { canConnect, isInMinority } from '../../../kits/network.ts'
 import { sendMessage, UNTRACED } from '../../../kits/replicas/nodes.ts'
-import { DELIVERED, traceMessage } from '../../../kits/tracing.ts'
+import { traceMessage } from '../../../kits/tracing.ts'
 import { recordStop, startTracking } from '../../../kits/tracking.ts'
 import type { Tone } from '../../../machine/part.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -70,7 +70,7 @@ export function handleArrival(step: StepContext, isTracked = false): void {
   requests.newest[row] = ledger.newest
   requests.rival[row] = ledger.rival
   world[write ? 'writes' : 'reads'].asked += 1
-  traceMessage(replicas.messages, node.id, node.id, write ? traced.write : traced.read, 0, now, now, DELIVERED)
+  traceMessage(replicas.messages, node.id, node.id, write ? traced.write : traced.read, now)
   recordMessage(step, parts.asks, node.id)
   if (isTracked)
     startTracking(world.tracked, row, createStop(step, parts.asks, node.id, `arrived at ${nodeLetter(node.id)}`))

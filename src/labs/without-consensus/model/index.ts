@@ -14,7 +14,7 @@ import { recordSource } from '../../../kits/arrow-sources.ts'
 import { createDispatcher } from '../../../kits/events.ts'
 import { ReplicaKit } from '../../../kits/replicas/kit.ts'
 import { isRunning, sendMessage } from '../../../kits/replicas/nodes.ts'
-import { DELIVERED, traceMessage } from '../../../kits/tracing.ts'
+import { traceMessage } from '../../../kits/tracing.ts'
 import type { Model } from '../../../sim/model.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ShopParams } from '../params.ts'
@@ -168,7 +168,7 @@ function serveBuyer(world: ShopWorld, shop: number, ctx: ShopContext): boolean {
   handleCounterRequest(world, shop, ctx)
   const isAccepted = world.accepted[strategy] > before
   const sale = params.shared === 'tickets' && before >= params.stock ? traced.oversold : traced.accepted
-  traceMessage(world.replicas.messages, shop, shop, isAccepted ? sale : traced.rejected, 0, now, now, DELIVERED)
+  traceMessage(world.replicas.messages, shop, shop, isAccepted ? sale : traced.rejected, now)
   return isAccepted
 }
 
