@@ -1,7 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { Caption } from '../contract/caption.ts'
+import { CaptionPacer, type DatedCaption } from '../explain/caption-pacer.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
-import { CaptionPacer, type DatedCaption } from './caption-pacer.ts'
 import type { Frame, Request } from './protocol.ts'
 
 type Place = Pick<AnySimulation, 'acted' | 'now' | 'number'>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type CaptionTone, hasKind, isCalm } from '../../src/contract/caption.ts'
+import { CaptionPacer } from '../../src/explain/caption-pacer.ts'
 import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
-import { CaptionPacer } from '../../src/worker/caption-pacer.ts'
 import { Session } from '../../src/worker/session.ts'
 import { followExperiment, listFaultButtons, listSentences, pressAt, watch } from './caption-reader.ts'
 

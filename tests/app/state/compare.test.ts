@@ -3,9 +3,9 @@ import { toSharedScenario } from '../../../src/app/state/page/history.ts'
 import {
   compareSettings,
   promoteSecondRun,
-  setSecondRunParam,
+  setRunBParam,
   stopComparing,
-  useSecondRun,
+  useRunB,
 } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, play, seek, zoomTo } from '../../../src/app/state/run/playback.ts'
@@ -52,7 +52,7 @@ async function advanceFrames(count: number): Promise<void> {
 }
 
 const first = () => useSession.getState()
-const second = () => useSecondRun.getState()
+const second = () => useRunB.getState()
 const [name = '', param] = Object.entries(lab.params as Params).find(([, { kind }]) => kind === 'number') ?? []
 const other = param?.kind === 'number' ? (param.default === param.max ? param.min : param.max) : 0
 const [deed = ''] = Object.keys(lab.acts)
@@ -108,7 +108,7 @@ test('overrides apply from time 0, with the same seed and actions', async () => 
   void triggerAction(deed)
   await advanceFrames(4)
   compareSettings()
-  setSecondRunParam(name, other)
+  setRunBParam(name, other)
   await advanceFrames(8)
   expect(second().frame?.params[name]).toBe(other)
   expect(first().frame?.params[name]).not.toBe(other)
@@ -119,7 +119,7 @@ test('overrides apply from time 0, with the same seed and actions', async () => 
 
 test('playback and actions apply to both runs', async () => {
   compareSettings()
-  setSecondRunParam(name, other)
+  setRunBParam(name, other)
   play()
   await advanceFrames(30)
   void triggerAction(deed)
@@ -133,7 +133,7 @@ test('playback and actions apply to both runs', async () => {
 
 test('an action after rewinding branches both runs', async () => {
   compareSettings()
-  setSecondRunParam(name, other)
+  setRunBParam(name, other)
   void triggerAction(deed)
   await advanceFrames(10)
   seek(1000)
@@ -146,7 +146,7 @@ test('an action after rewinding branches both runs', async () => {
 
 test('changing the first run preserves the overrides of the second', async () => {
   compareSettings()
-  setSecondRunParam(name, other)
+  setRunBParam(name, other)
   setParam(name, param?.kind === 'number' ? param.min : 0)
   await advanceFrames(10)
   expect(second().frame?.params[name]).toBe(other)
@@ -154,7 +154,7 @@ test('changing the first run preserves the overrides of the second', async () =>
 
 test('promoting the second run makes it current and closes its worker', async () => {
   compareSettings()
-  setSecondRunParam(name, other)
+  setRunBParam(name, other)
   await advanceFrames(8)
   const workers = open
   promoteSecondRun()
@@ -167,10 +167,10 @@ test('promoting the second run makes it current and closes its worker', async ()
 
 test('a failed second run ends the comparison, and Retry restores its overrides', async () => {
   compareSettings()
-  setSecondRunParam(name, other)
+  setRunBParam(name, other)
   await advanceFrames(8)
   failing = true
-  setSecondRunParam('doors', 2)
+  setRunBParam('doors', 2)
   await advanceFrames(4)
   failing = false
   expect(useSession.getState().comparison.kind).toBe('none')
@@ -182,7 +182,7 @@ test('a failed second run ends the comparison, and Retry restores its overrides'
 
 test('opening another lab or ending the comparison clears its state', async () => {
   compareSettings()
-  setSecondRunParam(name, other)
+  setRunBParam(name, other)
   await advanceFrames(4)
   stopComparing()
   expect(useSession.getState().comparison).toEqual({ kind: 'none' })
@@ -193,7 +193,7 @@ test('a second run that hits a limit names the setting and waits for a change', 
   played = crowdingLab
   compareSettings()
   played = lab
-  setSecondRunParam('jamsAfter', 1)
+  setRunBParam('jamsAfter', 1)
   await advanceFrames(300)
   expect(first().notices[0]?.lines[0]).toMatch(
     /^This run exceeds the limit of 262,144 pending events.* “Jams after” at 1 call/,
@@ -201,14 +201,14 @@ test('a second run that hits a limit names the setting and waits for a change', 
   const before = sent
   await advanceFrames(10)
   expect(sent).toBe(before)
-  setSecondRunParam('jamsAfter', 30)
+  setRunBParam('jamsAfter', 30)
   await advanceFrames(10)
   expect(second().frame?.position.time).toBe(first().frame?.position.time)
 })
 
 test('a comparison is part of the link for as long as it lasts', async () => {
   compareSettings()
-  setSecondRunParam(name, other)
+  setRunBParam(name, other)
   await advanceFrames(4)
   expect(toSharedScenario(first())?.versus).toEqual({ [name]: other })
   stopComparing()

@@ -88,7 +88,7 @@ const edits = {
   Keep: () => readScreen().tuning && app.keepTuning(),
   Without: () => app.setWithout(!readScreen().without),
   Compare: () => (isComparing() ? app.stopComparing() : app.compareSettings()),
-  'setting of B': ({ setting: [name, value] }: Start) => isComparing() && app.setSecondRunParam(name, value),
+  'setting of B': ({ setting: [name, value] }: Start) => isComparing() && app.setRunBParam(name, value),
   'Keep B': () => isComparing() && app.promoteSecondRun(),
   'Start over': () => app.startOver(lab()),
   view: ({ view }: Start) => app.openView(lab(), readScreen().view === view ? '' : view),

@@ -2,9 +2,9 @@ import { beforeEach, expect, test } from 'vitest'
 import {
   compareSettings,
   selectCompared,
-  setSecondRunParam,
+  setRunBParam,
   stopComparing,
-  useSecondRun,
+  useRunB,
 } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, seek } from '../../../src/app/state/run/playback.ts'
@@ -57,10 +57,10 @@ test('changing the observed subject preserves the position, pause point, zoom an
 
 test('changing the observed subject in the second run applies to both runs', async () => {
   compareSettings()
-  setSecondRunParam('watched', 7)
+  setRunBParam('watched', 7)
   await settle()
   expect(selectCompared(state())?.overrides).toEqual({})
-  expect([state(), useSecondRun.getState()].map(({ frame }) => frame?.params['watched'])).toEqual([7, 7])
+  expect([state(), useRunB.getState()].map(({ frame }) => frame?.params['watched'])).toEqual([7, 7])
 })
 
 test('a write targets the observed key, even after another key is selected', async () => {

@@ -15,7 +15,7 @@ import { SecondaryRun } from './secondary-run.ts'
 import { returnToOwnRun } from './tuning.ts'
 
 /** Session store of the second run. Speed, time range and cursor mirror the first run. */
-export const useSecondRun = create<Session>()(() => ({ ...useSession.getInitialState() }))
+export const useRunB = create<Session>()(() => ({ ...useSession.getInitialState() }))
 
 /** Selects Compare's settings. An embed shows one run, and has a comparison only for its link to the full lab. */
 export const selectCompared = ({
@@ -45,7 +45,7 @@ useSession.subscribe((session) => {
   if (lab?.id === runB?.lab) return
   runB?.run.close()
   const name = 'The second run of the comparison'
-  runB = lab && { lab: lab.id, run: new SecondaryRun(useSecondRun, { name, vary, ended }) }
+  runB = lab && { lab: lab.id, run: new SecondaryRun(useRunB, { name, vary, ended }) }
 })
 
 const vary = (scenario: Scenario): Scenario =>
@@ -98,7 +98,7 @@ export function selectEditedRun(editing: EditedRun): void {
 }
 
 /** Overrides a setting of the second run from time 0. Setting the first run's value removes the override. */
-export function setSecondRunParam(name: string, value: ParamValue): void {
+export function setRunBParam(name: string, value: ParamValue): void {
   const { frame, lab, comparison } = useSession.getState()
   if (!lab || comparison.kind !== 'settings') return
   const { overrides } = comparison
@@ -115,7 +115,7 @@ export function setSecondRunParam(name: string, value: ParamValue): void {
 
 /** Ends the comparison and continues with the second run at its current position. */
 export function promoteSecondRun(): void {
-  const { frame } = useSecondRun.getState()
+  const { frame } = useRunB.getState()
   if (!frame) return
   const { playing, preset, system } = useSession.getState()
   openScenario(frame.scenario, playing, {

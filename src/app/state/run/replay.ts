@@ -4,7 +4,7 @@ import type { Command } from '../../../worker/protocol.ts'
 import { releaseDisplayClock, stepDisplayClock } from '../../ui/display-clock.ts'
 import { type Session, useSession } from '../session/session.ts'
 import { useBaselineRun } from './baseline-store.ts'
-import { useSecondRun } from './compare.ts'
+import { useRunB } from './compare.ts'
 import { divertCommands, refreshFrameDetail, sendCommand } from './simulation-connection.ts'
 
 /** Wall-clock time that the worker may simulate before it reports back. */
@@ -70,7 +70,7 @@ function restore(saved: Session): void {
 
 /** Resolves when the second run of a comparison, if there is one, has reached a time. */
 function waitForFollowers(time: Millis, signal: AbortSignal): Promise<void> {
-  const followers = [useSecondRun, useBaselineRun]
+  const followers = [useRunB, useBaselineRun]
   const hasArrived = ({ lab, frame }: Session): boolean =>
     !lab || frame?.stop?.by === 'limit' || (frame?.position.time === time && !frame.underway)
   return new Promise((resolve) => {

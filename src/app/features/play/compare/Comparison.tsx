@@ -13,7 +13,7 @@ import {
   selectOverrides,
   stopComparing,
   useEditedRun,
-  useSecondRun,
+  useRunB,
 } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -80,7 +80,7 @@ export function ComparedRuns({ lab, inTurn = false, children }: ComparedRunsProp
   const editing = useEditedRun()
   const overrides = useSession(selectOverrides)
   const design = useSession((state) => state.design)
-  const second = useSecondRun((state) => state.lab) ?? lab
+  const second = useRunB((state) => state.lab) ?? lab
   return (
     <>
       {!inTurn && <ComparisonResults lab={lab} />}
@@ -136,7 +136,7 @@ export function ComparedRuns({ lab, inTurn = false, children }: ComparedRunsProp
               <X size={16} strokeWidth={1.75} aria-hidden />
             </button>
           </header>
-          <DisplayedRunContext value={useSecondRun}>{children(second)}</DisplayedRunContext>
+          <DisplayedRunContext value={useRunB}>{children(second)}</DisplayedRunContext>
         </section>
       </div>
     </>

@@ -3,7 +3,7 @@ import { fillTemplate, formatParams, qualifiedLabel } from '../../../../contract
 import { exampleOf } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
-import { setSecondRunParam, useEditedRun } from '../../../state/run/compare.ts'
+import { setRunBParam, useEditedRun } from '../../../state/run/compare.ts'
 import { dragParam } from '../../../state/run/drag.ts'
 import { setParams } from '../../../state/run/run.ts'
 import { useDrag } from '../../../state/session/dragged.ts'
@@ -103,9 +103,9 @@ function Control({ name, param, values, baseline }: ControlProps) {
   const editsRunB = useEditedRun() === 'second'
   const ahead = useDrag(({ dragged }) => (dragged?.name === name && !editsRunB ? dragged.value : undefined))
   const value = ahead ?? values[name] ?? param.default
-  const change = (next: ParamValue): void => (editsRunB ? setSecondRunParam : dragParam)(name, next)
+  const change = (next: ParamValue): void => (editsRunB ? setRunBParam : dragParam)(name, next)
   const changeAll = (next: ParamValues): void => {
-    if (editsRunB) for (const entry of Object.entries(next)) setSecondRunParam(...entry)
+    if (editsRunB) for (const entry of Object.entries(next)) setRunBParam(...entry)
     else void setParams(next)
   }
   switch (param.kind) {

@@ -3,7 +3,7 @@ import { CODE } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
-import { setSecondRunParam, useEditedRun } from '../../../state/run/compare.ts'
+import { setRunBParam, useEditedRun } from '../../../state/run/compare.ts'
 import { play } from '../../../state/run/playback.ts'
 import { restartWithSettings, setParams, triggerAction } from '../../../state/run/run.ts'
 import { useSelectedTab } from '../../../state/run/use-view-tab.ts'
@@ -25,7 +25,7 @@ export default function OffNotice({ lab }: { readonly lab: AnyLab }) {
   const set = off.set as ParamValues
   const turnOn = (): void => {
     if (off.act) void triggerAction(off.act).then(play)
-    else if (editsRunB) for (const entry of Object.entries(set)) setSecondRunParam(...entry)
+    else if (editsRunB) for (const entry of Object.entries(set)) setRunBParam(...entry)
     else if (Object.keys(set).some((name) => set[name] !== values[name] && lab.params[name]?.restarts))
       restartWithSettings(set, off.label)
     else

@@ -4,7 +4,7 @@ import { qualifiedLabel } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { listVisibleCharts } from '../../../charts/rows.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
-import { useSecondRun } from '../../../state/run/compare.ts'
+import { useRunB } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { FittedCharts } from './ChartArea.tsx'
@@ -17,8 +17,8 @@ interface ComparedChartsProps {
 /** Metrics and one selectable chart for each run, at full column width and on the same scales. */
 export function ComparedCharts({ lab }: ComparedChartsProps) {
   const params = useSession((state) => state.frame?.params)
-  const paramsB = useSecondRun((state) => state.frame?.params)
-  const labB = useSecondRun((state) => state.lab) ?? lab
+  const paramsB = useRunB((state) => state.frame?.params)
+  const labB = useRunB((state) => state.lab) ?? lab
   const [selected, setSelected] = useState<string>()
   const scope = useSelectedScope()
   const visible = new Set([...listVisibleCharts(lab, params), ...listVisibleCharts(lab, paramsB ?? params)])
@@ -46,7 +46,7 @@ export function ComparedCharts({ lab }: ComparedChartsProps) {
         ))}
       </select>
       {renderRun('A', lab)}
-      <DisplayedRunContext value={useSecondRun}>{renderRun('B', labB)}</DisplayedRunContext>
+      <DisplayedRunContext value={useRunB}>{renderRun('B', labB)}</DisplayedRunContext>
     </div>
   )
 }

@@ -10,7 +10,7 @@ import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { showResultsTab } from '../../../state/page/panels.ts'
 import { createPictureControls } from '../../../state/page/picture-controls.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
-import { setSecondRunParam, useSecondRun } from '../../../state/run/compare.ts'
+import { setRunBParam, useRunB } from '../../../state/run/compare.ts'
 import { dragHandle } from '../../../state/run/drag.ts'
 import { explainTransitionAt, followNode } from '../../../state/run/inspection.ts'
 import { seek } from '../../../state/run/playback.ts'
@@ -74,7 +74,7 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const mainView = useSession((state) => (run === useBaselineRun ? state.frame?.view : undefined))
   const other = paired ? (baselineView ?? mainView) : undefined
   const readOnly = useContext(ReadOnlyContext)
-  const onSet = run === useSecondRun ? setSecondRunParam : dragHandle
+  const onSet = run === useRunB ? setRunBParam : dragHandle
   const params = useDisplayedParams()
   const handle = useDrag(({ dragged }) => (first && dragged?.isInPicture ? dragged : undefined))
   const values = useMemo(

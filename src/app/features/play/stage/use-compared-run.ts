@@ -2,7 +2,7 @@ import { useContext, useMemo } from 'react'
 import type { ComparedRun, StateHistory } from '../../../charts/chart-props.ts'
 import { getMainStateMachine } from '../../../charts/tones.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
-import { useIsComparing, usePairing, useSecondRun } from '../../../state/run/compare.ts'
+import { useIsComparing, usePairing, useRunB } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -11,7 +11,7 @@ import { useSession } from '../../../state/session/session.ts'
 export function useComparedRun(): ComparedRun | undefined {
   const on = useIsComparing()
   const name = usePairing()
-  const second = name ? useBaselineRun : useSecondRun
+  const second = name ? useBaselineRun : useRunB
   const useOther = useContext(DisplayedRunContext) === useSession ? second : useSession
   const params = useOther((state) => state.frame?.params)
   const samples = useOther((state) => state.detail?.samples)
