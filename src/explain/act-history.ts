@@ -45,8 +45,8 @@ export const isSameDrag = (lab: AnyLab, previous: PlannedAct, act: PlannedAct): 
   ) && act.at - previous.at < REST * playSpeedOf(lab)
 
 /**
- * Returns the acts of the latest decision: a press, a clear retreat after a rest, or else a whole episode. An overshoot,
- * a nudge and a drag straight out and back are no decisions of their own.
+ * Returns the acts of the latest deliberate action: a press, a slider's clear move back after a rest, or else a whole
+ * episode. An overshoot, a nudge and a drag straight out and back belong to their episode.
  */
 export function findLatestAction(lab: AnyLab, history: ActHistory, episodes: readonly Episode[]): ControlUses {
   const { acts } = history

@@ -164,7 +164,7 @@ function tellEpisode(source: ActionSource, episode: Episode, uses: ControlUses):
     const extreme = formatParamValue(lab.params[swing.setting], swing.extreme)
     const hasLength = isOver && swing.setting === episode.control
     const ordered = swing.extreme > swing.from ? 'as much as ' : 'as little as '
-    // A named end, such as “Off”, can do the opposite of the values on the way to it.
+    // A slider's named end can reverse its meaning: a lower limit is stricter, but 0 can mean “Off”.
     const bound = lab.params[swing.setting].valueNames?.[Number(swing.extreme)] ? 'values on the way to ' : ordered
     const reached = hasHeld(history, episode) ? extreme : bound + extreme
     return [
@@ -220,7 +220,7 @@ function tellSwing(
   const turn = param.kind === 'number' && !param.valueNames ? `then ${last > extreme ? 'up' : 'down'}` : 'then'
   const way = ` to ${out}${last === extreme ? '' : `, ${turn} to ${show(last)}`}`
   if (param.kind !== 'number' || from === extreme) return ['set', label, way]
-  // A named value, such as “Never”, need not be where its number is.
+  // “Never” can be stored as 0, so a named value is neither “raised” nor “lowered”.
   const direction = extreme > from ? 'raised' : 'lowered'
   return [param.valueNames ? 'changed' : direction, label, omitsStart ? way : ` from ${show(from)}${way}`]
 }

@@ -1,4 +1,4 @@
-// Words the actions that replays hold responsible. Each amount follows the very acts that its replay left out.
+// Writes the sentences about the culprits. An amount is attributed to exactly the acts that its replay left out.
 import { formatEventTime } from '../base/units.ts'
 import { describeDifference } from '../contract/display/without-text.ts'
 import type { ParamValues } from '../contract/param.ts'

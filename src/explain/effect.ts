@@ -52,7 +52,7 @@ export const listFigures = ({ play }: AnyLab): readonly NamedFigure[] =>
 export const listWeighedFigures = (lab: AnyLab): readonly NamedFigure[] =>
   listFigures(lab).filter(([, { isOfLatest }]) => !isOfLatest)
 
-/** A duration has no value until its event occurs, and no time has been lost by then. */
+/** Reads the lab's figures. A duration that has no value yet, such as the time to detect a crash, counts as 0. */
 export const readFigures = (lab: AnyLab, world: unknown, params: unknown, now: number): Numbers =>
   Object.fromEntries(
     listFigures(lab).map(([key, { read, unit }]) => {
@@ -71,8 +71,8 @@ export const listToldFigures = (lab: AnyLab): readonly Figure[] =>
 const overWholeRun = (measure: Measure): Measure => ({ ...measure, periods: ['total'] })
 
 /**
- * Lists what can weigh an effect, in order: harm so far, a harmful event, harm to come, any event, other figures. Beside
- * a calm caption any harm is over, so the whole run is weighed.
+ * Lists the measures by which to look for a cause, in order: harm so far, a harmful event, harm to come, any event,
+ * other figures. If the caption is calm, any harm is over, so each measure covers the whole run.
  */
 export function listMeasures(lab: AnyLab, effect: Effect, actual: Amounts): readonly Measure[] {
   const { caption, part = -1 } = effect

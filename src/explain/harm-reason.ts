@@ -1,4 +1,4 @@
-// Once a run is calm, its present state no longer shows why callers were harmed. This reads the reason where they were.
+// A run that has recovered no longer shows why callers were harmed, so this reads the reason at the time of the harm.
 import { isCalm } from '../contract/caption.ts'
 import type { Position } from '../sim/model.ts'
 import { readCaption } from './caption.ts'
@@ -39,7 +39,7 @@ function findWorstMoment(
 export function* tellHarmReason(recorded: RecordedRun, finding: Finding): Generator<number, string | undefined> {
   const { budget, lab, run } = recorded
   const { blamesLoad, bystanders = [], cause: tested, controls } = finding.causes
-  // A tested cause is the reason. Only after a rise in load does it say more than the action's name and the rule.
+  // A fault's name already implies its recorded cause. A rise in load does not say which limit it exceeded.
   if (tested) return blamesLoad ? tested.text : undefined
   const culprits = controls.flat().filter((act) => !bystanders.flat().includes(act))
   const position = culprits.length > 0 && findWorstMoment(recorded, finding, culprits)

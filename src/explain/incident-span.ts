@@ -8,7 +8,7 @@ import type { RecordedRun } from './moment-search.ts'
 // These durations are in playback time.
 /** An action can take this long to show any effect. */
 const REACTION: Millis = 8000
-/** After this long, an action belongs to the next one's incident only if both it and the trouble have lasted. */
+/** Actions further apart than this share an incident only if the first still applies and the trouble has lasted. */
 const MEMORY: Millis = 20_000
 /** Trouble that does not end is followed for this long. */
 const FOLLOWED: Millis = 60_000

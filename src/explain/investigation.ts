@@ -97,7 +97,7 @@ export function* investigate(inspected: Inspected, question: Question): Generato
   return { ...read, causes, episodes }
 }
 
-/** One value on a slider's way is no action of its own. */
+/** Returns all acts of the slider's episode that contains an act, because a drag records many values. */
 const widenToDrag = (episodes: readonly Episode[], act: number): ControlUses =>
   episodes.findLast(({ acts, kind }) => kind === 'setting' && acts.includes(act))?.acts ?? [act]
 

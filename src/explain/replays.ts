@@ -65,7 +65,7 @@ export function* replayWithout(
     while (copy.advance({ time, event: position.event + eventsAhead }, budget) === 'behind') yield 0
     return copy.position
   }
-  // The run as it was fits the period to the events that a replay may take.
+  // Replay the unchanged run first, to find how long a period fits the budget of events.
   const pilot = yield* copyAt(run, earliest, budget)
   pilot.plan(planWithout(inspected, { acts: [] }, pilot, position))
   const from = yield* advance(pilot, (caption?.event ?? position).time - PERIOD.before * playSpeedOf(lab))

@@ -94,11 +94,11 @@ function tellRecovery(
   // Harm can be counted after the event that ended it, as when calls time out.
   const end = findEndAfter(trouble) ?? findEndAfter(past.findLastIndex(({ kind }) => kind === 'action'))
   if (!end || listUntold(finding).some(({ start }) => start > fixedAt && start < end.position.time)) return undefined
-  // A caption reports trouble for a while after its end, so its calming gives only a bound.
+  // A caption reports trouble for a while after it has ended, so write “by 00:12” and not “at 00:12”.
   return `${end.text.slice(0, -1)}, ${end.kind === 'recovery' ? 'by' : 'at'} ${formatEventTime(end.position.time)}.`
 }
 
-/** Returns the first act of the fix, or else the act with which a named episode began to end, or else the last named peak. */
+/** Returns the act after which to look for a recovery: the fix, the end of a culprit, or else the latest culprit. */
 function findTurnToCalm({ causes, episodes }: Finding): number {
   if (causes.kind === 'fix') return causes.uses[0]!
   const controls = causes.kind === 'second' && causes.controls.length === 0 ? [causes.uses] : causes.controls
@@ -137,7 +137,7 @@ function tellAccount(
   { followsFix, isRoutine, isStep, reason, recovery }: Circumstances,
 ): readonly string[] {
   const { blamesLoad, cause } = causes
-  // A reason can call the actor “it”, so it needs its title, unless that is the line above.
+  // A reason such as “It timed out” needs its title to say what “it” is. A step already shows that title.
   const needsTitle = !account?.causes && (harmful !== undefined || !isStep)
   const rule = account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
   const link = cause?.text ?? reason ?? (account?.present ? undefined : recovery)
@@ -214,7 +214,7 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
     context?.moments.some(({ kind, position }) => kind === 'harm' && position.time <= context.subject.time) ?? false
   const source = { ...toActionSource(recorded, query.scheduled), episodes: finding.episodes, params }
   const actions = tellCauses(source, { ...causes, harm: causes.harm && markPending(recorded, causes.harm) }, hadHarm)
-  // A caption whose event is a moment reports the recovery itself.
+  // If the caption's event is in What happened, as a breaker's closing is, it is the recovery and not routine.
   const isRoutine =
     caption &&
     isCalm(caption) &&
@@ -224,7 +224,7 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const recovery =
     context && isRoutine ? tellRecovery(lab, finding, context.moments, fixedAt, context.subject.time) : undefined
   const followsFix = causes.kind === 'fix' && replayed.simulation.now >= fixedAt
-  // After a recovery, the latest routine step adds nothing. After an untold action, it would seem the told one's result.
+  // Omit the latest routine step if an action that the answer does not name could have caused it.
   const isStepUnrelated =
     isRoutine && causes.kind !== 'second' && listUntold(finding).some(({ start }) => start > fixedAt)
   const reason = caption && isCalm(caption) ? yield* tellHarmReason(recorded, finding) : undefined

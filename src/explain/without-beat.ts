@@ -18,7 +18,7 @@ const PARTS = 60
 const WINDOW = 6
 /** An instant is a candidate if the gain grows by at least this share of its fastest growth. */
 const MIN_GROWTH = 0.7
-/** A gauge peaks by chance, even just after the fault has ended, so this share of the sharpest contrast is as good. */
+/** The largest gap in severity can be a chance spike, so any instant with this share of it qualifies. */
 const MIN_CONTRAST = 0.7
 /** Progress is reported after this many events. */
 const SLICE = { events: 50_000 }
@@ -64,7 +64,7 @@ function* readRun(named: AnyLab, scenario: Scenario, times: readonly Millis[]): 
   return readings
 }
 
-/** Takes what earlier incidents contributed out of the last outcome. A peak that they set says nothing of this one. */
+/** Subtracts earlier incidents from the final figures. A peak that this incident did not raise becomes NaN. */
 function omitEarlier(without: Without, readings: readonly Reading[]): RunOutcome {
   const first = readings[0]!.outcome.figures
   const last = readings.at(-1)!.outcome
@@ -122,7 +122,7 @@ export function* findWithoutBeat(
   const account =
     [summarize(period, false), summarize(period, true)].find(({ text }) => fitsBeat(text)) ??
     summarize(isFirst ? period : 'This time', true)
-  // A hint that has lapsed during the incident asks for what was just done.
+  // Drop a hint such as “Hang a process” if the user did that during the incident.
   const hint = own.slice(WINDOW).every(({ outcome }) => outcome.hint) ? sumUp(own).hint : ''
   const [lead] = account.figures
   const time = times[lead === undefined ? PARTS : findPlainest(lead, own, other)]!

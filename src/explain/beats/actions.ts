@@ -71,7 +71,7 @@ function tellMove(
   isYours: boolean,
 ): Told {
   const param: Param = lab.params[setting]
-  // A named value, such as “Never”, need not be where its number is.
+  // “Never” can be stored as 0, so a named value is neither “raised” nor “lowered”.
   const isOrdered = param.kind === 'number' && !param.valueNames?.[Number(last)] && !param.valueNames?.[Number(from)]
   const direction = last > from ? 'up' : 'down'
   const [moved, beganMoving, went, beganGoing] = VERBS[isOrdered ? direction : 'other']

@@ -53,9 +53,12 @@ function listPhases(steps: readonly Step[]): readonly Phase[] {
   return phases
 }
 
-/** Picks the repeat without which an action would seem to have had no effect, or a recovery to have lasted. */
+/**
+ * Picks a repeated event that must be told again (an echo), such as a breaker that opens after a second fault. Without
+ * it, the action would seem to have had no effect, or the recovery to have lasted.
+ */
 function findEcho({ action, sightings }: Phase, firsts: ReadonlySet<Sighting>): Sighting | undefined {
-  // A condition that merely still holds has no part, and is no news.
+  // Only events count. A sighting without a part is a state, such as a full queue, which may never have ended.
   const repeats = sightings.filter((each) => !firsts.has(each) && each.beat.part && !each.isDetail).sort(byRank)
   const told = sightings.filter((each) => firsts.has(each) && !each.isDetail)
   const recovery = told.find(({ isRecovery }) => isRecovery)
@@ -72,7 +75,7 @@ function findEcho({ action, sightings }: Phase, firsts: ReadonlySet<Sighting>): 
     : undefined
 }
 
-/** Keeps the first sighting of each rule, and the echoes. All are news again after a recovery and another fault. */
+/** Keeps the first sighting of each rule, and the echoes. A fault after a recovery starts the count again. */
 function foldRepeats(steps: readonly Step[]): readonly Step[] {
   const ranks = new Set<number>()
   const firsts = new Set<Sighting>()
@@ -152,7 +155,7 @@ const belongTogether = (actions: readonly Action[]): boolean =>
   actions.every(({ control }) => control === actions[0]!.control) &&
   tellActions(actions, undefined).text.endsWith(actions[0]!.meaning ?? '')
 
-/** Takes the next step towards a story that fits, by giving up what says least. Returns undefined once it fits. */
+/** Joins two actions, or omits the least important step. Returns undefined once the steps fit. */
 function shorten(steps: readonly Step[]): readonly Step[] | undefined {
   const actions = listActions(steps)
   const sightings = steps.filter(isSighting)
@@ -174,7 +177,7 @@ function shorten(steps: readonly Step[]): readonly Step[] | undefined {
   )
 }
 
-/** Shortens a story until it fits. Actions that were joined on the way can leave room, which omitted sightings get back. */
+/** Shortens the steps to `MAX_STEPS`. If joining actions has left room, it restores omitted sightings. */
 function fitStory(all: readonly Step[]): readonly Step[] {
   let steps = all
   for (let shorter = shorten(steps); shorter; shorter = shorten(steps)) steps = shorter

@@ -25,14 +25,14 @@ function weighControls(replays: ReplaySet, measure: Measure): readonly ControlUs
   if (necessary.length > 0) return necessary
   const sufficient = listSufficient(replays, measure)
   if (replays.suspects.length > 0) return breakTie(replays, measure, sufficient)
-  // If none of them adds to what the others did, the earliest has done it.
+  // If removing any one control changes nothing, blame the earliest.
   const adding = sufficient.filter((acts) => weigh(replays, measure, { acts }) > 0)
   return (adding.length > 0 ? adding : sufficient.toSorted((a, b) => a[0]! - b[0]!)).slice(0, 1)
 }
 
 /**
- * If several controls have caused an unusual event, its trigger is the latest fault without which it has not occurred
- * lately. Failing that, its triggers are the recorded ones that cause most occurrences alone.
+ * Finds the triggers of an event that several controls can each cause, as two faults can each open a breaker. It takes
+ * the latest fault that the recent occurrences needed, or else the recorded causes that produce most occurrences alone.
  */
 function findPastTriggers(replays: ReplaySet): readonly ControlUses[] {
   const { actual, controls, without } = replays

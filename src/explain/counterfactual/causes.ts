@@ -13,7 +13,7 @@ export interface Culprits {
   /** The controls that are necessary or sufficient for the effect, the largest first. */
   readonly controls: readonly ControlUses[]
   readonly cause: Cause | undefined
-  /** The key of the measure by which these were weighed. */
+  /** The key of the measure that identified the culprits. */
   readonly figure: string | undefined
   readonly harm: Harm | undefined
   /** Those of the controls that have added next to nothing to `harm`, such as the trigger of the caption's event. */

@@ -61,7 +61,7 @@ export function measureGain(
   const gains = compare(improved, total, unfixed.total).filter(saves(MIN_SAVED_SO_FAR))
   const harms = prefer(gains, ({ figure }) => isHarm(figure))
   const [gain] = prefer(harms, saves(MIN_SAVED))
-  // Work that a fault held up shows its delay only when the fault ends, which is no price of ending it.
+  // A stuck request's latency is counted only when the fault ends, so a higher peak is not a cost of the fix.
   const endsFault = listTakenBack(replays, replays.latest).some(({ isFault }) => isFault)
   const priced = figures.filter(([, figure]) => isHarm(figure) && !(endsFault && figure.isPeak))
   const prices = compare(priced, total, unfixed.total).filter(({ isBetter }) => !isBetter)

@@ -63,7 +63,7 @@ export const takesBackOneOf = (
   controls: readonly ControlUses[],
 ): boolean => listTakenBack(replays, uses).some(({ peak }) => controls.flat().includes(peak))
 
-/** Whether a control has an episode that is still waiting for its end. */
+/** Whether a control's fault or changed value still applies. */
 export const isStillOn = ({ episodes }: ReplaySet, uses: ControlUses): boolean =>
   episodes.some(({ end, peak }) => end === undefined && uses.includes(peak))
 

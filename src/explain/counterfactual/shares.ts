@@ -1,4 +1,4 @@
-// Relates an amount that Why tells to all of the run's actions, so that none gets the blame for another's share.
+// Divides an amount of harm between the run's actions, so that none is blamed for another's share.
 import type { Difference } from '../../contract/display/differences.ts'
 import type { ControlUses } from '../act-history.ts'
 import { compare, MAJORITY } from '../effect.ts'
@@ -21,8 +21,8 @@ export function measureShare(
 }
 
 /**
- * Adds the other action with the largest share of a harm, if that is at least half of what the named acts added. A peak
- * or percentile is no sum of shares, so one that two actions affect is not told.
+ * Adds the most harmful other action as a contributor, if it did at least half as much harm as the named acts. A peak
+ * or percentile cannot be divided between two actions, so it returns undefined for one that has a contributor.
  */
 export function withContributor(replays: ReplaySet, harm: Difference, named: ControlUses): Harm | undefined {
   const isOther = ({ acts }: Removal): boolean =>

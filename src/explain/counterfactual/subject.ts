@@ -1,4 +1,4 @@
-// Weighing finds what did the harm. These rules fit its culprits to the caption that the user asked about.
+// The action that did most harm may not be the one that the caption is about. These rules reconcile the two.
 import { type ControlUses, countActs } from '../act-history.ts'
 import type { Effect } from '../effect.ts'
 import type { Removal } from '../replays.ts'

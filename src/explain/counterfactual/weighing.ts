@@ -1,4 +1,4 @@
-// The measurements that both of Why's questions make on a set of replays.
+// Measurements on a set of replays, shared by `trouble.ts` and `calm.ts`. The README of `explain/` defines the terms.
 import type { Cause } from '../../contract/account.ts'
 import type { Difference } from '../../contract/display/differences.ts'
 import type { ControlUses } from '../act-history.ts'
@@ -21,7 +21,7 @@ import { COMPARABLE, measureShare, withContributor } from './shares.ts'
 
 /** The share of a figure's total that an action must have added to count as harmful. */
 export const MIN_ADDED = 0.25
-/** A control that has added at most this share of what another has is not blamed for the amount. */
+/** A control is a bystander if its harm is at most this share of the most harmful control's. */
 const NEGLIGIBLE = 0.05
 
 /** The controls that explain one measure. */
@@ -90,7 +90,7 @@ export const hasUnusualEvent = (replays: ReplaySet): boolean =>
 export const listNecessaryForEvent = (replays: ReplaySet): readonly ControlUses[] =>
   listBlamable(replays).filter((acts) => lacksEventSoFar(replays, { acts }))
 
-/** Lists the controls that brought about an unusual event, whatever then multiplied its harm. */
+/** Lists the controls that caused an unusual event: the crash behind an election, but not the load that made it costly. */
 export function findTriggers(replays: ReplaySet): readonly ControlUses[] {
   if (!hasUnusualEvent(replays)) return []
   const necessary = listNecessaryForEvent(replays)
@@ -99,7 +99,7 @@ export function findTriggers(replays: ReplaySet): readonly ControlUses[] {
   return sufficient.length > 0 ? sufficient : joint
 }
 
-/** Selects the first recorded cause that blames one of these controls, or else weighs about as much as any. */
+/** Selects the first recorded cause that blames one of these controls, or is necessary and close to the largest. */
 function selectCause(replays: ReplaySet, measure: Measure, controls: readonly ControlUses[]): Cause | undefined {
   const weights = replays.suspects.map((cause) => weigh(replays, measure, cause))
   const needed = Math.max(measure.needed, COMPARABLE * Math.max(...weights))
@@ -133,7 +133,8 @@ function measureHarm(replays: ReplaySet, measure: Measure, removal: Removal): Ha
   const worse = compare(listWeighedFigures(replays.lab), replays.actual.total, other.total).filter(
     ({ isBetter }) => !isBetter,
   )
-  // Weighing has ruled out chance for the deciding figure, so a large share of it counts within its margin too.
+  // `findDeciding` has ruled out chance for this figure, so a small difference counts too, such as 3 failures against
+  // 1.
   const { isNoisy: _, ...exact } = { ...measure.figure, margin: 1 }
   const slight = compare([[measure.key, exact]], replays.actual.total, other.total).filter(
     ({ gap, isBetter, own }) => !isBetter && gap >= MIN_ADDED * own,
@@ -152,7 +153,7 @@ function listBystanders(
   { measure, weighed }: Weighing,
   controls: readonly ControlUses[],
 ): readonly ControlUses[] {
-  // Weighing has ruled out chance for its controls, so any amount counts.
+  // `findDeciding` has ruled out chance for the controls in `weighed`, so their shares need not exceed the noise.
   const { isNoisy: _, ...exact } = measure.figure
   const shares = controls.map((acts) =>
     measureShare(replays, weighed.includes(acts) ? { ...measure, figure: exact } : measure, { acts }),
@@ -268,7 +269,7 @@ export function isHarmless(replays: ReplaySet, measures: readonly Measure[]): bo
 export const relaxMargins = (measures: readonly Measure[], { controls }: Culprits): readonly Measure[] =>
   controls.length > 0 ? measures : measures.map((each) => ({ ...each, figure: { ...each.figure, margin: 1 } }))
 
-/** Finds the unnamed candidate with the most important harm in a period. */
+/** Of the controls that the answer does not name yet, finds the one that did the most important harm in a period. */
 export function findSecondCause(
   replays: ReplaySet,
   found: Culprits,

@@ -13,7 +13,7 @@ import { presetScenario } from '../../scenario/scenario.ts'
 /** A fault that passes by itself, such as a burst, can still produce an outcome for this much playback. */
 const AFTERMATH: Millis = 12_000
 
-/** How the controls stand towards one step. */
+/** Whether the controls are set as one step asks, and what is missing. */
 export interface StepStanding {
   /** What the user has to do next. */
   readonly missing?: ExperimentGesture | undefined
@@ -100,7 +100,7 @@ export class ExperimentControls {
     return { ...own, missing, substitute, cause: substitute ? 'substitute' : undefined }
   }
 
-  /** Finds a long duration that has been set back, but may have started a timer. Timers themselves are not recorded. */
+  /** Finds a restored setting whose old value may still run as a timer, such as a cooldown that was briefly 10 minutes. */
   findOldTimer(time: Millis): string | undefined {
     const lab = this.#lab
     const acts = this.#acts.slice(0, this.#acted)
@@ -168,7 +168,7 @@ export class ExperimentControls {
     return !own.some((name) => name === button || name in set)
   }
 
-  /** A slider counts from the near bound of `within` to the end of its track. */
+  /** Whether a setting is as a step asks. A slider may overshoot: if it must rise to 100–1,000, then 2,000 counts too. */
   isSet(gesture: SettingGesture, params = this.params): boolean {
     const { set, to, within } = gesture
     if (!within) return params[set] === to

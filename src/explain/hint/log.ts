@@ -82,7 +82,7 @@ export class ExperimentLog {
   readonly #readers: ReturnType<typeof createReaders>
   readonly #controls: ExperimentControls
   #entries: Entry[] = [OPENING]
-  /** Earlier samples are replays after a rewind. */
+  /** Samples before this time are already logged, and are ignored when a rewind replays them. */
   #unseenFrom: Millis = 0
   /** The values before the first act since the last sample. */
   #beforeActs: Reading | undefined
@@ -153,7 +153,7 @@ export class ExperimentLog {
     return this.controls.judge(substituted, seen.at(-1)?.start ?? 0, time)
   }
 
-  /** Takes back the latest step if a substitute finished it, and the user then makes its own gesture before the next one's. */
+  /** Reopens the latest step if another fault completed it, and the user then does what that step asked for. */
   #reopenStep(entry: Entry, time: Millis): Entry {
     const { origin, seen, substituted, triedAt } = entry
     if (!substituted.at(-1) || triedAt !== undefined || seen.length > substituted.length) return entry
@@ -187,7 +187,7 @@ export class ExperimentLog {
     if (step.steady && now.value(step.steady) !== from.value(step.steady)) return this.#observeAgain(entry, time)
     // A long wait with other settings says nothing about the present ones.
     if (this.#isLong(this.controls.findLastChange(step) - from.time)) return this.#observeAgain(entry, time)
-    // A setting's outcome lasts, so it can be measured again after another change. That of a press may not come twice.
+    // After another change, measure a setting's step again. A button's outcome, such as a burst, may not recur.
     if ('set' in step && attempt.cause === 'gesture' && this.controls.hasOtherChange(step, from.time))
       return this.#observeAgain(entry, time)
     return step.until(this.#observe(entry, start, from, now)) ? this.#finishStep(entry, attempt, time) : entry
@@ -196,8 +196,8 @@ export class ExperimentLog {
   #startAttempt(entry: Entry, standing: Pick<Attempt, 'cause' | 'pressedAt'>, time: Millis): Entry {
     const { attempt } = entry
     const triedAt = entry.triedAt ?? (standing.cause === 'gesture' ? time : undefined)
-    // A slider is a substitute on its way to the wanted value, and the outcome may already have begun there.
-    // A value on which it has rested is no part of the gesture.
+    // While a slider is dragged to the wanted value, its intermediate values count as a substitute. Keep what was
+    // observed during that drag, unless the slider rested on the way.
     const longest = (standing.cause === 'gesture' ? REST : USUAL_STEP_TIME) * playSpeedOf(this.lab)
     const isSlider = 'set' in this.experiment.steps[entry.substituted.length]!
     if (attempt && isSlider && time - attempt.start <= longest)
@@ -234,7 +234,7 @@ export class ExperimentLog {
     return { start, end, lasted, span, value, growth, rate, range: entry.range, params, substitute }
   }
 
-  /** Its values are valid only until the run moves on. */
+  /** Returns a reading of the live run, which is valid only until the run advances. */
   #read(time: Millis): Reading {
     return { time, value: (name) => this.#readers.get(name)?.(time) ?? NaN }
   }

@@ -9,7 +9,7 @@ import { presetScenario } from '../../scenario/scenario.ts'
 import { type Conclusion, drawConclusion } from './conclusion.ts'
 import { type ExperimentLog, type ExperimentStatus, startReplay, USUAL_STEP_TIME } from './log.ts'
 
-/** After this much playback, any change is suspected, also one that does not stall a rehearsal by itself. */
+/** After this much playback, the hint names any changed setting, even if `rehearse` succeeds with it. */
 const SUSPICION_TIME = 2 * USUAL_STEP_TIME
 const STEP_TIMEOUT = 3 * USUAL_STEP_TIME
 /** A rehearsal holds up a frame, so only this many settings get one. */
@@ -46,7 +46,7 @@ function rehearse(original: ExperimentLog, last: number, name: string, value: Pa
   return -1
 }
 
-/** Every frame of a stalled step asks again. */
+/** Caches the results of `rehearse`, which every frame of a stalled step needs. */
 const rehearsed = new Map<string, number>()
 
 function findStall(log: ExperimentLog, step: number, name: string): number {
@@ -62,7 +62,7 @@ function isReachable(lab: AnyLab, { set, to }: SettingGesture, params: ParamValu
   return to >= min && to <= max
 }
 
-/** Returns the gesture that restores a setting which bounds the wanted slider short of its value. */
+/** If another setting keeps a slider from reaching the wanted value, returns the gesture that restores that setting. */
 function findBound({ controls, lab }: ExperimentLog, wanted: SettingGesture): ExperimentGesture | undefined {
   const { changed, opening, params } = controls
   if (isReachable(lab, wanted, params)) return undefined
@@ -101,7 +101,7 @@ function findRetryGesture({ controls }: ExperimentLog, step: ExperimentGesture):
   return { gesture: ending || toPlain(step), isRepeat: !ending }
 }
 
-/** Every frame after the last step asks again, with the same observations. */
+/** Caches the conclusion, which every frame after the last step needs. */
 const conclusions = new WeakMap<ExperimentStatus['seen'], Conclusion>()
 
 /** Returns what the hint shows at the run's position. */

@@ -137,7 +137,7 @@ export function* listFaultPlans(present: Present): Generator<Plan> {
   const oneControl = [...singles, ...listIncidents(present, SHORT_GAP), ...listIncidents(present, LONG_GAP)]
   // A fault that has just begun must take effect before it ends.
   for (const at of [0, SHORT_GAP, LONG_GAP]) for (const ending of endings) yield [{ ...ending, at }]
-  // A surge also leads to what a low load does, but only by ending.
+  // Try a lower load before a surge, whose end reaches the same arrows less directly.
   for (const gesture of lowerLoad(present)) yield atOnce(gesture)
   // A named fault and its end explain a transition better than a slider's value that happens to cause it.
   yield* oneControl.filter(([first]) => first?.do !== undefined)
