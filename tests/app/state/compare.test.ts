@@ -2,7 +2,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
 import {
   compareSettings,
-  promoteSecondRun,
+  promoteRunB,
   setRunBParam,
   stopComparing,
   useRunB,
@@ -157,7 +157,7 @@ test('promoting the second run makes it current and closes its worker', async ()
   setRunBParam(name, other)
   await advanceFrames(8)
   const workers = open
-  promoteSecondRun()
+  promoteRunB()
   await advanceFrames(8)
   expect(useSession.getState().comparison.kind).toBe('none')
   expect(first().frame?.params[name]).toBe(other)

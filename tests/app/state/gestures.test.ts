@@ -89,7 +89,7 @@ const edits = {
   Without: () => app.setWithout(!readScreen().without),
   Compare: () => (isComparing() ? app.stopComparing() : app.compareSettings()),
   'setting of B': ({ setting: [name, value] }: Start) => isComparing() && app.setRunBParam(name, value),
-  'Keep B': () => isComparing() && app.promoteSecondRun(),
+  'Keep B': () => isComparing() && app.promoteRunB(),
   'Start over': () => app.startOver(lab()),
   view: ({ view }: Start) => app.openView(lab(), readScreen().view === view ? '' : view),
   speed: () => app.setSpeed(app.state().speed === 5 ? 1 : 5),

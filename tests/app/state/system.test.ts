@@ -6,7 +6,7 @@ import { useEditReport } from '../../../src/app/features/builder/system/store.ts
 import { getCurrentRun, toSystemText } from '../../../src/app/features/builder/system/system-text.ts'
 import {
   compareWith,
-  promoteSecondRun,
+  promoteRunB,
   selectOverrides,
   stopComparing,
   useRunB,
@@ -188,7 +188,7 @@ test('a comparison follows an edit and keeps the settings that still exist', asy
 test('continuing with a second system leaves no parameter of the first', async () => {
   compareWith(specDifferences(shop, small))
   await settle()
-  promoteSecondRun()
+  promoteRunB()
   await settle()
   expect(state().frame?.scenario).toEqual(specScenario(small))
 })

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
 import { type Session, useSession } from '../session/session.ts'
 
-/** A lesson step's baseline or Play's run without the mechanism, at the time of the current run. Empty unless it is shown. */
+/** A read-only run derived from the current one: Without, Tune's Before or a lesson's baseline. Empty unless it is shown. */
 export const useBaselineRun = create<Session>()(() => ({ ...useSession.getInitialState() }))

@@ -14,7 +14,7 @@ import { openScenario, pushUndoStep, setParam } from './run.ts'
 import { SecondaryRun } from './secondary-run.ts'
 import { returnToOwnRun } from './tuning.ts'
 
-/** Session store of the second run. Speed, time range and cursor mirror the first run. */
+/** Session store of Compare's run B, which the user can edit. Speed, time range and cursor mirror run A. */
 export const useRunB = create<Session>()(() => ({ ...useSession.getInitialState() }))
 
 /** Selects Compare's settings. An embed shows one run, and has a comparison only for its link to the full lab. */
@@ -114,7 +114,7 @@ export function setRunBParam(name: string, value: ParamValue): void {
 }
 
 /** Ends the comparison and continues with the second run at its current position. */
-export function promoteSecondRun(): void {
+export function promoteRunB(): void {
   const { frame } = useRunB.getState()
   if (!frame) return
   const { playing, preset, system } = useSession.getState()

@@ -96,7 +96,7 @@ export function savePositions(change: string, positions: Positions, separate = t
 }
 
 /** Applies an edit to run B of a comparison only. */
-function editSecondRun(edit: (text: string) => string): string | undefined {
+function editRunB(edit: (text: string) => string): string | undefined {
   const { lab: first, frame } = useSession.getState()
   const overrides = selectOverrides(useSession.getState())
   if (!isSystem(first) || !frame) return NOT_STARTED
@@ -113,7 +113,7 @@ function editSecondRun(edit: (text: string) => string): string | undefined {
 /** Adds, removes or changes a mechanism in the run that the controls edit. */
 export function editMechanism(change: string, edit: (text: string) => string): void {
   const editing = selectCompared(useSession.getState())?.editing
-  report(editing === 'second' ? editSecondRun(edit) : tryEdit(change, edit))
+  report(editing === 'second' ? editRunB(edit) : tryEdit(change, edit))
 }
 
 /** Applies an edit, and reports an invalid result as a notice. */

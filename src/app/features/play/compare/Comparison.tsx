@@ -8,7 +8,7 @@ import type { ParamValue } from '../../../../contract/param.ts'
 import { listStructureChanges } from '../../../../contract/structure-changes.ts'
 import { isSystem } from '../../../../contract/system/lab.ts'
 import {
-  promoteSecondRun,
+  promoteRunB,
   selectEditedRun,
   selectOverrides,
   stopComparing,
@@ -121,7 +121,7 @@ export function ComparedRuns({ lab, inTurn = false, children }: ComparedRunsProp
               type="button"
               className="button small"
               data-picture="out"
-              onClick={promoteSecondRun}
+              onClick={promoteRunB}
               data-hint="End the comparison and continue with run B"
             >
               Keep B

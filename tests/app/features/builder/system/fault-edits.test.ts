@@ -7,7 +7,7 @@ import { loadSystems, useOpenSystem } from '../../../../../src/app/features/buil
 import { addActs, changeAction, removeAction } from '../../../../../src/app/features/play/plan/actions.ts'
 import { type BandPart, startEpisodeDrag } from '../../../../../src/app/features/play/plan/episode-drag.ts'
 import { encodeRun, parseSavedRun } from '../../../../../src/app/state/page/history.ts'
-import { compareWith, promoteSecondRun } from '../../../../../src/app/state/run/compare.ts'
+import { compareWith, promoteRunB } from '../../../../../src/app/state/run/compare.ts'
 import { seek } from '../../../../../src/app/state/run/playback.ts'
 import { closeUndoStep, openSession, redo, restartRun, setParam, undo } from '../../../../../src/app/state/run/run.ts'
 import { useSession } from '../../../../../src/app/state/session/session.ts'
@@ -181,7 +181,7 @@ test('a slider that is moved before a fault of its setting leaves that fault who
 test('the text of run B follows the edit, so that keeping B loses no setting', async () => {
   await open(list(SHRINK))
   const spec = `title: B\n${SERVICES}${list(SHRINK)}`
-  await perform(() => compareWith({ spec }), drag('web.replicas 1', 'whole', 13_000), promoteSecondRun)
+  await perform(() => compareWith({ spec }), drag('web.replicas 1', 'whole', 13_000), promoteRunB)
   expect(useOpenSystem.getState().text).toBe(spec.replace('10s', '13s'))
 })
 
