@@ -85,9 +85,14 @@ function tellRecovery(
   // An event did not end the trouble if it had to be repeated, or if the trouble went on long after it.
   const calmSince = past.findLast(({ kind }) => kind === 'recovery')?.position.time ?? 0
   const earliest = Math.max(fixedAt, calmSince - MIN_CALM * playSpeedOf(lab))
+  // Nor did a transition that the machine has since left, as when a switch turned on and then off.
+  const lastTransition = past.findLast(({ part }) => part?.startsWith(`${lab.main}.`))
+  const isUndone = (moment: Moment): boolean =>
+    moment.part?.startsWith(`${lab.main}.`) === true && lastTransition?.tone !== 'fine'
   const findEndAfter = (index: number) =>
     past
       .slice(index)
+      .filter((moment) => !isUndone(moment))
       .find(({ firstText, position, tone }) => tone === 'fine' && !firstText && position.time >= earliest)
   const trouble = past.findLastIndex(({ kind, tone }) => kind !== 'action' && tone !== 'fine')
   if (trouble < 0) return undefined

@@ -68,6 +68,20 @@ test.each([
     41_500,
     /^(?!.* 0\.\d instances).*less than one instance/,
   ],
+  [
+    'does not blame a nudge of the load for chance failures',
+    'health-checks',
+    '1200:arrivalRate=5;3200:hang',
+    15_200,
+    /^(?!.*Request rate).*Hang a process/,
+  ],
+  [
+    'does not end on a transition that has been undone',
+    'hysteresis',
+    '26300:wild',
+    40_000,
+    /^(?!.*turned on).*outlier/,
+  ],
 ])('Why %s', async (_, id, acts, time, told) => {
   const session = openPlay((await loadLab(id))!, parseActs(acts) as PlannedAct[], time)
   expect(askWhy(session).account!.join(' ')).toMatch(told)

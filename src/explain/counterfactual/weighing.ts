@@ -23,6 +23,9 @@ import { COMPARABLE, measureShare, withContributor } from './shares.ts'
 export const MIN_ADDED = 0.25
 /** A control is a bystander if its harm is at most this share of the most harmful control's. */
 const NEGLIGIBLE = 0.05
+/** Beside another culprit, load is blamed only if it rose by more than this factor, or added more than this many margins. */
+const SLIGHT_RISE = 1.5
+const CHANCE_MARGINS = 2
 
 /** The controls that explain one measure. */
 export interface Weighing {
@@ -46,9 +49,24 @@ const listBlamable = (replays: ReplaySet): readonly ControlUses[] =>
 const rankControls = (replays: ReplaySet, measure: Measure): readonly ControlUses[] =>
   listBlamable(replays).toSorted((a, b) => weigh(replays, measure, { acts: b }) - weigh(replays, measure, { acts: a }))
 
+/**
+ * Whether a slight change of load added only a few failures. It moves every later request, so by chance alone 3
+ * requests can reach a hung pod instead of 1.
+ */
+function isChanceOfLoad(replays: ReplaySet, measure: Measure, acts: ControlUses): boolean {
+  const { isNoisy = false, margin = 1 } = measure.figure
+  const isSlight = replays.episodes.every(
+    ({ peak, values }) => !acts.includes(peak) || Number(values?.extreme) <= SLIGHT_RISE * Number(values?.from),
+  )
+  if (!isNoisy || !isSlight || roleOf(replays, acts) !== 'load') return false
+  return measureShare(replays, measure, { acts }) <= CHANCE_MARGINS * margin
+}
+
 /** Lists the controls without which most of an effect goes, the heaviest first. */
-export const listNecessary = (replays: ReplaySet, measure: Measure): readonly ControlUses[] =>
-  rankControls(replays, measure).filter((acts) => weigh(replays, measure, { acts }) >= measure.needed)
+export function listNecessary(replays: ReplaySet, measure: Measure): readonly ControlUses[] {
+  const necessary = rankControls(replays, measure).filter((acts) => weigh(replays, measure, { acts }) >= measure.needed)
+  return prefer(necessary, (uses) => !isChanceOfLoad(replays, measure, uses))
+}
 
 /** Lists the controls that each bring about most of an effect alone. Those that have changed a figure are preferred. */
 export function listSufficient(replays: ReplaySet, measure: Measure): readonly ControlUses[] {
