@@ -79,4 +79,6 @@ export interface Incident {
   readonly start: Millis
   readonly from: Millis
   readonly to: Millis
+  /** Set if the system has recovered, or the run has been played beyond `to`. */
+  readonly isOver?: boolean
 }

@@ -16,6 +16,8 @@ export interface Sighting {
   readonly beat: Beat
   /** Identifies the rule. The lowest is the most important. */
   readonly rank: number
+  /** Set for a state that already held at the previous reading, such as a queue that is still full. */
+  readonly isOngoing?: boolean
   readonly isDetail: boolean
   readonly isRecovery: boolean
 }
@@ -58,8 +60,7 @@ function listPhases(steps: readonly Step[]): readonly Phase[] {
  * it, the action would seem to have had no effect, or the recovery to have lasted.
  */
 function findEcho({ action, sightings }: Phase, firsts: ReadonlySet<Sighting>): Sighting | undefined {
-  // Only events count. A sighting without a part is a state, such as a full queue, which may never have ended.
-  const repeats = sightings.filter((each) => !firsts.has(each) && each.beat.part && !each.isDetail).sort(byRank)
+  const repeats = sightings.filter((each) => !firsts.has(each) && !each.isOngoing && !each.isDetail).sort(byRank)
   const told = sightings.filter((each) => firsts.has(each) && !each.isDetail)
   const recovery = told.find(({ isRecovery }) => isRecovery)
   if (recovery)
@@ -114,12 +115,16 @@ function findSpareAction(actions: readonly Action[]): Action | undefined {
   return actions.find(isBetween) ?? actions.find(({ kind }) => kind === 'tuning') ?? actions[1]
 }
 
-/** Lists the most important response to the first use of each fault, or else its most important harm. */
-function listMainEffects(steps: readonly Step[]): readonly Sighting[] {
+/**
+ * Lists the most important response to the first use of each fault, or else its most important harm. A last, repeated
+ * fault that passed by itself keeps its most important effect too, because the outcome no longer shows any.
+ */
+function listMainEffects(steps: readonly Step[], endsCalm: boolean): readonly Sighting[] {
   const phases = listPhases(steps).filter(({ action }) => action?.kind === 'cause')
   return phases.flatMap(({ action, sightings }, index) => {
-    if (phases.slice(0, index).some((each) => each.action!.control === action!.control)) return []
     const ranked = sightings.toSorted(byRank)
+    if (phases.slice(0, index).some((each) => each.action!.control === action!.control))
+      return endsCalm && action === listActions(steps).at(-1) ? ranked.slice(0, 1) : []
     return ranked.find(({ beat }) => beat.role === 'response') ?? ranked[0] ?? []
   })
 }
@@ -128,10 +133,10 @@ function listMainEffects(steps: readonly Step[]): readonly Sighting[] {
  * Picks the sighting that says least: a repeat, or else the least important. The only response stays, as does the only
  * harm if it comes first, and if possible the main effect of each fault.
  */
-function findSpareSighting(steps: readonly Step[]): Sighting | undefined {
+function findSpareSighting(steps: readonly Step[], endsCalm: boolean): Sighting | undefined {
   const ranked = steps.filter(isSighting).sort(byRank)
   if (ranked.length <= MIN_SIGHTINGS) return undefined
-  const main = listMainEffects(steps)
+  const main = listMainEffects(steps, endsCalm)
   const isNeeded = (each: Sighting): boolean =>
     (each.beat.role === 'response' || each === steps.find(isSighting)) &&
     ranked.every((other) => other === each || other.beat.role !== each.beat.role)
@@ -156,7 +161,7 @@ const belongTogether = (actions: readonly Action[]): boolean =>
   tellActions(actions, undefined).text.endsWith(actions[0]!.meaning ?? '')
 
 /** Joins two actions, or omits the least important step. Returns undefined once the steps fit. */
-function shorten(steps: readonly Step[]): readonly Step[] | undefined {
+function shorten(steps: readonly Step[], endsCalm: boolean): readonly Step[] | undefined {
   const actions = listActions(steps)
   const sightings = steps.filter(isSighting)
   if (actions.length > MAX_ACTIONS) return omit(steps, findSpareAction(actions))
@@ -173,14 +178,14 @@ function shorten(steps: readonly Step[]): readonly Step[] | undefined {
     ) ??
     joinActions(steps, (each) => each[0]!.control === each.at(-1)!.control) ??
     joinActions(steps, () => true) ??
-    omit(steps, findSpareSighting(steps) ?? findSpareAction(actions))
+    omit(steps, findSpareSighting(steps, endsCalm) ?? findSpareAction(actions))
   )
 }
 
 /** Shortens the steps to `MAX_STEPS`. If joining actions has left room, it restores omitted sightings. */
-function fitStory(all: readonly Step[]): readonly Step[] {
+function fitStory(all: readonly Step[], endsCalm: boolean): readonly Step[] {
   let steps = all
-  for (let shorter = shorten(steps); shorter; shorter = shorten(steps)) steps = shorter
+  for (let shorter = shorten(steps, endsCalm); shorter; shorter = shorten(steps, endsCalm)) steps = shorter
   for (const sighting of all.filter(isSighting).sort(byRank)) {
     const precedes = (step: Step): boolean => comparePositions(startOf(step), startOf(sighting)) <= 0
     const isBlocked = steps.some((step) =>
@@ -229,7 +234,10 @@ export function chooseBeats(
   const all = foldRepeats(inOrder)
   if (all.length === 0) return []
   const outcome = findOutcome(all, standings, pause)
-  const steps = fitStory(all.filter((step) => !isSighting(step) || step.beat !== outcome))
+  const steps = fitStory(
+    all.filter((step) => !isSighting(step) || step.beat !== outcome),
+    outcome.tone === 'fine',
+  )
   const beats = steps.map((step, index) => {
     const next = steps[index + 1]
     return isSighting(step) ? step.beat : tellActions(step, next && startOf(next))

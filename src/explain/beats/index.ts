@@ -48,10 +48,12 @@ export function* tellIncident(
     builtIn ?? deriveMechanism(recorded, span.start, declared.mechanism?.object, scheduled !== 'unknown')
   const margin = MARGIN * playSpeedOf(lab)
   const beats = chooseBeats(actions, yield* observeIncident(recorded, mechanism, span), margin)
+  const to = Math.min(now, (beats.at(-1)?.position.time ?? now) + margin)
   return {
     beats,
     start: span.start,
     from: Math.max(0, span.start - margin),
-    to: Math.min(now, (beats.at(-1)?.position.time ?? now) + margin),
+    to,
+    isOver: to < now || beats.at(-1)?.tone === 'fine',
   }
 }

@@ -39,6 +39,8 @@ class Witness {
   /** How many acts there had been when each rule last applied. It applies again only after an act or a recovery. */
   readonly #appliedAfter = new Map<Rule, number>()
   readonly #keys = new Set<string | undefined>()
+  /** The rules without parts whose state held at the previous reading. */
+  #holding: readonly Rule[] = []
   #pending: (readonly [rule: Rule, part: number, numbers: readonly number[]])[] = []
   #nextReading: Millis
   readonly sightings: Sighting[] = []
@@ -74,7 +76,9 @@ class Witness {
     if (time < this.#nextReading) return
     this.#nextReading = time + this.#period
     const run = this.#look(time)
-    for (const rule of this.#mechanism.rules) if (!rule.parts) this.#apply(rule, run)
+    const states = this.#mechanism.rules.filter(({ parts }) => !parts)
+    for (const rule of states) this.#apply(rule, run)
+    this.#holding = states.filter((rule) => this.#isEnabled(rule) && rule.tell(run, {}))
     this.#readStanding(run)
   }
 
@@ -89,7 +93,11 @@ class Witness {
   }
 
   #isDue(rule: Rule): boolean {
-    return this.#appliedAfter.get(rule) !== this.#copy.acted && (rule.after === undefined || this.#keys.has(rule.after))
+    return this.#appliedAfter.get(rule) !== this.#copy.acted && this.#isEnabled(rule)
+  }
+
+  #isEnabled({ after }: Rule): boolean {
+    return after === undefined || this.#keys.has(after)
   }
 
   #apply(rule: Rule, run: AnyInstant, part = -1, numbers: readonly number[] = []): void {
@@ -105,6 +113,7 @@ class Witness {
     this.sightings.push({
       beat: { ...placed, role, tone: TONES[rule.role], part: names[part] },
       rank: this.#mechanism.rules.indexOf(rule),
+      isOngoing: this.#holding.includes(rule),
       isDetail: rule.isDetail === true,
       isRecovery: rule.role === 'recovery',
     })

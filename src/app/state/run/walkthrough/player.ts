@@ -90,8 +90,7 @@ class Player {
     return this.#move.signal
   }
 
-  #compare({ beats, from, to }: Incident, { end, scenario }: Frame): Promise<WithoutBeat | string> {
-    const isOver = to < end.time || beats.at(-1)!.tone === 'fine'
+  #compare({ from, isOver = false, to }: Incident, { end, scenario }: Frame): Promise<WithoutBeat | string> {
     this.#comparison ??= runBackgroundJob(
       { kind: 'without', lab: scenario.lab, scenario, from, to: Math.min(to, end.time), isOver },
       ({ done, total }) => useWalkthrough.setState({ compared: done / total }),
