@@ -27,11 +27,13 @@ export interface TrackedStop {
 }
 
 /** Sends a single request or message, which the page marks in the picture and the diagram. */
-interface SendOne<World> {
+interface SendOne<P extends Params, World> {
   /** The key of the act that sends it. */
   readonly act: string
   /** What is sent: "request", "packet". */
   readonly noun: string
+  /** Whether the button is offered with these settings. By default it is. */
+  shownWhen?(params: Values<P>): boolean
   /** The stops of the latest one so far. `kits/tracking.ts` records them. */
   readonly stops: (world: World) => readonly TrackedStop[]
 }
@@ -60,7 +62,7 @@ export interface Playground<P extends Params, World> {
   /** The probes of metrics in order of importance. The first two visible ones are shown. */
   readonly metrics: readonly string[]
   /** Required if the lab has requests or messages. */
-  readonly sendOne?: SendOne<World>
+  readonly sendOne?: SendOne<P, World>
   /** Returns undefined while the mechanism is on. `state` is the top-level state of the lab's main state machine. */
   readonly off?: (params: Values<P>, state?: string) => MechanismOff<P> | undefined
   /** The steps through which the hint leads. Without them, it shows the preset's `watch`. */

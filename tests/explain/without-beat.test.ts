@@ -123,3 +123,16 @@ test.each(labs)('$id: each gain fits in a beat with each price', (lab) => {
   )
   expect(texts.filter((text) => !fitsBeat(text) || !text.includes('In return'))).toEqual([])
 })
+
+test.each([
+  ['play', /no clear gain.* This compares rumors, not crash detection/],
+  ['detecting', /0 failures went undetected instead of 1/],
+])('a crash and a restart in gossip’s %s do not make failure detection look useless', (preset, told) => {
+  const lab = labs.find(({ id }) => id === 'gossip')!
+  const acts = [
+    { at: 3000, do: 'crash' },
+    { at: 13_000, do: 'restart' },
+  ]
+  const scenario = { ...presetScenario(lab, preset), acts }
+  expect(compare(lab, { scenario, from: 2000, to: 15_000, isOver: true }).text).toMatch(told)
+})

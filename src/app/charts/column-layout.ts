@@ -15,6 +15,8 @@ export interface RowNeeds {
   readonly notes: readonly TimelineMarker[]
   /** It has an axis of its own, and stands below the time axis of the signal, response and result. */
   readonly isApart: boolean
+  /** A lane changes its state in view, as after a crash. That matters more than a row that is apart. */
+  readonly hasStateChange?: boolean | undefined
 }
 
 /** The vertical position of a row's plot. */
@@ -101,7 +103,7 @@ function rankOf({ isApart, row }: RowNeeds, all: readonly RowNeeds[]): number {
   if (row.key === 'gain') return RANKS.gain
   if (row.isMain) return RANKS.main
   if (row.isGain) return RANKS.result
-  if (isApart) return RANKS.apart
+  if (isApart) return all.some(({ hasStateChange }) => hasStateChange) ? RANKS.further : RANKS.apart
   const leadsRole = row.role !== undefined && all.find((other) => other.row.role === row.role)?.row.key === row.key
   const isSecondResult = row.role === 'result' && row.source === 'first'
   if (leadsRole && !isSecondResult) return RANKS[row.role]

@@ -143,6 +143,7 @@ export function measureRows(
       gutter: trackGutter(row.track, data),
       entries: listTrackSigns(row.track, data).map(([, label]) => ENTRY_FRAME + textWidth(label, PLAIN_SIZE)),
       isApart: row.track.kind === 'curves',
+      hasStateChange: data?.lanes?.some(({ periods }) => periods.some(({ state }) => state !== periods[0]!.state)),
     }
   })
 }

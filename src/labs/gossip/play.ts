@@ -47,7 +47,7 @@ export const play: Playground<typeof params, GossipWorld> = {
     !rumors && watch === 'off'
       ? { text: 'Failure detection is off, so no node notices a crash.', label: 'Enable SWIM', set: { watch: 'swim' } }
       : undefined,
-  sendOne: { act: 'sendOne', noun: 'rumor', stops: ({ tracked }) => tracked.stops },
+  sendOne: { act: 'sendOne', noun: 'rumor', shownWhen: ({ rumors }) => rumors, stops: ({ tracked }) => tracked.stops },
   experiment,
   without,
   firstToTune: 'k',

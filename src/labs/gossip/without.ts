@@ -51,13 +51,18 @@ function measureMeanWait(world: GossipWorld, _: GossipParams, now: Millis): Mill
   return waited / nodes
 }
 
+/** Counts the stopped nodes that no peer has declared dead, including those that have restarted since. */
+const countUndetected = ({ detector, replicas, stats }: GossipWorld): number =>
+  stats.neverDetected + (detector === 'off' ? replicas.nodes.used - replicas.up : stats.undetected.length)
+
 /** The same rumors when their source sends each to every node once. Without rumors, the same cluster with no failure detector. */
 export const without = defineWithout<typeof params, GossipWorld>({
   name: ({ rumors }) => (rumors ? 'gossip' : 'failure detection'),
   set: ({ rumors }) => (rumors ? { forwards: false, antiEntropy: 0 } : { watch: 'off' }),
   hint: ({ loss, rumors }, { replicas }) => {
-    if (rumors) return loss === 0 ? 'Raise the message loss.' : ''
-    return replicas.up === replicas.nodes.used ? 'Crash a node.' : ''
+    if (!rumors) return replicas.up === replicas.nodes.used ? 'Crash a node.' : ''
+    if (loss > 0) return ''
+    return replicas.lastStopped < 0 ? 'Raise the message loss.' : 'This compares rumors, not crash detection.'
   },
   gains: {
     missed: {
@@ -70,9 +75,8 @@ export const without = defineWithout<typeof params, GossipWorld>({
     },
     undetected: {
       label: 'Undetected failures',
-      text: '{n} stopped {node is|nodes are} undetected',
-      read: ({ detector, replicas, stats }, { rumors }) =>
-        rumors ? 0 : detector === 'off' ? replicas.nodes.used - replicas.up : stats.undetected.length,
+      text: '{n} {failure|failures} went undetected',
+      read: (world, { rumors }) => (rumors ? 0 : countUndetected(world)),
     },
   },
   prices: {

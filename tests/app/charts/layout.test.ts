@@ -166,3 +166,18 @@ test('in a column that overflows, the rows without room follow the first screen'
   expect(rows.slice(0, -1)).toEqual(layoutChartColumn(needs, 350, 240).rows)
   expect(rows.at(-1)).toMatchObject({ row: { key: 'extra' }, hasAxis: true })
 })
+
+test('a row with its own axis gives way to a lane only while that changes state', () => {
+  const keysWith = (hasStateChange: boolean) => {
+    const all = [
+      needsOf('members', 'signal', { hasStateChange }),
+      needsOf('ages', 'response', { isApart: true }),
+      needsOf('main', 'result'),
+    ]
+    return layoutChartColumn(all, 350, 190).rows.map(({ row }) => row.key)
+  }
+  expect([false, true].map(keysWith)).toEqual([
+    ['main', 'ages'],
+    ['members', 'main'],
+  ])
+})

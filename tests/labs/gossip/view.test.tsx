@@ -2,6 +2,8 @@
 import { act, useState } from 'react'
 import { createRoot, type Root } from 'react-dom/client'
 import { afterEach, beforeEach, expect, test } from 'vitest'
+import { SendOne } from '../../../src/app/features/play/tracking/SendOne.tsx'
+import { useSession } from '../../../src/app/state/session/session.ts'
 import { gossip } from '../../../src/labs/gossip/lab.ts'
 import Picture from '../../../src/labs/gossip/View.tsx'
 import { readMerge } from '../../../src/labs/gossip/view/data/merge.ts'
@@ -9,8 +11,10 @@ import { readPropagationFrame } from '../../../src/labs/gossip/view/data/propaga
 import { readRumorRounds } from '../../../src/labs/gossip/view/data/rounds.ts'
 import MergeTab from '../../../src/labs/gossip/view/MergeTab.tsx'
 import SpreadTab from '../../../src/labs/gossip/view/SpreadTab.tsx'
+import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { parseDisplayOptions, withDisplayOptions } from '../../../src/scenario/sharing/bookmark.ts'
 import { readLink } from '../../../src/scenario/sharing/codec.ts'
+import { Session } from '../../../src/worker/session.ts'
 import { play, playPreset } from './run.ts'
 
 let root: Root
@@ -195,4 +199,15 @@ test('a large cluster shows a bounded sample of the current round’s messages',
   expect(recent.length).toBeLessThanOrEqual(1200)
   expect(Math.min(...recent.map(({ sentAt }) => sentAt))).toBeGreaterThanOrEqual(run.world.round.at)
   expect(Math.max(...recent.flatMap(({ from, to }) => [from, to]))).toBeLessThan(10_000)
+})
+
+test.each([
+  ['play', 'Send one rumor'],
+  ['merging', ''],
+  ['detecting', ''],
+])('%s offers a rumor only if it has rumors', (preset, text) => {
+  const scenario = presetScenario(gossip, preset)
+  useSession.setState({ frame: new Session([gossip], () => 0).handle({ id: 0, kind: 'open', scenario }) })
+  act(() => root.render(<SendOne lab={gossip} />))
+  expect(page.textContent).toBe(text)
 })

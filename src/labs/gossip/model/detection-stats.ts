@@ -36,6 +36,8 @@ export interface DetectionStats {
   /** Failed members that no node has detected yet. `unknown` lists those that at least one node has not detected. */
   readonly undetected: number[]
   readonly unknown: number[]
+  /** Failures that ended in a restart before any node had detected them. */
+  neverDetected: number
   /**
    * Per member: the incarnation number at its last false suspicion, plus 1. Prevents counting the same suspicion twice.
    */
@@ -81,6 +83,7 @@ export const createDetectionStats = (capacity: number): DetectionStats => ({
   listed: new Uint8Array(capacity),
   downAt: new Float64Array(capacity).fill(NEVER),
   undetected: [],
+  neverDetected: 0,
   unknown: [],
   lastFalseSuspicion: new Int32Array(capacity),
   lastFalseDeath: new Int32Array(capacity),

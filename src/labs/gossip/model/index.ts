@@ -63,6 +63,7 @@ const kit = new ReplicaKit<GossipWorld, GossipContext>({
     const { replicas } = world
     const contact = pickNode(replicas, -1, ctx.random.acts, (other) => other !== node && isRunning(replicas, other))
     ctx.recordPart(parts.returns, node)
+    if (!joined && (world.detector === 'off' || world.stats.undetected.includes(node))) world.stats.neverDetected += 1
     startMember(world, node, contact < 0 ? node : contact, ctx)
     selectObserver(world, ctx)
     if (joined && ctx.params.clocks === 'own') startNodeRounds(world, ctx, node)
