@@ -1,7 +1,9 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
 import { Backend, describeBackend } from '../../../src/labs/circuit-breaker/view/Backend.tsx'
+import { Calls } from '../../../src/labs/circuit-breaker/view/Calls.tsx'
 import { readSystem } from '../../../src/labs/circuit-breaker/view/data.ts'
+import { arrangeBreaker } from '../../../src/labs/circuit-breaker/view/layout.ts'
 import { play } from './run.ts'
 
 function draw(workers: number, busy: number) {
@@ -27,4 +29,15 @@ test.each([
 ])('a backend with %j is drawn as %s', (set, status) => {
   const { world, params, now } = play(120, set)
   expect(describeBackend(readSystem(world, params, now))[1]).toBe(status)
+})
+
+test.each([
+  ['up', true],
+  ['down', false],
+] as const)('recent successes leave a backend that is %s: %s', (backend, isDrawn) => {
+  const { world, params, now } = play(5000, { arrivalRate: 4, connectionErrors: 0 })
+  const system = { ...readSystem(world, params, now), backend }
+  const layout = arrangeBreaker({ width: 640, height: 220, isNarrow: false })
+  const [routes] = renderToStaticMarkup(<Calls system={system} layout={layout} speed={1} />).split('breaker-calls')
+  expect(routes!.includes('data-tone="fine"')).toBe(isDrawn)
 })

@@ -17,7 +17,8 @@ interface CallsProps {
 }
 
 /** Calls cross the switch to the backend or turn back before it. Responses return below. */
-export function Calls({ layout, speed, system: { activity, now, rate, state, traffic } }: CallsProps) {
+export function Calls({ layout, speed, system }: CallsProps) {
+  const { activity, now, rate, state, traffic } = system
   const { backend, breaker, calls, hinge, queue, responses, start } = layout
   const attempts = traffic.sent + traffic.fallback + traffic.rejected
   const place = useTraffic(now, speed, Math.max(rate, attempts), Math.max(1, rate / MARKERS_AT_USER_RATE))
@@ -30,7 +31,8 @@ export function Calls({ layout, speed, system: { activity, now, rate, state, tra
   const withRetries = (all: Flow): readonly Flow[] =>
     retryShare < 0.1 ? [all] : [{ rate: all.rate * (1 - retryShare) }, { rate: all.rate * retryShare, retry: true }]
   const fromBackend = [
-    { ...flow('succeeded'), tone: 'fine', label: 'success' },
+    // Markers trail their events, so earlier successes would still be leaving a backend that is down.
+    { ...(system.backend === 'down' ? flow() : flow('succeeded')), tone: 'fine', label: 'success' },
     { ...flow('timedOut'), tone: 'failed', label: 'timed out' },
     { ...flow('failed'), tone: 'failed', label: 'failed' },
   ] as const
