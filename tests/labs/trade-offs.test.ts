@@ -168,7 +168,11 @@ test.each([
     '3100:pause;9950:crash;12700:ttl=10000',
     /^Gain: 0 locks were lost while in use instead of 1\. Catch: a crashed/,
   ],
-  ['distributed-lock', '0:service=election;3100:pause;12700:leaseDuration=5000', /Catch: .*may not test this setting/],
+  [
+    'distributed-lock',
+    '0:service=election;3100:pause;12700:leaseDuration=5000',
+    /Catch: .*other values or faults may show one/,
+  ],
 ])('%s, %s: the band and the charts give one verdict', async (id, acts, text) => {
   const { change, drawCharts, findVerdict } = tune(labNamed(id), acts)
   const verdict = await findVerdict()

@@ -78,7 +78,7 @@ export function describeVerdict(
   const further = symptom ? ` ${symptom.figure.label} also rose.` : ''
   return [
     ['Gain:', gain ? tell({ ...gain, own: gain.other, other: gain.own }) : 'none is clear with these faults.'],
-    ['Catch:', price ? tell(price) + further : 'none is clear, but these faults may not test this setting.'],
+    ['Catch:', price ? tell(price) + further : 'none is clear, but other values or faults may show one.'],
   ]
 }
 
