@@ -62,6 +62,9 @@ export function findViewTab(lab: AnyLab, key: string | undefined): ViewTab {
   return tabs.find((tab) => tab.key === key) ?? tabs[0]
 }
 
+/** The Overview is not the first tab while a user's diagram runs. */
+export const findOverviewTab = (lab: AnyLab): ViewTab => listViewTabs(lab).find(({ kind }) => kind === 'overview')!
+
 export function isTabInactive(lab: AnyLab, key: string, params: ParamValues | undefined): boolean {
   return params !== undefined && lab.layout.inactive?.[key]?.when(params as never) === true
 }

@@ -1,12 +1,12 @@
 import type { Chart, Metric } from '../../contract/chart.ts'
-import { findViewTab, listViewTabs, type ViewTab } from '../../contract/display/layout.ts'
+import { findOverviewTab, findViewTab, listViewTabs, type ViewTab } from '../../contract/display/layout.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { LessonScreen } from '../../contract/lesson-step.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
 
 /** Returns the tab whose picture a step shows, if it shows one. The Overview stands for its system view. */
 export function findStepPicture(lab: AnyLab, { picture }: LessonScreen): ViewTab | undefined {
-  const tab = findViewTab(lab, picture || listViewTabs(lab).find(({ kind }) => kind === 'overview')?.key)
+  const tab = findViewTab(lab, picture || findOverviewTab(lab).key)
   const exists = tab.kind !== 'overview' || lab.views?.some(({ key }) => key === tab.key)
   return picture !== false && exists ? tab : undefined
 }

@@ -1,6 +1,6 @@
 import { X } from 'lucide-react'
 import { useContext, useEffect, useRef, useState } from 'react'
-import { listViewTabs } from '../../../../contract/display/layout.ts'
+import { findOverviewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
@@ -27,7 +27,7 @@ export function StateDiagramButtons({ lab }: { readonly lab: AnyLab }) {
   const toggle = (tab: string): void => {
     useOpenDiagram.setState({ tab: tab === shown?.tab ? undefined : tab })
     usePanels.setState({ figure: 'diagram' })
-    selectView(lab.id, listViewTabs(lab).find(({ kind }) => kind === 'overview')!.key)
+    selectView(lab.id, findOverviewTab(lab).key)
   }
   return (
     <section className="control-group state-diagram-buttons" aria-label="State diagrams">

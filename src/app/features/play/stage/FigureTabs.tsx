@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { listViewTabs, type ViewTab } from '../../../../contract/display/layout.ts'
+import { findOverviewTab, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type PhoneFigure, showFigure, showResultsTab, usePanels } from '../../../state/page/panels.ts'
 import { openTab } from '../../../state/run/examples.ts'
@@ -23,7 +23,7 @@ interface FigureTabsProps {
 /** A phone's single row of tabs: the parts of the Overview, other views, and the results. */
 export function FigureTabs({ lab, tab, views, figure }: FigureTabsProps) {
   const results = useResultsTabs()
-  const overview = listViewTabs(lab).find(({ kind }) => kind === 'overview') ?? tab
+  const overview = findOverviewTab(lab)
   const other = tab.key === overview.key ? undefined : tab.key
   // The next lab opens with its own figure.
   useEffect(() => () => usePanels.setState({ figure: undefined }), [])

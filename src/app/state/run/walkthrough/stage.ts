@@ -1,4 +1,4 @@
-import { findTabDiagram, findViewTab } from '../../../../contract/display/layout.ts'
+import { findOverviewTab, findTabDiagram } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { type Machine, topLevelState } from '../../../../machine/machine.ts'
 import type { Drawable } from '../../../../machine/part.ts'
@@ -9,7 +9,8 @@ import { selectView, setPreferences, usePreferences } from '../../storage/prefer
 import { steerPlayback } from '../simulation-connection.ts'
 
 /** Beats are told in the Overview, except in an example, which exists to show its own diagram. */
-const findView = (lab: AnyLab, preset: string | undefined): string => findPreset(lab, preset)?.example?.view ?? ''
+const findView = (lab: AnyLab, preset: string | undefined): string =>
+  findPreset(lab, preset)?.example?.view ?? findOverviewTab(lab).key
 
 /**
  * Pauses the run, and shows the Overview and the charts for a walkthrough. Once that is cleared, or the user changes the
@@ -50,7 +51,7 @@ function isNested(diagram: Drawable | undefined, key: string): boolean {
 
 function findFigure({ subject = {}, showsWithout }: Walkthrough): PhoneFigure {
   const { frame, lab } = useSession.getState()
-  const diagram = lab && findTabDiagram(lab, findViewTab(lab, undefined), frame?.params, frame?.highlight)
+  const diagram = lab && findTabDiagram(lab, findOverviewTab(lab), frame?.params, frame?.highlight)
   const [owner, key = ''] = subject.part?.split('.') ?? []
   if (diagram && owner === diagram && !isNested(lab.partRegistry.diagrams[diagram], key)) return 'diagram'
   // Where the picture fits above the diagram, it stays there.
@@ -62,7 +63,8 @@ function findFigure({ subject = {}, showsWithout }: Walkthrough): PhoneFigure {
 export function pointAt(subject: Walkthrough['subject'], showsWithout: boolean): void {
   const { lab, preset, walkthrough: current } = useSession.getState()
   if (!lab || !current) return
-  if (showsWithout !== Boolean(current.showsWithout)) selectView(lab.id, showsWithout ? '' : findView(lab, preset))
+  if (showsWithout !== Boolean(current.showsWithout))
+    selectView(lab.id, showsWithout ? findOverviewTab(lab).key : findView(lab, preset))
   const walkthrough = { ...current, subject, showsWithout }
   useSession.setState({ walkthrough, pinned: undefined })
   showFigure(findFigure(walkthrough))
