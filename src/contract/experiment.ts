@@ -38,7 +38,10 @@ export interface Observation<P extends Params = Params> extends Period {
 }
 
 export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
-  /** Describes the gesture on a phone, where its setting is out of view. It follows "Press Do it to": "use 200 nodes". */
+  /**
+   * Describes the gesture on a phone, where its control may be out of view. It follows "Press Do it to": "use 200 nodes".
+   * A setting needs one, and a button's defaults to its label.
+   */
   readonly effect?: string
   /** What follows the gesture, as it reads after "watch": "the breaker open". */
   readonly watch: string

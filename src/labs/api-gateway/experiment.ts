@@ -17,6 +17,7 @@ export const experiment: Experiment<typeof params> = {
     {
       press: 'noisy',
       or: ['arrivalRate', 'noisyRate', 'forgedRate', 'accountsRate'],
+      effect: 'add a noisy user',
       watch: 'the rate limit reject the flood',
       until: ({ growth, lasted }) => lasted >= 3000 && growth('limited') > 0,
     },
@@ -24,6 +25,7 @@ export const experiment: Experiment<typeof params> = {
     {
       press: 'heal',
       ends: 0,
+      effect: 'heal the backend',
       watch: 'the backend return',
       steady: 'usable',
       until: ({ lasted, value }) => lasted >= 2000 && value('usable') === 4,

@@ -11,6 +11,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'rate',
       to: 1500,
       within: [1000, 2000],
+      effect: 'send 1,500 requests/s',
       watch: 'the instances follow',
       steady: 'actions',
       until: ({ lasted, value }) => lasted >= 40_000 && value('capacity') > value('offered'),

@@ -8,6 +8,7 @@ export const experiment: Experiment<typeof params> = {
     {
       set: 'passesDeadline',
       to: false,
+      effect: 'stop passing deadlines on',
       watch: 'whether requests still succeed',
       // A user who has already raised the load sees the next step's overload instead.
       until: ({ growth, lasted, value }) => lasted >= 2000 && (growth('answered') > 0 || value('line') >= 5),
@@ -17,6 +18,7 @@ export const experiment: Experiment<typeof params> = {
       to: 15,
       within: [10, 25],
       or: ['arrivalRate', 'slowShare'],
+      effect: 'send 15 requests a second',
       watch: 'every request time out',
       steady: 'answered',
       until: ({ lasted, params: { service }, value }) => lasted >= 3000 && service === 'running' && value('line') >= 5,
@@ -25,6 +27,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'passesDeadline',
       to: true,
       isComparison: true,
+      effect: 'pass deadlines on',
       watch: 'requests succeed again',
       until: ({ lasted, rate }) => lasted >= 6000 && rate('answered') >= 4,
     },

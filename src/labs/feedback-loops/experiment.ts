@@ -9,6 +9,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'arrivalRate',
       to: 200,
       within: [170, 260],
+      effect: 'send 200 requests a second',
       watch: 'whether the service keeps up',
       // An overshoot starts the next step's storm, which a lower rate would not end.
       until: ({ lasted, rate, value }) =>
@@ -28,6 +29,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'late',
       to: 'limit',
       isComparison: true,
+      effect: 'make clients throttle',
       watch: 'the storm end',
       until: ({ value }) => value('recent') > 0.9,
     },
@@ -35,6 +37,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'arrivalRate',
       to: 400,
       within: [330, 550],
+      effect: 'send 400 requests a second',
       watch: 'the throttle shed the excess',
       until: ({ lasted, rate, value }) => lasted >= 5000 && rate('answered') > 0.9 * value('capacity'),
     },

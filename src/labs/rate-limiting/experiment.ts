@@ -10,6 +10,7 @@ export const experiment: Experiment<typeof params> = {
       to: 20,
       within: [10, 1000],
       or: ['background', 'patternCalls', 'burst'],
+      effect: 'send 20 calls a second',
       watch: 'the bucket run empty',
       until: ({ growth, lasted }) => lasted >= 4000 && growth('refused') > 0,
     },

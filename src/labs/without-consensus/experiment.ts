@@ -10,6 +10,7 @@ export const experiment: Experiment<typeof params> = {
       to: 10,
       within: [8, 50],
       or: ['faults', 'rate'],
+      effect: 'sell 10 tickets a second',
       watch: 'the shops oversell, then agree',
       // Replicas can agree by chance while each still lacks a sale.
       until: ({ growth, value }) =>
@@ -19,6 +20,7 @@ export const experiment: Experiment<typeof params> = {
       set: 'way',
       to: 'rights',
       isComparison: true,
+      effect: 'give each shop a quota',
       watch: 'a sale stop at its limit',
       until: ({ lasted, value }) => lasted >= 4000 && value('rights') >= 58,
     },

@@ -32,7 +32,10 @@ import { connectSimulation } from '../../../src/app/state/run/simulation-connect
 import { canTune, keepTuning, returnToOwnRun, startTuning } from '../../../src/app/state/run/tuning.ts'
 import { useDrag } from '../../../src/app/state/session/dragged.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
+import type { AnyLab } from '../../../src/contract/lab.ts'
+import type { Param } from '../../../src/contract/param.ts'
 import { backpressure as lab } from '../../../src/labs/backpressure/lab.ts'
+import { labIds, loadLabCore } from '../../../src/labs/catalog.ts'
 import { encodeShortLink, readLink } from '../../../src/scenario/sharing/codec.ts'
 import { Session } from '../../../src/worker/session.ts'
 
@@ -303,13 +306,40 @@ test.each([
 
 test.each([
   [6, true, 'Press **Do it** to make the consumer 6× slower'],
-  [2, true, 'Press **Do it** to set Consumer slowdown to 2'],
+  [2, true, 'Press **Do it** to end the earlier fault'],
   [6, false, 'Set **Consumer slowdown**'],
-])('only a phone’s hint describes a step’s own change by its effect (%d, %s)', (to, isStacked, text) => {
+])('only a phone’s hint describes a change by its effect (%d, %s)', (to, isStacked, text) => {
   const experiment = { done: 0, gesture: { set: 'slowdown', to } }
   expect(describeHint('experiment', lab, { ...session(), frame: { ...frame(), experiment } }, isStacked)).toContain(
     text,
   )
+})
+
+test.each(labIds)('%s: no step, restore or delay on a phone names a setting or another button', async (id) => {
+  const each = (await loadLabCore(id)) as AnyLab
+  const steps = each.play?.experiment?.steps ?? []
+  expect(steps.filter((step) => 'set' in step && !step.effect)).toEqual([])
+  const labels = [...Object.values<Param>(each.params), ...Object.values(each.acts)].map(({ label }) => label)
+  const detours = Object.entries<Param>(each.params).flatMap(([set, { default: to }]) => [
+    { gesture: { set, to }, isRestoring: true },
+    { gesture: { set, to }, isRestoring: true, isBlocked: true },
+    { oldTimer: set },
+    { oldFault: set },
+  ])
+  const scenario = { ...frame().scenario, lab: id }
+  const hints = steps.flatMap((gesture, done) =>
+    [{ gesture }, ...detours].map((progress) => {
+      const shown = { ...frame(), scenario, experiment: { done, ...progress } }
+      return describeHint('experiment', each, { ...session(), lab: each, frame: shown }, true)!
+    }),
+  )
+  for (const hint of new Set(hints)) {
+    const rest = hint.replace(/\*\*(Do it|Restore|Start over)\*\*/, '')
+    expect(
+      ['**', ...labels].filter((label) => rest.includes(label)),
+      hint,
+    ).toEqual([])
+  }
 })
 
 test('the hint does not ask for an action that is about to be replayed', () => {

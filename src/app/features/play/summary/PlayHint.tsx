@@ -79,9 +79,12 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
     action: useSession((session) =>
       stage === 'experiment' && selectExperiment(session) ? selectStepAction(session) : undefined,
     ),
+    // The actions in a link are the sender's, so its recipient has nothing to undo, and is still new to the lab.
     isOpening: useSession(
       (session) =>
-        selectExperiment(session) && !session.frame?.scenario.acts.some(({ at }) => at <= session.frame!.position.time),
+        selectExperiment(session) &&
+        (session.past.length === 0 ||
+          !session.frame?.scenario.acts.some(({ at }) => at <= session.frame!.position.time)),
     ),
     hasPeriod: useSession((session) => selectExperiment(session)?.period !== undefined),
   }
@@ -92,7 +95,7 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
   const needsButton = next !== undefined || action === 'restore' || (isStacked && action === 'restart')
   return (
     <div ref={root} className="play-hint" data-steps={asksForControl || undefined} data-next={next?.kind}>
-      {needsButton ? (
+      {needsButton && !(purpose && isStacked && !next) ? (
         <h3 className="unseen">{lab.question}</h3>
       ) : (
         <h3 className="headline">

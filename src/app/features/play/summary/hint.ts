@@ -58,47 +58,52 @@ export function selectStepAction(session: Session): StepAction {
   return session.playing ? 'wait' : 'resume'
 }
 
-/** Asks for a gesture on its own control, or through the hint's `button` where that control may be out of view. */
-function describeGesture(lab: AnyLab, gesture: ExperimentGesture, button: string | undefined): string {
-  if ('press' in gesture) {
-    const { label } = lab.acts[gesture.press]!
-    return button ? `Press **${button}** to ${label[0]!.toLowerCase()}${label.slice(1)}` : `Press **${label}**`
-  }
+/** Asks for a gesture on its own control. */
+function describeGesture(lab: AnyLab, gesture: ExperimentGesture): string {
+  if ('press' in gesture) return `Press **${lab.acts[gesture.press]!.label}**`
   const param: Param = lab.params[gesture.set]
   const value = formatParamValue(param, gesture.to)
-  if (button) return `Press **${button}** to set ${param.label} to ${value}`
   if (param.kind === 'switch') return `Turn **${param.label}** ${value}`
   return `Set **${param.label}** to ${param.kind === 'number' && gesture.to !== param.min ? 'about ' : ''}${value}`
 }
 
-const isSameChange = (a: ExperimentGesture, b: ExperimentGesture): boolean =>
-  'set' in a && 'set' in b && a.set === b.set && a.to === b.to
+const isSameGesture = (a: ExperimentGesture, b: ExperimentGesture): boolean =>
+  'set' in a ? 'set' in b && a.set === b.set && a.to === b.to : 'press' in b && a.press === b.press
+
+/** Says what the hint's own button will do, without naming a control, which may be out of view. */
+function describeEffect(lab: AnyLab, gesture: ExperimentGesture): string {
+  const step = lab.play!.experiment!.steps.find((each) => isSameGesture(gesture, each))
+  if (step?.effect) return step.effect
+  if (step && 'press' in step) return lab.acts[step.press]!.label.replace(/^./, (first: string) => first.toLowerCase())
+  if ('press' in gesture || lab.params[gesture.set].group === 'faults') return 'end the earlier fault'
+  return 'undo an earlier change'
+}
 
 function describeObstacle(lab: AnyLab, gesture: ExperimentGesture, button: string | undefined): string {
   if ('press' in gesture)
     return `Another fault may be in the way. Press **${button ?? lab.acts[gesture.press]!.label}**`
+  if (button) return `An earlier change may be in the way. Press **${button}**`
   const param: Param = lab.params[gesture.set]
-  if (button) return `${param.label} may be in the way. Press **${button}**`
   const verb = param.kind === 'switch' ? 'Turn it' : 'Set it to'
   return `**${param.label}** may be in the way. ${verb} ${formatParamValue(param, gesture.to)}`
 }
 
-function describeDelay(lab: AnyLab, { oldFault, oldTimer }: ExperimentProgress): string {
+function describeDelay(lab: AnyLab, { oldFault, oldTimer }: ExperimentProgress, isStacked: boolean): string {
+  if (isStacked || !(oldFault || oldTimer)) return 'An earlier change may still be delaying this step'
   if (oldFault) return `The run may still be recovering from **${(lab.params[oldFault] ?? lab.acts[oldFault]).label}**`
-  if (!oldTimer) return 'An earlier change may still be delaying this step'
-  return `An earlier, longer **${lab.params[oldTimer].label}** may have delayed this step`
+  return `An earlier, longer **${lab.params[oldTimer!].label}** may have delayed this step`
 }
 
 function describeStep(lab: AnyLab, progress: ExperimentProgress, session: Session, isStacked: boolean): string {
   const { done, gesture, isBlocked, isEnding, isRepeat, isRestoring, miss } = progress
   const { steps } = lab.play!.experiment!
-  const step = steps[done]!
-  const { effect, watch } = step
+  const { watch } = steps[done]!
   const count = `${done + 1} of ${steps.length}:`
   const action = selectStepAction(session)
   // Only a laptop's playback buttons have words on them.
   const resume = `Press **${isStacked ? STEP_LABELS.resume : 'Play'}**`
-  if (action === 'restart') return `${count} ${describeDelay(lab, progress)}. Keep playing, or press **Start over**.`
+  if (action === 'restart')
+    return `${count} ${describeDelay(lab, progress, isStacked)}. Keep playing, or press **Start over**.`
   if (action === 'resume' && isEnding)
     return `${count} Done. ${resume} to ${steps[done + 1] ? 'continue' : 'see the conclusion'}.`
   if (isReplaying(session, gesture))
@@ -106,10 +111,7 @@ function describeStep(lab: AnyLab, progress: ExperimentProgress, session: Sessio
   if (action === 'resume') return `${count} ${resume}, and watch ${watch}.`
   if (gesture) {
     const button = isStacked ? STEP_LABELS[action] : undefined
-    const request =
-      button && effect && isSameChange(gesture, step)
-        ? `Press **${button}** to ${effect}`
-        : describeGesture(lab, gesture, button)
+    const request = button ? `Press **${button}** to ${describeEffect(lab, gesture)}` : describeGesture(lab, gesture)
     if (isBlocked) return `${count} ${describeObstacle(lab, gesture, button)} to continue.`
     if (isRestoring) return `${count} ${request} ${button ? 'and' : 'to'} continue the experiment.`
     if (progress.isShort) return `${count} Not there yet. ${request}.`
