@@ -19,7 +19,7 @@ function listCutParts(selectors: readonly string[]): string[] {
       .filter((bar) => !bar.contains(element))
       .map((bar) => bar.getBoundingClientRect())
       .map((bar) => Math.min(box.bottom - bar.top, bar.bottom - box.top, box.right - bar.left, bar.right - box.left))
-    const isText = element.matches('p, button, label, .caption-text, .play-hint')
+    const isText = element.matches('p, button, label, .caption-text, .play-hint, .switcher-name')
     const overflow = isText
       ? [element.scrollHeight - element.clientHeight, element.scrollWidth - element.clientWidth]
       : []
@@ -78,3 +78,29 @@ export const findPoorTargets = (page: Page): Promise<string[]> =>
           : [],
       )
     })
+
+/** Lists the names inside a picture's nodes that a badge covers. */
+export const findCoveredNames = (page: Page): Promise<string[]> =>
+  page.locator('.scene-content > .scene-name').evaluateAll((names) => {
+    const badges = [...document.querySelectorAll('.scene-badge')].map((badge) => badge.getBoundingClientRect())
+    return names.flatMap((name) => {
+      const { left, right, y, height } = name.getBoundingClientRect()
+      // The letters are lower than their line.
+      const [top, bottom] = [y + height / 2 - 5, y + height / 2 + 5]
+      const isCovered = badges.some((b) => Math.min(right - b.left, b.right - left, bottom - b.top, b.bottom - top) > 0)
+      return isCovered ? name.textContent : []
+    })
+  })
+
+/** Lists the buttons under a corner of the note that says that the page continues. */
+export const findButtonsUnderCue = (page: Page): Promise<string[]> =>
+  page.locator('[data-more-below] .playback-time').evaluate((parent) => {
+    const { x, y } = parent.getBoundingClientRect()
+    const cue = getComputedStyle(parent, '::after')
+    const [left = 0, top = 0, width = 0, height = 0] = [cue.left, cue.top, cue.width, cue.height].map(Number.parseFloat)
+    return [0, width].flatMap((dx) =>
+      [0, height].flatMap(
+        (dy) => document.elementFromPoint(x + left + dx, y + top + dy)?.closest('button')?.outerHTML ?? [],
+      ),
+    )
+  })

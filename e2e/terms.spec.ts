@@ -1,12 +1,10 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { lesson } from '../src/labs/circuit-breaker/course/steps.ts'
 import { test } from './fixtures.ts'
-import { findCutChoices, findCutParts, findPoorTargets } from './in-view.ts'
+import { findButtonsUnderCue, findCoveredNames, findCutChoices, findCutParts, findPoorTargets } from './in-view.ts'
 import { runFor, runUntil } from './lockstep.ts'
 import { button, collectErrors, findViolations, openAt, openTool, showFigure } from './page.ts'
-import { PHONE, TOUCH_PHONE } from './windows.ts'
-
-const LANDSCAPE = { width: PHONE.height, height: PHONE.width }
+import { LANDSCAPE, PHONE, TOUCH_PHONE } from './windows.ts'
 
 const noteOf = (page: Page): Locator => page.locator('.term-note')
 
@@ -37,6 +35,9 @@ test('a lesson’s goal is not judged before an attempt', async ({ page }) => {
   await page.goto(`./#/circuit-breaker?lesson=${lesson.steps.findIndex(({ key }) => key === 'tipping-point') + 1}`)
   await button(page, 'Skip to it').click()
   await expect(page.locator('.turn-verdict-title')).toContainText('Starting point')
+  await page.setViewportSize(LANDSCAPE)
+  await page.locator('.stacked').waitFor()
+  expect(await findCutParts(page, ['.switcher-name'])).toEqual([])
 })
 
 test.describe('on a phone', () => {
@@ -89,13 +90,25 @@ test.describe('on a phone', () => {
     await expectNote(page.locator('.main-group .switch-row label'), 'Check quorum')
     await expect(page.locator('.control[data-changed]')).toHaveCount(0)
 
-    await openAt(page, '/health-checks/play', 500)
+    await openAt(page, '/health-checks/play?acts=100:dbDown', 500)
+    await expect(page.locator('.play-hint .headline')).toContainText('find broken servers')
+    await expect(page.locator('.play-hint .button')).toHaveText('Restore')
+    expect(await findCutParts(page, ['.play-hint', '#play-hint-text'])).toEqual([])
     await expectNote(page.locator('.health-verdict > span').last(), 'latest probe results', true)
 
     await page.setViewportSize(LANDSCAPE)
+    await openAt(page, '/gossip/play', 3000)
+    await page.locator('.scene-badge').first().waitFor()
+    expect(await findCoveredNames(page)).toEqual([])
+    await page.locator('.scene-name', { hasText: 'n10' }).tap({ force: true })
+    await expect(noteOf(page)).toContainText('Each circle is a node')
+    expect(await findButtonsUnderCue(page)).toEqual([])
+
     await openAt(page, '/autoscaling/play', 500)
     await expectNote(page.locator('[data-object="upper"] > div > span').first(), 'Scale-up threshold', true)
-    await expectNote(button(page, 'Fail a zone'), 'can all fail together')
+    await button(page, 'Fail a zone').tap()
+    await expect(noteOf(page)).toContainText('can all fail together')
+    await noteOf(page).getByRole('button', { name: 'Fail a zone' }).tap()
     await button(page, 'Play').tap()
     await runUntil(page, page.locator('.scaling-fleet p', { hasText: 'starting' }))
     expect(await findCutParts(page, ['.scaling-fleet p'])).toEqual([])

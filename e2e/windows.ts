@@ -12,6 +12,7 @@ const { viewport, hasTouch, isMobile } = devices['iPhone 13']
 
 /** 390 x 664. */
 export const PHONE = viewport
+export const LANDSCAPE = { width: PHONE.height, height: PHONE.width }
 
 /** The options of `test.use` for a phone with a touch screen. */
 export const TOUCH_PHONE = { viewport, hasTouch, isMobile }

@@ -1,5 +1,6 @@
 import { scenarioTerms } from './scenario-terms.ts'
 import { systemTerms } from './system-terms.ts'
+import { unmarkedTerms } from './unmarked-terms.ts'
 
 /** A glossary entry. */
 export interface GlossaryTerm {
@@ -13,6 +14,8 @@ export interface GlossaryTerm {
   readonly isLocal?: boolean
   /** Set for a widely known word, which is marked only if its sentence has no harder ones. */
   readonly isBasic?: boolean
+  /** Set for a word that is never marked, and is explained only by a tap. */
+  readonly isUnmarked?: boolean
 }
 
 /** All glossary entries, in alphabetical order. */
@@ -127,7 +130,7 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   },
   {
     term: 'flapping',
-    also: ['flaps', 'flap'],
+    also: ['flaps', 'flap', 'flapped'],
     text: 'Switching rapidly between states, often because each action removes the condition that triggered it.',
     labs: ['autoscaling', 'hysteresis', 'health-checks'],
   },
@@ -225,7 +228,7 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   },
   {
     term: 'probe',
-    also: ['probes'],
+    also: ['probes', 'probing'],
     text: 'A request that tests whether a service is healthy.',
     labs: ['circuit-breaker', 'health-checks'],
   },
@@ -287,8 +290,8 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   },
   {
     term: 'sliding window',
-    also: ['rolling window'],
-    text: 'A window that always covers the most recent N requests or N seconds.',
+    also: ['rolling window', 'sliding window log'],
+    text: 'A window that always covers the most recent N requests or N seconds. Its log holds the time of each request.',
     labs: ['rate-limiting', 'circuit-breaker'],
   },
   {
@@ -323,7 +326,7 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   },
   {
     term: 'timeout',
-    also: ['timeouts', 'time-out', 'time-outs'],
+    also: ['timeouts', 'time-out', 'time-outs', 'timed out'],
     text: 'The maximum time that a caller waits for a response. The server may still complete the work afterwards.',
     labs: ['cascading-timeouts', 'circuit-breaker'],
   },
@@ -364,4 +367,5 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   },
   ...scenarioTerms,
   ...systemTerms,
+  ...unmarkedTerms.map((entry) => ({ ...entry, isUnmarked: true })),
 ].sort((a, b) => a.term.localeCompare(b.term, 'en'))

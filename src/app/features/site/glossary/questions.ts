@@ -1,8 +1,8 @@
 import {
   distanceTo,
   findArrowTerm,
+  findButtonTerm,
   findCoveredTerm,
-  findFaultTerm,
   findMarkedTerm,
   findNearby,
   findPictureControl,
@@ -26,12 +26,12 @@ const HOVER_SLACK = 6
 function findTouched(event: PointerEvent, target: Element, lab: string, finder: TermFinder): Subject | undefined {
   const nearby = findNearby(event, FINGER_REACH, lab, finder)
   return (
-    findCoveredTerm(event, CLOSE_REACH, finder) ??
+    findCoveredTerm(event, CLOSE_REACH, lab, finder) ??
     findMarkedTerm(target) ??
     findPictureControl(target, nearby, finder) ??
     nearby ??
     findArrowTerm(event, FINGER_REACH, finder) ??
-    findFaultTerm(target, finder)
+    findButtonTerm(event, FINGER_REACH, finder)
   )
 }
 
@@ -42,14 +42,13 @@ export function listenForQuestions(
   onChange: (question?: Question) => void,
 ): () => void {
   const listening = new AbortController()
-  const explained = new Set<string>()
+  const usedButtons = new WeakSet<Element>()
   let open: Question | undefined
   let pressed: Subject | undefined
   let resting: ReturnType<typeof setTimeout> | undefined
   const show = (subject?: Subject, by: Question['by'] = 'press'): void => {
     clearTimeout(resting)
     if (!open && !subject) return
-    if (subject) explained.add(subject.term)
     open = subject && { ...subject, by }
     onChange(open)
   }
@@ -78,8 +77,8 @@ export function listenForQuestions(
     const touched = event.pointerType === 'touch' ? findTouched(event, target, lab, finder) : undefined
     const subject = findSetting(target) ?? touched ?? findMarkedTerm(target)
     const isRepeat = open?.by === 'press' && open.element === subject?.element && open.term === subject.term
-    // A fault button acts at once and is pressed often, so its term is explained only the first time.
-    const isKnown = subject?.element.matches('.fault-button') && explained.has(subject.term)
+    // A fault button is pressed often, so its term is explained only until it has been used.
+    const isKnown = subject?.action && usedButtons.has(subject.action)
     pressed = isRepeat || isKnown ? undefined : subject
     if (!subject && !target.closest('.term-note')) show()
   })
@@ -87,7 +86,10 @@ export function listenForQuestions(
     // A label would pass the click on to its control.
     if (findSetting(target)) event.preventDefault()
     // A browser may move a tap's click to a button beside the finger.
-    if (pressed && target.closest('.play-hint-frame, .press, [data-part]')) event.stopPropagation()
+    if (pressed && target.closest('.play-hint-frame, .press, [data-part], .fault-button, .switcher'))
+      event.stopPropagation()
+    const button = target.closest('.fault-button, .switcher')
+    if (button && !pressed) usedButtons.add(button)
     if (!target.closest('.term-note button')) show(pressed)
     pressed = undefined
   })

@@ -1,22 +1,22 @@
 import { useSession } from '../../../state/session/session.ts'
-import type { Definition } from '../../../ui/terms/store.ts'
-import { glossaryTerms } from './glossary-terms.ts'
+import { type GlossaryTerm, glossaryTerms } from './glossary-terms.ts'
 import { listSymbols } from './symbols.ts'
 import type { TermFinder } from './term-finder.ts'
 
 /** Something on the page that the user asks about, with its explanation. */
-export interface Subject extends Definition {
+export interface Subject extends Omit<GlossaryTerm, 'labs'> {
   readonly element: Element
   readonly box: DOMRect
   /** The control, if the subject is a setting's name. */
   readonly control?: Element
-  /** A button without a visible label, or an arrow, whose action the note offers. */
+  /** A button or an arrow whose action the note offers. */
   readonly action?: Element | undefined
   /** Defaults to the accessible name of `action`. */
   readonly actionLabel?: string
 }
 
 const PICTURES = '.overview-system, .without-picture'
+const TEXTS = `${PICTURES}, .caption-text, .hint-box, .walkthrough-text, .main-group > h3`
 
 /** Returns the button over a picture's object, unless it shows the name of its action. */
 function findUnlabelledButton(target: Element): HTMLElement | undefined {
@@ -57,7 +57,7 @@ function* listWords(root: Element, finder: TermFinder): Generator<Subject> {
   const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT)
   for (let node = walker.nextNode(); node; node = walker.nextNode()) {
     const element = node.parentElement!
-    if (element.closest('.unseen, button')) continue
+    if ((element.closest('.unseen, button') ?? root) !== root) continue
     for (const use of finder.findAll(node.textContent ?? '')) {
       const range = new Range()
       range.setStart(node, use.start)
@@ -67,37 +67,45 @@ function* listWords(root: Element, finder: TermFinder): Generator<Subject> {
   }
 }
 
-/**
- * Finds the nearest symbol or term, marked or not, within `reach` pixels of a pointer in a picture or a sentence. It
- * goes by position, because most parts of a picture take no pointer events.
- */
-export function findNearby(event: MouseEvent, reach: number, lab: string, finder: TermFinder): Subject | undefined {
-  const target = event.target as Element
-  const root = target.closest(`${PICTURES}, .caption-text, .hint-box, .walkthrough-text`)
-  const control = target.closest('a, button:not(.play-hint-frame), input, select, [role="slider"], [data-hint]')
-  if (!root || (control && !findUnlabelledButton(target))) return undefined
-  const symbols = listSymbols(lab).flatMap((symbol) =>
+const listDrawnSymbols = (root: Element, lab: string): readonly Subject[] =>
+  listSymbols(lab).flatMap((symbol) =>
     [...root.querySelectorAll(symbol.selector)].map((element) => ({
       ...symbol,
       element,
       box: element.getBoundingClientRect(),
     })),
   )
+
+/**
+ * Finds the nearest symbol or term, marked or not, within `reach` pixels of a pointer in a picture or a sentence. It
+ * goes by position, because most parts of a picture take no pointer events.
+ */
+export function findNearby(event: PointerEvent, reach: number, lab: string, finder: TermFinder): Subject | undefined {
+  const target = event.target as Element
+  const root = target.closest(TEXTS)
+  const control = target.closest('a, button:not(.play-hint-frame), input, select, [role="slider"], [data-hint]')
+  if (!root || (control && !findUnlabelledButton(target))) return undefined
+  const words = [...listWords(root, finder)].filter(({ isUnmarked }) => !isUnmarked || event.pointerType === 'touch')
   // A word wins over a symbol that contains it.
-  return findNearest([...listWords(root, finder), ...symbols], event, reach)
+  return findNearest([...words, ...listDrawnSymbols(root, lab)], event, reach)
 }
 
 /**
  * Finds the term right under a finger in Play, when the tap goes to something else: a browser moves it to a marked term
- * or a handle nearby, and an object's button covers the object's name.
+ * or a handle nearby, and an object's button covers the object's name and status.
  */
-export function findCoveredTerm(event: MouseEvent, reach: number, finder: TermFinder): Subject | undefined {
+export function findCoveredTerm(
+  event: MouseEvent,
+  reach: number,
+  lab: string,
+  finder: TermFinder,
+): Subject | undefined {
   const target = event.target as Element
   const cover = target.closest('[data-play] :is(.term, .press, [role="slider"])')
   const root = cover?.closest(`${PICTURES}, .explained`)
   const label = cover?.matches('.press') && cover.querySelector('span')?.getBoundingClientRect()
-  if (!root || findUnlabelledButton(target) || (label && distanceTo(label, event) <= reach)) return undefined
-  return findNearest([...listWords(root, finder)], event, reach)
+  if (!root || findUnlabelledButton(target) || (label && distanceTo(label, event) === 0)) return undefined
+  return findNearest([...listWords(root, finder), ...(label ? listDrawnSymbols(root, lab) : [])], event, reach)
 }
 
 /** Finds a term in the label of an arrow in Play. Its note offers Why, which the tap would otherwise open. */
@@ -107,14 +115,22 @@ export function findArrowTerm(event: MouseEvent, reach: number, finder: TermFind
   return word ? { ...word, action, actionLabel: 'Explain this transition' } : undefined
 }
 
-/** Finds a term on a fault button, unless it is widely known or a sentence on the page already marks it. */
-export function findFaultTerm(target: Element, finder: TermFinder): Subject | undefined {
-  const element = target.closest('.main-group .fault-button')
-  if (!element) return undefined
-  const use = finder
-    .findAll(element.textContent)
-    .find(({ isBasic, term }) => !isBasic && !document.querySelector(`.term[data-term="${term}"]`))
-  return use && { ...use, element, box: element.getBoundingClientRect() }
+/**
+ * Finds a term on a fault button or in the lab's title that no sentence or picture in view can explain. Its note offers
+ * the button's action. A widely known word never holds up a fault.
+ */
+export function findButtonTerm(event: MouseEvent, reach: number, finder: TermFinder): Subject | undefined {
+  const action = (event.target as Element).closest('[data-play] :is(.main-group .fault-button, .switcher)')
+  if (!action) return undefined
+  const isTitle = action.matches('.switcher')
+  const shown = [...document.querySelectorAll(TEXTS)]
+    .filter((root) => getComputedStyle(root).visibility === 'visible')
+    .flatMap((root) => [...listWords(root, finder)].map(({ term }) => term))
+  const words = [...listWords(action, finder)].filter(
+    ({ isBasic, isUnmarked, term }) => (isTitle || !(isBasic || isUnmarked)) && !shown.includes(term),
+  )
+  const word = findNearest(words, event, reach)
+  return word && { ...word, action, actionLabel: isTitle ? 'Switch lab' : action.textContent }
 }
 
 /** A finger cannot hover, so a tap asks about a picture's handle or unlabelled button, as it does about a word. */

@@ -3,6 +3,7 @@ import type { GlossaryTerm } from './glossary-terms.ts'
 /** A symbol in the pictures of some labs, and the selector of its elements. */
 type PictureSymbol = GlossaryTerm & { readonly selector: string }
 
+/** Where two overlap, the earlier one is explained. */
 const symbols: readonly PictureSymbol[] = [
   {
     term: 'Scissors',
@@ -46,11 +47,16 @@ const symbols: readonly PictureSymbol[] = [
     text: 'The lock. The ring around it shows the time left until it expires.',
     labs: ['distributed-lock'],
   },
-  { term: 'Envelope', selector: '.lucide-mail', text: 'A message that carries the rumor.', labs: ['gossip'] },
   {
     term: 'Dots in the breaker',
     selector: '.breaker-evidence',
     text: 'The results of recent calls, which decide when the breaker opens or closes.',
+    labs: ['circuit-breaker'],
+  },
+  {
+    term: 'Backend status',
+    selector: '[data-object="backend"] p',
+    text: 'The backend is up while it runs, and down when it has stopped. Each square is a worker, which is busy while it handles a call.',
     labs: ['circuit-breaker'],
   },
   {
@@ -92,9 +98,10 @@ const symbols: readonly PictureSymbol[] = [
   {
     term: 'n0, n1, …',
     selector: '.gossip-cluster .scene-node',
-    text: 'Each circle is a node: one machine in the cluster.',
+    text: 'Each circle is a node: one machine in the cluster. It has an envelope while it spreads the rumor.',
     labs: ['gossip'],
   },
+  { term: 'Envelope', selector: '.lucide-mail', text: 'A message that carries the rumor.', labs: ['gossip'] },
   {
     term: 'Node counts',
     selector: '.gossip-legend',

@@ -131,8 +131,8 @@ export const systemTerms = [
   },
   {
     term: 'hang',
-    also: ['hung'],
-    text: 'To stop responding while still running. A hung process usually needs a restart.',
+    also: ['hung', 'hanging'],
+    text: 'To stop responding while still running. A hung process, or program, usually needs a restart.',
     labs: ['health-checks'],
     isLocal: true,
   },
@@ -279,7 +279,7 @@ export const systemTerms = [
   },
   {
     term: 'rate limiter',
-    also: ['rate limit', 'limiter'],
+    also: ['rate limit', 'rate limiting', 'limiter'],
     text: 'A mechanism that allows a set number of calls per period, and rejects or delays the rest.',
     labs: ['rate-limiting', 'api-gateway'],
   },
@@ -344,8 +344,9 @@ export const systemTerms = [
   },
   {
     term: 'throttle',
+    also: ['throttled'],
     text: 'To send fewer requests on purpose while a service is struggling.',
-    labs: ['feedback-loops'],
+    labs: ['feedback-loops', 'backpressure'],
     isLocal: true,
   },
   {

@@ -33,6 +33,7 @@ export function createTermFinder(lab: string): TermFinder {
     const sentenceOf = ({ start }: TermUse): number => text.slice(0, start).split(/[.?!]\**\s/).length
     const chosen: TermUse[] = []
     for (const use of findAll(text).sort((a, b) => rank(a) - rank(b))) {
+      if (use.isUnmarked) continue
       const marks = chosen.filter((other) => sentenceOf(other) === sentenceOf(use)).length
       if (marks < MAX_MARKS_PER_SENTENCE && !chosen.some(({ term }) => term === use.term)) chosen.push(use)
     }

@@ -42,6 +42,11 @@ test('a unit is marked with its number, and part of a word is not marked', () =>
   expect(listMarked('health-checks', 'The clock blocks 6 pods.')).toEqual(['6 pods'])
 })
 
+test('an everyday word has a definition, but no mark', () => {
+  expect(createTermFinder('distributed-lock').findAll('idle')).toHaveLength(1)
+  expect(listMarked('distributed-lock', 'An idle client sends no request.')).toEqual(['client'])
+})
+
 test('no two entries have the same name', () => {
   expect(new Set(glossaryTerms.map(({ term }) => term)).size).toBe(glossaryTerms.length)
 })
