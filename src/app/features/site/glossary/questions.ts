@@ -4,6 +4,7 @@ import {
   findButtonTerm,
   findCoveredTerm,
   findMarkedTerm,
+  findMissedTerm,
   findNearby,
   findPictureControl,
   findSetting,
@@ -26,6 +27,7 @@ const HOVER_SLACK = 6
 function findTouched(event: PointerEvent, target: Element, lab: string, finder: TermFinder): Subject | undefined {
   const nearby = findNearby(event, FINGER_REACH, lab, finder)
   return (
+    findMissedTerm(event, finder) ??
     findCoveredTerm(event, CLOSE_REACH, lab, finder) ??
     findMarkedTerm(target) ??
     findPictureControl(target, nearby, finder) ??
@@ -83,11 +85,10 @@ export function listenForQuestions(
     if (!subject && !target.closest('.term-note')) show()
   })
   listen('click', (event, target) => {
-    // A label would pass the click on to its control.
-    if (findSetting(target)) event.preventDefault()
+    // A label would pass the click on to its control, and a link beside the finger would open.
+    if (findSetting(target) || (pressed && target.closest('a'))) event.preventDefault()
     // A browser may move a tap's click to a button beside the finger.
-    if (pressed && target.closest('.play-hint-frame, .press, [data-part], .fault-button, .switcher'))
-      event.stopPropagation()
+    if (pressed && target.closest('button, [data-part]')) event.stopPropagation()
     const button = target.closest('.fault-button, .switcher')
     if (button && !pressed) usedButtons.add(button)
     if (!target.closest('.term-note button')) show(pressed)

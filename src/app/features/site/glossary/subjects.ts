@@ -108,6 +108,12 @@ export function findCoveredTerm(
   return findNearest([...listWords(root, finder), ...(label ? listDrawnSymbols(root, lab) : [])], event, reach)
 }
 
+/** Finds the term under a finger whose tap the browser has moved to a link or button beside the sentence. */
+export function findMissedTerm(event: MouseEvent, finder: TermFinder): Subject | undefined {
+  const sentence = document.elementFromPoint(event.clientX, event.clientY)?.closest('[data-play] .explained')
+  return sentence ? findNearest([...listWords(sentence, finder)], event, 0) : undefined
+}
+
 /** Finds a term in the label of an arrow in Play. Its note offers Why, which the tap would otherwise open. */
 export function findArrowTerm(event: MouseEvent, reach: number, finder: TermFinder): Subject | undefined {
   const action = (event.target as Element).closest('[data-play] .overview-diagram .d-label')
@@ -124,8 +130,12 @@ export function findButtonTerm(event: MouseEvent, reach: number, finder: TermFin
   if (!action) return undefined
   const isTitle = action.matches('.switcher')
   const shown = [...document.querySelectorAll(TEXTS)]
-    .filter((root) => getComputedStyle(root).visibility === 'visible')
-    .flatMap((root) => [...listWords(root, finder)].map(({ term }) => term))
+    .flatMap((root) =>
+      [...listWords(root, finder)].filter(({ box }) =>
+        root.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)),
+      ),
+    )
+    .map(({ term }) => term)
   const words = [...listWords(action, finder)].filter(
     ({ isBasic, isUnmarked, term }) => (isTitle || !(isBasic || isUnmarked)) && !shown.includes(term),
   )
