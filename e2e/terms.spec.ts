@@ -35,9 +35,11 @@ test('a lesson’s goal is not judged before an attempt', async ({ page }) => {
   await page.goto(`./#/circuit-breaker?lesson=${lesson.steps.findIndex(({ key }) => key === 'tipping-point') + 1}`)
   await button(page, 'Skip to it').click()
   await expect(page.locator('.turn-verdict-title')).toContainText('Starting point')
-  await page.setViewportSize(LANDSCAPE)
-  await page.locator('.stacked').waitFor()
-  expect(await findCutParts(page, ['.switcher-name'])).toEqual([])
+  for (const size of [LANDSCAPE, { ...PHONE, width: 360 }]) {
+    await page.setViewportSize(size)
+    await page.locator('.stacked').waitFor()
+    await expect.poll(() => findCutParts(page, ['.switcher-name'])).toEqual([])
+  }
 })
 
 test.describe('on a phone', () => {
@@ -90,7 +92,7 @@ test.describe('on a phone', () => {
     await expectNote(page.locator('.main-group .switch-row label'), 'Check quorum')
     await expect(page.locator('.control[data-changed]')).toHaveCount(0)
 
-    await openAt(page, '/health-checks/play?acts=100:dbDown', 500)
+    await openAt(page, '/health-checks/play?acts=2000:api=down', 20_000)
     await expect(page.locator('.play-hint .headline')).toContainText('find broken servers')
     await expect(page.locator('.play-hint .button')).toHaveText('Restore')
     expect(await findCutParts(page, ['.play-hint', '#play-hint-text'])).toEqual([])

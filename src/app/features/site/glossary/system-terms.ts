@@ -148,6 +148,7 @@ export const systemTerms = [
   },
   {
     term: 'holder',
+    also: ['holding'],
     text: 'The client that has the lock. A holder that stalls can lose the lock without noticing.',
     labs: ['distributed-lock'],
     isLocal: true,
@@ -221,6 +222,7 @@ export const systemTerms = [
   },
   {
     term: 'open',
+    also: ['opened'],
     text: 'The state in which a breaker rejects calls at once, without sending them to the failing service.',
     labs: ['circuit-breaker', 'api-gateway'],
     isLocal: true,

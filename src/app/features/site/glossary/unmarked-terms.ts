@@ -130,6 +130,7 @@ export const unmarkedTerms = [
   },
   {
     term: 'refill',
+    also: ['refilled'],
     text: 'To add tokens to the bucket. At 4/s, four are added each second until it is full.',
     labs: ['rate-limiting'],
     isLocal: true,
@@ -209,5 +210,24 @@ export const unmarkedTerms = [
     text: 'A request that changes stored data.',
     labs: ['distributed-lock', 'split-brain'],
     isLocal: true,
+  },
+  {
+    term: 'kill',
+    also: ['killed'],
+    text: 'To force a running program to stop.',
+    labs: ['health-checks'],
+    isLocal: true,
+  },
+  {
+    term: 'pod name',
+    also: ['auth', 'orders', 'search'].flatMap((service) => [`${service}-1`, `${service}-2`]),
+    text: 'A pod is named after its service: orders-1 is the first copy of Orders.',
+    labs: ['health-checks'],
+    isLocal: true,
+  },
+  {
+    term: 'response',
+    text: 'What a service sends back for a request: a result or an error.',
+    labs: ['circuit-breaker'],
   },
 ] as const
