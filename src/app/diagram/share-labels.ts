@@ -8,6 +8,7 @@ import { findToneClass } from './tone-mark.ts'
 const SIZE = { width: 48, height: 20 }
 /** Distance between the points at which an arrow counts as an obstacle, in drawing units. */
 const LINE_STEP = 16
+const LINE_RADIUS = 3
 
 /** Never rounds a rare outcome to nothing, or the usual one to everything. */
 export function formatShare(share: number): string {
@@ -17,6 +18,7 @@ export function formatShare(share: number): string {
 
 function listObstacles({ svg, lines }: DiagramGraphics): readonly DOMRect[] {
   const boxes = [...svg.querySelectorAll('.d-shape, .d-patch, .d-head, .d-badge, .d-group-name')]
+  const radius = LINE_RADIUS * svg.getScreenCTM()!.a
   const points = lines.flatMap(({ line }) => {
     const matrix = line.getScreenCTM() ?? undefined
     return Array.from({ length: line.getTotalLength() / LINE_STEP + 1 }, (_, step) =>
@@ -25,7 +27,7 @@ function listObstacles({ svg, lines }: DiagramGraphics): readonly DOMRect[] {
   })
   return [
     ...boxes.map((box) => box.getBoundingClientRect()),
-    ...points.map(({ x, y }) => new DOMRect(x - 3, y - 3, 6, 6)),
+    ...points.map(({ x, y }) => new DOMRect(x - radius, y - radius, 2 * radius, 2 * radius)),
   ]
 }
 
@@ -37,15 +39,17 @@ function place(label: SVGElement, group: SVGGElement, obstacles: readonly DOMRec
   const others = [...group.ownerSVGElement!.querySelectorAll('.d-shape')]
     .filter((shape) => !group.contains(shape))
     .map((shape) => shape.getBoundingClientRect())
-  const width = SIZE.width * matrix.a
-  const height = SIZE.height * matrix.a
+  // Gaps and costs are in drawing units, because a drawing can be mounted at any scale while the window is resized.
+  const unit = matrix.a
+  const width = SIZE.width * unit
+  const height = SIZE.height * unit
   const across = [(left + right - width) / 2, right - width, left, right - width / 2, left - width / 2]
-  const beside = [right + 4, left - width - 4]
+  const beside = [right + 4 * unit, left - width - 4 * unit]
   const down = [0, 0.25, 0.5, 0.75, 1].flatMap((out) => [top - out * height, bottom - (1 - out) * height])
   const candidates = [
-    ...across.map((x) => [x, bottom + 1]),
+    ...across.map((x) => [x, bottom + unit]),
     ...beside.map((x) => [x, (top + bottom - height) / 2]),
-    ...across.map((x) => [x, top - height - 1]),
+    ...across.map((x) => [x, top - height - unit]),
     ...beside.flatMap((x) => down.map((y) => [x, y])),
   ].map(([x, y]) => {
     const box = new DOMRect(x, y, width, height)
@@ -54,7 +58,7 @@ function place(label: SVGElement, group: SVGGElement, obstacles: readonly DOMRec
     // A label that touches another node could be read as that node's.
     const around = new DOMRect(box.x - height / 2, box.y - height / 2, width + height, 2 * height)
     const neighbours = others.filter((each) => overlapArea(around, each) > 0).length
-    return { box, cost: Math.round(4 * clipped + covered) + neighbours }
+    return { box, cost: Math.round((4 * clipped + covered) / unit ** 2) + neighbours }
   })
   const { box } = candidates.reduce((best, each) => (each.cost < best.cost ? each : best))
   const { x, y } = new DOMPoint(box.x + width / 2, box.y + height / 2).matrixTransform(matrix.inverse())
