@@ -5,7 +5,7 @@ import { ToneShape } from '../../../view/ToneShape.tsx'
 import { Total } from '../../../view/Total.tsx'
 import { createTimeScale } from '../../../view/time-scale.ts'
 import { useSize, useWidth } from '../../../view/use-width.ts'
-import { selectableLimiters } from '../model/lanes.ts'
+import { lanes, selectableLimiters } from '../model/lanes.ts'
 import { limitParams, listComparedLimiters, visibilityParamName } from '../params/limits.ts'
 import type { LimiterRow, SideBySideData } from './data.ts'
 import { formatFill } from './level.ts'
@@ -51,7 +51,7 @@ export default function SideBySide({ compact = false, data, params, onSet }: Lab
             className="limiter"
             aria-label={row.name}
             data-over={row.peak > row.bound}
-            data-object={row.name.toLowerCase().replaceAll(' ', '-')}
+            data-object={lanes[row.lane]!.key.replace(/[A-Z]/g, '-$&').toLowerCase()}
           >
             <Figures row={row} compact={compact} />
             <div className="limiter-plot">
