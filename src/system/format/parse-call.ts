@@ -47,6 +47,14 @@ function callEntries(reader: SpecReader, calls: Entry): readonly Entry[] {
   if (!reader.isList(calls)) return reader.entries(calls)
   const found = new Map<string, Entry>()
   for (const item of reader.items(calls)) {
+    if (reader.isMapping(item)) {
+      reader.report(
+        item,
+        `A list under ${quote(calls.key)} holds only names, as in “${calls.key}: [db]”. ` +
+          `To give settings, write a mapping: “${calls.key}: { db: { timeout: 1s } }”.`,
+      )
+      continue
+    }
     const key = reader.text({ ...item, key: `${calls.key} item` })
     if (key === undefined) continue
     if (found.has(key)) reader.report(item, `Duplicate call to ${quote(key)}. Remove one of the two.`)

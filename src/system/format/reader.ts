@@ -128,6 +128,8 @@ export class SpecReader {
 
   isList = ({ node }: Entry): boolean => isSeq(node)
 
+  isMapping = ({ node }: Entry): boolean => isMap(node)
+
   isNumber = ({ node }: Entry): boolean => isScalar(node) && typeof node.value === 'number'
 
   /** Returns the items of a list. An empty value is an empty list. */

@@ -91,6 +91,7 @@ describe('invalid input', () => {
     ['an unknown callee', withService('{ calls: [bb] }'), 3, 'Unknown service “bb”. Did you mean “b”?'],
     ['an unknown entry', 'services: { a: {} }\ntraffic: { to: web, rate: 1 }', 2, 'Unknown service “web”'],
     ['a duplicate service', withService('{}', '  a: {}'), 5, 'Duplicate key “a”'],
+    ['settings in a list of calls', withService('{ calls: [{ to: b }] }'), 3, 'write a mapping: “calls: { db: {'],
     ['a duplicate call', withService('{ calls: [b, b] }'), 3, 'Duplicate call to “b”'],
     ['a cycle', withService('{ calls: [c] }', '  c:\n    calls:\n      a: {}'), 7, 'cycle: a → c → a'],
     ['a call to itself', withService('{ calls: [a] }'), 3, 'cycle: a → a'],
