@@ -137,6 +137,16 @@ describe('Spring Boot files', () => {
     expect((await readFolder('circuit-breaker', files)).params.openWait).toBe(7000)
   })
 
+  test.each([
+    ['config/application.yml', 'src/main/resources/application-prod.yml'],
+    ['application-prod.yml', 'config/application.yml'],
+    ['src/main/resources/application-prod.yml', 'src/main/resources/config/application.yml'],
+  ])('with an active profile, %s overrides %s', async (winner, loser) => {
+    const packaged = { 'src/main/resources/application.yml': `spring.profiles.active: prod\n${base('2s')}` }
+    const files = { ...packaged, [winner]: base('7s'), [loser]: base('1s') }
+    expect((await readFolder('circuit-breaker', files)).params.openWait).toBe(7000)
+  })
+
   test('a profile that the base does not activate applies only if it is chosen, or has the only breaker', async () => {
     const active = 'spring.profiles.active: prod\n'
     const files = { 'application.yml': active + base('7s'), 'application-test.yml': base('1s') }

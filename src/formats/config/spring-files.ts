@@ -1,7 +1,7 @@
 import { formatList } from '../../base/word-list.ts'
 import { type Fields, isFields } from '../syntax/fields.ts'
 import { findByEnding, findRelative, folderOf } from '../syntax/paths.ts'
-import { baseNameOf, hasSpringName, type ProjectFile, springProfileOf } from '../syntax/project.ts'
+import { baseNameOf, hasSpringName, isPackaged, type ProjectFile, springProfileOf, stemOf } from '../syntax/project.ts'
 import { appliesUnder, listActiveProfiles, listImports, profileOf, readApplicationName } from './spring.ts'
 
 // The order in which Spring Boot loads the files of one application.
@@ -79,6 +79,17 @@ function loadFiles(roots: readonly SpringFile[], files: readonly SpringFile[], a
   return { applied: [...loaded], documents }
 }
 
+/** A profile's file overrides the base files, except that external base files override a packaged profile. */
+function insertProfiles(bases: readonly SpringFile[], profiled: readonly SpringFile[]): readonly SpringFile[] {
+  const firstExternal = bases.findLastIndex((file) => isPackaged(file) || stemOf(file) === 'bootstrap') + 1
+  return [
+    ...bases.slice(0, firstExternal),
+    ...profiled.filter(isPackaged),
+    ...bases.slice(firstExternal),
+    ...profiled.filter((file) => !isPackaged(file)),
+  ]
+}
+
 /** Makes the documents of a profile's file depend on that profile. */
 const toConditional = ({ documents }: SpringFile, profile: string | undefined): readonly unknown[] =>
   documents
@@ -102,7 +113,7 @@ export function layerSpringFiles(files: readonly SpringFile[]): {
   const isChosen = bases.length === 0 || (given.length === 1 && !activated.includes(given[0]!))
   const active = isChosen ? given : activated
   const profiled = active.flatMap((name) => files.filter((file) => springProfileOf(file, own) === name))
-  const { applied, documents } = loadFiles([...bases, ...profiled], files, active)
+  const { applied, documents } = loadFiles(insertProfiles(bases, profiled), files, active)
   const inactive = files.filter((file) => !applied.includes(file))
   // Entries keep the order of their first mention. This copy, which changes no value, makes one of the last file the default.
   const leading = structuredClone(applied.at(-1)?.documents ?? [])

@@ -25,6 +25,9 @@ export const stemOf = (file: ProjectFile): string => baseNameOf(file).replace(/\
 /** Whether a file has a name that Spring Boot looks for, with or without a profile. */
 export const hasSpringName = (file: ProjectFile): boolean => SPRING_FILE.test(baseNameOf(file))
 
+/** Whether a file is built into its application's jar, and so is on the classpath. */
+export const isPackaged = (file: ProjectFile): boolean => /\bsrc\/main\/resources\b/.test(folderOf(file))
+
 /** The profile of a file such as `application-prod.yml`, or of `orders-prod.yml` if `orders.yml` is among the others. */
 export function springProfileOf(file: ProjectFile, others: readonly ProjectFile[] = []): string | undefined {
   const stem = stemOf(file)
@@ -101,7 +104,7 @@ function sortSpringFiles(files: readonly ProjectFile[]): readonly ProjectFile[] 
   const tests: readonly ((file: ProjectFile) => boolean)[] = [
     (file) => !isBase(file),
     (file) => stemOf(file) !== 'bootstrap',
-    (file) => hasLocations && !/\bsrc\/main\/resources\b/.test(folderOf(file)),
+    (file) => hasLocations && !isPackaged(file),
     (file) => hasLocations && /(?:^|\/)config$/.test(folderOf(file)),
     (file) => isBase(file) && file.name.endsWith('.properties'),
   ]
