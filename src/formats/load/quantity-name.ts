@@ -72,7 +72,9 @@ const REQUESTS = new RegExp(
 )
 /** Gauges of concurrency, which count requests at an instant rather than over an interval. */
 const CONCURRENT = /\b(in ?flight|in ?progress|concurren\w+|active|outstanding|pending|queued|waiting|current)\b/i
-const FAILED = /fail|error|fehler|erreur/i
+/** Nouns that make a name such as `error-pages` or `failure-detector` that of a service. */
+const COMPONENT = any('pages?', 'service', 'svc', 'server', 'handler', 'tracker', 'reporter', 'collector', 'detector')
+const FAILED = new RegExp(`(fail(?!over)|error|fehler|erreur)(?!(ure)?-${COMPONENT}\\b)`, 'i')
 const OTHER = new RegExp(
   any(
     'latenc',
