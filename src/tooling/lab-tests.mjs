@@ -3,7 +3,7 @@ import { posix } from 'node:path'
 import { listTestFiles } from './tiers.mjs'
 
 const RELATIVE_IMPORT = /(?:from |import\()'(\.[^']+)'/g
-const CATALOGS = ['src/labs/catalog.ts', 'src/labs/task-catalog.ts']
+const CATALOGS = ['src/labs/catalog.ts', 'src/labs/task-catalog.ts', 'src/api/answers/course.ts']
 
 /**
  * Lists what a test file imports, directly or through other modules in `tests/`.
@@ -21,14 +21,17 @@ function listImports(file) {
 }
 
 /**
- * Lists the test files that can have a case for a lab, besides those of any one lab: they load the catalog, or the lab itself.
+ * Lists the test files that can have a case for a lab, besides those of any one lab: they load a catalog or the lab itself,
+ * or they name the lab, as in a command or a route.
  *
  * @param {string} lab its ID
  * @returns {readonly string[]}
  */
 export function listSharedTestFiles(lab) {
   const loadsLab = (/** @type {string} */ path) => CATALOGS.includes(path) || path.startsWith(`src/labs/${lab}/`)
+  const hasCase = (/** @type {string} */ file) =>
+    listImports(file).some(loadsLab) || readFileSync(file, 'utf8').includes(lab)
   return listTestFiles().filter(
-    (file) => !file.includes(lab) && !/^tests\/(labs\/[^/]+|system)\//.test(file) && listImports(file).some(loadsLab),
+    (file) => !file.includes(lab) && !/^tests\/(labs\/[^/]+|system)\//.test(file) && hasCase(file),
   )
 }

@@ -3,8 +3,9 @@ import { exactEstimate } from '../../src/contract/theory.ts'
 import { checkTheoryRow, hasPassCriterion, measureTheoryRow } from '../../src/experiment/theory-check.ts'
 import { loadLabsWithTools } from '../labs/with-tools.ts'
 
+const labs = await loadLabsWithTools()
 // Results that several labs share are measured once.
-const byLab = await Promise.all((await loadLabsWithTools()).map(async (lab) => lab.loadTheory?.() ?? []))
+const byLab = await Promise.all(labs.map(async (lab) => (await lab.loadTheory?.()) ?? []))
 const theories = [...new Set(byLab.flat())]
 
 test('the theory checks of a lab have unique keys', () => {
@@ -20,7 +21,12 @@ function measure(theory: Theory, row: Theory['rows'][number]): ReturnType<typeof
   return points.get(key)!
 }
 
-describe.each(theories.filter(({ rows }) => rows.some(hasPassCriterion)))('$key', (theory) => {
+/** `npm test -- <lab>` selects tests by the lab's ID in their title. */
+const titleOf = (theory: Theory): string =>
+  `${labs.flatMap(({ id }, index) => (byLab[index]!.includes(theory) ? id : [])).join(', ')}: ${theory.key}`
+const checked = theories.filter(({ rows }) => rows.some(hasPassCriterion))
+
+describe.each(checked.map((theory) => [titleOf(theory), theory] as const))('%s', (_, theory) => {
   const rows = theory.rows.filter(hasPassCriterion)
 
   test.each(rows)('the simulation meets the criterion at $at', (row) => {
