@@ -155,3 +155,10 @@ test.describe('on a phone', () => {
     await expect(page.locator('.diagram-window')).toHaveAttribute('data-zoomed')
   })
 })
+
+test('circuit-breaker: the count of a stampede’s extra probes stays inside its node', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/thread-safety?acts=3000:kill&picture=threads', 30_000)
+  const note = page.locator('[data-state="stampede"]:visible > .d-note')
+  await expect(note).toHaveText(/\d\d.*probes/)
+  await expect(note).not.toHaveClass(/d-badge/)
+})

@@ -74,6 +74,13 @@ test.each([
   ],
   ['and cannot pass each other from there', '2000:burst(calls=9);2000:burst', 3000, 3000, 'passes'],
   ['an edit that reads back with another end is rejected', '1000:kill;2000:E=1;4000:heal', 1000, 6000, 'disturbs'],
+  [
+    'a neighbour that is too short for its steps keeps its extreme',
+    '1000:R=9;5000:R=3;10000:R=1',
+    1000,
+    11_000,
+    '1000:R=9;11000:R=1',
+  ],
   ['a mark moves', '1000:burst', 2000, 2000, '2000:burst'],
   ['an episode cannot pass its like', '1000:burst;2000:burst', 3000, 3000, 'passes'],
   ['nor reach into it', '1000:kill;2000:heal;6000:kill;8000:heal', 1000, 7000, 'disturbs'],
@@ -101,6 +108,7 @@ test.each([
 
 test.each([
   [DRAG, 0, ''],
+  ['1000:R=9;2000:R=1;3000:R=9', 1, 'disturbs'],
   ['1000:E=1;2000:kill;3000:heal', 1, '1000:E=1;3000:heal'],
   ['1000:arrivalRate=90;6000:arrivalRate=1', 1, '1000:arrivalRate=90;6000:arrivalRate=4'],
 ])('%s without episode %i is “%s”', (acts, index, left) => {
@@ -120,6 +128,11 @@ test.each([
   [`${OVERSHOOT};15000:R=4`, 0, 3000, 15_000, 'passes'],
 ])('a shared boundary moves for both: in %s, episode %i from %i to %s', (acts, index, start, end, expected) => {
   expect(show(apply(breaker, play(breaker, errors(acts)), index, { start, end }))).toBe(errors(expected))
+})
+
+test('an episode that is moved onto its like does not merge with it', () => {
+  const result = apply(breaker, play(breaker, '6000:kill;7000:heal;7000:kill'), 1, { start: 6000, end: 7000 })
+  expect(listEpisodes(breaker, play(breaker, show(result)))).toHaveLength(2)
 })
 
 test('new arguments give a timed fault its length', () => {

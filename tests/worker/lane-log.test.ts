@@ -26,6 +26,24 @@ test('a dead member keeps its lane beside nine that change', () => {
   expect(lastNameOf([...Array(9).fill('ibib'), 'dddd'])).toBe('Pod 10')
 })
 
+test('a member that was dead keeps its lane after it has recovered', () => {
+  expect(lastNameOf([...Array(9).fill('ibib'), 'idii'])).toBe('Pod 10')
+})
+
+test('at most eight members get a lane', () => {
+  expect(record(Array(9).fill('i'))).toHaveLength(8)
+})
+
+test.each([
+  [12_000, 0],
+  [12_001, 3002],
+])('after %i changes, one per millisecond, the log starts at %i ms', (changes, keptFrom) => {
+  const track = { looks: {}, count: () => 1, name: String, state: (_world, _member, _params, now) => 'ib'[now % 2] }
+  const log = new LaneLog(track as never, { number: 0 } as never)
+  for (let time = 1; time <= changes; time += 1) log.record(time)
+  expect(log.read({ from: 0, to: changes, points: 1 }, changes).keptFrom).toBe(keptFrom)
+})
+
 test('of members with equally important states, one that changed keeps its lane', () => {
   expect(lastNameOf([...Array(9).fill('bbbb'), 'ibbb'])).toBe('Pod 10')
 })
@@ -36,6 +54,10 @@ test('a lane begins with the state that applied before the window, and ends at t
 
 test('periods that are too short to draw are joined, and no state is lost', () => {
   expect(record(['ibidi'], { points: 1 })[0]!.periods.map(({ state }) => state)).toEqual(['i', 'b', 'd'])
+})
+
+test('periods that are long enough to draw stay apart', () => {
+  expect(record(['ibi'])[0]!.periods.map(({ state }) => state)).toEqual(['i', 'b', 'i'])
 })
 
 test('an event at time 0 is marked', () => {

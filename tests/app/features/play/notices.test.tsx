@@ -1,0 +1,44 @@
+// @vitest-environment happy-dom
+import type { ReactNode } from 'react'
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import { expect, test, vi } from 'vitest'
+import { follow, page } from '../../state/page.ts'
+
+history.pushState(null, '', '#/about')
+const app = await page((call) => void setImmediate(() => call(0)))
+const { SpeedSelect } = await import('../../../../src/app/features/play/playback/Transport.tsx')
+const { TabNotice } = await import('../../../../src/app/features/play/stage/TabNotice.tsx')
+const { useSession } = await import('../../../../src/app/state/session/session.ts')
+const { listViewTabs } = await import('../../../../src/contract/display/layout.ts')
+
+function textOf(node: ReactNode, selector: string): string | undefined {
+  const container = document.createElement('div')
+  const root = createRoot(container)
+  flushSync(() => root.render(node))
+  const text = container.querySelector(selector)?.textContent
+  root.unmount()
+  return text
+}
+
+test.each([
+  ['a changed Play', 'play?acts=3000:burst&', 'Open example'],
+  ['another example', 'multi-user?', 'Open example'],
+  ['a guided scenario that shows its subject', 'boundary?', undefined],
+  ['its own example', 'side-by-side?', undefined],
+])('rate-limiting: beside %s (%s), a tab’s button is %s', async (_, link, label) => {
+  const { opened } = app.state()
+  follow(`#/rate-limiting/${link}at=5000`)
+  await vi.waitUntil(() => app.state().opened !== opened && !app.getPendingOpenCommand(), { timeout: 50_000 })
+  const lab = app.state().lab!
+  const tab = listViewTabs(lab).find(({ key }) => key === 'side')!
+  expect(textOf(<TabNotice lab={lab} tab={tab} offersExample />, 'button')).toBe(label)
+})
+
+test.each([
+  [10, 'only 3.7×'],
+  [1, undefined],
+])('with %d× selected, a measured speed of 3.72× is reported as %s', (speed, text) => {
+  useSession.setState({ speed, actualSpeed: 3.72 })
+  expect(textOf(<SpeedSelect />, '.pace')).toBe(text)
+})
