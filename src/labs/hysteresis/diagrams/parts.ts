@@ -40,6 +40,7 @@ const resetDescription = 'The reading is no longer past the threshold, so the co
 /** State machine of the user-configured switch. */
 const own = defineMachine({
   title: 'Your switch',
+  rows: { folded: ['off rising', 'falling on'] },
   initial: 'off',
   states: {
     off: { label: 'Pool off', description: 'The spare pool is stopped.', tone: 'idle' },
