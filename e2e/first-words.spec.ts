@@ -39,7 +39,8 @@ function listWords(): Word[] {
       range.setEnd(node, index + word.length)
       const box = range.getClientRects()[0]
       if (!box?.width) continue
-      const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
+      const x = box.x + box.width / 2
+      const y = box.y + box.height / 2
       if (document.elementFromPoint(x, y)?.closest('.workbench-footer') === element.closest('.workbench-footer'))
         words.push({ word: word.toLowerCase(), text, index, x, y, isOnButton: element.closest('button') !== null })
     }

@@ -86,7 +86,8 @@ export const findCoveredNames = (page: Page): Promise<string[]> =>
     return names.flatMap((name) => {
       const { left, right, y, height } = name.getBoundingClientRect()
       // The letters are lower than their line.
-      const [top, bottom] = [y + height / 2 - 5, y + height / 2 + 5]
+      const top = y + height / 2 - 5
+      const bottom = top + 10
       const isCovered = badges.some((b) => Math.min(right - b.left, b.right - left, bottom - b.top, b.bottom - top) > 0)
       return isCovered ? name.textContent : []
     })

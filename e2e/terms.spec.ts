@@ -92,7 +92,7 @@ test.describe('on a phone', () => {
     await expectNote(page.locator('.main-group .switch-row label'), 'Check quorum')
     await expect(page.locator('.control[data-changed]')).toHaveCount(0)
 
-    await openAt(page, '/health-checks/play?acts=1000:api=down,2000:hang', 4000)
+    await openAt(page, '/health-checks/play?acts=1000:api=down;2000:hang', 4000)
     await expect(page.locator('.play-hint .headline')).toContainText('find broken servers')
     await expect(page.locator('.play-hint .button')).toHaveText('Restore')
     expect(await findCutParts(page, ['.play-hint', '#play-hint-text'])).toEqual([])

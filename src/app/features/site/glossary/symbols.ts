@@ -56,7 +56,9 @@ const symbols: readonly PictureSymbol[] = [
   {
     term: 'Backend status',
     selector: '[data-object="backend"] p',
-    text: 'The backend is up while it runs, and down when it has stopped. Each square is a worker, which is busy while it handles a call.',
+    text:
+      'The backend is up while it runs, and down when it has stopped. ' +
+      'Each square is a worker, which is busy while it handles a call.',
     labs: ['circuit-breaker'],
   },
   {
