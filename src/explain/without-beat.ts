@@ -115,17 +115,19 @@ export function* findWithoutBeat(
   const isFirst = scenario.acts.every(({ at }) => at >= from)
   const sumUp = (readings: readonly Reading[]): RunOutcome =>
     isFirst ? readings.at(-1)!.outcome : omitEarlier(lab.play!.without, readings)
-  const periods = isFirst ? ['Overall', 'So far'] : ['This time', 'This time so far']
+  const periods = isFirst ? ['Overall', 'Overall so far'] : ['This time', 'This time so far']
   const summarize = (period: string, isBrief: boolean) =>
     summarizeWithout(lab, sumUp(own), sumUp(other), period, isBrief)
   const period = periods[isOver ? 0 : 1]!
   const account =
     [summarize(period, false), summarize(period, true)].find(({ text }) => fitsBeat(text)) ??
-    summarize(isFirst ? period : 'This time', true)
+    summarize(isFirst ? (isOver ? period : 'So far') : 'This time', true)
   // Drop a hint such as “Hang a process” if the user did that during the incident.
   const hint = own.slice(WINDOW).every(({ outcome }) => outcome.hint) ? sumUp(own).hint : ''
   const [lead] = account.figures
-  const time = times[lead === undefined ? PARTS : findPlainest(lead, own, other)]!
+  // A momentary figure is quoted from the end, so only the pictures of that instant agree with it.
+  const isAtEnd = lead === undefined || figuresOf(lab.play!.without)[lead]?.isMomentary
+  const time = times[isAtEnd ? PARTS : findPlainest(lead, own, other)]!
   const gain = findChartedGain(lab, account, sumUp(own), sumUp(other))
   // A mechanism that does not help against this fault may help against another, which the lab's hint names.
   const lacksGain = account.kind === 'same' || (account.kind === 'costs' && lead !== gain)

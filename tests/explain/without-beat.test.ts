@@ -42,7 +42,16 @@ test('the beat stands in the outage, and also tells the price that is paid after
 })
 
 test('an unfinished incident is told as unfinished', () => {
-  expect(compareBreaker([{ at: 5000, do: 'kill' }], 4000, 12_000, false).text).toMatch(/^So far, with the breaker/)
+  expect(compareBreaker([{ at: 5000, do: 'kill' }], 4000, 12_000, false).text).toMatch(
+    /^Overall so far, with the breaker/,
+  )
+})
+
+test('a beat that quotes a momentary figure stands at that moment', () => {
+  const limiter = labs.find(({ id }) => id === 'rate-limiting')!
+  const scenario = { ...presetScenario(limiter, 'play'), acts: [{ at: 5000, set: { background: 20 } }] }
+  const beat = compare(limiter, { scenario, from: 4000, to: 15_000, isOver: false })
+  expect(beat).toMatchObject({ gain: 'recent', position: { time: 15_000 } })
 })
 
 test('a second incident leaves out the totals of the first', () => {
