@@ -6,6 +6,8 @@ import { type Caption, severityOf } from '../contract/caption.ts'
 const MAX_DELAY: Millis = 900
 /** A condition is left out unless it lasts this long. */
 const MIN_DURATION: Millis = 400
+/** The longest that an outdated caption stays. It is enough for 90 characters, but the builder's can have twice as many. */
+const MAX_OUTDATED: Millis = 4500
 
 /** A caption, and the virtual time at which the run had it. */
 export interface DatedCaption {
@@ -83,7 +85,7 @@ export class CaptionPacer {
     const unread = readingTime(caption.unqualified ?? caption.text) - this.#shownFor
     if (severityOf(caption) === 0 && severityOf(live.caption) > 0) return live
     if (this.#urgent && (unread <= 0 || unread > MAX_DELAY)) return this.#urgent
-    if (looksAlike(live, this.#shown)) return live
+    if (looksAlike(live, this.#shown) || this.#outdatedFor > MAX_OUTDATED) return live
     const hasLasted = Math.max(this.#liveFor, elapsed) >= MIN_DURATION
     // If no condition lasts, the latest is better than an old one.
     return unread <= 0 && (hasLasted || Math.min(-unread, this.#outdatedFor) >= MAX_DELAY) ? live : undefined

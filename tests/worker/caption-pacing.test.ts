@@ -122,3 +122,12 @@ test.each([
   })
   expect(shown.join('')).toBe(expected)
 })
+
+test('a long caption leaves once it has been outdated for 4.5 s', () => {
+  const pacer = new CaptionPacer({ time: 0, caption: { tone: 'failed', text: 'a'.repeat(180) } })
+  const times = [4000, 5000].map((time, index) => {
+    pacer.play({ time, caption: { tone: 'failed', text: 'b' } }, index === 0 ? 4000 : 1000)
+    return pacer.shown.time
+  })
+  expect(times).toEqual([0, 5000])
+})
