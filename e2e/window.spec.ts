@@ -195,3 +195,15 @@ test('the exercises’ tables and time axes line up at every width', async ({ pa
     }
   }
 })
+
+test('a tall flowchart is whole in half a screen, and a design’s diagram is in view on a laptop', async ({ page }) => {
+  await page.setViewportSize(HALF_SCREEN)
+  for (const link of ['autoscaling/play?picture=decision', 'circuit-breaker/play?picture=flow']) {
+    await page.goto(`./#/${link}&at=3000`)
+    await expect(page.locator('.d-drawing')).toBeInViewport({ ratio: 0.99 })
+  }
+  await page.setViewportSize(LAPTOP)
+  await button(page, 'More views').click()
+  await page.getByText('Your design').click()
+  await expect(page.locator('.design-canvas').getByText('Closed').first()).toBeInViewport()
+})
