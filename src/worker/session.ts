@@ -345,7 +345,8 @@ export class Session {
   #showsTraffic(diagram: VisibleDiagram | undefined): boolean {
     const { lab, run } = this.#current
     const shown = this.#stepParts(diagram).diagram
-    const isFlow = shown !== undefined && lab.partRegistry.diagrams[shown.key].kind === 'flow'
+    // The diagram of a draft design is on screen, but is no part of the run.
+    const isFlow = shown !== undefined && lab.partRegistry.diagrams[shown.key]?.kind === 'flow'
     return isFlow && isSamePosition(this.#openedAtTime, run.simulation.position)
   }
 
