@@ -10,7 +10,7 @@ import type { DiagramFrame, LiveDiagramOptions, LiveDiagramSettings } from './di
 import { setEdgeLabel } from './edge-graphics.ts'
 import { toFlowGraph } from './emphasis/flow-graph.ts'
 import { createEmphasis } from './emphasis/index.ts'
-import type { Emphasis, SinglePath } from './emphasis/marks.ts'
+import { type Emphasis, listFeaturedArrows, type SinglePath } from './emphasis/marks.ts'
 import { createFlashLimiter } from './flash-limiter.ts'
 import { createLiveEdges } from './live-edges.ts'
 import { createLiveGuards } from './live-guards.ts'
@@ -56,6 +56,7 @@ export function createLiveDrawing(
   let frame: DiagramFrame | undefined
   let retryTimer: ReturnType<typeof setTimeout> | undefined
   let drawn = { colours: '', at: Number.NEGATIVE_INFINITY }
+  let marked: Emphasis['arrows'] = new Map()
   let summarizedAt = Number.NEGATIVE_INFINITY
   const show = (next: DiagramFrame) => {
     frame = next
@@ -76,6 +77,8 @@ export function createLiveDrawing(
       drawn = { colours, at: now }
       states.fill(emphasis.nodes)
       edges.show(emphasis, next, settings)
+      marked = emphasis.arrows
+      if (settings.featured) markSelections(graphics, settings, marked)
     }
     states.show(highlight, next.position.time)
     if (isDue) showShares?.(emphasis.shares)
@@ -94,7 +97,7 @@ export function createLiveDrawing(
   }
   const apply = () => {
     states.mark(settings.atCursor)
-    markSelections(graphics, settings)
+    markSelections(graphics, settings, marked)
     markTrackedPath(graphics, definition, settings)
   }
   apply()
@@ -141,15 +144,17 @@ function describeShares(definition: DiagramDefinition, { shares }: Emphasis): st
 }
 
 /** Applies the classes that depend on the user's selections and on the lesson. */
-function markSelections(graphics: DiagramGraphics, settings: LiveDiagramSettings): void {
+function markSelections(graphics: DiagramGraphics, settings: LiveDiagramSettings, marked: Emphasis['arrows']): void {
   graphics.svg.classList.toggle('d-counts', settings.showCounts)
-  for (const { keys, group, label } of graphics.lines) {
+  const featured = listFeaturedArrows(graphics.lines, settings.featured, marked)
+  for (const line of graphics.lines) {
+    const { keys, group, label } = line
     const has = (key: string | undefined) => key !== undefined && keys.includes(key)
     group.classList.toggle('d-breaks', settings.breakpoints.some(has))
     group.classList.toggle('d-stopped', has(settings.stopped))
     for (const each of [group, label?.group]) {
       each?.classList.toggle('d-pinned', has(settings.pinned))
-      each?.classList.toggle('d-featured', settings.featured !== undefined && has(settings.featured))
+      each?.classList.toggle('d-featured', featured.includes(line))
     }
   }
   for (const [key, { group }] of graphics.nodes) group.classList.toggle('d-featured', settings.featured === key)

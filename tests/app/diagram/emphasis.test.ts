@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
+import { listFeaturedArrows } from '../../../src/app/diagram/emphasis/marks.ts'
 import { formatShare } from '../../../src/app/diagram/share-labels.ts'
+import { DESIGN } from '../../../src/contract/design/design-slot.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { loadLabCore } from '../../../src/labs/catalog.ts'
@@ -110,6 +112,14 @@ test('an expiry stays marked, from the state that it left, while the lock passes
   expect(marks['expires']).toMatchObject({ from: 'extended', width: 4, tone: 'failed' })
   expect(nodes.get('expired')).toEqual({ fill: 'passed' })
   expect(shownAt(expired + 4100).nodes.has('expired')).toBe(false)
+})
+
+test('pointing at a transition marks all of its arrows, or the one that has just been taken', async () => {
+  const { shownAt } = await open('distributed-lock', 'life', [{ at: 3000, do: 'pause' }])
+  const sources = [shownAt(2000), shownAt(5000)].map(({ arrows, drawn }) =>
+    listFeaturedArrows(drawn, 'expires', arrows).map(({ from }) => from),
+  )
+  expect(sources).toEqual([['acquired', 'extended'], ['acquired']])
 })
 
 test('an older expiry is marked while its former holder’s write is recent', async () => {
@@ -239,4 +249,11 @@ test('an open breaker fills Fallback, although earlier calls are still ending', 
 
 test('a rare outcome is not rounded away', () => {
   expect([0.001, 0.2, 0.999, 1].map(formatShare)).toEqual(['<1%', '20%', '>99%', '100%'])
+})
+
+test('a paused run can be asked for the step of a design that is not running', async () => {
+  const { at, session } = await open('circuit-breaker', 'machine')
+  const { position } = at(3000)
+  const diagram = { key: DESIGN, compact: false }
+  expect(session.handle({ id: 0, kind: 'step', diagram })).toMatchObject({ position })
 })

@@ -27,5 +27,5 @@ export function readEmphasis(lab: AnyLab, name: string, frame: Frame, path?: Sin
   )
   const emphasis = createEmphasis(name, definition, offset, drawn)(frame, path)
   const marks = Object.fromEntries([...emphasis.arrows].map(([{ from }, mark]) => [mark.key, { ...mark, from }]))
-  return { ...emphasis, keys, marks }
+  return { ...emphasis, drawn, keys, marks }
 }

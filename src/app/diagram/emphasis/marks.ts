@@ -55,6 +55,16 @@ export function listGreatest<Item>(items: readonly Item[], measure: (item: Item)
   return items.filter((item) => measure(item) === greatest)
 }
 
+/** The arrows that stand for a transition. If it has several sources and is marked, only the one that it took. */
+export function listFeaturedArrows(
+  drawn: readonly Arrow[],
+  key: string | undefined,
+  marked: Emphasis['arrows'],
+): readonly Arrow[] {
+  const all = drawn.filter(({ keys }) => key !== undefined && keys.includes(key))
+  return listGreatest(all, (arrow) => Number(marked.get(arrow)?.key === key))
+}
+
 /** The transitions of one step or request, in order, with the states that they left if those are known. */
 export type SinglePath = readonly { readonly key: string; readonly from?: string | undefined }[]
 
