@@ -9,7 +9,7 @@ export const trafficParams = {
     simultaneous: numberParam(
       1,
       'calls',
-      'Simultaneous calls',
+      'Calls per arrival',
       'Calls that arrive at one instant. The request rate stays the same.',
       { min: 1, max: 16, advanced: true },
     ),

@@ -134,10 +134,11 @@ function RunFacts({ frame }: { readonly frame: Frame | undefined }) {
 }
 
 function LinkField({ link }: { readonly link: string | undefined }) {
+  const first = useIsInWalkthrough() ? 'leave the walkthrough and ' : ''
   if (link === undefined) return <p role="status">This run is too long for a link. Save it as a file instead.</p>
   return (
     <>
-      <LocalLinkNote url={link} alternative="To show the run to someone else, save a clip or an image." />
+      <LocalLinkNote url={link} alternative={`To show the run to someone else, ${first}save a clip or an image.`} />
       <CopyField label="Link" text={link} main />
     </>
   )
