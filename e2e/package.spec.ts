@@ -17,6 +17,7 @@ import { createInterface } from 'node:readline'
 import { pathToFileURL } from 'node:url'
 import { promisify } from 'node:util'
 import { expect, type Page } from '@playwright/test'
+import { lesson } from '../src/labs/circuit-breaker/course/steps.ts'
 import { listFiles } from '../src/tooling/fingerprint.mjs'
 import { freePort } from '../src/tooling/tool.mjs'
 import { testInRealTime as test } from './fixtures.ts'
@@ -104,9 +105,9 @@ async function expectLabToPlay(project: string, page: Page): Promise<void> {
     expect(firstLine.value).toContain(url)
     const errors = collectErrors(page)
     await page.goto(`${url}#/circuit-breaker?lesson=4`)
-    await expect(page.locator('#view svg.d-drawing').first()).toBeVisible()
-    const start = await clockOf(page)
-    await expect.poll(() => clockOf(page)).toBeGreaterThan(start)
+    await page.locator('#view svg.d-drawing').first().waitFor()
+    // On a slow machine, the step may have reached its pause point before its diagram has loaded.
+    await expect.poll(() => clockOf(page)).toBeGreaterThan(lesson.steps[3]!.from!)
     expect(errors).toEqual([])
     expect(await (await page.request.get(`${url}licences.txt`)).text()).toContain('npmjs.com/package/react/')
     await expect(await page.request.head(`${url}source.zip`)).toBeOK()
