@@ -426,9 +426,12 @@ const rules = [
   },
   {
     name: 'no-app-in-e2e',
-    comment: 'End-to-end tests use the built site, not its modules. They share only the arithmetic of curves.',
+    comment: 'End-to-end tests use the built site, not its modules. They share only curve arithmetic and the glossary.',
     from: { path: '^e2e/' },
-    to: { path: '^src/app/', pathNot: '^src/app/diagram/prerender/geometry[.]ts$' },
+    to: {
+      path: '^src/app/',
+      pathNot: '^src/app/(diagram/prerender/geometry|features/site/glossary/term-finder)[.]ts$',
+    },
   },
   { name: 'no-cycles', from: {}, to: { circular: true } },
   { name: 'no-unresolvable', from: {}, to: { couldNotResolve: true } },
