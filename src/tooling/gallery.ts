@@ -46,7 +46,7 @@ const hashInputs = (id: string): string =>
 
 async function photograph(page: Page, site: string, lab: AnyLab): Promise<void> {
   await page.goto(`${site}#${linkToPicture(lab)}`)
-  await page.getByRole('heading', { name: lab.question }).waitFor()
+  await page.locator('.headline', { hasText: lab.play?.experiment?.purpose ?? lab.question }).waitFor()
   await page.locator('#view .d-drawing').waitFor()
   await page.locator('#view .diagram-wait').first().waitFor({ state: 'detached' })
   const [notice] = await page.locator('.notice').allTextContents()
