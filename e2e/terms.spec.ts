@@ -69,7 +69,10 @@ test.describe('on a phone', () => {
     await expectNote(page.locator('[data-param="ttl"] .control-label'), 'Time to live')
     await expectNote(page.locator('[data-param="fencing"] .control-label'), 'Registered by service:')
     await expect(page.locator('.control[data-changed]')).toHaveCount(0)
-    await page.locator('.scene-link .press').first().tap()
+    for (const isOpen of [true, false, true]) {
+      await page.locator('.scene-link .press').first().tap()
+      await expect(noteOf(page)).toBeVisible({ visible: isOpen })
+    }
     await expect(noteOf(page)).toContainText('Cuts this network link')
     const cut = page.locator('.scene-link[data-state="cut"]')
     await expect(cut).toHaveCount(0)

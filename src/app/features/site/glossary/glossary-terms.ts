@@ -196,7 +196,7 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   {
     term: 'liveness',
     also: ['liveness probe'],
-    text: 'A health check whose failure restarts the container. It should depend only on the process itself.',
+    text: 'A health check whose failure restarts the pod’s container. It should depend only on the process itself.',
     labs: ['health-checks'],
   },
   {
@@ -248,7 +248,7 @@ export const glossaryTerms: readonly GlossaryTerm[] = [
   {
     term: 'readiness',
     also: ['readiness probe'],
-    text: 'A health check whose failure removes an instance from load balancing until it passes again.',
+    text: 'A health check whose failure removes a pod from load balancing until it passes again.',
     labs: ['health-checks'],
   },
   {

@@ -24,6 +24,8 @@ const CLOSE_REACH = 4
 /** In pixels. It spans the gap between a subject and its note, so that the mouse can move onto the note. */
 const HOVER_SLACK = 6
 
+const LABELLED_BUTTONS = '.fault-button, .switcher'
+
 function findTouched(event: PointerEvent, target: Element, lab: string, finder: TermFinder): Subject | undefined {
   const nearby = findNearby(event, FINGER_REACH, lab, finder)
   return (
@@ -47,6 +49,7 @@ export function listenForQuestions(
   const usedButtons = new WeakSet<Element>()
   let open: Question | undefined
   let pressed: Subject | undefined
+  let isRepeat = false
   let resting: ReturnType<typeof setTimeout> | undefined
   const show = (subject?: Subject, by: Question['by'] = 'press'): void => {
     clearTimeout(resting)
@@ -78,10 +81,11 @@ export function listenForQuestions(
   listen('pointerdown', (event, target) => {
     const touched = event.pointerType === 'touch' ? findTouched(event, target, lab, finder) : undefined
     const subject = findSetting(target) ?? touched ?? findMarkedTerm(target)
-    const isRepeat = open?.by === 'press' && open.element === subject?.element && open.term === subject.term
+    isRepeat = open?.by === 'press' && open.element === subject?.element && open.term === subject.term
     // A fault button is pressed often, so its term is explained only until it has been used.
     const isKnown = subject?.action && usedButtons.has(subject.action)
-    pressed = isRepeat || isKnown ? undefined : subject
+    // A second tap closes the note. It also acts only on a button that says what it does.
+    pressed = isKnown || (isRepeat && target.closest(LABELLED_BUTTONS)) ? undefined : subject
     if (!subject && !target.closest('.term-note')) show()
   })
   listen('click', (event, target) => {
@@ -89,9 +93,9 @@ export function listenForQuestions(
     if (findSetting(target) || (pressed && target.closest('a'))) event.preventDefault()
     // A browser may move a tap's click to a button beside the finger.
     if (pressed && target.closest('button, [data-part]')) event.stopPropagation()
-    const button = target.closest('.fault-button, .switcher')
+    const button = target.closest(LABELLED_BUTTONS)
     if (button && !pressed) usedButtons.add(button)
-    if (!target.closest('.term-note button')) show(pressed)
+    if (!target.closest('.term-note button')) show(isRepeat ? undefined : pressed)
     pressed = undefined
   })
   listen('pointercancel', () => {
