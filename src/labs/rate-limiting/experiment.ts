@@ -35,7 +35,7 @@ export const experiment: Experiment<typeof params> = {
   },
   conclude: (_bucket, log, { range: [, peak] }) =>
     'A bucket spends saved tokens on a burst: ' +
-    `it allowed up to ${formatCount(peak, 'calls')} in a window, and the log ${formatNumber(log.value('most'))}.`,
+    `it allowed up to ${formatCount(peak, 'calls')} in a window, and the sliding log ${formatNumber(log.value('most'))}.`,
   notes: (_bucket, log, { growth, range: [, peak], start }) => [
     {
       row: 'response',

@@ -53,9 +53,9 @@ export function CaptionBar({ tab, withSummary = false, prefersStep = false, chil
         <p>
           {caption && <Explained text={caption.text} />}
           {heldAt !== undefined && (
-            <span className="caption-time" title="The run has moved on.">
+            <span className="caption-time" title={`This was the case at ${formatEventTime(heldAt)}.`}>
               {' '}
-              (as of {formatEventTime(heldAt)})
+              (a moment ago)
             </span>
           )}
         </p>
