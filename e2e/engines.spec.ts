@@ -224,6 +224,13 @@ function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSes
     expect(Math.max(...(await user.evaluate(labelOffsets)))).toBeLessThan(2)
   })
 
+  test(`terms are underlined in ${name}`, async ({ baseURL }) => {
+    await user.open(`${baseURL}#/circuit-breaker/play?at=1000`)
+    await expect.poll(() => textOf('.term')).not.toBe('')
+    const line = await user.evaluate(() => getComputedStyle(document.querySelector('.term')!).textDecorationLine)
+    expect(line).toBe('underline')
+  })
+
   test(`every slider’s value is whole in ${name}`, async ({ baseURL }) => {
     for (const id of ['rate-limiting', 'distributed-lock']) {
       await user.open(`${baseURL}#/${id}/play?at=1000`)
