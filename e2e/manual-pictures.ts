@@ -69,7 +69,7 @@ async function recordWhy(page: Page): Promise<void> {
 async function recordRecipe(page: Page): Promise<void> {
   await open(page, 'circuit-breaker/play?at=5000')
   await page.locator('.overview-diagram [data-state="halfOpen"]').click()
-  await button(page, 'Make it happen').waitFor()
+  await page.getByText('To reach').waitFor()
   await saveWindow(page, 'make-it-happen')
 }
 
@@ -91,6 +91,7 @@ async function recordDrill(page: Page): Promise<void> {
     .first()
     .waitFor()
   await page.locator('.chart-row').first().waitFor()
+  await button(page, 'Stop here').waitFor({ state: 'hidden' })
   await saveWindow(page, 'drill')
 }
 

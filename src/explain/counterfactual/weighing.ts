@@ -151,8 +151,7 @@ function measureHarm(replays: ReplaySet, measure: Measure, removal: Removal): Ha
   const worse = compare(listWeighedFigures(replays.lab), replays.actual.total, other.total).filter(
     ({ isBetter }) => !isBetter,
   )
-  // `findDeciding` has ruled out chance for this figure, so a small difference counts too, such as 3 failures against
-  // 1.
+  // `findDeciding` has ruled out chance for this figure, so even 3 failures against 1 count.
   const { isNoisy: _, ...exact } = { ...measure.figure, margin: 1 }
   const slight = compare([[measure.key, exact]], replays.actual.total, other.total).filter(
     ({ gap, isBetter, own }) => !isBetter && gap >= MIN_ADDED * own,
