@@ -13,14 +13,8 @@ import {
   type RuleBehavior,
 } from './design.ts'
 import { createUnknownNameError, joinWithAnd, RuleError } from './diagnostics.ts'
-import {
-  compileExpression,
-  createConstant,
-  type Expression,
-  hasUnitMismatch,
-  toPlaceholder,
-  type ValueScope,
-} from './expression.ts'
+import { compileExpression, createConstant, type Expression, hasUnitMismatch, type ValueScope } from './expression.ts'
+import { writeDelay, writeGuard } from './guard-text.ts'
 import { labelRule } from './labels.ts'
 
 /** Name resolution context for compiling one design. */
@@ -180,12 +174,6 @@ export const compileActions = (
     return assigned ? compileAssignment(assigned, context) : compileDecision(action, trigger, context)
   })
 
-/** Replaces placeholders with names, except for sliders and the values in `preserved`. */
-const fillTemplate = ({ names, template }: Expression, preserved: readonly NamedValue[] = []): string =>
-  names
-    .filter((named) => named.kind !== 'slider' && !preserved.includes(named))
-    .reduce((text, named) => text.replaceAll(`{${toPlaceholder(named)}}`, named.name), template)
-
 /** Wraps a guard before `and`, before `or`, and before a comparison that follows a long name. */
 const wrapGuard = (guard: string): string => guard.replace(/ (?=(?:and|or) )|(?<=[\w ]{12}) (?=[<>≤≥])/g, '<br/>')
 
@@ -218,8 +206,8 @@ export function compileRule(text: RuleText, context: CompileContext, shown: numb
   const guard = text.guard === '' || text.guard === 'else' ? undefined : compileExpression(text.guard, scope)
   const compared = guard?.names.filter(({ kind }) => kind !== 'slider').slice(0, shown) ?? []
   const written = {
-    trigger: delay ? `after ${fillTemplate(delay)}` : text.event,
-    guard: guard ? wrapGuard(fillTemplate(guard)) : '',
+    trigger: delay ? `after ${writeDelay(delay)}` : text.event,
+    guard: guard ? wrapGuard(writeGuard(guard)) : '',
   }
   return {
     trigger,
@@ -228,7 +216,7 @@ export function compileRule(text: RuleText, context: CompileContext, shown: numb
     isElse: text.guard === 'else',
     actions: compileActions(text.actions, trigger, context),
     label: labelRule(text, written, vocabulary.wording, scope),
-    condition: guard ? fillTemplate(guard, compared) : '',
+    condition: guard ? writeGuard(guard, compared) : '',
     compared,
   }
 }

@@ -35,3 +35,14 @@ test.each([
 ])('the saved line “%s” keeps its label', (line, label) => {
   expect(read(line).states).toContainEqual(expect.objectContaining({ name: 'A', label }))
 })
+
+test.each([
+  ['in flight >= probes', '{inFlight} ≥ {probes}', '{inFlight} < {probes}'],
+  ['in flight < 3', '{inFlight} < 3', '{inFlight} ≥ 3'],
+  ['probes > 0', 'probes > 0', 'probes ≤ 0'],
+  ['probes and in flight > probes', 'probes and {inFlight} > {probes}', 'not (probes and {inFlight} > {probes})'],
+])('the arrows of the question “%s” are explained by “%s” and “%s”', (question, yes, no) => {
+  const lines = ['flowchart TD', `A --> B{${question}?}`, 'B -->|Yes| C[reject]', 'B -->|No| D[allow]']
+  const { arrows } = designDriver.read(lines.join('\n')).design!.states.find(({ name }) => name === 'B')!
+  expect(arrows.map(({ condition }) => condition)).toEqual([yes, no])
+})
