@@ -303,3 +303,14 @@ test('a caller that an open breaker has relieved is not overloaded', () => {
   const run = start(example, { seed: 2, acts: [{ at: 1660, do: 'database.slow' }] })
   expect(listDiagnoses(run, 7, 15)).toEqual(['database: slow'])
 })
+
+test('a caller waits for a slow service only until its breaker opens', () => {
+  const services = 'a: { calls: { b: { timeout: 1s, breaker: { profile: hystrix } } } }, b: {}'
+  const run = start(yaml('rate: 20', services, '{ at: 10s, service: b, slow: 1000 }'))
+  const seen = new Set<string>()
+  for (let time = 10_000; time < 19_000; time += 100) {
+    const { calls, services: nodes } = graphOf(run.until(time))
+    if (nodes[0]!.role.kind === 'victim') seen.add(`${calls.at(-1)!.breakers!.open} open: ${nodes[0]!.role.text}`)
+  }
+  expect([...seen]).toEqual(['0 open: waiting for b', '1 open: rejecting calls to b'])
+})

@@ -1,3 +1,4 @@
+import { countBreakers } from '../../mechanisms/breaker/policy.ts'
 import type { CausalStep, Cause, LoadSource } from '../../model/diagnosis-state.ts'
 import type { Plan } from '../../model/plan.ts'
 import { findCrowdingOperation, findCrowdingQueue } from '../../model/symptoms.ts'
@@ -7,7 +8,7 @@ import { causeWordings } from './kinds.ts'
 import { isDrainedBurst } from './load-sources.ts'
 import { listWorstSteps } from './worst-steps.ts'
 
-/** The part that a node or call plays in the current failure. It changes at most once per second. */
+/** The part that a node or call plays in the current failure. Its kind changes at most once per second. */
 export interface IncidentRole {
   readonly kind: 'cause' | 'victim' | 'fine'
   /** For a cause, its reason ("overloaded"). For a node that is a victim, its symptom ("waiting for database"). */
@@ -45,6 +46,15 @@ function describeReason(world: SystemWorld, plan: Plan, { kind, node }: Cause): 
   return crowding ? `overloaded by ${crowding.name}` : causeWordings[kind][0]
 }
 
+/** A step's effect rests on the last few seconds, but a caller stops waiting as soon as all of its breakers open. */
+function describeSymptom(world: SystemWorld, plan: Plan, { edge = -1, effect, to }: CausalStep): string {
+  const { title } = plan.services[to] ?? plan.queues[to - plan.services.length]!
+  const call = plan.edges[edge]
+  const breakers = call?.breaker && countBreakers(world, call)
+  const isRejecting = breakers && breakers.total > 0 && breakers.open + breakers.halfOpen === breakers.total
+  return isRejecting ? `rejecting calls to ${title}` : sufferings[effect](title)
+}
+
 /** The roles of the nodes and calls that are not fine, by index. */
 export interface IncidentRoles {
   readonly nodes: ReadonlyMap<number, IncidentRole>
@@ -56,10 +66,8 @@ export function assignRoles(world: SystemWorld, plan: Plan): IncidentRoles {
   const calls = new Map<number, IncidentRole>()
   const causes = listCauses(world)
   const steps = causes.flatMap((cause) => cause.steps)
-  for (const { effect, from, to } of listWorstSteps(world, plan, steps)) {
-    const { title } = plan.services[to] ?? plan.queues[to - plan.services.length]!
-    nodes.set(from, { kind: 'victim', text: sufferings[effect](title) })
-  }
+  for (const step of listWorstSteps(world, plan, steps))
+    nodes.set(step.from, { kind: 'victim', text: describeSymptom(world, plan, step) })
   for (const { edge } of steps) if (edge !== undefined) calls.set(edge, { kind: 'victim', text: '' })
   for (const source of causes.length > 0 ? world.diagnosis.loadSources : []) {
     const { edge, kind, node } = source
