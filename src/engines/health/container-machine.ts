@@ -56,7 +56,7 @@ export const containerMachine = defineMachine({
       reason: 'It counts as started after {took}, so liveness and readiness probes begin',
       numbers: ['container', 'took:ms', 'inRow', 'needed'],
       rule: 'no startup probe, or enough successes in a row; startup took {took}',
-      message: 'Pod {container} completed startup after {took}',
+      message: 'Pod {container} counted as started after {took}',
       tone: 'plain',
     },
     readies: {

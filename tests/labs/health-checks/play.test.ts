@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { partRegistry } from '../../../src/labs/health-checks/diagrams/parts.ts'
 import { healthChecks as lab } from '../../../src/labs/health-checks/lab.ts'
+import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { openPlay, playUntil } from '../../contract/play-session.ts'
 import { watchPlay } from '../watch-play.ts'
 
@@ -27,4 +28,12 @@ test('no check of a hung pod passes', () => {
   const { passes, timesOut } = partRegistry.parts.check
   expect(tally.counts[passes]).toBe(0)
   expect(tally.counts[timesOut]).toBeGreaterThan(0)
+})
+
+test.each([
+  [true, 'startup<br/>passes'],
+  [false, 'no startup<br/>probe'],
+])('the pod’s diagram shows a passed startup probe only if there is one (%s)', (startupProbe, label) => {
+  const { labels } = lab.diagrams!.find(({ key }) => key === 'container')!
+  expect(labels!({ ...presetScenario(lab, 'play').params, startupProbe } as never)).toMatchObject({ startsUp: label })
 })

@@ -42,7 +42,7 @@ export const actionEdges = {
   unchanged: {
     from: 'counts',
     to: 'same',
-    label: 'no, or same<br/>status',
+    label: 'no, or already<br/>in that state',
     description: 'The threshold has not been reached, or the pod already has this status.',
     numbers: run,
     rule: 'consecutive identical results: {inRow}; threshold: {needed}',
