@@ -17,6 +17,7 @@ export const experiment: Experiment<typeof params> = {
   steps: [
     {
       press: 'kill',
+      effect: 'take the backend down',
       or: ['faults'],
       watch: 'the breaker open and reject calls',
       until: ({ growth }) => growth('without.rejected') >= 5,
@@ -24,6 +25,7 @@ export const experiment: Experiment<typeof params> = {
     },
     {
       press: 'heal',
+      effect: 'restore the backend',
       ends: 0,
       watch: 'probes close the breaker',
       // Probes can succeed while an error rate is still being lowered.

@@ -7,6 +7,7 @@ export const experiment: Experiment<typeof params> = {
   steps: [
     {
       press: 'kill',
+      effect: 'kill workers and stop changes',
       or: ['lifetime', 'loss'],
       watch: 'which strategies replace them',
       // Every strategy is out of sync just after a change.
@@ -15,6 +16,7 @@ export const experiment: Experiment<typeof params> = {
     },
     {
       press: 'resume',
+      effect: 'stop killing and resume changes',
       ends: 0,
       isCleanup: true,
       watch: 'a new command repair Push',

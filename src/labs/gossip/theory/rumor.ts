@@ -241,7 +241,7 @@ function residueOf(k: number): number {
 
 const fixedPoint: Theory = {
   key: 'rumorFixedPoint',
-  title: 'Push with feedback and coin, with immediate duplicate detection',
+  title: 'Push that stops at random after a duplicate, which it detects at once',
   law: 's = exp(−(k + 1) · (1 − s)); k = 1 is the constant 0.203188 of Daley and Kendall',
   source: 'Demers et al. 1987, section 1.4; Daley and Kendall, Stochastic Rumours, 1965',
   pitfall:
