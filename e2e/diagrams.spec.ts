@@ -129,6 +129,18 @@ test('stepping highlights the transition that was just taken', async ({ page }) 
   await expect(line).toHaveCSS('stroke-width', '4px')
 })
 
+test('the dot on a transition passes behind its label', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play?acts=1000:kill', 1000)
+  await button(page, 'Play').click()
+  const dot = page.locator('.d-token')
+  await runUntil(page, dot)
+  const opacities = await dot.evaluate((element) =>
+    (element.getAnimations()[0]!.effect as KeyframeEffect).getKeyframes().map(({ opacity }) => opacity),
+  )
+  // It is also hidden at both ends of the arrow.
+  expect(opacities.join('')).toMatch(/^01+0+1+0$/)
+})
+
 test('following is off until chosen, and Fit restores the whole diagram', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 9000)
   const drawing = page.locator('#view .d-drawing')

@@ -200,3 +200,9 @@ describe.each(labs)('$id', (lab) => {
     expect(digestAfter(scenario, edited)).toMatch(digestAfter(shared.scenario))
   })
 })
+
+test('a press that ended an episode, and has no length itself, stays when that episode is shortened', () => {
+  const lab = labs.find(({ id }) => id === 'oscillation')!
+  const scenario = play(lab, '1000:rule=trend;9000:order')
+  expect(show(apply(lab, scenario, 0, { start: 1000, end: 5000 }))).toBe('1000:rule=trend;5000:rule=share;9000:order')
+})
