@@ -314,3 +314,16 @@ test('a caller waits for a slow service only until its breaker opens', () => {
   }
   expect([...seen]).toEqual(['0 open: waiting for b', '1 open: rejecting calls to b'])
 })
+
+test('a service that has recovered from a slowdown is not overloaded', () => {
+  // In this run, the breaker opens again while the drained queue is still in the evidence.
+  const acts = [
+    { at: 2400, do: 'database.slow' },
+    { at: 16_761, do: 'database.recover' },
+  ]
+  expect(listDiagnoses(start(example, { seed: 51, acts }), 16, 26)).toEqual([
+    'database: slow',
+    'database: started here, web.calls.orders: breaker open',
+    '',
+  ])
+})

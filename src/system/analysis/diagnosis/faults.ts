@@ -78,6 +78,12 @@ function wasReleased({ diagnosis, health, services }: SystemWorld, service: numb
   return queued + overflowed + shed === 0 && earlier.calling > Math.max(earlier.processing, calling)
 }
 
+/** Whether a slowdown has ended and its queue has drained. That queue too stays in the evidence for some seconds. */
+function hasCaughtUp(world: SystemWorld, plan: Plan, service: number): boolean {
+  const wasSlow = world.diagnosis.suspects.some(({ cause }) => cause.node === service && cause.kind === 'slow')
+  return wasSlow && !isSlowed(world, plan, service) && world.services[service]!.queued < MIN_QUEUED
+}
+
 /** Finds why a service lacks capacity, assuming that it is not blocked on its dependencies. */
 export function findShortage(world: SystemWorld, plan: Plan, complaint: Complaint): CauseKind | undefined {
   const { errors, hasBacklog, isBlind, isLate, operation } = complaint
@@ -87,7 +93,8 @@ export function findShortage(world: SystemWorld, plan: Plan, complaint: Complain
   // A consumer takes messages whether or not it is ready.
   if (pool.readySlots.length === 0 && (loss || !hasBacklog || workload.desired === 0)) return loss ?? 'noReplica'
   const wasFull = overflowed >= MIN_FAILURES || (isLate && isSaturated(world, plan, service))
-  const isShort = hasBacklog || (wasFull && (isOutOfCpu(world, plan, service) || !wasReleased(world, service)))
+  const isRelieved = wasReleased(world, service) || hasCaughtUp(world, plan, service)
+  const isShort = hasBacklog || (wasFull && (isOutOfCpu(world, plan, service) || !isRelieved))
   if (isSlowed(world, plan, service) && (isShort || isLate || isBlind)) return 'slow'
   if (loss && (isShort || errors >= MIN_FAILURES)) return loss
   if (isShort && overflowed >= limited) return isOutOfCpu(world, plan, service) ? 'outOfCpu' : 'overloaded'
