@@ -66,4 +66,9 @@ test.each([
     'kill fails opens burst queues opens heal',
     'Kill. fails opens Burst. Again: opens Heal. end',
   ],
+  [
+    'a long story does not keep a recovery without its relapse',
+    'kill fails opens closes queues burst probes',
+    'Kill. fails opens queues Burst. probes end',
+  ],
 ])('%s', (_, moments, titles) => expect(tell(moments)).toBe(titles))

@@ -129,9 +129,17 @@ function listMainEffects(steps: readonly Step[], endsCalm: boolean): readonly Si
   })
 }
 
+/** Returns the harm or the repeated event that directly follows a recovery, and so shows that it did not last. */
+function findRelapse(steps: readonly Step[], recovery: Sighting): Sighting | undefined {
+  const next = steps[steps.indexOf(recovery) + 1]
+  if (!recovery.isRecovery || !next || !isSighting(next) || next.isRecovery) return undefined
+  const isRepeat = steps.find((step) => isSighting(step) && step.rank === next.rank) !== next
+  return isRepeat || next.beat.role === 'harm' ? next : undefined
+}
+
 /**
  * Picks the sighting that says least: a repeat, or else the least important. The only response stays, as does the only
- * harm if it comes first, and if possible the main effect of each fault.
+ * harm if it comes first, and if possible the main effect of each fault. A recovery goes before its relapse does.
  */
 function findSpareSighting(steps: readonly Step[], endsCalm: boolean): Sighting | undefined {
   const ranked = steps.filter(isSighting).sort(byRank)
@@ -143,7 +151,8 @@ function findSpareSighting(steps: readonly Step[], endsCalm: boolean): Sighting 
   const spare = ranked.filter((each) => !isNeeded(each))
   const repeats = ranked.filter(({ rank }, index) => rank === ranked[index - 1]?.rank)
   const candidates = [...spare, ...repeats]
-  return candidates.findLast((each) => !main.includes(each)) ?? candidates.at(-1)
+  const least = candidates.findLast((each) => !main.includes(each)) ?? candidates.at(-1)
+  return least && (spare.find((each) => findRelapse(steps, each) === least) ?? least)
 }
 
 function omit(steps: readonly Step[], spare: Sighting | Action | undefined): readonly Step[] | undefined {
@@ -187,6 +196,8 @@ function fitStory(all: readonly Step[], endsCalm: boolean): readonly Step[] {
   let steps = all
   for (let shorter = shorten(steps, endsCalm); shorter; shorter = shorten(steps, endsCalm)) steps = shorter
   for (const sighting of all.filter(isSighting).sort(byRank)) {
+    const relapse = findRelapse(all, sighting)
+    if (relapse && !steps.includes(relapse)) continue
     const precedes = (step: Step): boolean => comparePositions(startOf(step), startOf(sighting)) <= 0
     const isBlocked = steps.some((step) =>
       isSighting(step) ? step.rank === sighting.rank : precedes(step) && !precedes(step.slice(-1)),
