@@ -76,6 +76,13 @@ test('a walkthrough points at each beat, is shared, and leaves the run as it was
 test.describe('on a phone', () => {
   test.use(TOUCH_PHONE)
 
+  test('the first beat shows the object that the action hit', async ({ page }) => {
+    await openAt(page, '/backpressure/play?acts=2000:slowdown=6', 12_000)
+    await button(page, OPEN).tap()
+    await expect(sentenceOf(page)).toContainText('Consumer slowdown')
+    await expect(page.locator('[data-object="consumer"]')).toBeInViewport()
+  })
+
   test('the hint plays to both pictures, and a quiet run says that nothing happened', async ({ page }) => {
     await openAt(page, OUTAGE, 24_000)
     await button(page, 'See it without the breaker').tap()

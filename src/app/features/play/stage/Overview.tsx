@@ -8,7 +8,7 @@ import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { type PhoneFigure, useLeadsWithPicture } from '../../../state/page/panels.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { arrangeFigures, COMPACT_HEIGHT, findDesignColumns } from './arrangement.ts'
@@ -54,7 +54,9 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
   const hasSystemView = lab.views?.some(({ key }) => key === tab.key)
   const space = { width, height, needed: usual + needed.min, figure, design: diagram === DESIGN ? needed : undefined }
   // A phone shows both figures if the picture can shrink enough.
-  const fitsBoth = useLeadsWithPicture() && figure === 'picture' && height >= MIN_LEADING_HEIGHT + needed.min
+  const isLeading = useLeadsWithPicture() && figure === 'picture'
+  const isTelling = useIsInWalkthrough() && figure !== undefined
+  const fitsBoth = (isLeading || isTelling) && height >= MIN_LEADING_HEIGHT + needed.min
   const arrangement = natural || !hasSystemView || fitsBoth ? 'column' : arrangeFigures(space)
   const isColumn = arrangement === 'column'
   const room = natural ? Math.max(usual, NATURAL_SCENE_HEIGHT) : height - (isColumn ? needed.min : 0)

@@ -54,8 +54,6 @@ function findFigure({ subject = {}, showsWithout }: Walkthrough): PhoneFigure {
   const diagram = lab && findTabDiagram(lab, findOverviewTab(lab), frame?.params, frame?.highlight)
   const [owner, key = ''] = subject.part?.split('.') ?? []
   if (diagram && owner === diagram && !isNested(lab.partRegistry.diagrams[diagram], key)) return 'diagram'
-  // Where the picture fits above the diagram, it stays there.
-  if (subject.object && document.querySelector('.overview[data-arrangement="column"]')) return 'diagram'
   return subject.object || showsWithout || !subject.row ? 'picture' : 'results'
 }
 
