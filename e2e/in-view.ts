@@ -101,7 +101,11 @@ export const findButtonsUnderCue = (page: Page): Promise<string[]> =>
     const [left = 0, top = 0, width = 0, height = 0] = [cue.left, cue.top, cue.width, cue.height].map(Number.parseFloat)
     return [0, width].flatMap((dx) =>
       [0, height].flatMap(
-        (dy) => document.elementFromPoint(x + left + dx, y + top + dy)?.closest('button')?.outerHTML ?? [],
+        (dy) =>
+          document
+            .elementsFromPoint(x + left + dx, y + top + dy)
+            .find((each) => each !== parent)
+            ?.closest('button')?.outerHTML ?? [],
       ),
     )
   })

@@ -75,6 +75,15 @@ test.describe('on a phone', () => {
     await expect.poll(async () => (await drawing.boundingBox())?.width).toBeGreaterThan(before.width * 1.5)
   })
 
+  test('a tap on “More controls below” scrolls to them, and the run plays on', async ({ page }) => {
+    await page.goto('./#/circuit-breaker/play')
+    await page.locator('.overview-diagram .d-drawing').waitFor()
+    const { x, y, width } = (await page.locator('[data-more-below] .playback-time').boundingBox())!
+    await page.touchscreen.tap(x + width / 2, y + 3)
+    await expect(page.locator('[data-more-below]')).toBeHidden()
+    await expect(button(page, 'Pause')).toBeVisible()
+  })
+
   test('the README’s steps work by touch, with the figure in view', async ({ page }) => {
     const expectWhole = (...parts: string[]) => expect.poll(() => findCutParts(page, parts)).toEqual([])
     const diagram = '.overview-diagram .d-drawing'

@@ -18,10 +18,16 @@ export function useMoreBelow(isNeeded: boolean): void {
       const hasMore = scrollY < SLACK && document.documentElement.scrollHeight - innerHeight > CONTROL_HEIGHT
       footer.toggleAttribute('data-more-below', hasMore)
     }
+    // The note is a pseudo-element, so a tap on it has its owner as the target.
+    const reveal = ({ target }: Event): void => {
+      if ((target as Element).matches('[data-more-below] .playback-time')) scrollBy(0, 3 * CONTROL_HEIGHT)
+    }
     const sizes = new ResizeObserver(mark)
     sizes.observe(footer.parentElement)
     addEventListener('scroll', mark, { passive: true })
+    footer.addEventListener('click', reveal)
     return () => {
+      footer.removeEventListener('click', reveal)
       sizes.disconnect()
       removeEventListener('scroll', mark)
       footer.removeAttribute('data-more-below')
