@@ -24,6 +24,8 @@ const LABEL_GAP = 8
 export const MARK_RADIUS = 5
 /** More never fit, so older ones are folded without being tried. */
 const MAX_BANDS = 24
+/** In Play, these are the newest action, the latest fault and the highest load. */
+const LEADING_CLAIMS = 3
 /** The room for the count of folded actions. */
 const COUNT_WIDTH = 32
 
@@ -128,13 +130,24 @@ function sortByClaim(markers: readonly TimelineMarker[]): readonly TimelineMarke
   )
 }
 
+/** Packs markers that do not all fit. It packs tightly if only that gives each of the leading claims a place. */
+function packByClaim(markers: readonly TimelineMarker[], area: BandArea): Band[] {
+  const sorted = sortByClaim(markers).slice(0, MAX_BANDS)
+  const leading = sorted.slice(0, LEADING_CLAIMS).sort((a, b) => a.at - b.at)
+  const loose = pack(sorted, area)
+  const tight = pack([...leading, ...sorted.slice(LEADING_CLAIMS)], area, true)
+  const hasLeading = (bands: readonly Band[]): boolean =>
+    leading.every((each) => bands.some(({ marker }) => marker === each))
+  return [loose, tight].find(hasLeading) ?? loose
+}
+
 /** Lays out the markers, which are sorted by time, each with its name. Those without room, or before the view, are folded. */
 export function layoutBands(markers: readonly TimelineMarker[], area: BandArea) {
   const inView = markers.filter((marker) => isInView(marker, area.view))
   const inOrder = inView.length <= MAX_BANDS ? [pack(inView, area), pack(inView, area, true)] : []
   const bands =
     inOrder.find(({ length }) => length === inView.length) ??
-    pack(sortByClaim(inView).slice(0, MAX_BANDS), area).sort((a, b) => a.marker.at - b.marker.at)
+    packByClaim(inView, area).sort((a, b) => a.marker.at - b.marker.at)
   const shown = new Set(bands.map(({ marker }) => marker))
   return { bands, folded: markers.filter((marker) => marker.at <= area.view.to && !shown.has(marker)) }
 }

@@ -59,6 +59,17 @@ test('the highest load keeps its name, and so does an old action that is in no o
   expect(layoutBands([{ at: 1500, text: 'old' }, ...crowd], area).folded).toMatchObject([{ text: '2' }])
 })
 
+test('an old fault’s name makes room for the highest load on a phone', () => {
+  const markers = [
+    { at: 3000, end: 12_000, text: 'Backend down', isFault: true },
+    { at: 22_000, end: 27_000, text: 'Arrival rate 1,000/s', loadFactor: 250 },
+    { at: 27_000, end: 28_500, text: 'Arrival rate 0/s' },
+    { at: 28_500, end: Infinity, text: 'Arrival rate 6/s', loadFactor: 1.5 },
+  ]
+  const phone = { view: { from: 0, to: 35_000 }, width: 320, lanes: 2, titleWidth: 8 }
+  expect(layoutBands(markers, phone).folded).toMatchObject([{ text: 'Arrival rate 0/s' }])
+})
+
 test('two notes on nearly the same instant keep their order and stay within the plot', () => {
   const [first, second] = layoutNotes(
     [
