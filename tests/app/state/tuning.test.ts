@@ -342,6 +342,16 @@ test.each(labIds)('%s: no step, restore or delay on a phone names a setting or a
   }
 })
 
+test.each([
+  [500, 'It held.'],
+  [2000, 'Earlier: It held.'],
+  [60_000, 'It held.'],
+])('with an action at %d ms, a conclusion about the first second reads “%s”', (at, text) => {
+  const scenario = { ...frame().scenario, acts: [{ at, set: { slowdown: 6 } }] }
+  const experiment = { done: 2, conclusion: 'It held.', period: { start: 0, end: 1000 } }
+  expect(describeHint('without', lab, { ...session(), frame: { ...frame(), experiment, scenario } })).toBe(text)
+})
+
 test('the hint does not ask for an action that is about to be replayed', () => {
   const scenario = { ...frame().scenario, acts: [{ at: 60_000, set: { slowdown: 6 } }] }
   const experiment = { done: 0, gesture: { set: 'slowdown', to: 6 } }

@@ -55,7 +55,7 @@ export function CaptionBar({ tab, withSummary = false, prefersStep = false, chil
           {heldAt !== undefined && (
             <span className="caption-time" title={`This was the case at ${formatEventTime(heldAt)}.`}>
               {' '}
-              (a&nbsp;moment&nbsp;ago)
+              A&nbsp;moment&nbsp;ago
             </span>
           )}
         </p>

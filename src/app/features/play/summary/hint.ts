@@ -121,6 +121,12 @@ function describeStep(lab: AnyLab, progress: ExperimentProgress, session: Sessio
   return `${count} Now watch ${watch}.`
 }
 
+/** Whether an action has followed the conclusion's period, so that its figures may no longer match the picture. */
+function hasActedSince({ period }: ExperimentProgress, { frame }: Session): boolean {
+  if (!period || !frame) return false
+  return frame.scenario.acts.some(({ at }) => at > period.end && at <= frame.position.time)
+}
+
 /** Says what to do next or what the experiment showed. Returns undefined if the page is not following an experiment. */
 export function describeHint(stage: HintStage, lab: AnyLab, session: Session, isStacked = false): string | undefined {
   if (session.comparison.kind === 'tuning')
@@ -128,7 +134,8 @@ export function describeHint(stage: HintStage, lab: AnyLab, session: Session, is
   const progress = selectExperiment(session)
   if (!progress) return undefined
   if (stage === 'done') return 'Try another fault and ask **Why?**, or **Share** this run.'
-  return progress.conclusion ?? describeStep(lab, progress, session, isStacked)
+  if (progress.conclusion === undefined) return describeStep(lab, progress, session, isStacked)
+  return hasActedSince(progress, session) ? `Earlier: ${progress.conclusion}` : progress.conclusion
 }
 
 /** The one thing that the hint's button offers after the conclusion. */

@@ -52,7 +52,7 @@ test('new figures in the same condition are announced only after a pause', () =>
 test('a caption says “a moment ago” only while it is out of date', () => {
   const readCaption = () => page.querySelector('.caption-text > p')!.textContent.replaceAll('\u00a0', ' ')
   act(() => useSession.setState((state) => ({ frame: { ...state.frame!, captionAt: 0 } })))
-  expect(readCaption()).toBe(`${FIRST} (a moment ago)`)
+  expect(readCaption()).toBe(`${FIRST} A moment ago`)
   show('closed', FIRST)
   expect(readCaption()).toBe(FIRST)
 })
