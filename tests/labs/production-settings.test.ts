@@ -102,6 +102,16 @@ describe('trouble is not shown as health', () => {
       tone,
     ])
   })
+
+  test('the autoscaler is never called stable beside a high reading from its cooldown', async () => {
+    const { run } = await open('autoscaling?acts=10000:rate=3000;38000:rate=600&at=38000')
+    const statuses = Array.from({ length: 200 }, (_, step) => {
+      run.advance({ time: 38_000 + 250 * step, event: Infinity })
+      return describeAutoscaler(readSystem(run.world as never, run.params as never, run.now))[0]
+    })
+    expect(statuses).toContain('Stable until next check')
+    expect(statuses.filter((status) => /^Stable: saw CPU (9\d|100)%/.test(status))).toEqual([])
+  })
 })
 
 test.each([

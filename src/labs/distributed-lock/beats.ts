@@ -99,7 +99,7 @@ export const beats: LabBeats<typeof params, LockWorld> = {
     crash: [
       'crashed a client',
       'a client crashed',
-      'The crash is aimed at the holder of the lock, which normally releases it for the next client.',
+      'The crash is aimed at the holder of the lock, or at the next holder if it is free.',
       'clients',
     ],
     cut: [
@@ -157,7 +157,7 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         ({ client, highest, token }) => [
           'The storage rejected a stale write.',
           `Client ${client} wrote after losing the lock. Its fencing token was ${token}, ` +
-            `but grants have reached ${highest}, so the storage **rejected** the write.`,
+            `but the storage had seen ${highest}, so it **rejected** the write.`,
         ],
       ),
       onExpiry(false),

@@ -11,7 +11,7 @@ const describeExpiry = ({ growth, value }: Observation<typeof params>): string =
   growth('orphanTime') === 0 ? 'expired' : `expired ${formatWait(value('orphanTime'))} later`
 
 export const experiment: Experiment<typeof params> = {
-  purpose: 'A lock lets one machine at a time change shared data, even if another stalls.',
+  purpose: 'A lock should let only one machine at a time change shared data.',
   steps: [
     {
       press: 'pause',

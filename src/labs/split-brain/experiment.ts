@@ -28,7 +28,7 @@ export const experiment: Experiment<typeof params> = {
   conclude(_parted, _healed, { growth }) {
     const rejected = growth('refused') > 0 ? `, and ${formatNumber(growth('refused'))} got rejected` : ''
     return (
-      `Two nodes led, but a commit needs a quorum, so none was lost. ` +
+      `Two nodes led, but a commit needs a quorum, so no commit was lost. ` +
       `${formatCount(growth('unanswered'), 'writes')} timed out${rejected}.`
     )
   },

@@ -24,7 +24,7 @@ export function describeAutoscaler(system: ScalingSystemData): readonly [status:
     return [`Scaled ${change > 0 ? 'up' : 'down'} to ${formatNumber(desired)}`, 'caution']
   if (system.isBlocked) return [`Blocked: saw ${reading}`, system.isOverloaded ? 'failed' : 'caution']
   if (system.isOverloaded || system.load > system.capacity) return [`Behind: saw ${reading}`, 'caution']
-  return [`${label}: saw ${reading}`, tone]
+  return [system.isReadingOld ? `${label} until next check` : `${label}: saw ${reading}`, tone]
 }
 
 export function describeCapacity({ capacity, cpu, isOverloaded, load }: ScalingSystemData) {

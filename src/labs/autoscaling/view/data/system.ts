@@ -48,6 +48,8 @@ export interface ScalingSystemData {
   readonly reading: string
   /** Whether a limit or a stabilization window kept that decision from adding the instances that it recommended. */
   readonly isBlocked: boolean
+  /** Whether that reading was taken in an earlier state, such as a cooldown, and so does not explain this one. */
+  readonly isReadingOld: boolean
   readonly state: ScalerState
   /** When the autoscaler last read a metric, and when it last scaled. NaN if it has not. */
   readonly readAt: Millis
@@ -152,6 +154,7 @@ export function readSystem(world: ScalingWorld, params: ScalingParams, now: Mill
       reported !== undefined &&
       reported.wanted > reported.desired &&
       (reported.outcome === 'bounded' || params.policy === 'hpa'),
+    isReadingOld: reported !== undefined && reported.at < scaler.since,
     state: scaler.state,
     readAt: params.metricFault === 'gone' ? NaN : (lastDecision(decisionLog)?.at ?? NaN),
     actedAt: findRecentAction(world, now)?.at ?? NaN,
