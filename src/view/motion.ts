@@ -40,5 +40,8 @@ export function runAnimationFrom(animation: Animation, elapsed: Millis, period =
   }
   const start = Number(document.timeline.currentTime) - elapsed
   const drift = Math.abs(start - Number(animation.startTime)) % period
-  if (animation.startTime === null || Math.min(drift, period - drift) > MAX_DRIFT) animation.startTime = start
+  if (animation.startTime !== null && Math.min(drift, period - drift) <= MAX_DRIFT) return
+  // WebKit's compositor ignores a new start time alone, and would not draw a marker whose element is reused.
+  animation.currentTime = elapsed
+  animation.startTime = start
 }
