@@ -32,7 +32,7 @@ test('no check of a hung pod passes', () => {
 
 test.each([
   [true, 'startup<br/>passes'],
-  [false, 'no startup<br/>probe'],
+  [false, 'no<br/>startup<br/>probe'],
 ])('the pod’s diagram shows a passed startup probe only if there is one (%s)', (startupProbe, label) => {
   const { labels } = lab.diagrams!.find(({ key }) => key === 'container')!
   expect(labels!({ ...presetScenario(lab, 'play').params, startupProbe } as never)).toMatchObject({ startsUp: label })

@@ -158,7 +158,7 @@ const labelFailures = (probe: string, count: number): string =>
 /** Narrow labels, with which the diagram fits below the picture in a lesson. */
 const containerLabels = (values: HealthParams): Readonly<Record<string, string>> => ({
   starts: 'start',
-  startsUp: values.startupProbe ? 'startup<br/>passes' : 'no startup<br/>probe',
+  startsUp: values.startupProbe ? 'startup<br/>passes' : 'no<br/>startup<br/>probe',
   readies: getEnabledProbes(values).readiness ? `readiness<br/>passes ${values.readyRise}×` : 'ready',
   unreadies: labelFailures('readiness', values.readyFall),
   startupKills: labelFailures('startup', values.startupFall),
