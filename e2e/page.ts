@@ -192,6 +192,8 @@ const AXE_SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8')
  * needs no second page, and describing only violations halves the cost of a scan.
  */
 export async function findViolations(page: Page, within?: string): Promise<readonly string[]> {
+  // A part such as the charts loads after the first picture.
+  if (within !== undefined) await page.locator(within).first().waitFor({ state: 'attached' })
   // A colour that is still fading in has neither its old contrast nor its new one.
   await page.evaluate(() => {
     for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish()

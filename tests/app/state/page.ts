@@ -1,10 +1,13 @@
 import '../../load-on-demand.ts'
-import { vi } from 'vitest'
+import { afterAll, vi } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import type { ChartWindow, Command, Frame } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
 
 let closePreviousPage = () => {}
+
+// A page that stayed open could write to the URL after its document is gone.
+afterAll(() => closePreviousPage())
 
 /** Loads the app at the current URL, preserving session storage. */
 export async function page(
