@@ -327,3 +327,9 @@ test('a service that has recovered from a slowdown is not overloaded', () => {
     '',
   ])
 })
+
+test('a service without a queue that still rejects requests after a slowdown is overloaded', () => {
+  const services = 'a: { calls: [db] }, db: { workers: 2, serviceTime: 20ms, queue: 0 }'
+  const run = start(yaml('rate: 200, timeout: 1s', services, '{ at: 2s, for: 5s, service: db, slow: 10 }'))
+  expect(listDiagnoses(run, 10, 14)).toEqual(['db: overloaded'])
+})

@@ -80,6 +80,8 @@ function wasReleased({ diagnosis, health, services }: SystemWorld, service: numb
 
 /** Whether a slowdown has ended and its queue has drained. That queue too stays in the evidence for some seconds. */
 function hasCaughtUp(world: SystemWorld, plan: Plan, service: number): boolean {
+  const { overflowed, shed } = world.health.services[service]!.recent
+  if (overflowed + shed > 0) return false
   const wasSlow = world.diagnosis.suspects.some(({ cause }) => cause.node === service && cause.kind === 'slow')
   return wasSlow && !isSlowed(world, plan, service) && world.services[service]!.queued < MIN_QUEUED
 }
