@@ -65,7 +65,7 @@ const detectionRange: Theory = {
   law: '(k − phase) · T + τ: from k · T + τ right after a probe down to (k − 1) · T + τ right before one',
   source,
   pitfall: 'Plan for the worst case. A crash just after a probe goes unnoticed for a full period.',
-  x: { name: 'phase', label: 'Fraction of the period elapsed at the crash', min: 0, max: 1 },
+  x: { name: 'phase', label: 'Crash time (fraction of the probe period)', min: 0, max: 1 },
   y: { label: 'Seconds' },
   curves: [
     { T: 10, k: 3, tau: 1 },
