@@ -15,6 +15,8 @@ import {
 import { loadFixtures, missingLeaves } from './fixtures.ts'
 import { sampleDisplay, sampleSequence, sampleViews } from './samples.ts'
 
+const storyViews = [{ walkthrough: 'true' }, { walkthrough: '4000' }, { captionAt: 8200 }]
+
 const current = {
   routes: ['/glossary', '/about', '/reflection', '/present', '/course', '/evening', '/drill'].filter(
     (route) => readLink(route, []).kind === 'page',
@@ -31,6 +33,7 @@ const current = {
   displayLink: withDisplayOptions('/gossip', sampleDisplay),
   lessonLink: withDisplayOptions('/gossip', { lesson: 3 }),
   expandedLink: withDisplayOptions('/gossip/play', { expanded: true }),
+  storyLinks: storyViews.map((view) => withDisplayOptions('/circuit-breaker/play?acts=4000:kill&at=9000', view)),
   viewLinks: sampleViews.map((view) => withDisplayOptions('/circuit-breaker/play?at=9000&without=true', view)),
   sequenceJson: JSON.parse(serializeSequenceFile(sampleSequence)) as unknown,
 }
@@ -54,6 +57,11 @@ describe.each(releases)('pages of %s', (_, { sequenceUrl, ...released }) => {
   if (released.expandedLink)
     test('an expanded timeline is read from a link', () => {
       expect(parseDisplayOptions(released.expandedLink)).toEqual({ expanded: true })
+    })
+
+  if (released.storyLinks)
+    test('a walkthrough and a held caption are read from a link', () => {
+      expect(released.storyLinks.map(parseDisplayOptions)).toEqual(storyViews)
     })
 
   test('a sequence is read from a link and from a file', () => {
