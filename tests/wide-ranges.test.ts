@@ -1,5 +1,6 @@
 import { writeSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { selectCaption } from '../src/contract/caption.ts'
 import type { AnyLab } from '../src/contract/lab.ts'
 import type { NumberParam, Params, ParamValues } from '../src/contract/param.ts'
 import { roundToValid, validRange } from '../src/contract/range.ts'
@@ -79,7 +80,7 @@ function findError(lab: AnyLab, scenario: Scenario): string | undefined {
   if (run.excess !== undefined) return undefined
   handled()
   if (violated) return `the invariant ${violated} is violated`
-  const { text } = lab.caption(createRunState(lab, run) as never)
+  const { text } = selectCaption(lab, createRunState(lab, run) as never)
   if (/NaN|undefined|Infinity/.test(text) || ungrammatical.test(text.replaceAll('**', '')))
     return `the caption is “${text}”`
   const broken = lab.exporters.find(({ text }) => /NaN|Infinity|\de[+-]\d/.test(text(run.params as never)))

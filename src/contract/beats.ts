@@ -1,4 +1,4 @@
-import type { Caption, CaptionKind, CaptionTone, Figures } from './caption.ts'
+import type { Caption, CaptionKind, CaptionTone, Figures, TypedCaption } from './caption.ts'
 import type { Params } from './param.ts'
 import type { Numbers, OccurrenceOf, RunState } from './run-state.ts'
 import type { RowRole } from './timeline.ts'
@@ -8,7 +8,7 @@ export interface Instant<P extends Params, World> extends RunState<P, World> {
   /** The world just before the incident. */
   readonly before: World
   readonly caption: () => Caption
-  /** Returns the caption's figures, if it is of this kind. */
+  /** Returns the figures of the caption or the condition, if either is of this kind. */
   readonly shows: <Given extends Figures>(kind: CaptionKind<Given>) => Given | undefined
   /** Counts the occurrences of these parts since the incident began. */
   readonly since: (...parts: readonly number[]) => number
@@ -59,6 +59,22 @@ type TargetWording = readonly [done: string, happened: string, object: string, m
 /** How things stand. `fine` means that the incident is over, unless trouble returns. `idle` is routine work in progress. */
 export type Standing = readonly [tone: CaptionTone, ...Wording]
 
+/** The kinds of condition that any lab can have. Their outcomes have a default wording. */
+type CommonCondition =
+  | TypedCaption<'violated', { readonly invariant: string }>
+  | TypedCaption<'overdue', Numbers<'overdueRequests'>>
+
+type OutcomeTable<P extends Params, World, Condition extends TypedCaption> = {
+  readonly [Each in Condition as Each['mainKind']]: (figures: Each['figures'], run: Instant<P, World>) => Wording
+}
+
+/**
+ * How a story ends in each kind of a lab's condition. The condition has decided how things stand, and gives the tone. `run`
+ * only adds detail, such as the incident's totals. A wording promises no recovery.
+ */
+export type Outcomes<P extends Params, World, Condition extends TypedCaption> = OutcomeTable<P, World, Condition> &
+  Partial<OutcomeTable<P, World, CommonCondition>>
+
 /** How a lab tells what its built-in mechanism does. */
 export interface MechanismBeats<P extends Params, World> {
   /** The object that a beat points at unless it names another. */
@@ -67,7 +83,9 @@ export interface MechanismBeats<P extends Params, World> {
   purpose(run: Instant<P, World>): Wording
   /** The most important first. Each must make sense without the others, because any can be left out. */
   readonly rules: readonly BeatRule<P, World>[]
-  standing(run: Instant<P, World>): Standing
+  standing?(run: Instant<P, World>): Standing
+  /** Declare it with the type `Outcomes`, so that a kind without words does not compile. */
+  readonly outcomes?: Readonly<Record<string, (figures: never, run: Instant<P, World>) => Wording>>
 }
 
 /** The sentences from which a lab's incidents are told. A lab's `beats.ts` exports them as `beats`. */

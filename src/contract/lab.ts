@@ -2,7 +2,7 @@ import type { Millis } from '../base/units.ts'
 import type { Drawable, PartRegistry, Tone } from '../machine/part.ts'
 import type { Model } from '../sim/model.ts'
 import type { Explanation } from './account.ts'
-import type { Caption } from './caption.ts'
+import type { Captions } from './caption.ts'
 import type { Challenge } from './challenge.ts'
 import type { Chart, Metric, Probe } from './chart.ts'
 import type { Correction } from './correction.ts'
@@ -14,7 +14,6 @@ import type { Overdue } from './overdue.ts'
 import type { Argument, Params, Scoped, Values } from './param.ts'
 import type { Playground } from './play.ts'
 import type { Condition, PlannedAct, Preset } from './preset.ts'
-import type { RunState } from './run-state.ts'
 import type { Solution } from './solution.ts'
 import type { Move, MoveDetails } from './step.ts'
 import type { LabTools } from './tools.ts'
@@ -251,8 +250,8 @@ export interface Lab<
   readonly firstSweep?: { readonly param: keyof P & string; readonly probe?: string }
   /** Sampling period of probes in virtual time. */
   readonly sampleInterval: Millis
-  /** Chooses what to say about this instant. Each kind must last long enough to be read. */
-  readonly caption: (run: RunState<P, World>) => Caption
+  readonly condition: Captions<P, World>['condition']
+  readonly news?: Captions<P, World>['news']
   /** What Why says about the lab's captions and events. For any other, it gives the arrow's reason. */
   readonly explanations?: readonly Explanation<NoInfer<P>, NoInfer<World>, NoInfer<Event>>[]
   readonly presets: readonly Preset<P>[]

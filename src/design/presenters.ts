@@ -124,7 +124,7 @@ export function createPresenters(driver: AnyDriver, design: Design, isCode: bool
       difference: world.designSlot?.difference && { ...world.designSlot.difference },
       values: Object.fromEntries(valuesOf([...scope.values(), ...design.variables], world, params, now)),
     }),
-    caption({ world, params, now, latest }: RunState<Params, HasDesignSlot>): Caption {
+    condition({ world, params, now, latest }: RunState<Params, HasDesignSlot>): Caption {
       const { answer, code, firstPart, loop } = world.designSlot!
       if (code?.failure) return codeFailure({ message: code.failure })
       const { component } = adapter
@@ -145,7 +145,8 @@ export function createPresenters(driver: AnyDriver, design: Design, isCode: bool
           .map(([name, value]) => ` ${name} = ${value}.`)
           .join(''),
       } as const
-      return running(figures, latest(...design.arrows.map((_, arrow) => firstPart + 1 + arrow)))
+      const event = latest(...design.arrows.map((_, arrow) => firstPart + 1 + arrow))
+      return { ...running(figures, event), variant: `${figures.state} ${figures.decision}` }
     },
   }
 }

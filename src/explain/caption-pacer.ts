@@ -15,15 +15,16 @@ export interface DatedCaption {
   readonly time: Millis
 }
 
-const FIGURE = /\d+([.,:]\d+)*(\s(ms|s|min)\b)?/g
-
-/** Whether two captions look alike apart from their live figures, so that one can replace the other while it is read. */
+/** Whether two captions are the same sentence with other figures, so that one can replace the other while it is read. */
 const looksAlike = ({ caption: a }: DatedCaption, { caption: b }: DatedCaption): boolean =>
-  a.text.replace(FIGURE, '') === b.text.replace(FIGURE, '')
+  a.kind === b.kind && a.tone === b.tone && a.variant === b.variant && a.isPast === b.isPast
+
+/** Whether a caption may be shown after the run has moved on. A lab's claim about the present would contradict its picture. */
+const canBeHeld = ({ caption }: DatedCaption): boolean => caption.isPast === true || caption.variant !== undefined
 
 /**
- * Keeps each caption of a playing run until it can be read. Only an action, worse news or the mechanism's first response
- * cuts one short. Durations are in playback time.
+ * Keeps each caption of a playing run until it can be read, if it stays true. Only an action, worse news or the mechanism's
+ * first response cuts such a caption short. Durations are in playback time.
  */
 export class CaptionPacer {
   #shown: DatedCaption
@@ -77,6 +78,7 @@ export class CaptionPacer {
     const waiting = this.#urgent
     const isWorse = severity > (waiting ? severityOf(waiting.caption) : this.#worst)
     if (isFirstResponse || isWorse || (waiting && looksAlike(live, waiting))) this.#urgent = live
+    else if (waiting && !canBeHeld(waiting)) this.#urgent = undefined
     if (isFirstResponse) this.#respondsFrom = Infinity
   }
 
@@ -84,6 +86,7 @@ export class CaptionPacer {
     const { caption } = this.#shown
     const unread = readingTime(caption.unqualified ?? caption.text) - this.#shownFor
     if (severityOf(caption) === 0 && severityOf(live.caption) > 0) return live
+    if (!canBeHeld(this.#shown)) return this.#urgent ?? live
     if (this.#urgent && (unread <= 0 || unread > MAX_DELAY)) return this.#urgent
     if (looksAlike(live, this.#shown) || this.#outdatedFor > MAX_OUTDATED) return live
     const hasLasted = Math.max(this.#liveFor, elapsed) >= MIN_DURATION

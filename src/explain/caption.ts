@@ -1,5 +1,12 @@
 import { formatCount, type Millis, pluralize } from '../base/units.ts'
-import { type Caption, defineCaption, isCalm, joinCaptions, MAX_CAPTION_LENGTH } from '../contract/caption.ts'
+import {
+  type Caption,
+  defineCaption,
+  isCalm,
+  joinCaptions,
+  MAX_CAPTION_LENGTH,
+  selectCaption,
+} from '../contract/caption.ts'
 import { describeInterception } from '../contract/interception.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Numbers, RunState } from '../contract/run-state.ts'
@@ -39,20 +46,24 @@ function withInterception(lab: AnyLab, caption: Caption, { untilRead, world }: R
   return joined.text.length <= MAX_CAPTION_LENGTH ? joined : caption
 }
 
-/**
- * Returns the lab's caption. One that reports no trouble is followed by a violated invariant or by overdue requests.
- * A sample between two events passes its own time.
- */
-export function readCaption(lab: AnyLab, simulation: AnySimulation, now: Millis = simulation.now): Caption {
-  const run = createRunState(lab, simulation, now)
-  const caption = lab.caption(run as never)
+/** Adds a violated invariant or overdue requests to a caption that reports no trouble. */
+function withHiddenTrouble(lab: AnyLab, simulation: AnySimulation, caption: Caption): Caption {
   if (!isCalm(caption)) return caption
   const broken = lab.invariants.find(
     ({ holds }) => holds(simulation.world, simulation.params as never, simulation.now) === false,
   )
   if (broken) return joinCaptions(caption, violated({ invariant: broken.label }, caption.event))
   const overdueRequests = countOverdue(lab, simulation)
-  return overdueRequests === 0
-    ? withInterception(lab, caption, run)
-    : joinCaptions(caption, hanging({ overdueRequests }))
+  return overdueRequests === 0 ? caption : joinCaptions(caption, hanging({ overdueRequests }))
+}
+
+/** Returns how things stand, without any news. A sample between two events passes its own time. */
+export const readCondition = (lab: AnyLab, simulation: AnySimulation, now: Millis = simulation.now): Caption =>
+  withHiddenTrouble(lab, simulation, lab.condition(createRunState(lab, simulation, now) as never))
+
+/** Returns the sentence for an instant: its news, or else its condition. */
+export function readCaption(lab: AnyLab, simulation: AnySimulation, now: Millis = simulation.now): Caption {
+  const run = createRunState(lab, simulation, now)
+  const caption = withHiddenTrouble(lab, simulation, selectCaption(lab, run as never))
+  return isCalm(caption) ? withInterception(lab, caption, run) : caption
 }

@@ -21,9 +21,10 @@ export const isRecentFailure = (sinceFailure: Millis, rate = 0): boolean =>
  * Adds a notice to a healthy caption while requests are failing. A mechanism can be in its normal state and still miss
  * failures.
  */
-export const withFailureNotice = (
-  caption: Caption,
+export const withFailureNotice = <Healthy extends Caption, Notice extends Caption>(
+  caption: Healthy,
   sinceFailure: Millis,
-  notice: () => Caption,
+  notice: () => Notice,
   rate?: number,
-): Caption => (isCalm(caption) && isRecentFailure(sinceFailure, rate) ? joinCaptions(caption, notice()) : caption)
+): Healthy | Notice =>
+  isCalm(caption) && isRecentFailure(sinceFailure, rate) ? joinCaptions(caption, notice()) : caption

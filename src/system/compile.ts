@@ -67,7 +67,7 @@ export function compileSystem(spec: SystemSpec): CompiledLab {
     dials: [load, `${spec.services.at(-1)!.name}.errorRate`],
     firstSweep: { param: load, probe: source ? 'failed' : 'overdue' },
     sampleInterval: 500,
-    caption: withGuessNote(spec, createCaption(system)),
+    condition: withGuessNote(spec, createCaption(system)),
     diagnostics: createDiagnostics(system),
     invariants: spec.queues ? [...invariants, messageInvariant] : invariants,
     tracer: new SystemTracer(system),

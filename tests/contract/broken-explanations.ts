@@ -10,7 +10,7 @@ const STEPS = 'steps name their actor, drawn states and a reason that is true as
 const WHY = 'Why accounts for the caption’s event'
 const ORACLE = 'Why is short, and a replay without what it blames loses most of the effect'
 
-const withCaption = (caption: (typeof templateLab)['caption']): AnyLab => ({ ...templateLab, caption })
+const withCaption = (condition: (typeof templateLab)['condition']): AnyLab => ({ ...templateLab, condition })
 const withReason = (reason: string): AnyLab => ({
   ...templateLab,
   diagrams: templateLab.diagrams.map((diagram) => ({ ...diagram, describeMove: () => ({ reason }) })),

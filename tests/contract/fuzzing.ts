@@ -1,4 +1,5 @@
 import fc from 'fast-check'
+import { selectCaption } from '../../src/contract/caption.ts'
 import type { AnyLab, Diagram, View } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
@@ -56,7 +57,7 @@ function arbitraryFuzzCase(lab: AnyLab): fc.Arbitrary<FuzzCase> {
 export function findDisplayError(lab: AnyLab, run: AnyRun): string | undefined {
   const { world, now } = run
   const params = run.params as never
-  lab.caption(createRunState(lab, run) as never)
+  selectCaption(lab, createRunState(lab, run) as never)
   for (const { highlight } of lab.diagrams as readonly Diagram<Params, unknown>[]) highlight(world, params, now)
   for (const { read } of (lab.views ?? []) as readonly View<Params, unknown>[]) read(world, params, now)
   const values = Object.entries(lab.probes).map(([key, { read }]) => [key, read(world, params, now)] as const)

@@ -180,7 +180,7 @@ export const toyLab = defineLab({
   },
   dials: ['rate', 'breaks'],
   sampleInterval: 100,
-  caption: ({ world }) => ({ tone: world.refused > 0 ? 'caution' : 'fine', text: refusals(world.refused) }),
+  condition: ({ world }) => ({ tone: world.refused > 0 ? 'caution' : 'fine', text: refusals(world.refused) }),
   presets,
   challenges,
   loadChallenges: () => Promise.resolve(challenges),

@@ -1,5 +1,5 @@
 import { selectExplanations } from '../../src/contract/account.ts'
-import { MAX_CAPTION_LENGTH } from '../../src/contract/caption.ts'
+import { MAX_CAPTION_LENGTH, selectCaption } from '../../src/contract/caption.ts'
 import { fillTemplate, formatParams, formatPartValues, markerLabel } from '../../src/contract/display/text.ts'
 import type { Act, AnyLab, Diagram, Highlight, View } from '../../src/contract/lab.ts'
 import type { Params } from '../../src/contract/param.ts'
@@ -93,7 +93,7 @@ export const viewRules: readonly ContractRule[] = [
     *violations({ lab }) {
       for (const { name, run } of samplePositions(lab)) {
         const state = createRunState(lab, run)
-        const { text } = lab.caption(state)
+        const { text } = selectCaption(lab, state)
         if (isIncomplete(text) || MISSING_NUMBER.test(text) || text.length > MAX_CAPTION_LENGTH)
           yield `the caption of ${name} is “${text}”`
         if (![1, 3].includes(text.split('**').length))

@@ -1,6 +1,8 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { BeatsQuery } from '../../src/explain/beats/index.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
+import { readLink } from '../../src/scenario/sharing/codec.ts'
 import { loadNarrator } from '../../src/worker/beats-loader.ts'
 import type { Incident } from '../../src/worker/protocol.ts'
 import { Session } from '../../src/worker/session.ts'
@@ -15,3 +17,17 @@ export async function playForBeats(lab: AnyLab, scenario: Scenario, time: number
 
 export const askBeats = (session: Session, query: BeatsQuery = {}): Incident =>
   session.handle({ id: 0, kind: 'beats', ...query }).incident!
+
+/** Reads a lab's link, which must give a time. */
+export async function openLink(link: string): Promise<{ lab: AnyLab; scenario: Scenario; time: number }> {
+  const fragment = link.slice(Math.max(0, link.indexOf('#')))
+  const lab = await loadLab(/[a-z-]+/.exec(fragment)?.[0] ?? '')
+  const read = lab && readLink(fragment, [lab])
+  if (read?.kind !== 'lab' || !read.shared.position) throw new Error(`${link} does not open a lab at a time.`)
+  return { lab: lab!, scenario: read.shared.scenario, time: read.shared.position.time }
+}
+
+export async function tellLink(link: string): Promise<Incident> {
+  const { lab, scenario, time } = await openLink(link)
+  return askBeats(await playForBeats(lab, scenario, time))
+}

@@ -2,6 +2,7 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
 import { listButtons } from '../../src/scenario/play-faults.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
+import { slowDownScenario } from '../contract/captions/production-settings.ts'
 import { changeOf, playParams } from '../contract/play-session.ts'
 import { drawSequence, Hand } from '../gestures.ts'
 
@@ -18,7 +19,15 @@ export function listAlgorithms(lab: AnyLab): readonly ParamValues[] {
   return main.length > 0 ? main : Object.keys(lab.params).flatMap(listOptions)
 }
 
-export const RUN_KINDS = ['plain gestures', 'another algorithm', 'two faults', 'awkward gestures'] as const
+/** A third of the runs have production's timers. */
+export const RUN_KINDS = [
+  'plain gestures',
+  'another algorithm',
+  'long timers',
+  'two faults',
+  'awkward gestures',
+  'long timers',
+] as const
 
 /** Draws a run of Play. Half of them are asked about soon after the last gesture, and the others after a longer wait. */
 export function drawRun(
@@ -27,11 +36,19 @@ export function drawRun(
   kind: (typeof RUN_KINDS)[number],
 ): { scenario: Scenario; time: number } {
   const chooser = new Hand(lab, -seed)
+  if (kind === 'long timers') return drawSlowRun(lab, chooser, seed)
   const params = playParams(lab, kind === 'another algorithm' ? chooser.pick(listAlgorithms(lab)) : {})
   const hand =
     kind === 'two faults' ? drawTwoFaults(lab, chooser) : drawSequence(lab, seed, kind === 'awkward gestures', params)
   if (hand.between(0, 1) < 0.5) hand.wait(6, 16)
   return { scenario: { ...hand.scenario, params }, time: hand.time }
+}
+
+/** Slows down a run with faults, so that its timers last ten or sixty times as long. */
+function drawSlowRun(lab: AnyLab, chooser: Hand, seed: number): { scenario: Scenario; time: number } {
+  const scale = chooser.pick([10, 60])
+  const { scenario, time } = drawRun(lab, seed, chooser.pick(['plain gestures', 'two faults'] as const))
+  return { scenario: slowDownScenario(lab, scenario, scale), time: time * scale }
 }
 
 function drawTwoFaults(lab: AnyLab, hand: Hand): Hand {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Caption } from '../../src/contract/caption.ts'
+import { type Caption, selectCaption } from '../../src/contract/caption.ts'
 import { createRunState } from '../../src/experiment/run-state.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { readLink } from '../../src/scenario/sharing/codec.ts'
@@ -13,7 +13,7 @@ async function readCaption(id: string, query: string): Promise<Caption> {
   if (link.kind !== 'lab' || link.errors.length > 0) throw new Error(`Invalid link: ${query}`)
   const run = startRun(lab, link.shared.scenario)
   run.advance(link.shared.position!)
-  const { text, tone } = lab.caption(createRunState(lab, run) as never)
+  const { text, tone } = selectCaption(lab, createRunState(lab, run) as never)
   return { text: text.replaceAll('**', ''), tone }
 }
 
@@ -28,7 +28,7 @@ test('workers that all hold abandoned calls are reported before those calls fini
   const lab = (await loadLab('cascading-timeouts'))!
   const run = openPlay(lab, { cancels: false }, [6, { name: 'slow calls', set: { slowShare: 1 } }])
   playUntil(lab, run, 9.5)
-  expect(lab.caption(createRunState(lab, run) as never).text).toContain('Every worker of C is **wasted**')
+  expect(selectCaption(lab, createRunState(lab, run) as never).text).toContain('Every worker of C is **wasted**')
 })
 
 test('a slow leader is reported with the writes that timed out', async () => {

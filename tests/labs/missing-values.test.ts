@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { selectCaption } from '../../src/contract/caption.ts'
 import { createRunState } from '../../src/experiment/run-state.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { presetScenario, withSettings } from '../../src/scenario/scenario.ts'
@@ -11,5 +12,5 @@ test.each([
   { lab: shaper!, preset: 'upload', set: { uploads: 16 }, time: 130, text: 'packets did not arrive' },
 ])('the caption of $lab.id explains a missing measurement', ({ lab, preset, set, time, text }) => {
   const run = runBriefly(lab, withSettings(presetScenario(lab, preset), set as never), time)
-  expect(lab.caption(createRunState(lab, run) as never).text).toContain(text)
+  expect(selectCaption(lab, createRunState(lab, run) as never).text).toContain(text)
 })

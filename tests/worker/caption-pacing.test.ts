@@ -113,7 +113,7 @@ test.each([
 ])('the pacer %s', (_, live, expected) => {
   const captions = [...live].map((kind, time) => {
     const tone: CaptionTone = kind === 'f' ? 'failed' : 'caution'
-    return { time, caption: { kind, tone, text: kind.repeat(40), isResponse: kind === 'r' } }
+    return { time, caption: { kind, tone, text: kind.repeat(40), isPast: true, isResponse: kind === 'r' } }
   })
   const pacer = new CaptionPacer(captions[0]!)
   const shown = captions.map((each, index) => {
@@ -123,8 +123,14 @@ test.each([
   expect(shown.join('')).toBe(expected)
 })
 
+test('a claim about the present leaves as soon as it is outdated', () => {
+  const pacer = new CaptionPacer({ time: 0, caption: { kind: 'full', tone: 'failed', text: 'a'.repeat(80) } })
+  pacer.play({ time: 100, caption: { kind: 'draining', tone: 'caution', text: 'b' } }, 100)
+  expect(pacer.shown.caption.kind).toBe('draining')
+})
+
 test('a long caption leaves once it has been outdated for 4.5 s', () => {
-  const pacer = new CaptionPacer({ time: 0, caption: { tone: 'failed', text: 'a'.repeat(180) } })
+  const pacer = new CaptionPacer({ time: 0, caption: { tone: 'failed', text: 'a'.repeat(180), variant: 'a' } })
   const times = [4000, 5000].map((time, index) => {
     pacer.play({ time, caption: { tone: 'failed', text: 'b' } }, index === 0 ? 4000 : 1000)
     return pacer.shown.time

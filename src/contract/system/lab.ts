@@ -57,7 +57,7 @@ export interface SystemLab extends AnyLab {
   /** What a search for weak points needs to know about the system with these settings. */
   readonly faultResponse: (params: ParamValues) => FaultResponse
   /** Reads the diagnosis behind the caption. */
-  readonly diagnostics: Diagnostics<Parameters<AnyLab['caption']>[0], unknown>
+  readonly diagnostics: Diagnostics<Parameters<AnyLab['condition']>[0], unknown>
   /** Loads the rules for suggested fixes. */
   readonly loadRemedies: () => Promise<RemedyRules>
   /** Loads the rules that explain the results of a search for weak points. */

@@ -1,5 +1,5 @@
 import { formatTimestamp, type Millis } from '../../base/units.ts'
-import { isCalm } from '../../contract/caption.ts'
+import { isCalm, selectCaption } from '../../contract/caption.ts'
 import { describeBounds, formatResult, type Measurement } from '../../contract/condition.ts'
 import { describeViolatedInvariant } from '../../contract/design/design-slot.ts'
 import type { AnyLab } from '../../contract/lab.ts'
@@ -25,7 +25,7 @@ function quoteCaption(lab: AnyLab, scenario: Scenario, from: Millis, until: Mill
   const captions = Array.from({ length: CAPTION_SAMPLES }, (_, index) => {
     const time = Math.round(from + ((until - from) * (index + 1)) / CAPTION_SAMPLES)
     run.advance({ time, event: Infinity })
-    return { time, ...lab.caption(createRunState(lab, run) as never) }
+    return { time, ...selectCaption(lab, createRunState(lab, run) as never) }
   })
   const { time, text } = captions.findLast((caption) => !isCalm(caption)) ?? captions.at(-1)!
   return { position: endOf(time), text: `At ${formatTimestamp(time)}: ${text.replaceAll('**', '')}` }

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
-import type { BeatRule, Instant, MechanismBeats, Subject, Wording } from '../../contract/beats.ts'
-import { type Caption, hasKind } from '../../contract/caption.ts'
+import type { BeatRule, Instant, MechanismBeats, Standing, Subject, Wording } from '../../contract/beats.ts'
+import { type Caption, hasKind, type TypedCaption } from '../../contract/caption.ts'
 import { valuesByName } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
@@ -8,11 +8,12 @@ import { playSpeedOf } from '../../contract/play.ts'
 import { createRunState } from '../../experiment/run-state.ts'
 import { deepCopy } from '../../sim/copy.ts'
 import type { AnySimulation } from '../../sim/simulation.ts'
-import { readCaption } from '../caption.ts'
+import { readCaption, readCondition } from '../caption.ts'
 import type { IncidentSpan } from '../incident-span.ts'
 import type { Inspected } from '../replays.ts'
 import type { Beat } from '../types.ts'
 import type { Observations, Sighting } from './choose.ts'
+import { commonOutcomes } from './common-outcomes.ts'
 import { findRow } from './rows.ts'
 
 // These durations are in playback time.
@@ -120,8 +121,14 @@ class Witness {
   }
 
   #readStanding(run: AnyInstant): void {
-    const [tone, ...wording] = this.#mechanism.standing(run)
+    const [tone, ...wording] = this.#mechanism.standing?.(run) ?? this.#tellOutcome(run)
     this.standings.push({ ...this.#place(run, wording, {}), role: 'outcome', tone })
+  }
+
+  #tellOutcome(run: AnyInstant): Standing {
+    const { figures, mainKind, tone } = readCondition(this.#lab, this.#copy, run.now) as TypedCaption
+    const tell = this.#mechanism.outcomes?.[mainKind] ?? commonOutcomes[mainKind]!
+    return [tone, ...tell(figures as never, run)]
   }
 
   #place(run: AnyInstant, [title, text, object]: Wording, subject: Subject): Omit<Beat, 'role' | 'tone'> {
@@ -138,12 +145,14 @@ class Witness {
     const state = createRunState(this.#lab, this.#copy)
     let read: Caption | undefined
     const caption = (): Caption => (read ??= readCaption(this.#lab, this.#copy, now))
+    let decided: Caption | undefined
+    const condition = (): Caption => (decided ??= readCondition(this.#lab, this.#copy, now))
     return {
       ...state,
       now,
       before: this.#before,
       caption,
-      shows: ({ kind }) => (hasKind(caption(), kind) ? (caption().figures as never) : undefined),
+      shows: ({ kind }) => [caption(), condition()].find((each) => hasKind(each, kind))?.figures as never,
       since: (...parts) => parts.reduce((sum, part) => sum + state.count(part) - this.#countsBefore[part]!, 0),
       isRecent: (...parts) => parts.some((part) => now - state.last(part) < RECENT * playSpeedOf(this.#lab)),
       follows: (key) => this.#keys.has(key),

@@ -18,10 +18,10 @@ import { formatWork } from './view/format.ts'
 
 type FeedbackRunState = RunState<typeof params, FeedbackWorld>
 
-const { call, condition } = partRegistry.parts
+const { call, condition: health } = partRegistry.parts
 const { defineEvent, explainCaption } = createExplainers<typeof params, FeedbackWorld, FeedbackEvent>()
 
-const paused = defineCaption<{ readonly isCollapsed: boolean }>(
+const paused = defineCaption<{ readonly isCollapsed: boolean }, 'paused'>(
   'paused',
   ({ isCollapsed }) => (isCollapsed ? 'failed' : 'caution'),
   ({ isCollapsed }) =>
@@ -37,7 +37,7 @@ const retrying = defineCaption('retrying', 'caution', () => 'Some responses are 
 const justFailed = defineCaption('justFailed', 'caution', () => 'Some requests have just failed.')
 
 /** It gives no error rate, because the failures may be due to an earlier one. */
-const erring = defineCaption<{ readonly isCollapsed: boolean }>(
+const erring = defineCaption<{ readonly isCollapsed: boolean }, 'erring'>(
   'erring',
   ({ isCollapsed }) => (isCollapsed ? 'failed' : 'caution'),
   () => 'Requests failed because the service **returned errors**.',
@@ -78,7 +78,7 @@ export function measureLoad(world: FeedbackWorld): Load {
 }
 
 /** Says whether the service keeps up with the attempts of the last second. */
-export function caption(run: FeedbackRunState): Caption {
+export function condition(run: FeedbackRunState): Caption {
   const { last, latest, now, world } = run
   const { errors, timeout } = run.params
   if (now < world.resumeAt) return paused({ isCollapsed: world.state === 'collapsed' }, latest(call.sends, call.again))
@@ -90,11 +90,11 @@ export function caption(run: FeedbackRunState): Caption {
   if (world.state === 'steady') return joinCaptions(steady({}, latest(call.answers)), findNotice(run))
   const load = measureLoad(world)
   if (world.state === 'strained')
-    return strained({ ...load, hasBacklog: backlogSeconds(world) > 0 }, latest(condition.strains, condition.recovers))
+    return strained({ ...load, hasBacklog: backlogSeconds(world) > 0 }, latest(health.strains, health.recovers))
   const retriesAll = isRecent(last(call.expires)) && !isRecent(last(call.leaves)) && !isRecent(last(call.holds))
   return collapsed(
     { ...load, retriesAll, isStarved: isStarved(world) },
-    latest(call.leaves, call.holds, condition.collapses),
+    latest(call.leaves, call.holds, health.collapses),
   )
 }
 
@@ -186,7 +186,7 @@ export const explanations = [
   })),
   explainCaption(justFailed, (_, { present }) => ({ causes: listCauses(present) })),
   explainCaption(steady, (_, { present }) => ({ rule: describeQueue(present) })),
-  defineEvent([condition.strains, condition.collapses, call.expires, call.fails, call.leaves, call.holds], {
+  defineEvent([health.strains, health.collapses, call.expires, call.fails, call.leaves, call.holds], {
     account: (_, inquiry) => ({ causes: listCauses(inquiry) }),
   }),
 ]

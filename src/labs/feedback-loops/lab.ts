@@ -1,6 +1,6 @@
 import { defineLab } from '../../contract/lab.ts'
 import { acts } from './acts.ts'
-import { caption, describeEvent, explanations } from './captions.ts'
+import { condition, describeEvent, explanations } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -44,7 +44,7 @@ export const feedbackLoops = defineLab({
   play,
   dials: ['arrivalRate', 'errors'],
   sampleInterval: 500,
-  caption,
+  condition,
   explanations,
   presets,
   warnings,

@@ -2,7 +2,7 @@ import { defineLab } from '../../contract/lab.ts'
 import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { describeEvent } from './captions/events.ts'
-import { caption, explanations } from './captions/index.ts'
+import { condition, explanations } from './captions/index.ts'
 import { charts, metrics } from './charts.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
@@ -53,7 +53,7 @@ const lab = defineLab({
   play,
   dials: ['rumorRate', 'loss'],
   sampleInterval: 50,
-  caption,
+  condition,
   explanations,
   presets,
   warnings,

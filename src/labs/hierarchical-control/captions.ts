@@ -93,7 +93,7 @@ const rejecting = defineCaption(
 )
 
 /** Describes the cells, and warns while the selected strategy rejects requests or overloads the database. */
-export function caption(run: BudgetRunState): Caption {
+export function condition(run: BudgetRunState): Caption {
   const { last, latest, now, params: values, world } = run
   const { hotspotCell } = world
   const load = {

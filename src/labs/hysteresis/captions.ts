@@ -53,7 +53,7 @@ const pool = defineResponse(
 )
 
 /** Reports whether the user's switch is in the correct state and how often each switch has changed. */
-export function caption(run: SwitchingRunState): Caption {
+export function condition(run: SwitchingRunState): Caption {
   const { latest, params } = run
   const { loop, own, single } = run.world
   const { changeCount, consecutiveBreaches, on } = own.switch

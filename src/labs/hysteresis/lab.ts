@@ -1,7 +1,7 @@
 import { defineLab } from '../../contract/lab.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import { acts } from './acts.ts'
-import { caption, describeEvent, explanations } from './captions.ts'
+import { condition, describeEvent, explanations } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -43,7 +43,7 @@ export const hysteresis = defineLab({
   play,
   dials: ['level', 'noise'],
   sampleInterval: CONTROL_PERIOD,
-  caption,
+  condition,
   explanations,
   presets,
   warnings,

@@ -71,7 +71,7 @@ export const hasRepeated = ({ now, world }: Pick<LoopRunState, 'now' | 'world'>)
   now - world.repeat.at < PLOTTED_EVALUATIONS * CONTROL_PERIOD
 
 /** Compares the instance count with the demand. Swings are given as a range, because they outpace the caption. */
-export function caption({ latest, now, params, world }: LoopRunState): Caption {
+export function condition({ latest, now, params, world }: LoopRunState): Caption {
   const { ready, state } = world
   if (params.blind)
     return observed({ missed: observedShortfall(world, params), delay: params.delay }, latest(loopEdges.looks))

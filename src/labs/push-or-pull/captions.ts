@@ -116,7 +116,7 @@ function isLagging({ params: { changes, latency, pullEvery, way } }: FleetRunSta
 }
 
 /** Says how many agents are in sync under the selected strategy, and what keeps the others behind. */
-export function caption(run: FleetRunState): Caption {
+export function condition(run: FleetRunState): Caption {
   const { latest, now, params: values, world } = run
   const strategy = selectedStrategy(values)
   const { way } = values

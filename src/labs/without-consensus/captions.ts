@@ -89,7 +89,7 @@ const partitioned = defineCaption('partitioned', 'caution', () => 'The partition
 const lossy = defineCaption('lossy', 'caution', () => 'Lost gossip keeps the replicas out of date.')
 
 /** Summarizes the results, and says why the replicas of a sale are stale. */
-export function caption(run: ShopRunState): Caption {
+export function condition(run: ShopRunState): Caption {
   const { params } = run
   const ignoresLoss = params.loss > 0 && (params.shared === 'price' || selectedStrategy(params) === 'majority')
   return joinCaptions(describeResults(run), ignoresLoss ? lossIgnored({}) : describeStaleness(run))

@@ -31,6 +31,16 @@ function slowDown(params: Params, values: Settings, scale: number): Settings {
   )
 }
 
+export const slowDownScenario = ({ params }: AnyLab, scenario: Scenario, scale: number): Scenario => ({
+  ...scenario,
+  params: slowDown(params, scenario.params, scale),
+  acts: scenario.acts.map((act) => ({
+    ...act,
+    at: act.at * scale,
+    ...(act.set && { set: slowDown(params, act.set, scale) }),
+  })),
+})
+
 /** Changes a few visible settings, each to a value of its control or to a multiple that may lie beyond it. */
 function arbitraryChanges(params: Params, values: Settings): fc.Arbitrary<Settings> {
   const changes = Object.entries(params)
@@ -58,12 +68,7 @@ export function drawProductionScenarios(lab: AnyLab, count: number, seed: number
     fc.constantFrom(...presetsOf(lab).map(({ scenario }) => scenario)),
   )
   const cases = fc.tuple(bases, fc.constantFrom(...TIME_SCALES), fc.nat(999)).chain(([base, scale, runSeed]) => {
-    const values = slowDown(params, base.params, scale)
-    const acts = base.acts.map((act) => ({
-      ...act,
-      at: act.at * scale,
-      ...(act.set && { set: slowDown(params, act.set, scale) }),
-    }))
+    const { acts, params: values } = slowDownScenario(lab, base, scale)
     return arbitraryChanges(params, values).map((set) => ({
       scale,
       scenario: { ...base, seed: runSeed, acts, params: applyDependentBounds(params, { ...values, ...set }) },

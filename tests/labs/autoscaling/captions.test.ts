@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { autoscaling } from '../../../src/labs/autoscaling/lab.ts'
@@ -6,7 +7,7 @@ import type { ScalingParams } from '../../../src/labs/autoscaling/params/index.t
 import { play, read, type ScalingRun } from './run.ts'
 
 const runState = (run: ScalingRun) => createRunState(autoscaling as never, run as never) as never
-const caption = (run: ScalingRun): string => autoscaling.caption(runState(run)).text.replaceAll('**', '')
+const caption = (run: ScalingRun): string => selectCaption(autoscaling, runState(run)).text.replaceAll('**', '')
 
 type Case = readonly [
   name: string,

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import type { PressureParams } from '../../../src/labs/backpressure/params/index.ts'
@@ -14,7 +15,7 @@ test.each<readonly [string, Partial<PressureParams>]>([
   ['unbounded', { bounded: false, offered: 300, reaction: 'ignore' }],
 ])('the caption names the limiting factor: %s', (words, set) => {
   const caption = (input: Partial<PressureParams>) =>
-    backpressure.caption(createRunState(backpressure, play(8000, input) as never) as never).text
+    selectCaption(backpressure, createRunState(backpressure, play(8000, input) as never) as never).text
   expect(caption(set)).toContain(words)
   expect(caption({})).not.toContain(words)
 })

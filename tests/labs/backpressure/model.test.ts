@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { defaults } from '../../../src/contract/param.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { total } from '../../../src/kits/flows/counter.ts'
@@ -247,7 +248,7 @@ test('the caption reports that consumers keep sending when backpressure is not p
   const set = { system: 'outbound', reaction: 'ignore', offered: 200, networkRate: 50, capacity: 1000 } as const
   const captionText = (obeys: boolean): string => {
     const run = play(4000, { ...set, obeys })
-    return backpressure.caption(createRunState(backpressure, run) as never).text
+    return selectCaption(backpressure, createRunState(backpressure, run) as never).text
   }
   expect(captionText(true)).toContain('consumers stop dequeuing')
   expect(captionText(false)).toContain('consumers keep sending because “Propagate backpressure” is off')

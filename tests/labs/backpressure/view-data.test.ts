@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { labOf } from '../../../src/contract/derive.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
@@ -12,7 +13,7 @@ const { play } = runnerOf(backpressure, backpressure.model)
 
 function show(until: number, set: Partial<PressureParams>, acts: readonly PlannedAct[] = []) {
   const run = play(until, set, acts)
-  const { text } = backpressure.caption(createRunState(backpressure, run as never) as never)
+  const { text } = selectCaption(backpressure, createRunState(backpressure, run as never) as never)
   return { ...readQueueView(run.world, run.params, run.now), caption: text }
 }
 

@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { circuitBreaker } from '../../../src/labs/circuit-breaker/lab.ts'
 import type { BreakerParams } from '../../../src/labs/circuit-breaker/params/index.ts'
 import { type BreakerRun, play } from './run.ts'
 
 const caption = (run: BreakerRun): string =>
-  circuitBreaker.caption(createRunState(circuitBreaker, run as never) as never).text.replaceAll('**', '')
+  selectCaption(circuitBreaker, createRunState(circuitBreaker, run as never) as never).text.replaceAll('**', '')
 
 const quiet = { arrivalRate: 0, connectionErrors: 0 } as const
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { selectExplanations } from '../../../src/contract/account.ts'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { machineLabels } from '../../../src/labs/circuit-breaker/diagrams/index.ts'
@@ -128,7 +129,7 @@ describe('causes', () => {
 
 describe('captions and labels', () => {
   test('every state has a caption', () => {
-    const word = (run: BreakerRun) => circuitBreaker.caption(runState(run)).text.match(/\*\*(.+)\*\*/)?.[1]
+    const word = (run: BreakerRun) => selectCaption(circuitBreaker, runState(run)).text.match(/\*\*(.+)\*\*/)?.[1]
     const run = begin({ arrivalRate: 40, connectionErrors: 0, openWait: 3000 }, outage)
     const heard = new Set<string | undefined>()
     for (let time = 0; time < 50_000; time += 50) {

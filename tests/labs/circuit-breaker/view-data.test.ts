@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { circuitBreaker } from '../../../src/labs/circuit-breaker/lab.ts'
 import { readSystem } from '../../../src/labs/circuit-breaker/view/data.ts'
@@ -38,7 +39,7 @@ test('without a breaker, retries keep the queue full of expired calls and all wo
   expect(wasted).toBe(busy)
   expect(traffic.succeeded).toBe(0)
   expect(traffic.retried).toBeGreaterThan(traffic.sent / 2)
-  const { text, tone } = circuitBreaker.caption(createRunState(circuitBreaker, run as never) as never)
+  const { text, tone } = selectCaption(circuitBreaker, createRunState(circuitBreaker, run as never) as never)
   expect([tone, text]).toEqual(['failed', expect.stringMatching(/no breaker.*queue.*retries/)])
 })
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { deploymentController as lab } from '../../../src/labs/deployment-controller/lab.ts'
@@ -7,7 +8,8 @@ import type { ReleaseParams } from '../../../src/labs/deployment-controller/para
 import { runnerOf } from '../runner.ts'
 
 const { play } = runnerOf(lab, model)
-const captionOf = (run: ReturnType<typeof play>): string => lab.caption(createRunState(lab, run as never) as never).text
+const captionOf = (run: ReturnType<typeof play>): string =>
+  selectCaption(lab, createRunState(lab, run as never) as never).text
 const release: PlannedAct = { at: 1000, do: 'release' }
 const idle = { arrivalRate: 0, pause: 300_000 } as const
 

@@ -1,5 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server'
 import { expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { feedbackLoops } from '../../../src/labs/feedback-loops/lab.ts'
 import type { LoopViewData } from '../../../src/labs/feedback-loops/view/data.ts'
@@ -28,5 +29,5 @@ test('a service that has collapsed despite spare capacity gives the reason', () 
 
 test('the caption admits that requests fail although their errors are retried', () => {
   const state = createRunState(feedbackLoops, play({ errors: 0.7 }))
-  expect(feedbackLoops.caption(state as never).text).toMatch(/^Requests failed.*returned errors/)
+  expect(selectCaption(feedbackLoops, state as never).text).toMatch(/^Requests failed.*returned errors/)
 })

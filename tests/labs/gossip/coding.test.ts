@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { run as runLab } from '../../../src/api/index.ts'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { labOf } from '../../../src/contract/derive.ts'
 import { codeScenario } from '../../../src/course/model/task-run.ts'
 import { startRun } from '../../../src/experiment/condition.ts'
@@ -79,7 +80,7 @@ test('the chart and the picture show what the class reports, although node 0 hea
 
 test('the caption names the member that it follows, and gives its status once', () => {
   const lab = labOf(gossip, codingTask.reference)
-  const { text } = lab.caption(createRunState(lab, runPastCrash(codingTask.reference)) as never)
+  const { text } = selectCaption(lab, createRunState(lab, runPastCrash(codingTask.reference)) as never)
   expect(text).toMatch(/^Your detector for n1 has been in \*\*Dead\*\* since [\d:.]+$/)
 })
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { healthChecks as health } from '../../../src/labs/health-checks/lab.ts'
@@ -127,7 +128,7 @@ describe('fault detection', () => {
   test('liveness repeatedly kills a slow-starting process that is not yet listening', () => {
     const run = play(180_000, { startTime: 40_000 }, [{ at: 30_000, do: 'restartAll' }])
     expect([read(run, 'available'), read(run, 'restarts') > 18]).toEqual([0, true])
-    expect(health.caption(createRunState(health as never, run as never) as never).text).toContain(
+    expect(selectCaption(health, createRunState(health as never, run as never) as never).text).toContain(
       'had not finished starting',
     )
   })
@@ -154,7 +155,7 @@ test('the caption does not count a killed replica as available', () => {
   const run = begin({ ...params, liveFall: 4 }, acts, seed)
   const kills = Array.from({ length: 240 }, (_, step) => {
     run.advance({ time: step * 250, event: Infinity })
-    return health.caption(createRunState(health, run as never) as never).text
+    return selectCaption(health, createRunState(health, run as never) as never).text
   }).filter((text) => text.includes('killed for a restart'))
   expect(kills.join()).toContain('It is still in rotation while it shuts down.')
   expect(kills.join()).not.toContain('3 of 3 pods')

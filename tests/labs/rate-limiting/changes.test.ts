@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
@@ -10,7 +11,7 @@ import { admitted, begin, type LimiterRun, play } from './run.ts'
 const quiet = { pattern: 'none', background: 0 } as const
 
 const caption = (run: LimiterRun): string =>
-  rateLimiting.caption(createRunState(rateLimiting as never, run as never) as never).text
+  selectCaption(rateLimiting, createRunState(rateLimiting as never, run as never) as never).text
 
 const broken = ({ now, params, world }: LimiterRun): readonly string[] =>
   rateLimiting.invariants.filter(({ holds }) => holds(world, params, now) === false).map(({ key }) => key)

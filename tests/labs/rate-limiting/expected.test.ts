@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'
@@ -57,7 +58,7 @@ test('the theoretical rate stays in [0, 1] at extreme loads and capacities', () 
 
 test('the caption shows the measured and theoretical rejection rates', () => {
   const run = play(beginPreset('random'), 60_000)
-  const { text } = rateLimiting.caption(createRunState(rateLimiting as never, run as never) as never)
+  const { text } = selectCaption(rateLimiting, createRunState(rateLimiting as never, run as never) as never)
   expect(text).toMatch(/^Of 1,\d+ calls arriving at random, the sliding log rejected \*\*\d\d(\.\d)?%\*\*\. /)
   expect(text).toMatch(/ Theory predicts a long-run rate of 30\.2%\.$/)
 })

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { selectExplanations } from '../../../src/contract/account.ts'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import { probes } from '../../../src/labs/rate-limiting/probes.ts'
@@ -8,7 +9,7 @@ import { admitted, begin, beginPreset, type LimiterRun, max, play } from './run.
 const read = (run: LimiterRun, probe: keyof typeof probes): number => probes[probe].read(run.world, run.params, run.now)
 
 const caption = (run: LimiterRun): string =>
-  rateLimiting.caption(createRunState(rateLimiting as never, run as never) as never).text
+  selectCaption(rateLimiting, createRunState(rateLimiting as never, run as never) as never).text
 
 test('a boundary burst nearly doubles the fixed window’s limit but not the sliding log’s', () => {
   const run = play(beginPreset('boundary'), 12_000)

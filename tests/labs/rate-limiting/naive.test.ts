@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { tryAcquire } from '../../../src/engines/rate-limit/algorithm.ts'
 import { createDecision } from '../../../src/engines/rate-limit/decision.ts'
 import { leakyMeter } from '../../../src/engines/rate-limit/leaky-meter.ts'
@@ -79,7 +80,7 @@ test('a fractional-second window makes the naive distributed limiter fail on eve
   expect(admitted(run, 'referenceShared')).toBe(0)
   expect(run.world.stats.refused[limiterIndex.referenceShared]).toBe(5)
   expect(rowOf(run, 'Distributed, naive')?.level).toBe(5)
-  expect(rateLimiting.caption(createRunState(rateLimiting as never, run as never) as never).text).toBe(
+  expect(selectCaption(rateLimiting, createRunState(rateLimiting as never, run as never) as never).text).toBe(
     'A TTL of 3.5 s is not a whole number of seconds: the server rejects it after adding the entry, so the ' +
       'naive code **failed** 5 times.',
   )

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { labOf } from '../../../src/contract/derive.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
@@ -14,7 +15,7 @@ function afterBurst(set: Partial<LimiterParams>, user = 1) {
   return {
     ...readSystem(run.world, run.params, run.now),
     overload: rateLimiting.probes['overload']!.read(run.world, run.params, run.now),
-    caption: rateLimiting.caption(createRunState(rateLimiting, run as never) as never).text,
+    caption: selectCaption(rateLimiting, createRunState(rateLimiting, run as never) as never).text,
   }
 }
 
@@ -69,7 +70,7 @@ test('the caption is about the limiter in the picture when it is not among the c
     begin({ ...bucket, backendLimit: 0, focus: 'gcra', showGcra: false, showFixedWindow: true }, bursts),
     5500,
   )
-  const { text } = rateLimiting.caption(createRunState(rateLimiting, run as never) as never)
+  const { text } = selectCaption(rateLimiting, createRunState(rateLimiting, run as never) as never)
   expect(text).toContain('GCRA allowed')
   expect(text).not.toContain('fixed window')
 })

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { selectCaption } from '../../../src/contract/caption.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
 import { rateLimiting } from '../../../src/labs/rate-limiting/lab.ts'
 import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'
@@ -45,7 +46,7 @@ test('waiting calls proceed in order as tokens refill, and the chart counts them
 
 test('the caption reports waiting calls and the row shows the next call’s delay', () => {
   const run = burst({}, 1500)
-  expect(rateLimiting.caption(createRunState(rateLimiting as never, run as never) as never).text).toBe(
+  expect(selectCaption(rateLimiting, createRunState(rateLimiting as never, run as never) as never).text).toBe(
     '8 calls **wait** for their tokens; calls that would wait longer than 2 s are rejected immediately.',
   )
   const row = (time: number) => readSideBySide(burst({}, time).world, run.params, time).rows[0]
@@ -90,7 +91,7 @@ test('local limits multiply by the gateway count unless divided (Kong local)', (
 test('local limits need no server, and the caption explains the excess', () => {
   const acts = [{ at: 1000, do: 'burst', with: { calls: 200 } }]
   const run = play(begin({ ...replicas, order: 'alone', server: 'away' }, acts), 1500)
-  expect(rateLimiting.caption(createRunState(rateLimiting as never, run as never) as never).text).toBe(
+  expect(selectCaption(rateLimiting, createRunState(rateLimiting as never, run as never) as never).text).toBe(
     'The distributed window allowed **48** calls in the 5 s from 00:00.0, exceeding its limit of 12: ' +
       'each of 4 gateways counts independently.',
   )

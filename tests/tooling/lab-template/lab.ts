@@ -1,6 +1,6 @@
 import { defineLab } from '../../../src/contract/lab.ts'
 import { acts } from './acts.ts'
-import { caption, describeEvent, explanations } from './captions.ts'
+import { condition, describeEvent, explanations } from './captions.ts'
 import { charts, metrics } from './charts.ts'
 import { diagrams } from './diagrams/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -33,7 +33,7 @@ export const templateLab = defineLab({
   play,
   dials: ['rate', 'serviceTime'],
   sampleInterval: 100,
-  caption,
+  condition,
   explanations,
   presets,
   loadTools: async () => (await import('./tools.ts')).tools,

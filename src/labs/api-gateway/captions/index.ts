@@ -90,7 +90,7 @@ function describeFailures(run: GatewayRunState, completed: number): Caption {
 }
 
 /** Reports how many legitimate requests failed or were slow in the last second, and the main cause. */
-export function caption(run: GatewayRunState): Caption {
+export function condition(run: GatewayRunState): Caption {
   const { latest, now, world } = run
   const completed = countInLastSecond(world, ({ legitimate }) => legitimate)
   if (world.counts.failed > 0 && isRecentFailure(now - world.incident.lastFailureAt, run.params.arrivalRate))

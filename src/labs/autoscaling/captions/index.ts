@@ -182,7 +182,7 @@ const findRepeatedAction = ({ decisionLog, marks }: ScalingWorld, now: Millis): 
     : undefined
 
 /** Describes the autoscaler, after any crash whose replacement is still starting. */
-export function caption(run: ScalingRunState): Caption {
+export function condition(run: ScalingRunState): Caption {
   const { fleet, marks } = run.world
   const { capacity, crashRate, metricFault } = run.params
   const service = readService(run)

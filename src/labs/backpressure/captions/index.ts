@@ -200,7 +200,7 @@ const reachedClients = defineCaption(
 )
 
 /** Describes the current state of the queue, and the overload behind it. */
-export function caption(run: PressureRunState): Caption {
+export function condition(run: PressureRunState): Caption {
   const { consumers, consumerState } = run.params
   const fullRate = totalBaseRate(run.params)
   const serviceRate = serviceRateOf(run.params)

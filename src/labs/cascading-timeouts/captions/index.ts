@@ -107,7 +107,7 @@ export const rejectsAll = defineCaption(
     'Its estimate changes only when a call finishes, so raise the timeout or relax the check.',
 )
 
-export const rejectsLate = defineResponse<{ readonly isFailing: boolean }>(
+export const rejectsLate = defineResponse<{ readonly isFailing: boolean }, 'rejectsLate'>(
   'rejectsLate',
   ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
   () => 'The **deadline check** rejects calls with too little time left.',
@@ -134,7 +134,7 @@ const failedRequests = defineCaption(
 )
 
 /** Describes service C, and counts the failed requests where that description does not show them. */
-export function caption(run: ChainRunState): Caption {
+export function condition(run: ChainRunState): Caption {
   const { failed, offered, rejected: refused } = run.world.requests.served
   const { service, showsHarm = true } = describeService(run)
   const summary = joinCaptions(service, describeRetryCondition(run, service))

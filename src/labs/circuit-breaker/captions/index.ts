@@ -47,7 +47,7 @@ export const unprotected = defineCaption(
 )
 
 /** Describes the breaker's current state and the measurements that caused it. */
-export function caption(run: BreakerRunState): Caption {
+export function condition(run: BreakerRunState): Caption {
   const { audit, milestones } = run.world
   switch (audit.state) {
     case 'closed':

@@ -165,7 +165,7 @@ const findLatestDecision = ({ latest }: ReleaseState): Occurrence<never> | undef
   ) ?? latest(reconcile.adds, reconcile.replaces, reconcile.removes, reconcile.rests)
 
 /** Summarises the release, and names the failures that a rollback cannot end. */
-export function caption(run: ReleaseState): Caption {
+export function condition(run: ReleaseState): Caption {
   const stale = describeStaleEndpoints(run)
   if (stale) return stale
   const summary = describeRelease(run)

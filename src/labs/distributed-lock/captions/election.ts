@@ -29,7 +29,7 @@ export const stopped = defineResponse(
     'There is no leader until a candidate finds the Lease expired.',
 )
 
-export const leaderless = defineCaption<{ readonly hadLeader: boolean }>(
+export const leaderless = defineCaption<{ readonly hadLeader: boolean }, 'leaderless'>(
   'leaderless',
   ({ hadLeader }) => (hadLeader ? 'caution' : 'idle'),
   () => '**No leader**: candidates wait until the Lease has been unchanged for the lease duration.',

@@ -98,7 +98,7 @@ function isBeforeCrash({ last, world }: LockRunState, { time }: { readonly time:
 }
 
 /** Reports the most harmful recent event, or else a stale holder, or else who holds the first lock. */
-export function caption(run: LockRunState): Caption {
+export function condition(run: LockRunState): Caption {
   const [harm] = harms.flatMap(([part, report]) => {
     const event = run.latest(part)
     if (!event || (part === storage.rejects && isBeforeCrash(run, event))) return []

@@ -77,7 +77,7 @@ const missed = defineCaption(
 const falseDeath = defineCaption('falseDeath', 'caution', () => 'A running node was just declared dead.')
 
 /** Describes the cluster, and warns of false positives that the observer may not have heard of. */
-export const caption = (run: GossipRunState): Caption =>
+export const condition = (run: GossipRunState): Caption =>
   withFailureNotice(describeCluster(run), run.now - run.world.stats.falseDeathAt, () =>
     falseDeath({}, asStandIn(findLatestChange(run) ?? run.latest(parts.begins))),
   )

@@ -162,7 +162,7 @@ export const ejectionLimit = defineCaption(
 )
 
 /** Describes the most important recent event or, if there is none, the current health. */
-export function caption(run: HealthRunState): Caption {
+export function condition(run: HealthRunState): Caption {
   const cause = findLastingCause(run)
   const change = describeLatestChange(run)
   const main =

@@ -134,7 +134,7 @@ const balanceUsed = defineCaption(
 )
 
 /** Describes the most significant recent event. */
-export function caption(run: LimiterRunState): Caption {
+export function condition(run: LimiterRunState): Caption {
   const recentEvent =
     describeOutage(run) ??
     describeBackendLoad(run) ??

@@ -163,7 +163,7 @@ export const healthy = defineCaption(
 const dropping = defineCaption('dropping', 'idle', () => 'The network is dropping messages.')
 
 /** Describes the cluster. */
-export function caption(run: ClusterRunState): Caption {
+export function condition(run: ClusterRunState): Caption {
   const [leader] = findLeaders(run.world)
   const leading = { leader: leader && nodeLetter(leader.id), leaderTerm: leader?.term }
   const unsteady = describeUnsteadyCluster(run, leading)

@@ -1,5 +1,5 @@
 import type { ProjectOptions } from '../../../design/code/project.ts'
-import { caption } from '../captions/index.ts'
+import { condition } from '../captions/index.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { ClusterParams } from '../params.ts'
 import { views } from '../view/data.ts'
@@ -15,7 +15,7 @@ export const projectOptions: ProjectOptions<ClusterParams> = {
   needs: { preVote: false, checkQuorum: false, periodicChecks: false },
   replacedSettings: ['profile', 'copiesNeeded'],
   changes: {
-    caption: (run) => caption({ ...run, params: withObservedQuorum(run.world, run.params as ClusterParams) }),
+    condition: (run) => condition({ ...run, params: withObservedQuorum(run.world, run.params as ClusterParams) }),
     views: views.map((view) => ({
       ...view,
       read: (world, values, now) => view.read(world, withObservedQuorum(world, values as ClusterParams), now),

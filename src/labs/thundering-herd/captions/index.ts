@@ -116,7 +116,7 @@ export const failedReads = defineCaption(
 )
 
 /** Describes the cache state and the database load, and warns of recently failed reads. */
-export function caption(run: HerdRunState): Caption {
+export function condition(run: HerdRunState): Caption {
   const { failedAt, failing, reads } = run.world
   const fault = describeFault(run)
   if (fault) return fault

@@ -191,7 +191,7 @@ function isStarting({ transfers }: ShaperWorld, type: number, now: Millis): bool
 }
 
 /** Describes the link, and how the scheduler treats traffic that competes with the calls. */
-export function caption(run: ShaperRunState): Caption {
+export function condition(run: ShaperRunState): Caption {
   const link = describeQueues(run) ?? describeTraffic(run)
   const { calls, mislabelled, uploads } = run.params
   const field = run.world.code ? undefined : getClassifierField(run.params)

@@ -23,6 +23,7 @@ import { clientLatency, clientWork, isSlow, shownStatus } from '../../model/stat
 import type { System } from '../../model/system.ts'
 import type { Topology } from '../../model/topology.ts'
 import type { SystemWorld } from '../../model/world.ts'
+import { listCauses } from '../diagnosis/index.ts'
 import { describeCondition } from './conditions.ts'
 import { type Account, describeDiagnosis } from './diagnosis.ts'
 import { OVER_LIMIT } from './failures.ts'
@@ -157,6 +158,10 @@ export function createCaption({ planOf }: System): (run: RunState<Params, System
     return {
       tone: status === 'failing' ? 'failed' : hasTrouble ? 'caution' : calm,
       text: keepFirstEmphasis(text),
+      variant: JSON.stringify([
+        listCauses(world).map(({ edge, kind, node }) => [kind, node, edge]),
+        [failed, succeeded, overdue, cause, mechanism, scaling, growth, factor, waiting, unseen, queue].map(Boolean),
+      ]),
     }
   }
 }

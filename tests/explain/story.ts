@@ -1,0 +1,63 @@
+// Prints what is said about a run, for a lab's author to read.
+import { formatEventTime } from '../../src/base/units.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import { playSpeedOf } from '../../src/contract/play.ts'
+import { loadExplainer } from '../../src/explain/why-loader.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
+import type { Scenario } from '../../src/scenario/scenario.ts'
+import { encodeShortLink } from '../../src/scenario/sharing/codec.ts'
+import { LAST_EVENT } from '../../src/scenario/valid-values.ts'
+import { followExperiment, listFaultButtons, listSentences, pressAt, watch } from '../worker/caption-reader.ts'
+import { askBeats, openLink, playForBeats } from './ask-beats.ts'
+import { drawRun, RUN_KINDS } from './beat-runs.ts'
+
+const USAGE = 'Usage: npm run story -- <link> | <lab> [count] [seed] | <lab> playing [seed]'
+
+async function printStory(lab: AnyLab, scenario: Scenario, time: number): Promise<void> {
+  const session = await playForBeats(lab, scenario, time)
+  const { beats } = askBeats(session)
+  const { caption, why } = session.handle({ id: 0, kind: 'why' })
+  console.log(`\n#${encodeShortLink({ scenario, position: { time, event: LAST_EVENT }, breakpoints: [] }, lab)}`)
+  for (const { position, role, text, title, tone } of beats)
+    console.log(
+      `  ${formatEventTime(position.time)} ${role}, ${tone}: ${text.startsWith(title) ? '' : `[${title}] `}${text}`,
+    )
+  console.log(`  Caption (${caption.kind}, ${caption.tone}): ${caption.text}\n  Why: ${why?.account?.join(' ')}`)
+}
+
+/** Prints each sentence that a playing run shows, and what was true while it was held. */
+function printPlaying(lab: AnyLab, seedOffset: number): void {
+  const stories = listFaultButtons(lab).map((act) => [act, pressAt(lab, act)] as const)
+  for (const [name, story] of [['the experiment', followExperiment(lab, seedOffset)] as const, ...stories]) {
+    const { sights } = watch(lab, story, seedOffset)
+    const sentences = listSentences(sights)
+    const early = sentences.filter(({ isEarly }) => isEarly).length
+    console.log(
+      `\n${name}, at ${playSpeedOf(lab)}×: ${early} of ${sentences.length} sentences left before they were read`,
+    )
+    for (const [index, { isEarly, second, text }] of sentences.entries()) {
+      const until = sentences[index + 1]?.second ?? Infinity
+      const held = sights.filter(
+        (sight) => sight.second >= second && sight.second < until && sight.captionAt !== undefined,
+      )
+      console.log(`  ${second.toFixed(1)} s${isEarly ? ' (early)' : ''}: ${text}`)
+      if (held.length > 0) console.log(`      held for ${held.length} frames, until: ${held.at(-1)!.live.text}`)
+    }
+  }
+}
+
+const [subject = '', count = '6', seed = '1'] = process.argv.slice(2)
+await loadExplainer()
+if (subject.includes('/')) {
+  const { lab, scenario, time } = await openLink(subject)
+  await printStory(lab, scenario, time)
+} else {
+  const lab = await loadLab(subject)
+  if (!lab) throw new Error(USAGE)
+  if (count === 'playing') printPlaying(lab, Number(seed) - 1)
+  else
+    for (let each = Number(seed); each < Number(seed) + Number(count); each += 1) {
+      const { scenario, time } = drawRun(lab, each, RUN_KINDS[each % RUN_KINDS.length]!)
+      await printStory(lab, scenario, time)
+    }
+}
