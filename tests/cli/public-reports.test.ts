@@ -58,7 +58,7 @@ test('resetting the replicas below the HPA’s minimum of 4 replaces pods', asyn
   const reset = (replicas: number, until: string) =>
     ['autoscaling', hpa, until, '--act', `180s:setByHand(instances=${replicas})`] as const
   expect(await run(...reset(2, '181s'))).toContain('The count was set manually to 2.')
-  expect(await run(...reset(2, '200s'))).toContain('outside the limits of 4 to 30 and is now 4')
+  expect(await run(...reset(2, '200s'))).toContain('outside the limits of 4 to 30 and became 4')
   expect(await measure(...reset(2, '200s'))).toMatchObject({ ready: 2, starting: 2 })
   expect(await measure(...reset(4, '200s'))).toMatchObject({ ready: 4, starting: 0 })
 })

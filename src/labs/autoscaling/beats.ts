@@ -1,7 +1,6 @@
-import { formatCount, formatPercent, formatRoundedDuration, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { isCalm } from '../../contract/caption.ts'
-import { flapping, frozen, noMetrics, readService } from './captions/index.ts'
+import { formatCount, formatDuration, formatPercent, formatRoundedDuration, pluralize } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { capacityOf, flapping, frozen, noMetrics, readService, type ScalingCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { lastDecision } from './model/decision-log.ts'
 import type { ScalingWorld } from './model/world.ts'
@@ -47,42 +46,72 @@ const onScaling = (isUp: boolean) =>
     },
   )
 
-function standing(run: Run): Standing {
-  const { isLate, offered, pending, ready, starting, warming } = readService(run)
-  const { capacity, crashRate, heavier, maxInstances } = run.params
-  const serving = ready + warming
-  const fleet = `${formatCount(serving, 'instances')} ${pluralize(serving, 'is', 'are')} serving`
-  const failed = countFailed(run.world) - countFailed(run.before)
-  const losses = failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request failed.'
-  if (run.shows(noMetrics) || run.shows(frozen))
-    return [
-      'failed',
-      'The autoscaler cannot see the load.',
-      `The autoscaler still has **no fresh metrics**. ${fleet}. ${losses}`,
-    ]
+function describeFleet(run: Run): string {
+  const { pending, ready, starting, warming } = readService(run)
   const coming = starting + pending > 0 ? `, with ${starting + pending} more on the way` : ''
-  if (isLate || isFailing(run) || offered * heavier > serving * capacity)
-    return [
-      'failed',
-      'The service has not caught up.',
-      `The service has **not caught up** with the load. ${fleet}${serving >= maxInstances ? ', the maximum' : coming}.` +
-        (failed > 0 ? ` ${formatCount(failed, 'requests')} failed.` : ''),
-      'instances',
-    ]
-  if (crashRate > 0)
-    return [
-      'caution',
-      'Instances can crash again.',
-      `Random **crashes continue**. ${fleet}, which is enough for now. ${losses}`,
-      'instances',
-    ]
-  const isSettled = coming === '' && isCalm(run.caption())
-  return [
-    isSettled ? 'fine' : 'caution',
-    'Capacity covers the load.',
-    `${fleet}${coming}. That is **enough** for the present load. ${losses}`,
-    'instances',
-  ]
+  return `${formatCount(ready + warming, 'instances')} ${pluralize(ready + warming, 'is', 'are')} serving${coming}`
+}
+
+function describeLosses({ before, world }: Run): string {
+  const failed = countFailed(world) - countFailed(before)
+  return failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request failed.'
+}
+
+/** Tells a verdict, and then the fleet and the incident's losses. */
+const tellFleet =
+  (title: string, verdict: string, object = 'instances') =>
+  (_: unknown, run: Run): Wording => [title, `${verdict}. ${describeFleet(run)}. ${describeLosses(run)}`, object]
+
+const tellBlindness = tellFleet(
+  'The autoscaler cannot see the load.',
+  'The autoscaler has **no fresh metrics**',
+  'autoscaler',
+)
+const tellEnough = tellFleet('Capacity covers the load.', 'Capacity is **enough** for the present load')
+
+/** Gives the setting that blocks scaling, or else the size of the fleet. */
+function describeShortage(run: Run): string {
+  const { cooldown, state } = run.world.autoscaler.scaler
+  const { ready, warming } = readService(run)
+  if (ready + warming >= run.params.maxInstances) return `${describeFleet(run)}, the maximum`
+  return state === 'cooldown.waiting'
+    ? `The cooldown of ${formatDuration(cooldown)} blocks scaling`
+    : describeFleet(run)
+}
+
+const outcomes: Outcomes<typeof params, ScalingWorld, ScalingCondition> = {
+  noMetrics: tellBlindness,
+  frozen: tellBlindness,
+  overloaded: ({ isShort }, run) =>
+    isShort
+      ? [
+          'The service has not caught up.',
+          `The service has **not caught up**. ${describeShortage(run)}. ${describeLosses(run)}`,
+          'instances',
+        ]
+      : tellFleet('Requests are still queued.', 'Earlier requests are **still queued**')({}, run),
+  failing: tellFleet('Requests are failing.', 'Some requests **are failing**'),
+  crash: tellFleet('A crash cut capacity.', 'A **crash** cut capacity'),
+  crashing: tellFleet('Instances keep crashing.', 'Random **crashes continue**'),
+  flapping: tellFleet('The autoscaler has been flapping.', 'The autoscaler has been **flapping**', 'autoscaler'),
+  manual: tellFleet('The count was set manually.', 'The count was **set manually**'),
+  idleMemory: tellFleet('Idle memory exceeds the target.', '**Idle memory** exceeds the HPA’s target', 'autoscaler'),
+  fixed: tellEnough,
+  unevaluated: tellEnough,
+  holding: (figures, run) =>
+    figures.why === 'MetricsFailed' && !figures.hasOtherMetrics
+      ? tellBlindness(figures, run)
+      : tellEnough(figures, run),
+}
+
+/** Whether the capacity covers the load only because of instances that came up in the last evaluation period. */
+function hasCaughtUp(run: Run): boolean {
+  const { now, params: settings, world } = run
+  const { isShort, offered } = readService(run)
+  const older = world.fleet.instances.filter(
+    ({ phase, since }) => (phase === 'ready' || phase === 'warming') && now - since > settings.evaluatePeriod,
+  )
+  return run.follows('queue') && !isShort && offered > capacityOf(older.length, settings)
 }
 
 export const beats: LabBeats<typeof params, ScalingWorld> = {
@@ -132,11 +161,11 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
     ],
     rules: [
       onScaling(true),
-      onState({ role: 'harm', object: 'instances' }, (run) => {
-        const { isLate, ready, warming } = readService(run)
+      onState({ key: 'queue', role: 'harm', object: 'instances' }, (run) => {
+        const { isLate, isShort, ready, warming } = readService(run)
         const cause =
           ready + warming > 0
-            ? `${formatCount(ready + warming, 'instances')} cannot keep up with the requests`
+            ? `${isShort ? `${formatCount(ready + warming, 'instances')} cannot` : 'The instances could not'} keep up with the requests`
             : 'No instance is serving'
         return isLate && ['Requests piled up.', `${cause}, so a **queue** has built up. Users wait longer.`]
       }),
@@ -184,14 +213,12 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
               'There are too few running instances.',
           ],
       ),
-      onEvent([machine.exceeds], { after: 'up', role: 'response', isDetail: true }, (_, run) => {
-        const { current = 0, desired = 0 } = lastDecision(run.world.decisionLog) ?? {}
+      onState({ role: 'recovery', object: 'instances' }, (run) => {
+        const { ready, warming } = readService(run)
         return (
-          desired > current &&
-          run.since(machine.exceeds) > 1 && [
-            'The autoscaler scaled up again.',
-            `${describeReading(run, true)}, so the autoscaler **scaled up again**, ` +
-              `to ${formatCount(desired, 'instances')}. It closes the gap in steps.`,
+          hasCaughtUp(run) && [
+            'Capacity caught up with the load.',
+            `New instances became **ready**. With ${ready + warming} serving, the capacity covers the load again.`,
           ]
         )
       }),
@@ -199,12 +226,13 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
         [machine.added, machine.addedFreely],
         { after: 'up', role: 'response', object: 'instances', isDetail: true },
         ({ took }, run) =>
-          readService(run).starting === 0 && [
+          readService(run).starting === 0 &&
+          !hasCaughtUp(run) && [
             'The new instances are ready.',
             `After ${formatRoundedDuration(took)}, the new instances are **ready** and take their share of the requests.`,
           ],
       ),
     ],
-    standing,
+    outcomes,
   },
 }

@@ -1,10 +1,10 @@
-import { formatCount, formatNumber, formatPercent } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { isCalm } from '../../contract/caption.ts'
+import { formatCount, formatNumber, formatPercent, type Millis } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { isRouted } from '../../engines/rollout/rollout.ts'
 import { describeRollbackCause, readRollbackCause } from './captions/causes.ts'
-import { findOverloadedVersion, inherited, staleEndpoints } from './captions/index.ts'
+import { findOverloadedVersion, overloaded, type ReleaseCondition, staleEndpoints } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { getTrafficShare, type ReleaseWorld } from './model/world.ts'
+import { countEndpoints, getTrafficShare, type ReleaseWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, ReleaseWorld>
@@ -12,61 +12,97 @@ type Run = Instant<typeof params, ReleaseWorld>
 const { judge, machine } = partRegistry.parts
 const { onCaption, onEvent, onState } = createBeatRules<typeof params, ReleaseWorld>()
 
+/** Pods are credited with ending an overload for this long after its last rejection. */
+const RECOVERY_WINDOW: Millis = 10_000
+
 const countHurt = ({ before, world }: Run): number => world.calls.hurt - before.calls.hurt
 const shareOf = ({ world }: Run): number => getTrafficShare(world, 2)
 const isFaulty = (run: Run): boolean => run.params.newErrors > run.params.oldErrors
 
-function standing(run: Run): Standing {
-  const { calls, rollout } = run.world
-  const failed = calls.failed + calls.refused - run.before.calls.failed - run.before.calls.refused
+/** Adds the incident's losses to an outcome. */
+function withLosses({ before, world: { calls } }: Run, [title, text, object]: Wording): Wording {
+  const failed = calls.failed + calls.refused - before.calls.failed - before.calls.refused
   const losses = failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request has failed.'
-  const share = shareOf(run) > 0 ? `${formatPercent(shareOf(run))} of the traffic` : 'no traffic now'
-  if (findOverloadedVersion(run))
-    return [
-      'failed',
-      'The pods are overloaded.',
-      `The pods still get **more requests than they can serve**, and reject the rest. ${losses}`,
-      'traffic',
-    ]
-  if (run.shows(inherited))
-    return [
-      'failed',
+  return [title, `${text} ${losses}`, object ?? 'traffic']
+}
+
+const describeShare = ({ canaryShare }: { readonly canaryShare: number }): string =>
+  canaryShare > 0 ? `${formatPercent(canaryShare)} of the traffic` : 'no traffic now'
+
+const tellOverload = ({ hasPods }: { readonly hasPods: boolean }): Wording =>
+  hasPods
+    ? ['The pods are overloaded.', 'The pods get **more requests than they can serve**, so they reject the rest.']
+    : ['No pod is ready.', 'Requests go to a version that has **no ready pod**, so they fail.']
+
+const tellStable = (_: unknown, run: Run): Wording =>
+  withLosses(run, [
+    'One version serves everyone.',
+    `${run.since(machine.completes) > 0 ? 'A new version was **promoted**, and' : 'No release is under way, and the **stable version**'} gets all traffic.`,
+  ])
+
+const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseCondition> = {
+  unreleased: tellStable,
+  promoted: tellStable,
+  stable: tellStable,
+  overloaded: (figures, run) => withLosses(run, tellOverload(figures)),
+  inherited: (_, run) =>
+    withLosses(run, [
       'A faulty version is live.',
-      `A **faulty release got through**, so errors last until a healthy one replaces it. ${losses}`,
-      'traffic',
-    ]
-  if (isFaulty(run))
-    return [
-      'caution',
-      'Version 2 is still faulty.',
-      `Version 2 is **still faulty**, and gets ${share}. ${losses}`,
-      'version2',
-    ]
-  const isWithdrawn = rollout.state === 'degraded' || rollout.state === 'rollingBack'
-  if (isWithdrawn)
-    return [
-      'caution',
-      'The release is rolled back.',
-      `The latest release was **rolled back**, and gets ${share}. ${losses}`,
-    ]
-  if (rollout.state === 'stable')
-    return [
-      isCalm(run.caption()) ? 'fine' : 'caution',
-      'One version serves everyone.',
-      (run.since(machine.completes) > 0
-        ? 'A new version was **promoted**, and'
-        : 'No release is under way, and the **stable version**') +
-        ' ' +
-        'gets all traffic. ' +
-        losses,
-      'traffic',
-    ]
-  return [
-    isCalm(run.caption()) ? 'idle' : 'caution',
-    'A release is under way.',
-    `A release of version 2 is **under way**, and gets ${share}. ${losses}`,
-    'version2',
-  ]
+      'A **faulty release got through**, so errors last until a healthy one replaces it.',
+    ]),
+  staleEndpoints: (_, run) =>
+    withLosses(run, [
+      'Requests go to stopped pods.',
+      'The load balancer still sends requests to **pods that have stopped**.',
+    ]),
+  failedRequests: (_, run) => withLosses(run, ['Requests have been failing.', 'Some requests have **failed lately**.']),
+  rolledBack: (figures, run) =>
+    withLosses(
+      run,
+      figures.isPipeline && !figures.isHealthy
+        ? [
+            'Version 2 is still faulty.',
+            'Version 2 is **still faulty**, and the pipeline releases it again after each rollback.',
+            'version2',
+          ]
+        : figures.phase === 'retrying'
+          ? [
+              'Version 2 is released again.',
+              `After a rollback, version 2 is **released again**, and gets ${describeShare(figures)}.`,
+              'version2',
+            ]
+          : [
+              'The release is rolled back.',
+              `The latest release was **rolled back**, and gets ${describeShare(figures)}.`,
+              'controller',
+            ],
+    ),
+  stalled: (figures, run) =>
+    withLosses(run, [
+      'The release is stalled.',
+      `The release is **stalled**, and gets ${describeShare(figures)}. Nothing rolls it back automatically.`,
+      'controller',
+    ]),
+  paused: (figures, run) =>
+    withLosses(run, [
+      'The release is paused.',
+      `The release is **paused**, and gets ${describeShare(figures)}.`,
+      'controller',
+    ]),
+  releasing: (figures, run) =>
+    withLosses(run, [
+      'A release is under way.',
+      `A ${figures.isHealthy ? '' : 'faulty '}release is **under way**, and gets ${describeShare(figures)}.${figures.failedCheck ? ' Its latest check failed.' : ''}`,
+      `version${figures.canaryVersion}`,
+    ]),
+}
+
+/** Whether a version that has just rejected requests now has the pods for that demand, or its successor has. */
+function hasGainedPods({ now, params: set, world }: Run): boolean {
+  const version = world.failures[1].rejectedAt > (world.failures[2].rejectedAt || 0) ? 1 : 2
+  const { capacity, demand, rejectedAt } = world.failures[version]
+  const successors = capacity === 0 && !isRouted(set) ? countEndpoints(world, version === 1 ? 2 : 1) : 0
+  return now - rejectedAt <= RECOVERY_WINDOW && (countEndpoints(world, version) + successors) * set.capacity >= demand
 }
 
 export const beats: LabBeats<typeof params, ReleaseWorld> = {
@@ -115,12 +151,14 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
               `to some of those users.${shareOf(run) < 1 ? ' The rest still use the old version.' : ''}`,
           ],
       ),
+      onCaption(overloaded, { key: 'overloaded', role: 'harm', object: 'traffic' }, tellOverload),
       onState(
-        { role: 'harm', object: 'traffic' },
+        { after: 'overloaded', role: 'recovery', object: 'traffic' },
         (run) =>
-          findOverloadedVersion(run) !== undefined && [
-            'The pods were overloaded.',
-            'The pods get **more requests than they can serve**, so they reject the rest.',
+          !findOverloadedVersion(run) &&
+          hasGainedPods(run) && [
+            'New pods became ready.',
+            'New pods became **ready**, so there are enough to serve the load again.',
           ],
       ),
       onEvent(
@@ -163,6 +201,6 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
         `Version 2 is **released again**${isFaulty(run) ? ', although it is still faulty' : ''}, and its rollout starts over.`,
       ]),
     ],
-    standing,
+    outcomes,
   },
 }

@@ -3,7 +3,7 @@ import { withProject } from '../../design/code/project.ts'
 import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { explanations } from './captions/account.ts'
-import { condition, describeEvent } from './captions/index.ts'
+import { condition, describeEvent, news } from './captions/index.ts'
 import { charts, metrics } from './charts.ts'
 import { project } from './design/code.ts'
 import { designSlot } from './design/index.ts'
@@ -62,6 +62,7 @@ const lab = defineLab({
   dials: ['arrivalRate', 'newErrors'],
   sampleInterval: TICK_INTERVAL,
   condition,
+  news,
   explanations,
   presets,
   warnings,

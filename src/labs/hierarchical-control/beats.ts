@@ -1,6 +1,8 @@
 import { formatCount, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { perSecond } from './captions.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import type { Numbers } from '../../contract/run-state.ts'
+import type { LeaseFallback } from '../../engines/leasing-budget.ts'
+import { type BudgetCondition, perSecond } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type BudgetWorld, CELL_COUNT, cellArrivalRate } from './model/index.ts'
 import type { params } from './params.ts'
@@ -23,48 +25,78 @@ const isLeasing = (run: Run): boolean => run.params.way === 'handed'
 const demandOf = (run: Run, cell: number): number => cellArrivalRate(cell - 1, run.world.hotspotCell, run.params)
 const exceedsBudget = ({ params: { budget, crowd, rate } }: Run): boolean => rate * (CELL_COUNT - 1 + crowd) > budget
 
-function standing(run: Run): Standing {
-  const { alone, loss, way } = run.params
-  const { cut, states } = run.world
-  const part = { handed: call.limitNo, own: call.quarterNo, central: call.parentNo }[way]
-  const rejected = run.since(part)
+/** Adds the incident's losses to an outcome. */
+function withLosses(run: Run, [title, text, object]: Wording): Wording {
+  const rejected = run.since({ handed: call.limitNo, own: call.quarterNo, central: call.parentNo }[run.params.way])
   const losses =
     rejected > 0
       ? `${formatCount(rejected, 'requests')} ${pluralize(rejected, 'was', 'were')} rejected along the way.`
       : 'No request was rejected.'
-  const expired = isLeasing(run) ? states.filter((state) => state === 'alone').length : 0
-  if (expired > 0)
-    return [
-      'failed',
-      'Leases are still expired.',
-      `**${expired} of ${CELL_COUNT} cells** ${pluralize(expired, 'has', 'have')} no lease, ` +
-        `${alone === 'stop' ? 'so all requests there are rejected' : 'but serving continues there'}. ${losses}`,
-    ]
-  if (way !== 'own' && (cut > 0 || loss > 0))
-    return [
-      'caution',
+  return [title, `${text} ${losses}`, object ?? 'cells']
+}
+
+const SERVING: Wording = [
+  'Every cell serves its requests.',
+  '**Every cell serves its requests**, within the database’s budget.',
+]
+
+const tellRejections = (run: Run, detail: string): Wording =>
+  withLosses(
+    run,
+    exceedsBudget(run)
+      ? [
+          'Demand exceeds the budget.',
+          'Together, the cells want **more than the database’s budget**, so they cannot serve it all.',
+          'database',
+        ]
+      : ['Requests were just rejected.', `The budget covers the total demand, but ${detail}.`],
+  )
+
+const tellLeases = (
+  { expired, fallback }: Numbers<'expired'> & { readonly fallback: LeaseFallback },
+  run: Run,
+): Wording =>
+  withLosses(
+    run,
+    expired > 0
+      ? [
+          'Leases are still expired.',
+          `**${expired} of ${CELL_COUNT} cells** ${pluralize(expired, 'has', 'have')} no lease, ` +
+            `${fallback === 'stop' ? 'so all requests there are rejected' : 'but serving continues there'}.`,
+        ]
+      : [
+          'Messages to the parent still fail.',
+          'Messages to the parent **still fail**, but every cell has a valid lease for now.',
+          'parent',
+        ],
+  )
+
+const outcomes: Outcomes<typeof params, BudgetWorld, BudgetCondition> = {
+  leased: ({ hotspot, isShort }, run) =>
+    isShort ? tellRejections(run, `the quota of cell ${hotspot} is **below its demand**`) : withLosses(run, SERVING),
+  staticQuota: ({ fits }, run) =>
+    fits ? withLosses(run, SERVING) : tellRejections(run, 'the hotspot **exceeds its static quota**'),
+  central: (_, run) => withLosses(run, SERVING),
+  rejecting: ({ cell }, run) => tellRejections(run, `cell ${cell} **rejected requests** moments ago`),
+  rejectedCentrally: ({ reached }, run) =>
+    tellRejections(
+      run,
+      reached ? 'the parent **rejected a burst** moments ago' : '**lost checks** caused rejections moments ago',
+    ),
+  unchecked: (_, run) =>
+    withLosses(run, [
       'Messages to the parent still fail.',
-      `Messages to the parent **still fail**${isLeasing(run) ? ', but every cell has a valid lease for now' : ''}. ${losses}`,
+      'Messages to the parent **still fail**, and each lost check rejects a request.',
       'parent',
-    ]
-  if (exceedsBudget(run))
-    return [
-      'caution',
-      'Demand exceeds the budget.',
-      `Together, the cells want **more than the database’s budget**, so they cannot serve it all. ${losses}`,
+    ]),
+  losingReports: tellLeases,
+  expired: tellLeases,
+  overBudget: (_, run) =>
+    withLosses(run, [
+      'The database is overloaded.',
+      'Together, the cells admit more than the budget, so the database is **overloaded**.',
       'database',
-    ]
-  return run.isRecent(part)
-    ? [
-        'caution',
-        'Requests were just rejected.',
-        `The budget covers the total demand, but a cell **rejected requests** moments ago. ${losses}`,
-      ]
-    : [
-        'fine',
-        'Every cell serves its requests.',
-        `**Every cell serves its requests**, within the database’s budget. ${losses}`,
-      ]
+    ]),
 }
 
 export const beats: LabBeats<typeof params, BudgetWorld> = {
@@ -193,6 +225,6 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
           ],
       ),
     ],
-    standing,
+    outcomes,
   },
 }

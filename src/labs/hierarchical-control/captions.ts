@@ -1,6 +1,13 @@
-import { formatDuration, formatNumber, pluralize } from '../../base/units.ts'
+import { formatDuration, formatNumber, type Millis, pluralize } from '../../base/units.ts'
 import { type Account, type Cause, createExplainers } from '../../contract/account.ts'
-import { type Caption, type CaptionTone, defineCaption, defineResponse, joinCaptions } from '../../contract/caption.ts'
+import {
+  type CaptionOf,
+  type CaptionTone,
+  defineCaption,
+  defineResponse,
+  inPast,
+  joinCaptions,
+} from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import type { LeaseFallback } from '../../engines/leasing-budget.ts'
 import { isRecentFailure, withFailureNotice } from '../../kits/failure-notice.ts'
@@ -18,8 +25,8 @@ export const perSecond = (rate: number): string => formatNumber(Math.round(rate)
 
 type Load = Numbers<'hotspot' | 'demand'> & { readonly isEven: boolean }
 
-const describeLoad = ({ hotspot, demand, isEven }: Load): string =>
-  `${isEven ? 'Each cell receives' : `Hotspot cell ${hotspot} gets`} **${perSecond(demand)} requests per second**.`
+const describeLoad = ({ hotspot, demand, isEven }: Load, verb = 'gets'): string =>
+  `${isEven ? 'Each cell' : `Hotspot cell ${hotspot}`} ${verb} **${perSecond(demand)} requests/s**.`
 
 const staticQuota = defineCaption(
   'staticQuota',
@@ -40,11 +47,17 @@ const unchecked = defineCaption(
   (load: Load) => `${describeLoad(load)} Cells reject every request whose check does not reach the parent.`,
 )
 
-const leased = defineCaption(
-  'leased',
-  ({ isShort }) => (isShort ? 'caution' : 'fine'),
-  (load: Load & Numbers<'quota'> & { readonly isShort: boolean }) =>
-    load.isEven ? describeLoad(load) : `${describeLoad(load)} Its leased quota is ${perSecond(load.quota)}.`,
+/** Before a rejection it gives no quota, because the parent changes that while the sentence is read. */
+const leased = inPast(
+  defineCaption(
+    'leased',
+    ({ isShort }) => (isShort ? 'caution' : 'fine'),
+    (load: Load & Numbers<'quota'> & Readonly<Record<'isShort' | 'hasRejected', boolean>>) => {
+      if (load.hasRejected) return describeLoad(load, 'got')
+      return load.isEven ? describeLoad(load) : `${describeLoad(load)} Its leased quota is ${perSecond(load.quota)}.`
+    },
+  ),
+  ({ hasRejected }) => hasRejected,
 )
 
 type Expiry = Numbers<'expired'> & { readonly fallback: LeaseFallback }
@@ -85,15 +98,24 @@ const rejectedCentrally = defineCaption('rejectedCentrally', 'caution', ({ reach
   reached ? 'It has just rejected some above the budget.' : 'Some whose check was lost have just been rejected.',
 )
 
-const rejecting = defineCaption(
-  'rejecting',
-  'caution',
-  ({ cell, isSpike }: Numbers<'cell'> & { readonly isSpike: boolean }) =>
-    isSpike ? `Cell ${cell} has just rejected some.` : `Cell ${cell} rejected its excess.`,
+const rejecting = inPast(
+  defineCaption('rejecting', 'caution', ({ cell }: Numbers<'cell'>) => `Cell ${cell} rejected some above its quota.`),
 )
 
+export type BudgetCondition = CaptionOf<
+  | typeof staticQuota
+  | typeof central
+  | typeof unchecked
+  | typeof leased
+  | typeof losingReports
+  | typeof expiredLeases
+  | typeof overBudget
+  | typeof rejectedCentrally
+  | typeof rejecting
+>
+
 /** Describes the cells, and warns while the selected strategy rejects requests or overloads the database. */
-export function condition(run: BudgetRunState): Caption {
+export function condition(run: BudgetRunState): BudgetCondition {
   const { last, latest, now, params: values, world } = run
   const { hotspotCell } = world
   const load = {
@@ -128,23 +150,21 @@ export function condition(run: BudgetRunState): Caption {
   if (expired > 0) return joinCaptions(expiredLeases(expiry, latest(lease.expires)), overload)
   const quota = world.leases[hotspotCell]!.limit
   const isShort = world.behind && quota < load.demand
+  const notice = overload ?? describeRejection(run, call.limitNo)
   const summary = leased(
-    { ...load, quota, isShort },
+    { ...load, quota, isShort, hasRejected: notice?.mainKind === rejecting.kind },
     isShort ? latest(budget.moves, budget.again) : latest(report.yes, report.no),
   )
-  const notice = overload ?? describeRejection(run, call.limitNo)
   return notice ? { ...joinCaptions(summary, notice), event: notice.event } : summary
 }
 
 function describeRejection(
-  { latest, now, params: values, world }: BudgetRunState,
+  { latest, now, params: values }: BudgetRunState,
   part: typeof call.limitNo,
-): Caption | undefined {
+): BudgetCondition | undefined {
   const rejection = latest(part)
   if (!rejection || !isRecentFailure(now - rejection.time, values.rate)) return undefined
-  const { cell } = rejection.values
-  const limit = values.way === 'own' ? values.budget / CELL_COUNT : world.leases[cell - 1]!.limit
-  return rejecting({ cell, isSpike: cellArrivalRate(cell - 1, world.hotspotCell, values) <= limit }, rejection)
+  return rejecting({ cell: rejection.values.cell }, rejection)
 }
 
 const FALLBACKS: Readonly<Record<LeaseFallback, string>> = {
@@ -195,6 +215,9 @@ function blameDemand({ params: { budget: all, crowd, rate } }: BudgetRunState): 
   }
 }
 
+/** A report interval at which quotas keep up with the demand. */
+const PROMPT_REPORTS: Millis = 1000
+
 /** Lists what kept a cell's leased quota below its demand. */
 function listShortfallCauses(run: BudgetRunState, cell: number): BudgetAccount['causes'] {
   const { params: values, world } = run
@@ -211,6 +234,12 @@ function listShortfallCauses(run: BudgetRunState, cell: number): BudgetAccount['
       ? {
           blames: [{ act: 'move' }, { setting: 'moveEvery', harmless: 60_000 }],
           text: `The hotspot had moved, and quotas follow only with the reports, every ${formatDuration(values.reportEvery)}.`,
+        }
+      : undefined,
+    values.reportEvery > PROMPT_REPORTS
+      ? {
+          blames: [{ setting: 'reportEvery', harmless: PROMPT_REPORTS }],
+          text: `With a “Report interval” of ${formatDuration(values.reportEvery)}, the quotas followed the demand too late.`,
         }
       : undefined,
   ]
@@ -268,6 +297,12 @@ export const explanations = [
   }),
   defineEvent([call.quarterNo], {
     account: ({ values: { cell, limit } }, inquiry) => ({
+      causes: [
+        {
+          blames: [{ setting: 'way', harmless: 'handed' }],
+          text: 'With static quotas, no cell can use the budget that others leave unused.',
+        },
+      ],
       rule: `${describeDemand(inquiry, cell)}, and could not borrow beyond its static quota of ${perSecond(limit)}.`,
     }),
   }),

@@ -1,6 +1,6 @@
-import { formatCount } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { flapping, percent } from './captions.ts'
+import { formatCount, formatDuration } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes } from '../../contract/beats.ts'
+import { flapping, isCoolingDown, percent, type SwitchingCondition } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { isSparePoolNeeded, type SwitchingWorld } from './model/index.ts'
 import type { params } from './params.ts'
@@ -33,21 +33,26 @@ const onSwitch = (turnsOn: boolean, isRight: boolean) =>
     },
   )
 
-function standing(run: Run): Standing {
-  const [changes, plain] = (['own', 'single'] as const).map(
-    (key) => run.world[key].switch.changeCount - run.before[key].switch.changeCount,
-  ) as [number, number]
-  const counts = `The switch made ${formatCount(changes, 'changes')}, and one without hysteresis made ${plain}.`
-  if (run.shows(flapping))
-    return ['failed', 'The pool has been flapping.', `The spare pool has been **flapping** on and off. ${counts}`]
-  const isRight = isOn(run) === isSparePoolNeeded(run.params)
-  const state = isOn(run) ? 'on' : 'off'
-  const verdict = isRight ? 'as it should be' : `although it is ${isOn(run) ? 'not ' : ''}needed`
-  return [
-    isRight ? 'fine' : 'caution',
-    `The spare pool is ${state}.`,
-    `The spare pool is **${state}**, ${verdict}. ${counts}`,
-  ]
+function compareChanges({ before, world }: Run): string {
+  const count = (key: 'own' | 'single'): number => world[key].switch.changeCount - before[key].switch.changeCount
+  return `The switch made ${formatCount(count('own'), 'changes')}, and one without hysteresis made ${count('single')}.`
+}
+
+const outcomes: Outcomes<typeof params, SwitchingWorld, SwitchingCondition> = {
+  flapping: (_, run) => [
+    'The pool has been flapping.',
+    `The spare pool has been **flapping** on and off. ${compareChanges(run)}`,
+  ],
+  pool(figures, run) {
+    const state = figures.isOn ? 'on' : 'off'
+    const isRight = figures.isOn === figures.isNeeded
+    const verdict = isRight ? 'as it should be' : `although it is ${figures.isOn ? 'not ' : ''}needed`
+    const detail =
+      !isRight && isCoolingDown(run)
+        ? `Its cooldown of ${formatDuration(run.params.hold)} blocks any change.`
+        : compareChanges(run)
+    return [`The spare pool is ${state}.`, `The spare pool is **${state}**, ${verdict}. ${detail}`]
+  },
 }
 
 export const beats: LabBeats<typeof params, SwitchingWorld> = {
@@ -87,10 +92,17 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
         'Readings keep crossing both thresholds, ' +
           `so the spare pool has switched ${recentChanges} times in quick succession. This is called **flapping**.`,
       ]),
-      onEvent([own.asksOn, own.asksOff], { role: 'response', object: 'readings', row: 'signal' }, () => [
-        'The switch waited.',
-        'A reading crossed the threshold, but the switch **waits**, for more such readings or for its cooldown, before it acts.',
-      ]),
+      onEvent(
+        [own.asksOn, own.asksOff],
+        { role: 'response', object: 'readings', row: 'signal' },
+        (_, { params: { hold, inARow }, world }) => [
+          'The switch waited.',
+          'A reading crossed the threshold, but the switch **waits** for ' +
+            (world.result === 'cooldown'
+              ? `its cooldown of ${formatDuration(hold)} to end.`
+              : `${inARow} such readings in a row.`),
+        ],
+      ),
       onEvent(
         [single.rises, single.falls],
         { role: 'response', object: 'thresholds', row: 'signal', isDetail: true },
@@ -108,6 +120,6 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
         },
       ),
     ],
-    standing,
+    outcomes,
   },
 }

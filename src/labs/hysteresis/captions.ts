@@ -7,14 +7,14 @@ import {
   formatQuantity,
 } from '../../base/units.ts'
 import { type Cause, createExplainers, type DecisionEvidence } from '../../contract/account.ts'
-import { type Caption, defineCaption, defineResponse, selectTone } from '../../contract/caption.ts'
+import { type CaptionOf, defineCaption, defineResponse, selectTone } from '../../contract/caption.ts'
 import { findRecent, type Numbers, type RunState } from '../../contract/run-state.ts'
 import { CONTROL_PERIOD, recentHistoryRows } from '../../kits/control/loop.ts'
 import { countRecentChanges, FLAPPING_CHANGES, FLAPPING_READINGS } from './diagrams/flapping.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { describeReading } from './diagrams/reading-text.ts'
 import { isSparePoolNeeded, type SwitchingEvent, type SwitchingWorld } from './model/index.ts'
-import { type params, userSwitchRules } from './params.ts'
+import { params, userSwitchRules } from './params.ts'
 
 type SwitchingRunState = RunState<typeof params, SwitchingWorld>
 
@@ -52,8 +52,10 @@ const pool = defineResponse(
   ({ isOn, isNeeded }) => isOn && isNeeded,
 )
 
+export type SwitchingCondition = CaptionOf<typeof flapping | typeof pool>
+
 /** Reports whether the user's switch is in the correct state and how often each switch has changed. */
-export function condition(run: SwitchingRunState): Caption {
+export function condition(run: SwitchingRunState): SwitchingCondition {
   const { latest, params } = run
   const { loop, own, single } = run.world
   const { changeCount, consecutiveBreaches, on } = own.switch
@@ -99,6 +101,46 @@ function blameNeed({ params: values, world }: SwitchingRunState, verb: 'is' | 'w
   }
 }
 
+/** Whether the cooldown would block a change at the next reading. */
+export const isCoolingDown = ({ params: values, world }: SwitchingRunState): boolean =>
+  world.own.switch.readingsSinceChange + 1 < userSwitchRules(values).hold
+
+/** Says what must happen before the pool switches. */
+function describeWait(run: SwitchingRunState): string {
+  const { consecutiveBreaches, on } = run.world.own.switch
+  const { averaged, high, inARow, low } = userSwitchRules(run.params)
+  const readings = `${inARow > 1 ? `${inARow} consecutive ` : ''}${averaged > 1 ? 'averaged ' : ''}readings`
+  const crossing = `${readings} ${on ? `fall below ${percent(low)}` : `rise above ${percent(high)}`}`
+  const cooldown = `its cooldown of ${formatDuration(run.params.hold)} ends${consecutiveBreaches > 0 ? '' : ` and ${crossing}`}`
+  return `The pool stays ${on ? 'on' : 'off'} until ${isCoolingDown(run) ? cooldown : crossing}.`
+}
+
+/** Lists the settings that keep the pool in the wrong state. */
+function listDelays(run: SwitchingRunState): readonly (Cause<typeof params> | undefined)[] {
+  const { band, hold, level } = run.params
+  const { high, low } = userSwitchRules(run.params)
+  const state = run.world.own.switch.on ? 'on' : 'off'
+  return [
+    isCoolingDown(run)
+      ? {
+          blames: [{ setting: 'hold', harmless: 0 }],
+          text: `The “Cooldown” of ${formatDuration(hold)} kept the pool ${state} after its last change, whatever the readings.`,
+        }
+      : undefined,
+    low < level && level < high
+      ? {
+          blames: [{ setting: 'band', harmless: 0 }],
+          text: `With “Hysteresis” of ${percent(band)}, the true utilization of ${percent(level)} lies between the thresholds, where nothing changes.`,
+        }
+      : undefined,
+  ]
+}
+
+const blameNarrowBand = ({ params: { band } }: SwitchingRunState): Cause<typeof params> => ({
+  blames: [{ setting: 'band', harmless: Math.max(band, params.band.max) }],
+  text: `“Hysteresis” of ${percent(band)} is too little for the scatter of the readings, so they cross both thresholds.`,
+})
+
 const evidence = (_: unknown, { world: { loop } }: SwitchingRunState): DecisionEvidence => ({
   title: 'Recent readings. Green means that the spare pool was actually needed.',
   items: recentHistoryRows(loop, 10).map((at) => ({
@@ -111,10 +153,6 @@ const evidence = (_: unknown, { world: { loop } }: SwitchingRunState): DecisionE
 export const explanations = [
   explainCaption(pool, ({ isOn, isNeeded }, inquiry) => {
     if (!inquiry.occurrence) return { rule: 'The switch has not had a reading yet.' }
-    const { high, low } = userSwitchRules(inquiry.present.params)
-    const wait = isOn
-      ? `on until readings fall below ${percent(low)}`
-      : `off until readings rise above ${percent(high)}`
     // A switch that changed rightly was not misled. The need may have arisen only since.
     const wasRight = inquiry.world.own.switch.on === isSparePoolNeeded(inquiry.params)
     const wrongChanges = isOn === isNeeded && wasRight ? comparisonChanges : [...changes, ...comparisonChanges]
@@ -123,15 +161,17 @@ export const explanations = [
     const need = isWrongChange ? blameNeed(inquiry.present, 'is')?.text : undefined
     const state = isOn ? 'on' : 'off'
     const since = hasChanged ? `The pool has since turned ${state}.` : need
+    const causes = isWrongChange
+      ? listErrors(inquiry)
+      : [blameNeed(inquiry, inquiry.params.level === inquiry.present.params.level ? 'is' : 'was')]
     return {
-      causes: isWrongChange
-        ? listErrors(inquiry)
-        : [blameNeed(inquiry, inquiry.params.level === inquiry.present.params.level ? 'is' : 'was')],
+      causes: isOn === isNeeded ? causes : [...causes, ...listDelays(inquiry.present)],
       // After an action, an undated reading would seem to be its result.
       rule: `At ${formatEventTime(inquiry.now)}, t${describeReading(inquiry.world, inquiry.params).slice(1)}`,
-      present: isOn === isNeeded ? since : `The pool stays ${wait}.`,
+      present: isOn === isNeeded ? since : describeWait(inquiry.present),
     }
   }),
+  explainCaption(flapping, (_, inquiry) => ({ causes: [...listErrors(inquiry), blameNarrowBand(inquiry)] })),
   defineEvent([...changes, ...comparisonChanges], { account: (_, run) => ({ causes: listErrors(run) }), evidence }),
   defineEvent([ownEdges.asksOn, ownEdges.asksOff, ownEdges.staysOff, ownEdges.staysOn], { evidence }),
 ]

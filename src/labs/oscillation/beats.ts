@@ -1,6 +1,7 @@
 import { formatCount, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing, type Wording } from '../../contract/beats.ts'
-import { hasRepeated, instances, jittering, settled, swinging } from './captions.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import type { Numbers } from '../../contract/run-state.ts'
+import { hasRepeated, instances, type LoopCondition, swinging } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type LoopWorld, SETTLING_TOLERANCE } from './model/index.ts'
 import type { params } from './params.ts'
@@ -16,39 +17,35 @@ const neededBy = (run: Run): number => requiredInstances(run.params, run.now)
 /** While newer data is hidden from the user, no beat may reveal it. */
 const unlessBlind = (run: Run, wording: Wording): Wording | false => !run.params.blind && wording
 
-function standing(run: Run): Standing {
-  if (run.params.blind)
-    return [
-      'idle',
-      'The result is hidden.',
-      'The newest data is **hidden**, so only the delayed metrics show how things stand.',
-      'observed',
-    ]
-  const rejected = Math.round(run.world.refused - run.before.refused)
-  const losses =
-    rejected > 0
-      ? `${formatCount(rejected, 'requests')} ${pluralize(rejected, 'was', 'were')} rejected along the way.`
-      : 'No request was rejected.'
-  if (run.shows(settled))
-    return [
-      'fine',
-      'The count is on target.',
-      `The count is **on target**, at about the ${instances(neededBy(run))} that the load needs. ${losses}`,
-    ]
-  const range = run.shows(swinging) ?? run.shows(jittering)
-  return range
-    ? [
-        'failed',
-        'The count has not settled.',
-        'The count has **not settled**: ' +
-          `lately it has swung between ${Math.round(range.lowest)} and ${instances(range.highest)}. ${losses}`,
-      ]
-    : [
-        'caution',
-        'The count is still adjusting.',
-        `It is **too early** to call it settled: there are ${instances(run.world.ready)}, ` +
-          `with ${Math.round(neededBy(run))} needed. ${losses}`,
-      ]
+function describeLosses({ before, world }: Run): string {
+  const rejected = Math.round(world.refused - before.refused)
+  if (rejected === 0) return 'No request was rejected.'
+  return `${formatCount(rejected, 'requests')} ${pluralize(rejected, 'was', 'were')} rejected along the way.`
+}
+
+const tellRange =
+  (verb: string) =>
+  ({ highest, lowest }: Numbers<'lowest' | 'highest'>, run: Run): Wording => [
+    'The count is not steady.',
+    `The count is **not steady**: lately it has ${verb} between ${Math.round(lowest)} and ${instances(highest)}. ${describeLosses(run)}`,
+  ]
+
+const outcomes: Outcomes<typeof params, LoopWorld, LoopCondition> = {
+  observed: () => [
+    'The result is hidden.',
+    'The newest data is **hidden**, so only the delayed metrics show how things stand.',
+    'observed',
+  ],
+  settled: ({ needed }, run) => [
+    'The count is on target.',
+    `The count is **on target**, at about the ${instances(needed)} that the load needs. ${describeLosses(run)}`,
+  ],
+  swinging: tellRange('swung'),
+  jittering: tellRange('varied'),
+  adjusting: ({ needed, ready }, run) => [
+    `The service has ${instances(ready)}.`,
+    `The service has **${instances(ready)}**, and the load needs ${Math.round(needed)}. ${describeLosses(run)}`,
+  ],
 }
 
 export const beats: LabBeats<typeof params, LoopWorld> = {
@@ -97,9 +94,11 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
             `The controller ${order > 0 ? 'added' : 'removed'} instances.`,
             `The controller saw ${instances(Math.abs(error))} too ${error > 0 ? 'few' : 'many'}, ` +
               `and **${order > 0 ? 'added' : 'removed'} ${Math.round(Math.abs(order))}**. ` +
-              (run.params.delay > 0
-                ? 'Its metrics are delayed, so it will see the effect late.'
-                : 'It then measures again, and corrects what is left.'),
+              (run.params.delay > 0 && run.params.cure === 'remembers'
+                ? 'It counts the adjustments that its delayed metrics do not show yet.'
+                : run.params.delay > 0
+                  ? 'Its metrics are delayed, so it will see the effect late.'
+                  : 'It then measures again, and corrects what is left.'),
           ]
         )
       }),
@@ -126,6 +125,6 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
         )
       }),
     ],
-    standing,
+    outcomes,
   },
 }

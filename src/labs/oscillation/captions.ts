@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatNumber, formatPercent, formatTimestamp } from '../../base/units.ts'
 import { type Cause, createExplainers } from '../../contract/account.ts'
-import { type Caption, defineCaption, defineResponse, selectTone } from '../../contract/caption.ts'
+import { type CaptionOf, defineCaption, defineResponse, inPast, selectTone } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { CONTROL_PERIOD, recentHistoryRows } from '../../kits/control/loop.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -8,7 +8,7 @@ import { type LoopEvent, type LoopWorld, SETTLING_TOLERANCE } from './model/inde
 import { type params, requiredInstances } from './params.ts'
 import { observedShortfall } from './probes.ts'
 import { PLOTTED_EVALUATIONS } from './view/data.ts'
-import { isJittering, isSwinging } from './view/swings.ts'
+import { isJittering, isSwinging, MIN_SWING } from './view/swings.ts'
 
 type LoopRunState = RunState<typeof params, LoopWorld>
 
@@ -29,13 +29,15 @@ const observed = defineCaption(
 type Range = Numbers<'needed' | 'lowest' | 'highest'>
 
 const describeRange = ({ lowest, highest }: Range, verb: string): string =>
-  `The count has **${verb} between ${Math.round(lowest)} and ${instances(highest)}**.`
+  `The count **${verb} between ${Math.round(lowest)} and ${instances(highest)}**.`
 
-export const swinging = defineCaption(
-  'swinging',
-  'failed',
-  (range: Range & { readonly isDelayed: boolean }) =>
-    describeRange(range, 'swung') + (range.isDelayed ? ' Old metrics caused repeated corrections.' : ''),
+export const swinging = inPast(
+  defineCaption(
+    'swinging',
+    'failed',
+    (range: Range & { readonly isDelayed: boolean }) =>
+      describeRange(range, 'swung') + (range.isDelayed ? ' Old metrics caused repeated corrections.' : ''),
+  ),
 )
 
 const measureSwing = ({ lowest, highest }: Range) => ({
@@ -43,35 +45,50 @@ const measureSwing = ({ lowest, highest }: Range) => ({
   clause: `the count had swung between ${Math.round(lowest)} and ${instances(highest)}`,
 })
 
-export const jittering = defineCaption('jittering', 'caution', (range: Range) => describeRange(range, 'varied'))
+const jittering = inPast(
+  defineCaption(
+    'jittering',
+    ({ lowest, needed }) => (needed - lowest > MIN_SWING ? 'failed' : 'caution'),
+    (range: Range) => describeRange(range, 'varied'),
+  ),
+)
 
 /** A small load can go mostly unserved although the count is within the settling tolerance. */
 const isShort = (needed: number, ready: number): boolean => needed - ready > Math.min(SETTLING_TOLERANCE, needed / 2)
 
-const adjusting = defineResponse(
-  'adjusting',
-  ({ needed, ready }) => (isShort(needed, ready) ? 'failed' : 'caution'),
-  ({ hasAdded, needed, ready }: Numbers<'needed' | 'ready'> & { readonly hasAdded?: boolean }) => {
-    if (isShort(needed, ready))
-      return `**Too few** instances were ready, so requests were rejected.${hasAdded ? ' The controller added more.' : ''}`
-    if (ready - needed > SETTLING_TOLERANCE) return '**Too many** instances are ready, so some are idle.'
-    return `The count has reached ${instances(needed)}, but **has not settled yet**.`
-  },
-  ({ hasAdded = false, needed, ready }) => hasAdded && isShort(needed, ready),
+const adjusting = inPast(
+  defineResponse(
+    'adjusting',
+    ({ needed, ready }) => (isShort(needed, ready) ? 'failed' : 'caution'),
+    ({ hasAdded, needed, ready }: Numbers<'needed' | 'ready'> & { readonly hasAdded?: boolean }) => {
+      if (isShort(needed, ready))
+        return `**Too few** instances were ready, so requests were rejected.${hasAdded ? ' The controller added more.' : ''}`
+      if (ready - needed > SETTLING_TOLERANCE) return '**Too many** instances were ready, so some were idle.'
+      return `The count **reached its target** of ${instances(needed)}.`
+    },
+    ({ hasAdded = false, needed, ready }) => hasAdded && isShort(needed, ready),
+  ),
 )
 
-export const settled = defineCaption(
+const settled = defineCaption(
   'settled',
   'fine',
   ({ needed }: Numbers<'needed'>) => `The load needs ${instances(needed)}. The count has **settled** there.`,
 )
 
-/** Whether the plotted period has a correction that repeated one which the metrics did not show yet. */
-export const hasRepeated = ({ now, world }: Pick<LoopRunState, 'now' | 'world'>): boolean =>
-  now - world.repeat.at < PLOTTED_EVALUATIONS * CONTROL_PERIOD
+export type LoopCondition = CaptionOf<
+  typeof observed | typeof swinging | typeof jittering | typeof adjusting | typeof settled
+>
+
+/**
+ * Whether a correction repeated one which the metrics did not show yet, in the plotted period or the last swing. A swing
+ * takes about four times the delay.
+ */
+export const hasRepeated = ({ now, world: { repeat } }: Pick<LoopRunState, 'now' | 'world'>): boolean =>
+  now - repeat.at < Math.max(PLOTTED_EVALUATIONS * CONTROL_PERIOD, 4 * repeat.age)
 
 /** Compares the instance count with the demand. Swings are given as a range, because they outpace the caption. */
-export function condition({ latest, now, params, world }: LoopRunState): Caption {
+export function condition({ latest, now, params, world }: LoopRunState): LoopCondition {
   const { ready, state } = world
   if (params.blind)
     return observed({ missed: observedShortfall(world, params), delay: params.delay }, latest(loopEdges.looks))
@@ -89,33 +106,47 @@ export function condition({ latest, now, params, world }: LoopRunState): Caption
     return jittering(range, miss)
   const addition = world.acted.rule === 'hand' ? undefined : latest(loopEdges.adds)
   const hasAdded = addition !== undefined && miss !== undefined && addition.time >= miss.time
-  if (state !== 'enough')
-    return isSwinging(world)
-      ? { ...swinging({ ...range, isDelayed: hasRepeated({ now, world }) }, miss), extent: measureSwing(range) }
+  if (state !== 'enough') {
+    const isDelayed = hasRepeated({ now, world })
+    if (isSwinging(world)) return { ...swinging({ ...range, isDelayed }, miss), extent: measureSwing(range) }
+    // A swing that is building up changes sides faster than a caption for each side could be read.
+    const hasBothSides = Math.min(range.highest - needed, needed - range.lowest) > SETTLING_TOLERANCE
+    return hasSteadyLoad && isDelayed && hasBothSides
+      ? jittering(range, miss)
       : adjusting({ hasAdded, needed, ready }, miss)
+  }
   if (isShort(needed, ready) || ready - needed > SETTLING_TOLERANCE) return adjusting({ needed, ready })
   // Only a cooldown waits, so a wait as the event would credit it with any calm.
   return settled({ needed }, latest(loopEdges.lacks, loopEdges.exceeds, loopEdges.fits))
 }
 
 /** Names the part of the last evaluation's control law that can carry the count past the demand. */
-function blameController({ world: { acted, controller } }: LoopRunState): Cause<typeof params> | undefined {
+function blameController({ world: { acted } }: LoopRunState): Cause<typeof params> | undefined {
   const { gain, rule } = acted
-  if (rule === 'hand') return undefined
-  const blames = [{ setting: 'rule', harmless: 'share' }] as const
   if (rule === 'thresholds')
     return {
-      blames,
+      blames: [{ setting: 'rule', harmless: 'share' }],
       text: 'The controller moves in fixed steps outside its dead band, whatever the size of the error.',
     }
-  if (gain > 1)
-    return {
-      blames: [{ setting: 'gain', harmless: 0.5 }],
-      text: `Each correction is ${formatNumber(gain)} times the error, so it goes past the target.`,
-    }
-  return rule !== 'share' && controller.integral !== 0
-    ? { blames, text: 'The integral term keeps correcting for past errors.' }
-    : undefined
+  if (rule === 'hand' || gain <= 1) return undefined
+  return {
+    blames: [{ setting: 'gain', harmless: 0.5 }],
+    text: `Each correction is ${formatNumber(gain)} times the error, so it goes past the target.`,
+  }
+}
+
+/** It includes the delay, because the two cause swings together that neither causes alone. */
+function blameIntegral({
+  params: { delay, integralTime },
+  world: { acted },
+}: LoopRunState): Cause<typeof params> | undefined {
+  if (acted.rule !== 'sum' && acted.rule !== 'trend') return undefined
+  return {
+    blames: [{ setting: 'rule', harmless: 'share' }],
+    text:
+      `The integral term, with an “Integral time” of ${formatCount(integralTime, 'evaluations')}, keeps correcting for past errors` +
+      `${delay > 0 ? `, which it sees ${formatDuration(delay)} late` : ''}.`,
+  }
 }
 
 /** Lists what the model recorded as moving the count away from the demand, or as keeping it there. */
@@ -126,6 +157,7 @@ function listCauses(run: LoopRunState): readonly (Cause<typeof params> | undefin
     ready >= values.most && requiredInstances(values, now) > values.most
       ? { blames: [{ setting: 'most', harmless: 200 }], text: `The count stopped at its maximum of ${values.most}.` }
       : undefined,
+    blameIntegral(run),
     hasRepeated(run)
       ? {
           blames: [{ setting: 'delay', harmless: 0 }],

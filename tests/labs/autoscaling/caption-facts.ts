@@ -58,10 +58,6 @@ export const facts: CaptionFacts = {
     },
     actedFrom: (run) => worldOf(run).marks.from,
     actedTo: (run) => worldOf(run).marks.to,
-    cooldownLeft: (run) => {
-      const start = run.latest(['machine.added', 'machine.removed'])
-      return run.last(start) + run.number(start, 'cooldown') - run.now
-    },
     breaches: (run, { policy }) => Math.max(alarmsOf(run, policy).high, alarmsOf(run, policy).low),
     breachesNeeded: (run, { policy }) =>
       run.setting(policy === 'steps' ? 'alarmPeriods' : alarmsOf(run, policy).high > 0 ? 'periodsHigh' : 'periodsLow'),

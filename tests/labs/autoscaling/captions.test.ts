@@ -92,14 +92,14 @@ const hpa: readonly Case[] = [
     'an out-of-range count',
     40_000,
     { rate: 400 },
-    '4 was outside the limits of 7 to 20 and is now 7',
+    '4 was outside the limits of 7 to 20 and became 7',
     [{ at: 20_000, set: { minInstances: 7 } }],
   ],
 ]
 
 const others: readonly Case[] = [
   ['a threshold', 16_000, { rate: 900 }, 'scaled up from 4 to 5 after reading CPU 90%, above 80%'],
-  ['a cooldown', 61_000, { rate: 1200 }, 'above 80%, but scaling was skipped: the cooldown has'],
+  ['a cooldown', 61_000, { rate: 1200 }, 'above 80%, but scaling was skipped during the cooldown'],
   ['the maximum', 61_000, { rate: 900, maxInstances: 4 }, '5 instances are recommended, but 4 is the maximum'],
   [
     'consecutive alarm breaches',

@@ -105,11 +105,8 @@ export function explainBlockedScaling(last: Evaluation): string | undefined {
   const recommendation =
     `${describeDecisionInput(last)}: ` +
     `${formatCount(last.wanted, 'instances')} ${pluralize(last.wanted, 'is', 'are')} recommended`
-  const isSkipped = last.outcome === 'skipped' && !isHpa(last.why)
-  if ((isSkipped || last.outcome === 'ignored') && last.state === 'stable')
-    return 'The **cooldown has ended**, so the next evaluation may scale'
-  if (isSkipped) return `${describeDecisionInput(last)}, but scaling was **skipped**: ${describeCooldown(last)}`
-  if (last.outcome === 'ignored') return `Metrics were **ignored**: ${describeCooldown(last)}`
+  if (last.outcome === 'ignored') return `Metrics were **ignored** ${describeWait(last)}`
+  if (hasWaited(last)) return `${describeDecisionInput(last)}, but scaling was **skipped** ${describeWait(last)}`
   if (last.outcome === 'bounded' && !isHpa(last.why))
     return `${recommendation}, but ${last.desired} is the **${last.wanted > last.desired ? 'maximum' : 'minimum'}**`
   return isHpa(last.why) ? hpaGuard(last, recommendation) : alarmGuard(last)
@@ -118,14 +115,15 @@ export function explainBlockedScaling(last: Evaluation): string | undefined {
 /** Describes a correction forced by the limits, or by a schedule or forecast that raised the minimum. */
 export function describeCorrection({ current, desired, max, min, policy }: Evaluation): string {
   if (current >= min && current <= max)
-    return `The **${policy === 'scheduled' ? 'schedule' : 'forecast'}** requires at least ${desired}, up from ${current}`
-  return `The count of ${current} was **outside the limits** of ${min} to ${max} and is now ${desired}`
+    return `The **${policy === 'scheduled' ? 'schedule' : 'forecast'}** required at least ${desired}, up from ${current}`
+  return `The count of ${current} was **outside the limits** of ${min} to ${max} and became ${desired}`
 }
 
-const describeCooldown = ({ cooldownLeft }: Evaluation): string =>
-  cooldownLeft === undefined
-    ? 'the last action is still in progress'
-    : `the cooldown has ${wholeSeconds(cooldownLeft)} left`
+/** Whether an evaluation did nothing because of the previous action. */
+export const hasWaited = ({ outcome, why }: Partial<DecisionRecord>): boolean =>
+  outcome === 'ignored' || (outcome === 'skipped' && !isHpa(why!))
+
+const describeWait = ({ left }: DecisionRecord): string => (left < Infinity ? 'during the cooldown' : 'during the last action')
 
 /** Explains why step scaling or target tracking is not scaling yet. */
 function alarmGuard(last: Evaluation): string | undefined {
@@ -206,12 +204,12 @@ export function explainEvaluation(last: Evaluation): string {
 
 /** Says, as a clause, what an evaluation that recommended no change had read. */
 export function describeSteadyState(last: Evaluation): string {
-  if (last.measure === 'nothing') return 'no metric is available'
-  if (last.measure === 'plan') return `the schedule asks for ${formatMetricValue('plan', last.measured)}`
+  if (last.measure === 'nothing') return 'no metric was available'
+  if (last.measure === 'plan') return `the schedule asked for ${formatMetricValue('plan', last.measured)}`
   if (last.measure === 'load') return `the load at its last evaluation was ${formatMetricValue('load', last.measured)}`
   const text = `its last reading was ${describeMetric(last.measure, last.measured)}`
   if (last.why === 'between' && last.policy === 'thresholds')
-    return `CPU utilization was ${formatMetricValue('cpu', last.measured)}, between its thresholds`
+    return `CPU was ${formatMetricValue('cpu', last.measured)}, between its thresholds`
   if (!isHpa(last.why)) return text
   const tolerance = last.why === 'WithinTolerance' ? ', within the tolerance' : ''
   return `${text} (target ${formatMetricValue(last.measure, last.bound)})${tolerance}`

@@ -1,14 +1,12 @@
-import type { Millis } from '../../../base/units.ts'
 import type { DecisionRecord } from '../model/decision-log.ts'
 import type { ScalingWorld } from '../model/world.ts'
 import type { ScalingParams } from '../params/index.ts'
 
-/** Returns the figures of an evaluation: its log entry and settings, and the cooldown and alarms that qualify it now. */
-export function readEvaluation(world: ScalingWorld, params: ScalingParams, record: DecisionRecord, now: Millis) {
+/** Returns the figures of an evaluation: its log entry and settings, and the alarms that qualify it now. */
+export function readEvaluation(world: ScalingWorld, params: ScalingParams, record: DecisionRecord) {
   const { autoscaler, lastHpaEvaluation, marks } = world
   const { memoryAtRest, podMemory, ...applied } = record.event === marks.action ? world.actedWith : world.evaluatedWith
   const { policy } = applied
-  const { cooldown, since, state } = autoscaler.scaler
   const { high, low } = policy === 'steps' ? autoscaler.alarms : autoscaler.tracking.alarms
   const { chosen, metrics, specs } = lastHpaEvaluation
   const failed = specs.filter((_, index) => metrics[index]?.reason === 'failed')
@@ -23,10 +21,7 @@ export function readEvaluation(world: ScalingWorld, params: ScalingParams, recor
     ...applied,
     /** The memory of an idle pod, if memory decided and that alone exceeds the target. */
     idleMemory: idleUsage > record.bound ? idleUsage : undefined,
-    state,
     unready,
-    cooldownLeft: state === 'cooldown.waiting' ? since + cooldown - now : undefined,
-
     actedFrom: marks.from,
     actedTo: marks.to,
     breaches: Math.max(high, low),

@@ -1,5 +1,13 @@
 import { formatCount, formatNumber, formatPercent, type Millis, pluralize } from '../../../base/units.ts'
-import { type Caption, defineCaption, defineResponse, joinCaptions } from '../../../contract/caption.ts'
+import {
+  type Caption,
+  type CaptionOf,
+  defineCaption,
+  defineResponse,
+  hasKind,
+  inPast,
+  joinCaptions,
+} from '../../../contract/caption.ts'
 import { asStandIn, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
@@ -23,6 +31,7 @@ import {
   describeLimit,
   describeSteadyState,
   explainBlockedScaling,
+  hasWaited,
 } from './decisions.ts'
 import { type Evaluation, readEvaluation } from './evaluation.ts'
 
@@ -34,10 +43,9 @@ const { decision, hpa, machine } = partRegistry.parts
 const FREQUENT_CRASHES = 60
 const MAX_STEP_INTERVAL: Millis = 40_000
 
-/** The fleet and its load now. `isLate` means that the queue holds half a second of work or more. */
-type Service = Numbers<'pending' | 'starting' | 'warming' | 'ready' | 'terminating' | 'waiting' | 'offered'> & {
-  readonly isLate: boolean
-}
+/** The fleet and its load now. `isLate`: the queue holds half a second of work or more. `isShort`: the load exceeds the capacity. */
+type Service = Numbers<'pending' | 'starting' | 'warming' | 'ready' | 'terminating' | 'waiting' | 'offered'> &
+  Readonly<Record<'isLate' | 'isShort', boolean>>
 
 const instances = (count: number): string => formatCount(count, 'instances')
 const are = (count: number): string => pluralize(count, 'is', 'are')
@@ -50,7 +58,7 @@ function describeInProgress({ pending, starting, warming, terminating }: Service
   return terminating > 0 ? `${formatNumber(terminating)} ${are(terminating)} still terminating` : undefined
 }
 
-export const crash = defineCaption('crash', 'caution', () => 'A crash cut capacity.')
+export const crash = inPast(defineCaption('crash', 'caution', () => 'A crash cut capacity.'))
 
 export const crashing = defineCaption(
   'crashing',
@@ -80,41 +88,53 @@ export const flapping = defineCaption(
   () => 'The autoscaler has been **flapping**: it has repeatedly added instances and removed them again.',
 )
 
-export const scaled = defineResponse(
-  'scaled',
-  ({ isLate }) => (isLate ? 'failed' : 'caution'),
-  (figures: Evaluation & Service) => {
-    const { current, desired, outcome, pending } = figures
-    const obstacle = pending > 0 ? `, with ${describeInProgress(figures)}` : ''
-    if (outcome === 'corrected') return `${describeCorrection(figures)}${obstacle}.`
-    return (
-      `The autoscaler **scaled ${desired > current ? 'up' : 'down'}** from ${current} to ${desired} ` +
-      `${describeCause(figures)}${describeLimit(figures)}${obstacle}.`
-    )
-  },
+export const scaled = inPast(
+  defineResponse(
+    'scaled',
+    ({ isLate }) => (isLate ? 'failed' : 'caution'),
+    (figures: Evaluation & Service) => {
+      const { current, desired, outcome, pending } = figures
+      const obstacle = pending > 0 ? `, with ${describeInProgress(figures)}` : ''
+      if (outcome === 'corrected') return `${describeCorrection(figures)}${obstacle}.`
+      return (
+        `The autoscaler **scaled ${desired > current ? 'up' : 'down'}** from ${current} to ${desired} ` +
+        `${describeCause(figures)}${describeLimit(figures)}${obstacle}.`
+      )
+    },
+  ),
+  ({ pending }) => pending === 0,
 )
 
-export const overloaded = defineCaption(
-  'overloaded',
-  'failed',
-  (figures: Service & Partial<Evaluation> & { readonly isFixed: boolean }) => {
-    const { isFixed, pending, ready, starting, waiting, warming } = figures
-    const waits = `${formatCount(waiting, 'requests')} **${are(waiting)} queued**`
-    const coming = describeInProgress(figures)
-    if (ready + warming === 0) return `${waits}: no instance is serving, ${coming ?? 'and none is starting'}.`
-    const blocked =
-      figures.outcome && pending + starting === 0 ? explainBlockedScaling(figures as Evaluation) : undefined
-    const why = isFixed
-      ? 'The instance count is fixed'
-      : (blocked?.replaceAll('**', '') ?? coming ?? 'No new instances are starting')
-    return `${waits} for ${instances(ready + warming)}. ${why}.`
-  },
+type Overload = Service & Partial<Evaluation> & { readonly isFixed: boolean }
+
+/** Says what keeps capacity from rising, unless that is only a short wait for an evaluation, a startup or a cooldown. */
+function describeLastingBlock(figures: Overload): string | undefined {
+  const { isFixed, outcome, pending, ready, starting, warming } = figures
+  if (ready + warming === 0) return `No instance is serving, and ${describeInProgress(figures) ?? 'none is starting'}`
+  if (isFixed) return 'The instance count is fixed'
+  if (pending > 0) return describeInProgress(figures)
+  return outcome && starting === 0 && !hasWaited(figures) ? explainBlockedScaling(figures as Evaluation) : undefined
+}
+
+export const overloaded = inPast(
+  defineCaption(
+    'overloaded',
+    ({ isLate }) => (isLate ? 'failed' : 'caution'),
+    (figures: Overload) => {
+      const block = describeLastingBlock(figures)?.replaceAll('**', '')
+      if (block) return `Requests **are queued**. ${block}.`
+      return `The load **exceeded the capacity**, ${hasWaited(figures) && figures.left! < Infinity ? 'and the cooldown blocked scaling' : 'so requests had to queue'}.`
+    },
+  ),
+  (figures) => !describeLastingBlock(figures),
 )
 
-export const manual = defineCaption(
-  'manual',
-  'caution',
-  ({ fleetSize }: Numbers<'fleetSize'>) => `The count was **set manually** to ${formatNumber(fleetSize)}.`,
+export const manual = inPast(
+  defineCaption(
+    'manual',
+    'caution',
+    ({ fleetSize }: Numbers<'fleetSize'>) => `The count was **set manually** to ${formatNumber(fleetSize)}.`,
+  ),
 )
 
 export const fixed = defineCaption('fixed', 'idle', () => 'The instance count is **fixed**, whatever the load.')
@@ -134,17 +154,21 @@ export const unevaluated = defineCaption(
 )
 
 /** Evaluations come about once per second of playback, so one kind covers all that change nothing. */
-export const holding = defineCaption(
-  'holding',
-  (figures) => {
-    if (figures.why === 'MetricsFailed' && !figures.hasOtherMetrics) return 'caution'
-    return explainBlockedScaling(figures) ? 'idle' : 'fine'
-  },
-  (figures: Evaluation & Service) => {
-    const blocked = explainBlockedScaling(figures)
-    if (blocked !== undefined) return `${blocked}.`
-    return `The autoscaler keeps **${instances(figures.ready + figures.warming)}**: ${describeSteadyState(figures)}.`
-  },
+export const holding = inPast(
+  defineCaption(
+    'holding',
+    (figures) => {
+      if (figures.why === 'MetricsFailed' && !figures.hasOtherMetrics) return 'caution'
+      return explainBlockedScaling(figures) ? 'idle' : 'fine'
+    },
+    (figures: Evaluation & Service) => {
+      const blocked = explainBlockedScaling(figures)
+      if (blocked !== undefined) return `${blocked}.`
+      const { current, desired } = figures
+      return `The autoscaler ${desired === current ? 'kept' : 'chose'} **${instances(desired)}**: ${describeSteadyState(figures)}.`
+    },
+  ),
+  (figures) => hasWaited(figures) || !explainBlockedScaling(figures),
 )
 
 export const idleMemory = defineCaption('idleMemory', 'caution', (figures: Evaluation) => {
@@ -152,10 +176,30 @@ export const idleMemory = defineCaption('idleMemory', 'caution', (figures: Evalu
   return `${count}. **${describeIdleMemory(figures)}**, so more pods cannot bring memory down to it.`
 })
 
+export type ScalingCondition = CaptionOf<
+  | typeof crash
+  | typeof crashing
+  | typeof noMetrics
+  | typeof frozen
+  | typeof flapping
+  | typeof overloaded
+  | typeof manual
+  | typeof fixed
+  | typeof failing
+  | typeof unevaluated
+  | typeof holding
+  | typeof idleMemory
+>
+
+/** The requests per second that this many instances can serve at most. */
+export const capacityOf = (count: number, { burstCpu, capacity, heavier }: ScalingRunState['params']): number =>
+  (count * capacity * burstCpu) / heavier
+
 export function readService({ now, params: settings, world }: ScalingRunState): Service {
   const { pending, starting, warming, ready, terminating } = countByPhase(world.fleet)
   const load = { waiting: world.traffic.queue.waiting, offered: offeredLoad(world, settings, now) }
-  return { pending, starting, warming, ready, terminating, ...load, isLate: isBacklogged(world) }
+  const isShort = load.offered > capacityOf(ready + warming, settings)
+  return { pending, starting, warming, ready, terminating, ...load, isShort, isLate: isBacklogged(world) }
 }
 
 const findEvaluation = ({ latest }: ScalingRunState): Occurrence<never> | undefined =>
@@ -181,33 +225,45 @@ const findRepeatedAction = ({ decisionLog, marks }: ScalingWorld, now: Millis): 
     ? decisionAt(decisionLog, marks.decisionIndex)
     : undefined
 
-/** Describes the autoscaler, after any crash whose replacement is still starting. */
-export function condition(run: ScalingRunState): Caption {
+/** Puts a crash whose replacement is still starting before a caption. */
+const withCrash = <Told extends Caption>(run: ScalingRunState, caption: Told) =>
+  isReplacing(run.world) ? joinCaptions(crash({}, run.latest(decision.crashes)), caption) : caption
+
+export function condition(run: ScalingRunState): ScalingCondition {
   const { fleet, marks } = run.world
   const { capacity, crashRate, metricFault } = run.params
   const service = readService(run)
   // Frequent crashes are each over before they can be read. They give way to faults that replacements will not end.
   const isPattern = crashRate >= FREQUENT_CRASHES && marks.crashAt >= 0 && metricFault === 'fresh'
   if (isPattern && service.offered <= fleet.desired * capacity) return crashing(service, run.latest(decision.crashes))
-  const scaling = describeScaling(run, service)
-  return isReplacing(run.world) ? joinCaptions(crash(service, run.latest(decision.crashes)), scaling) : scaling
+  return withCrash(run, describeScaling(run, service))
 }
 
-/** Describes the most important current condition or recent scaling action. */
-function describeScaling(run: ScalingRunState, service: Service): Caption {
+/** Reports a recent scaling action, unless a fault explains more. */
+export function news(run: ScalingRunState, present: Caption): Caption | undefined {
+  const { now, params: settings, world } = run
+  const action = findRecentAction(world, now) ?? findRepeatedAction(world, now)
+  if (!action || [crashing, noMetrics, frozen, flapping].some(({ kind }) => hasKind(present, kind))) return undefined
+  const report = scaled({ ...readEvaluation(world, settings, action), ...readService(run) }, findAction(run))
+  // A step in the other direction is another sentence, so it waits until this one is read.
+  return withCrash(
+    run,
+    report.isPast ? { ...report, variant: action.desired > action.current ? 'up' : 'down' } : report,
+  )
+}
+
+function describeScaling(run: ScalingRunState, service: Service): ScalingCondition {
   const { now, params: settings, world } = run
   const { decisionLog, fleet, marks, observed, traffic } = world
   const event = findEvaluation(run)
   if (settings.metricFault === 'gone') return noMetrics({ fleetSize: fleet.desired }, event)
   if (settings.metricFault === 'frozen') return frozen({ cpuSeen: observed.cpu }, event)
   if (isFlapping(world, now)) return flapping({}, findAction(run))
-  const action = findRecentAction(world, now) ?? findRepeatedAction(world, now)
-  if (action) return scaled({ ...readEvaluation(world, settings, action, now), ...service }, findAction(run))
   const record = lastDecision(decisionLog)
-  const last = record && readEvaluation(world, settings, record, now)
+  const last = record && readEvaluation(world, settings, record)
   const harm = run.latest(decision.backlogs, decision.crashes) ?? event
   const isFixed = !canScale(settings)
-  if (service.isLate) return overloaded({ ...last, ...service, isFixed }, harm)
+  if (service.isLate || service.isShort) return overloaded({ ...last, ...service, isFixed }, harm)
   // The last evaluation's reasons concern a count that no longer applies.
   if (marks.manualIndex === decisionLog.total) return manual({ fleetSize: fleet.desired }, asStandIn(event))
   // A short queue or timeout hides an overload.

@@ -35,7 +35,7 @@ function describeReason(last: Evaluation, settings: ScalingParams): string | und
 }
 
 /** Says what keeps capacity from rising, as a clause. */
-export function describeObstacle({ now, params: settings, world }: ScalingRunState): string {
+export function describeObstacle({ params: settings, world }: ScalingRunState): string {
   const { pending, starting, warming } = countByPhase(world.fleet)
   const { cooldown, state } = world.autoscaler.scaler
   const still = (count: number): string => `${formatCount(count, 'instances')} ${pluralize(count, 'is', 'are')} still`
@@ -43,7 +43,7 @@ export function describeObstacle({ now, params: settings, world }: ScalingRunSta
   if (starting > 0) return `${still(starting)} starting`
   if (state === 'cooldown.waiting') return `the cooldown of ${formatDuration(cooldown)} blocks scaling`
   const record = lastDecision(world.decisionLog)
-  const reason = record && describeReason(readEvaluation(world, settings, record, now), settings)
+  const reason = record && describeReason(readEvaluation(world, settings, record), settings)
   if (reason) return reason
   if (world.fleet.desired >= settings.maxInstances) return `the count is at its maximum of ${settings.maxInstances}`
   if (warming > 0) return `${still(warming)} warming up`

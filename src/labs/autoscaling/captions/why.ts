@@ -16,12 +16,12 @@ import {
 import { selectTone } from '../../../contract/caption.ts'
 import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { partRegistry } from '../diagrams/parts.ts'
-import { DECISION_LOG_CAPACITY, type DecisionRecord, decisionAt } from '../model/decision-log.ts'
+import { DECISION_LOG_CAPACITY, type DecisionRecord, decisionAt, lastDecision } from '../model/decision-log.ts'
 import type { ScalingEvent } from '../model/events.ts'
 import { describeMetric } from '../model/metric-units.ts'
 import { offeredLoad } from '../model/service.ts'
 import type { ScalingWorld } from '../model/world.ts'
-import type { params, ScalingParams } from '../params/index.ts'
+import { params, type ScalingParams } from '../params/index.ts'
 import { describeCause, describeHpaRule, describeIdleMemory } from './decisions.ts'
 import type { Evaluation } from './evaluation.ts'
 import type { ScalingRunState } from './index.ts'
@@ -64,10 +64,56 @@ const CRASH: ScalingCause = {
 const blameCrash = ({ world }: ScalingRunState): ScalingCause | undefined =>
   world.marks.crashAt >= 0 ? CRASH : undefined
 
+/** Lists the settings that keep the autoscaler from adding instances now. */
+function blameLimits({ params: settings, world }: ScalingRunState): readonly (ScalingCause | undefined)[] {
+  const { cooldown, state } = world.autoscaler.scaler
+  const { hpaUpWindow, maxInstances } = settings
+  const wasUp = world.marks.to > world.marks.from
+  return [
+    state === 'cooldown.waiting'
+      ? {
+          blames: [{ setting: wasUp ? 'cooldownUp' : 'cooldownDown', harmless: 0 }],
+          text: `The “Scale-${wasUp ? 'up' : 'down'} cooldown” of ${formatDuration(cooldown)} kept the autoscaler from adding instances.`,
+        }
+      : undefined,
+    world.fleet.desired >= maxInstances
+      ? {
+          blames: [{ setting: 'maxInstances', harmless: Math.min(params.maxInstances.max, 5 * maxInstances) }],
+          text: `“Maximum instances” stopped the count at ${formatNumber(maxInstances)}.`,
+        }
+      : undefined,
+    lastDecision(world.decisionLog)?.why === 'ScaleUpStabilized'
+      ? {
+          blames: [{ setting: 'hpaUpWindow', harmless: 0 }],
+          text: `The “Scale-up stabilization” window of ${formatDuration(hpaUpWindow)} kept the HPA from adding pods.`,
+        }
+      : undefined,
+  ]
+}
+
+/** Names the setting that lets the policy undo its own actions. */
+function blameFlapping({ params: settings }: ScalingRunState): ScalingCause | undefined {
+  const { hpaDownWindow, lower, policy: applied, upper } = settings
+  const harmless = params.hpaDownWindow.default
+  if (applied === 'hpa' && hpaDownWindow < harmless)
+    return {
+      blames: [{ setting: 'hpaDownWindow', harmless }],
+      text: `With a “Scale-down stabilization” window of ${formatDuration(hpaDownWindow)}, the HPA removed pods that it soon needed again.`,
+    }
+  if (applied !== 'thresholds' || lower <= upper / 2) return undefined
+  return {
+    blames: [{ setting: 'lower', harmless: Math.floor(40 * upper) / 100 }],
+    text: `The thresholds of ${formatPercent(lower)} and ${formatPercent(upper)} are so close that one scaling step can cross both.`,
+  }
+}
+
 function explainShortage(run: ScalingRunState): Account<typeof params> {
   const { capacity, load } = measureLoad(run)
   const effect = load > capacity ? describeObstacle(run) : 'earlier requests are still affected'
-  return { causes: [blameCrash(run)], rule: `${describeLoad(run)}, ${load > capacity ? 'and' : 'but'} ${effect}.` }
+  return {
+    causes: [blameCrash(run), ...blameLimits(run)],
+    rule: `${describeLoad(run)}, ${load > capacity ? 'and' : 'but'} ${effect}.`,
+  }
 }
 
 const blameIdleMemory = (evaluation: Evaluation): ScalingCause | undefined =>
@@ -102,10 +148,10 @@ function describeReversal({ world }: ScalingRunState): string {
 
 /** Gives the rule behind an evaluation that changed nothing. The caption already has its reading and outcome. */
 function describeRule(evaluation: Evaluation, { params: { lower, upper }, world }: ScalingRunState): string {
-  const { cooldownLeft, outcome, policy: applied } = evaluation
+  const { left, outcome, policy: applied } = evaluation
   if (applied === 'hpa') return describeHpaRule(evaluation)
   if (outcome === 'skipped' || outcome === 'ignored')
-    return cooldownLeft === undefined
+    return left === Infinity
       ? 'After an action, the autoscaler waits for its effect to show in the metrics before it acts again.'
       : 'At its last action, the autoscaler began the cooldown that was set then, and waits ' +
           `${formatDuration(world.autoscaler.scaler.cooldown)} before it acts again.`
@@ -153,7 +199,11 @@ export const explanations = [
   explainCaption(captions.failing, (_, { present }) => explainShortage(present)),
   explainCaption(captions.noMetrics, (_, { present }) => explainBlindness(present)),
   explainCaption(captions.frozen, (_, { present }) => explainBlindness(present)),
-  explainCaption(captions.flapping, (_, { present }) => ({ rule: describeReversal(present), figure: 'flaps' })),
+  explainCaption(captions.flapping, (_, { present }) => ({
+    causes: [blameFlapping(present)],
+    rule: describeReversal(present),
+    figure: 'flaps',
+  })),
   explainCaption(captions.crashing, (_, { present }) => explainCrash(present)),
   explainCaption(captions.crash, (_, { present }) => explainCrash(present)),
   explainCaption(captions.scaled, (action, inquiry) => {

@@ -141,9 +141,9 @@ const hpaOmits = (_: ScalingParams, taken: Taken): readonly string[] =>
 type ScalingMove = Move<typeof params, ScalingWorld>
 
 /** Gives the reading that decided the latest evaluation. */
-function describeEvaluation({ now, params: settings, world }: ScalingMove): MoveDetails {
+function describeEvaluation({ params: settings, world }: ScalingMove): MoveDetails {
   const record = lastDecision(world.decisionLog)
-  return { object: 'autoscaler', reason: record && explainEvaluation(readEvaluation(world, settings, record, now)) }
+  return { object: 'autoscaler', reason: record && explainEvaluation(readEvaluation(world, settings, record)) }
 }
 
 const describeTransition = (move: ScalingMove): MoveDetails =>

@@ -1,5 +1,6 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
 import { type Account, type Cause, createExplainers, type Inquiry } from '../../../contract/account.ts'
+import { resolvePodLimits } from '../../../engines/rollout/deployment.ts'
 import { isReleasing } from '../../../engines/rollout/rollout.ts'
 import { timeUntilSigterm } from '../../../engines/rollout/termination.ts'
 import { meanRate } from '../../../kits/load.ts'
@@ -9,6 +10,7 @@ import {
   type AnalysisCheckRecord,
   countEndpoints,
   getTrafficShare,
+  hasRollingLimits,
   type ReleaseEvent,
   type ReleaseWorld,
   TICK_INTERVAL,
@@ -57,7 +59,7 @@ function blameRequestFailures(
       blames: [{ setting: 'capacity', harmless: 500 }],
       text:
         `Version ${version} got ${formatNumber(demand)} requests per second, ` +
-        `but its ready pods could serve only ${formatNumber(capacity)}.`,
+        (capacity > 0 ? `but its ready pods could serve only ${formatNumber(capacity)}.` : 'but had no ready pod.'),
     }
     return [
       { at: erredAt, size: errorRate, cause: errors },
@@ -81,6 +83,24 @@ const blamePods = ({ params: set, world }: ReleaseState): readonly ReleaseCause[
     ? { blames: [{ setting: 'crashAfter', harmless: 0 }], text: 'The pods of version 2 kept crashing.' }
     : undefined,
 ]
+
+/** Names the setting that lets a release stop old pods before their replacements are ready. */
+function blameEarlyStop({ params: set, world }: ReleaseState): ReleaseCause {
+  if (Number.isNaN(world.release.at)) return undefined
+  if (set.strategy === 'recreate')
+    return { blames: [{ setting: 'strategy', harmless: 'rolling' }], text: RECREATE_RULE }
+  const { replicas } = world.config
+  const { minAvailable } = resolvePodLimits(world.config)
+  if (!hasRollingLimits(set) || set.unavailable === 0 || minAvailable === replicas) return undefined
+  const pods =
+    replicas === 1
+      ? 'the only old pod stop before the new one was'
+      : `${replicas - minAvailable} of ${replicas} old pods stop before new ones were`
+  return {
+    blames: [{ setting: 'unavailable', harmless: 0 }],
+    text: `“Max unavailable” of ${formatQuantity(set.unavailable, 'share')} let ${pods} ready.`,
+  }
+}
 
 function blameCheck(run: ReleaseState, { outcome }: AnalysisCheckRecord): readonly ReleaseCause[] {
   if (outcome === 'bad') return blameRequestFailures(run, [run.world.rollout.canary.version], run.world.release.at)
@@ -131,8 +151,11 @@ export const explanations = [
     const isRecreating = capacity === 0 && set.strategy === 'recreate' && isReleasing(world.rollout)
     const rule =
       `Version ${version} gets ${formatNumber(demand)} requests per second, ` +
-      `but its ready pods can serve only ${formatNumber(capacity)}.`
-    return { causes: blamePods(present), rule: isRecreating ? RECREATE_RULE : rule }
+      (capacity > 0 ? `but its ready pods can serve only ${formatNumber(capacity)}.` : 'but has no ready pod.')
+    return {
+      causes: [...blamePods(present), isReleasing(world.rollout) ? blameEarlyStop(present) : undefined],
+      rule: isRecreating ? RECREATE_RULE : rule,
+    }
   }),
   explainCaption(captions.inherited, (_, { present }) => ({
     causes: blameRequestFailures(present, [1]),
@@ -143,7 +166,10 @@ export const explanations = [
     const hadNoPods = [world.failures[1], world.failures[2]].some((each) => each.rejectedAt >= 0 && each.capacity === 0)
     const wasRecreated = set.strategy === 'recreate' && hadNoPods
     return {
-      causes: blameRequestFailures(inquiry.present, [1, 2]),
+      causes: [
+        hadNoPods ? blameEarlyStop(inquiry.present) : undefined,
+        ...blameRequestFailures(inquiry.present, [1, 2]),
+      ],
       rule: wasRecreated ? RECREATE_RULE : describeAnalysis(inquiry),
     }
   }),

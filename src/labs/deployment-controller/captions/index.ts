@@ -1,8 +1,10 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
 import {
   type Caption,
+  type CaptionOf,
   defineCaption,
   defineResponse,
+  inPast,
   isCalm,
   joinCaptions,
   selectTone,
@@ -13,6 +15,7 @@ import { getRolloutSteps, isReleasing } from '../../../engines/rollout/rollout.t
 import { countStaleEndpoints, errorWindow } from '../../../engines/rollout/termination.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import {
+  countEndpoints,
   getOverloadRatio,
   getTrafficShare,
   type ReleaseEvent,
@@ -52,12 +55,18 @@ const describeRounding = ({ plannedWeight }: Rounding): string =>
     ? ''
     : ` Its weight is ${plannedWeight}%, but without a router traffic is split by whole pods.`
 
-export const unreleased = defineCaption('unreleased', 'fine', () => '**Version 1** serves all traffic.')
+/** In a pipeline, the first release follows before this can be read. */
+export const unreleased = inPast(
+  defineCaption(
+    'unreleased',
+    'fine',
+    ({ isPipeline }: Affected) => `**Version 1** ${isPipeline ? 'started with' : 'serves'} all traffic.`,
+  ),
+  ({ isPipeline }) => isPipeline,
+)
 
-const promoted = defineCaption(
-  'promoted',
-  'fine',
-  () => 'The release was **promoted**, and takes the old version’s place for the next one.',
+const promoted = inPast(
+  defineCaption('promoted', 'fine', () => 'The release was **promoted**, and took the old version’s place.'),
 )
 
 export const stable = defineCaption(
@@ -71,17 +80,25 @@ export const stable = defineCaption(
     ` ${describeReleaseImpact(figures)}`,
 )
 
-const rolledBack = defineResponse(
-  'rolledBack',
-  ({ isHealthy, phase }) =>
-    selectTone({ failed: phase === 'aborting', caution: phase === 'retrying' && !isHealthy, idle: true }),
-  (figures: Canary & RollbackCause & { readonly phase: 'aborting' | 'done' | 'retrying' }) => {
-    const version = `Version ${figures.canaryVersion}`
-    const cause = describeRollbackCause(figures)
-    if (figures.phase === 'aborting')
-      return `${version} is **aborted** and has ${describeShare(figures)}, because ${cause}. ${describeReleaseImpact(figures)}`
-    return `${version} was **rolled back** because ${cause}.${figures.isPipeline ? '' : ` ${describeReleaseImpact(figures)}`}`
-  },
+/** `isRepeat` means that a pipeline has released the version again. It then cycles through the phases too fast to read. */
+type Rollback = Canary &
+  RollbackCause & { readonly phase: 'aborting' | 'done' | 'retrying'; readonly isRepeat: boolean }
+
+const rolledBack = inPast(
+  defineResponse(
+    'rolledBack',
+    ({ isHealthy, isRepeat, phase }) =>
+      selectTone({ failed: phase === 'aborting', caution: isRepeat && !isHealthy, idle: true }),
+    (figures: Rollback) => {
+      const version = `Version ${figures.canaryVersion}`
+      const cause = describeRollbackCause(figures)
+      if (figures.phase === 'aborting')
+        return `${version} is **aborted** and has ${describeShare(figures)}, because ${cause}. ${describeReleaseImpact(figures)}`
+      if (figures.isRepeat) return `${version} is **released again** after each rollback. Last time, ${cause}.`
+      return `${version} was **rolled back** because ${cause}.${figures.isPipeline ? '' : ` ${describeReleaseImpact(figures)}`}`
+    },
+  ),
+  ({ isRepeat, phase }) => phase === 'done' && !isRepeat,
 )
 
 const stalled = defineCaption(
@@ -136,7 +153,9 @@ export const staleEndpoints = defineCaption(
     ` ${formatCount(figures.badGateway, 'requests')} got a 502 so far.`,
 )
 
-export const overloaded = defineCaption('overloaded', 'failed', () => 'The pods are overloaded and reject requests.')
+export const overloaded = defineCaption('overloaded', 'failed', ({ hasPods }: { readonly hasPods: boolean }) =>
+  hasPods ? 'The pods are overloaded and reject requests.' : 'Requests fail, because no pod is ready for them.',
+)
 
 export const inherited = defineCaption(
   'inherited',
@@ -150,6 +169,20 @@ export const failedRequests = defineCaption(
   ({ calls, unserved }: Numbers<'calls' | 'unserved'>) =>
     `${formatNumber(unserved)} of ${formatCount(calls, 'requests')} failed so far.`,
 )
+
+export type ReleaseCondition = CaptionOf<
+  | typeof unreleased
+  | typeof promoted
+  | typeof stable
+  | typeof rolledBack
+  | typeof stalled
+  | typeof paused
+  | typeof releasing
+  | typeof staleEndpoints
+  | typeof overloaded
+  | typeof inherited
+  | typeof failedRequests
+>
 
 /** Requests record no parts, so the controller's latest decision stands in for harm to them. */
 const findLatestDecision = ({ latest }: ReleaseState): Occurrence<never> | undefined =>
@@ -165,20 +198,25 @@ const findLatestDecision = ({ latest }: ReleaseState): Occurrence<never> | undef
   ) ?? latest(reconcile.adds, reconcile.replaces, reconcile.removes, reconcile.rests)
 
 /** Summarises the release, and names the failures that a rollback cannot end. */
-export function condition(run: ReleaseState): Caption {
+export function condition(run: ReleaseState): ReleaseCondition {
   const stale = describeStaleEndpoints(run)
   if (stale) return stale
   const summary = describeRelease(run)
   return joinCaptions(summary, describeHarm(run, summary))
 }
 
+/** Reports that a healthy release follows a rollback. */
+export const news = (run: ReleaseState, { kind }: Caption): Caption | undefined =>
+  kind === releasing.kind && isRetrying(run) ? run.untilRead(describeRollback(run), run.world.release.at) : undefined
+
 export const findOverloadedVersion = ({ now, params: set, world }: ReleaseState): Version | undefined =>
   ([1, 2] as const).find((version) => getOverloadRatio(world, set, version, now) > 0)
 
-function describeHarm(run: ReleaseState, summary: Caption): Caption | undefined {
+function describeHarm(run: ReleaseState, summary: Caption): ReleaseCondition | undefined {
   const { calls, inheritedErrors = 0, rollout, seconds } = run.world
   const event = (isCalm(summary) ? undefined : summary.event) ?? asStandIn(summary.event ?? findLatestDecision(run))
-  if (findOverloadedVersion(run)) return overloaded({}, event)
+  const version = findOverloadedVersion(run)
+  if (version) return overloaded({ hasPods: countEndpoints(run.world, version) > 0 }, event)
   if (inheritedErrors > run.params.oldErrors) return inherited({}, event)
   const isFaulty =
     calls.failed > 0 && trueErrorRate(run.world, run.params, rollout.stable.version, run.now) >= UNHEALTHY_ERROR_RATE
@@ -194,7 +232,7 @@ function describeHarm(run: ReleaseState, summary: Caption): Caption | undefined 
 }
 
 /** Explains the 502s while the load balancer sends requests to pods that have stopped. */
-function describeStaleEndpoints(run: ReleaseState): Caption | undefined {
+function describeStaleEndpoints(run: ReleaseState): ReleaseCondition | undefined {
   const { now, params: set, world } = run
   const { endpointLag, grace } = set
   const { badGateway } = world.calls
@@ -219,41 +257,49 @@ function findRoundedWeight(world: ReleaseWorld): number | undefined {
   return isScaling || weight === 100 || percentage === weight ? undefined : weight
 }
 
-/** Whether a pipeline is repeating a release that it rolled back. */
-const isRetrying = ({ last, params: set, world: { release, rollout } }: ReleaseState): boolean =>
-  set.releaseGap > 0 && rollout.state.startsWith('progressing') && last(machine.retries) === release.at
+/** Whether a pipeline began the latest release after a rollback. */
+const isRepeatedRelease = ({ last, params: set, world }: ReleaseState): boolean =>
+  set.releaseGap > 0 && last(machine.retries) === world.release.at
 
-function describeRelease(run: ReleaseState): Caption {
+const isRetrying = (run: ReleaseState): boolean =>
+  isRepeatedRelease(run) && run.world.rollout.state.startsWith('progressing')
+
+function readCanary({ now, params: set, world }: ReleaseState): Canary {
+  const { version } = world.rollout.canary
+  const hasHealthyPods = !set.neverReady && set.crashAfter === 0 && set.slowdown === 1
+  return {
+    hurt: world.calls.hurt,
+    isPipeline: set.releaseGap > 0,
+    isHealthy: hasHealthyPods && trueErrorRate(world, set, 2, now) <= set.oldErrors,
+    canaryVersion: version,
+    canaryShare: getTrafficShare(world, version),
+  }
+}
+
+function describeRollback(run: ReleaseState): ReleaseCondition {
+  const { state } = run.world.rollout
+  const afterAbort = state === 'degraded' ? 'done' : 'retrying'
+  const phase = state === 'rollingBack' ? 'aborting' : afterAbort
+  return rolledBack(
+    { ...readCanary(run), ...readRollbackCause(run), phase, isRepeat: isRepeatedRelease(run) },
+    findRollback(run) ?? asStandIn(findLatestDecision(run)),
+  )
+}
+
+function describeRelease(run: ReleaseState): ReleaseCondition {
   const { latest, params: set, world } = run
   const { calls, checks, config, release, rollout } = world
   const { analysis, canary, state } = rollout
-  const affected = { hurt: calls.hurt, isPipeline: set.releaseGap > 0 }
   if (state === 'stable') {
-    if (Number.isNaN(release.at)) return unreleased({})
+    const affected = { hurt: calls.hurt, isPipeline: set.releaseGap > 0 }
+    if (Number.isNaN(release.at)) return unreleased(affected)
     const event = latest(machine.completes)
     if (affected.isPipeline) return promoted({}, event)
     return stable({ ...affected, stableVersion: rollout.stable.version, badGateway: calls.badGateway }, event)
   }
-  const isHealthy =
-    trueErrorRate(world, set, 2, run.now) <= set.oldErrors &&
-    !set.neverReady &&
-    set.crashAfter === 0 &&
-    set.slowdown === 1
-  const figures = {
-    ...affected,
-    isHealthy,
-    canaryVersion: canary.version,
-    canaryShare: getTrafficShare(world, canary.version),
-  }
-  if (!isReleasing(rollout) || isRetrying(run)) {
-    const afterAbort = state === 'degraded' ? 'done' : 'retrying'
-    const phase = state === 'rollingBack' ? 'aborting' : afterAbort
-    const report = rolledBack(
-      { ...figures, ...readRollbackCause(run), phase },
-      findRollback(run) ?? asStandIn(findLatestDecision(run)),
-    )
-    if (!isReleasing(rollout) || analysis.failed > 0 || run.untilRead(report, release.at)) return report
-  }
+  const figures = readCanary(run)
+  if (!isReleasing(rollout) || (isRetrying(run) && (analysis.failed > 0 || !figures.isHealthy)))
+    return describeRollback(run)
   if (state === 'stuck') return stalled({ ...figures, deadline: world.missedDeadline }, latest(machine.stalls))
   const plannedWeight = findRoundedWeight(world)
   if (state === 'paused')

@@ -3,7 +3,7 @@ import { type LoopWorld, SETTLING_TOLERANCE } from '../model/index.ts'
 import { PLOTTED_EVALUATIONS } from './data.ts'
 
 /** Errors of more than this many instances count as swings rather than noise. */
-const MIN_SWING = 5
+export const MIN_SWING = 5
 
 function listPlottedErrors({ loop }: LoopWorld): readonly number[] {
   const { needed, ready } = loop.history

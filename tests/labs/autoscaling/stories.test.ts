@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest'
+import { readLinkTexts } from '../link-texts.ts'
+
+test('the outcome and Why name a cooldown that blocks scaling', async () => {
+  const { outcome, why } = await readLinkTexts('#/autoscaling/play?acts=29000:cooldownUp=600000;71000:rate=2000&at=270000')
+  expect(outcome.text).toContain('The cooldown of 10 min blocks scaling')
+  expect(why).toMatch(/cooldown”? of 10 min/)
+})
+
+test('the story credits the new instances that ended an overload', async () => {
+  const { outcome, story } = await readLinkTexts('#/autoscaling/play?acts=42000:rate=1500&at=200000')
+  expect(story).toMatch(/scaled up.*the capacity covers the load again/)
+  expect(outcome.tone).toBe('fine')
+})
+
+test('Why names the stabilization window of a flapping HPA', async () => {
+  const { caption, why } = await readLinkTexts('#/autoscaling/play?policy=hpa&hpaDownWindow=0&metricLag=45000&acts=30000:rate=900&at=900000')
+  expect(caption.kind).toBe('flapping')
+  expect(why).toContain('“Scale-down stabilization” window of 0')
+})
+
+test('a load above the capacity is trouble before a queue has formed', async () => {
+  const { caption } = await readLinkTexts('#/autoscaling/play?acts=31000:rate=760&at=31100')
+  expect(caption).toMatchObject({ kind: 'overloaded', tone: 'caution' })
+})

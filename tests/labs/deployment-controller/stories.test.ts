@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+import { readLinkTexts } from '../link-texts.ts'
+
+test('a faulty version that is progressing after a rollback is said to be released again', async () => {
+  const phases = new Set()
+  for (let time = 100_000; time <= 140_000; time += 10_000) {
+    const { caption } = await readLinkTexts(`#/deployment-controller/play?acts=44000:breakVersion&at=${time}`)
+    phases.add(caption.figures!['phase'])
+    expect(caption.text).toContain('is **released again** after each rollback')
+  }
+  expect(phases).toContain('retrying')
+})
+
+test('max unavailable is named when it leaves no pod ready', async () => {
+  const settings = 'replicas=1&arrivalRate=10&strategy=rolling&unavailable=1&minReady=120000'
+  const { outcome, story, why } = await readLinkTexts(`#/deployment-controller/play?${settings}&acts=10000:release&at=13000`)
+  expect(outcome.text).toContain('no ready pod')
+  expect(story).not.toContain('more requests than they can serve')
+  expect(why).toContain('“Max unavailable” of 100% let the only old pod stop before the new one was ready.')
+})
