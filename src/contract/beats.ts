@@ -37,7 +37,7 @@ type MaybeWording = Wording | false | undefined
 interface RuleHead extends Subject {
   readonly role: 'harm' | 'response' | 'recovery'
   readonly key?: string
-  /** The key of a rule that must have applied earlier. */
+  /** The key of a rule that must have applied earlier. This one is told only together with that. */
   readonly after?: string
   /** It is told only if there is room to spare. */
   readonly isDetail?: true

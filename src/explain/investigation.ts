@@ -2,19 +2,22 @@ import { type Account, type Explanation, type Inquiry, selectExplanations } from
 import { type Caption, hasKind } from '../contract/caption.ts'
 import { valuesByName } from '../contract/display/text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { Params } from '../contract/param.ts'
+import type { Params, ParamValues } from '../contract/param.ts'
 import type { Occurrence } from '../contract/run-state.ts'
 import type { Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
 import type { Episode } from '../scenario/episodes.ts'
 import { applyAct } from '../scenario/run.ts'
+import type { Position } from '../sim/model.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
 import { type ControlUses, countActs, listEpisodesUpTo } from './act-history.ts'
+import { readCaption } from './caption.ts'
 import { type Causes, NO_CULPRITS } from './counterfactual/causes.ts'
 import { testCauses } from './counterfactual/index.ts'
 import { Journal } from './journal.ts'
 import type { Inspected } from './replays.ts'
 import { type Replayed, replayThrough, type Taken } from './step.ts'
+import { copyAt } from './transition-search.ts'
 
 /** How many events are replayed to find the causes that an event recorded. */
 const JOURNAL_EVENTS = 50_000
@@ -46,7 +49,7 @@ export interface Finding {
 }
 
 /** Replays a question's event, and asks the lab to account for it. `present` is the run where the question is asked. */
-export function* readAccount(
+function* readAccount(
   inspected: Inspected,
   present: AnySimulation,
   { caption, part, step, event: chosen }: Question,
@@ -73,6 +76,18 @@ export function* readAccount(
   let account: Account | undefined
   for (const explanation of explanations) account ??= explanation.account?.(inquiry)
   return { journal, replayed, taken, occurrence, explanations, account }
+}
+
+/** Asks the lab to account for the caption at a position, and returns the settings there too. */
+export function* readAccountAt(
+  inspected: Inspected,
+  position: Position,
+): Generator<number, { readonly account: Account | undefined; readonly params: ParamValues }> {
+  const then = yield* copyAt(inspected.run, position.event, inspected.budget)
+  then.advance(position)
+  const caption = readCaption(inspected.lab, then)
+  const read = yield* readAccount(inspected, then, { caption, part: caption.event?.part, event: caption.event?.event })
+  return { account: read?.account, params: then.params as ParamValues }
 }
 
 /** Replays an effect's event, and tests its causes. Returns undefined if there is nothing to explain. */

@@ -20,7 +20,7 @@ export const MIN_CALM: Millis = 3000
 export const MAX_REPEATS = 1000
 
 /** A period, starting at `position`, in which the caption kept its kind and severity. All calm captions are alike. */
-export interface Condition {
+export interface LoggedCaption {
   readonly position: Position
   readonly caption: Caption
 }
@@ -53,7 +53,7 @@ export class MomentLog {
   readonly #isNotable: readonly boolean[]
   readonly figures: readonly Figure[]
   #latest = new Map<number, LoggedEvent>()
-  conditions: Condition[] = []
+  captions: LoggedCaption[] = []
   readings: Reading[] = []
   events: LoggedEvent[] = []
 
@@ -93,14 +93,14 @@ export class MomentLog {
     const position = { time, event }
     const values = this.figures.map(({ read }) => read(world, params as never, time) || 0)
     this.readings.push({ position, values, extent: caption.extent, params })
-    const previous = this.conditions.at(-1)?.caption
+    const previous = this.captions.at(-1)?.caption
     if (previous && severityOf(previous) === severity && (severity === 0 || previous.kind === caption.kind)) return
-    this.conditions.push({ position, caption })
+    this.captions.push({ position, caption })
   }
 
   /** Discards everything after a position, when the run branches there. A reading follows all events of its instant. */
   truncate({ event, time }: Position): void {
-    this.conditions = this.conditions.filter(({ position }) => position.time < time)
+    this.captions = this.captions.filter(({ position }) => position.time < time)
     this.readings = this.readings.filter(({ position }) => position.time < time)
     this.events = this.events.filter(({ position }) => position.event <= event)
     this.#latest = new Map(this.events.map((each) => [each.part, each]))
@@ -109,7 +109,7 @@ export class MomentLog {
   /** Returns a log that continues this one from the position of a copy of the run. */
   branch(copy: AnySimulation): MomentLog {
     const log = new MomentLog(this.#lab, copy)
-    log.conditions = this.conditions
+    log.captions = this.captions
     log.readings = this.readings
     log.events = this.events
     log.truncate(copy.position)

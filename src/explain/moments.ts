@@ -1,6 +1,5 @@
 import { type Group, groupBy } from '../base/group-by.ts'
 import { capitalize, formatEventTime, formatNumber, type Millis } from '../base/units.ts'
-import { isCalm } from '../contract/caption.ts'
 import { DESIGN } from '../contract/design/design-slot.ts'
 import { fillComparison, partTextFor } from '../contract/display/text.ts'
 import { describeAmount } from '../contract/display/without-text.ts'
@@ -11,9 +10,10 @@ import type { Figure } from '../contract/without.ts'
 import { listSwings } from '../scenario/episode-text.ts'
 import { type EpisodeMove, listMoves } from '../scenario/episodes.ts'
 import type { Position } from '../sim/model.ts'
+import { listTroubles, type Trouble } from './account/troubles.ts'
 import { listEpisodesUpTo } from './act-history.ts'
 import { type ActionSource, describeActions } from './action-text.ts'
-import { type Condition, type LoggedEvent, MAX_REPEATS, MIN_CALM, type MomentLog, type Reading } from './moment-log.ts'
+import { type LoggedEvent, MAX_REPEATS, type MomentLog, type Reading } from './moment-log.ts'
 import type { Routine } from './routine.ts'
 import type { Moment } from './types.ts'
 
@@ -34,14 +34,6 @@ export interface MomentSource extends ActionSource {
   readonly violations: ReadonlyMap<string, Position>
   /** Returns what occurs in normal operation. It can be slow. */
   readonly findRoutine: () => Routine
-}
-
-/** A stretch of harm, with the calm periods in it that are too short to count as a recovery. */
-interface Incident {
-  readonly start: Millis
-  readonly conditions: Condition[]
-  length: Millis
-  recovery?: Position
 }
 
 export const comparePositions = (a: Position, b: Position): number => a.time - b.time || a.event - b.event
@@ -68,25 +60,13 @@ function listActions(source: MomentSource): readonly Moment[] {
   })
 }
 
-function listIncidents({ end, history, lab, log: { conditions } }: MomentSource): readonly Incident[] {
+function listToldTroubles({ end, history, lab, log }: MomentSource): readonly Trouble[] {
   // A design's caption gives its state, which shows neither harm nor a recovery.
-  if (lab.main === DESIGN) return [{ start: history.acts[0]?.at ?? 0, conditions: [], length: end.time }]
-  const incidents: Incident[] = []
-  let open: Incident | undefined
-  for (const [index, condition] of conditions.entries()) {
-    const length = (conditions[index + 1]?.position ?? end).time - condition.position.time
-    if (!isCalm(condition.caption)) {
-      if (!open) incidents.push({ start: condition.position.time, conditions: [], length: 0 })
-      open = incidents.at(-1)!
-      open.conditions.push(condition)
-      open.length += length
-    } else if (open && length >= MIN_CALM * playSpeedOf(lab)) {
-      open.recovery = condition.position
-      open = undefined
-    }
+  if (lab.main === DESIGN) {
+    const start = { time: history.acts[0]?.at ?? 0, event: 0 }
+    return [{ start, end: undefined, hasRecovered: false, captions: [], length: end.time }]
   }
-  const isOngoing = (incident: Incident): boolean => incident.conditions.at(-1) === conditions.at(-1)
-  return incidents.filter((incident) => incident.length >= MIN_HARM * playSpeedOf(lab) || isOngoing(incident))
+  return listTroubles(lab, log, end.time).filter((each) => each.length >= MIN_HARM * playSpeedOf(lab) || !each.end)
 }
 
 /** Tells an occurrence with the values and settings that applied then. */
@@ -190,15 +170,15 @@ function listExtent(before: Reading | undefined, readings: readonly Reading[]): 
 /** Lists what happened from one action to the next. */
 function listPeriod(
   source: MomentSource,
-  incidents: readonly Incident[],
+  troubles: readonly Trouble[],
   from: Position,
   to: Position,
 ): readonly Moment[] {
   const isWithin = ({ position }: { readonly position: Position }): boolean =>
     comparePositions(from, position) <= 0 && comparePositions(position, to) < 0
-  const conditions = incidents.flatMap((incident) => incident.conditions).filter(isWithin)
+  const captions = troubles.flatMap((trouble) => trouble.captions).filter(isWithin)
   const reported = new Set(
-    conditions
+    captions
       .flatMap(({ caption: { event } }) => (event && !event.isStandIn ? event.part : []))
       .filter((part) => source.lab.partRegistry.texts[part]!.tone !== 'fine'),
   )
@@ -207,9 +187,9 @@ function listPeriod(
   const troubled = readings
     .filter(isWithin)
     .filter(({ position: { time } }) =>
-      incidents.some(({ start, recovery = to }) => start <= time && time <= recovery.time),
+      troubles.some(({ end, hasRecovered, start }) => start.time <= time && time <= (hasRecovered ? end! : to).time),
     )
-  const latest = incidents.findLast(({ start }) => start < to.time)
+  const latest = troubles.findLast(({ start }) => start.time < to.time)
   const harm = listHarm(source, before, troubled, () => true)
   // While a mechanism copes, the caption stays calm, and only the totals show what an action did.
   const isUnusual: FigureTest = (figure) => from.event > 0 && !source.findRoutine().figures.has(figure)
@@ -219,7 +199,7 @@ function listPeriod(
     ...listExtent(before, troubled),
   ]
   // Harm that comes and goes has ended only after its last return.
-  const position = latest?.recovery
+  const position = latest?.hasRecovered && latest.end
   if (!position || !isWithin({ position })) return told
   if (told.some((moment) => moment.tone === 'failed' && moment.position.time > position.time)) return told
   return [...told, { kind: 'recovery', position, tone: 'fine', text: 'Operation returned to normal.' }]
@@ -229,9 +209,9 @@ function listPeriod(
 export function listMoments(source: MomentSource): readonly Moment[] {
   const byPosition = (a: Moment, b: Moment): number => comparePositions(a.position, b.position)
   const actions = listActions(source).toSorted(byPosition)
-  const incidents = listIncidents(source)
+  const troubles = listToldTroubles(source)
   const bounds = [{ time: 0, event: 0 }, ...actions.map(({ position }) => position), { time: Infinity, event: 0 }]
-  const periods = bounds.slice(1).flatMap((to, index) => listPeriod(source, incidents, bounds[index]!, to))
+  const periods = bounds.slice(1).flatMap((to, index) => listPeriod(source, troubles, bounds[index]!, to))
   const violations = source.lab.invariants.flatMap(({ key, label }): readonly Moment[] => {
     const position = source.violations.get(key)
     return position

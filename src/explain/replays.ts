@@ -54,7 +54,7 @@ const keyOf = ({ acts, held, restored }: Removal): string => JSON.stringify([act
 /** Replays a run once for each removal. Acts after the effect are left out of every replay. */
 export function* replayWithout(
   inspected: Inspected,
-  { caption, part = -1, position }: Effect,
+  { caption, part = -1, position, since }: Effect,
   removals: readonly Removal[],
 ): Generator<number, Replays> {
   const { budget, history, lab, run } = inspected
@@ -68,7 +68,7 @@ export function* replayWithout(
   // Replay the unchanged run first, to find how long a period fits the budget of events.
   const pilot = yield* copyAt(run, earliest, budget)
   pilot.plan(planWithout(inspected, { acts: [] }, pilot, position))
-  const from = yield* advance(pilot, (caption?.event ?? position).time - PERIOD.before * playSpeedOf(lab))
+  const from = yield* advance(pilot, since ?? (caption?.event ?? position).time - PERIOD.before * playSpeedOf(lab))
   const until = yield* advance(pilot, position.time + PERIOD.after * playSpeedOf(lab), Math.floor(reach / 2))
 
   const measured = new Map<string, ReplayResult>()

@@ -136,6 +136,6 @@ function findLatest({ tally }: AnySimulation, { final }: StepParts): Position | 
 /** Returns a copy of the run at an event that it has passed. */
 export function* copyAt(run: AnySeekableRun, event: number, budget: Budget): Search<AnySimulation> {
   const copy = run.replay(event)
-  while (copy.advance({ time: run.simulation.now, event }, budget) === 'behind') yield 0
+  while (copy.advance({ time: run.end.time, event }, budget) === 'behind') yield 0
   return copy
 }

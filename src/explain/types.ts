@@ -1,6 +1,7 @@
 import type { Millis } from '../base/units.ts'
 import type { Blame, DecisionEvidence, FollowUpStats } from '../contract/account.ts'
 import type { Caption } from '../contract/caption.ts'
+import type { ParamValues } from '../contract/param.ts'
 import type { Step } from '../contract/step.ts'
 import type { CausalChainEntry, TracedCause } from '../contract/system/tracing.ts'
 import type { Tone } from '../machine/part.ts'
@@ -81,4 +82,19 @@ export interface Incident {
   readonly to: Millis
   /** Set if the system has recovered, or the run has been played beyond `to`. */
   readonly isOver?: boolean
+  readonly facts?: IncidentFacts
+}
+
+/** What an incident's account found, without words. A field is undefined if the incident has no such thing. */
+export interface IncidentFacts {
+  /** How far the incident was followed. */
+  readonly end: Millis
+  /** The key of the figure that measures the harm. */
+  readonly figure: string | undefined
+  /** When that figure rose fastest. */
+  readonly worstAt: Millis | undefined
+  /** When the harm stopped for good. */
+  readonly stoppedAt: Millis | undefined
+  /** Other values of the settings that decided, with which a replay loses most of the harm. */
+  readonly setting: ParamValues | undefined
 }

@@ -7,6 +7,8 @@ import { playSpeedOf } from '../contract/play.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { formatStepTitle, type Step } from '../contract/step.ts'
 import { createRunState } from '../experiment/run-state.ts'
+import { accountFor, type IncidentAccount } from './account/index.ts'
+import { tellSetting } from './account/setting-text.ts'
 import type { ControlUses } from './act-history.ts'
 import { readCaption } from './caption.ts'
 import { chainOf } from './causal-chain.ts'
@@ -14,7 +16,7 @@ import { type ToldActions, tellCauses } from './cause-text.ts'
 import type { Harm } from './counterfactual/causes.ts'
 import { findDecisiveArrow } from './design-arrow.ts'
 import { tellHarmReason } from './harm-reason.ts'
-import { type Finding, investigate, type Question } from './investigation.ts'
+import type { Finding, Question } from './investigation.ts'
 import { MIN_CALM } from './moment-log.ts'
 import { listRunMoments, type RecordedRun, toActionSource } from './moment-search.ts'
 import { type ToldMove, tellMove } from './step.ts'
@@ -112,6 +114,29 @@ function findTurnToCalm({ causes, episodes }: Finding): number {
   return ended?.back[0] ?? Math.max(-1, ...controls.map((uses) => findPeak(episodes, uses)))
 }
 
+/** Replaces a fix that came only after the harm had stopped, and gained nothing. */
+function tellLateFix(causes: Finding['causes'], { turningPoint }: IncidentAccount): string | undefined {
+  const { laterAct = Infinity, position } = turningPoint ?? {}
+  const isLate = causes.kind === 'fix' && causes.differences.length === 0 && causes.uses[0]! >= laterAct
+  return isLate ? `The harm had stopped by ${formatEventTime(position!.time)}, before the latest action.` : undefined
+}
+
+/** Names the setting that decided the incident, unless the answer's cause or one of its actions is that setting. */
+function tellFurtherSetting(
+  { lab, run }: RecordedRun,
+  { causes }: Finding,
+  { setting }: IncidentAccount,
+): string | undefined {
+  if (!setting) return undefined
+  const named = [
+    ...(causes.cause?.blames ?? []).flatMap((blame) => ('setting' in blame ? blame.setting : [])),
+    ...[...causes.controls.flat(), ...('uses' in causes ? causes.uses : [])].flatMap((act) =>
+      Object.keys(run.acts[act]?.set ?? {}),
+    ),
+  ]
+  return named.some((name) => name in setting.set) ? undefined : tellSetting(lab, setting)[1].replaceAll('**', '')
+}
+
 type Sentences = readonly (string | undefined)[]
 
 /** Leaves out the optional sentences, in their order, until the rest is short enough. */
@@ -132,6 +157,8 @@ interface Circumstances {
   /** The sentences on why past harm occurred, and on how it ended. */
   readonly reason: string | undefined
   readonly recovery: string | undefined
+  /** The sentence on the setting that decided, if no other names it. */
+  readonly setting: string | undefined
 }
 
 /** Selects and orders the answer's sentences: the actions, the reason for the harm, the rule and the outcome. */
@@ -139,12 +166,13 @@ function tellAccount(
   { account, causes }: Finding,
   { harmful, harmless, helpful, second }: ToldActions,
   move: ToldMove | undefined,
-  { followsFix, isRoutine, isStep, reason, recovery }: Circumstances,
+  { followsFix, isRoutine, isStep, reason, recovery, setting }: Circumstances,
 ): readonly string[] {
   const { blamesLoad, cause } = causes
   // A reason such as “It timed out” needs its title to say what “it” is. A step already shows that title.
   const needsTitle = !account?.causes && (harmful !== undefined || !isStep)
-  const rule = account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
+  // The setting that decided says more than the mechanism's general rule.
+  const rule = setting ?? account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
   const link = cause?.text ?? reason ?? (account?.present ? undefined : recovery)
   const hasNoGain = causes.kind === 'fix' && causes.differences.length === 0
   const ending = hasNoGain ? (account?.present ?? helpful) : (helpful ?? account?.present)
@@ -209,7 +237,8 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const { caption, step } = question
   const part = lab.partRegistry.names[question.part ?? -1]
   const context = subject && { subject, moments: listRunMoments(recorded, query.scheduled) }
-  const finding = yield* investigate(recorded, question)
+  const incident = yield* accountFor(recorded, { now: recorded.run.simulation.now, question })
+  const { finding } = incident
   if (!finding) return { ...context, part }
   const { causes, occurrence, replayed, taken } = finding
   const move = taken && (step ? { title: formatStepTitle(step), reason: step.reason } : tellMove(lab, taken, replayed))
@@ -218,7 +247,8 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const hadHarm =
     context?.moments.some(({ kind, position }) => kind === 'harm' && position.time <= context.subject.time) ?? false
   const source = { ...toActionSource(recorded, query.scheduled), episodes: finding.episodes, params }
-  const actions = tellCauses(source, { ...causes, harm: causes.harm && markPending(recorded, causes.harm) }, hadHarm)
+  const told = tellCauses(source, { ...causes, harm: causes.harm && markPending(recorded, causes.harm) }, hadHarm)
+  const actions = { ...told, helpful: tellLateFix(causes, incident) ?? told.helpful }
   // If the caption's event is in What happened, as a breaker's closing is, it is the recovery and not routine.
   const isRoutine =
     caption &&
@@ -237,6 +267,7 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
     followsFix,
     isRoutine: Boolean(isRoutine),
     isStep: step !== undefined,
+    setting: tellFurtherSetting(recorded, finding, incident),
     reason,
     recovery,
   })

@@ -1,16 +1,18 @@
 import { describe, expect, test } from 'vitest'
+import { isCalm } from '../../src/contract/caption.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
+import { startRun } from '../../src/experiment/condition.ts'
+import { readCaption, readCondition } from '../../src/explain/caption.ts'
 import { comparePositions } from '../../src/explain/moments.ts'
 import { loadBeats } from '../../src/labs/beat-catalog.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { listButtons, listPlayFaults, type PlayFault, pressButton } from '../../src/scenario/play-faults.ts'
-import { presetScenario } from '../../src/scenario/scenario.ts'
-import { readLink } from '../../src/scenario/sharing/codec.ts'
+import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
 import type { Incident } from '../../src/worker/protocol.ts'
 import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
 import { SEED, sampleOf, sampleSize } from '../sample.ts'
-import { askBeats, playForBeats } from './ask-beats.ts'
+import { askBeats, playForBeats, tellLink } from './ask-beats.ts'
 import { drawRun, listAlgorithms, RUN_KINDS } from './beat-runs.ts'
 
 function expectStory({ beats, from, to }: Incident): void {
@@ -29,6 +31,17 @@ function expectStory({ beats, from, to }: Incident): void {
   }
 }
 
+/** Compares the outcome with the caption at its instant, in a replay of its own. Only news may be worse than the outcome. */
+function expectAgreement(lab: AnyLab, scenario: Scenario, { beats }: Incident): void {
+  const { position, text, tone } = beats.at(-1)!
+  const run = startRun(lab, scenario)
+  run.advance(position)
+  const [caption, condition] = [readCaption, readCondition].map((read) => read(lab, run, position.time))
+  expect(tone, `“${text}” beside “${caption!.text}”`).toBe(condition!.tone)
+  if (isCalm(caption!) !== isCalm(condition!))
+    expect(caption, text).toMatchObject({ tone: expect.not.stringMatching(/fine|idle/) })
+}
+
 const playFault = (lab: AnyLab, { end, start }: PlayFault, set: ParamValues = {}) =>
   playForBeats(lab, playScenario(lab, set, [3, start], ...(end ? [[12, end] as const] : [])), virtualTime(lab, 22))
 
@@ -43,16 +56,6 @@ test.each([
   const session = await playForBeats(lab, playScenario(lab, {}, [1, gesture]), virtualTime(lab, 2))
   expect(askBeats(session).beats[0]).toMatchObject({ title, object })
 })
-
-async function tellLink(link: string): Promise<string> {
-  const read = readLink(link, labs)
-  if (read.kind !== 'lab') throw new Error('the link is not valid')
-  const { position, scenario } = read.shared
-  const session = await playForBeats(labs.find(({ id }) => id === scenario.lab)!, scenario, position!.time)
-  return askBeats(session)
-    .beats.map(({ text }) => text)
-    .join(' ')
-}
 
 test.each([
   [
@@ -69,7 +72,9 @@ test.each([
     '3100:crash(client=1)&at=4000',
     /crash hit client 1/,
   ],
-])('%s', async (_, id, acts, told) => expect(await tellLink(`#/${id}/play?acts=${acts}`)).toMatch(told))
+])('%s', async (_, id, acts, told) =>
+  expect((await tellLink(`#/${id}/play?acts=${acts}`)).beats.map(({ text }) => text).join(' ')).toMatch(told),
+)
 
 describe.each(labs)('the beats of $id', (lab) => {
   const faults = listPlayFaults(lab, playParams(lab))
@@ -86,6 +91,7 @@ describe.each(labs)('the beats of $id', (lab) => {
     const session = await playFault(lab, fault)
     const incident = askBeats(session)
     expectStory(incident)
+    expectAgreement(lab, session.handle({ id: 0, kind: 'inspect' }).scenario, incident)
     expect(incident.beats[0]!.text).toMatch(/^You /)
     expect(incident.beats.filter(({ row }) => row === undefined)).toEqual([])
     if (fault.start.do) expect(incident.beats.slice(0, -1).filter(({ tone }) => tone !== 'plain')).not.toEqual([])
@@ -119,7 +125,11 @@ describe.each(labs)('the beats of $id', (lab) => {
   test('tell what a hand does', async () => {
     for (let seed = SEED; seed < SEED + sampleSize(1, 12); seed += 1) {
       const { scenario, time } = drawRun(lab, seed, RUN_KINDS.at((seed + lab.number) % RUN_KINDS.length)!)
-      if (scenario.acts.length > 0) expectStory(askBeats(await playForBeats(lab, scenario, time)))
+      if (scenario.acts.length === 0) continue
+      const session = await playForBeats(lab, scenario, time)
+      const incident = askBeats(session)
+      expectStory(incident)
+      expectAgreement(lab, scenario, incident)
     }
   })
 })

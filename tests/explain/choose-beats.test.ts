@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import type { Sighting } from '../../src/explain/account/observe.ts'
 import type { Action } from '../../src/explain/beats/action-beat.ts'
-import { chooseBeats, type Sighting } from '../../src/explain/beats/choose.ts'
+import { chooseBeats } from '../../src/explain/beats/choose.ts'
 import type { Beat } from '../../src/explain/types.ts'
 
 /** The rules of a made-up lab, the most important first. */
@@ -16,9 +17,10 @@ const toBeat = (title: string, time: number): Beat => ({
   part: title,
 })
 
-/** Returns the titles of the beats for some moments. A word that names no rule is an action. */
-function tell(moments: string): string {
-  const words = moments.split(' ')
+/** Returns the titles of the beats for some moments. A word that names no rule is an action, and `!` marks the turning point. */
+function tell(moments: string, setting?: Beat): string {
+  const words = moments.replace('!', '').split(' ')
+  const turn = moments.split(' ').findIndex((word) => word.endsWith('!'))
   const actions = words.flatMap((word, time): Action | [] =>
     RULES.includes(word)
       ? []
@@ -34,11 +36,13 @@ function tell(moments: string): string {
   )
   const sightings = words.flatMap((word, time): Sighting | [] =>
     RULES.includes(word)
-      ? { beat: toBeat(word, time), rank: RULES.indexOf(word), isDetail: false, isRecovery: word === 'closes' }
+      ? { beat: toBeat(word, time), rule: RULES.indexOf(word), isDetail: false, isRecovery: word === 'closes' }
       : [],
   )
-  const observations = { sightings, standings: [toBeat('end', 100)], purpose: toBeat('purpose', 100) }
-  return chooseBeats(actions, observations, 1)
+  const response = sightings.find(({ beat }) => beat.position.time === turn)
+  const turningPoint = response && { position: response.beat.position, response, laterAct: undefined }
+  const observed = { sightings, outcomes: [toBeat('end', 100)], purpose: toBeat('purpose', 100) }
+  return chooseBeats({ ...observed, actions, calm: undefined, relief: undefined, setting, turningPoint }, 1)
     .map(({ title }) => title)
     .join(' ')
 }
@@ -71,4 +75,13 @@ test.each([
     'kill fails opens closes queues burst probes',
     'Kill. fails opens queues Burst. probes end',
   ],
+  [
+    'a long story keeps its turning point, although that is a repeat of the least important rule',
+    'kill fails sheds queues opens probes burst sheds! heal',
+    'Kill. fails sheds Burst. Again: sheds Heal. end',
+  ],
 ])('%s', (_, moments, titles) => expect(tell(moments)).toBe(titles))
+
+test('the setting that decided precedes the outcome, however long the story is', () => {
+  expect(tell('kill fails queues opens probes sheds', toBeat('setting', 0))).toMatch(/^(\S+ ){5}setting end$/)
+})

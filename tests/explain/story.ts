@@ -11,13 +11,14 @@ import { followExperiment, listFaultButtons, listSentences, pressAt, watch } fro
 import { askBeats, openLink, playForBeats } from './ask-beats.ts'
 import { drawRun, RUN_KINDS } from './beat-runs.ts'
 
-const USAGE = 'Usage: npm run story -- <link> | <lab> [count] [seed] | <lab> playing [seed]'
+const USAGE = 'Usage: npm run story -- <link>... | <lab> [count] [seed] | <lab> playing [seed]'
 
 async function printStory(lab: AnyLab, scenario: Scenario, time: number): Promise<void> {
   const session = await playForBeats(lab, scenario, time)
-  const { beats } = askBeats(session)
+  const { beats, facts, start } = askBeats(session)
   const { caption, why } = session.handle({ id: 0, kind: 'why' })
   console.log(`\n#${encodeShortLink({ scenario, position: { time, event: LAST_EVENT }, breakpoints: [] }, lab)}`)
+  console.log(`  Account: ${JSON.stringify({ start, ...facts })}`)
   for (const { position, role, text, title, tone } of beats)
     console.log(
       `  ${formatEventTime(position.time)} ${role}, ${tone}: ${text.startsWith(title) ? '' : `[${title}] `}${text}`,
@@ -49,8 +50,10 @@ function printPlaying(lab: AnyLab, seedOffset: number): void {
 const [subject = '', count = '6', seed = '1'] = process.argv.slice(2)
 await loadExplainer()
 if (subject.includes('/')) {
-  const { lab, scenario, time } = await openLink(subject)
-  await printStory(lab, scenario, time)
+  for (const link of process.argv.slice(2)) {
+    const { lab, scenario, time } = await openLink(link)
+    await printStory(lab, scenario, time)
+  }
 } else {
   const lab = await loadLab(subject)
   if (!lab) throw new Error(USAGE)

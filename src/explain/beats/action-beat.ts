@@ -26,6 +26,13 @@ export interface Action {
 export const fitsBeat = (text: string): boolean =>
   text.split(/\s+/).length <= MAX_WORDS && (text.match(/\b\d[\d.,]*/g) ?? []).length <= MAX_NUMBERS
 
+const meaningOf = (actions: readonly Action[]): string =>
+  (actions.every(({ control }) => control === actions[0]!.control) ? actions[0]! : actions.at(-1)!).meaning ?? ''
+
+/** Whether the beat of these actions has room to say what their control stands for. */
+export const keepsMeaning = (actions: readonly Action[]): boolean =>
+  fitsBeat(`${tellActions(actions, undefined).title} ${meaningOf(actions)}`.trim())
+
 /** Tells successive actions as one beat. A drag that is still under way at the `next` beat is told as begun. */
 export function tellActions(actions: readonly Action[], next: Position | undefined): Beat {
   const last = actions.at(-1)!
@@ -38,8 +45,7 @@ export function tellActions(actions: readonly Action[], next: Position | undefin
     return isYours && !previous?.isYours ? `you ${clause}` : clause
   })
   const sentence = `${capitalize(phrases.join(', then '))}.`
-  const { meaning = '' } = actions.every(({ control }) => control === last.control) ? actions[0]! : last
-  const explained = `${sentence} ${meaning}`.trim()
+  const explained = `${sentence} ${meaningOf(actions)}`.trim()
   const text = fitsBeat(explained) ? explained : sentence
   return { role: 'action', position, tone: 'plain', title: sentence, text, object: last.object, row: 'actions' }
 }

@@ -1,5 +1,5 @@
 import { capitalize, type Millis } from '../../base/units.ts'
-import type { BeatRule, Instant, MechanismBeats, Standing } from '../../contract/beats.ts'
+import type { BeatRule, Instant } from '../../contract/beats.ts'
 import { DESIGN } from '../../contract/design/design-slot.ts'
 import { describeAmount } from '../../contract/display/without-text.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
@@ -8,11 +8,13 @@ import type { Figure } from '../../contract/without.ts'
 import type { Flow } from '../../machine/flow.ts'
 import { type Machine, topLevelState } from '../../machine/machine.ts'
 import type { Drawable } from '../../machine/part.ts'
+import type { Narration, ToldOutcome } from '../account/observe.ts'
 import { listToldFigures } from '../effect.ts'
 import { MIN_CALM } from '../moment-log.ts'
 import { findRoutine, type RecordedRun } from '../moment-search.ts'
 import { leavesState } from '../outer-targets.ts'
 import { fitsBeat } from './action-beat.ts'
+import { tellViolation } from './outcome.ts'
 
 type Rule = BeatRule<Params, unknown>
 type Run = Instant<Params, unknown>
@@ -59,12 +61,12 @@ function listArrowRules(recorded: RecordedRun, actor: string): readonly Rule[] {
  * Tells a mechanism that has no sentences of its own, such as a user's design, from its arrows, the lab's invariants and
  * the figures that count harm. `start` is when the incident began.
  */
-export function deriveMechanism(
+export function deriveNarration(
   recorded: RecordedRun,
   start: Millis,
   object: string | undefined,
   isYours: boolean,
-): MechanismBeats<Params, unknown> {
+): Narration {
   const { lab, log, violations } = recorded
   const owner = isYours ? 'Your' : 'The'
   const actor = lab.main === DESIGN ? `${owner} design` : 'The mechanism'
@@ -88,10 +90,10 @@ export function deriveMechanism(
   })
   const broken = lab.invariants.flatMap(({ key, label }): readonly Rule[] => {
     const time = violations.get(key)?.time ?? -1
-    const wording = ['A guarantee was broken.', `This should always hold, but was **violated**: “${label}”.`] as const
+    const wording = tellViolation({ invariant: label })
     return time < start ? [] : [{ role: 'harm', tell: ({ now }) => now >= time && wording }]
   })
-  function standing(run: Run): Standing {
+  function tellOutcome(run: Run): ToldOutcome {
     const clauses = harms.flatMap((figure) => describeRise(figure, run, start) ?? [])
     if (clauses.length === 0)
       return ['fine', 'No harm was counted.', 'None of the lab’s measures has counted new harm in this incident.']
@@ -116,6 +118,6 @@ export function deriveMechanism(
       ...listArrowRules(recorded, actor),
       ...harms.slice(1).map(tellHarm),
     ],
-    standing,
+    tellOutcome,
   }
 }

@@ -1,16 +1,21 @@
 import type { Millis } from '../../base/units.ts'
 import type { LabBeats } from '../../contract/beats.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
+import { describeAmount } from '../../contract/display/without-text.ts'
+import type { ParamValues } from '../../contract/param.ts'
 import { playSpeedOf } from '../../contract/play.ts'
+import { accountFor, type IncidentAccount } from '../account/index.ts'
+import type { Observations } from '../account/observe.ts'
+import { tellSetting } from '../account/setting-text.ts'
+import type { IncidentSpan } from '../account/span.ts'
 import type { Scheduled } from '../action-text.ts'
-import { findIncidentSpan } from '../incident-span.ts'
 import { type RecordedRun, toActionSource } from '../moment-search.ts'
-import type { Incident } from '../types.ts'
+import type { Beat, Incident } from '../types.ts'
 import { tellActions } from './action-beat.ts'
 import { listActions } from './actions.ts'
 import { chooseBeats } from './choose.ts'
-import { deriveMechanism } from './derived.ts'
-import { observeIncident } from './observe.ts'
+import { deriveNarration } from './derived.ts'
+import { toNarration } from './outcome.ts'
 
 /** How much playback an incident's range has before and after its beats, and how long the outcome waits. */
 const MARGIN: Millis = 1000
@@ -24,6 +29,35 @@ export interface BeatsQuery {
   readonly scheduled?: Scheduled | undefined
 }
 
+/** Says that the harm stopped before a later action, which would otherwise seem to have ended it. */
+function tellRelief(
+  { history, lab, log }: RecordedRun,
+  { harm, turningPoint }: IncidentAccount,
+  { outcomes }: Observations,
+): Beat | undefined {
+  const actedAt = history.acts[turningPoint?.laterAct ?? -1]?.at
+  if (!turningPoint || !harm?.calm || actedAt === undefined) return undefined
+  const { calm, figure } = harm
+  const since = turningPoint.position.time
+  // A caption reports trouble for a while after it has ended, so the action can come before the calm.
+  const healthy = outcomes.find(
+    ({ position: { time }, tone }) => tone === 'fine' && time >= calm.time && time < actedAt,
+  )
+  if (healthy) return { ...healthy, role: 'response' }
+  const reading = log?.readings.find(({ position }) => position.time >= since)
+  if (!figure || !reading || turningPoint.response?.isRecovery) return undefined
+  const counted = figure[1].failures ?? figure[1]
+  const amount = describeAmount(
+    lab,
+    counted,
+    reading.values[log!.figures.indexOf(counted)]!,
+    reading.params as ParamValues,
+  )
+  const title = 'The harm stopped growing.'
+  const text = `The harm **stopped growing** here. So far, ${amount}.`
+  return { ...outcomes[0]!, position: reading.position, role: 'response', tone: 'fine', title, text, object: undefined }
+}
+
 /** Tells an incident of a run in beats. It replays a copy, and yields its progress whenever the budget expires. */
 export function* tellIncident(
   recorded: RecordedRun,
@@ -32,28 +66,38 @@ export function* tellIncident(
 ): Generator<number, Incident> {
   const { history, lab, run } = recorded
   const now = Math.min(until, run.end.time)
-  const span = findIncidentSpan(recorded, now, at)
+  const { mechanism } = declared
+  const narrate = ({ start }: IncidentSpan) =>
+    mechanism && designOf(history.params) === ''
+      ? toNarration(mechanism)
+      : deriveNarration(recorded, start, mechanism?.object, scheduled !== 'unknown')
+  const account = yield* accountFor(recorded, { at, narrate, now })
+  const { harm, observed, span, turningPoint } = account
   if (!span) return { beats: [], start: 0, from: 0, to: now }
-  const actions = listActions(toActionSource(recorded, scheduled), declared, span.episodes)
+  const { end, episodes, start } = span
+  const actions = listActions(toActionSource(recorded, scheduled), declared, episodes)
   // A system has no walkthrough, but its clips tell the actions.
-  if (!recorded.log)
-    return {
-      beats: actions.map((action) => tellActions([action], undefined)),
-      start: span.start,
-      from: span.start,
-      to: span.end,
-    }
-  const builtIn = designOf(history.params) === '' ? declared.mechanism : undefined
-  const mechanism =
-    builtIn ?? deriveMechanism(recorded, span.start, declared.mechanism?.object, scheduled !== 'unknown')
+  if (!observed)
+    return { beats: actions.map((action) => tellActions([action], undefined)), start, from: start, to: end }
+  const [title, text] = account.setting ? tellSetting(lab, account.setting) : []
+  const setting = title && text ? { ...observed.purpose, title, text } : undefined
+  const relief = tellRelief(recorded, account, observed)
   const margin = MARGIN * playSpeedOf(lab)
-  const beats = chooseBeats(actions, yield* observeIncident(recorded, mechanism, span), margin)
+  const beats = chooseBeats({ ...observed, actions, calm: harm?.calm, relief, setting, turningPoint }, margin)
   const to = Math.min(now, (beats.at(-1)?.position.time ?? now) + margin)
+  const facts = {
+    end,
+    figure: harm?.figure?.[0],
+    worstAt: harm?.worst?.position.time,
+    stoppedAt: turningPoint?.position.time,
+    setting: account.setting?.set,
+  }
   return {
     beats,
-    start: span.start,
-    from: Math.max(0, span.start - margin),
+    start,
+    from: Math.max(0, start - margin),
     to,
     isOver: to < now || beats.at(-1)?.tone === 'fine',
+    facts,
   }
 }

@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
-import type { BeatRule, Instant, MechanismBeats, Standing, Subject, Wording } from '../../contract/beats.ts'
-import { type Caption, hasKind, type TypedCaption } from '../../contract/caption.ts'
+import type { BeatRule, Instant, MechanismBeats, Subject, Wording } from '../../contract/beats.ts'
+import { type Caption, type CaptionTone, hasKind } from '../../contract/caption.ts'
 import { valuesByName } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Params, ParamValues } from '../../contract/param.ts'
@@ -9,49 +9,74 @@ import { createRunState } from '../../experiment/run-state.ts'
 import { deepCopy } from '../../sim/copy.ts'
 import type { AnySimulation } from '../../sim/simulation.ts'
 import { readCaption, readCondition } from '../caption.ts'
-import type { IncidentSpan } from '../incident-span.ts'
 import type { Inspected } from '../replays.ts'
 import type { Beat } from '../types.ts'
-import type { Observations, Sighting } from './choose.ts'
-import { commonOutcomes } from './common-outcomes.ts'
 import { findRow } from './rows.ts'
+import type { IncidentSpan } from './span.ts'
 
 // These durations are in playback time.
 const READING_PERIOD: Millis = 200
 const RECENT: Millis = 2000
-/** A long incident is read less often, because the timeline has about 1,000 pixels. */
-const MAX_READINGS = 1000
+/** Later readings are this share of the incident's age apart, so that a long one needs few of them. */
+const READING_GROWTH = 1 / 300
 
 const TONES = { harm: 'failed', response: 'caution', recovery: 'fine' } as const
 
-type Mechanism = MechanismBeats<Params, unknown>
 type Rule = BeatRule<Params, unknown>
 type AnyInstant = Instant<Params, unknown>
+
+type Look = AnyInstant & { readonly condition: () => Caption }
+
+export type ToldOutcome = readonly [tone: CaptionTone, ...Wording]
+
+/** The sentences for what can happen in an incident: a lab's own, or those derived from a design's arrows. */
+export interface Narration extends Pick<MechanismBeats<Params, unknown>, 'object' | 'purpose' | 'rules'> {
+  tellOutcome(run: AnyInstant, condition: () => Caption): ToldOutcome
+}
+
+/** A moment at which one of a lab's rules applied. */
+export interface Sighting {
+  readonly beat: Beat
+  /** The rule's index. A lab declares the most important first. */
+  readonly rule: number
+  /** The first sighting of the rule that this one comes `after`, without which it makes no sense. */
+  readonly premise?: Sighting | undefined
+  readonly isDetail: boolean
+  readonly isRecovery: boolean
+}
+
+/** The moments of an incident, in order. */
+export interface Observations {
+  readonly sightings: readonly Sighting[]
+  /** How things stood at each reading. The last is at the incident's end. */
+  readonly outcomes: readonly Beat[]
+  /** What the mechanism is waiting for at the end. */
+  readonly purpose: Beat
+}
 
 /** Applies a lab's rules to a replay as it plays. */
 class Witness {
   readonly #lab: AnyLab
-  readonly #mechanism: Mechanism
+  readonly #mechanism: Narration
   readonly #copy: AnySimulation
-  readonly #period: Millis
+  readonly #start: Millis
   readonly #before: unknown
   readonly #countsBefore: ArrayLike<number>
   readonly #rulesByPart: readonly (readonly Rule[])[]
-  /** How many acts there had been when each rule last applied. It applies again only after an act or a recovery. */
-  readonly #appliedAfter = new Map<Rule, number>()
-  readonly #keys = new Set<string | undefined>()
-  /** The rules without parts whose state held at the previous reading. */
-  #holding: readonly Rule[] = []
+  /** The rules that have applied since the previous reading, or whose state held then. They do not apply again yet. */
+  #applied = new Set<Rule>()
+  /** The first sighting of the rules with each key. */
+  readonly #keys = new Map<string, Sighting>()
   #pending: (readonly [rule: Rule, part: number, numbers: readonly number[]])[] = []
   #nextReading: Millis
   readonly sightings: Sighting[] = []
-  readonly standings: Beat[] = []
+  readonly outcomes: Beat[] = []
 
-  constructor(lab: AnyLab, mechanism: Mechanism, copy: AnySimulation, { end, start }: IncidentSpan) {
+  constructor(lab: AnyLab, mechanism: Narration, copy: AnySimulation, { start }: IncidentSpan) {
     this.#lab = lab
     this.#mechanism = mechanism
     this.#copy = copy
-    this.#period = Math.max(READING_PERIOD * playSpeedOf(lab), (end - start) / MAX_READINGS)
+    this.#start = start
     this.#nextReading = start
     this.#before = deepCopy(copy.world)
     this.#countsBefore = copy.tally.counts.slice()
@@ -67,68 +92,65 @@ class Witness {
   handled(): void {
     if (this.#pending.length === 0) return
     const run = this.#look(this.#copy.now)
-    const known = this.sightings.length
-    for (const [rule, part, numbers] of this.#pending) this.#apply(rule, run, part, numbers)
+    for (const [rule, part, numbers] of this.#pending) {
+      const values = valuesByName(this.#lab.partRegistry.texts[part]!, numbers, 0)
+      if (this.#isDue(rule)) this.#sight(rule, run, rule.tell(run, values), part)
+    }
     this.#pending = []
-    if (this.sightings.length > known) this.#readStanding(run)
   }
 
   sampled(time: Millis): void {
     if (time < this.#nextReading) return
-    this.#nextReading = time + this.#period
+    this.#nextReading = time + Math.max(READING_PERIOD * playSpeedOf(this.#lab), (time - this.#start) * READING_GROWTH)
     const run = this.#look(time)
-    const states = this.#mechanism.rules.filter(({ parts }) => !parts)
-    for (const rule of states) this.#apply(rule, run)
-    this.#holding = states.filter((rule) => this.#isEnabled(rule) && rule.tell(run, {}))
-    this.#readStanding(run)
+    const holding = new Set<Rule>()
+    for (const rule of this.#mechanism.rules) {
+      const wording = !rule.parts && this.#isEnabled(rule) && rule.tell(run, {})
+      if (wording) holding.add(rule)
+      if (this.#isDue(rule)) this.#sight(rule, run, wording)
+    }
+    this.#applied = holding
+    this.#readOutcome(run)
   }
 
   /** Takes the last reading, and returns all that was seen. */
   finish(): Observations {
     const run = this.#look(this.#copy.now)
-    this.#readStanding(run)
-    const off = this.#lab.play?.off?.(run.params as never)
-    const wording: Wording = off ? ['These settings turn the response off.', off.text] : this.#mechanism.purpose(run)
-    const purpose: Beat = { ...this.#place(run, wording, { row: 'signal' }), role: 'response', tone: 'plain' }
-    return { sightings: this.sightings, standings: this.standings, purpose }
+    this.#readOutcome(run)
+    const purpose = this.#place(run, this.#mechanism.purpose(run), { row: 'signal' })
+    return {
+      sightings: this.sightings,
+      outcomes: this.outcomes,
+      purpose: { ...purpose, role: 'response', tone: 'plain' },
+    }
   }
 
   #isDue(rule: Rule): boolean {
-    return this.#appliedAfter.get(rule) !== this.#copy.acted && this.#isEnabled(rule)
+    return !this.#applied.has(rule) && this.#isEnabled(rule)
   }
 
   #isEnabled({ after }: Rule): boolean {
     return after === undefined || this.#keys.has(after)
   }
 
-  #apply(rule: Rule, run: AnyInstant, part = -1, numbers: readonly number[] = []): void {
-    const { names, texts } = this.#lab.partRegistry
-    const wording = this.#isDue(rule) && rule.tell(run, part < 0 ? {} : valuesByName(texts[part]!, numbers, 0))
+  #sight(rule: Rule, run: AnyInstant, wording: ReturnType<Rule['tell']>, part = -1): void {
     if (!wording) return
-    this.#appliedAfter.set(rule, this.#copy.acted)
-    this.#keys.add(rule.key)
-    if (rule.role === 'recovery')
-      for (const each of this.#mechanism.rules) if (each.role !== 'recovery') this.#appliedAfter.delete(each)
+    this.#applied.add(rule)
     const role = rule.role === 'harm' ? 'harm' : 'response'
     const placed = this.#place(run, wording, { row: role === 'harm' ? 'result' : 'response', ...rule })
     this.sightings.push({
-      beat: { ...placed, role, tone: TONES[rule.role], part: names[part] },
-      rank: this.#mechanism.rules.indexOf(rule),
-      isOngoing: this.#holding.includes(rule),
+      beat: { ...placed, role, tone: TONES[rule.role], part: this.#lab.partRegistry.names[part] },
+      rule: this.#mechanism.rules.indexOf(rule),
+      premise: this.#keys.get(rule.after ?? ''),
       isDetail: rule.isDetail === true,
       isRecovery: rule.role === 'recovery',
     })
+    if (rule.key && !this.#keys.has(rule.key)) this.#keys.set(rule.key, this.sightings.at(-1)!)
   }
 
-  #readStanding(run: AnyInstant): void {
-    const [tone, ...wording] = this.#mechanism.standing?.(run) ?? this.#tellOutcome(run)
-    this.standings.push({ ...this.#place(run, wording, {}), role: 'outcome', tone })
-  }
-
-  #tellOutcome(run: AnyInstant): Standing {
-    const { figures, mainKind, tone } = readCondition(this.#lab, this.#copy, run.now) as TypedCaption
-    const tell = this.#mechanism.outcomes?.[mainKind] ?? commonOutcomes[mainKind]!
-    return [tone, ...tell(figures as never, run)]
+  #readOutcome(run: Look): void {
+    const [tone, ...wording] = this.#mechanism.tellOutcome(run, run.condition)
+    this.outcomes.push({ ...this.#place(run, wording, {}), role: 'outcome', tone })
   }
 
   #place(run: AnyInstant, [title, text, object]: Wording, subject: Subject): Omit<Beat, 'role' | 'tone'> {
@@ -141,7 +163,7 @@ class Witness {
     }
   }
 
-  #look(now: Millis): AnyInstant {
+  #look(now: Millis): Look {
     const state = createRunState(this.#lab, this.#copy)
     let read: Caption | undefined
     const caption = (): Caption => (read ??= readCaption(this.#lab, this.#copy, now))
@@ -152,6 +174,7 @@ class Witness {
       now,
       before: this.#before,
       caption,
+      condition,
       shows: ({ kind }) => [caption(), condition()].find((each) => hasKind(each, kind))?.figures as never,
       since: (...parts) => parts.reduce((sum, part) => sum + state.count(part) - this.#countsBefore[part]!, 0),
       isRecent: (...parts) => parts.some((part) => now - state.last(part) < RECENT * playSpeedOf(this.#lab)),
@@ -163,7 +186,7 @@ class Witness {
 /** Replays an incident on a copy of the run, and notes the moments at which rules apply. It yields its progress. */
 export function* observeIncident(
   { budget, history, lab, run }: Inspected,
-  mechanism: Mechanism,
+  mechanism: Narration,
   span: IncidentSpan,
 ): Generator<number, Observations> {
   const { end, episodes, start } = span

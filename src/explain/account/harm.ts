@@ -1,0 +1,66 @@
+import type { Millis } from '../../base/units.ts'
+import { playSpeedOf } from '../../contract/play.ts'
+import type { Position } from '../../sim/model.ts'
+import { isHarm, listWeighedFigures, type NamedFigure, prefer } from '../effect.ts'
+import { MIN_CALM, type Reading } from '../moment-log.ts'
+import type { RecordedRun } from '../moment-search.ts'
+import type { IncidentSpan } from './span.ts'
+import { listTroubles, selectTroubles } from './troubles.ts'
+
+/** A reading at which one of the lab's figures had risen since the reading before. */
+export interface Rise {
+  readonly reading: Reading
+  readonly amount: number
+}
+
+/** How an incident's harm went. */
+export interface HarmCourse {
+  /** The figure that measures it: the lab's first that rose, or that still rises if the trouble lasts. */
+  readonly figure: NamedFigure | undefined
+  /** Where that figure rose fastest. */
+  readonly worst: Reading | undefined
+  /** From here on, no figure of harm rose. Undefined while the trouble lasts. */
+  readonly stopped: Position | undefined
+  /** From here on, the caption was calm. */
+  readonly calm: Position | undefined
+}
+
+/** Lists the rises of a figure in a period, while the caption reported trouble. */
+export function listRises(
+  { lab, log }: RecordedRun,
+  [, figure]: NamedFigure,
+  from: Millis,
+  to: Millis,
+): readonly Rise[] {
+  const column = log?.figures.indexOf(figure.failures ?? figure) ?? -1
+  const troubles = selectTroubles(listTroubles(lab, log, to), from, to)
+  return (log?.readings ?? []).flatMap((reading, index, all) => {
+    const { time } = reading.position
+    const amount = (reading.values[column] ?? 0) - (all[index - 1]?.values[column] ?? 0)
+    if (!(amount > 0) || time < from || time > to) return []
+    return troubles.some(({ end, start }) => start.time <= time && time <= (end?.time ?? to)) ? { reading, amount } : []
+  })
+}
+
+export const findFastest = (rises: readonly Rise[]): Reading | undefined =>
+  rises.reduce<Rise | undefined>((most, each) => (each.amount > (most?.amount ?? 0) ? each : most), undefined)?.reading
+
+/** Reads the course of an incident's harm from the run's log. Returns undefined if the caption never reported trouble. */
+export function traceHarm(recorded: RecordedRun, { end, start }: IncidentSpan): HarmCourse | undefined {
+  const { lab, log } = recorded
+  const trouble = selectTroubles(listTroubles(lab, log, end), start, end).at(-1)
+  if (!trouble) return undefined
+  const harms = listWeighedFigures(lab).flatMap((figure) => {
+    const rises = isHarm(figure[1]) ? listRises(recorded, figure, start, end) : []
+    const total = rises.reduce((sum, { amount }) => sum + amount, 0)
+    return total >= (figure[1].margin ?? 1) ? { figure, rises, last: rises.at(-1)!.reading.position } : []
+  })
+  const [main] = prefer(harms, ({ last }) => !trouble.end && end - last.time < MIN_CALM * playSpeedOf(lab))
+  const [lastRise] = harms.map(({ last }) => last).sort((a, b) => b.time - a.time)
+  return {
+    figure: main?.figure,
+    worst: main && findFastest(main.rises),
+    stopped: trouble.end && (lastRise && lastRise.time >= trouble.start.time ? lastRise : trouble.end),
+    calm: trouble.end,
+  }
+}

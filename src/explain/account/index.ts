@@ -1,0 +1,80 @@
+import type { Millis } from '../../base/units.ts'
+import type { Position } from '../../sim/model.ts'
+import { type Finding, investigate, type Question } from '../investigation.ts'
+import type { RecordedRun } from '../moment-search.ts'
+import { type HarmCourse, traceHarm } from './harm.ts'
+import { type Narration, type Observations, observeIncident, type Sighting } from './observe.ts'
+import { type DecidingSetting, findDecidingSetting } from './setting.ts'
+import { findIncidentSpan, type IncidentSpan } from './span.ts'
+
+/** A rule that applies more often than this in an incident tells a continuous activity, and not separate decisions. */
+const MAX_DECISIONS = 8
+
+/** Where an incident's harm stopped for good. */
+export interface TurningPoint {
+  readonly position: Position
+  /** The mechanism's latest response before it. */
+  readonly response: Sighting | undefined
+  /** The index of the first action after it, which therefore did not stop the harm. */
+  readonly laterAct: number | undefined
+}
+
+/** What happened in an incident, as data. Every text about the incident selects from it and words it. */
+export interface IncidentAccount {
+  /** Its period and its actions. Undefined if nothing has happened. */
+  readonly span: IncidentSpan | undefined
+  readonly harm: HarmCourse | undefined
+  /** Undefined while the trouble lasts. `setting` or the outcome then gives the reason. */
+  readonly turningPoint: TurningPoint | undefined
+  readonly setting: DecidingSetting | undefined
+  /** The harms, the responses and the outcome, if a narration was given. */
+  readonly observed: Observations | undefined
+  /** The tested causes, if a question was given. */
+  readonly finding: Finding | undefined
+}
+
+/** Which incident to account for. The last two fields each cost replays, so they are given only for a text that needs them. */
+export interface AccountQuery {
+  /** Nothing later counts. Without a narration, it must be the run's position. */
+  readonly now: Millis
+  /** A time in the incident. Defaults to the latest incident. */
+  readonly at?: Millis | undefined
+  readonly narrate?: (span: IncidentSpan) => Narration
+  readonly question?: Question
+}
+
+/** A recovery between the last harm and the calm is what ended the trouble. Otherwise it is the latest response before the last harm. */
+function findTurningResponse(sightings: readonly Sighting[], stopped: Position, calm: Position): Sighting | undefined {
+  const responses = sightings.filter(
+    ({ beat, isDetail, isRecovery }) =>
+      beat.role === 'response' && !isDetail && beat.position.time <= (isRecovery ? calm : stopped).time,
+  )
+  const repeats = responses.filter(({ rule }) => rule === responses.at(-1)!.rule)
+  return repeats.length > MAX_DECISIONS && !repeats[0]!.isRecovery ? repeats[0] : repeats.at(-1)
+}
+
+function findTurningPoint(
+  { history }: RecordedRun,
+  { episodes }: IncidentSpan,
+  { calm, stopped }: HarmCourse,
+  sightings: readonly Sighting[] = [],
+): TurningPoint | undefined {
+  if (!stopped || !calm) return undefined
+  const later = episodes.flatMap(({ acts }) => acts).filter((act) => history.acts[act]!.at > stopped.time)
+  const laterAct = later.length > 0 ? Math.min(...later) : undefined
+  return { position: stopped, response: findTurningResponse(sightings, stopped, calm), laterAct }
+}
+
+/** Works out what happened in an incident. It replays copies of the run, and yields its progress whenever the budget expires. */
+export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generator<number, IncidentAccount> {
+  const { at, narrate, now, question } = query
+  const finding = question && (yield* investigate(recorded, question))
+  // A question about one step or arrow is not about the incident.
+  const span = question && !question.caption ? undefined : findIncidentSpan(recorded, now, at)
+  const observed = span && narrate && recorded.log && (yield* observeIncident(recorded, narrate(span), span))
+  const harm = span && traceHarm(recorded, span)
+  const end = observed?.outcomes.at(-1)?.position ?? recorded.run.simulation.position
+  const setting = harm && (yield* findDecidingSetting(recorded, span, harm, harm.calm ?? end))
+  const turningPoint = harm && findTurningPoint(recorded, span, harm, observed?.sightings)
+  return { span, harm, turningPoint, setting, observed, finding }
+}

@@ -1,0 +1,25 @@
+import type { Wording } from '../../contract/beats.ts'
+import { formatParamValue, qualifiedLabel } from '../../contract/display/text.ts'
+import { describeDifference } from '../../contract/display/without-text.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { Param } from '../../contract/param.ts'
+import { fitsBeat } from '../beats/action-beat.ts'
+import type { DecidingSetting } from './setting.ts'
+
+/** What stands between a setting's label and its value. */
+const LINKS: Partial<Record<Param['kind'], string>> = { number: 'at ', choice: 'set to ' }
+
+/** Names the setting that decided, in the lab's words or else with the result of its replay. */
+export function tellSetting(lab: AnyLab, { difference, params, set, text }: DecidingSetting): Wording {
+  const [name, value] = Object.entries(set).find(([each]) => set[each] !== params[each]) ?? Object.entries(set)[0]!
+  const param: Param = lab.params[name]
+  const label = `“${qualifiedLabel(param)}”`
+  const replay = `In a replay with ${label} ${LINKS[param.kind] ?? ''}${formatParamValue(param, value)}`
+  const result = describeDifference(lab, { ...difference, own: difference.other, other: difference.own }, params)
+  const title = `The setting ${label} decided.`
+  return [
+    title,
+    [text, `${replay}, ${result}.`].find((each) => each && fitsBeat(each)) ??
+      `${replay}, most of the harm was avoided.`,
+  ]
+}

@@ -1,0 +1,72 @@
+import type { Millis } from '../../base/units.ts'
+import { playSpeedOf } from '../../contract/play.ts'
+import { type Episode, listEpisodes } from '../../scenario/episodes.ts'
+import { MIN_CALM } from '../moment-log.ts'
+import type { RecordedRun } from '../moment-search.ts'
+import { listTroubles, selectTroubles } from './troubles.ts'
+
+// These durations are in playback time.
+/** An action can take this long to show any effect. */
+const REACTION: Millis = 8000
+/** A changed setting that has caused no trouble shares an incident with the actions of this long after it. */
+const MEMORY: Millis = 20_000
+/** An incident is followed for this long after its faults and its trouble have ended, for late responses. */
+const AFTERMATH: Millis = 60_000
+
+/** When an incident began, and how far it is followed. */
+export interface IncidentSpan {
+  readonly start: Millis
+  readonly end: Millis
+  readonly episodes: readonly Episode[]
+}
+
+const hasLastingFault = (episodes: readonly Episode[], time: Millis): boolean =>
+  episodes.some(({ end = Infinity, isFault }) => isFault && end > time)
+
+/**
+ * Finds the incident that was the latest at `at`. It lasts while one of its faults or its trouble does, but nothing after
+ * `now` counts. Without `at`, it passes over harmless changes of settings after the last incident.
+ */
+export function findIncidentSpan(
+  { history, lab, log }: RecordedRun,
+  now: Millis,
+  at?: Millis,
+): IncidentSpan | undefined {
+  const speed = playSpeedOf(lab)
+  const troubles = listTroubles(lab, log, now)
+  const hasTrouble = (from: Millis, to: Millis): boolean => selectTroubles(troubles, from, to).length > 0
+  const findLastChange = (episodes: readonly Episode[]): Millis =>
+    Math.max(...episodes.map(({ acts, end }) => end ?? history.acts[acts.at(-1)!]!.at))
+  function continues(earlier: readonly Episode[], { start }: Episode): boolean {
+    const pause = (start - findLastChange(earlier)) / speed
+    if (pause < MIN_CALM || hasTrouble(start - MIN_CALM * speed, start - 1)) return true
+    if (pause < REACTION && !hasTrouble(earlier.at(-1)!.start, start - 1)) return true
+    if (!log) return false
+    return hasLastingFault(earlier, start) || (pause < MEMORY && earlier.some(({ end }) => end === undefined))
+  }
+  function findEnd(episodes: readonly Episode[], from: Millis, limit: Millis): Millis {
+    if (log && hasLastingFault(episodes, limit)) return limit
+    const trouble = selectTroubles(troubles, from, limit).at(-1)
+    return Math.min(limit, Math.max(from, trouble ? (trouble.end?.time ?? limit) : 0) + AFTERMATH * speed)
+  }
+  const groups: Episode[][] = []
+  const applied = history.events.filter((_, act) => history.acts[act]!.at <= now).length
+  for (const episode of listEpisodes(lab, { ...history, acts: history.acts.slice(0, applied) })) {
+    const group = groups.at(-1)
+    if (group && continues(group, episode)) group.push(episode)
+    else groups.push([episode])
+  }
+  const spans = groups.map((episodes, index): IncidentSpan => {
+    const limit = (groups[index + 1]?.[0]?.start ?? now + 1) - 1
+    return { episodes, start: episodes[0]!.start, end: findEnd(episodes, findLastChange(episodes), limit) }
+  })
+  const matters = ({ end, episodes, start }: IncidentSpan): boolean =>
+    !log || now - start < MIN_CALM * speed || episodes.some(({ isFault }) => isFault) || hasTrouble(start, end)
+  const span =
+    spans.findLast(at === undefined ? matters : ({ start }) => start <= at) ?? spans.at(at === undefined ? -1 : 0)
+  // A preset can be in trouble without any action.
+  const [trouble] = selectTroubles(troubles, (troubles.at(-1)?.start.time ?? 0) - MEMORY * speed, now)
+  if (span || !trouble) return span
+  const start = Math.max(0, trouble.start.time - MIN_CALM * speed)
+  return { episodes: [], start, end: findEnd([], start, now) }
+}

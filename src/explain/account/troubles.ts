@@ -1,0 +1,42 @@
+import type { Millis } from '../../base/units.ts'
+import { isCalm } from '../../contract/caption.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import { playSpeedOf } from '../../contract/play.ts'
+import type { Position } from '../../sim/model.ts'
+import { type LoggedCaption, MIN_CALM, type MomentLog } from '../moment-log.ts'
+
+/** A period in which the caption reported trouble. Calm moments too short to count as a recovery are part of it. */
+export interface Trouble {
+  readonly start: Position
+  /** Where the caption became calm. Undefined while it reports trouble. */
+  readonly end: Position | undefined
+  /** Whether the calm has lasted long enough to count as a recovery. */
+  readonly hasRecovered: boolean
+  /** The captions that reported it, and for how long in all. */
+  readonly captions: readonly LoggedCaption[]
+  readonly length: Millis
+}
+
+/** Lists a run's periods of trouble, as they stood at `now`. */
+export function listTroubles(lab: AnyLab, log: MomentLog | undefined, now: Millis): readonly Trouble[] {
+  const logged = log?.captions.filter(({ position }) => position.time <= now) ?? []
+  const troubles: { -readonly [Key in keyof Trouble]: Key extends 'captions' ? LoggedCaption[] : Trouble[Key] }[] = []
+  for (const [index, entry] of logged.entries()) {
+    const { caption, position } = entry
+    const length = (logged[index + 1]?.position.time ?? now) - position.time
+    if (!isCalm(caption) && troubles.at(-1)?.hasRecovered !== false)
+      troubles.push({ start: position, end: undefined, hasRecovered: false, captions: [], length: 0 })
+    const latest = troubles.at(-1)
+    if (!latest) continue
+    latest.end = isCalm(caption) ? position : undefined
+    latest.hasRecovered = isCalm(caption) && length >= MIN_CALM * playSpeedOf(lab)
+    if (isCalm(caption)) continue
+    latest.captions.push(entry)
+    latest.length += length
+  }
+  return troubles
+}
+
+/** Selects the troubles that overlap a period. */
+export const selectTroubles = (troubles: readonly Trouble[], from: Millis, to: Millis): readonly Trouble[] =>
+  troubles.filter(({ end, start }) => start.time <= to && (end?.time ?? Infinity) > from)

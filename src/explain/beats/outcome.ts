@@ -1,0 +1,31 @@
+import { formatCount, pluralize } from '../../base/units.ts'
+import type { MechanismBeats, Wording } from '../../contract/beats.ts'
+import type { TypedCaption } from '../../contract/caption.ts'
+import type { Params } from '../../contract/param.ts'
+import type { Numbers } from '../../contract/run-state.ts'
+import type { Narration } from '../account/observe.ts'
+
+export const tellViolation = ({ invariant }: { readonly invariant: string }): Wording => [
+  'A guarantee was broken.',
+  `This should always hold, but was **violated**: “${invariant}”.`,
+]
+
+/** The outcomes for the conditions that any lab can have, unless the lab words them itself. */
+const commonOutcomes: Readonly<Record<string, (figures: never) => Wording>> = {
+  violated: tellViolation,
+  overdue: ({ overdueRequests: count }: Numbers<'overdueRequests'>) => [
+    'Requests are overdue.',
+    `**${formatCount(count, 'requests')} ${pluralize(count, 'is', 'are')} overdue**, with no response yet.`,
+  ],
+}
+
+/** Words each outcome from the lab's condition, which also gives its tone. */
+export const toNarration = (mechanism: MechanismBeats<Params, unknown>): Narration => ({
+  ...mechanism,
+  tellOutcome(run, condition) {
+    if (mechanism.standing) return mechanism.standing(run)
+    const { figures, mainKind, tone } = condition() as TypedCaption
+    const tell = mechanism.outcomes?.[mainKind] ?? commonOutcomes[mainKind]!
+    return [tone, ...tell(figures as never, run)]
+  },
+})
