@@ -157,8 +157,6 @@ interface Circumstances {
   /** The sentences on why past harm occurred, and on how it ended. */
   readonly reason: string | undefined
   readonly recovery: string | undefined
-  /** The sentence on the setting that decided, if no other names it. */
-  readonly setting: string | undefined
 }
 
 /** Selects and orders the answer's sentences: the actions, the reason for the harm, the rule and the outcome. */
@@ -166,13 +164,12 @@ function tellAccount(
   { account, causes }: Finding,
   { harmful, harmless, helpful, second }: ToldActions,
   move: ToldMove | undefined,
-  { followsFix, isRoutine, isStep, reason, recovery, setting }: Circumstances,
+  { followsFix, isRoutine, isStep, reason, recovery }: Circumstances,
 ): readonly string[] {
   const { blamesLoad, cause } = causes
   // A reason such as “It timed out” needs its title to say what “it” is. A step already shows that title.
   const needsTitle = !account?.causes && (harmful !== undefined || !isStep)
-  // The setting that decided says more than the mechanism's general rule.
-  const rule = setting ?? account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
+  const rule = account?.rule ?? (move && (needsTitle ? `${move.title}. ${move.reason}` : move.reason))
   const link = cause?.text ?? reason ?? (account?.present ? undefined : recovery)
   const hasNoGain = causes.kind === 'fix' && causes.differences.length === 0
   const ending = hasNoGain ? (account?.present ?? helpful) : (helpful ?? account?.present)
@@ -263,14 +260,17 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
   const isStepUnrelated =
     isRoutine && causes.kind !== 'second' && listUntold(finding).some(({ start }) => start > fixedAt)
   const reason = caption && isCalm(caption) ? yield* tellHarmReason(recorded, finding) : undefined
-  const sentences = tellAccount(finding, actions, recovery || isStepUnrelated ? undefined : move, {
+  const selected = tellAccount(finding, actions, recovery || isStepUnrelated ? undefined : move, {
     followsFix,
     isRoutine: Boolean(isRoutine),
     isStep: step !== undefined,
-    setting: tellFurtherSetting(recorded, finding, incident),
     reason,
     recovery,
   })
+  const setting = tellFurtherSetting(recorded, finding, incident)
+  // The lab's sentence on the setting says more than its general rule. The result of a replay is told only if there is room.
+  const lesser = incident.setting?.text === undefined ? undefined : finding.account?.rule
+  const sentences = setting ? shorten([...selected, setting], [lesser, setting]) : selected
   const answer = {
     ...context,
     account: sentences,

@@ -28,16 +28,16 @@ test('the turning point is the recovery that follows the last harm', async () =>
 test.each([
   [
     '#/distributed-lock/play?ttl=30000&heartbeat=10000&workTime=300000&thinkTime=60000&acquireTimeout=10000&fencing=none&writes=5&acts=120000:cut&at=345000',
-    'storage.conflicts',
+    /accepted a stale write/,
   ],
   [
     '#/gossip/play?probeInterval=10000&probeTimeout=3000&suspicionMultiplier=6&acts=5000:crash&at=200000',
-    'members.expires',
+    /declared dead/,
   ],
-])('a fault under long timers is followed as far as the run has played: %s', async (link, part) => {
+])('a fault under long timers is followed as far as the run has played: %s', async (link, title) => {
   const { beats, facts } = await tellLink(link)
   expect(facts!.end).toBe((await openLink(link)).time)
-  expect(beats.map((beat) => beat.part)).toContain(part)
+  expect(beats.map((beat) => beat.title).join()).toMatch(title)
 })
 
 test('a later action belongs to the incident whose fault still lasts', async () => {

@@ -161,7 +161,7 @@ export const doorLab = defineLab({
   layout: { mainSettings: ['doors'], overviewDiagram: () => 'door' },
   dials: ['rate', 'jamsAfter'],
   sampleInterval: 100,
-  caption: ({ world }) => ({ tone: 'fine', text: `**${world.inside}** are inside` }),
+  condition: ({ world }) => ({ tone: 'fine', text: `**${world.inside}** are inside` }),
   presets: [
     {
       key: 'day',
