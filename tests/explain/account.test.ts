@@ -15,7 +15,7 @@ test('a recovery that the autoscaler made is told before the user lowers the loa
   )
   const lowered = beats.findLastIndex(({ role }) => role === 'action')
   expect(facts!.stoppedAt).toBe(130_000)
-  expect(beats.slice(lowered - 2, lowered)).toMatchObject([{ role: 'response' }, { tone: 'fine' }])
+  expect(beats[lowered - 1]).toMatchObject({ role: 'response', tone: 'fine' })
   expect(why).toContain('The harm had stopped by 02:10.0')
 })
 
