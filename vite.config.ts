@@ -1,6 +1,7 @@
 import react from '@vitejs/plugin-react'
 import type { Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
+import { STORAGE_VERSION } from './src/app/state/storage/storage-version.ts'
 import { chunks } from './src/tooling/chunks.mjs'
 import { drawings } from './src/tooling/drawings.mjs'
 import { firstFiles } from './src/tooling/first-files.mjs'
@@ -92,7 +93,7 @@ export default defineConfig({
     contentSecurityPolicy(),
     licences(),
     site(process.env),
-    offline(),
+    offline(STORAGE_VERSION),
     testPreview(),
   ],
   // The end-to-end tests use this server, so they verify that the page works under the header.

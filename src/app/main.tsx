@@ -13,7 +13,6 @@ import { StepPace } from './state/run/step-pace.ts'
 import { useDrag } from './state/session/dragged.ts'
 import { isEmbedded } from './state/session/embedded.ts'
 import { useSession } from './state/session/session.ts'
-import { downloadForOfflineUse } from './state/storage/offline.ts'
 import { persistPreferences } from './state/storage/preferences.ts'
 import { persistProgress } from './state/storage/progress.ts'
 import { listenForDataClear } from './state/storage/storage.ts'
@@ -44,7 +43,14 @@ function start(): void {
   listenForDataClear()
   handleDroppedFiles()
   whenIdle(() => idlePreloads.forEach(preloadModule))
-  if (import.meta.env.PROD) whenIdle(() => setTimeout(() => void downloadForOfflineUse(), SERVICE_WORKER_DELAY_MS))
+  if (import.meta.env.PROD) whenIdle(() => setTimeout(storeForOfflineUse, SERVICE_WORKER_DELAY_MS))
+}
+
+function storeForOfflineUse(): void {
+  loadModule(() => import('./state/storage/offline.ts')).then(
+    ({ downloadForOfflineUse }) => downloadForOfflineUse(),
+    () => addEventListener('online', storeForOfflineUse, { once: true }),
+  )
 }
 
 /** Times each playback step until it is painted, and returns the interval that the device can sustain. */

@@ -12,9 +12,10 @@ const STATIC_FILES = ['./', 'early.js', 'icon.svg', 'manifest.webmanifest']
 /**
  * Builds the service worker, which precaches every file that the page can load so that it works offline.
  *
+ * @param {number} storageVersion the layout of the page's stored data
  * @returns {import('vite').Plugin}
  */
-export function offline() {
+export function offline(storageVersion) {
   return {
     name: 'setpoint:offline',
     apply: 'build',
@@ -34,7 +35,7 @@ export function offline() {
         const tags = String(page.source).match(/<(script|link)\b[^>]*>/g) ?? []
         const shell = files.filter((name) => STATIC_FILES.includes(name) || tags.some((tag) => tag.includes(name)))
         const hash = createHash('sha256').update(JSON.stringify(files)).update(page.source)
-        const build = { version: hash.digest('hex').slice(0, 16), files, shell }
+        const build = { version: hash.digest('hex').slice(0, 16), storageVersion, files, shell }
         worker.code = `const BUILD=${JSON.stringify(build)};${worker.code}`
       },
     },

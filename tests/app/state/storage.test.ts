@@ -39,6 +39,19 @@ beforeEach(() => {
 })
 afterEach(() => vi.restoreAllMocks())
 
+test('a build leaves the data of a newer layout as it is, and says so once', async () => {
+  const older = await tab()
+  const newer = JSON.stringify({ labs: 'moved', work: { gossip: 'solved' } })
+  localStorage.setItem('setpoint.version /', '2')
+  localStorage.setItem(progressKey, newer)
+  for (const page of [older, await tab()]) {
+    page.updateProgress('gossip', { opened: true })
+    page.setPreferences({ theme: 'dark' })
+    expect(page.notices().filter((title) => title.includes('newer version'))).toHaveLength(1)
+  }
+  expect([localStorage.length, localStorage.getItem(progressKey)]).toEqual([2, newer])
+})
+
 test('persists challenges solved in two tabs', async () => {
   const one = await tab()
   const other = await tab()

@@ -1,6 +1,7 @@
 /** Injected by the build: its version, and its files relative to this script. `shell` lists those that start the page. */
 declare const BUILD: {
   readonly version: string
+  readonly storageVersion: number
   readonly files: readonly string[]
   readonly shell: readonly string[]
 }
@@ -11,19 +12,30 @@ interface LifecycleEvent extends Event {
 
 interface RequestEvent extends Event {
   readonly request: Request
+  readonly clientId: string
+  /** The page that a navigation creates. */
+  readonly resultingClientId: string
   readonly preloadResponse: Promise<Response | undefined>
   respondWith(response: Promise<Response>): void
 }
 
-/** A page's request to continue the download. `data` is the address of one of its scripts. */
+interface Progress {
+  readonly stored: number
+  readonly total: number
+}
+
+/** A request to continue the download, with the address of one of the page's scripts, or another worker's response to one. */
 interface DownloadEvent extends LifecycleEvent {
-  readonly data: unknown
-  readonly source: { postMessage(progress: { stored: number; total: number }): void } | null
+  readonly data: string | Progress
+  readonly source: { postMessage(progress: Progress): void } | null
 }
 
 /** The subset of the service worker API in use. Its library types conflict with the DOM types. */
 interface Scope {
-  readonly registration: { readonly navigationPreload?: { enable(): Promise<void> } }
+  readonly registration: {
+    readonly active?: { postMessage(address: string): void } | null
+    readonly navigationPreload?: { enable(): Promise<void> }
+  }
   readonly clients: { claim(): Promise<void>; matchAll(): Promise<readonly unknown[]> }
   skipWaiting(): Promise<void>
   addEventListener(type: 'message', listener: (event: DownloadEvent) => void): void
@@ -38,6 +50,8 @@ const CACHE_PREFIX = `setpoint ${BASE_URL.pathname} `
 const CACHE = CACHE_PREFIX + BUILD.version
 /** Files with content hashes in their names. All others must bypass the HTTP cache, which may hold an older build. */
 const HASHED_FILE = /^assets\//
+/** A cache has this entry once it holds every file of its build. Its text is that build's storage version. */
+const COMPLETE = 'build-complete'
 
 /** Files are precached in batches with pauses, so that playback stays smooth. */
 const BATCH_SIZE = 3
@@ -47,8 +61,15 @@ const SLICE_MS = 5000
 /** Milliseconds to wait for the network before falling back to the cache. */
 const NETWORK_TIMEOUT_MS = 3000
 
+/** The cache of each page that was served from an earlier build. A page asks for its unhashed files as it starts. */
+const earlierPages = new Map<string, string>()
+let onEarlierProgress: ((progress: Progress) => void) | undefined
+
 scope.addEventListener('install', (event) => event.waitUntil(install()))
-scope.addEventListener('message', (event) => event.waitUntil(continueDownload(event)))
+scope.addEventListener('message', (event) => {
+  if (typeof event.data === 'string') event.waitUntil(continueDownload(event))
+  else onEarlierProgress?.(event.data)
+})
 scope.addEventListener('activate', (event) => event.waitUntil(activate()))
 scope.addEventListener('fetch', (event) => {
   const response = event.request.method === 'GET' ? route(event) : undefined
@@ -67,11 +88,43 @@ async function store(cache: Cache, name: string): Promise<void> {
   else await cache.add(new Request(toUrl(name), { cache: isHashed ? 'default' : 'reload' }))
 }
 
-/** Stores only what starts the page, and takes over at once, so that an older release is never served again. */
+/** Stores only what starts the page, and takes over at once, so that this worker decides which build is served offline. */
 async function install(): Promise<void> {
   const cache = await caches.open(CACHE)
   await Promise.all(BUILD.shell.map((name) => store(cache, name)))
+  await markEarlierRelease()
   await scope.skipWaiting()
+}
+
+const listBuilds = async (): Promise<readonly string[]> =>
+  (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX))
+
+const markComplete = async (build: string, storageVersion: number): Promise<void> =>
+  (await caches.open(build)).put(toUrl(COMPLETE), new Response(`${storageVersion}`))
+
+/** Releases 0.7.0 to 0.11.0 do not mark a complete cache, but their worker reports how many files its build has. */
+async function markEarlierRelease(): Promise<void> {
+  const { active } = scope.registration
+  if (!active || (await findCompleteBuild())) return
+  const earlier = (await listBuilds()).filter((name) => name !== CACHE)
+  const sizes = await Promise.all(earlier.map(async (name) => (await (await caches.open(name)).keys()).length))
+  const reported = new Promise<Progress>((resolve) => {
+    onEarlierProgress = resolve
+    active.postMessage('')
+  })
+  const progress = await Promise.race([reported, delay(NETWORK_TIMEOUT_MS)])
+  const build = progress && progress.stored === progress.total && earlier[sizes.lastIndexOf(progress.total)]
+  if (build && !(await fromCache(COMPLETE, build))) await markComplete(build, 1)
+}
+
+/** Finds the cache of this build, or else of the newest one, that is complete and shares this build's storage version. */
+async function findCompleteBuild(): Promise<string | undefined> {
+  const builds = await listBuilds().catch(() => [])
+  for (const build of [CACHE, ...builds.toReversed()]) {
+    const mark = await fromCache(COMPLETE, build)
+    if (Number(await mark?.text()) === BUILD.storageVersion) return build
+  }
+  return undefined
 }
 
 async function activate(): Promise<void> {
@@ -96,6 +149,7 @@ async function continueDownload({ data, source }: DownloadEvent): Promise<void> 
     if (added === 0) break
     await delay(BATCH_PAUSE_MS)
   }
+  if (left === 0) await markComplete(CACHE, BUILD.storageVersion)
   const isOwnPage = BUILD.files.some((name) => toUrl(name).href === data)
   if (left === 0 && isOwnPage) await deleteOlderBuilds()
   source?.postMessage({ stored: total - left, total })
@@ -104,29 +158,32 @@ async function continueDownload({ data, source }: DownloadEvent): Promise<void> 
 /** Another open page may belong to an older build, and still need its files. */
 async function deleteOlderBuilds(): Promise<void> {
   if ((await scope.clients.matchAll()).length > 1) return
-  const names = (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX))
+  const names = await listBuilds()
   // Caches are listed in the order of their creation. A later one belongs to a build that is being installed.
   await Promise.all(names.slice(0, Math.max(0, names.indexOf(CACHE))).map((name) => caches.delete(name)))
 }
 
 /** Returns undefined for requests outside this build, which the browser then handles. */
-function route({ request, preloadResponse }: RequestEvent): Promise<Response> | undefined {
-  const { origin, pathname } = new URL(request.url)
+function route(event: RequestEvent): Promise<Response> | undefined {
+  const { origin, pathname } = new URL(event.request.url)
   if (origin !== BASE_URL.origin || !pathname.startsWith(BASE_URL.pathname)) return undefined
   const name = pathname.slice(BASE_URL.pathname.length)
-  if (name === '' || name === 'index.html') return servePage(request, preloadResponse)
-  return HASHED_FILE.test(name) || BUILD.files.includes(name) ? serveAsset(request, name) : undefined
+  if (name === '' || name === 'index.html') return servePage(event)
+  return HASHED_FILE.test(name) || BUILD.files.includes(name) ? serveAsset(event, name) : undefined
 }
 
-/** Network first, so that a new release is picked up. */
-const servePage = async (request: Request, preloaded: RequestEvent['preloadResponse']): Promise<Response> =>
-  (await fromNetwork(preloaded.then((response) => response ?? fetch(request)))) ??
-  (await fromCache('./')) ??
-  fetch(request)
+/** Network first, so that a new release is picked up. After an interrupted update, the earlier build still has every lab. */
+async function servePage({ request, preloadResponse, resultingClientId }: RequestEvent): Promise<Response> {
+  const fresh = await fromNetwork(preloadResponse.then((response) => response ?? fetch(request)))
+  if (fresh) return fresh
+  const build = (await findCompleteBuild()) ?? CACHE
+  if (build !== CACHE && resultingClientId) earlierPages.set(resultingClientId, build)
+  return (await fromCache('./', build)) ?? fetch(request)
+}
 
 /** Cache first, because a build's files are immutable. */
-const serveAsset = async (request: Request, name: string): Promise<Response> =>
-  (await fromCache(name)) ?? fetch(request)
+const serveAsset = async ({ request, clientId }: RequestEvent, name: string): Promise<Response> =>
+  (await fromCache(name, earlierPages.get(clientId))) ?? fetch(request)
 
 /** Returns the network response, or undefined on an error or timeout. */
 async function fromNetwork(response: Promise<Response>): Promise<Response | undefined> {
@@ -136,9 +193,9 @@ async function fromNetwork(response: Promise<Response>): Promise<Response | unde
 }
 
 /** A file with a content hash may come from any build. Returns undefined on a miss or if cache storage is unavailable. */
-async function fromCache(name: string): Promise<Response | undefined> {
+async function fromCache(name: string, build = CACHE): Promise<Response | undefined> {
   try {
-    const source = HASHED_FILE.test(name) ? caches : await caches.open(CACHE)
+    const source = HASHED_FILE.test(name) ? caches : await caches.open(build)
     return await source.match(toUrl(name), { ignoreVary: true })
   } catch {
     return undefined

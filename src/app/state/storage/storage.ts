@@ -5,6 +5,7 @@ import { salvage, summarizeProblems } from '../../../base/salvage.ts'
 import { downloadText } from '../../ui/clipboard.ts'
 import { isEmbedded } from '../session/embedded.ts'
 import { showNotice } from '../session/session.ts'
+import { STORAGE_VERSION } from './storage-version.ts'
 
 /** Scopes a storage key to the site's path, because several deployments can share one origin. */
 export const toScopedKey = (key: string): string => `${key} ${new URL('.', document.baseURI).pathname}`
@@ -58,10 +59,26 @@ export function readStoredText(name: string, storage = local): string | undefine
   }
 }
 
-/** Stores a string. Returns false if storage is full or unavailable. */
+let hasReportedNewerData = false
+
+/** Whether this build may change local storage. An older tab, or an older build that is served offline, may not. */
+export function claimStorage(): boolean {
+  const key = toScopedKey('setpoint.version')
+  const stored = Number(readStoredText(key)) || 1
+  if (stored < STORAGE_VERSION) localStorage.setItem(key, `${STORAGE_VERSION}`)
+  if (stored <= STORAGE_VERSION) return true
+  if (!hasReportedNewerData) {
+    hasReportedNewerData = true
+    showNotice('Changes are not saved, because a newer version has used this browser.', ['Reload while online.'])
+  }
+  return false
+}
+
+/** Stores a string. Returns false if storage is full, unavailable, or belongs to a newer build. */
 export function storeText(name: string, text: string, storage = local): boolean {
   if (isEmbedded || cleared) return false
   try {
+    if (storage === local && !claimStorage()) return false
     storage().setItem(name, text)
     return true
   } catch {

@@ -34,16 +34,31 @@ interface Copy {
   readonly version: string
   readonly files?: readonly string[]
   readonly pages?: number
+  readonly storageVersion?: number
+  /** What the worker of a release up to 0.11.0, which this one replaces, says of its download. */
+  readonly released?: { stored: number; total: number } | 'silent'
   /** Leaves the download to the test. */
   readonly isPartial?: boolean
 }
 
 /** Installs a deployment and returns a function that requests a URL under a given server behaviour. */
-async function installed({ origin, folder, version, files = ['assets/page.js'], pages = 1, isPartial }: Copy) {
+async function installed(copy: Copy) {
+  const {
+    origin,
+    folder,
+    version,
+    files = ['assets/page.js'],
+    pages = 1,
+    storageVersion = 1,
+    released,
+    isPartial,
+  } = copy
   const heard = new Map<string, (event: unknown) => void>()
   let host: Host = () => new Response(version)
   const scope = {
-    registration: {},
+    registration: {
+      active: released && { postMessage: () => released === 'silent' || heard.get('message')?.({ data: released }) },
+    },
     clients: { claim: () => Promise.resolve(), matchAll: async () => Array.from({ length: pages }) },
     skipWaiting: () => Promise.resolve(),
     addEventListener: (kind: string, listener: (event: unknown) => void) => heard.set(kind, listener),
@@ -52,7 +67,12 @@ async function installed({ origin, folder, version, files = ['assets/page.js'], 
     self: scope,
     caches: origin.caches,
     location: { href: `https://host.test${folder}service-worker.js` },
-    BUILD: { version, files: ['./', ...files], shell: ['./'] },
+    BUILD: {
+      version,
+      storageVersion,
+      files: ['./', ...files],
+      shell: ['./', ...files.filter((name) => name === 'early.js')],
+    },
     fetch: (asked: string | { readonly url: string }) =>
       Promise.resolve().then(() => host(typeof asked === 'string' ? asked : asked.url)),
     // Timers fire as soon as the event loop is idle.
@@ -70,12 +90,14 @@ async function installed({ origin, folder, version, files = ['assets/page.js'], 
       heard.get('message')?.({ data: `https://host.test${folder}${files[0]}`, source: { postMessage }, waitUntil() {} })
     })
   if (!isPartial) await download(host)
-  const ask = async (path: string, now: Host): Promise<string | undefined> => {
+  const ask = async (path: string, now: Host, page = 'page'): Promise<string | undefined> => {
     host = now
     let answer: Promise<Response> | undefined
     const request = { url: `https://host.test${path}`, method: 'GET' }
     heard.get('fetch')?.({
       request,
+      clientId: page,
+      resultingClientId: page,
       preloadResponse: Promise.resolve(undefined),
       respondWith: (given: Promise<Response>) => {
         answer = given
@@ -147,16 +169,53 @@ test('an interrupted download continues with the files that are missing', async 
   expect(asked).toEqual(files.map((name) => `https://host.test/${name}`))
 })
 
-test('after an update, the new page is served offline, and a page of the old build still gets its files', async () => {
+test('after an update, the new page is served offline once it is complete, and a page of the old build still gets its files', async () => {
   const origin = browser()
   await installed({ origin, folder: '/', version: 'old', files: ['assets/old.js', 'assets/same.js'] })
   const files = ['assets/new.js', 'assets/same.js']
   const ask = await installed({ origin, folder: '/', version: 'new', files, pages: 2, isPartial: true })
-  expect(await ask('/', down)).toBe('new')
+  expect(await ask('/', down)).toBe('old')
   await ask.download(newer)
+  expect(await ask('/', down, 'next page')).toBe('new')
   expect(await Promise.all(['old', 'same', 'new'].map((name) => ask(`/assets/${name}.js`, down)))).toEqual([
     'old',
     'old',
     'newer',
   ])
 })
+
+test('after two interrupted updates, the complete build is served offline with its own unhashed files', async () => {
+  const build = (version: string) => ({ origin, folder: '/', version, files: [`assets/${version}.js`, 'early.js'] })
+  const origin = browser()
+  await installed(build('first'))
+  await installed({ ...build('second'), pages: 2 })
+  await installed({ ...build('third'), isPartial: true })
+  const ask = await installed({ ...build('fourth'), isPartial: true })
+  for (const path of ['/', '/early.js', '/assets/second.js']) expect(await ask(path, down)).toBe('second')
+  expect(await ask('/', newer, 'online page')).toBe('newer')
+  expect(await ask('/early.js', down, 'online page')).toBe('fourth')
+})
+
+test('a complete build with an older layout of stored data is not served', async () => {
+  const origin = browser()
+  await installed({ origin, folder: '/', version: 'old' })
+  const update = { origin, folder: '/', version: 'new', files: ['assets/new.js'], isPartial: true }
+  expect(await (await installed({ ...update, storageVersion: 2 }))('/', down)).toBe('new')
+})
+
+test.each([
+  ['is complete', { stored: 2, total: 2 }, 1, 'released'],
+  ['is incomplete', { stored: 2, total: 3 }, 1, 'new'],
+  ['does not respond', 'silent', 1, 'new'],
+  ['has an older layout of stored data', { stored: 2, total: 2 }, 2, 'new'],
+] as const)(
+  'an interrupted update of a release that has no mark and %s',
+  async (_, released, storageVersion, served) => {
+    const origin = browser()
+    const cache = await origin.caches.open('setpoint / released')
+    for (const path of ['/', '/assets/released.js'])
+      await cache.put(new URL(path, 'https://host.test'), new Response('released'))
+    const ask = await installed({ origin, folder: '/', version: 'new', released, storageVersion, isPartial: true })
+    expect(await ask('/', down)).toBe(served)
+  },
+)

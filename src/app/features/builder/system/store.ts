@@ -4,7 +4,7 @@ import { tryParseJson } from '../../../../base/json.ts'
 import { salvage } from '../../../../base/salvage.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
-import { readStoredText, storeText, toScopedKey } from '../../../state/storage/storage.ts'
+import { claimStorage, readStoredText, storeText, toScopedKey } from '../../../state/storage/storage.ts'
 import { DEFAULT_NAME, splitLegacySystems } from './saved/legacy.ts'
 
 /** What the YAML tab shows. Field names are part of the storage format. */
@@ -148,7 +148,7 @@ export function renameSystem(id: string, name: string): string | undefined {
 export function deleteSystem(id: string): SavedSystem | undefined {
   const system = findSystem(id)
   pending.delete(id)
-  if (readStoredText(PREFIX + id) !== undefined) localStorage.removeItem(PREFIX + id)
+  if (readStoredText(PREFIX + id) !== undefined && claimStorage()) localStorage.removeItem(PREFIX + id)
   loadSystems()
   return system
 }
