@@ -103,6 +103,12 @@ test.each<[string, string, () => unknown, string]>([
     list(SHRINK, '{ at: 15s, set: { web.replicas: 8 } }'),
   ],
   ['a removal', `faults: [${SLOW}, ${SHRINK}]`, () => removeAction('web.slow 1'), `faults: [${SHRINK}]`],
+  [
+    'the removal of a setting’s change and its ending, before another fault',
+    list(SHRINK, '{ at: 15s, set: { web.replicas: 4 } }', SLOW, ERRORS),
+    () => removeAction('web.replicas 1'),
+    list(SLOW, ERRORS),
+  ],
   ['the removal of the last fault', `${BLOCK}# end\n`, () => removeAction('web.slow 1'), '# end\n'],
 ])('%s changes only its entry, until Undo', async (_, before, edit, after) => {
   await open(before)
