@@ -38,6 +38,13 @@ const rules: readonly Rule[] = [
     planted: { path: 'src/app/start.ts', text: 'export const worker = new Worker("x")' },
   },
   {
+    name: 'only app/state/run and app/state/session write the session',
+    files: sourceCode,
+    but: /^src\/app\/state\/(run|session)\//,
+    offences: ({ text }) => text.match(/\buseSession\s*\.setState\b|\bsetState\b[^=\n]*\} = useSession\b/g) ?? [],
+    planted: { path: 'src/app/shell/App.tsx', text: 'useSession.setState({ playing: false })' },
+  },
+  {
     name: 'React.lazy is used only through ui/lazy.tsx, which adds an error boundary',
     files: /^src\/.*\.tsx$/,
     but: /^src\/app\/ui\/lazy\.tsx$/,

@@ -4,7 +4,7 @@ import type { Chart } from '../../contract/chart.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { memoByValue, useSameValue } from '../../view/memo-by-value.ts'
 import type { Samples } from '../../worker/protocol.ts'
-import { useBandDrag } from '../state/run/band-drag.ts'
+import { selectOwner, useSession } from '../state/session/session.ts'
 import { hasSameSpan, type TimeRange } from '../state/session/time-range.ts'
 import type { RowLayout } from './column-layout.ts'
 import { LegendEntry } from './Legend.tsx'
@@ -205,7 +205,7 @@ function useRowData(props: ChartRowProps, element: RefObject<HTMLDivElement | nu
   return useMemo(() => {
     const before = last.current && isNear(last.current.view, view) ? last.current.range : undefined
     // An axis shrinks only as time passes, so it holds still under a dragged band.
-    const now = useBandDrag.getState().isDragging ? 0 : performance.now()
+    const now = selectOwner(useSession.getState()) === 'band' ? 0 : performance.now()
     const data = prepareRowData({ samples, beside, view, chart, levels, hidden, overlaid, overshoots }, before, now)
     last.current = data
     return { ...data, samples, besideSamples: beside }

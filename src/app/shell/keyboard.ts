@@ -17,7 +17,7 @@ import {
 } from '../state/run/playback.ts'
 import { redo, restartRun, triggerAction, undo } from '../state/run/run.ts'
 import { isEmbedded } from '../state/session/embedded.ts'
-import { showNotice, useSession } from '../state/session/session.ts'
+import { selectWalkthrough, showNotice, useSession } from '../state/session/session.ts'
 import { usePreferences } from '../state/storage/preferences.ts'
 import { loadModule } from '../ui/module-loading.ts'
 
@@ -148,7 +148,7 @@ function handleSingleKey(event: KeyboardEvent): void {
     return
   }
   // A walkthrough has its own keys, and the others would move or change its run.
-  if (useSession.getState().walkthrough) return
+  if (selectWalkthrough(useSession.getState())) return
   const keys = activeBindings()
   const inLab = keys !== getPageShortcuts()
   const letter = normalizeKey(event)

@@ -230,9 +230,9 @@ test('a replay moves both runs beyond their end, unseen by listeners, and leaves
   const before = first()
   const workers = open
   const seen: unknown[] = []
-  const unsubscribe = subscribeToRun((session) => seen.push(session))
+  const unsubscribe = subscribeToRun((...change) => seen.push(change))
   const shown: unknown[] = []
-  const replay = replayRun(2, new AbortController().signal, async (showAt) => {
+  const replay = replayRun({ speed: 2 }, new AbortController().signal, async (showAt) => {
     for (const time of [1000, 9000]) {
       await showAt(time)
       shown.push([first().frame?.position.time, second().frame?.position.time, first().playing, first().speed])
@@ -245,7 +245,7 @@ test('a replay moves both runs beyond their end, unseen by listeners, and leaves
     [9000, 9000, true, 2],
   ])
   expect(first()).toEqual(before)
-  expect([seen, open, second().frame?.position.time]).toEqual([[], workers, 3000])
+  expect([seen, open, second().frame?.position.time]).toEqual([[[before, before]], workers, 3000])
   seek(2000)
   await advanceFrames(3)
   expect(first().frame?.end).toEqual(before.frame?.end)
@@ -254,12 +254,12 @@ test('a replay moves both runs beyond their end, unseen by listeners, and leaves
 test('a replay that is cancelled, or whose worker fails, brings the run back', async () => {
   const before = first()
   const controller = new AbortController()
-  const cancelled = replayRun(1, controller.signal, (showAt) => showAt(8000))
+  const cancelled = replayRun({ speed: 1 }, controller.signal, (showAt) => showAt(8000))
   controller.abort(new Error('cancelled'))
   expect(first()).toEqual(before)
   await expect(cancelled).rejects.toThrow('cancelled')
   failing = true
-  const failed = replayRun(1, new AbortController().signal, (showAt) => showAt(8000))
+  const failed = replayRun({ speed: 1 }, new AbortController().signal, (showAt) => showAt(8000))
   failing = false
   await expect(failed).rejects.toThrow('the worker stopped')
   await advanceFrames(3)

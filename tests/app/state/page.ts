@@ -1,6 +1,7 @@
 import '../../load-on-demand.ts'
 import { afterAll, vi } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
+import { loadNarrator } from '../../../src/worker/beats-loader.ts'
 import type { ChartWindow, Command, Frame } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
 
@@ -27,15 +28,21 @@ export async function page(
   const { useLesson } = await import('../../../src/app/state/session/lesson.ts')
   const labs: AnyLab[] = []
   let id = 0
+  const workers: { hasFailed: boolean }[] = []
   const connect = () => {
+    const worker = { hasFailed: false }
+    workers.push(worker)
     const session = new Session(labs, () => performance.now())
     return {
       send: async (command: Command, detail?: ChartWindow): Promise<Frame> => {
         id += 1
         const lab = command.kind === 'open' ? await fetchLab(command.scenario.lab) : undefined
         if (lab && !labs.includes(lab)) labs.push(lab)
+        if (command.kind === 'beats') for (const each of labs) await loadNarrator(each.id)
+        if (worker.hasFailed) throw new Error('the worker stopped')
         return session.handle({ ...command, id, ...(detail && { detail }) })
       },
+      isBusy: () => false,
       run: () => Promise.reject(new Error('no jobs here')),
       close: () => undefined,
     }
@@ -61,6 +68,10 @@ export async function page(
     ...connection,
     ...time,
     state,
+    /** Makes every worker that is running now fail at its next command. */
+    failWorkers(): void {
+      for (const worker of workers) worker.hasFailed = true
+    },
     left: () => useProgress.getState().left,
     kind: () => address.usePage.getState().page.kind,
     /** The state that must survive navigation: lab, actions and position. */

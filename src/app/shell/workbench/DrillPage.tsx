@@ -10,9 +10,9 @@ import {
 import { PageBar } from '../../features/site/navigation/PageBar.tsx'
 import { useBackgroundJob } from '../../state/jobs/use-job.ts'
 import { getHashQuery } from '../../state/routing/navigation.ts'
+import { suspendPlayback } from '../../state/run/playback.ts'
 import { preloadLab } from '../../state/run/simulation-connection.ts'
 import { fetchLab } from '../../state/session/loaded-labs.ts'
-import { useSession } from '../../state/session/session.ts'
 import { SYSTEM } from '../../state/session/system.ts'
 import { LoadError } from '../../ui/LoadError.tsx'
 import { LoadingPage } from '../pages/LoadingPage.tsx'
@@ -24,7 +24,7 @@ export default function DrillPage() {
   const [builder, setBuilder] = useState<{ readonly lab?: AnyLab | undefined; readonly failure?: unknown }>({})
   const exercise = 'opened' in target && !target.opened.isShared ? target.opened.exercise : undefined
   useEffect(() => {
-    useSession.setState({ playing: false })
+    suspendPlayback()
     preloadLab(SYSTEM)
     fetchLab(SYSTEM).then(
       (lab) => setBuilder({ lab }),

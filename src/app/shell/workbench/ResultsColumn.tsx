@@ -10,7 +10,7 @@ import { TimelineButtons } from '../../features/play/stage/TimelineButtons.tsx'
 import { useResultsTabs } from '../../features/play/stage/use-results-tabs.ts'
 import { showResultsTab, usePanels } from '../../state/page/panels.ts'
 import { useIsComparing } from '../../state/run/compare.ts'
-import { getTuning, useSession } from '../../state/session/session.ts'
+import { getTuning, selectWalkthrough, useSession } from '../../state/session/session.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { useLayout } from '../../ui/layout.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
@@ -35,7 +35,7 @@ interface ResultsColumnProps {
 export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
   const { tab, tabs } = useResultsTabs()
   const tuned = useSession((session) =>
-    tab === 'charts' && !session.walkthrough ? getTuning(session)?.setting : undefined,
+    tab === 'charts' && !selectWalkthrough(session) ? getTuning(session)?.setting : undefined,
   )
   const hasCourseItem = usePanels(({ course }) => course !== undefined)
   const isExpanded = usePanels((state) => state.isExpanded)

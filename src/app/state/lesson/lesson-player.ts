@@ -1,3 +1,4 @@
+import type { Millis } from '../../../base/units.ts'
 import { specLabOf } from '../../../contract/derive.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LearnerMove, Lesson } from '../../../contract/lesson-step.ts'
@@ -12,7 +13,7 @@ import type { Frame } from '../../../worker/protocol.ts'
 import { loadModule } from '../../ui/module-loading.ts'
 import { closeSideTool, showCourseItem } from '../page/panels.ts'
 import { clearExplanation } from '../run/inspection.ts'
-import { pause, play, seekPosition } from '../run/playback.ts'
+import { pause, play, seekPosition, setPausePoint } from '../run/playback.ts'
 import { openSession, pushUndoStep } from '../run/run.ts'
 import { getPendingOpenCommand } from '../run/simulation-connection.ts'
 import { readComparison } from '../session/comparison.ts'
@@ -48,6 +49,7 @@ function updateStep(change: Partial<ActiveStep>): void {
 interface RestoredRun {
   readonly shared: SharedScenario
   readonly playing: boolean | undefined
+  readonly furthest?: Millis | undefined
 }
 
 /** Opens a lesson at a step, which defaults to the user's saved step. An index outside the lesson is clamped. */
@@ -86,6 +88,7 @@ function openRun(active: ActiveStep, position?: Position, restored?: RestoredRun
     lab,
     scenario: active.scenario,
     ...restored?.shared,
+    furthest: restored?.furthest,
     preset: step.scenario.preset ?? (isSystem(lab) ? undefined : lab.presets[0]?.key),
     position: position ?? { time: step.from ?? 0, event: LAST_EVENT },
     play: false,
@@ -231,7 +234,7 @@ function followRun(): void {
   if (phase !== active.phase || reached !== active.reached) updateStep({ phase, reached })
   const nextPause = phase === 'before' ? target : undefined
   if (nextPause === pauseAt) return
-  useSession.setState({ pauseAt: nextPause })
+  setPausePoint(nextPause)
   if (phase === 'at') pause()
   // A playback command that was already in flight when the pause point was set can overshoot it.
   else if (phase === 'after' && playing && target) seekPosition(target)

@@ -4,7 +4,7 @@ import type { FileReadResult } from '../../../scenario/sharing/file.ts'
 import type { SavedRun } from '../page/history.ts'
 import { setSpeed } from '../run/playback.ts'
 import { fetchLabCore } from '../session/loaded-labs.ts'
-import { showNotice, showTextNotice, useSession } from '../session/session.ts'
+import { setSentence, setUndoHistory, showNotice, showTextNotice } from '../session/session.ts'
 import { fetchLesson, startLesson } from './lesson-player.ts'
 
 /** An address that names a lesson, with the run that its history entry saved. */
@@ -37,11 +37,15 @@ export async function loadLessonOpener(id: string): Promise<LessonOpener | undef
   return ({ link, saved, opened }) => {
     const index = saved?.lessonStep ?? readStepIndex(link, lesson.steps.length)
     if (opened.kind !== 'lab' || (!saved && STEP_ADDRESS.test(link))) return startLesson(lab, lesson, index)
-    const frame = startLesson(lab, lesson, index, { shared: opened.shared, playing: saved?.playing })
-    useSession.setState({ sentence: parseDisplayOptions(link).say })
+    const frame = startLesson(lab, lesson, index, {
+      shared: opened.shared,
+      playing: saved?.playing,
+      furthest: saved?.furthest,
+    })
+    setSentence(parseDisplayOptions(link).say)
     if (saved) {
       setSpeed(saved.speed)
-      useSession.setState(saved.undoHistory ?? {})
+      if (saved.undoHistory) setUndoHistory(saved.undoHistory)
     }
     for (const text of opened.notices) showTextNotice(text)
     return frame

@@ -2,6 +2,7 @@ import * as v from 'valibot'
 import { tryParseJson } from '../../../base/json.ts'
 import { dictionary, salvage } from '../../../base/salvage.ts'
 import type { Millis } from '../../../base/units.ts'
+import { exampleOf } from '../../../contract/example.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { SharedScenario } from '../../../scenario/scenario.ts'
 import { type DisplayOptions, withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
@@ -9,12 +10,13 @@ import { encodeLink, encodeShortLink, type LinkTarget, readLink } from '../../..
 import { type FileReadResult, parseScenarioFile, serializeScenarioFile } from '../../../scenario/sharing/file.ts'
 import { MAX_LINK_LENGTH } from '../../../scenario/sharing/link-text.ts'
 import { type NoticeAction, onBeforeReload, recoveryActions } from '../../ui/recovery.ts'
-import { toLinkFields } from '../session/comparison.ts'
+import { NO_COMPARISON, toLinkFields } from '../session/comparison.ts'
 import { useDrag } from '../session/dragged.ts'
 import { isStepUnchanged, useLesson } from '../session/lesson.ts'
 import { getLoadedLab } from '../session/loaded-labs.ts'
 import { pendingOpen } from '../session/pending-open.ts'
-import { type Session, showNotice, useSession } from '../session/session.ts'
+import { findExampleOrigin } from '../session/scenario-edits.ts'
+import { type Session, type Snapshot, showNotice, useSession } from '../session/session.ts'
 import { useViewEdits } from '../session/view-edits.ts'
 import { usePreferences } from '../storage/preferences.ts'
 import { recordLastRun } from '../storage/progress.ts'
@@ -32,21 +34,29 @@ const tuning = v.object({
   base: v.optional(values),
   replaced: v.optional(replaced),
 })
+const furthest = v.optional(v.number())
 const comparisonSchema = v.variant('kind', [
   v.object({ kind: v.picklist(['none', 'without']) }),
   v.object({ kind: v.literal('settings'), overrides: values, editing: v.picklist(['first', 'second']) }),
-  v.object({ kind: v.literal('tuning'), tuning, ownRun: v.optional(v.string()) }),
+  v.object({ kind: v.literal('tuning'), tuning, ownRun: v.optional(v.string()), furthest }),
 ])
 
-/** The snapshot of a history entry. Releases up to 0.8.0 stored no view, preset or comparison beside the link. */
-export interface SavedRun {
+/** A snapshot as it is stored. Releases up to 0.8.0 stored no view, preset or comparison, and up to 0.11.0 no `furthest`. */
+interface StoredSnapshot {
   /** The run's link, or its scenario file if the link would be too long. */
   readonly run: string
-  readonly playing: boolean
   readonly speed: number
+  readonly furthest?: Millis | undefined
   readonly view?: string | undefined
   readonly preset?: string | undefined
   readonly comparison?: Session['comparison'] | undefined
+}
+
+/** The run of a history entry. */
+export interface SavedRun extends StoredSnapshot {
+  readonly playing: boolean
+  /** The run from which this example was opened. It is the one undo step that survives a reload. */
+  readonly origin?: StoredSnapshot | undefined
   /** Index of the lesson step that the run belonged to. */
   readonly lessonStep?: number | undefined
   /** Not stored, so a reload loses it. */
@@ -60,14 +70,19 @@ const MAX_SAVED_RUNS = 20
 
 const tab = (): Storage => sessionStorage
 const KEY = 'setpoint.runs'
+const storedSnapshot = {
+  run: v.string(),
+  speed: v.optional(v.pipe(v.number(), v.gtValue(0)), 1),
+  furthest,
+  view: v.optional(v.string()),
+  preset: v.optional(v.string()),
+  comparison: v.optional(comparisonSchema),
+}
 const runsSchema = dictionary<SavedRun>(
   v.object({
-    run: v.string(),
+    ...storedSnapshot,
     playing: v.optional(v.boolean(), false),
-    speed: v.optional(v.pipe(v.number(), v.gtValue(0)), 1),
-    view: v.optional(v.string()),
-    preset: v.optional(v.string()),
-    comparison: v.optional(comparisonSchema),
+    origin: v.optional(v.object(storedSnapshot)),
     lessonStep: v.optional(v.number()),
   }),
 )
@@ -137,7 +152,7 @@ export function persistCurrentRun(): void {
   document.addEventListener('visibilitychange', () => document.hidden && saveCurrentRun())
   const write = (): void => {
     // Until a run has opened, the frame is that of the previous one. A drag is written once, after its release.
-    const isUnsettled = pendingOpen.current || useSession.getState().isReplaying || useDrag.getState().isHeld
+    const isUnsettled = pendingOpen.current || useDrag.getState().isHeld
     timer = isUnsettled ? setTimeout(write, URL_INTERVAL) : undefined
     if (timer === undefined) updateUrl()
   }
@@ -167,19 +182,43 @@ const wasEdited = (session: Session, before: Session): boolean =>
     (field) => session[field] !== before[field],
   ) ||
   session.comparison !== before.comparison ||
-  session.walkthrough !== before.walkthrough ||
+  session.loan !== before.loan ||
   session.frame?.scenario.acts.length !== before.frame?.scenario.acts.length
 
-/** Saves the current run so that returning to its history entry restores it. */
+function toStored({ scenario, position, ...shown }: Snapshot, { breakpoints, study }: Session): StoredSnapshot {
+  const { comparison, furthest, preset, speed, view } = shown
+  const run = encodeRun({ scenario, position, breakpoints, ...study, ...toLinkFields(comparison) })
+  return { run, comparison, furthest, preset, speed, view }
+}
+
+/** Saves the user's run so that returning to its history entry restores it. */
 export function saveCurrentRun(): void {
-  const { playing, past, future, breakpoints, study, isReplaying, walkthrough } = useSession.getState()
+  if (activeEntry !== undefined) saveRunAs(activeEntry)
+}
+
+/** Saves the user's run, even while it is lent, as that of a history entry. */
+export function saveRunAs(entryId: string): void {
+  const shown = useSession.getState()
+  const session = shown.loan?.lent?.session ?? shown
+  const { lab, playing, past, future } = session
   const snapshot = takeSnapshot()
-  if (!snapshot || activeEntry === undefined || isReplaying || walkthrough) return
-  const { scenario, position, system: _system, furthest: _furthest, ...shown } = snapshot
-  const run = encodeRun({ scenario, position, breakpoints, ...study, ...toLinkFields(shown.comparison) })
-  recordLastRun({ lab: scenario.lab, link: run, at: position.time })
+  if (!lab || !snapshot) return
+  const stored = toStored(snapshot, session)
+  const before = exampleOf(lab, snapshot.preset) && findExampleOrigin(lab, past)
+  const origin = before && toStored(before, session)
+  recordLastRun({ lab: lab.id, link: stored.run, at: snapshot.position.time })
   const lessonStep = useLesson.getState().active?.index
-  saveRunForEntry(activeEntry, { ...shown, run, playing, lessonStep, undoHistory: { past, future } })
+  saveRunForEntry(entryId, { ...stored, origin, playing, lessonStep, undoHistory: { past, future } })
+}
+
+/** Returns the undo history of a saved run. After a reload, that is only the way back from an example. */
+export function readUndoHistory({ undoHistory, origin }: SavedRun, labs: readonly AnyLab[]): SavedRun['undoHistory'] {
+  const read = origin && parseSavedRun(origin, labs)
+  if (undoHistory || !origin || read?.kind !== 'lab') return undoHistory
+  const { scenario, position = { time: 0, event: 0 } } = read.shared
+  const { comparison = NO_COMPARISON, furthest = 0, preset, speed, view = '' } = origin
+  const step = { scenario, position, comparison, furthest, preset, speed, view, change: 'opening the example' }
+  return { past: [step], future: [] }
 }
 
 /**
@@ -206,11 +245,13 @@ export function toOpening(
   }
 }
 
-/** Writes the current run to the address, and saves it. */
+/** Writes the current run to the address, and saves it. While a borrower shows something else, the address stays. */
 export function updateUrl(): void {
   const session = useSession.getState()
   const shared = toSharedScenario(session)
-  if (!shared || activeEntry === undefined || session.walkthrough) return
+  if (!shared || activeEntry === undefined) return
+  saveCurrentRun()
+  if (session.loan?.lent) return
   const { active } = useLesson.getState()
   const lesson = active && active.index + 1
   const opening = toOpening(shared, session.playing)
@@ -227,7 +268,6 @@ export function updateUrl(): void {
     showNotice('This run has become too long for a link.', ['It stays in this tab, even after a reload.'], [share])
   }
   wasTooLong = link === undefined
-  saveCurrentRun()
 }
 
 const reportUnreachable = (): void => showNotice('The server cannot be reached.', ['The page was not reloaded.'])

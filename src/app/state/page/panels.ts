@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { PLAY } from '../../../contract/play.ts'
-import { subscribeToRun, useSession } from '../session/session.ts'
+import { interruptLoans, subscribeToRun, useSession } from '../session/session.ts'
 import { type Preferences, type ResultsTab, setPreferences, usePreferences } from '../storage/preferences.ts'
 
 /** A tool that opens above Play's settings. */
@@ -40,7 +40,7 @@ subscribeToRun(({ playing, opened, comparison }, before) => {
 
 export function showSideTool(tool: SideTool): void {
   // A walkthrough's beats have the tool's place.
-  useSession.setState({ walkthrough: undefined })
+  interruptLoans('takeover')
   usePanels.setState({ tool })
   showSettings()
 }

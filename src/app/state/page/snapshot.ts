@@ -3,10 +3,13 @@ import { pendingOpen } from '../session/pending-open.ts'
 import { type Snapshot, useSession } from '../session/session.ts'
 import { usePreferences } from '../storage/preferences.ts'
 
-/** Returns what Play shows, or will show once a run has opened or a seek has arrived. `openSession` restores it. */
-export function takeSnapshot(): Snapshot | undefined {
-  const { frame, preset, system, comparison, speed, walkthrough } = useSession.getState()
-  if (walkthrough) return walkthrough.left
+/**
+ * Returns what Play shows, or will show once a run has opened, a seek has arrived or a loan has ended. `openSession`
+ * restores it.
+ */
+export function takeSnapshot(session = useSession.getState()): Snapshot | undefined {
+  const { frame, preset, system, comparison, speed, loan } = session
+  if (loan?.lent) return loan.lent.run
   const run = pendingOpen.current?.command ?? frame
   if (!run) return undefined
   const target = run === frame ? frame.underway?.to : undefined

@@ -7,7 +7,7 @@ import { openSharedScenario } from '../run/run.ts'
 import { preloadLab } from '../run/simulation-connection.ts'
 import { NO_COMPARISON } from '../session/comparison.ts'
 import { fetchLabFor } from '../session/loaded-labs.ts'
-import { showTextNotice, subscribeToRun, useSession } from '../session/session.ts'
+import { setUndoHistory, showTextNotice, subscribeToRun } from '../session/session.ts'
 import { applyDisplayOptions } from './navigation.ts'
 
 /** A segment of a run that starts at its link's position. Every bookmark is a valid clip. */
@@ -40,7 +40,7 @@ export async function openClip(clip: RunClip, signal: AbortSignal): Promise<void
   if (!lab || read?.kind !== 'lab') throw new Error('the link refers to an unknown lab')
   const comparison = clip.display ? undefined : NO_COMPARISON
   const opened = openSharedScenario(lab, read.shared, { play: run.playing, comparison })
-  if (!left) useSession.setState({ past: [], future: [] })
+  if (!left) setUndoHistory()
   setSpeed(PLAYBACK_SPEEDS.find((known) => known === speed) ?? 1)
   if (clip.display) applyDisplayOptions(clip.display)
   for (const text of read.notices) showTextNotice(text)

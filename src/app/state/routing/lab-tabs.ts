@@ -1,9 +1,8 @@
 import type { AnyLab } from '../../../contract/lab.ts'
-import { findMatchingPreset } from '../../../scenario/scenario.ts'
 import { createRunLink } from '../page/bookmark.ts'
 import { listSavedRuns, parseSavedRun, type SavedRun } from '../page/history.ts'
-import { currentScenario } from '../run/simulation-connection.ts'
-import { leaveLesson, useLesson } from '../session/lesson.ts'
+import { keepStepAsOwnRun } from '../run/run.ts'
+import { useLesson } from '../session/lesson.ts'
 import { useSession } from '../session/session.ts'
 import { pushHistoryEntry, resumeRun } from './navigation.ts'
 
@@ -30,11 +29,7 @@ export function continueInPlay(): void {
 
 /** Makes the lesson step's run an ordinary one, in the same history entry. */
 export function detachFromLesson(): void {
-  const { lab } = useSession.getState()
-  const scenario = currentScenario()
-  leaveLesson()
-  // A step can differ so much from its preset that the preset's text would mislead.
-  useSession.setState({ pauseAt: undefined, preset: lab && scenario && findMatchingPreset(lab, scenario) })
+  keepStepAsOwnRun()
   const link = createRunLink(useSession.getState())
   if (link !== undefined) history.replaceState(history.state, '', `#${link}`)
 }

@@ -21,8 +21,10 @@ import {
   listSavedRuns,
   parseSavedRun,
   persistCurrentRun,
+  readUndoHistory,
   type SavedRun,
   saveCurrentRun,
+  saveRunAs,
   saveRunForEntry,
   setActiveHistoryEntry,
   updateUrl,
@@ -32,13 +34,22 @@ import { closeSideTool, showCourseItem, usePanels } from '../page/panels.ts'
 import { describeLeadIn } from '../page/view-link.ts'
 import { resetStudy } from '../run/compare.ts'
 import { explainTransition, explainTransitionAt } from '../run/inspection.ts'
-import { PLAYBACK_SPEEDS, setSpeed } from '../run/playback.ts'
+import { PLAYBACK_SPEEDS, setSpeed, suspendPlayback } from '../run/playback.ts'
 import { type OpenOptions, openSharedScenario, pushUndoStep } from '../run/run.ts'
 import { preloadLab } from '../run/simulation-connection.ts'
 import { openWalkthrough } from '../run/walkthrough/open.ts'
 import { EMBED_PREFIX, isEmbedded, isEmbedUrl } from '../session/embedded.ts'
 import { fetchLabCore, fetchLabFor, fetchLabs, useLoadedLabs } from '../session/loaded-labs.ts'
-import { showNotice, showTextNotice, useSession } from '../session/session.ts'
+import {
+  dismissAllNotices,
+  interruptLoans,
+  setLeadIn,
+  setSentence,
+  setUndoHistory,
+  showNotice,
+  showTextNotice,
+  useSession,
+} from '../session/session.ts'
 import { SYSTEM } from '../session/system.ts'
 import { setViewEdits } from '../session/view-edits.ts'
 import { selectView, setPreferences, usePreferences } from '../storage/preferences.ts'
@@ -83,7 +94,7 @@ export function startRouter(): void {
     saveCurrentRun()
     if (isEmbedUrl() !== isEmbedded) return location.reload()
     // Dismiss notices about the previous run.
-    useSession.setState({ notices: [] })
+    dismissAllNotices()
     if (useDialogs.getState().shown === 'share') closeDialog()
     void showCurrentRoute()
   })
@@ -121,7 +132,7 @@ export async function showCurrentRoute(): Promise<void> {
   const link = isEmbedded ? location.hash.slice(EMBED_PREFIX.length) : location.hash
   const name = labIdInLink(link)
   setActiveHistoryEntry(undefined)
-  useSession.setState({ walkthrough: undefined })
+  interruptLoans('leave')
   if (name !== undefined) preloadLab(name)
   const saved = name === undefined ? undefined : getSavedRun(entryId)
   const namesLesson = saved
@@ -134,7 +145,7 @@ export async function showCurrentRoute(): Promise<void> {
   try {
     if (name !== undefined) {
       const [lab, opener] = await Promise.all([
-        fetchLabFor(name, link + (saved?.run ?? '')),
+        fetchLabFor(name, link + (saved?.run ?? '') + (saved?.origin?.run ?? '')),
         wantsLesson ? loadLessonOpener(name) : undefined,
       ])
       openLesson = opener
@@ -176,16 +187,17 @@ export async function showCurrentRoute(): Promise<void> {
       isPlay ? PLAY : undefined,
     ).then(async () => {
       if (navigationId === navigationCount && options.why !== undefined && !isEmbedded) openSharedWhy(options.why)
-      if (navigationId === navigationCount && options.walkthrough)
+      if (navigationId === navigationCount && options.walkthrough) {
+        // The walkthrough's link stays in the address, but the user can leave before it has loaded.
+        if (!isEmbedded) saveRunAs(entryId)
         await openWalkthrough({ incident: options.walkthrough, isShared: true })
+      }
       activate()
     })
     applyDisplayOptions(options)
-    useSession.setState(saved?.undoHistory ?? { past: [], future: [] })
-    if (!saved && options.playing)
-      useSession.setState(({ lab: shown }) => ({
-        leadIn: shown && describeLeadIn(shown, opened.shared, options.speed ?? 1),
-      }))
+    setUndoHistory(saved && readUndoHistory(saved, labs))
+    const { lab: shown } = useSession.getState()
+    if (shown && !saved && options.playing) setLeadIn(describeLeadIn(shown, opened.shared, options.speed ?? 1))
   } else if (isEmbedded) usePage.setState({ page: { kind: 'unknown', name: link, near: [] } })
   else if (opened.kind === 'home') void showHome()
   else if (opened.kind === 'symptom') showSymptom(opened.name)
@@ -219,7 +231,7 @@ export function applyDisplayOptions({
 }: DisplayOptions): void {
   const { lab } = useSession.getState()
   const known = PLAYBACK_SPEEDS.find((item) => item === speed)
-  useSession.setState({ sentence: say })
+  setSentence(say)
   usePanels.setState({ isExpanded: expanded })
   showCourseItem(course)
   if (lab && viewKey !== undefined) {
@@ -246,7 +258,7 @@ export const getHashQuery = (): string => location.hash.split('?')[1] ?? ''
 
 function showSymptom(name: string): void {
   // Pause the previous run to free a CPU core for the symptom's simulations.
-  useSession.setState({ playing: false })
+  suspendPlayback()
   usePage.setState({ page: { kind: 'symptom', name: symptomKeys.find((key) => key === name) } })
   scrollTo(0, 0)
 }

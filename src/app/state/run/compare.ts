@@ -9,7 +9,7 @@ import type { RunPair } from '../../../worker/protocol.ts'
 import { createRetryActions } from '../page/history.ts'
 import { type Comparison, type EditedRun, NO_COMPARISON } from '../session/comparison.ts'
 import { isEmbedded } from '../session/embedded.ts'
-import { type Session, showNotice, useSession } from '../session/session.ts'
+import { type Session, selectWalkthrough, showNotice, useSession } from '../session/session.ts'
 import { openScenario, pushUndoStep, setParam } from './run.ts'
 import { SecondaryRun } from './secondary-run.ts'
 import { returnToOwnRun } from './tuning.ts'
@@ -18,11 +18,10 @@ import { returnToOwnRun } from './tuning.ts'
 export const useRunB = create<Session>()(() => ({ ...useSession.getInitialState() }))
 
 /** Selects Compare's settings. An embed shows one run, and has a comparison only for its link to the full lab. */
-export const selectCompared = ({
-  comparison,
-  walkthrough,
-}: Session): Extract<Comparison, { kind: 'settings' }> | undefined =>
-  comparison.kind === 'settings' && !isEmbedded && !walkthrough ? comparison : undefined
+export function selectCompared(session: Session): Extract<Comparison, { kind: 'settings' }> | undefined {
+  const { comparison } = session
+  return comparison.kind === 'settings' && !isEmbedded && !selectWalkthrough(session) ? comparison : undefined
+}
 
 const NO_OVERRIDES: ParamValues = {}
 
@@ -57,9 +56,10 @@ export type Pairing = 'without' | 'before'
 const pairings: Partial<Record<Comparison['kind'], Pairing>> = { without: 'without', tuning: 'before' }
 
 export const usePairing = (): Pairing | undefined =>
-  useSession(({ comparison, walkthrough }) => {
+  useSession((session) => {
+    const walkthrough = selectWalkthrough(session)
     if (walkthrough) return walkthrough.showsWithout ? 'without' : undefined
-    return isEmbedded ? undefined : pairings[comparison.kind]
+    return isEmbedded ? undefined : pairings[session.comparison.kind]
   })
 
 /** Replaces the comparison as the undo step `change`. A tuning gives way to the user's own run. */

@@ -1,11 +1,12 @@
 import { findViewTab, hasOwnTab } from '../../../contract/display/layout.ts'
-import { exampleOf, findExamplePreset, isFreePlay } from '../../../contract/example.ts'
+import { findExamplePreset, isFreePlay } from '../../../contract/example.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { PLAY } from '../../../contract/play.ts'
 import { isSameScenario } from '../../../course/model/step-move.ts'
 import { presetScenario } from '../../../scenario/scenario.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
 import { NO_COMPARISON } from '../session/comparison.ts'
+import { findExampleOrigin } from '../session/scenario-edits.ts'
 import { useSession } from '../session/session.ts'
 import { selectView } from '../storage/preferences.ts'
 import { type OpenOptions, varyRun } from './run.ts'
@@ -40,8 +41,7 @@ export function openExample(lab: AnyLab, preset: string, play = true): void {
 
 /** Returns to the run from which the example was opened, or else to Play, as one undo step. */
 export function leaveExample(lab: AnyLab, view = ''): void {
-  const { past } = useSession.getState()
-  const origin = past.findLast(({ preset, scenario }) => scenario.lab === lab.id && !exampleOf(lab, preset))
+  const origin = findExampleOrigin(lab, useSession.getState().past)
   varyRun('leaving the example', () => ({ ...(origin ?? openingOf(lab, PLAY)), view }))
 }
 

@@ -2,7 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 import type { Speed } from '../../../contract/preset.ts'
 import type { Frame, Moment } from '../../../worker/protocol.ts'
 import { useLesson } from '../session/lesson.ts'
-import { useSession } from '../session/session.ts'
+import { dismissNotice, interruptLoans, useSession } from '../session/session.ts'
 import type { TimeRange } from '../session/time-range.ts'
 import { useVisibleDiagram } from '../session/visible-diagram.ts'
 import { getPendingSeek, refreshFrameDetail, sendCommand, wakeScheduler } from './simulation-connection.ts'
@@ -19,9 +19,15 @@ export function play(): void {
   wakeScheduler()
 }
 
+/** Stops playback, but lets a seek or a replay finish. */
+export const suspendPlayback = (): void => useSession.setState({ playing: false })
+
+/** Sets or withdraws the position at which playback stops by itself. */
+export const setPausePoint = (pauseAt: Frame['position'] | undefined): void => useSession.setState({ pauseAt })
+
 /** Pauses playback. A seek in progress stops at the position that it has reached. */
 export function pause(): void {
-  useSession.setState({ playing: false })
+  suspendPlayback()
   if (useSession.getState().frame?.underway) void sendCommand({ kind: 'cancel' })
   else refreshFrameDetail()
 }
@@ -34,9 +40,10 @@ export function pauseAndWait(): Promise<Frame> {
 
 export const togglePlayback = (): void => (useSession.getState().playing ? pause() : play())
 
-/** The user moves the run, so a walkthrough's sentence would no longer describe it. */
+/** Pauses because the user moves the run. */
 function hold(): void {
-  useSession.setState({ playing: false, stop: undefined, walkthrough: undefined })
+  interruptLoans('takeover')
+  useSession.setState({ playing: false, stop: undefined })
 }
 
 /** Steps forward by `count` events, or backward if it is negative. Steps in quick succession add up. */
@@ -52,13 +59,10 @@ export function stepEvents(count: number): void {
 }
 
 function stepTransition(back: boolean): void {
-  // Withdraw the notice of an earlier search that found nothing. Why follows the step, so the selection goes too.
-  useSession.setState(({ notices, stop }) => ({
-    notices: notices.filter(({ title }) => !stop?.what.startsWith(title)),
-    pinned: undefined,
-    pinnedEvent: undefined,
-  }))
   hold()
+  // Withdraw the notice of an earlier search that found nothing. Why follows the step, so the selection goes too.
+  dismissNotice('stop')
+  useSession.setState({ pinned: undefined, pinnedEvent: undefined })
   const { diagram } = useVisibleDiagram.getState()
   // A lesson asks the learner to count the steps up to its pause point.
   const stopsAtRepeats = useLesson.getState().active !== undefined
@@ -113,6 +117,12 @@ export function nextSpeed(speed: number, direction: 1 | -1): number {
 export function zoomTo(view: TimeRange | undefined): void {
   useSession.setState(view ? { view, zoomed: true } : { zoomed: false })
   refreshFrameDetail()
+}
+
+/** Makes the charts show the whole run, or else its newest part. */
+export function showWholeRun(whole: boolean): void {
+  useSession.setState({ whole })
+  zoomTo(undefined)
 }
 
 /** Restores the branch that was discarded by making a change in the past. */

@@ -2,9 +2,12 @@ import type { Millis } from '../../../base/units.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Command } from '../../../worker/protocol.ts'
 import { releaseDisplayClock, stepDisplayClock } from '../../ui/display-clock.ts'
+import { takeSnapshot } from '../page/snapshot.ts'
 import { type Session, useSession } from '../session/session.ts'
+import type { TimeRange } from '../session/time-range.ts'
 import { useBaselineRun } from './baseline-store.ts'
 import { useRunB } from './compare.ts'
+import { borrowRun } from './lending.ts'
 import { divertCommands, refreshFrameDetail, sendCommand } from './simulation-connection.ts'
 
 /** Wall-clock time that the worker may simulate before it reports back. */
@@ -16,31 +19,39 @@ const SETTLING_TIME: Millis = 2000
 type ShowAt = (time: Millis) => Promise<void>
 
 /**
- * Shows a copy of the current run, which looks as if it played at `speed` but moves only when `work` says so.
+ * Shows a copy of the current run, which looks as if it played at `speed` but moves only when `work` says so. Charts show `range`.
  * The copy has its own worker, so the user's run is untouched. It is back on screen as soon as `signal` aborts.
  */
 export async function replayRun(
-  speed: number,
+  { speed, range }: { readonly speed: number; readonly range?: TimeRange },
   signal: AbortSignal,
   work: (showAt: ShowAt) => Promise<void>,
 ): Promise<void> {
   signal.throwIfAborted()
-  const saved = useSession.getState()
-  const scenario = saved.frame?.scenario
+  const scenario = takeSnapshot()?.scenario
   if (!scenario) throw new Error('the run has not started')
-  const ending = new AbortController()
+  const loan = borrowRun({ kind: 'clip' })
+  const { scopes } = useSession.getState()
+  let failure: unknown = new Error('The run changed while it was being recorded.')
+  const stop = (reason: unknown): void => {
+    failure = reason
+    loan.release()
+  }
+  const reconnect = divertCommands(stop)
+  signal.addEventListener('abort', () => stop(signal.reason), { signal: loan.signal })
   const ended = new Promise<never>((_, reject) => {
-    ending.signal.addEventListener('abort', () => reject(ending.signal.reason))
-  })
-  const reconnect = divertCommands((failure) => ending.abort(failure))
-  signal.addEventListener('abort', () => ending.abort(signal.reason), { signal: ending.signal })
-  ending.signal.addEventListener('abort', () => {
-    reconnect()
-    restore(saved)
+    loan.signal.addEventListener('abort', () => {
+      reconnect()
+      stepDisplayClock(SETTLING_TIME)
+      releaseDisplayClock()
+      // Components that appeared meanwhile asked the copy's worker for their data.
+      if (useSession.getState().scopes !== scopes) refreshFrameDetail()
+      reject(failure)
+    })
   })
   let shown: Millis | undefined
   const showAt: ShowAt = async (time) => {
-    ending.signal.throwIfAborted()
+    loan.signal.throwIfAborted()
     const position = { time, event: LAST_EVENT }
     const command: Command =
       shown === undefined
@@ -50,22 +61,15 @@ export async function replayRun(
     shown = time
     const frame = await Promise.race([sendCommand(command), ended])
     if (frame.error !== undefined) throw new Error(frame.error)
-    await Promise.race([waitForFollowers(frame.position.time, ending.signal), ended])
+    await Promise.race([waitForFollowers(frame.position.time, loan.signal), ended])
   }
-  useSession.setState({ isReplaying: true, playing: true, speed, stop: undefined, cursor: undefined })
+  useSession.setState({ playing: true, speed, stop: undefined, cursor: undefined })
+  if (range) useSession.setState({ view: range, zoomed: true })
   try {
     await Promise.race([work(showAt), ended])
   } finally {
-    ending.abort()
+    loan.release()
   }
-}
-
-function restore(saved: Session): void {
-  stepDisplayClock(SETTLING_TIME)
-  releaseDisplayClock()
-  // These fields belong to the components on screen, which may have changed meanwhile.
-  useSession.setState(({ scopes, labView }) => ({ ...saved, scopes, labView }), true)
-  if (useSession.getState().scopes !== saved.scopes) refreshFrameDetail()
 }
 
 /** Resolves when the second run of a comparison, if there is one, has reached a time. */

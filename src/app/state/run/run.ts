@@ -40,13 +40,22 @@ import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
 import {
   createRestartScenario,
   createTargetedAction,
+  findExampleOrigin,
   findPreset,
   getPresetStart,
   pickDifferentSeed,
 } from '../session/scenario-edits.ts'
-import { initialRunState, type Session, type Snapshot, type UndoStep, useSession } from '../session/session.ts'
+import {
+  initialRunState,
+  interruptLoans,
+  type Session,
+  type Snapshot,
+  setUndoHistory,
+  type UndoStep,
+  useSession,
+} from '../session/session.ts'
 import { selectView, usePreferences } from '../storage/preferences.ts'
-import { getPendingOpenCommand, sendCommand, sendOpenCommand } from './simulation-connection.ts'
+import { currentScenario, getPendingOpenCommand, sendCommand, sendOpenCommand } from './simulation-connection.ts'
 
 const MAX_UNDO_STEPS = 100
 /** During playback, an act waits at most this long in wall-clock time for a round virtual time, which is short in a link. */
@@ -98,6 +107,7 @@ export function openSession({
   view = guided ? exampleOf(named, preset)?.view : undefined,
   speed,
 }: OpenOptions): Promise<Frame> {
+  interruptLoans('open')
   unconfirmed = undefined
   const before = useSession.getState()
   const lab = labOf(named, requested.params)
@@ -127,7 +137,7 @@ export function openSession({
     playing: play,
     opened: { guided, undone: undoable === true, system },
   })
-  if (!same && !undoable) useSession.setState({ past: [], future: [] })
+  if (!same && !undoable) setUndoHistory()
   const opened = sendOpenCommand({
     kind: 'open',
     scenario,
@@ -195,14 +205,19 @@ export function openPreset(lab: AnyLab, key?: string, change?: string): Promise<
 
 /** Pushes the current or pending run onto the undo stack. Repeats within one drag are merged unless `separate` is set. */
 export function pushUndoStep(change: string, { lab = useSession.getState().lab, separate = false } = {}): void {
-  const { past, lab: present } = useSession.getState()
   const run = takeSnapshot()
-  if (!run || lab?.id !== present?.id || run.scenario.lab !== lab?.id) return
+  if (!run || lab?.id !== useSession.getState().lab?.id || run.scenario.lab !== lab?.id) return
+  interruptLoans('edit')
+  const { past } = useSession.getState()
   const before = past.at(-1)
   const again = before !== undefined && before === openStep && before.change === change
   const step = again ? before : { ...run, change }
   openStep = separate ? undefined : step
-  if (!again) useSession.setState({ past: [...past.slice(1 - MAX_UNDO_STEPS), step], future: [] })
+  if (again) return
+  // The way back from an example is never the step that makes room.
+  const dropped =
+    past.length < MAX_UNDO_STEPS ? undefined : past[past[0] === findExampleOrigin(lab, [...past, step]) ? 1 : 0]
+  setUndoHistory({ past: [...past.filter((each) => each !== dropped), step] })
 }
 
 /**
@@ -287,9 +302,10 @@ export function showVariation(
   scenario: Scenario,
   comparison: Comparison,
   time = takeSnapshot()?.position.time ?? 0,
+  furthest: Millis = 0,
 ): void {
   useSession.setState({ playing: false, stop: undefined, pauseAt: undefined })
-  replay(scenario, { position: { time, event: LAST_EVENT }, budget: VARIATION_BUDGET })
+  replay(scenario, { position: { time, event: LAST_EVENT }, furthest, budget: VARIATION_BUDGET })
   useSession.setState({ comparison })
 }
 
@@ -354,6 +370,15 @@ export function openScenario(
   void openSession({ lab, scenario, ...options, preset: preset ?? findMatchingPreset(lab, scenario), play })
 }
 
+/** Ends the lesson step, whose run continues as an ordinary one. */
+export function keepStepAsOwnRun(): void {
+  const { lab } = useSession.getState()
+  const scenario = currentScenario()
+  leaveLesson()
+  // A step can differ so much from its preset that the preset's text would mislead.
+  useSession.setState({ pauseAt: undefined, preset: lab && scenario && findMatchingPreset(lab, scenario) })
+}
+
 /** Gives the running system a text that differs only in its positions. The run is neither replayed nor paused. */
 export function replacePositions(text: string, undone = false): void {
   const { lab: before, frame, system } = useSession.getState()
@@ -376,6 +401,7 @@ export const undo = (): void => moveInHistory('past', 'future')
 export const redo = (): void => moveInHistory('future', 'past')
 
 function moveInHistory(from: 'past' | 'future', to: 'past' | 'future'): void {
+  if (useSession.getState()[from].length > 0) interruptLoans('open')
   const state = useSession.getState()
   const { lab, breakpoints } = state
   const run = takeSnapshot()

@@ -4,7 +4,14 @@ import { designOf } from '../../../contract/design/design-slot.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { isSameAct, type Scenario } from '../../../scenario/scenario.ts'
 import type { Command, Frame } from '../../../worker/protocol.ts'
-import { initialRunState, type Session, selectPlayingSpeed, showTextNotice, useSession } from '../session/session.ts'
+import {
+  initialRunState,
+  type Session,
+  selectOwner,
+  selectPlayingSpeed,
+  showTextNotice,
+  useSession,
+} from '../session/session.ts'
 import { toChartWindow } from '../session/time-range.ts'
 import { DETAIL_INTERVAL, isSameWindow } from './frame-scheduler.ts'
 import { createSecondaryClient } from './simulation-connection.ts'
@@ -162,8 +169,8 @@ export class SecondaryRun {
   }
 
   #isDetailDue(): boolean {
-    const { playing, isReplaying } = useSession.getState()
-    return !playing || isReplaying || performance.now() - this.#detailed >= DETAIL_INTERVAL
+    const session = useSession.getState()
+    return !session.playing || selectOwner(session) === 'clip' || performance.now() - this.#detailed >= DETAIL_INTERVAL
   }
 
   /** Sends commands one at a time until the runs are in sync. */

@@ -10,8 +10,10 @@ import { createRetryActions } from '../page/history.ts'
 import { useDrag } from '../session/dragged.ts'
 import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
 import {
-  dismissNoticesByTitle,
+  dismissNotice,
+  interruptLoans,
   type Session,
+  selectOwner,
   selectPlayingSpeed,
   showNotice,
   showTextNotice,
@@ -24,7 +26,6 @@ import {
   toChartWindow,
   widenForConclusion,
 } from '../session/time-range.ts'
-import { useBandDrag } from './band-drag.ts'
 import { FrameScheduler, type SchedulerHost, type SimulationClient } from './frame-scheduler.ts'
 import { getPresetSpeed, measurePlaybackSpeed, trackSlowOperation } from './playback-rate.ts'
 import { withWatchdog } from './watchdog.ts'
@@ -35,7 +36,6 @@ const PLAY_BUDGET: Millis = 32
 const MAX_FAILURES = 3
 /** Play's charts start with room for this much playback, so that their axis holds still at first. */
 const PLAY_AXIS: Millis = 6000
-const NOT_STARTED = 'The simulation could not be started.'
 
 let host: SchedulerHost | undefined
 let scheduler: FrameScheduler | undefined
@@ -43,8 +43,8 @@ let createClient: (() => SimulationClient) | undefined
 let failures = 0
 let mustWait: (() => boolean) | undefined
 let destination: Frame['position'] | undefined
-/** The notice of a step that found nowhere to go, and the event at which the run stayed. */
-let stayed: { readonly title: string; readonly event: number } | undefined
+/** The event at which the run stayed, because a step found nowhere to go. */
+let stayedAt: number | undefined
 
 const now = (): Millis => performance.now()
 
@@ -70,7 +70,7 @@ export function connectSimulation(
     playTo,
     stepInterval,
     isDragging: () => useDrag.getState().isHeld,
-    onFrame: (frame) => useSession.getState().isReplaying || showFrame(frame),
+    onFrame: (frame) => selectOwner(useSession.getState()) === 'clip' || showFrame(frame),
     onDisconnect: handleDisconnect,
     view: () => useSession.getState().labView,
     scopes: () => useSession.getState().scopes,
@@ -157,9 +157,10 @@ export function refreshFrameDetail(): void {
 }
 
 function playTo(elapsed: Millis): Command | undefined {
-  const { playing, frame, pauseAt, isReplaying } = useSession.getState()
-  const speed = selectPlayingSpeed(useSession.getState())
-  if (!playing || !frame || isReplaying || mustWait?.()) return undefined
+  const session = useSession.getState()
+  const { playing, frame, pauseAt } = session
+  const speed = selectPlayingSpeed(session)
+  if (!playing || !frame || selectOwner(session) === 'clip' || mustWait?.()) return undefined
   // Round to microseconds, because links store action and pause times at full precision.
   const time = Math.max(frame.position.time, Math.round((frame.position.time + elapsed * speed) * 1000) / 1000)
   const end = destination ?? pauseAt
@@ -169,7 +170,7 @@ function playTo(elapsed: Millis): Command | undefined {
 
 function handleFrame(frame: Frame): void {
   failures = 0
-  dismissNoticesByTitle(NOT_STARTED)
+  dismissNotice('not-started')
   const before = useSession.getState()
   if (frame.error !== undefined) {
     showNotice(frame.error)
@@ -179,7 +180,7 @@ function handleFrame(frame: Frame): void {
   // Drop a stale frame from the previous lab, design or system, whose parameters and parts no longer match.
   if (frame.scenario.lab !== before.lab?.id || designOf(frame.scenario.params) !== before.design) return
   // The texts that a band's drag passes through differ only in the times of their faults.
-  if (specOf(frame.scenario.params) !== specOfLab(before.lab) && !useBandDrag.getState().isDragging) return
+  if (specOf(frame.scenario.params) !== specOfLab(before.lab) && selectOwner(before) !== 'band') return
   useSession.setState({
     frame,
     actualSpeed: measurePlaybackSpeed(frame, before),
@@ -194,13 +195,13 @@ function handleFrame(frame: Frame): void {
 }
 
 function reportLimit({ position: { event }, stop }: Frame): void {
-  if (stayed && stayed.event !== event) {
-    dismissNoticesByTitle(stayed.title)
-    stayed = undefined
+  if (stayedAt !== undefined && stayedAt !== event) {
+    dismissNotice('stop')
+    stayedAt = undefined
   }
   if (stop?.by !== 'limit' || stop.isCodeFailure || stop.offersFault) return
-  const title = showTextNotice(stop.what)
-  if (stop.stays) stayed = { title, event }
+  showTextNotice(stop.what, [], 'stop')
+  stayedAt = stop.stays ? event : undefined
 }
 
 function viewAt({ position, end, experiment, underway, params }: Frame, before: Session): Session['view'] {
@@ -222,14 +223,22 @@ function viewAt({ position, end, experiment, underway, params }: Frame, before: 
 }
 
 function handleDisconnect(failure: unknown): void {
+  interruptLoans('failure')
   const { frame, breakpoints, playing } = useSession.getState()
   useSession.setState({ playing: false })
   failures += 1
   const before = pendingOpen.current
-  const last: Command | undefined =
-    before?.command ?? (frame && { kind: 'open', scenario: frame.scenario, position: frame.position, breakpoints })
+  const last: OpenCommand | undefined =
+    before?.command ??
+    (frame && {
+      kind: 'open',
+      scenario: frame.scenario,
+      position: frame.position,
+      furthest: frame.end.time,
+      breakpoints,
+    })
   const again = (): void => {
-    if (last) void sendCommand(last).then((next) => before?.done(next))
+    if (last) void sendOpenCommand(last).then((next) => before?.done(next))
   }
   const reason = failure instanceof Error ? failure.message : String(failure)
   if (frame && failures <= MAX_FAILURES) {
@@ -242,9 +251,8 @@ function handleDisconnect(failure: unknown): void {
     useSession.setState({ playing })
     again()
   }
-  // Dismiss any earlier startup error.
-  dismissNoticesByTitle(NOT_STARTED)
-  showNotice(NOT_STARTED, [reason], createRetryActions(retry))
+  dismissNotice('not-started')
+  showNotice('The simulation could not be started.', [reason], createRetryActions(retry), 'not-started')
 }
 
 /** Opens a run in the worker and resolves with its first frame, even if the worker has to be restarted. */

@@ -4,22 +4,23 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import { planTuning, withoutTuning } from '../../../scenario/tune/tuning.ts'
 import { encodeRun, parseSavedRun } from '../page/history.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
-import { NO_COMPARISON } from '../session/comparison.ts'
+import { NO_COMPARISON, type TuningComparison } from '../session/comparison.ts'
 import { useLoadedLabs } from '../session/loaded-labs.ts'
-import { type Session, useSession } from '../session/session.ts'
-import { play } from './playback.ts'
+import { getTuning, type Session, type Snapshot, useSession } from '../session/session.ts'
+import { type BorrowedRun, borrowRun } from './lending.ts'
 import { pushUndoStep, showVariation } from './run.ts'
 import { getPendingOpenCommand } from './simulation-connection.ts'
 
 const lastPlan = rememberLast(planTuning)
 
-/** The opened run whose playback the tuning has interrupted. */
-let interrupted: Session['opened'] | undefined
+let loan: BorrowedRun | undefined
 
-function resumeInterrupted(): void {
-  if (interrupted && interrupted === useSession.getState().opened) play()
-  interrupted = undefined
-}
+// Tune has the run for as long as the comparison is a tuning, which a link, a reload or Undo can also restore.
+useSession.subscribe((session, before) => {
+  if (getTuning(session)) {
+    if (!session.loan) loan = borrowRun({ kind: 'tune' }, false)
+  } else if (getTuning(before)) loan?.release()
+})
 
 /** Whether a mechanism's setting has changed since a fault or a change of load. It is called for every frame. */
 export function canTune({ lab, frame }: Session): boolean {
@@ -31,14 +32,18 @@ export function canTune({ lab, frame }: Session): boolean {
 
 /** Replays the run with its current settings from the start, beside the run with those that it had when the trouble began. */
 export function startTuning(): void {
-  const { lab, opened, playing } = useSession.getState()
+  const { lab } = useSession.getState()
   const run = takeSnapshot()
   const tuned = lab && run && planTuning(lab, run.scenario, run.position.time)
   if (!tuned) return
-  interrupted = playing ? opened : undefined
   pushUndoStep('replaying', { separate: true })
-  showVariation(tuned.after, { kind: 'tuning', tuning: tuned.tuning })
+  loan = borrowRun({ kind: 'tune' })
+  showVariation(tuned.after, { kind: 'tuning', tuning: tuned.tuning, furthest: run.furthest })
 }
+
+/** How far the user's own run has been played. It plays on with the After run, unless that shows another incident. */
+const findOwnEnd = ({ ownRun, furthest = 0 }: TuningComparison, shown: Snapshot): Millis =>
+  ownRun === undefined ? Math.max(furthest, shown.furthest) : furthest
 
 /** Shows another incident as Before and After, paused at `time`, as one undo step. `after` has After's settings. */
 export function showIncident(after: Scenario, time: Millis): void {
@@ -47,7 +52,8 @@ export function showIncident(after: Scenario, time: Millis): void {
   const { scenario, position, comparison } = shown
   const own = { scenario: withoutTuning(scenario, comparison.tuning), position, breakpoints: [] }
   pushUndoStep('showing the incident', { separate: true })
-  showVariation(after, { ...comparison, ownRun: comparison.ownRun ?? encodeRun(own) }, time)
+  const ownRun = comparison.ownRun ?? encodeRun(own)
+  showVariation(after, { ...comparison, ownRun, furthest: findOwnEnd(comparison, shown) }, time)
 }
 
 /** Ends a tuning, if there is one, and returns to the run that it replaced. The caller records the undo step. */
@@ -56,14 +62,13 @@ export function returnToOwnRun(): void {
   if (shown?.comparison.kind !== 'tuning') return
   const { tuning, ownRun } = shown.comparison
   const own = ownRun === undefined ? undefined : parseSavedRun({ run: ownRun }, useLoadedLabs.getState().labs)
-  if (own?.kind === 'lab') showVariation(own.shared.scenario, NO_COMPARISON, own.shared.position?.time)
-  else showVariation(withoutTuning(shown.scenario, tuning), NO_COMPARISON)
-  resumeInterrupted()
+  const { scenario, position } =
+    own?.kind === 'lab' ? own.shared : { ...shown, scenario: withoutTuning(shown.scenario, tuning) }
+  showVariation(scenario, NO_COMPARISON, position?.time, findOwnEnd(shown.comparison, shown))
 }
 
 /** Ends the tuning and continues with the After run. */
 export function keepTuning(): void {
   pushUndoStep('keeping the settings', { separate: true })
   useSession.setState({ comparison: NO_COMPARISON })
-  resumeInterrupted()
 }

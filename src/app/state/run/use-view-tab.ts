@@ -16,7 +16,11 @@ export function useViewData(lab: AnyLab, tab: ViewTab): void {
   const own =
     tab.kind === 'design' || tab.kind === 'code' ? tab.key : lab.views?.find((view) => view.key === tab.key)?.key
   // While a design runs, the Code tab highlights no solution, and reports on the design instead.
-  const key = tab.kind === 'code' && lab.main === DESIGN ? DESIGN : own
+  useLabViewData(tab.kind === 'code' && lab.main === DESIGN ? DESIGN : own)
+}
+
+/** Asks the worker to include the data of the custom view with this key in every frame. */
+export function useLabViewData(key: string | undefined): void {
   useEffect(() => {
     useSession.setState({ labView: key })
     if (key !== undefined) refreshFrameDetail()

@@ -1,3 +1,4 @@
+import type { Millis } from '../../../base/units.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import type { Study } from '../../../scenario/scenario.ts'
 import type { Tuning } from '../../../scenario/tune/tuning.ts'
@@ -9,8 +10,17 @@ export type Comparison =
   | { readonly kind: 'none' | 'without' }
   /** Run B has these overrides from time 0. */
   | { readonly kind: 'settings'; readonly overrides: ParamValues; readonly editing: EditedRun }
-  /** The current run is the After run. While that shows another incident, `ownRun` has the user's, as a link or file. */
-  | { readonly kind: 'tuning'; readonly tuning: Tuning; readonly ownRun?: string | undefined }
+  | TuningComparison
+
+/** The current run is the After run. The way back to the user's own is part of every undo step and saved run. */
+export interface TuningComparison {
+  readonly kind: 'tuning'
+  readonly tuning: Tuning
+  /** The user's run as a link or file, while the After run shows another incident. */
+  readonly ownRun?: string | undefined
+  /** How far the user's run had been played. */
+  readonly furthest?: Millis | undefined
+}
 
 export const NO_COMPARISON: Comparison = { kind: 'none' }
 

@@ -1,4 +1,5 @@
 import { DESIGN } from '../../../contract/design/design-slot.ts'
+import { exampleOf } from '../../../contract/example.ts'
 import type { Act, AnyLab } from '../../../contract/lab.ts'
 import type { Params } from '../../../contract/param.ts'
 import type { PlannedAct, Preset } from '../../../contract/preset.ts'
@@ -62,3 +63,9 @@ export function getPresetStart(lab: AnyLab, preset: string | undefined): Frame['
   const time = findPreset(lab, preset)?.from
   return time === undefined ? undefined : { time, event: LAST_EVENT }
 }
+
+/** Finds the run from which an example was opened: the lab's latest undo step that is no example. */
+export const findExampleOrigin = <Step extends { readonly preset: string | undefined; readonly scenario: Scenario }>(
+  lab: AnyLab,
+  past: readonly Step[],
+): Step | undefined => past.findLast(({ preset, scenario }) => scenario.lab === lab.id && !exampleOf(lab, preset))

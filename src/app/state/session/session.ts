@@ -10,9 +10,13 @@ import type { NoticeAction } from '../../ui/recovery.ts'
 import { type Comparison, NO_COMPARISON } from './comparison.ts'
 import type { TimeRange } from './time-range.ts'
 
+/** Names a notice that the page withdraws by itself. */
+type NoticeKey = 'not-started' | 'not-saved' | 'stop' | 'fault-offer' | 'view-change'
+
 /** A message shown until the user dismisses it. */
 export interface Notice {
   readonly id: number
+  readonly key?: NoticeKey | undefined
   readonly title: string
   readonly lines: readonly string[]
   readonly actions: readonly NoticeAction[]
@@ -22,7 +26,7 @@ export interface Notice {
 export interface Snapshot {
   readonly scenario: Scenario
   readonly position: Frame['position']
-  /** The end of the timeline, which is later than the position in a rewound run. Only edits and Undo restore it. */
+  /** The end of the timeline, which is later than the position in a rewound run. */
   readonly furthest: Millis
   readonly preset: string | undefined
   readonly system?: string | undefined
@@ -39,13 +43,41 @@ export interface UndoStep extends Snapshot {
 
 /** What the rest of the page knows of a walkthrough, which has rewound the run. */
 export interface Walkthrough {
-  /** The run as the user left it. */
-  readonly left: Snapshot
+  readonly kind: 'walkthrough'
   /** The link's value of `walkthrough` for this incident. */
   readonly incident: string
   /** What the present beat points at. */
   readonly subject?: Pick<Beat, 'object' | 'part' | 'row'> | undefined
   readonly showsWithout?: boolean
+}
+
+/** A feature that takes over the run. `recipe` is Make it happen, and `band` is a drag on the timeline. */
+export type Borrower = Walkthrough | { readonly kind: 'clip' | 'tune' | 'recipe' | 'band' }
+
+export type Owner = Borrower['kind'] | 'user'
+
+/** What can happen to a run while it is borrowed. */
+export type Interruption =
+  /** An undo step is recorded for a change to the run. */
+  | 'edit'
+  /** The user seeks, steps, or opens a tool that needs the controls. */
+  | 'takeover'
+  /** Another run opens, also through Undo. */
+  | 'open'
+  /** The page goes to another address. */
+  | 'leave'
+  /** The worker has failed. */
+  | 'failure'
+  /** Another feature borrows the run. */
+  | 'borrow'
+
+export interface Loan {
+  readonly borrower: Borrower
+  /** The user's run, while the session shows something else. It is what is saved, and what Undo returns to. */
+  readonly lent: { readonly run: Snapshot; readonly session: Session } | undefined
+  /** Aborts when the loan ends. */
+  readonly signal: AbortSignal
+  interrupt(cause: Interruption): void
 }
 
 /** UI state of a run: the latest frame and the user's selections. */
@@ -75,10 +107,8 @@ export interface Session {
   /** When the latest incident began, as of the latest action or of opening Share. */
   readonly incidentStart: Millis | undefined
   readonly playing: boolean
-  /** True while the page shows a replay for a clip in place of the user's run. */
-  readonly isReplaying?: boolean
-  /** Clearing it ends the walkthrough where it stands. */
-  readonly walkthrough: Walkthrough | undefined
+  /** Set while a feature has borrowed the run. Only `run/lending.ts` changes it. */
+  readonly loan: Loan | undefined
   /** In the run without the mechanism: the key of the figure that is charted as the gain. */
   readonly gain: string | undefined
   /** True while a run that follows the main one shows another time or scenario. */
@@ -89,7 +119,7 @@ export interface Session {
   readonly since: Millis | undefined
   /** Virtual time per wall time. */
   readonly speed: number
-  /** Replaces `speed` while Make it happen plays to its transition. It is never saved. */
+  /** Replaces `speed` while a borrower plays to a position. It is never saved. */
   readonly travelSpeed?: number | undefined
   /** The pause point of the preset or lesson step, at which playback stops automatically. */
   readonly pauseAt: Frame['position'] | undefined
@@ -148,7 +178,6 @@ export const initialRunState = {
   leadIn: undefined,
   incidentStart: undefined,
   playing: false,
-  walkthrough: undefined,
   gain: undefined,
   catchingUp: false,
   actualSpeed: undefined,
@@ -169,6 +198,7 @@ export const initialRunState = {
 export const useSession = create<Session>()(() => ({
   ...initialRunState,
   lab: undefined,
+  loan: undefined,
   study: {},
   comparison: NO_COMPARISON,
   labView: undefined,
@@ -180,10 +210,10 @@ export const useSession = create<Session>()(() => ({
   future: [],
 }))
 
-/** Subscribes to the user's run. The listener does not see a replay or a walkthrough, after which the session is as it was. */
+/** Subscribes to the user's run. Of a loan that shows something else, the listener sees only the net change, at its end. */
 export const subscribeToRun = (listener: (session: Session, before: Session) => void): (() => void) =>
   useSession.subscribe((session, before) => {
-    if (!session.isReplaying && !before.isReplaying && !session.walkthrough) listener(session, before)
+    if (!session.loan?.lent) listener(session, before.loan?.lent?.session ?? before)
   })
 
 /**
@@ -201,33 +231,34 @@ export const getTuning = ({ comparison }: Session): Tuning | undefined =>
 
 let lastNoticeId = 0
 
-/** Shows a notice until it is dismissed. */
-export function showNotice(title: string, lines: readonly string[] = [], actions: readonly NoticeAction[] = []): void {
+/** Shows a notice until it is dismissed. It replaces an earlier one with the same key. */
+export function showNotice(
+  title: string,
+  lines: readonly string[] = [],
+  actions: readonly NoticeAction[] = [],
+  key?: NoticeKey,
+): void {
   const { notices } = useSession.getState()
   if (notices.some((shown) => shown.title === title && shown.lines.join() === lines.join())) return
   lastNoticeId += 1
-  useSession.setState({ notices: [...notices.slice(-2), { id: lastNoticeId, title, lines, actions }] })
+  const others = notices.filter((shown) => !key || shown.key !== key)
+  useSession.setState({ notices: [...others.slice(-2), { id: lastNoticeId, key, title, lines, actions }] })
 }
 
-/** Shows a notice, using the first sentence of the text as its title. Returns that title. */
-export function showTextNotice(text: string, actions: readonly NoticeAction[] = []): string {
+/** Shows a notice, using the first sentence of the text as its title. */
+export function showTextNotice(text: string, actions: readonly NoticeAction[] = [], key?: NoticeKey): void {
   const end = text.indexOf('. ') + 1
-  const title = end === 0 ? text : text.slice(0, end)
-  showNotice(title, end === 0 ? [] : [text.slice(end + 1)], actions)
-  return title
+  showNotice(end === 0 ? text : text.slice(0, end), end === 0 ? [] : [text.slice(end + 1)], actions, key)
 }
 
-export function dismissNotice(id: number): void {
-  useSession.setState(({ notices }) => ({ notices: notices.filter((shown) => shown.id !== id) }))
-}
-
-/** Dismisses all notices with this title. */
-export function dismissNoticesByTitle(title: string): void {
+/** Dismisses the notice with this ID or key, if it is shown. */
+export function dismissNotice(name: number | NoticeKey): void {
   const { notices } = useSession.getState()
-  if (notices.some((shown) => shown.title === title)) {
-    useSession.setState({ notices: notices.filter((shown) => shown.title !== title) })
-  }
+  const others = notices.filter(({ id, key }) => id !== name && key !== name)
+  if (others.length < notices.length) useSession.setState({ notices: others })
 }
+
+export const dismissAllNotices = (): void => useSession.setState({ notices: [] })
 
 /** Creates a subscribe function that emits a run's current frame and every later one. */
 export const createFrameSubscriber =
@@ -240,7 +271,26 @@ export const createFrameSubscriber =
     })
   }
 
-export const useIsInWalkthrough = (): boolean => useSession(({ walkthrough }) => walkthrough !== undefined)
+/** Who controls playback. */
+export const selectOwner = ({ loan }: Session): Owner => loan?.borrower.kind ?? 'user'
+
+export const selectWalkthrough = ({ loan }: Session): Walkthrough | undefined =>
+  loan?.borrower.kind === 'walkthrough' ? loan.borrower : undefined
+
+export const useIsInWalkthrough = (): boolean => useSession(selectOwner) === 'walkthrough'
+
+/** Tells the borrowers what is about to happen to the run. Those that cannot go on have ended when this returns. */
+export const interruptLoans = (cause: Interruption): void => useSession.getState().loan?.interrupt(cause)
+
+export const setSentence = (sentence: string | undefined): void => useSession.setState({ sentence })
+
+export const setLeadIn = (leadIn: string | undefined): void => useSession.setState({ leadIn })
+
+export const setSystemId = (system: string): void => useSession.setState({ system })
+
+/** Replaces the undo history, by default with an empty one. */
+export const setUndoHistory = ({ past = [], future = [] }: Partial<Pick<Session, 'past' | 'future'>> = {}): void =>
+  useSession.setState({ past, future })
 
 /** The speed at which the run plays now. */
 export const selectPlayingSpeed = ({ speed, travelSpeed }: Session): number => travelSpeed ?? speed

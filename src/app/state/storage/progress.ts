@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import { mergeProgress } from '../../../course/answers/merge.ts'
 import type { LabProgress, Progress } from '../../../course/answers/progress.ts'
 import { progressSchema } from '../../../course/answers/stored-progress.ts'
-import { dismissNoticesByTitle, showNotice } from '../session/session.ts'
+import { dismissNotice, showNotice } from '../session/session.ts'
 import { persistStore } from './storage.ts'
 
 const emptyProgress: LabProgress = { opened: false, tourStep: -1, tourDone: false, seen: {} }
@@ -23,14 +23,18 @@ export function updateProgress(lab: string, change: Partial<LabProgress>): void 
   useProgress.setState(({ labs }) => ({ labs: { ...labs, [lab]: { ...labs[lab], ...change } } }))
 }
 
-const NOT_SAVED = 'Your answer could not be saved.'
-
 let hasRequestedPersistence = false
 
 /** Saves what the user wrote, and warns until storage has it. The first save asks the browser not to evict it. */
 export function saveWork(lab: string, change: Partial<LabProgress>): void {
   updateProgress(lab, change)
-  if (!isSaved()) showNotice(NOT_SAVED, ['Browser storage is full or disabled. Use Share to keep it as a link.'])
+  if (!isSaved())
+    showNotice(
+      'Your answer could not be saved.',
+      ['Browser storage is full or disabled. Use Share to keep it as a link.'],
+      [],
+      'not-saved',
+    )
   else if (!hasRequestedPersistence) {
     hasRequestedPersistence = true
     // The course page reports a refusal. The API is missing without HTTPS.
@@ -68,5 +72,5 @@ export function persistProgress(): void {
     merge: (...copies) => mergeProgress({ reason: 'tab', time: Date.now() }, ...copies),
     follow,
   })
-  useProgress.subscribe(() => isSaved() && dismissNoticesByTitle(NOT_SAVED))
+  useProgress.subscribe(() => isSaved() && dismissNotice('not-saved'))
 }

@@ -4,7 +4,7 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Exercise } from '../../../../system/drills/exercise.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { pause, seek } from '../../../state/run/playback.ts'
-import { refreshFrameDetail } from '../../../state/run/simulation-connection.ts'
+import { useLabViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { useLayout } from '../../../ui/layout.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
@@ -50,10 +50,7 @@ export function DrillStage({ exercise, showsChain, natural, onReturn, children }
     }),
     [exercise, showsChain],
   )
-  useEffect(() => {
-    useSession.setState({ labView: VIEW })
-    refreshFrameDetail()
-  }, [])
+  useLabViewData(VIEW)
   useEffect(() => {
     if (showsChain) setTab('graph')
   }, [showsChain])

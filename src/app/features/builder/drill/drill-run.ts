@@ -8,11 +8,12 @@ import type { Frame } from '../../../../worker/protocol.ts'
 import { selectScope } from '../../../state/page/scope.ts'
 import { usePage } from '../../../state/routing/navigation.ts'
 import { resetStudy } from '../../../state/run/compare.ts'
+import { beginDrill, endDrill } from '../../../state/run/course-run.ts'
 import { clearExplanation } from '../../../state/run/inspection.ts'
 import { PLAYBACK_SPEEDS, seek, setSpeed } from '../../../state/run/playback.ts'
 import { openSession } from '../../../state/run/run.ts'
 import { leaveLesson } from '../../../state/session/lesson.ts'
-import { initialRunState, useSession } from '../../../state/session/session.ts'
+import { useSession } from '../../../state/session/session.ts'
 import { concealFrame, withAlert } from './conceal.ts'
 
 /** The longest wall-clock time in which a drill's run plays. */
@@ -51,7 +52,7 @@ export function showDrillRun(
   leaveLesson()
   resetStudy()
   clearExplanation()
-  useSession.setState({ drill: { filter, condition: other?.condition } })
+  beginDrill({ filter, condition: other?.condition })
   const scenario = { ...specScenario(lab), ...(seed !== undefined && { seed }), ...(other && { acts: other.acts }) }
   const pauseAt = other ? findPeak(other) : exercise.alert.at
   const time = isWhole ? (other ?? exercise).until : pauseAt
@@ -63,10 +64,9 @@ export function showDrillRun(
   )
 }
 
-/** Discards the drill's run, so that no other page can show it, save it or return to it with Undo. */
 export function closeDrillRun(): void {
   if (!useSession.getState().drill) return
-  useSession.setState({ ...initialRunState, drill: undefined, lab: undefined, past: [], future: [] })
+  endDrill()
   selectScope(undefined)
 }
 

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { Command, Frame } from '../../../../worker/protocol.ts'
 import { sendCommand } from '../../../state/run/simulation-connection.ts'
-import { isSeeking, subscribeToRun, useSession } from '../../../state/session/session.ts'
+import { isSeeking, useSession } from '../../../state/session/session.ts'
 
 /** Time between requests during playback while a result is unfinished, in milliseconds. */
 const RETRY_INTERVAL = 1000
@@ -44,7 +44,7 @@ export function useReplay<Field extends 'requests' | 'trace'>(
   // A command that interrupts another resolves with the other's frame, so results are read from every frame.
   useEffect(
     () =>
-      subscribeToRun(({ frame }, before) => {
+      useSession.subscribe(({ frame }, before) => {
         const next = frame === before.frame ? undefined : frame?.[field]
         if (next && queryOf(next) === queryOf(command)) setResult(next)
       }),

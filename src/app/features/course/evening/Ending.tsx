@@ -10,7 +10,7 @@ import { MAX_NAME_LENGTH } from '../../../../course/answers/task-work.ts'
 import { MAX_LINK_LENGTH } from '../../../../scenario/sharing/link-text.ts'
 import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
 import { EVENING_LABS, EVENING_LINK, leaveEvening } from '../../../state/page/evening.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { suspendPlayback } from '../../../state/run/playback.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { LocalLinkNote } from '../../../ui/LocalLinkNote.tsx'
@@ -28,7 +28,7 @@ export default function Ending({ packed }: { readonly packed: string | null }) {
   const main = useRef<HTMLElement>(null)
   useEffect(() => {
     // The previous run is no longer visible.
-    useSession.setState({ playing: false })
+    suspendPlayback()
     scrollTo(0, 0)
     main.current?.querySelector('h1')?.focus({ preventScroll: true })
   }, [])

@@ -4,7 +4,7 @@ import { ArrowRight } from 'lucide-react'
 import { useEffect } from 'react'
 import { ENDING_LINK, EVENING_LINK, leaveEvening } from '../../../state/page/evening.ts'
 import { getHashQuery } from '../../../state/routing/navigation.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { suspendPlayback } from '../../../state/run/playback.ts'
 import { SYSTEM } from '../../../state/session/system.ts'
 import { usePreferences } from '../../../state/storage/preferences.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
@@ -30,7 +30,7 @@ export default function CoursePage() {
   const required = labs.flatMap((lab) => statusOf(lab).items.filter(isRequired))
   useEffect(() => {
     // The previous run is no longer visible.
-    useSession.setState({ playing: false })
+    suspendPlayback()
     revealCourseItem(new URLSearchParams(getHashQuery()).get('item'))
   }, [])
   return (

@@ -1,9 +1,11 @@
 import type { Millis } from '../../../../base/units.ts'
 import type { Position, Recipe, RecipeQuestion } from '../../../../worker/protocol.ts'
-import { PLAYBACK_SPEEDS, pause, play } from '../../../state/run/playback.ts'
+import { borrowRun } from '../../../state/run/lending.ts'
+import { PLAYBACK_SPEEDS, pause, setPausePoint } from '../../../state/run/playback.ts'
 import { addActs, openScenario, pushUndoStep } from '../../../state/run/run.ts'
-import { sendCommand, steerPlayback } from '../../../state/run/simulation-connection.ts'
-import { getTuning, subscribeToRun, useSession } from '../../../state/session/session.ts'
+import { sendCommand } from '../../../state/run/simulation-connection.ts'
+import { playTo } from '../../../state/run/travel.ts'
+import { getTuning, useSession } from '../../../state/session/session.ts'
 
 /** Wall-clock time of one slice of the search, for which other commands may have to wait. */
 const SLICE: Millis = 100
@@ -23,31 +25,18 @@ export function requestRecipe(question: RecipeQuestion, onFound: (recipe: Recipe
   const searchOn = (): void => void sendCommand({ kind: 'recipe', search, ...question, keepsSettings, budget: SLICE })
   searchOn()
   // The command's promise would also wait for an unfinished Why, and then have that one's frame.
-  return subscribeToRun(({ frame }, before) => {
+  return useSession.subscribe(({ frame }, before) => {
     if (frame === before.frame || frame?.recipe?.search !== search) return
     if (frame.recipe.result) onFound(frame.recipe.result)
     else searchOn()
   })
 }
 
-/** Plays to a position within a few seconds and pauses there. Resolves with false if the user takes over on the way. */
-function travelTo(destination: Position): Promise<boolean> {
-  const { frame, speed, opened, past } = useSession.getState()
+/** Returns the speed at which the run reaches a position within a few seconds. */
+function chooseSpeed(destination: Position): number {
+  const { frame, speed } = useSession.getState()
   const needed = Math.max(speed, (destination.time - (frame?.position.time ?? 0)) / MAX_TRAVEL_TIME)
-  const travelSpeed = PLAYBACK_SPEEDS.find((each) => each >= needed) ?? Math.max(...PLAYBACK_SPEEDS)
-  useSession.setState({ pauseAt: undefined })
-  steerPlayback(destination, travelSpeed)
-  play()
-  return new Promise((resolve) => {
-    const unsubscribe = subscribeToRun((session) => {
-      const isInterrupted = !session.playing || session.opened !== opened || session.past !== past
-      if (!isInterrupted && session.frame?.position.event !== destination.event) return
-      unsubscribe()
-      steerPlayback(undefined)
-      if (!isInterrupted) pause()
-      resolve(!isInterrupted)
-    })
-  })
+  return PLAYBACK_SPEEDS.find((each) => each >= needed) ?? Math.max(...PLAYBACK_SPEEDS)
 }
 
 /** Applies a recipe as one undo step, and plays to its transition. Resolves with whether the run got there. */
@@ -55,8 +44,13 @@ export async function followRecipe(recipe: FoundRecipe): Promise<boolean> {
   if (recipe.kind === 'scenario') openScenario(recipe.scenario, false, { preset: recipe.preset })
   else if (recipe.acts.length > 0) void addActs(recipe.acts, CHANGE)
   else pushUndoStep(CHANGE, { separate: true })
-  const { opened, past } = useSession.getState()
+  const { release, signal } = borrowRun({ kind: 'recipe' }, false)
   await sendCommand({ kind: 'resume' })
-  const session = useSession.getState()
-  return session.opened === opened && session.past === past && travelTo(recipe.arrival.position)
+  if (signal.aborted) return false
+  const { position } = recipe.arrival
+  setPausePoint(undefined)
+  const hasArrived = await playTo(position, chooseSpeed(position), signal)
+  release()
+  if (hasArrived) pause()
+  return hasArrived
 }

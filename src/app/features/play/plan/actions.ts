@@ -23,8 +23,8 @@ export const removeAction = (key: string): string | undefined =>
   editOnce('removing an action', (lab, scenario) => removeEpisode(lab, scenario, key))
 
 function editOnce(change: string, edit: (lab: AnyLab, scenario: Scenario) => EditResult): string | undefined {
-  const run = startRunEdit(change, true)
+  const run = startRunEdit()
   const refusal = run?.propose(edit(run.lab, run.before.scenario))
-  run?.show()
+  run?.commit(change, true)
   return refusal
 }

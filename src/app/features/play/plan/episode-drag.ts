@@ -2,6 +2,7 @@ import type { Millis } from '../../../../base/units.ts'
 import { type EpisodeEdit, editEpisode } from '../../../../scenario/episode-edits.ts'
 import { type Episode, listEpisodes } from '../../../../scenario/episodes.ts'
 import { useBandDrag } from '../../../state/run/band-drag.ts'
+import { borrowRun } from '../../../state/run/lending.ts'
 import { play } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { startRunEdit } from './run-edit.ts'
@@ -26,34 +27,30 @@ export interface EpisodeDrag {
   cancel(): void
 }
 
-/** Starts to edit the times of the episode with this key, as one undo step. Playback waits meanwhile. */
+/** Starts to edit the times of the episode with this key, as one undo step. Playback waits meanwhile, and an interruption cancels it. */
 export function startEpisodeDrag(key: string, part: BandPart): EpisodeDrag | undefined {
-  const { frame, playing } = useSession.getState()
-  const run = startRunEdit('changing an action', false)
+  const { frame } = useSession.getState()
+  const run = startRunEdit()
   const episode = run && listEpisodes(run.lab, run.before.scenario).find((each) => each.key === key)
   if (!frame || !run || !episode) return undefined
   const { furthest, scenario } = run.before
-  const release = (): void => {
-    useBandDrag.setState({ isDragging: false })
-    if (playing) play()
-  }
-  // `pause` would also abandon the replay of the previous edit.
-  useSession.setState({ playing: false })
-  useBandDrag.setState({ isDragging: true, isKnown: true })
+  const loan = borrowRun({ kind: 'band' })
+  useBandDrag.setState({ isKnown: true })
   return {
     origin: part === 'end' ? (episode.end ?? Math.max(episode.start, furthest)) : episode.start,
     moveTo(time) {
+      if (loan.signal.aborted) return undefined
       const refusal = run.propose(editEpisode(run.lab, scenario, key, placePart(episode, part, time)))
       if (frame.end.event <= MAX_FOLLOWED_EVENTS) run.show()
       return refusal
     },
     finish() {
-      run.show()
-      release()
+      if (loan.signal.aborted) return
+      run.commit('changing an action', false)
+      // The undo step has ended the loan, unless the band is back where it was.
+      loan.release()
+      if (loan.wasPlaying) play()
     },
-    cancel() {
-      run.cancel()
-      release()
-    },
+    cancel: loan.release,
   }
 }

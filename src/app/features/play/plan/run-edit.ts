@@ -1,15 +1,15 @@
 // The one path by which the pointer, the keys and the form change a run's actions.
-import { formatNumber, type Millis } from '../../../../base/units.ts'
+import { formatNumber } from '../../../../base/units.ts'
 import { completeParams, labOf, SPEC } from '../../../../contract/derive.ts'
 import type { EditedAct } from '../../../../contract/edited-act.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { asSystem } from '../../../../contract/system/lab.ts'
 import { MAX_ACTS } from '../../../../scenario/acts.ts'
 import type { EditResult } from '../../../../scenario/episode-edits.ts'
-import { findMatchingPreset, isSameAct, type Scenario } from '../../../../scenario/scenario.ts'
-import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
+import { findMatchingPreset, isSameAct } from '../../../../scenario/scenario.ts'
 import { takeSnapshot } from '../../../state/page/snapshot.ts'
-import { pushUndoStep, replay, VARIATION_BUDGET } from '../../../state/run/run.ts'
+import { hasSameActs, showEditedRun } from '../../../state/run/edited-run.ts'
+import { pushUndoStep } from '../../../state/run/run.ts'
 import type { Comparison } from '../../../state/session/comparison.ts'
 import { type Snapshot, useSession } from '../../../state/session/session.ts'
 
@@ -37,46 +37,28 @@ function applyEdit(lab: AnyLab, before: Snapshot, edited: readonly EditedAct[]):
   return { ...before, scenario, preset, comparison: editComparison(lab, before, edited) }
 }
 
-function hasSameActs(a: Scenario, b: Scenario, until: Millis): boolean {
-  const first = a.acts.filter(({ at }) => at <= until)
-  const second = b.acts.filter(({ at }) => at <= until)
-  return first.length === second.length && first.every((act, index) => isSameAct(act, second[index]!))
-}
-
-/** Replaces the run with an edit of `original`. The position, the timeline's length and the charts' zoom stay. */
-function showRun(named: AnyLab, original: Scenario, edited: Snapshot): void {
-  const { comparison, furthest, position, preset, scenario, system } = edited
-  // Changing the past renumbers events, so seek by time instead.
-  const event = hasSameActs(original, scenario, position.time) ? position.event : LAST_EVENT
-  replay(scenario, { position: { ...position, event }, furthest, budget: VARIATION_BUDGET })
-  const lab = asSystem(labOf(named, scenario.params))
-  const rewritten = lab && lab !== useSession.getState().lab && { lab, preset, opened: { guided: false, system } }
-  useSession.setState({ comparison, stop: undefined, pauseAt: undefined, incidentStart: undefined, ...rewritten })
-}
-
 export interface RunEdit {
   readonly lab: AnyLab
   /** The run when the edit began. Each proposal starts from it. */
   readonly before: Snapshot
   /** Accepts a result in place of any earlier one, or returns why it is impossible. */
   propose(result: EditResult): string | undefined
-  /** Replays the run with the latest accepted result. */
+  /** Replays the run with the latest accepted result. Only a borrower may do so before `commit`. */
   show(): void
-  cancel(): void
+  /** Makes the latest accepted result the undo step `change`. Unless it is `separate`, the repeats of a held key join it. */
+  commit(change: string, separate: boolean): void
 }
 
-/** Starts the undo step `change`. Unless it is `separate`, the repeats of a held key join it. */
-export function startRunEdit(change: string, separate: boolean): RunEdit | undefined {
-  const { future, lab, past } = useSession.getState()
+export function startRunEdit(): RunEdit | undefined {
+  const { lab } = useSession.getState()
   const before = takeSnapshot()
   if (!lab || !before) return undefined
   let wanted = before
   let shown = before
   const show = (): void => {
     if (hasSameActs(wanted.scenario, shown.scenario, Infinity)) return
-    if (shown === before) pushUndoStep(change, { separate })
     shown = wanted
-    showRun(lab, before.scenario, shown)
+    showEditedRun(lab, before.scenario, shown)
   }
   return {
     lab,
@@ -88,10 +70,10 @@ export function startRunEdit(change: string, separate: boolean): RunEdit | undef
       wanted = outcome
       return undefined
     },
-    cancel() {
-      wanted = before
+    commit(change, separate) {
+      if (hasSameActs(wanted.scenario, before.scenario, Infinity)) return
+      pushUndoStep(change, { separate })
       show()
-      useSession.setState({ past, future })
     },
   }
 }

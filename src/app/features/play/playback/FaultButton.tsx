@@ -10,7 +10,7 @@ import { nextTransition } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
 import { useMarkedControl } from '../../../state/session/experiment.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
-import { dismissNoticesByTitle, type Session, showTextNotice, useSession } from '../../../state/session/session.ts'
+import { dismissNotice, type Session, showTextNotice, useSession } from '../../../state/session/session.ts'
 import { getActionIcon } from '../../../ui/controls/icons.ts'
 import { ACTION_DRAG_TYPE } from '../plan/drag-type.ts'
 
@@ -60,8 +60,8 @@ export function useFaultOffer(lab: AnyLab): void {
     const name = useLesson.getState().active ? undefined : findMainAction(lab, useSession.getState())
     const act = lab.acts[name ?? '']
     const run = (): void => void triggerAction(name!).then(nextTransition)
-    const title = showTextNotice(stop.what, act ? [{ label: qualifiedLabel(act), run }] : [])
-    return () => dismissNoticesByTitle(title)
+    showTextNotice(stop.what, act ? [{ label: qualifiedLabel(act), run }] : [], 'fault-offer')
+    return () => dismissNotice('fault-offer')
   }, [lab, stop])
 }
 

@@ -11,7 +11,7 @@ import { useWatchedScope } from '../../../state/run/watched-scopes.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { useRunningStep } from '../../../state/session/lesson.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { selectWalkthrough, useSession } from '../../../state/session/session.ts'
 import { afterFirstPicture } from '../../../ui/first-picture.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { useComparedRun, useReferenceStateHistory } from './use-compared-run.ts'
@@ -90,7 +90,7 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
   const notes = useSameValue(useDisplayedRun((state) => selectExperiment(state)?.notes))
   const isLesson = useRunningStep() !== undefined
   const playPreset = useSession(({ preset }) => (isFreePlay(lab, preset) && !isLesson ? preset : undefined))
-  const walkthrough = useSession((state) => state.walkthrough)
+  const walkthrough = useSession(selectWalkthrough)
   const scope = useSelectedScope()
   const keys = typeof rest.rows === 'object' ? rest.rows : undefined
   useWatchedScope(...(keys ? lab.charts.filter(({ key }) => keys.includes(key)).map((chart) => chart.scope) : [scope]))

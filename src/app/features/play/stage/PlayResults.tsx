@@ -12,7 +12,7 @@ import { usePanels } from '../../../state/page/panels.ts'
 import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
 import { useDisplayedParams } from '../../../state/session/displayed-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { selectWalkthrough, useSession } from '../../../state/session/session.ts'
 import { useRoomBelowHeader } from '../../../ui/use-room-below-header.ts'
 import { BandHandles } from '../plan/lazy-handles.ts'
 import { ChartArea, FittedCharts } from './ChartArea.tsx'
@@ -43,7 +43,7 @@ interface PlayResultsProps {
 export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
   const params = useDisplayedParams()
   const isGuided =
-    useSession(({ preset, walkthrough }) => !walkthrough && preset !== undefined && !isFreePlay(lab, preset)) &&
+    useSession((run) => !selectWalkthrough(run) && run.preset !== undefined && !isFreePlay(lab, run.preset)) &&
     !isSystem(lab)
   const showsAll = usePanels((state) => state.isExpanded) || isGuided
   // The totals have no counterpart for a design's reference run.

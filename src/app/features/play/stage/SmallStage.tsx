@@ -6,7 +6,7 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { listVisibleCharts } from '../../../charts/rows.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { getClipStart, openClip, type RunClip } from '../../../state/routing/clip.ts'
-import { seek } from '../../../state/run/playback.ts'
+import { seek, suspendPlayback } from '../../../state/run/playback.ts'
 import { useViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
@@ -75,7 +75,7 @@ export function useOpenClip(clip: RunClip | undefined): ReactNode {
     if (!clip || failure) return undefined
     const aborter = new AbortController()
     const settle = (failure: unknown) => aborter.signal.aborted || setOutcome({ clip, failure })
-    useSession.setState({ playing: false })
+    suspendPlayback()
     openClip(clip, aborter.signal).then(settle, settle)
     return () => aborter.abort()
   }, [clip, failure])

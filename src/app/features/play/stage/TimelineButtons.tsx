@@ -1,12 +1,7 @@
 import './play-results.css'
 import { usePanels } from '../../../state/page/panels.ts'
-import { zoomTo } from '../../../state/run/playback.ts'
+import { showWholeRun } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
-
-function showWholeRun(whole: boolean): void {
-  useSession.setState({ whole })
-  zoomTo(undefined)
-}
 
 /** Whole run keeps the start of a long run in view. Expand gives the timeline the stage's width and all of its charts. */
 export function TimelineButtons() {

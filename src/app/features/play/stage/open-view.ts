@@ -5,7 +5,7 @@ import type { ParamValues } from '../../../../contract/param.ts'
 import { withSettings } from '../../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import { setParam, varyRun } from '../../../state/run/run.ts'
-import { dismissNoticesByTitle, showNotice, useSession } from '../../../state/session/session.ts'
+import { dismissNotice, showNotice, useSession } from '../../../state/session/session.ts'
 import { selectView } from '../../../state/storage/preferences.ts'
 
 /** Says what an inactive view needs, as in “Policy to Kubernetes HPA”. Empty for a view that runs. */
@@ -41,12 +41,12 @@ export function openView(lab: AnyLab, key: string): void {
   const isReplayed = activateView(lab, key)
   selectView(lab.id, key)
   if (change === '') return
-  const title = `This view set ${change}.`
-  showNotice(title, isReplayed ? ['Your run was replayed with this setting, up to the same time.'] : [])
+  const lines = isReplayed ? ['Your run was replayed with this setting, up to the same time.'] : []
+  showNotice(`This view set ${change}.`, lines, [], 'view-change')
   const step = useSession.getState().past.at(-1)
   const unsubscribe = useSession.subscribe(({ past }) => {
     if (step && past.includes(step)) return
     unsubscribe()
-    dismissNoticesByTitle(title)
+    dismissNotice('view-change')
   })
 }

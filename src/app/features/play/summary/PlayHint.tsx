@@ -4,7 +4,7 @@ import { lessonLink } from '../../../state/page/lab-links.ts'
 import { showResultsTab } from '../../../state/page/panels.ts'
 import { startOver } from '../../../state/routing/choose-preset.ts'
 import { useBandDrag } from '../../../state/run/band-drag.ts'
-import { pause, play, zoomTo } from '../../../state/run/playback.ts'
+import { pause, play, showWholeRun, zoomTo } from '../../../state/run/playback.ts'
 import { setParam, triggerAction } from '../../../state/run/run.ts'
 import { startTuning } from '../../../state/run/tuning.ts'
 import { openWalkthrough } from '../../../state/run/walkthrough/open.ts'
@@ -38,7 +38,7 @@ function frameConclusion(): void {
 }
 
 function pointAtBands(): void {
-  useSession.setState({ whole: true, zoomed: false })
+  showWholeRun(true)
   pause()
   showResultsTab('charts')
   useBandDrag.setState({ isKnown: true, isPointedAt: true })

@@ -36,10 +36,9 @@ async function film(plan: ClipPlan, onProgress: (share: number) => void, signal:
   let sheet: Sheet | undefined
   view.toggleAttribute('data-recording', true)
   try {
-    await replayRun(speed, signal, async (showAt) => {
-      const to = times.at(-1)!
-      const from = Math.max(0, to - CHART_SPAN * speed)
-      useSession.setState({ view: { from, to }, zoomed: true })
+    const to = times.at(-1)!
+    const range = { from: Math.max(0, to - CHART_SPAN * speed), to }
+    await replayRun({ speed, range }, signal, async (showAt) => {
       await showAt(times[0]!)
       sheet = createSheet(view, samples)
       sheet.show(captions, 0)

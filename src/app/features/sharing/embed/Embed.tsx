@@ -3,13 +3,13 @@ import { type SyntheticEvent, useEffect, useState } from 'react'
 import { withDisplayOptions } from '../../../../scenario/sharing/bookmark.ts'
 import { createRunLink, getDisplayOptions, toAbsoluteUrl } from '../../../state/page/bookmark.ts'
 import { type Page, showCurrentRoute } from '../../../state/routing/navigation.ts'
-import { pause, pauseAndWait, play } from '../../../state/run/playback.ts'
+import { pause, pauseAndWait, play, suspendPlayback } from '../../../state/run/playback.ts'
 import { startPresetPlayback } from '../../../state/run/preset-playback.ts'
 import { useFullRunChartRange } from '../../../state/run/use-whole-run.ts'
 import { createWalkthroughLink } from '../../../state/run/walkthrough/link.ts'
 import { toLinkFields } from '../../../state/session/comparison.ts'
 import { EMBED_PREFIX } from '../../../state/session/embedded.ts'
-import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
+import { selectWalkthrough, useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { LoadError } from '../../../ui/LoadError.tsx'
@@ -72,10 +72,10 @@ let held = false
 function playWhileVisible(): () => void {
   let visible = false
   const hold = (): void => {
-    const { playing, walkthrough } = useSession.getState()
-    if (visible || !playing || walkthrough) return
+    const session = useSession.getState()
+    if (visible || !session.playing || selectWalkthrough(session)) return
     held = true
-    useSession.setState({ playing: false })
+    suspendPlayback()
   }
   const observer = new IntersectionObserver(
     (entries) => {
@@ -99,7 +99,7 @@ function playWhileVisible(): () => void {
 /** Returns the full lab's URL at the current position, or the embed's initial run if that is too long for a link. */
 function labUrl(): string {
   const session = useSession.getState()
-  const walkthrough = session.walkthrough && createWalkthroughLink(session)
+  const walkthrough = selectWalkthrough(session) && createWalkthroughLink(session)
   if (walkthrough) return toAbsoluteUrl(walkthrough)
   const link = createRunLink(session)
   return toAbsoluteUrl(

@@ -4,7 +4,7 @@ import { useState } from 'react'
 import { MAX_LINK_CAPTION_LENGTH } from '../../../../scenario/sharing/bookmark.ts'
 import { createBookmark, getDisplayOptions } from '../../../state/page/bookmark.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { setSentence, useSession } from '../../../state/session/session.ts'
 import { useHeadline } from '../../play/summary/Headline.tsx'
 import { addToSequence, areSequencesSaved, useSequences } from './store.ts'
 
@@ -27,7 +27,7 @@ export function AddToSequence({ inEditor = false }: { readonly inEditor?: boolea
         placeholder={headline}
         maxLength={MAX_LINK_CAPTION_LENGTH}
         value={sentence}
-        onChange={({ target }) => useSession.setState({ sentence: target.value })}
+        onChange={({ target }) => setSentence(target.value)}
       />
       <button type="submit" className="button">
         <ListPlus size={16} strokeWidth={1.75} aria-hidden />

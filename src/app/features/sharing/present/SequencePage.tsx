@@ -8,7 +8,7 @@ import { encodeSequenceLink, readSequenceLink, type Sequence } from '../../../..
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { toSharedScenario } from '../../../state/page/history.ts'
 import { getHashQuery, resumeRun } from '../../../state/routing/navigation.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { dismissAllNotices, useSession } from '../../../state/session/session.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { useOpenClip } from '../../play/stage/SmallStage.tsx'
 import { PageBar } from '../../site/navigation/PageBar.tsx'
@@ -52,7 +52,7 @@ function SequenceSlides({ sequence }: { readonly sequence: Sequence }) {
   const bookmark = moments[index] as Bookmark
   const move = (by: number): void => {
     // Dismiss the previous bookmark's notices.
-    useSession.setState({ notices: [] })
+    dismissAllNotices()
     setIndex((before) => within(before + by))
   }
   const clip = useMemo(

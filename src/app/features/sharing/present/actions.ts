@@ -1,7 +1,7 @@
 import { encodeSequenceLink, readSequenceFile, type Sequence } from '../../../../scenario/sharing/sequence.ts'
 import { closeDialog } from '../../../state/page/dialogs.ts'
 import { usePage } from '../../../state/routing/navigation.ts'
-import { showNotice, useSession } from '../../../state/session/session.ts'
+import { interruptLoans, showNotice } from '../../../state/session/session.ts'
 import { readFileText } from '../../../ui/file-text.ts'
 import { setFullScreen } from '../../../ui/full-screen.ts'
 import { saveSequence } from './store.ts'
@@ -9,7 +9,7 @@ import { saveSequence } from './store.ts'
 /** Presents the current run. */
 export function presentRun(): void {
   closeDialog()
-  useSession.setState({ walkthrough: undefined })
+  interruptLoans('takeover')
   usePage.setState({ page: { kind: 'lab', presented: true } })
   void setFullScreen(true)
 }

@@ -10,7 +10,7 @@ import { pauseAndWait } from '../../../state/run/playback.ts'
 import { requestIncident } from '../../../state/run/walkthrough/incident.ts'
 import { createWalkthroughLink } from '../../../state/run/walkthrough/link.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
-import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
+import { selectOwner, selectWalkthrough, useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
@@ -34,7 +34,7 @@ function usePausedRun(): PausedRun {
   useEffect(() => {
     void pauseAndWait().then(async (frame) => {
       setPaused({ frame })
-      if (useSession.getState().walkthrough) return
+      if (selectWalkthrough(useSession.getState())) return
       setPaused({ frame, incident: await requestIncident({ until: frame.position.time }, true), isReady: true })
     })
   }, [])
@@ -104,7 +104,7 @@ export default function ShareDialog({ onClose }: { readonly onClose: () => void 
 
 /** Suspends controls that read the run while a clip's replay stands in for it. */
 function WhileIdle({ children }: { readonly children: React.ReactNode }) {
-  const isReplaying = useSession((state) => state.isReplaying)
+  const isReplaying = useSession(selectOwner) === 'clip'
   return (
     <div className="share-group" inert={isReplaying}>
       {children}

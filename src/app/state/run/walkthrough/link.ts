@@ -1,12 +1,14 @@
 import { withDisplayOptions } from '../../../../scenario/sharing/bookmark.ts'
 import { encodeLinkIfShort } from '../../page/history.ts'
-import type { Session } from '../../session/session.ts'
+import { type Session, selectWalkthrough } from '../../session/session.ts'
 
 /**
  * Returns a link that opens at the first beat, or undefined if it would be too long. The beats depend on how far the run
  * has been played, so its position is the furthest one.
  */
-export function createWalkthroughLink({ frame, sentence, speed, walkthrough }: Session): string | undefined {
+export function createWalkthroughLink(session: Session): string | undefined {
+  const { frame, sentence, speed } = session
+  const walkthrough = selectWalkthrough(session)
   const link = frame && encodeLinkIfShort({ scenario: frame.scenario, position: frame.end, breakpoints: [] })
   return link && withDisplayOptions(link, { say: sentence, speed, walkthrough: walkthrough?.incident ?? 'true' })
 }

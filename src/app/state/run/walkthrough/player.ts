@@ -6,20 +6,22 @@ import { paramsAt } from '../../../../scenario/run.ts'
 import type { Beat, Frame, Incident, WithoutBeat } from '../../../../worker/protocol.ts'
 import { updateUrl } from '../../page/history.ts'
 import { takeSnapshot } from '../../page/snapshot.ts'
-import { type Session, showTextNotice, useSession } from '../../session/session.ts'
+import { showTextNotice, useSession } from '../../session/session.ts'
 import { rangeBetween } from '../../session/time-range.ts'
 import { useVisibleDiagram } from '../../session/visible-diagram.ts'
 import { useBaselineRun } from '../baseline-store.ts'
 import { requestStep } from '../inspection.ts'
+import { type BorrowedRun, borrowRun } from '../lending.ts'
 import { startRunWithout } from '../paired-run.ts'
-import { play, zoomTo } from '../playback.ts'
+import { suspendPlayback, zoomTo } from '../playback.ts'
 import { getPresetSpeed } from '../playback-rate.ts'
 import { pushUndoStep } from '../run.ts'
 import type { SecondaryRun } from '../secondary-run.ts'
-import { refreshFrameDetail, runBackgroundJob } from '../simulation-connection.ts'
+import { getPendingOpenCommand, refreshFrameDetail, runBackgroundJob, sendCommand } from '../simulation-connection.ts'
+import { jumpTo } from '../travel.ts'
 import { requestIncident } from './incident.ts'
-import { borrowStage, pointAt } from './stage.ts'
-import { jumpTo, playTo } from './travel.ts'
+import { arrangeStage, pointAt } from './stage.ts'
+import { playToBeat } from './travel.ts'
 
 export interface WalkthroughRequest {
   /** A time in the incident, or `true` for the latest, as in a link. */
@@ -53,8 +55,7 @@ const prefersStillness = (): boolean => matchMedia('(prefers-reduced-motion: red
 /** Rewinds the user's run, and moves it from beat to beat. It never changes the run, or plays it further than it was. */
 class Player {
   readonly #lab: AnyLab
-  readonly #before: Pick<Session, 'playing' | 'stop'> = useSession.getState()
-  readonly #life = new AbortController()
+  readonly #loan: BorrowedRun
   #move = new AbortController()
   #incident: Incident | undefined
   /** The last beat, or the reason why there is none. */
@@ -63,12 +64,15 @@ class Player {
   /** Whether the latest move is played, and not a jump. */
   isPlayingToBeat = false
 
-  constructor(lab: AnyLab) {
+  constructor(lab: AnyLab, loan: BorrowedRun) {
     this.#lab = lab
+    this.#loan = loan
   }
 
   async open({ incident: time, beat = 0, isShared, since = Infinity }: WalkthroughRequest): Promise<void> {
     const signal = this.#beginMove()
+    // The beats depend on how far the run was played, so one that is still opening must get there first.
+    if (getPendingOpenCommand()) await sendCommand({ kind: 'resume' })
     const found = await requestIncident(Number(time) >= 0 ? { at: Number(time) } : {}, isShared)
     const { frame } = useSession.getState()
     if (signal.aborted || !frame) return
@@ -80,13 +84,13 @@ class Player {
     zoomTo(rangeBetween(incident.from, incident.to, this.#lab.sampleInterval))
     await (beat === 'without' ? this.show(incident.beats.length, true) : this.show(beat, false))
     // The comparison is computed while the user reads, and does not delay the first beat.
-    if (!this.#life.signal.aborted) void this.#compare(incident, frame)
+    if (!this.#loan.signal.aborted) void this.#compare(incident, frame)
   }
 
   #beginMove(): AbortSignal {
     this.#move.abort()
     this.#move = new AbortController()
-    useSession.setState({ playing: false })
+    suspendPlayback()
     return this.#move.signal
   }
 
@@ -94,7 +98,7 @@ class Player {
     this.#comparison ??= runBackgroundJob(
       { kind: 'without', lab: scenario.lab, scenario, from, to: Math.min(to, end.time), isOver },
       ({ done, total }) => useWalkthrough.setState({ compared: done / total }),
-      this.#life.signal,
+      this.#loan.signal,
     ).then(
       ({ result }) => (result as Extract<typeof result, { kind: 'without' }>).beat,
       (failure: Error) => {
@@ -120,7 +124,7 @@ class Player {
 
   async #travel(start: Beat | undefined, to: Beat['position'], signal: AbortSignal): Promise<void> {
     await jumpTo(start?.position ?? to)
-    if (start) await playTo(to, getPresetSpeed(useSession.getState()), signal)
+    if (start) await playToBeat(to, getPresetSpeed(useSession.getState()), signal)
   }
 
   async #showBeat(beat: Beat, start: Beat | undefined, signal: AbortSignal): Promise<string> {
@@ -150,16 +154,14 @@ class Player {
     this.#runWithout = undefined
   }
 
+  /** Seeks back first, which is faster than the replay with which the loan would otherwise end. */
   async returnToRun(): Promise<void> {
     const signal = this.#beginMove()
-    await jumpTo(takeSnapshot()!.position)
-    if (signal.aborted) return
-    useSession.setState({ walkthrough: undefined, stop: this.#before.stop })
-    if (this.#before.playing) play()
+    await jumpTo(this.#loan.run!.position)
+    if (!signal.aborted) this.#loan.release()
   }
 
   close(): void {
-    this.#life.abort()
     this.#move.abort()
     this.#closeRunWithout()
     refreshFrameDetail()
@@ -172,17 +174,18 @@ let player: Player | undefined
 export function startWalkthrough(request: WalkthroughRequest): void {
   const { incident = 'true', isShared } = request
   const { lab } = useSession.getState()
-  const left = takeSnapshot()
-  if (!lab?.play || !left || player) return
+  if (!lab?.play || !takeSnapshot() || player) return
   if (incident !== 'true' && !(Number(incident) >= 0)) {
     showTextNotice(`The link's walkthrough is ${quoteUntrusted(incident)}. It must be true or a time in milliseconds.`)
     return
   }
-  // Nothing is saved during the walkthrough, so a reload or Back finds the run as it is now.
+  // The address does not change during a loan.
   if (!isShared) updateUrl()
   useWalkthrough.setState(SEARCHING)
-  player = new Player(lab)
-  borrowStage(lab, { left, incident }, () => {
+  const loan = borrowRun({ kind: 'walkthrough', incident })
+  arrangeStage(lab, loan.signal)
+  player = new Player(lab, loan)
+  loan.signal.addEventListener('abort', () => {
     player?.close()
     player = undefined
   })

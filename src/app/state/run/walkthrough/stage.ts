@@ -4,38 +4,24 @@ import { type Machine, topLevelState } from '../../../../machine/machine.ts'
 import type { Drawable } from '../../../../machine/part.ts'
 import { type PhoneFigure, showFigure, usePanels } from '../../page/panels.ts'
 import { findPreset } from '../../session/scenario-edits.ts'
-import { useSession, type Walkthrough } from '../../session/session.ts'
+import { selectWalkthrough, useSession, type Walkthrough } from '../../session/session.ts'
 import { selectView, setPreferences, usePreferences } from '../../storage/preferences.ts'
-import { steerPlayback } from '../simulation-connection.ts'
+import { updateBorrower } from '../lending.ts'
 
 /** Beats are told in the Overview, except in an example, which exists to show its own diagram. */
 const findView = (lab: AnyLab, preset: string | undefined): string =>
   findPreset(lab, preset)?.example?.view ?? findOverviewTab(lab).key
 
-/**
- * Pauses the run, and shows the Overview and the charts for a walkthrough. Once that is cleared, or the user changes the
- * run, the page is arranged as before and `onEnd` is called.
- */
-export function borrowStage(lab: AnyLab, walkthrough: Walkthrough, onEnd: () => void): void {
-  const { view, zoomed, pinned, pinnedEvent, why, opened, past, preset } = useSession.getState()
+/** Shows the Overview and the charts for a walkthrough. The panels are arranged as before once `signal` aborts. */
+export function arrangeStage(lab: AnyLab, signal: AbortSignal): void {
   const { figure, isExpanded = false, isWhyOpen = false } = usePanels.getState()
   const { resultsTab } = usePreferences.getState()
-  useSession.setState({ walkthrough, playing: false, stop: undefined, pinned: undefined, cursor: undefined })
+  useSession.setState({ stop: undefined, pinned: undefined, cursor: undefined })
   usePanels.setState({ isExpanded: false, isWhyOpen: false, figure: 'diagram' })
   setPreferences({ resultsTab: 'charts' })
-  selectView(lab.id, findView(lab, preset))
-  const { diagram } = usePreferences.getState()
-  const unsubscribe = useSession.subscribe((session) => {
-    if (session.walkthrough && session.past === past) return
-    unsubscribe()
-    onEnd()
-    steerPlayback(undefined)
+  selectView(lab.id, findView(lab, useSession.getState().preset))
+  signal.addEventListener('abort', () => {
     if (resultsTab) setPreferences({ resultsTab })
-    const isSameRun = session.opened === opened
-    // A run that has just opened may have selected its own view.
-    if (isSameRun || usePreferences.getState().diagram === diagram) selectView(lab.id, walkthrough.left.view)
-    if (!isSameRun) return
-    useSession.setState({ walkthrough: undefined, playing: false, view, zoomed, pinned, pinnedEvent, why })
     usePanels.setState({ figure, isExpanded, isWhyOpen })
   })
 }
@@ -59,11 +45,13 @@ function findFigure({ subject = {}, showsWithout }: Walkthrough): PhoneFigure {
 
 /** Points at a beat's subject. A phone shows the figure that has it. */
 export function pointAt(subject: Walkthrough['subject'], showsWithout: boolean): void {
-  const { lab, preset, walkthrough: current } = useSession.getState()
+  const { lab, preset } = useSession.getState()
+  const current = selectWalkthrough(useSession.getState())
   if (!lab || !current) return
   if (showsWithout !== Boolean(current.showsWithout))
     selectView(lab.id, showsWithout ? findOverviewTab(lab).key : findView(lab, preset))
   const walkthrough = { ...current, subject, showsWithout }
-  useSession.setState({ walkthrough, pinned: undefined })
+  useSession.setState({ pinned: undefined })
+  updateBorrower(walkthrough)
   showFigure(findFigure(walkthrough))
 }

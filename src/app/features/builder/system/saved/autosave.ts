@@ -8,11 +8,13 @@ import type { ParamValues } from '../../../../../contract/param.ts'
 import { isSystem } from '../../../../../contract/system/lab.ts'
 import { parseSystem } from '../../../../../system/format/parse.ts'
 import { getHistoryEntryId } from '../../../../state/page/history.ts'
-import { useBandDrag } from '../../../../state/run/band-drag.ts'
 import { currentScenario } from '../../../../state/run/simulation-connection.ts'
 import { isEmbedded } from '../../../../state/session/embedded.ts'
 import {
   type Session,
+  selectOwner,
+  setSystemId,
+  setUndoHistory,
   showNotice,
   subscribeToRun,
   type UndoStep,
@@ -60,14 +62,15 @@ function getEntrySystem(): string | undefined {
 
 function setCurrentId(id: string): void {
   if (getEntrySystem() !== id) setEntrySystem(id)
-  useSession.setState({ system: id })
+  setSystemId(id)
 }
 
 /** Continues under a new ID, so that the version that another tab or history entry saved is kept. */
 function fork(from: string): string {
   const id = createSystemId()
   const move = (step: UndoStep): UndoStep => (step.system === from ? { ...step, system: id } : step)
-  useSession.setState(({ past, future }) => ({ past: past.map(move), future: future.map(move) }))
+  const { past, future } = useSession.getState()
+  setUndoHistory({ past: past.map(move), future: future.map(move) })
   for (const [key, draft] of [...drafts])
     if (key.startsWith(`${from}\n`)) drafts.set(id + key.slice(from.length), draft)
   setCurrentId(id)
@@ -150,7 +153,7 @@ function findFinalChanges(lab: AnyLab): ParamValues {
 
 function followRun(): void {
   // A drag can still be cancelled, so it is saved on release.
-  if (useBandDrag.getState().isDragging) return
+  if (selectOwner(useSession.getState()) === 'band') return
   const { drill, lab, opened } = useSession.getState()
   if (drill || !isSystem(lab) || !currentScenario()) {
     seen = undefined
@@ -194,7 +197,6 @@ export function saveDraft(draft: string | undefined): void {
 
 if (!isEmbedded) {
   followRun()
-  useBandDrag.subscribe(followRun)
   subscribeToRun(({ frame, opened, requested }, before) => {
     if (requested && requested !== before.requested) saveSettings(requested)
     // The scenario of an opening run is known only after the current task has sent its command.

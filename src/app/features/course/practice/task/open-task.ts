@@ -11,8 +11,9 @@ import type { CourseTask } from '../../../../../course/model/task-kinds.ts'
 import { loadCourseTasks } from '../../../../../labs/task-catalog.ts'
 import { resetStudy } from '../../../../state/run/compare.ts'
 import { clearExplanation } from '../../../../state/run/inspection.ts'
+import { suspendPlayback } from '../../../../state/run/playback.ts'
 import { leaveLesson } from '../../../../state/session/lesson.ts'
-import { showNotice, useSession } from '../../../../state/session/session.ts'
+import { showNotice } from '../../../../state/session/session.ts'
 import {
   recordShownReferences,
   selectLabProgress,
@@ -45,7 +46,7 @@ export async function openTask(lab: AnyLab, query: URLSearchParams): Promise<Ope
   leaveLesson()
   resetStudy()
   clearExplanation()
-  useSession.setState({ playing: false })
+  suspendPlayback()
   updateProgress(lab.id, { opened: true })
   const task = await findTask(lab, query)
   const checks = query.has('check')

@@ -21,7 +21,8 @@ import { serializeScenarioFile } from '../../../../../scenario/sharing/file.ts'
 import { LAST_EVENT } from '../../../../../scenario/valid-values.ts'
 import { closeSideTool } from '../../../../state/page/panels.ts'
 import { resumeRun } from '../../../../state/routing/navigation.ts'
-import { pause, seekPosition, setSpeed } from '../../../../state/run/playback.ts'
+import { showJudgedReadings } from '../../../../state/run/course-run.ts'
+import { pause, seekPosition, setPausePoint, setSpeed } from '../../../../state/run/playback.ts'
 import { openSession } from '../../../../state/run/run.ts'
 import { sendCommand } from '../../../../state/run/simulation-connection.ts'
 import { subscribeToRun, useSession } from '../../../../state/session/session.ts'
@@ -63,9 +64,7 @@ export async function showRun(lab: AnyLab, task: CourseTask, run: TaskRun, isVer
     const { levels, totals, pending } = final.samples.here
     const judged = Object.entries({ ...levels, ...totals, ...pending }).filter(([probe]) => isJudgedAtEnd(task, probe))
     const missedAt = isVerdict ? position.time : undefined
-    useSession.setState({
-      judged: { time: end, readings: Object.fromEntries(judged), overdue: final.overdue, missedAt },
-    })
+    showJudgedReadings({ time: end, readings: Object.fromEntries(judged), overdue: final.overdue, missedAt })
   }
   seekPosition(position)
 }
@@ -109,7 +108,7 @@ export function previewAnswer(lab: AnyLab, task: CourseTask, answer: TaskAnswer,
   const end = { time: run.until, event: LAST_EVENT }
   void openSession({ lab, scenario: run.scenario, play: isFirst, position: isFirst ? undefined : end })
   setSpeed(task.speed ?? 1)
-  if (isFirst) useSession.setState({ pauseAt: end })
+  if (isFirst) setPausePoint(end)
   return true
 }
 
@@ -137,6 +136,6 @@ export const pauseAtPreviewEnd = (): (() => void) =>
   subscribeToRun(({ frame, pauseAt }, before) => {
     // The frame of the previous run stays until this one has opened.
     if (!pauseAt || frame === before.frame || frame?.position.time !== pauseAt.time) return
-    useSession.setState({ pauseAt: undefined })
+    setPausePoint(undefined)
     pause()
   })

@@ -1,0 +1,110 @@
+// Lends the run to a feature, and takes it back.
+import { isSameScenario } from '../../../course/model/step-move.ts'
+import { takeSnapshot } from '../page/snapshot.ts'
+import {
+  type Borrower,
+  type Interruption,
+  interruptLoans,
+  type Session,
+  type Snapshot,
+  useSession,
+} from '../session/session.ts'
+import { selectView } from '../storage/preferences.ts'
+import { play } from './playback.ts'
+import { replay, VARIATION_BUDGET } from './run.ts'
+import { getPendingOpenCommand, steerPlayback } from './simulation-connection.ts'
+
+/** By default, every interruption ends a loan and returns the run as it was lent. */
+interface Terms {
+  /**
+   * - `shows` moves through the run, and may choose the view, the zoom and the selection.
+   * - `copies` shows frames from a worker of its own.
+   * - `drafts` shows edits that are not final yet.
+   * - `changes` edits the run in undo steps, so what it shows is the user's run, and there is nothing to return.
+   */
+  readonly use: 'shows' | 'copies' | 'drafts' | 'changes'
+  /** These end the loan, and the user continues from what is on screen. */
+  readonly yieldsTo?: readonly Interruption[]
+  /** These do not end the loan. One that survives `borrow` has the run again when the later loan ends. */
+  readonly survives?: readonly Interruption[]
+}
+
+const TERMS: Readonly<Record<Borrower['kind'], Terms>> = {
+  walkthrough: { use: 'shows', yieldsTo: ['edit', 'takeover'] },
+  clip: { use: 'copies' },
+  band: { use: 'drafts', yieldsTo: ['edit'] },
+  recipe: { use: 'changes' },
+  tune: { use: 'changes', survives: ['edit', 'takeover', 'failure', 'borrow'] },
+}
+
+export interface BorrowedRun {
+  /** Aborts when the loan ends, for any reason, before the run is returned. */
+  readonly signal: AbortSignal
+  /** What `release` returns to, unless the borrower `changes` the run. */
+  readonly run: Snapshot | undefined
+  readonly wasPlaying: boolean
+  /** Returns the run as it was lent, and resumes it if it was playing. Does nothing once the loan has ended. */
+  release(): void
+}
+
+/** Makes a feature the owner of playback. Unless it `changes` the run, playback pauses, and `resumes` afterwards. */
+export function borrowRun(borrower: Borrower, resumes = true): BorrowedRun {
+  interruptLoans('borrow')
+  const { use, yieldsTo, survives } = TERMS[borrower.kind]
+  const session = useSession.getState()
+  const { loan: outer } = session
+  const wasPlaying = resumes && session.playing
+  const run = use === 'changes' ? undefined : takeSnapshot({ ...session, loan: undefined })
+  const controller = new AbortController()
+  const { signal } = controller
+  const end = (isReturned: boolean): void => {
+    if (signal.aborted) return
+    controller.abort()
+    steerPlayback(undefined)
+    if (run && isReturned) restoreRun(run, session, use === 'copies')
+    if (run && use === 'shows') restoreView(run, session)
+    useSession.setState({ loan: outer, ...(run && { playing: false }) })
+  }
+  const release = (): void => {
+    if (signal.aborted) return
+    end(true)
+    if (wasPlaying) play()
+  }
+  const interrupt = (cause: Interruption): void => {
+    if (!survives?.includes(cause)) {
+      if (run && !yieldsTo?.includes(cause)) release()
+      else end(false)
+    }
+    outer?.interrupt(cause)
+  }
+  outer?.signal.addEventListener('abort', () => end(false), { signal })
+  const lent = outer?.lent ?? (run && { run, session })
+  useSession.setState({ loan: { borrower, lent, signal, interrupt }, ...(run && { playing: false }) })
+  return { signal, run, wasPlaying, release }
+}
+
+/** Replaces what the page knows of the present borrower. */
+export const updateBorrower = (borrower: Borrower): void =>
+  useSession.setState(({ loan }) => ({ loan: loan && { ...loan, borrower } }))
+
+function isOnScreen({ scenario, position, furthest }: Snapshot): boolean {
+  const { frame } = useSession.getState()
+  if (!frame || getPendingOpenCommand() || !isSameScenario(frame.scenario, scenario)) return false
+  return frame.position.time === position.time && frame.position.event === position.event && frame.end.time >= furthest
+}
+
+function restoreRun(run: Snapshot, lent: Session, isCopy: boolean): void {
+  if (!isCopy && isOnScreen(run)) {
+    useSession.setState({ stop: lent.stop })
+    return
+  }
+  // These fields belong to the page around the run, which may have changed meanwhile.
+  const { loan, scopes, labView, whole, notices, sentence } = useSession.getState()
+  useSession.setState({ ...lent, loan, scopes, labView, whole, notices, sentence }, true)
+  if (!isCopy) replay(run.scenario, { position: run.position, furthest: run.furthest, budget: VARIATION_BUDGET })
+}
+
+function restoreView(run: Snapshot, { view, zoomed, pinned, pinnedEvent, why }: Session): void {
+  selectView(run.scenario.lab, run.view)
+  useSession.setState({ view, zoomed, pinned, pinnedEvent, why })
+}

@@ -1,0 +1,220 @@
+// @vitest-environment happy-dom
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { SEED, sampleSize } from '../../sample.ts'
+import {
+  advance,
+  app,
+  borrowers,
+  interruptions,
+  lab,
+  leaveExample,
+  open,
+  openExample,
+  owner,
+  readRun,
+  reload,
+  settle,
+  visit,
+  waitForBeat,
+} from './borrowers.ts'
+
+type Borrower = keyof typeof borrowers
+
+const BORROWERS = Object.keys(borrowers) as Borrower[]
+const BURST = '#/rate-limiting/play?acts=4000:burst&at=12000'
+const OUTAGE = '#/circuit-breaker/play?acts=4000:kill;12000:heal&at=22000'
+
+await visit(BURST)
+
+/** Opens a run with a fault and a later change of a setting, which was played to 20 s and rewound to 14 s. */
+async function openOwnRun() {
+  await open(BURST)
+  app.setParam('capacity', 20)
+  for (const time of [20_000, 14_000]) {
+    app.seek(time)
+    await settle()
+  }
+  return readRun()
+}
+
+async function act(gesture: () => unknown): Promise<void> {
+  gesture()
+  await settle()
+}
+
+describe.each(BORROWERS)('while the owner is %s', (kind) => {
+  async function expectOwnRun(own: Awaited<ReturnType<typeof readRun>>): Promise<void> {
+    // Make it happen plays the user's own run onward.
+    const time = kind === 'recipe' ? expect.toSatisfy((now) => now > own.time && now < own.furthest) : own.time
+    expect([owner(), app.state().travelSpeed]).toEqual(['user', undefined])
+    expect(await readRun()).toEqual({ ...own, time })
+  }
+
+  test.each(Object.entries(interruptions))(
+    '%s leads back to the run, with how far it was played',
+    async (_, interrupt) => {
+      const own = await openOwnRun()
+      await borrowers[kind]()
+      expect(owner()).toBe(kind)
+      expect(await readRun()).not.toEqual(own)
+      await interrupt()
+      // Tune is part of what is saved, so it stays until the user turns it off.
+      if (kind === 'tune') {
+        expect(owner()).toBe('tune')
+        await act(app.stopComparing)
+      }
+      await expectOwnRun(own)
+    },
+  )
+
+  test('its own end returns the run', async () => {
+    const own = await openOwnRun()
+    await act(await borrowers[kind]())
+    await expectOwnRun(own)
+    expect(app.state().playing).toBe(false)
+  })
+
+  test('a seek by the user moves the user’s run', async () => {
+    const own = await openOwnRun()
+    await borrowers[kind]()
+    await act(() => app.seek(13_000))
+    expect(owner()).toBe(kind === 'tune' ? 'tune' : 'user')
+    await act(app.stopComparing)
+    expect(await readRun()).toEqual({ ...own, time: 13_000 })
+  })
+})
+
+test.each(['walkthrough', 'clip', 'tune', 'band'] as const)(
+  'a run that was playing resumes after the %s',
+  async (kind) => {
+    await openOwnRun()
+    app.play()
+    await act(await borrowers[kind]())
+    expect([owner(), app.state().playing]).toEqual(['user', true])
+  },
+)
+
+test.each(['walkthrough', 'clip', 'recipe', 'band'] as const)('Tune has the run again after the %s', async (kind) => {
+  await openOwnRun()
+  await borrowers.tune()
+  await act(await borrowers[kind]())
+  expect([owner(), app.takeSnapshot()?.scenario.params['capacity']]).toEqual(['tune', 33])
+})
+
+test('Tune returns from another incident to the user’s run, even after a reload', async () => {
+  const own = await openOwnRun()
+  await borrowers.tune()
+  await act(() => app.showIncident({ ...app.takeSnapshot()!.scenario, acts: [] }, 30_000))
+  await reload()
+  await act(app.stopComparing)
+  expect(await readRun()).toEqual(own)
+})
+
+test('a drag is one undo step, and none if the band returns to where it was', async () => {
+  const own = await openOwnRun()
+  const { past } = app.state()
+  for (const to of [4000, 2000]) {
+    const drag = app.startEpisodeDrag('burst 1', 'whole')!
+    for (const time of [3000, to]) await act(() => drag.moveTo(time))
+    await act(drag.finish)
+    expect([owner(), (await readRun()).scenario.acts[0]?.at]).toEqual(['user', to])
+  }
+  expect(app.state().past.slice(past.length)).toMatchObject([{ scenario: own.scenario, furthest: own.furthest }])
+})
+
+test('after a reload in an example, Overview and Undo each return to the run before it', async () => {
+  for (const back of [() => app.openTab(lab(), 'system'), () => app.undo()]) {
+    await open(BURST)
+    const own = await readRun()
+    await openExample()
+    await reload()
+    await reload()
+    await act(back)
+    expect(await readRun()).toEqual(own)
+  }
+})
+
+test('more changes in an example than Undo keeps do not lose the run before it', async () => {
+  const own = await openOwnRun()
+  await openExample()
+  for (let change = 0; change < 120; change += 1) app.restartWithSeed(change)
+  expect(app.state().past).toHaveLength(100)
+  await leaveExample()
+  expect(await readRun()).toMatchObject({ scenario: own.scenario, furthest: own.furthest })
+})
+
+test('Play returns to the run of a shared walkthrough', async () => {
+  await visit(`${OUTAGE}&walkthrough=true`)
+  await waitForBeat()
+  await interruptions['the Lesson tab']()
+  expect(await readRun()).toMatchObject({ scenario: { acts: [{ do: 'kill' }, { do: 'heal' }] }, time: 22_000 })
+})
+
+test('after Try from here and a reload, the walkthrough has the same beats', async () => {
+  await open(OUTAGE)
+  await borrowers.walkthrough()
+  const { titles } = app.useWalkthrough.getState()
+  await act(app.tryFromHere)
+  await reload()
+  expect(await readRun()).toMatchObject({ time: 4000, furthest: 22_000 })
+  await borrowers.walkthrough()
+  expect(app.useWalkthrough.getState().titles).toEqual(titles)
+})
+
+test('a random walk through the borrowers and interruptions loses no run', { timeout: 900_000 }, async () => {
+  const steps = [...BORROWERS, ...Object.keys(interruptions), 'end', 'try', 'example', 'leave', 'edit', 'check']
+  const property = fc.asyncProperty(
+    fc.array(fc.constantFrom(...steps), { minLength: 14, maxLength: 14 }),
+    async (walk) => {
+      let own = await openOwnRun()
+      let end: () => unknown = () => undefined
+      /** Whether the user has moved the run since `own` was read. */
+      let hasMoved = false
+      const isInExample = () => app.takeSnapshot()?.preset === 'side-by-side'
+      const endLoan = () => act(() => owner() === 'user' || owner() === 'tune' || end())
+      async function check(): Promise<void> {
+        await endLoan()
+        if (isInExample()) await leaveExample()
+        await act(app.stopComparing)
+        await act(app.pause)
+        const run = await readRun()
+        expect(run).toMatchObject(hasMoved ? { scenario: own.scenario } : own)
+        expect(run.furthest).toBeGreaterThanOrEqual(own.furthest)
+        own = run
+        hasMoved = false
+      }
+      for (const step of walk) {
+        if (step in borrowers) {
+          // The page offers a borrower only while its controls are shown.
+          await endLoan()
+          const needsFault = step === 'tune' || step === 'band'
+          if ((needsFault && isInExample()) || (step === 'tune' && !app.canTune(app.state()))) continue
+          end = await borrowers[step as Borrower]()
+          hasMoved ||= step === 'recipe'
+        } else if (step in interruptions) {
+          // Leaving an example returns to the latest other scenario, so these two start from the user's run.
+          if (isInExample() && step.startsWith('an')) await leaveExample()
+          await interruptions[step as keyof typeof interruptions]()
+        } else if (step === 'end') await endLoan()
+        else if (step === 'try' && owner() === 'walkthrough') {
+          await act(app.tryFromHere)
+          hasMoved = true
+        } else if (step === 'example') await openExample()
+        else if (step === 'leave' && isInExample()) await leaveExample()
+        else if (step === 'check') await check()
+        else if (step === 'edit') {
+          await check()
+          await act(() => app.triggerAction('burst'))
+          app.play()
+          await advance(5, 50)
+          await act(app.pause)
+          own = await readRun()
+        }
+        if (owner() !== 'recipe' && owner() !== 'clip') await act(app.pause)
+      }
+      await check()
+    },
+  )
+  await fc.assert(property, { seed: SEED, numRuns: sampleSize(4, 100), unbiased: true, endOnFailure: true })
+})
