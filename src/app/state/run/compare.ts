@@ -12,7 +12,7 @@ import { isEmbedded } from '../session/embedded.ts'
 import { type Session, selectWalkthrough, showNotice, useSession } from '../session/session.ts'
 import { openScenario, pushUndoStep, setParam } from './run.ts'
 import { SecondaryRun } from './secondary-run.ts'
-import { returnToOwnRun } from './tuning.ts'
+import { returnToOwnRun } from './tuning-exit.ts'
 
 /** Session store of Compare's run B, which the user can edit. Speed, time range and cursor mirror run A. */
 export const useRunB = create<Session>()(() => ({ ...useSession.getInitialState() }))

@@ -19,8 +19,9 @@ const SETTLING_TIME: Millis = 2000
 type ShowAt = (time: Millis) => Promise<void>
 
 /**
- * Shows a copy of the current run, which looks as if it played at `speed` but moves only when `work` says so. Charts show `range`.
+ * Shows a copy of the current run, which looks as if it played at `speed` but moves only when `work` says so.
  * The copy has its own worker, so the user's run is untouched. It is back on screen as soon as `signal` aborts.
+ * The charts show `range` meanwhile.
  */
 export async function replayRun(
   { speed, range }: { readonly speed: number; readonly range?: TimeRange },

@@ -169,7 +169,7 @@ test('an interrupted download continues with the files that are missing', async 
   expect(asked).toEqual(files.map((name) => `https://host.test/${name}`))
 })
 
-test('after an update, the new page is served offline once it is complete, and a page of the old build still gets its files', async () => {
+test('an update is served offline once it is complete, and a page of the old build still gets its files', async () => {
   const origin = browser()
   await installed({ origin, folder: '/', version: 'old', files: ['assets/old.js', 'assets/same.js'] })
   const files = ['assets/new.js', 'assets/same.js']

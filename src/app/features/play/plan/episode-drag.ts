@@ -27,7 +27,7 @@ export interface EpisodeDrag {
   cancel(): void
 }
 
-/** Starts to edit the times of the episode with this key, as one undo step. Playback waits meanwhile, and an interruption cancels it. */
+/** Starts to edit the times of the episode with this key, as one undo step. An interruption cancels it. */
 export function startEpisodeDrag(key: string, part: BandPart): EpisodeDrag | undefined {
   const { frame } = useSession.getState()
   const run = startRunEdit()
