@@ -69,7 +69,7 @@ test.each([
 
 test.each([
   ['oscillation', 'more', 'The controller added more.'],
-  ['traffic-shaper', 'mislabel', 'Mislabelled traffic counts as voice.'],
+  ['traffic-shaper', 'mislabel', 'Mislabelled traffic was queued as voice.'],
   ['without-consensus', 'cut', 'The partition hides the other side’s sales.'],
 ])('%s: the immediate response to %s is told within a second', (id, act, text) => {
   const lab = labNamed(id)

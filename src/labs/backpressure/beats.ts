@@ -1,9 +1,15 @@
-import { formatCount, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { isCalm } from '../../contract/caption.ts'
-import { buffer, fullReasons, outOfMemory, unbounded } from './captions/index.ts'
+import { formatCount, formatDuration, pluralize } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import {
+  buffer,
+  fullReasons,
+  outOfMemory,
+  overload,
+  type PressureCondition,
+  stopped,
+  unbounded,
+} from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
-import { serviceRateOf, totalBaseRate } from './model/config.ts'
 import { type PressureWorld, totalLost } from './model/world.ts'
 import type { params } from './params/index.ts'
 
@@ -22,51 +28,109 @@ const reactions: Readonly<Record<string, string>> = {
 const layers = { os: 'operating system’s', tcp: 'TCP', application: 'application' } as const
 
 const depthOf = ({ world }: Run): number => world.queue.fifo.size
-const isStopped = (run: Run): boolean => run.params.consumerState === 'stopped'
-const isOverloaded = (run: Run): boolean => totalBaseRate(run.params) > serviceRateOf(run.params)
 const reactionOf = ({ params: { pausesAt, reaction, system } }: Run): string | undefined =>
   system === 'inbound' || (reaction === 'pause' && pausesAt === 'red') ? undefined : reactions[reaction]
 
-function standing(run: Run): Standing {
+/** Words the state of the queue, after the overload behind it and before the incident's losses. */
+function conclude(run: Run, title: string, state: string, object?: string): Wording {
   const lost = totalLost(run.world.totals) - totalLost(run.before.totals)
   const losses =
     lost > 0 ? `${formatCount(lost, 'items')} ${pluralize(lost, 'was', 'were')} lost.` : 'The queue lost nothing.'
-  const queue = `${formatCount(depthOf(run), 'items')} ${pluralize(depthOf(run), 'is', 'are')} waiting`
-  if (isStopped(run))
-    return [
-      'failed',
-      'The consumer is still stopped.',
-      `The consumer is still **stopped**, so nothing is served. ${queue}. ${losses}`,
-      'consumer',
-    ]
-  if (
-    run.params.system === 'outbound' &&
-    run.params.networkRate < Math.min(totalBaseRate(run.params), serviceRateOf(run.params))
-  )
-    return [
-      'caution',
+  const text = `${state} ${losses}`
+  if (run.shows(stopped))
+    return ['The consumer is still stopped.', `The consumer is still **stopped**. ${text}`, 'consumer']
+  if (run.shows(overload)) return ['The consumer cannot keep up.', `The consumer **cannot keep up**. ${text}`]
+  return [title, text, object ?? 'queue']
+}
+
+const countWaiting = (run: Run): string =>
+  depthOf(run) === 0
+    ? 'No item is waiting.'
+    : `${formatCount(depthOf(run), 'items')} ${pluralize(depthOf(run), 'is', 'are')} waiting.`
+const tellBacklog = (_: unknown, run: Run): Wording => conclude(run, 'Items are waiting.', countWaiting(run))
+
+const outcomes: Outcomes<typeof params, PressureWorld, PressureCondition> = {
+  stopped: tellBacklog,
+  overload: tellBacklog,
+  accepting: ({ bottleneck, depth, isOverloaded, oldestWait }, run) => {
+    if (bottleneck === 'limit')
+      return conclude(
+        run,
+        'The limit is the bottleneck.',
+        'The **concurrency limit** keeps consumers idle while items wait.',
+      )
+    return isOverloaded
+      ? tellBacklog({}, run)
+      : conclude(
+          run,
+          'The queue has room.',
+          `The queue **has room** for new items${depth > 0 ? `, and its oldest has waited ${formatDuration(Math.round(oldestWait))}` : ''}.`,
+        )
+  },
+  slowNetwork: (_, run) =>
+    conclude(
+      run,
       'The network cannot keep up.',
-      `The **network is still too slow** for what the producers want to send. ${queue}. ${losses}`,
+      'The **network is too slow** for what the producers want to send.',
       'buffers',
-    ]
-  if (isOverloaded(run)) {
-    const restraint =
-      run.follows('slowed') && run.params.reaction !== 'ignore'
-        ? 'Backpressure holds them back whenever the queue fills'
-        : queue
-    return [
-      'caution',
-      'The consumer cannot keep up.',
-      `Producers want to send **more than the consumer can serve**. ${restraint}. ${losses}`,
-    ]
-  }
-  return isCalm(run.caption())
-    ? ['fine', 'The consumer keeps up.', `The consumer **keeps up**, and the queue has room for new items. ${losses}`]
-    : [
-        'caution',
-        'The queue is recovering.',
-        `The consumer is fast enough for the present load, but the flow has **not settled** yet. ${losses}`,
-      ]
+    ),
+  buffer: ({ layer }, run) =>
+    conclude(
+      run,
+      'A buffer applies backpressure.',
+      `The ${layers[layer]} buffer has filled, and applies **backpressure**.`,
+      'buffers',
+    ),
+  reachedClients: (_, run) =>
+    conclude(
+      run,
+      'Backpressure has reached the clients.',
+      '**Backpressure** has spread from the buffers to the clients.',
+      'buffers',
+    ),
+  notReading: (_, run) =>
+    conclude(
+      run,
+      'The application has stopped reading.',
+      'The queue applies **backpressure**, so the application has stopped reading.',
+    ),
+  pressuring: ({ isCycling }, run) =>
+    conclude(
+      run,
+      'The queue applies backpressure.',
+      isCycling
+        ? 'Backpressure asks the producers to slow down whenever the queue fills.'
+        : `The queue applies backpressure. ${countWaiting(run)}`,
+    ),
+  ignored: (_, run) =>
+    conclude(run, 'Nothing slows the producers.', `Nothing slows the producers. ${countWaiting(run)}`),
+  onCredit: (_, run) =>
+    conclude(run, 'Credit limits the producers.', `Producers send only with credit. ${countWaiting(run)}`),
+  starved: ({ cause }, run) =>
+    cause === 'credit'
+      ? conclude(
+          run,
+          'Credit is the bottleneck.',
+          '**Credit is the bottleneck**: producers wait for it while consumers are idle.',
+          'producers',
+        )
+      : conclude(
+          run,
+          'The producers still hold back.',
+          'The queue has room, but the producers **still hold back**.',
+          'producers',
+        ),
+  blocking: (_, run) =>
+    conclude(run, 'The queue blocked producers.', 'The queue became full, and blocked the producers.'),
+  full: ({ reason }, run) =>
+    conclude(run, 'The queue became full.', `The queue became full, because ${fullReasons[reason]}.`),
+  dropping: (_, run) =>
+    conclude(run, 'CoDel dropped old items.', 'Items waited too long, so CoDel dropped the oldest.'),
+  justLost: (_, run) =>
+    conclude(run, 'Items were just lost.', 'The queue has room, but the latest loss was moments ago.', 'lost'),
+  unbounded: (_, run) => conclude(run, 'The queue is unbounded.', `The queue has no limit. ${countWaiting(run)}`),
+  outOfMemory: (_, run) =>
+    conclude(run, 'Memory ran out.', 'The queue ran out of memory, which would crash a real process.'),
 }
 
 export const beats: LabBeats<typeof params, PressureWorld> = {
@@ -190,10 +254,10 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
         (run) =>
           !run.follows('signalled') &&
           run.since(flow.loses) === 0 &&
-          (isStopped(run) || isOverloaded(run)) &&
+          (run.shows(stopped) ?? run.shows(overload)) &&
           depthOf(run) > run.before.queue.fifo.size + 3 && [
             'Items piled up.',
-            (isStopped(run)
+            (run.shows(stopped)
               ? 'Items keep arriving and none is served'
               : 'Items arrive faster than the consumer serves them') +
               ', ' +
@@ -201,6 +265,6 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
           ],
       ),
     ],
-    standing,
+    outcomes,
   },
 }

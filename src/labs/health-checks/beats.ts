@@ -1,22 +1,20 @@
 import { formatCount, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
 import { dependencyNames } from './captions/causes.ts'
-import { countAvailable, faultCaption } from './captions/status.ts'
+import { describeDependency, type HealthCondition, hanging } from './captions/index.ts'
+import { countAvailable } from './captions/status.ts'
 import { routingProbe } from './captions/why.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { Failure } from './model/failure.ts'
 import { isAvailable } from './model/rotation.ts'
-import { dependencies, hostName, serviceNames } from './model/topology.ts'
-import { type HealthWorld, hasBooted } from './model/world.ts'
+import { hostName, serviceNames } from './model/topology.ts'
+import type { HealthWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, HealthWorld>
 
 const { container, flow } = partRegistry.parts
 const { onEvent, onState } = createBeatRules<typeof params, HealthWorld>()
-
-/** Requests count as failing for this long after one has, in milliseconds. */
-const FAILING = 4000
 
 const conditions = {
   hung: 'it was hung',
@@ -53,23 +51,37 @@ const onRemoval = (isDependency: boolean) =>
     )
   })
 
-function standing(run: Run): Standing {
-  const { now, world } = run
-  const { available, pods } = countAvailable(world)
-  const failed = countFailed(world) - countFailed(run.before)
+/** Follows a title with the pods in rotation and the incident's failures. A broken dependency comes first. */
+function conclude(run: Run, title: string): Wording {
+  const { available, pods } = countAvailable(run.world)
+  const failed = countFailed(run.world) - countFailed(run.before)
   const losses = failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request has failed.'
-  const state = `**${available} of ${formatCount(pods, 'pods')}** ${pluralize(available, 'gets', 'get')} traffic. ${losses}`
-  const say = (tone: Standing[0], title: string): Standing => [tone, title, `${title} ${state}`]
-  const broken = dependencies.findIndex((name) => run.params[name] !== 'up')
-  if (broken >= 0) return say('failed', `The ${dependencyNames[broken]} is still ${run.params[dependencies[broken]!]}.`)
-  if (run.params.hungShare > 0) return say('failed', 'Pods keep hanging, which restarts cannot cure.')
-  if (world.replicas.some(({ overloadedAt }) => now - overloadedAt < FAILING))
-    return say('failed', 'Pods have just been overloaded.')
-  if (faultCaption(run)) return say('failed', 'A pod is still faulty.')
-  if (available < pods || !world.replicas.every((replica) => hasBooted(replica, now)))
-    return say('caution', 'Not every pod is back yet.')
-  if (failed > 0 && now - world.failedAt < FAILING) return say('caution', 'Requests failed moments ago.')
-  return ['fine', 'Every pod is serving.', `**All ${pods} pods** get traffic, and requests succeed. ${losses}`]
+  const lead = describeDependency(run)?.text ?? title
+  return [
+    lead,
+    `${lead} **${available} of ${formatCount(pods, 'pods')}** ${pluralize(available, 'is', 'are')} in rotation. ${losses}`,
+  ]
+}
+
+const outcomes: Outcomes<typeof params, HealthWorld, HealthCondition> = {
+  status: ({ available, pods }, run) =>
+    conclude(run, available < pods ? 'Not every pod gets traffic.' : 'Every pod gets traffic.'),
+  failures: (_, run) => conclude(run, 'Requests failed moments ago.'),
+  dependencyFault: (_, run) => conclude(run, 'A dependency is faulty.'),
+  checksFail: ({ service }, run) => conclude(run, `The latest check of ${service} failed.`),
+  faulty: ({ faultyPod }, run) => conclude(run, `Pod ${hostName(faultyPod)} is still faulty.`),
+  hanging: (_, run) => conclude(run, 'Pods keep hanging, which restarts cannot cure.'),
+  overloaded: (_, run) => conclude(run, 'Pods have just been overloaded.'),
+  slowProbes: (_, run) => conclude(run, 'Probes time out on a slow query.'),
+  churn: (_, run) =>
+    conclude(
+      run,
+      run.shows(hanging) ? 'Pods keep hanging, which restarts cannot cure.' : 'Overloaded pods keep failing.',
+    ),
+  restartStorm: (_, run) => conclude(run, 'At least half of the pods are down or stopping.'),
+  empty: (_, run) => conclude(run, 'A service has no pod left.'),
+  panic: (_, run) => conclude(run, 'In panic mode, even unhealthy pods get traffic.'),
+  ejectionLimit: (_, run) => conclude(run, 'The ejection limit lets no pod be ejected.'),
 }
 
 export const beats: LabBeats<typeof params, HealthWorld> = {
@@ -177,6 +189,6 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
         hostName(host),
       ]),
     ],
-    standing,
+    outcomes,
   },
 }

@@ -1,7 +1,7 @@
 import { formatCount, formatNumber, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { isCalm } from '../../contract/caption.ts'
-import { drifting, losses, reconnecting } from './captions.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import type { Numbers } from '../../contract/run-state.ts'
+import { type FleetCondition, losses } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { FleetWorld } from './model/world.ts'
 import type { params } from './params.ts'
@@ -21,34 +21,32 @@ const lossEffects = {
   watch: 'That agent is out of date until the message is sent again.',
 } as const
 
-function describeFault(run: Run): string | undefined {
-  if (run.world.controllerDown) return 'The controller is still down.'
-  if (run.world.partitioned) return 'Some agents are still cut off.'
-  if (run.params.lifetime > 0) return 'Workers keep dying.'
-  if (run.params.loss > 0) return 'Messages are still being lost.'
-  if (run.shows(reconnecting)) return 'Some agents have yet to reconnect.'
-  return run.shows(drifting) && 'Nothing detects the agents that run the wrong number.'
-}
+const conclude = (title: string, { agents, right }: Numbers<'agents' | 'right'>): Wording => [
+  title,
+  `${title} Right now, **${formatNumber(right)} of ${formatCount(agents, 'agents')}** ` +
+    `${pluralize(right, 'runs', 'run')} the desired number of workers.`,
+]
 
-function standing(run: Run): Standing {
-  const agents = run.world.unacked.length
-  const { outOfSync } = fleetOf(run)
-  const state =
-    `Right now, **${formatNumber(agents - outOfSync)} of ${formatCount(agents, 'agents')}** ` +
-    `${pluralize(agents - outOfSync, 'runs', 'run')} the desired number of workers.`
-  const fault = describeFault(run)
-  if (fault) return ['caution', fault, `${fault} ${state}`]
-  if (outOfSync === 0)
-    return [
-      'fine',
-      'Every agent is in sync.',
-      '**Every agent is in sync**: each runs the number of workers that the controller wants.',
-    ]
-  return [
-    isCalm(run.caption()) ? 'idle' : 'caution',
-    'Agents are catching up.',
-    `${state} Updates take time to reach them.`,
-  ]
+const CUT_OFF = 'Some agents are still cut off.'
+
+const outcomes: Outcomes<typeof params, FleetWorld, FleetCondition> = {
+  controllerDown: (fleet) => conclude('The controller is still down.', fleet),
+  losing: (fleet, { world }) => conclude(world.partitioned ? CUT_OFF : 'Messages are still being lost.', fleet),
+  reconnecting: (fleet, { world }) => conclude(world.partitioned ? CUT_OFF : 'Some agents have no connection.', fleet),
+  dying: (fleet) => conclude('Workers keep dying.', fleet),
+  drifting: (fleet) => conclude('Nothing detects the agents that run the wrong number.', fleet),
+  repairing: (fleet) =>
+    conclude(`Some agents wait for the next ${fleet.way === 'ack' ? 'retry' : 'reconciliation'}.`, fleet),
+  delivering: (fleet, { world }) => {
+    if (world.partitioned) return conclude(CUT_OFF, fleet)
+    if (fleet.isLagging) return conclude('Changes take long to reach the agents.', fleet)
+    return fleet.right < fleet.agents
+      ? conclude('The latest change has not reached every agent.', fleet)
+      : [
+          'Every agent is in sync.',
+          '**Every agent is in sync**: each runs the number of workers that the controller wants.',
+        ]
+  },
 }
 
 export const beats: LabBeats<typeof params, FleetWorld> = {
@@ -192,6 +190,6 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
           ],
       ),
     ],
-    standing,
+    outcomes,
   },
 }

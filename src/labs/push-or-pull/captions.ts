@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatNumber, type Millis, pluralize } from '../../base/units.ts'
 import { type Account, type Blame, createExplainers, type Inquiry } from '../../contract/account.ts'
-import { type Caption, type CaptionTone, defineCaption, defineResponse, selectTone } from '../../contract/caption.ts'
+import { type CaptionOf, defineCaption, defineResponse, inPast, selectTone } from '../../contract/caption.ts'
 import { asStandIn, type Numbers, type RunState } from '../../contract/run-state.ts'
 import { WATCHING } from '../../engines/reconciliation/watch.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -35,30 +35,22 @@ const describeFleet = ({ right, agents, way }: Fleet): string =>
   `${captionPrefixes[way]}, **${formatNumber(right)} of ` +
   `${formatCount(agents, 'agents')}** ${pluralize(agents, 'is', 'are')} in sync.`
 
-/** Declares the caption of a lasting condition. `behind` is its tone while any agent is out of sync. */
-const defineCondition = (kind: string, behind: CaptionTone, explain: (way: Fleet['way']) => string) =>
+/** Declares a lasting condition that is a failure while any agent is out of sync. */
+const defineCondition = <const Kind extends string>(kind: Kind, explain: (way: Fleet['way']) => string) =>
   defineCaption(
     kind,
-    ({ right, agents }) => (right === agents ? 'caution' : behind),
+    ({ right, agents }) => (right === agents ? 'caution' : 'failed'),
     (fleet: Fleet) => `${describeFleet(fleet)} ${explain(fleet.way)}`,
   )
 
 const delivering = defineCaption(
   'delivering',
   ({ right, agents, isLagging }) => selectTone({ caution: isLagging, idle: right < agents }),
-  (fleet: Fleet & Numbers<'changeRate'> & { readonly isLagging: boolean }) => {
-    return (
-      `${describeFleet(fleet)} ` +
-      `A change reaches ${fleet.way === 'pull' ? 'each at its next poll' : 'them after the network latency'}.`
-    )
-  },
+  (fleet: Fleet & Numbers<'changeRate'> & { readonly isLagging: boolean }) =>
+    `${describeFleet(fleet)} ${fleet.way === 'pull' ? 'A change reaches each at its next poll' : 'Each change is sent at once'}.`,
 )
 
-const controllerDown = defineCondition(
-  'controllerDown',
-  'failed',
-  () => 'The controller is down, so no change reaches them.',
-)
+const controllerDown = defineCondition('controllerDown', () => 'The controller is down, so no change reaches them.')
 
 const LOSS_EFFECTS: Readonly<Record<Fleet['way'], string>> = {
   push: 'Commands are being lost, and nothing sends them again.',
@@ -73,10 +65,16 @@ const losing = defineCaption(
   (fleet: Fleet) => `${describeFleet(fleet)} ${LOSS_EFFECTS[fleet.way]}`,
 )
 
-export const reconnecting = defineResponse(
-  'reconnecting',
-  'caution',
-  (fleet: Fleet) => `${describeFleet(fleet)} Broken streams must reconnect.`,
+/** `isBrief` is set if the agents catch up before a sentence could be read. */
+type Lag = Fleet & { readonly isBrief: boolean }
+
+const reconnecting = inPast(
+  defineResponse('reconnecting', 'caution', (fleet: Lag) =>
+    fleet.isBrief
+      ? 'Streams broke, so agents had to **reconnect**.'
+      : `${describeFleet(fleet)} Broken streams must reconnect.`,
+  ),
+  ({ isBrief }) => isBrief,
 )
 
 const REPAIRS: Readonly<Record<Fleet['way'], string>> = {
@@ -92,18 +90,34 @@ const dying = defineCaption(
   (fleet: Fleet) => `${describeFleet(fleet)} Workers keep dying, ${REPAIRS[fleet.way]}.`,
 )
 
-export const drifting = defineCondition('drifting', 'failed', (way) =>
+const drifting = defineCondition('drifting', (way) =>
   way === 'watch'
     ? 'Without a resync, an agent reconciles only when the stream delivers an event.'
     : 'Nothing detects the drift of the others.',
 )
 
-const repairing = defineCondition('repairing', 'caution', (way) =>
-  way === 'ack'
-    ? 'The controller retries its unacknowledged commands.'
-    : 'The next reconciliation will correct the others.',
+const repairing = inPast(
+  defineCaption('repairing', 'caution', (fleet: Lag) => {
+    const remedy = fleet.way === 'ack' ? 'retry' : 'reconciliation'
+    return fleet.isBrief
+      ? `Agents **fell behind**, and had to wait for a ${remedy}.`
+      : `${describeFleet(fleet)} The others wait for the next ${remedy}.`
+  }),
+  ({ isBrief }) => isBrief,
 )
 
+export type FleetCondition = CaptionOf<
+  | typeof controllerDown
+  | typeof delivering
+  | typeof drifting
+  | typeof dying
+  | typeof losing
+  | typeof reconnecting
+  | typeof repairing
+>
+
+/** A wait up to this long can end before its caption has been read. */
+const BRIEF_WAIT: Millis = 5000
 /** The share of the time between two changes from which agents are clearly behind more often than not. */
 const LAGGING_SHARE = 0.6
 /** A delivery that can take this long is no longer a moment's delay. */
@@ -116,7 +130,7 @@ function isLagging({ params: { changes, latency, pullEvery, way } }: FleetRunSta
 }
 
 /** Says how many agents are in sync under the selected strategy, and what keeps the others behind. */
-export function condition(run: FleetRunState): Caption {
+export function condition(run: FleetRunState): FleetCondition {
   const { latest, now, params: values, world } = run
   const strategy = selectedStrategy(values)
   const { way } = values
@@ -127,7 +141,10 @@ export function condition(run: FleetRunState): Caption {
   const change = latest(controller.changes, controller.unheard)
   if (world.controllerDown) return controllerDown(fleet, latest(controller.crashes))
   if (way === 'watch' && world.stream.some((state) => state !== WATCHING))
-    return reconnecting(fleet, latest(watch.breaks, watch.refused, watch.expired))
+    return reconnecting(
+      { ...fleet, isBrief: !world.partitioned && values.loss === 0 && values.spread <= BRIEF_WAIT },
+      latest(watch.breaks, watch.refused, watch.expired),
+    )
   // Polling records no part for a worker's death.
   const death = way === 'pull' ? asStandIn(latest(push.workerDies)) : latest({ push, ack, watch }[way].workerDies)
   const isLosing = values.loss > 0 || (world.partitioned && way !== 'watch')
@@ -144,7 +161,8 @@ export function condition(run: FleetRunState): Caption {
   const cause = listSetbacks(run).every((each) => each === 'restart') ? asStandIn(latest(messages.asks)) : missed
   const reconciles = way === 'pull' || (way === 'watch' && values.resyncEvery > 0)
   const retries = way === 'ack' && world.unacked.some((bits) => bits !== 0)
-  return reconciles || retries ? repairing(fleet, cause) : drifting(fleet, cause)
+  const wait = { push: 0, ack: values.retryEvery, pull: values.pullEvery, watch: values.resyncEvery }[way]
+  return reconciles || retries ? repairing({ ...fleet, isBrief: wait <= BRIEF_WAIT }, cause) : drifting(fleet, cause)
 }
 
 const { defineEvent, explainCaption } = createExplainers<typeof params, FleetWorld, FleetEvent>()
@@ -228,7 +246,8 @@ function explainReconnecting(
 export const explanations = [
   explainCaption(delivering, (_, { present }) => ({ rule: describeStrategy(present) })),
   explainCaption(reconnecting, explainReconnecting),
-  ...[controllerDown, losing, dying, drifting, repairing].map((kind) => explainCaption(kind, explainFleet)),
+  explainCaption(repairing, explainFleet),
+  ...[controllerDown, losing, dying, drifting].map((kind) => explainCaption(kind, explainFleet)),
   ...losses.map((parts, strategy) =>
     defineEvent(parts, {
       account({ values: { agent } }, { present, world }) {

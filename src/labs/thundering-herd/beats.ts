@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { isCalm } from '../../contract/caption.ts'
-import { crashed, down, formatQueries, outdated } from './captions/index.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import type { Numbers } from '../../contract/run-state.ts'
+import { crashed, formatQueries, type HerdCondition, outdated } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { HerdWorld } from './model/world.ts'
 import type { params } from './params.ts'
@@ -13,40 +13,55 @@ const { onCaption, onEvent, onState } = createBeatRules<typeof params, HerdWorld
 
 const countFailed = ({ before, world }: Run): number => world.reads.failed - before.reads.failed
 
-function standing(run: Run): Standing {
+const describeLosses = (run: Run): string =>
+  countFailed(run) > 0 ? `${formatCount(countFailed(run), 'reads')} failed along the way.` : 'No read failed.'
+
+/** Tells who is waiting for the database or, if nobody is, the rest of the condition. */
+function conclude(run: Run, title: string, rest: string): Wording {
   const { queries, readers } = run.world
-  const failed = countFailed(run)
-  const losses = failed > 0 ? `${formatCount(failed, 'reads')} failed along the way.` : 'No read failed.'
-  if (run.shows(down))
-    return [
-      'failed',
-      'The database is still down.',
-      `The database is still **down**, so the cache cannot be refilled. ${losses}`,
-      'database',
-    ]
-  if (run.shows(outdated))
-    return ['failed', 'The cache is out of date.', 'Readers still get an **outdated value** from the cache.']
-  if (readers.used > 0)
-    return [
-      'caution',
-      'Readers are waiting.',
-      `**${formatCount(readers.used, 'readers')}** ${pluralize(readers.used, 'is', 'are')} ` +
-        `waiting for the value, while the database runs ${formatQueries(queries.used)}. ${losses}`,
-      'waiting',
-    ]
-  if (run.since(entry.expires) > 1 && !isCalm(run.caption()))
-    return [
-      'caution',
-      'The value has expired repeatedly.',
-      'No reader is waiting now, ' +
-        `but the value has **expired ${run.since(entry.expires)} times** without a replacement ready. ${losses}`,
-    ]
-  const load = queries.used > run.params.cores ? 'the database is still overloaded' : 'the database is not overloaded'
+  if (readers.used === 0) return [title, `**No reader is waiting**${rest}. ${describeLosses(run)}`]
   return [
-    isCalm(run.caption()) ? 'fine' : 'caution',
-    'No reader is waiting.',
-    `**No reader is waiting** for the value, and ${load}. ${losses}`,
+    'Readers are waiting.',
+    `**${formatCount(readers.used, 'readers')}** ${pluralize(readers.used, 'is', 'are')} ` +
+      `waiting for the value, while the database runs ${formatQueries(queries.used)}. ${describeLosses(run)}`,
+    'waiting',
   ]
+}
+
+const tellLoad = ({ cores, running }: Numbers<'cores' | 'running'>, run: Run): Wording =>
+  conclude(
+    run,
+    'No reader is waiting.',
+    ` for the value, and the database is ${running > cores ? 'still' : 'not'} overloaded`,
+  )
+
+const outcomes: Outcomes<typeof params, HerdWorld, HerdCondition> = {
+  hits: tellLoad,
+  load: tellLoad,
+  failedReads: (_, run) => conclude(run, 'Reads failed moments ago.', ' now, but a read failed moments ago'),
+  stampede: ({ copies }, run) =>
+    conclude(
+      run,
+      'Readers ran the same query.',
+      ` now, but ${formatCount(copies, 'readers')} ran the same query at once`,
+    ),
+  refill: (_, run) => conclude(run, 'The key has no fresh value.', ', but the key has no fresh value'),
+  noRefresher: (_, run) => [
+    'Nobody refreshes the key.',
+    `**No reader refreshes** the key, so readers keep waiting. ${describeLosses(run)}`,
+    'waiting',
+  ],
+  crashed: (_, run) => [
+    'An abandoned lock is still held.',
+    `The refresh ended without a value, and **its lock is still held**. ${describeLosses(run)}`,
+    'lock',
+  ],
+  down: (_, run) => [
+    'The database is still down.',
+    `The database is still **down**, so the cache cannot be refilled. ${describeLosses(run)}`,
+    'database',
+  ],
+  outdated: () => ['The cache is out of date.', 'Readers still get an **outdated value** from the cache.'],
 }
 
 export const beats: LabBeats<typeof params, HerdWorld> = {
@@ -159,6 +174,6 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
           ],
       ),
     ],
-    standing,
+    outcomes,
   },
 }

@@ -1,7 +1,6 @@
 import { formatDuration, formatRoundedDuration } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { isCalm } from '../../contract/caption.ts'
-import { degraded, modemBacklog, sharedQueue, starved, video } from './captions/index.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { degraded, modemBacklog, type ShaperCondition, sharedQueue, starved, video } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { getClassifierField, type ShaperWorld } from './model/world.ts'
 import type { params } from './params.ts'
@@ -36,32 +35,32 @@ function describeDamage(run: Run): string {
     : 'too many of their packets were late or lost'
 }
 
-function standing(run: Run): Standing {
+/** Tells how the calls have fared, and then the rest of the condition. */
+function conclude(run: Run, rest: string): Wording {
+  if (run.params.calls === 0) return ['Traffic keeps flowing.', `The link keeps sending packets. ${rest}`.trim()]
   if (isDegraded(run))
-    return [
-      'failed',
-      'Voice calls are degraded.',
-      `Voice calls are **still degraded**, because ${describeDamage(run)}.`,
-    ]
+    return ['Voice calls are degraded.', `Voice calls are **still degraded**, because ${describeDamage(run)}.`]
   const time = run.world.calls.degradedTime - run.before.calls.degradedTime
   const quality =
-    time > 0
-      ? `Voice calls are **clear now**, after ${formatRoundedDuration(time)} of poor quality.`
-      : 'Voice calls have **stayed clear**.'
-  const [title, voice] =
-    run.params.calls > 0
-      ? ['Voice calls are clear.', quality]
-      : ['Traffic keeps flowing.', 'The link keeps sending packets.']
-  const hungry = run.shows(starved)
-  if (hungry) return ['caution', title, `${voice} But the “${hungry.starvedClass}” class gets almost no bandwidth.`]
-  if (run.shows(video)) return ['caution', title, `${voice} But the video’s packets are late or missing.`]
-  if (run.params.lostOnWay > 0)
-    return ['caution', title, `${voice} Packets are still being lost, which no scheduler can prevent.`]
-  return [
-    isCalm(run.caption()) ? 'fine' : 'caution',
-    title,
-    isContested(run) ? `${voice} The other traffic still shares the link.` : voice,
-  ]
+    time > 0 ? `are **clear now**, after ${formatRoundedDuration(time)} of poor quality` : 'have **stayed clear**'
+  return ['Voice calls are clear.', `Voice calls ${quality}. ${rest}`.trim()]
+}
+
+const tellCalm = (_: unknown, run: Run): Wording =>
+  conclude(run, isContested(run) && run.params.calls > 0 ? 'The other traffic still shares the link.' : '')
+
+const outcomes: Outcomes<typeof params, ShaperWorld, ShaperCondition> = {
+  flowing: tellCalm,
+  pageLoaded: tellCalm,
+  degraded: (_, run) => conclude(run, 'But they lost packets a moment ago.'),
+  lossy: (_, run) => conclude(run, 'Packets are still being lost, which no scheduler can prevent.'),
+  starved: ({ starvedClass }, run) => conclude(run, `But the “${starvedClass}” class gets almost no bandwidth.`),
+  video: (_, run) => conclude(run, 'But the video’s packets are late or missing.'),
+  modemBacklog: (_, run) => conclude(run, 'But packets queue in the modem, beyond the router’s control.'),
+  sharedQueue: (_, run) => conclude(run, 'But their packets wait behind other traffic in one queue.'),
+  bursting: (_, run) => conclude(run, 'A burst is passing the shaper above its rate.'),
+  rateLimited: (_, run) => conclude(run, 'A rate limit caps some of the traffic.'),
+  windowLimited: (_, run) => conclude(run, 'Socket buffers keep the uploads from filling the link.'),
 }
 
 export const beats: LabBeats<typeof params, ShaperWorld> = {
@@ -149,6 +148,6 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
         'A queue is full, so the router **drops** a packet. An upload slows down when it notices a loss.',
       ]),
     ],
-    standing,
+    outcomes,
   },
 }

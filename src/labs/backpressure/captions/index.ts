@@ -8,7 +8,14 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, defineResponse, joinCaptions } from '../../../contract/caption.ts'
+import {
+  type CaptionOf,
+  defineCaption,
+  defineResponse,
+  inPast,
+  isCalm,
+  joinCaptions,
+} from '../../../contract/caption.ts'
 import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { bufferedCount } from '../../../engines/backpressure/chain/chain.ts'
 import type { BufferLayer } from '../../../engines/backpressure/chain/config.ts'
@@ -61,7 +68,7 @@ const queued = (depth: number): string => `${formatCount(depth, 'items')} ${plur
 const describeWait = ({ depth, oldestWait }: Queue): string =>
   depth === 0 ? 'nothing is waiting' : `${queued(depth)}, the oldest for ${formatDuration(Math.round(oldestWait))}`
 
-const stopped = defineCaption(
+export const stopped = defineCaption(
   'stopped',
   'failed',
   ({ consumers }: Numbers<'consumers'>) => `The ${pluralize(consumers, 'consumer', 'consumers')} stopped.`,
@@ -69,9 +76,11 @@ const stopped = defineCaption(
 
 type Overload = Numbers<'consumers' | 'depth' | 'fullRate' | 'serviceRate'> & { readonly isSlow: boolean }
 
-const overload = defineCaption('overload', 'caution', ({ consumers, isSlow }: Overload) =>
+export const overload = defineCaption('overload', 'caution', ({ consumers, isSlow }: Overload) =>
   isSlow ? `The ${pluralize(consumers, 'consumer is', 'consumers are')} too slow.` : 'The full load exceeds capacity.',
 )
+
+export const slowNetwork = defineCaption('slowNetwork', 'caution', () => 'The network is too slow.')
 
 export const unbounded = defineCaption(
   'unbounded',
@@ -85,12 +94,14 @@ export const outOfMemory = defineCaption(
   (queue: Queue) => `The queue ran **out of memory**, which would crash a real process: ${describeWait(queue)}.`,
 )
 
-const dropping = defineResponse(
-  'dropping',
-  'failed',
-  (figures: Queue) =>
-    'Queue delay stayed above its target, so CoDel **dropped** items at the head: ' +
-    `${formatNumber(figures.lost)} lost so far.`,
+const dropping = inPast(
+  defineResponse(
+    'dropping',
+    'failed',
+    (figures: Queue) =>
+      'Queue delay stayed above its target, so CoDel **dropped** items at the head: ' +
+      `${formatNumber(figures.lost)} lost so far.`,
+  ),
 )
 
 const bottlenecks = {
@@ -99,13 +110,15 @@ const bottlenecks = {
   none: '',
 } as const
 
-type Accepting = Queue & Numbers<'heldBack'> & Readonly<{ bottleneck: keyof typeof bottlenecks; isHalfFull: boolean }>
+type Accepting = Queue &
+  Numbers<'heldBack'> &
+  Readonly<{ bottleneck: keyof typeof bottlenecks; isHalfFull: boolean; isOverloaded: boolean }>
 
 export const accepting = defineCaption(
   'accepting',
   ({ isHalfFull, oldestWait }) => (isHalfFull || oldestWait >= NOTABLE_WAIT ? 'caution' : 'fine'),
-  ({ bottleneck, depth, heldBack, oldestWait }: Accepting) =>
-    `The queue **accepts** items and holds ${formatNumber(depth)}` +
+  ({ bottleneck, depth, heldBack, isOverloaded, oldestWait }: Accepting) =>
+    `The queue ${isOverloaded ? '' : '**accepts** items and '}holds ${formatNumber(depth)}` +
     `${oldestWait >= LONG_WAIT ? `, the oldest for ${formatDuration(Math.round(oldestWait))}` : ''}.` +
     (heldBack > 0 ? ` Producers are holding back ${formatNumber(heldBack)}.` : bottlenecks[bottleneck]),
 )
@@ -133,13 +146,17 @@ export const onCredit = defineCaption(
   ({ depth }: Queue) => `${queued(depth)}. Producers send only while they have **credit**.`,
 )
 
+type Pressure = Numbers<'feedbackDelay' | 'sendRate'> & Readonly<Record<'isCycling' | 'isBrief', boolean>>
+
 /** One wording serves while the signal travels and after it, so that the rate on screen follows the picture. */
-const pressuring = defineResponse(
-  'pressuring',
-  'caution',
-  ({ isCycling, sendRate }: Numbers<'feedbackDelay' | 'sendRate'> & { readonly isCycling: boolean }) =>
-    `**Backpressure** ${isCycling ? 'switches on and off' : 'started'}, ` +
-    `and producers now send ${formatNumber(Math.round(sendRate * 10) / 10)} per second.`,
+const pressuring = inPast(
+  defineResponse('pressuring', 'caution', ({ isBrief, isCycling, sendRate }: Pressure) =>
+    isBrief
+      ? 'The queue applied **backpressure** to slow the producers.'
+      : `**Backpressure** ${isCycling ? 'switches on and off' : 'started'}, ` +
+        `and producers now send ${formatNumber(Math.round(sendRate * 10) / 10)} per second.`,
+  ),
+  ({ isBrief }) => isBrief,
 )
 
 const blocking = defineResponse('blocking', 'caution', ({ depth, outside }: Numbers<'depth' | 'outside'>) =>
@@ -155,16 +172,22 @@ export const fullReasons: Readonly<Record<FullReason, string>> = {
   unchecked: 'nothing slowed the producers',
   rogue: 'a rogue producer ignored backpressure',
   credit: 'the producers had credit for more than it holds',
+  released: 'the producers resumed and released a held burst',
   unaware: 'the producers did not slow down in time',
   tooFast: 'the producers slowed down too little',
 }
 
-const full = defineCaption(
-  'full',
-  'failed',
-  ({ lost, reason }: Queue & Readonly<{ isFull: boolean; reason: FullReason }>) =>
-    `The queue became **full** because ${fullReasons[reason]}` +
-    `${lost > 0 ? `, with ${formatNumber(lost)} lost so far` : ''}.`,
+const full = inPast(
+  defineCaption(
+    'full',
+    'failed',
+    ({ isCycling, lost, reason }: Queue & Readonly<{ isFull: boolean; isCycling: boolean; reason: FullReason }>) =>
+      (isCycling
+        ? '**Backpressure** switches on and off, but the queue has overflowed'
+        : `The queue became **full** because ${fullReasons[reason]}`) +
+      `${lost > 0 ? `, with ${formatNumber(lost)} lost so far` : ''}.`,
+  ),
+  ({ isCycling }) => !isCycling,
 )
 
 const bufferNames = { application: 'The application buffer', tcp: 'The TCP buffer', os: 'The OS buffer' } as const
@@ -199,20 +222,42 @@ const reachedClients = defineCaption(
     `**Backpressure** has spread from the buffers to the clients, which send ${formatCount(sendRate, 'items')} per second.`,
 )
 
+export type PressureCondition = CaptionOf<
+  | typeof accepting
+  | typeof blocking
+  | typeof buffer
+  | typeof dropping
+  | typeof full
+  | typeof ignored
+  | typeof justLost
+  | typeof notReading
+  | typeof onCredit
+  | typeof outOfMemory
+  | typeof overload
+  | typeof pressuring
+  | typeof reachedClients
+  | typeof slowNetwork
+  | typeof starved
+  | typeof stopped
+  | typeof unbounded
+>
+
 /** Describes the current state of the queue, and the overload behind it. */
-export function condition(run: PressureRunState): Caption {
-  const { consumers, consumerState } = run.params
+export function condition(run: PressureRunState): PressureCondition {
+  const { consumers, consumerState, networkRate, system } = run.params
   const fullRate = totalBaseRate(run.params)
   const serviceRate = serviceRateOf(run.params)
   const isOverloaded = exceedsCapacity(run.params)
   const queue = describeQueue(run, isOverloaded)
+  if (isCalm(queue) && system === 'outbound' && networkRate < Math.min(fullRate, serviceRate))
+    return joinCaptions(queue, slowNetwork({}, queue.event))
   if (!isOverloaded || queue.kind === starved.kind) return queue
   const isSlow = totalSlowdown(run.params) > 1
   const figures = { consumers, depth: run.world.queue.fifo.size, fullRate, serviceRate, isSlow }
   return joinCaptions(queue, (consumerState === 'stopped' ? stopped : overload)(figures, queue.event))
 }
 
-function describeQueue(run: PressureRunState, isOverloaded: boolean): Caption {
+function describeQueue(run: PressureRunState, isOverloaded: boolean): PressureCondition {
   const { last, latest, now, params: values, world } = run
   const { fifo, peakDepth } = world.queue
   const queue = {
@@ -224,21 +269,34 @@ function describeQueue(run: PressureRunState, isOverloaded: boolean): Caption {
   const arrival = latest(flow.green, flow.yellow, flow.red)
   if (!values.bounded && fifo.size > values.capacity)
     return (peakDepth < effectiveCapacity(values) ? unbounded : outOfMemory)(queue, arrival)
-  const overflow = findRecent(run, LOSS_DURATION, flow.loses, flow.waitsOutside)
+  const canCycle = isOverloaded && values.system === 'queue' && values.consumerState !== 'stopped'
+  const isCycling = canCycle && now - last(machine.relaxes) < CYCLE_DURATION
+  // An overflow that recurs with every cycle is one lasting condition, until a setting changes.
+  const recurs = isCycling && ['unaware', 'tooFast'].includes(world.episode.fullBecause)
+  const overflow =
+    findRecent(run, LOSS_DURATION, flow.loses, flow.waitsOutside) ??
+    (recurs ? findRecent(run, Math.min(CYCLE_DURATION, now - world.averages.since), flow.loses) : undefined)
   if (state === 'rejecting' || overflow) {
     const event = overflow ?? latest(machine.fillsUp)
     const blocks = overflow ? overflow.part === flow.waitsOutside : values.overflow === 'block'
     if (blocks) return blocking({ depth: fifo.size, outside: world.queue.blocked.size }, event)
-    return full({ ...queue, isFull: state === 'rejecting', reason: world.episode.fullBecause }, event)
+    return full(
+      { ...queue, isFull: state === 'rejecting', isCycling: recurs, reason: world.episode.fullBecause },
+      event,
+    )
   }
   const drop = findRecent(run, LOSS_DURATION, codel.begins, codel.drops)
   if (drop) return dropping(queue, drop)
-  const canCycle = isOverloaded && values.system === 'queue' && values.consumerState !== 'stopped'
-  const isCycling = canCycle && now - last(machine.relaxes) < CYCLE_DURATION
   if (state === 'pressuring' || isCycling) return describePressure(run, queue, isCycling)
   const notice = () => justLost({}, latest(...losses))
   const heldBack = sum(world.senders.pending)
-  const figures = { ...queue, isHalfFull: fifo.size * 2 > values.capacity, heldBack, bottleneck: findBottleneck(run) }
+  const figures = {
+    ...queue,
+    isHalfFull: fifo.size * 2 > values.capacity,
+    isOverloaded,
+    heldBack,
+    bottleneck: findBottleneck(run),
+  }
   const summary = withFailureNotice(accepting(figures, arrival), now - world.lostAt, notice, values.offered)
   const hasRoom = !figures.isHalfFull && figures.bottleneck !== 'limit'
   return describeBuffers(run) ?? (hasRoom ? describeStarvation(run) : undefined) ?? summary
@@ -248,7 +306,7 @@ function describePressure(
   { latest, params: values, world }: PressureRunState,
   queue: Queue,
   isCycling: boolean,
-): Caption {
+): PressureCondition {
   const event = latest(machine.presses)
   if (values.system === 'inbound')
     return notReading({ mark: event?.values.mark ?? 0, startedAt: world.episode.startedAt }, event)
@@ -257,7 +315,10 @@ function describePressure(
   const sendRate = sum(world.producers.map((_, index) => rateAt(world, values, index)))
   if (values.system === 'outbound' && world.chain.buffers.application.backpressured)
     return reachedClients({ sendRate }, event)
-  return pressuring({ isCycling, feedbackDelay: values.feedbackDelay, sendRate }, event)
+  // Consumers that keep up end the pressure as soon as they have drained the queue.
+  const drainTime = (1000 * queue.depth) / serviceRateOf(values)
+  const isBrief = !exceedsCapacity(values) && drainTime < LONG_WAIT
+  return pressuring({ isBrief, isCycling, feedbackDelay: values.feedbackDelay, sendRate }, event)
 }
 
 /** Names what limits throughput while the queue is still accepting. */
@@ -289,7 +350,7 @@ function describeBuffers({
   latest,
   params: { bufferSize, obeys, system },
   world: { chain },
-}: PressureRunState): Caption | undefined {
+}: PressureRunState): PressureCondition | undefined {
   const [layer, part] = bufferSignals[system].find(([each]) => chain.buffers[each].backpressured) ?? []
   if (!layer) return undefined
   const fill = { bufferFill: bufferedCount(chain, layer) / bufferSize, osItems: bufferedCount(chain, 'os') }

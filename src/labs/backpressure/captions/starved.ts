@@ -7,7 +7,8 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import type { Account } from '../../../contract/account.ts'
+import { type CaptionOf, defineCaption } from '../../../contract/caption.ts'
 import { asStandIn, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { serviceRateOf, totalBaseRate, totalSlowdown } from '../model/config.ts'
@@ -62,7 +63,7 @@ function findCause(run: Run, idleShare: number): Starved['cause'] | undefined {
 }
 
 /** Reports flow control that holds back work for which the queue and the consumers have room. */
-export function describeStarvation(run: Run): Caption | undefined {
+export function describeStarvation(run: Run): CaptionOf<typeof starved> | undefined {
   const { consumers } = run.params
   const idleShare = idleTime(run.world, consumers, run.now) / consumerTime(run) || 0
   const cause = findCause(run, idleShare)
@@ -72,19 +73,29 @@ export function describeStarvation(run: Run): Caption | undefined {
 }
 
 /** Names the setting that holds the producers back. */
-export function explainStarvation({ cause }: Starved, { last, params: values }: Run): string {
+export function explainStarvation({ cause }: Starved, { last, params: values }: Run): Account<typeof params> {
   const { feedbackDelay, increase, period, prefetch, serviceTime } = values
   if (cause === 'aimd')
-    return `AIMD adds only ${formatQuantity(increase, '/s')} to each producer’s rate every ${formatDuration(period)}.`
-  if (cause === 'credit')
-    return (
-      `Each producer has credit for only ${formatCount(prefetch, 'items')}, and credit takes about ` +
-      `${formatDuration(Math.round(serviceTime * totalSlowdown(values) + feedbackDelay))} to return: ` +
-      'the service time plus the feedback delay.'
-    )
-  return last(flow.vanishes) >= last(machine.relaxes) + feedbackDelay
-    ? 'The green signal was lost, and the queue signals only when its state changes.'
-    : `The green signal reaches the producers only after the feedback delay of ${formatDuration(feedbackDelay)}.`
+    return {
+      rule: `AIMD adds only ${formatQuantity(increase, '/s')} to each producer’s rate every ${formatDuration(period)}.`,
+    }
+  if (cause === 'credit') {
+    const roundTrip = Math.round(serviceTime * totalSlowdown(values) + feedbackDelay)
+    const harmless = Math.ceil((2 * roundTrip * totalBaseRate(values)) / 1000 / values.producers)
+    const text = '“Credit per producer” is too low to keep the consumers busy.'
+    return {
+      causes: harmless > prefetch ? [{ blames: [{ setting: 'prefetch', harmless }], text }] : [],
+      rule:
+        `Each producer has credit for only ${formatCount(prefetch, 'items')}, and credit takes about ` +
+        `${formatDuration(roundTrip)} to return: the service time plus the feedback delay.`,
+    }
+  }
+  return {
+    rule:
+      last(flow.vanishes) >= last(machine.relaxes) + feedbackDelay
+        ? 'The green signal was lost, and the queue signals only when its state changes.'
+        : `The green signal reaches the producers only after the feedback delay of ${formatDuration(feedbackDelay)}.`,
+  }
 }
 
 /** Says how much capacity was lost while slowed producers waited for the green signal, if that is notable. */

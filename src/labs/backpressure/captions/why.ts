@@ -126,7 +126,7 @@ const summarizeEpisode = (_: unknown, { world, params: values }: PressureRunStat
 ]
 
 export const explanations = [
-  explainCaption(starved, (figures, { present }) => ({ rule: explainStarvation(figures, present) })),
+  explainCaption(starved, (figures, { present }) => explainStarvation(figures, present)),
   explainCaption(justLost, (_, inquiry) => explainLoss(inquiry)),
   explainCaption(unbounded, explainUnbounded),
   explainCaption(outOfMemory, explainUnbounded),

@@ -55,11 +55,13 @@ export function offerItem(world: PressureWorld, ctx: PressureContext, item: numb
   else block(world, ctx, item, index)
 }
 
-function findFullReason(world: PressureWorld, { params }: PressureContext, index: number): FullReason {
+function findFullReason(world: PressureWorld, { now, params }: PressureContext, index: number): FullReason {
   if (keepsConsumersIdle(world, params)) return 'limit'
   if (params.system === 'inbound' || params.reaction === 'ignore') return 'unchecked'
   if (!isCompliant(params, index)) return 'rogue'
   if (params.reaction === 'credit') return 'credit'
+  const { releasedAt, startedAt } = world.episode
+  if (releasedAt >= startedAt && now - releasedAt <= params.feedbackDelay) return 'released'
   return world.producers[index]!.signal === 'green' ? 'unaware' : 'tooFast'
 }
 

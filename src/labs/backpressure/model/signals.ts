@@ -47,6 +47,7 @@ export function broadcastSignal(
     }
     ctx.recordPart(receiveParts[index] ?? flow.hearOthers, item)
     receiveSignal(producer, producerConfigAt(world, params, index), signal, generation, ctx.now)
+    if (!producer.paused && world.senders.pending[index]! > 1) world.episode.releasedAt = ctx.now
     resumeProducer(world, ctx, index)
   }
 }

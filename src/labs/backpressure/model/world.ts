@@ -61,9 +61,10 @@ export interface AuditCounts {
 
 /**
  * `limit` is a concurrency limit that kept consumers idle, and `shrunk` a lowered capacity. The others say why the
- * producer still sent: nothing slows it, it is rogue, it had credit, it had no signal yet, or it slowed down too little.
+ * producer still sent: nothing slows it, it is rogue, it had credit, it released a held burst, it had no signal yet,
+ * or it slowed down too little.
  */
-export type FullReason = 'limit' | 'shrunk' | 'unchecked' | 'rogue' | 'credit' | 'unaware' | 'tooFast'
+export type FullReason = 'limit' | 'shrunk' | 'unchecked' | 'rogue' | 'credit' | 'released' | 'unaware' | 'tooFast'
 
 /** Details of the latest backpressure episode, for captions and the Why panel. */
 export interface PressureEpisode {
@@ -71,6 +72,8 @@ export interface PressureEpisode {
   cause: number
   /** When backpressure started. */
   startedAt: Millis
+  /** When a signal last let a producer send a burst that it had held back, or NaN. */
+  releasedAt: Millis
   peakDepth: number
   lostBefore: number
   sentBefore: number
@@ -171,7 +174,15 @@ export function createWorld(params: PressureParams, now: Millis, draw: number): 
     totals: totals(),
     lostAt: NaN,
     audit: { offered: 0, accepted: 0, blocked: 0, inService: 0, ended: 0, watermarkViolations: 0 },
-    episode: { cause: 0, startedAt: 0, peakDepth: 0, lostBefore: 0, sentBefore: 0, fullBecause: 'unchecked' },
+    episode: {
+      cause: 0,
+      startedAt: 0,
+      releasedAt: NaN,
+      peakDepth: 0,
+      lostBefore: 0,
+      sentBefore: 0,
+      fullBecause: 'unchecked',
+    },
     generations: { announced: 0, window: 0, credit: 0, period: 0, swing: 0 },
     busy: 0,
     peak: false,

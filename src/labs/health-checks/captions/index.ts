@@ -6,21 +6,35 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, defineResponse, isCalm, joinCaptions } from '../../../contract/caption.ts'
+import {
+  type Caption,
+  type CaptionOf,
+  defineCaption,
+  defineResponse,
+  hasKind,
+  inPast,
+  isCalm,
+  joinCaptions,
+  type TypedCaption,
+} from '../../../contract/caption.ts'
 import type { Numbers } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { isAvailable } from '../model/rotation.ts'
 import { dependencies, getServiceIndex, hostName, serviceNames } from '../model/topology.ts'
 import { getCheckConfig, hasBooted } from '../model/world.ts'
+import { dependencyNames } from './causes.ts'
 import {
+  type checksFail,
   countAvailable,
   describeRotation,
   failingChecks,
   faultCaption,
+  type faulty,
   findLatestProbe,
   findSlowProbe,
   type HealthRunState,
+  type status,
   statusCaption,
 } from './status.ts'
 
@@ -54,6 +68,12 @@ export const failures = defineCaption(
   'failures',
   'caution',
   ({ failed }: Numbers<'failed'>) => `${formatCount(failed, 'requests')} failed so far.`,
+)
+
+export const dependencyFault = defineCaption(
+  'dependencyFault',
+  'caution',
+  ({ dependency, state }: Readonly<Record<'dependency' | 'state', string>>) => `The ${dependency} is ${state}.`,
 )
 
 export const churn = defineCaption(
@@ -90,12 +110,15 @@ type Change<Name extends string = never> = Numbers<'replica' | 'left' | 'replica
 const describePanicMode = ({ isInPanic, replica }: Change): string =>
   isInPanic ? ` ${serviceNames[getServiceIndex(replica)]} is in panic mode, so all of its pods still get traffic.` : ''
 
-const takenOut = defineResponse(
-  'takenOut',
-  'failed',
-  (change: Change<'inRow'>) =>
-    `Pod ${hostName(change.replica)} went **out of rotation** because ` +
-    `${describeStreak(change.inRow)} failed.${describePanicMode(change)}`,
+const takenOut = inPast(
+  defineResponse(
+    'takenOut',
+    'failed',
+    (change: Change<'inRow'>) =>
+      `Pod ${hostName(change.replica)} went **out of rotation** because ` +
+      `${describeStreak(change.inRow)} failed.${describePanicMode(change)}`,
+  ),
+  (change) => !change.isInPanic,
 )
 
 /** A kill does not take a replica out of rotation, so a count of available replicas may still include it. */
@@ -105,34 +128,46 @@ const afterKill = {
   serving: 'It has restarted and is in rotation.',
 } as const
 
-const killed = defineResponse(
-  'killed',
-  'failed',
-  (change: Change<'inRow'> & { readonly phase: keyof typeof afterKill | undefined }) =>
-    `Pod ${hostName(change.replica)} was **killed for a restart** because ${describeStreak(change.inRow)} failed.` +
-    (change.phase ? ` ${afterKill[change.phase]}` : describePanicMode(change)),
+const killed = inPast(
+  defineResponse(
+    'killed',
+    'failed',
+    (change: Change<'inRow'> & { readonly phase: keyof typeof afterKill | undefined }) =>
+      `Pod ${hostName(change.replica)} was **killed for a restart** because ${describeStreak(change.inRow)} failed.` +
+      (change.phase ? ` ${afterKill[change.phase]}` : describePanicMode(change)),
+  ),
+  (change) => !change.isInPanic && !change.phase,
 )
 
-const ejected = defineResponse(
-  'ejected',
-  'caution',
-  (change: Change<'errors'>) =>
-    `Pod ${hostName(change.replica)} was **ejected**: ` +
-    `${formatCount(change.errors, 'requests')} in a row failed.${describePanicMode(change)}`,
+const ejected = inPast(
+  defineResponse(
+    'ejected',
+    'caution',
+    (change: Change<'errors'>) =>
+      `Pod ${hostName(change.replica)} was **ejected**: ` +
+      `${formatCount(change.errors, 'requests')} in a row failed.${describePanicMode(change)}`,
+  ),
+  (change) => !change.isInPanic,
 )
 
-const letIn = defineCaption(
-  'letIn',
-  ({ isComplete }) => (isComplete ? 'fine' : 'caution'),
-  (change: Change<'inRow'>) =>
-    `Pod ${hostName(change.replica)} came **into rotation** because ${describeStreak(change.inRow)} passed.` +
-    describePanicMode(change),
+const letIn = inPast(
+  defineCaption(
+    'letIn',
+    ({ isComplete }) => (isComplete ? 'fine' : 'caution'),
+    (change: Change<'inRow'>) =>
+      `Pod ${hostName(change.replica)} came **into rotation** because ${describeStreak(change.inRow)} passed.` +
+      describePanicMode(change),
+  ),
+  (change) => !change.isInPanic,
 )
 
-const returned = defineCaption(
-  'returned',
-  ({ isComplete }) => (isComplete ? 'fine' : 'caution'),
-  (change: Change) => `The **ejection of ${hostName(change.replica)}** ended.${describePanicMode(change)}`,
+const returned = inPast(
+  defineCaption(
+    'returned',
+    ({ isComplete }) => (isComplete ? 'fine' : 'caution'),
+    (change: Change) => `The **ejection of ${hostName(change.replica)}** ended.${describePanicMode(change)}`,
+  ),
+  (change) => !change.isInPanic,
 )
 
 export const panic = defineCaption(
@@ -161,25 +196,65 @@ export const ejectionLimit = defineCaption(
       `reached ${formatCount(figures.overflows, 'times')} with no effect.`),
 )
 
-/** Describes the most important recent event or, if there is none, the current health. */
-export function condition(run: HealthRunState): Caption {
-  const cause = findLastingCause(run)
-  const change = describeLatestChange(run)
+export type HealthCondition = CaptionOf<
+  | typeof checksFail
+  | typeof churn
+  | typeof dependencyFault
+  | typeof ejectionLimit
+  | typeof empty
+  | typeof failures
+  | typeof faulty
+  | typeof hanging
+  | typeof overloaded
+  | typeof panic
+  | typeof restartStorm
+  | typeof slowProbes
+  | typeof status
+>
+
+/** Describes the health of the pods, and the fault behind it. */
+export function condition(run: HealthRunState): HealthCondition {
   const main =
-    (cause && describeChurn(run)) ??
+    (findLastingCause(run) && describeChurn(run)) ??
     describeRestartStorm(run) ??
     describeEmptyRotation(run) ??
-    (change && run.untilRead(change, change.event!.time)) ??
     describePanic(run) ??
     describeEjectionLimit(run) ??
     faultCaption(run) ??
     statusCaption(run)
-  const explained = joinCaptions(main, describeSlowProbes(run))
-  const event = isCalm(explained) ? cause?.event : explained.event
-  const summary = cause ? joinCaptions({ ...cause, event }, explained) : explained
   const { dependency, refused, replica } = run.world.totals
   const notice = () => failures({ failed: dependency + refused + replica }, findLatestProbe(run))
-  return withFailureNotice(summary, run.now - run.world.failedAt, notice, run.params.arrivalRate)
+  const summary = withFailureNotice(withCauses(run, main), run.now - run.world.failedAt, notice, run.params.arrivalRate)
+  return isCalm(summary) ? joinCaptions(summary, describeDependency(run)) : summary
+}
+
+/** Reports the latest routing change or restart, unless pods are lost faster than each could be read. */
+export function news(run: HealthRunState, present: Caption): Caption | undefined {
+  const isWidespread =
+    [restartStorm, empty].some(({ kind }) => hasKind(present, kind)) || (findLastingCause(run) && describeChurn(run))
+  const change = isWidespread ? undefined : describeLatestChange(run)
+  if (!change || !run.untilRead(change, change.event!.time)) return undefined
+  const told = withCauses(run, change)
+  // The next pod's change is another sentence, which must wait for the reader.
+  return told.isPast ? { ...told, variant: hostName(change.figures.replica) } : told
+}
+
+/** Adds the faults that make probes fail. */
+function withCauses<Main extends Caption>(run: HealthRunState, main: Main) {
+  const cause = findLastingCause(run)
+  const explained = joinCaptions(main, describeSlowProbes(run))
+  const event = isCalm(explained) ? cause?.event : explained.event
+  return cause ? joinCaptions({ ...cause, event }, explained) : explained
+}
+
+/** Names the first dependency that is down or slow. */
+export function describeDependency(run: HealthRunState): CaptionOf<typeof dependencyFault> | undefined {
+  const index = dependencies.findIndex((name) => run.params[name] !== 'up')
+  if (index < 0) return undefined
+  return dependencyFault(
+    { dependency: dependencyNames[index]!, state: run.params[dependencies[index]!] },
+    findLatestProbe(run),
+  )
 }
 
 /** The latest removal or kill, as an arrow of the container diagram if that shows the replica. */
@@ -195,7 +270,7 @@ const findLatestLoss = ({ latest }: HealthRunState) =>
   )
 
 /** Names the fault that keeps making probes fail. */
-function findLastingCause(run: HealthRunState): Caption | undefined {
+function findLastingCause(run: HealthRunState): HealthCondition | undefined {
   const { now, params: values, world } = run
   if (values.hungShare > 0) return hanging({ restarts: world.totals.restarts }, findLatestProbe(run))
   const isProbed = values.readyReads !== 'none' || values.liveReads !== 'none' || values.rotationBy === 'active'
@@ -205,14 +280,14 @@ function findLastingCause(run: HealthRunState): Caption | undefined {
 }
 
 /** Under a lasting fault, pods are removed and restarted faster than each event can be read, so this gives totals. */
-function describeChurn(run: HealthRunState): Caption | undefined {
+function describeChurn(run: HealthRunState): HealthCondition | undefined {
   const { count, params: values, world } = run
   if (count(flow.takesOut) + count(flow.kills) === 0 || dependencies.some((name) => values[name] !== 'up'))
     return undefined
   return describePanic(run) ?? churn({ ...countAvailable(world), restarts: world.totals.restarts }, findLatestLoss(run))
 }
 
-function describeSlowProbes(run: HealthRunState): Caption | undefined {
+function describeSlowProbes(run: HealthRunState): HealthCondition | undefined {
   const config = getCheckConfig(run.world.rules, findSlowProbe(run) ?? -1)
   return (
     config && slowProbes({ probeTimeout: config.timeout, slowLatency: run.params.slowLatency }, findLatestProbe(run))
@@ -220,7 +295,7 @@ function describeSlowProbes(run: HealthRunState): Caption | undefined {
 }
 
 /** Applies when at least half of the replicas are down or stopping. */
-function describeRestartStorm(run: HealthRunState): Caption | undefined {
+function describeRestartStorm(run: HealthRunState): HealthCondition | undefined {
   const { replicas: all, totals } = run.world
   const down = all.filter(({ container: { state } }) => state === 'waiting' || state === 'stopping').length
   if (down * 2 < all.length || down < 2) return undefined
@@ -231,7 +306,7 @@ function describeRestartStorm(run: HealthRunState): Caption | undefined {
 }
 
 /** Describes the latest routing change or restart. */
-function describeLatestChange(run: HealthRunState): Caption | undefined {
+function describeLatestChange(run: HealthRunState): TypedCaption<string, Change> | undefined {
   const { now, world } = run
   const event = run.latest(flow.takesOut, flow.kills, flow.ejects, flow.letsIn, flow.returns)
   if (!event || run.last(flow.panics) >= event.time) return undefined
@@ -248,12 +323,12 @@ function describeLatestChange(run: HealthRunState): Caption | undefined {
   return killed({ ...change, phase: isAvailable(world, replica.host) ? phase : undefined }, event)
 }
 
-function describePanic({ latest, params: { panicThreshold }, world }: HealthRunState): Caption | undefined {
+function describePanic({ latest, params: { panicThreshold }, world }: HealthRunState): HealthCondition | undefined {
   const services = serviceNames.filter((_, service) => world.rotations[service]?.panic).join(', ')
   return services ? panic({ services, panicThreshold }, latest(flow.panics)) : undefined
 }
 
-function describeEmptyRotation(run: HealthRunState): Caption | undefined {
+function describeEmptyRotation(run: HealthRunState): HealthCondition | undefined {
   const { world } = run
   const names = serviceNames.filter((_, service) => world.rotations[service]?.size === 0)
   if (!names[0]) return undefined
@@ -266,7 +341,7 @@ function describeEmptyRotation(run: HealthRunState): Caption | undefined {
 }
 
 /** Applies when the maximum ejection percentage rounds down to zero replicas. */
-function describeEjectionLimit(run: HealthRunState): Caption | undefined {
+function describeEjectionLimit(run: HealthRunState): HealthCondition | undefined {
   const { outlierErrors, outlierOne, outlierShare, outliers, replicas: each } = run.params
   const overflows = run.world.outliers.reduce((sum, entry) => sum + entry.overflows, 0)
   if (!outliers || overflows === 0 || outlierOne || run.world.rules.outliers.maxEjectionRatio * each >= 1)

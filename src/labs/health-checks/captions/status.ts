@@ -1,5 +1,5 @@
 import { formatCount, formatNumber, pluralize } from '../../../base/units.ts'
-import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import { type CaptionOf, defineCaption, inPast } from '../../../contract/caption.ts'
 import { asStandIn, type Numbers, type Occurrence, type RunState } from '../../../contract/run-state.ts'
 import type { CheckScope } from '../../../engines/health/endpoint.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -66,12 +66,12 @@ export const faulty = defineCaption(
     const subject = `Pod **${hostName(faultyPod)} ${faultTexts[fault]}**`
     if (!isServing) return `${subject}. It is out of rotation, so it gets no requests.`
     if (fault === 'gray') return `${subject}, but it is still in rotation because its health checks pass.`
-    return `${subject}, but still in rotation${isProbed ? '' : ' because it has no readiness probe'}.`
+    return `${subject} but in rotation${isProbed ? '' : ', because it has no readiness probe'}.`
   },
 )
 
 /** Names a faulty replica, preferably one that still gets traffic, and says why it does or does not. */
-export function faultCaption(run: HealthRunState): Caption | undefined {
+export function faultCaption(run: HealthRunState): CaptionOf<typeof faulty> | undefined {
   const { params: values, world } = run
   const broken = world.replicas.filter(({ container, fault }) => fault in faultNames && container.state !== 'waiting')
   const serving = broken.find(({ host }) => isAvailable(world, host))
@@ -86,17 +86,26 @@ export function faultCaption(run: HealthRunState): Caption | undefined {
 
 const checkEffects = {
   degraded: '. That is not critical, so the service is only degraded and stays in rotation.',
-  unready: ', so readiness probes fail.',
   ignored: ', but readiness does not check dependencies, so pods stay in rotation.',
 } as const
 
-type FailingChecks = Readonly<{ checks: string; isOne: boolean; service: string; effect: keyof typeof checkEffects }>
+type FailingChecks = Readonly<{
+  checks: string
+  isOne: boolean
+  service: string
+  effect: keyof typeof checkEffects | 'unready'
+}>
 
-export const checksFail = defineCaption(
-  'checksFail',
-  ({ effect }) => (effect === 'unready' ? 'failed' : 'caution'),
-  ({ checks, isOne, service, effect }: FailingChecks) =>
-    `The **${checks} ${isOne ? 'check' : 'checks'}** of ${service} ${isOne ? 'fails' : 'fail'}${checkEffects[effect]}`,
+export const checksFail = inPast(
+  defineCaption(
+    'checksFail',
+    ({ effect }) => (effect === 'unready' ? 'failed' : 'caution'),
+    ({ checks, isOne, service, effect }: FailingChecks) =>
+      effect === 'unready'
+        ? `The **${checks} ${isOne ? 'check' : 'checks'}** of ${service} failed.`
+        : `The **${checks} ${isOne ? 'check' : 'checks'}** of ${service} ${isOne ? 'fails' : 'fail'}${checkEffects[effect]}`,
+  ),
+  ({ effect }) => effect === 'unready',
 )
 
 export const countAvailable = ({ replicas, rotations }: HealthWorld): Numbers<'available' | 'pods'> => ({
@@ -115,7 +124,7 @@ export const status = defineCaption(
 )
 
 /** Summarizes current service health. */
-export function statusCaption(run: HealthRunState): Caption {
+export function statusCaption(run: HealthRunState): CaptionOf<typeof checksFail | typeof status> {
   const { rules, totals } = run.world
   for (const [index, service] of serviceNames.entries()) {
     const failing = failingChecks(run.world, index)

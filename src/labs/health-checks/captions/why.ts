@@ -16,6 +16,7 @@ import {
   BALANCER_CHECK,
   CHECK_COUNT,
   checkLabels,
+  dependencies,
   getServiceIndex,
   hostName,
   LIVENESS_PROBE,
@@ -26,7 +27,18 @@ import {
 import { getCheckState, type HealthWorld, hasBooted, type Replica, sourceIndex } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { dependencyNames, listCauses } from './causes.ts'
-import { churn, ejectionLimit, empty, failures, hanging, overloaded, panic, restartStorm, slowProbes } from './index.ts'
+import {
+  churn,
+  dependencyFault,
+  ejectionLimit,
+  empty,
+  failures,
+  hanging,
+  overloaded,
+  panic,
+  restartStorm,
+  slowProbes,
+} from './index.ts'
 import { checksFail, countAvailable, faulty, type HealthRunState, status } from './status.ts'
 import { describeEarlyKill, describeLongWait, getRoutingTimers } from './timers.ts'
 
@@ -87,14 +99,14 @@ const isRestarting = (replica: Replica, { now }: HealthRunState): boolean =>
 
 /** Names the liveness scope, if it has made a dependency's failure restart some of these pods. */
 function describeLivenessScope(run: HealthRunState, replicas: readonly Replica[]): string | undefined {
-  const dependencies = replicas.flatMap((replica) => {
+  const causes = replicas.flatMap((replica) => {
     const { restartCause, wasKilledByLiveness } = replica
     const isForDependency = wasKilledByLiveness && restartCause && 'dependency' in restartCause
     return isForDependency && isRestarting(replica, run) ? restartCause.dependency : []
   })
-  const [first] = dependencies
+  const [first] = causes
   if (first === undefined) return undefined
-  const count = dependencies.filter((each) => each === first).length
+  const count = causes.filter((each) => each === first).length
   return (
     `“Liveness scope” included the ${dependencyNames[first]}, so Kubernetes killed ` +
     `${formatCount(count, 'pods')}, which ${pluralize(count, 'is', 'are')} still restarting.`
@@ -232,6 +244,17 @@ export const explanations = [
       ? { rule: 'The affected pods hang again as soon as they restart, so probes cannot cure them.' }
       : undefined,
   ),
+  explainCaption(dependencyFault, (_, { present }) => ({
+    causes: dependencies.flatMap((setting, index) =>
+      present.params[setting] === 'up'
+        ? []
+        : {
+            blames: [{ setting, harmless: 'up' }],
+            text: `The ${dependencyNames[index]} was ${present.params[setting]}.`,
+          },
+    ),
+    rule: 'Pods stay in rotation until a critical check fails, and then enough probes in a row.',
+  })),
   explainCaption(status, ({ available, pods }, { present }) =>
     available < pods
       ? explainShortage(present, ROTATION_RULE)

@@ -6,7 +6,16 @@ import {
   formatRoundedDuration,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, type CaptionTone, defineCaption, joinCaptions, selectTone } from '../../../contract/caption.ts'
+import {
+  type Caption,
+  type CaptionOf,
+  type CaptionTone,
+  defineCaption,
+  hasKind,
+  inPast,
+  joinCaptions,
+  selectTone,
+} from '../../../contract/caption.ts'
 import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -66,12 +75,14 @@ export const manyEntries = defineCaption(
   (load: Load) => describeLoad(load) + describeSlowReads(load),
 )
 
-export const stampede = defineCaption(
-  'stampede',
-  ({ cores, running }) => (running > cores ? 'failed' : 'caution'),
-  (figures: Load & Numbers<'copies'> & { readonly isPerServer: boolean }) =>
-    `${formatNumber(figures.copies)} readers ran the **same query** at once` +
-    (figures.isPerServer ? ': coalescing allows one query per server.' : ', although one is enough.'),
+export const stampede = inPast(
+  defineCaption(
+    'stampede',
+    ({ cores, running }) => (running > cores ? 'failed' : 'caution'),
+    (figures: Load & Numbers<'copies'> & { readonly isPerServer: boolean }) =>
+      `${formatNumber(figures.copies)} readers ran the **same query** at once` +
+      (figures.isPerServer ? ': coalescing allowed one query per server.' : ', although one was enough.'),
+  ),
 )
 
 type Refill = Load &
@@ -80,33 +91,38 @@ type Refill = Load &
     readonly progress: 'no query is refilling' | 'a query is refilling' | 'one query refilled'
   }
 
-const refill = defineCaption(
-  'refill',
-  (figures) => {
-    const tone = judgeLoad(figures)
-    return tone === 'fine' && figures.progress !== 'one query refilled' ? 'caution' : tone
-  },
-  (figures: Refill) =>
-    `The key ${figures.loss} at ${formatEventTime(figures.lostAt)}, and ${figures.progress} it.` +
-    (figures.waiting > 0 ? ` ${describeWaiting(figures.waiting)}.` : '') +
-    describeSlowReads(figures),
+const refill = inPast(
+  defineCaption(
+    'refill',
+    (figures) => {
+      const tone = judgeLoad(figures)
+      return tone === 'fine' && figures.progress !== 'one query refilled' ? 'caution' : tone
+    },
+    (figures: Refill) =>
+      `The key ${figures.loss} at ${formatEventTime(figures.lostAt)}, and ${figures.progress} it.` +
+      (figures.waiting > 0 ? ` ${describeWaiting(figures.waiting)}.` : '') +
+      describeSlowReads(figures),
+  ),
+  ({ progress, waiting }) => progress === 'one query refilled' && waiting === 0,
 )
 
-export const hits = defineCaption(
-  'hits',
-  judgeLoad,
-  (figures: Load & { readonly refreshesEarly: boolean; readonly isTtlLong: boolean }) => {
-    const { isTtlLong, refreshesEarly, running, waiting } = figures
-    // A routine early refresh is too brief for a sentence of its own.
-    if (waiting > 0 || running > Number(refreshesEarly))
-      return `New readers get a fresh value. ${describeLoad(figures)}${describeSlowReads(figures)}`
-    if (figures.wasSlow) return `Every read is a **hit** again.${describeSlowReads(figures)}`
+type Hits = Load & Readonly<Record<'refreshesEarly' | 'isTtlLong', boolean>>
+
+/** A routine early refresh is too brief for a sentence of its own. */
+const isBusy = ({ refreshesEarly, running, waiting }: Hits): boolean => waiting > 0 || running > Number(refreshesEarly)
+
+export const hits = inPast(
+  defineCaption('hits', judgeLoad, (figures: Hits) => {
+    const { isTtlLong, refreshesEarly } = figures
+    if (isBusy(figures)) return `New readers get a fresh value. ${describeLoad(figures)}${describeSlowReads(figures)}`
+    if (figures.wasSlow) return `The key was **refilled**.${describeSlowReads(figures)}`
     return (
       'Every read is a ' +
       `**hit**${refreshesEarly ? '. Early refresh tries to renew the key before it expires' : ', and the database is idle'}.` +
       (isTtlLong ? ' The TTL is long: use “Expire the key” to see the expiry now.' : '')
     )
-  },
+  }),
+  (figures) => figures.wasSlow && !isBusy(figures),
 )
 
 export const failedReads = defineCaption(
@@ -115,12 +131,32 @@ export const failedReads = defineCaption(
   ({ failed }: Numbers<'failed'> & { readonly isFailing: boolean }) => `${formatCount(failed, 'reads')} failed so far.`,
 )
 
+export type HerdCondition = CaptionOf<
+  | typeof crashed
+  | typeof down
+  | typeof failedReads
+  | typeof hits
+  | typeof manyEntries
+  | typeof noRefresher
+  | typeof outdated
+  | typeof refill
+  | typeof stampede
+>
+
 /** Describes the cache state and the database load, and warns of recently failed reads. */
-export function condition(run: HerdRunState): Caption {
+export const condition = (run: HerdRunState): HerdCondition =>
+  describeFault(run) ?? withFailedReads(run, describeCache(run))
+
+/** Reports that one query has refilled the key. */
+export function news(run: HerdRunState, present: Caption): Caption | undefined {
+  const { herd, history } = run.world.trace
+  const { from } = history.at(-1)!
+  const report = hasKind(present, hits.kind) && herd.from <= from ? describeRefill(run) : undefined
+  return report && run.untilRead(report, from) && withFailedReads(run, report)
+}
+
+function withFailedReads(run: HerdRunState, summary: HerdCondition): HerdCondition {
   const { failedAt, failing, reads } = run.world
-  const fault = describeFault(run)
-  if (fault) return fault
-  const summary = describeCache(run)
   if (!isRecentFailure(run.now - failedAt, (1000 * run.params.clients) / run.params.readEvery)) return summary
   // A reader that runs its own query times out without taking an edge.
   const failure = run.latest(read.givesUp, read.fails)
@@ -129,7 +165,7 @@ export function condition(run: HerdRunState): Caption {
 }
 
 /** Reports a wrong value, or a reason why nobody can refresh the key. */
-function describeFault({ latest, now, world }: HerdRunState): Caption | undefined {
+function describeFault({ latest, now, world }: HerdRunState): HerdCondition | undefined {
   const { cache, failing, queries, readers, rules, trace, versions, watched } = world
   const latestVersion = versions[watched % rules.keys]!
   const { state, version } = trace.history.at(-1)!
@@ -159,29 +195,38 @@ function findStampede({ latest, now, world }: HerdRunState): Occurrence<'copies'
   return isCurrent ? duplicate : undefined
 }
 
-function describeCache(run: HerdRunState): Caption {
-  const { latest, now, world } = run
-  const { cache, queries, readers, rules, trace } = world
-  const wasSlow = isRecentFailure(now - world.slowAt)
-  const load = { running: queries.used, waiting: readers.used, cores: rules.cores, wasSlow }
+const measureLoad = ({ now, world: { queries, readers, rules, slowAt } }: HerdRunState): Load => ({
+  running: queries.used,
+  waiting: readers.used,
+  cores: rules.cores,
+  wasSlow: isRecentFailure(now - slowAt),
+})
+
+/** Describes the latest loss of the key, and how far its refill has come. */
+function describeRefill(run: HerdRunState): HerdCondition | undefined {
+  const { cache, trace } = run.world
+  const lost = run.latest(entry.expires, entry.graceEnds, entry.ages, entry.drops, entry.dropsStale)
+  if (!lost) return undefined
+  const isDeleted = lost.part === entry.drops || lost.part === entry.dropsStale
+  const expiry = lost.part === entry.ages ? 'went stale' : 'expired'
+  const pending = cache.running[0]! > 0 ? 'a query is refilling' : 'no query is refilling'
+  const progress = trace.history.at(-1)!.state === 'fresh' ? 'one query refilled' : pending
+  return refill({ ...measureLoad(run), lostAt: lost.time, loss: isDeleted ? 'was deleted' : expiry, progress }, lost)
+}
+
+function describeCache(run: HerdRunState): HerdCondition {
+  const { latest, world } = run
+  const { cache, readers, rules, trace } = world
+  const load = measureLoad(run)
+  const { wasSlow } = load
   if (cache.state.length > 1) return manyEntries(load, latest(read.queries) ?? latest(read.hits))
   const duplicate = findStampede(run)
   if (duplicate) return stampede({ ...load, ...duplicate.values, isPerServer: rules.scope === 'process' }, duplicate)
-  const { from, state } = trace.history.at(-1)!
-  const lost = latest(entry.expires, entry.graceEnds, entry.ages, entry.drops, entry.dropsStale)
-
-  if (lost && (state !== 'fresh' || trace.herd.from <= from)) {
-    const isDeleted = lost.part === entry.drops || lost.part === entry.dropsStale
-    const expiry = lost.part === entry.ages ? 'went stale' : 'expired'
-    const loss = isDeleted ? 'was deleted' : expiry
-    const pending = cache.running[0]! > 0 ? 'a query is refilling' : 'no query is refilling'
-    const progress = state === 'fresh' ? 'one query refilled' : pending
-    const report = refill({ ...load, lostAt: lost.time, loss, progress }, lost)
-    if (state !== 'fresh' || run.untilRead(report, from)) return report
-  }
+  const report = describeRefill(run)
+  if (report && trace.history.at(-1)!.state !== 'fresh') return report
   const policy = { refreshesEarly: rules.early !== 'never', isTtlLong: rules.ttl > params.ttl.max }
   // The latest query can be a routine refresh that began after the slow reads.
-  if (lost && wasSlow && readers.used === 0) return hits({ ...load, ...policy }, lost)
+  if (report && wasSlow && readers.used === 0) return hits({ ...load, ...policy }, report.event)
   return hits({ ...load, ...policy }, readers.used > 0 || wasSlow ? latest(read.queries) : latest(read.hits))
 }
 

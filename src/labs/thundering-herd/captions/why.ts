@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity } from '../../../base/units.ts'
-import { createExplainers, type Inquiry } from '../../../contract/account.ts'
+import { type Account, createExplainers, type Inquiry } from '../../../contract/account.ts'
 import { findRecent } from '../../../contract/run-state.ts'
 import { blameReasons, type Reason } from '../../../kits/reasons.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -24,6 +24,23 @@ const refreshFailures: Readonly<Record<HerdWorld['refreshFailure'], HerdReason>>
   },
   died: { clause: 'a refresher crashed', blames: [{ act: 'kill' }, { setting: 'crashShare', harmless: 0 }] },
   error: { clause: 'queries failed', blames: [{ act: 'killAll' }, { setting: 'errorShare', harmless: 0 }] },
+}
+
+/** Applies if more keys than the database has cores reached their TTL within a fifth of it, and still have no new value. */
+function explainMassExpiry({ now, world: { cache, rules } }: HerdRunState): Account<typeof params> | undefined {
+  const { keys, ttl, ttlJitter } = rules
+  // A key that was expired by hand has not lived for its TTL.
+  const times = cache.expiresAt
+    .filter((time, at) => time <= now && time + 1 > cache.storedAt[at]! + ttl * (1 - ttlJitter))
+    .sort()
+  if (keys === 1 || times.length <= rules.cores || times.at(-1)! - times[0]! > ttl / 5 || ttlJitter > 0.2)
+    return undefined
+  const jitter = `“TTL jitter” of ${formatQuantity(ttlJitter, 'share')}`
+  const text = `A ${jitter} is too little to spread the keys’ queries over time.`
+  return {
+    causes: [{ blames: [{ setting: 'ttlJitter', harmless: params.ttlJitter.max }], text }],
+    rule: `Many of the ${formatNumber(keys)} keys expired together, with a ${jitter}.`,
+  }
 }
 
 /** Blames a recently failed refresh, and what brought readers during the latest one. */
@@ -77,6 +94,7 @@ const describeRefill = ({ present: { world } }: HerdInquiry): string | undefined
   world.trace.history.at(-1)!.state === 'fresh' ? 'A query has since refilled the key.' : undefined
 
 export const explanations = [
+  explainCaption(manyEntries, (_, { present }) => explainMassExpiry(present)),
   explainCaption(stampede, ({ copies }, inquiry) => explainDuplicates(copies, inquiry)),
   explainCaption(down, (_, { present }) => ({
     ...blameReasons('No refresh could succeed', [refreshFailures.down], present.params),

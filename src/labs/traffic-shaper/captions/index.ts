@@ -1,6 +1,6 @@
 import { sum } from '../../../base/math.ts'
 import { formatCount, formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
-import { type Caption, type CaptionTone, defineCaption, joinCaptions } from '../../../contract/caption.ts'
+import { type CaptionOf, type CaptionTone, defineCaption, inPast, joinCaptions } from '../../../contract/caption.ts'
 import { findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { type Bucket, tokensOf } from '../../../engines/scheduling/bucket.ts'
 import { queuedPackets } from '../../../engines/scheduling/router.ts'
@@ -111,15 +111,13 @@ export const starved = defineCaption(
     `The “${starvedClass}” class is **starved**: it gets far less than its fair share of the link.`,
 )
 
-export const degraded = defineCaption(
-  'degraded',
-  judgeByCalls,
-  (figures: Calls & Numbers<'callP99' | 'quality'> & { readonly isByLoss: boolean }) => {
-    const when = figures.areCallsGood ? 'a moment ago' : 'in the last second'
-    return figures.isByLoss
-      ? `Voice calls were **degraded** by packet loss ${when}.`
-      : `Voice calls were **degraded** ${when}: voice packets ${describeWait(figures)}.`
-  },
+export const degraded = inPast(
+  defineCaption(
+    'degraded',
+    judgeByCalls,
+    (figures: Calls & Numbers<'callP99' | 'quality'> & { readonly isByLoss: boolean }) =>
+      `Voice calls were **degraded**${figures.isByLoss ? ' by packet loss' : `: voice packets ${describeWait(figures)}`}.`,
+  ),
 )
 
 export const video = defineCaption('video', 'caution', (figures: Numbers<'filmP99'> & { readonly isShort: boolean }) =>
@@ -135,21 +133,39 @@ export const pageLoaded = defineCaption(
     `The last page took **${formatDuration(figures.pageTime)}**. Voice packets ${describeWait(figures)}.`,
 )
 
-export const flowing = defineCaption(
-  'flowing',
-  'fine',
-  (figures: Numbers<'served' | 'callP99' | 'shapedRate'> & Readonly<Record<'isShaped' | 'isAtLimit', boolean>>) => {
-    const { callP99, isAtLimit, isShaped, shapedRate } = figures
-    const throughput = isAtLimit
-      ? `Throughput is **at the shaper’s limit of ${formatNumber(shapedRate)} Mbit/s**`
-      : describeThroughput(figures)
-    if (!Number.isNaN(callP99)) return `${throughput}. Voice packets ${describeWait(figures)}.`
-    return `${throughput}.${isShaped && !isAtLimit ? ` The shaper allows ${formatNumber(shapedRate)} Mbit/s.` : ''}`
-  },
-)
+type Flow = Numbers<'served' | 'callP99' | 'shapedRate'> &
+  Readonly<Record<'isShaped' | 'isAtLimit' | 'isUnmeasured', boolean>>
 
-const mislabelling = defineCaption('mislabelled', 'idle', () => 'Mislabelled traffic counts as voice.')
+function describeFlow(figures: Flow): string {
+  const { callP99, isAtLimit, isShaped, isUnmeasured, served, shapedRate } = figures
+  if (isUnmeasured) return 'The calls have started.'
+  const limit = `${formatNumber(shapedRate)} Mbit/s`
+  const voice = Number.isNaN(callP99) ? '' : ` Voice packets ${describeWait(figures)}.`
+  if (isAtLimit && !voice) return `Throughput is **at the shaper’s limit of ${limit}**.`
+  return isAtLimit || (isShaped && served < shapedRate)
+    ? `Throughput is **${formatNumber(isAtLimit ? shapedRate : served)} of ${limit}**.${voice}`
+    : `${describeThroughput(figures)}.${voice}`
+}
+
+export const flowing = inPast(defineCaption('flowing', 'fine', describeFlow), ({ isUnmeasured }) => isUnmeasured)
+
+export const lossy = defineCaption('lossy', 'caution', () => 'The network is losing packets.')
+const mislabelling = inPast(defineCaption('mislabelled', 'idle', () => 'Mislabelled traffic was queued as voice.'))
 const separated = defineCaption('separated', 'idle', () => 'Uploads queue separately.')
+
+export type ShaperCondition = CaptionOf<
+  | typeof bursting
+  | typeof degraded
+  | typeof flowing
+  | typeof lossy
+  | typeof modemBacklog
+  | typeof pageLoaded
+  | typeof rateLimited
+  | typeof sharedQueue
+  | typeof starved
+  | typeof video
+  | typeof windowLimited
+>
 
 /** The token buckets of the HTB root or the shaper. */
 function listRootBuckets({ router }: ShaperWorld): readonly Bucket[] {
@@ -184,25 +200,29 @@ function isWindowLimited(world: ShaperWorld, values: ShaperParams): boolean {
   return isAtMaximum && maxRate < drainSpeed(values) && routerDelay(world, values) < values.roundTrip / 10
 }
 
-/** Whether a type's uploads all began within the second over which throughput is measured. */
-function isStarting({ transfers }: ShaperWorld, type: number, now: Millis): boolean {
+/** Whether a type's uploads all began less than `rampUp` ago. */
+function isStarting({ transfers }: ShaperWorld, type: number, now: Millis, rampUp: Millis): boolean {
   const uploads = transfers.filter((each, index) => each?.remaining === Infinity && connections[index]!.type === type)
-  return uploads.length > 0 && uploads.every((each) => now - each!.began < 1000)
+  return uploads.length > 0 && uploads.every((each) => now - each!.began < rampUp)
 }
 
 /** Describes the link, and how the scheduler treats traffic that competes with the calls. */
-export function condition(run: ShaperRunState): Caption {
+export function condition(run: ShaperRunState): ShaperCondition {
   const link = describeQueues(run) ?? describeTraffic(run)
-  const { calls, mislabelled, uploads } = run.params
+  const { calls, lostOnWay, mislabelled, uploads } = run.params
   const field = run.world.code ? undefined : getClassifierField(run.params)
-  if (link.tone !== 'fine' && mislabelled !== 'none' && field === 'mark') return joinCaptions(mislabelling({}), link)
-  return link.tone === 'fine' && field !== undefined && calls > 0 && uploads > 0
-    ? joinCaptions(separated({}), link)
-    : link
+  const isFine = link.tone === 'fine'
+  const loss = isFine && lostOnWay > 0 && run.latest(packet.lost)
+  if (loss) return joinCaptions(link, lossy({}, loss))
+  const hasPreface = isFine
+    ? field !== undefined && calls > 0 && uploads > 0
+    : mislabelled !== 'none' && field === 'mark'
+  // A preface is idle, so the link's kind remains the main one.
+  return hasPreface ? (joinCaptions((isFine ? separated : mislabelling)({}), link) as ShaperCondition) : link
 }
 
 /** Reports a burst, a backlog or a limit that holds for all traffic. */
-function describeQueues({ latest, now, params: values, world }: ShaperRunState): Caption | undefined {
+function describeQueues({ latest, now, params: values, world }: ShaperRunState): ShaperCondition | undefined {
   const areCallsGood = world.calls.state === 'good'
   const served = totalThroughput(world, values, now)
   const sent = latest(packet.chosen)
@@ -224,14 +244,16 @@ function describeQueues({ latest, now, params: values, world }: ShaperRunState):
 }
 
 /** Reports the type of traffic that suffers most, or the throughput if none does. */
-function describeTraffic(run: ShaperRunState): Caption {
+function describeTraffic(run: ShaperRunState): ShaperCondition {
   const { latest, now, params: values, world } = run
   const { state, wait: callP99 } = world.calls
   const areCallsGood = state === 'good'
   const sent = latest(packet.chosen)
   const capacity = drainSpeed(values)
+  // Throughput is measured over a second, and slow start takes several round trips.
+  const rampUp = Math.max(1000, 8 * values.roundTrip)
   const type = throughputByType(world, values, now, capacity).findIndex(
-    ({ fair, gets }, each) => now >= 1000 && fair > 1 && gets < fair / 20 && !isStarting(world, each, now),
+    ({ fair, gets }, each) => now >= 1000 && fair > 1 && gets < fair / 20 && !isStarting(world, each, now, rampUp),
   )
   if (type >= 0) return starved({ areCallsGood, starvedClass: trafficNames[type]! }, sent)
   const isByLoss = callP99 < 50 && rateOf(world.flows.dropped, CALLS, areCallsGood ? 3000 : 1000, now) > 0
@@ -249,7 +271,8 @@ function describeTraffic(run: ShaperRunState): Caption {
   const shapedRate = rootRate(values)
   const isShaped = capacity < linkSpeed(values)
   const isAtLimit = isShaped && Math.abs(served / shapedRate - 1) <= MEASUREMENT_ERROR
-  return flowing({ served, callP99, shapedRate, isShaped, isAtLimit }, sent)
+  const isUnmeasured = values.calls > 0 && Number.isNaN(callP99) && now < 1000
+  return flowing({ served, callP99, shapedRate, isShaped, isAtLimit, isUnmeasured }, sent)
 }
 
 const eventDescriptions: Readonly<Record<ShaperEvent['type'], string>> = {

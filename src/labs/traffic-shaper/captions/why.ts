@@ -1,5 +1,5 @@
 import { formatDuration, formatNumber, formatQuantity, type Millis } from '../../../base/units.ts'
-import { createExplainers } from '../../../contract/account.ts'
+import { type Cause, createExplainers } from '../../../contract/account.ts'
 import { findRecent } from '../../../contract/run-state.ts'
 import { GOOD_MOS, RECOVERED_DELAY } from '../../../engines/call-quality.ts'
 import { rateOf } from '../../../kits/flows/counter.ts'
@@ -12,6 +12,7 @@ import {
   linkSpeed,
   MBIT,
   MISLABELLED,
+  rootRate,
   type ShaperWorld,
   trafficNames,
   UPLOADS,
@@ -22,6 +23,7 @@ import {
   bursting,
   degraded,
   flowing,
+  lossy,
   modemBacklog,
   pageLoaded,
   rateLimited,
@@ -40,7 +42,7 @@ const BACKLOG_SPAN: Millis = 5000
 
 const formatSpeed = (bytesPerMillisecond: number): string => formatQuantity(bytesPerMillisecond / MBIT, 'Mbit/s')
 
-const lossy: Reason<typeof params> = {
+const networkLoss: Reason<typeof params> = {
   clause: 'the network lost packets after the router',
   blames: [{ setting: 'lostOnWay', harmless: 0 }],
   ended: 'The packet loss has since stopped.',
@@ -73,7 +75,7 @@ function blame(effect: string, run: ShaperRunState, present: ShaperParams, victi
       clause: 'the link ran at half speed',
       blames: [{ setting: 'halfSpeed', harmless: false }],
     },
-    isHarmedByLoss && findRecent(run, 1000, packet.lost) && lossy,
+    isHarmedByLoss && findRecent(run, 1000, packet.lost) && networkLoss,
     competes(VIDEO) && { clause: 'video took its share of the link', blames: [{ setting: 'films', harmless: 0 }] },
   ]
   return blameReasons(effect, reasons, present)
@@ -97,6 +99,19 @@ function describeScheduler(values: ShaperParams): string {
   return `${scheduler} keeps a queue for each ${queues}, and shares ${formatSpeed(drainSpeed(values))} ${sharing}.`
 }
 
+/** Blames a shaper that is off, or too fast to keep the queue in the router. */
+function blameShaper(values: ShaperParams): Cause<typeof params> | undefined {
+  const harmless = values.halfSpeed ? 0.45 : 0.9
+  if (values.shapedTo > 0 && values.shapedTo <= harmless) return undefined
+  const setting = values.shapedTo
+    ? `of ${formatQuantity(rootRate(values), 'Mbit/s')} is more than the link carries with the modem’s overhead`
+    : 'is off'
+  return {
+    blames: [{ setting: 'shapedTo', harmless }],
+    text: `“Shaper rate” ${setting}, so the queue forms in the modem.`,
+  }
+}
+
 const explainSharing = (effect: string, present: ShaperRunState, victim?: number | 'queue') => ({
   ...blame(effect, present, present.params, victim),
   rule: describeScheduler(present.params),
@@ -116,9 +131,22 @@ export const explanations = [
   explainCaption(rateLimited, () => ({
     rule: 'A policer drops a packet that finds no tokens in its type’s bucket, and a shaper queues it.',
   })),
-  explainCaption(modemBacklog, (_, { present }) => ({
-    ...blame('Packets piled up', present, present.params, 'queue'),
-    rule: `The modem queues, in order of arrival, whatever exceeds the link’s ${formatSpeed(linkSpeed(present.params))}.`,
+  explainCaption(modemBacklog, ({ burst, guaranteed }, { paramsAt, present }) => {
+    const account = blame('Packets piled up', present, present.params, 'queue')
+    const shaper = burst === undefined && guaranteed === undefined ? blameShaper(present.params) : undefined
+    const first = paramsAt({ event: 0 })
+    // A change from one rate that is too high to another did not cause the backlog.
+    if (shaper && first.shapedTo !== present.params.shapedTo && blameShaper(first))
+      return { ...account, rule: shaper.text }
+    return {
+      ...account,
+      causes: [shaper, ...account.causes!],
+      rule: `The modem queues, in order of arrival, whatever exceeds the link’s ${formatSpeed(linkSpeed(present.params))}.`,
+    }
+  }),
+  explainCaption(lossy, (_, { present }) => ({
+    ...blameReasons('Packets went missing', [networkLoss], present.params),
+    rule: 'No scheduler can prevent a loss outside its queues.',
   })),
   explainCaption(sharedQueue, (_, { present }) => explainSharing('Packets piled up', present, 'queue')),
   explainCaption(starved, ({ starvedClass }, { present }) =>
@@ -128,7 +156,7 @@ export const explanations = [
   explainCaption(degraded, ({ callP99, quality: score }, { occurrence, present }) => {
     if (occurrence?.part === packet.lost)
       return {
-        ...blameReasons('Calls suffered', [lossy], present.params),
+        ...blameReasons('Calls suffered', [networkLoss], present.params),
         rule: `Call quality is ${score < GOOD_MOS ? '' : 'back at '}${formatNumber(score)}, and a good call needs ${GOOD_MOS}.`,
       }
     const account = explainSharing('Calls suffered', present)

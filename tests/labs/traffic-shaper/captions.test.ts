@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest'
+import { trafficShaper as lab } from '../../../src/labs/traffic-shaper/lab.ts'
+import { askWhy, openPlay } from '../../explain/play.ts'
+
+test.each([
+  [{ shapedTo: 1 }, '“Shaper rate” of 4 Mbit/s is more than the link carries'],
+  [{ halfSpeed: true }, '“Shaper rate” of 3.6 Mbit/s is more than the link carries'],
+  [{ shapedTo: 0 }, '“Shaper rate” is off'],
+])('Why names the shaper that lets the modem fill with %j', (set, words) => {
+  const { account } = askWhy(openPlay(lab, [], 15_000, { modem: true, uploads: 4, ...set }))
+  expect(account!.join(' ')).toContain(words)
+})
