@@ -6,5 +6,10 @@ export async function readLinkTexts(link: string) {
   const session = await playForBeats(lab, scenario, time)
   const { beats } = askBeats(session)
   const { caption, why } = session.handle({ id: 0, kind: 'why' })
-  return { caption, why: why!.account!.join(' '), story: beats.map(({ text }) => text).join(' '), outcome: beats.at(-1)! }
+  return {
+    caption,
+    why: why!.account!.join(' '),
+    story: beats.map(({ text }) => text).join(' '),
+    outcome: beats.at(-1)!,
+  }
 }

@@ -49,7 +49,7 @@ const captions: readonly (readonly [lab: string, set: ParamValues, shown: RegExp
   [
     'hierarchical-control',
     { crowd: 6 },
-    /rejected some above its quota/,
+    /rate limit rejected some/,
     /quota of 2\d\d\. Cell \d rejected the requests above/,
   ],
   ['push-or-pull', { loss: 0.5 }, /TCP retransmits each event/],

@@ -222,6 +222,19 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
           ]
         )
       }),
+      onState({ role: 'recovery', object: 'users' }, (run) => {
+        const { factor, until } = run.world.surge
+        const { isShort, offered, ready, warming } = readService(run)
+        const hasJustEnded = until <= run.now && run.now - until < run.params.evaluatePeriod
+        return (
+          hasJustEnded &&
+          !isShort &&
+          offered * factor > capacityOf(ready + warming, run.params) && [
+            'The surge ended.',
+            'The **surge ended** before the capacity had caught up with it. The load now fits again.',
+          ]
+        )
+      }),
       onEvent(
         [machine.added, machine.addedFreely],
         { after: 'up', role: 'response', object: 'instances', isDetail: true },

@@ -99,7 +99,7 @@ const rejectedCentrally = defineCaption('rejectedCentrally', 'caution', ({ reach
 )
 
 const rejecting = inPast(
-  defineCaption('rejecting', 'caution', ({ cell }: Numbers<'cell'>) => `Cell ${cell} rejected some above its quota.`),
+  defineCaption('rejecting', 'caution', ({ cell }: Numbers<'cell'>) => `Cell ${cell}’s rate limit rejected some.`),
 )
 
 export type BudgetCondition = CaptionOf<

@@ -62,7 +62,7 @@ const adjusting = inPast(
     ({ needed, ready }) => (isShort(needed, ready) ? 'failed' : 'caution'),
     ({ hasAdded, needed, ready }: Numbers<'needed' | 'ready'> & { readonly hasAdded?: boolean }) => {
       if (isShort(needed, ready))
-        return `**Too few** instances were ready, so requests were rejected.${hasAdded ? ' The controller added more.' : ''}`
+        return `**Too few** instances were ready${hasAdded ? '. The controller added more' : ', so requests were rejected'}.`
       if (ready - needed > SETTLING_TOLERANCE) return '**Too many** instances were ready, so some were idle.'
       return `The count **reached its target** of ${instances(needed)}.`
     },
@@ -111,9 +111,9 @@ export function condition({ latest, now, params, world }: LoopRunState): LoopCon
     if (isSwinging(world)) return { ...swinging({ ...range, isDelayed }, miss), extent: measureSwing(range) }
     // A swing that is building up changes sides faster than a caption for each side could be read.
     const hasBothSides = Math.min(range.highest - needed, needed - range.lowest) > SETTLING_TOLERANCE
-    return hasSteadyLoad && isDelayed && hasBothSides
-      ? jittering(range, miss)
-      : adjusting({ hasAdded, needed, ready }, miss)
+    if (hasSteadyLoad && isDelayed && hasBothSides) return jittering(range, miss)
+    // The response is another sentence, with a reading time of its own.
+    return { ...adjusting({ hasAdded, needed, ready }, miss), variant: hasAdded ? 'added' : undefined }
   }
   if (isShort(needed, ready) || ready - needed > SETTLING_TOLERANCE) return adjusting({ needed, ready })
   // Only a cooldown waits, so a wait as the event would credit it with any calm.

@@ -99,7 +99,7 @@ const hpa: readonly Case[] = [
 
 const others: readonly Case[] = [
   ['a threshold', 16_000, { rate: 900 }, 'scaled up from 4 to 5 after reading CPU 90%, above 80%'],
-  ['a cooldown', 61_000, { rate: 1200 }, 'above 80%, but scaling was skipped during the cooldown'],
+  ['a cooldown', 61_000, { rate: 1020 }, 'above 80%, but scaling was skipped during the cooldown'],
   ['the maximum', 61_000, { rate: 900, maxInstances: 4 }, '5 instances are recommended, but 4 is the maximum'],
   [
     'consecutive alarm breaches',

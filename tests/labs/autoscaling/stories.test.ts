@@ -2,7 +2,9 @@ import { expect, test } from 'vitest'
 import { readLinkTexts } from '../link-texts.ts'
 
 test('the outcome and Why name a cooldown that blocks scaling', async () => {
-  const { outcome, why } = await readLinkTexts('#/autoscaling/play?acts=29000:cooldownUp=600000;71000:rate=2000&at=270000')
+  const { outcome, why } = await readLinkTexts(
+    '#/autoscaling/play?acts=29000:cooldownUp=600000;71000:rate=2000&at=270000',
+  )
   expect(outcome.text).toContain('The cooldown of 10 min blocks scaling')
   expect(why).toMatch(/cooldown”? of 10 min/)
 })
@@ -13,8 +15,15 @@ test('the story credits the new instances that ended an overload', async () => {
   expect(outcome.tone).toBe('fine')
 })
 
+test('the story credits the end of a surge that no new instance met', async () => {
+  const { story } = await readLinkTexts('#/autoscaling/play?startUp=150000&acts=30000:surge&at=130000')
+  expect(story).toContain('**surge ended**')
+})
+
 test('Why names the stabilization window of a flapping HPA', async () => {
-  const { caption, why } = await readLinkTexts('#/autoscaling/play?policy=hpa&hpaDownWindow=0&metricLag=45000&acts=30000:rate=900&at=900000')
+  const { caption, why } = await readLinkTexts(
+    '#/autoscaling/play?policy=hpa&hpaDownWindow=0&metricNoise=0.2&acts=30000:rate=900&at=600000',
+  )
   expect(caption.kind).toBe('flapping')
   expect(why).toContain('“Scale-down stabilization” window of 0')
 })

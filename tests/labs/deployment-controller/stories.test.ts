@@ -13,7 +13,9 @@ test('a faulty version that is progressing after a rollback is said to be releas
 
 test('max unavailable is named when it leaves no pod ready', async () => {
   const settings = 'replicas=1&arrivalRate=10&strategy=rolling&unavailable=1&minReady=120000'
-  const { outcome, story, why } = await readLinkTexts(`#/deployment-controller/play?${settings}&acts=10000:release&at=13000`)
+  const { outcome, story, why } = await readLinkTexts(
+    `#/deployment-controller/play?${settings}&acts=10000:release&at=13000`,
+  )
   expect(outcome.text).toContain('no ready pod')
   expect(story).not.toContain('more requests than they can serve')
   expect(why).toContain('“Max unavailable” of 100% let the only old pod stop before the new one was ready.')

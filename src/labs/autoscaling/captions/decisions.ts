@@ -123,7 +123,8 @@ export function describeCorrection({ current, desired, max, min, policy }: Evalu
 export const hasWaited = ({ outcome, why }: Partial<DecisionRecord>): boolean =>
   outcome === 'ignored' || (outcome === 'skipped' && !isHpa(why!))
 
-const describeWait = ({ left }: DecisionRecord): string => (left < Infinity ? 'during the cooldown' : 'during the last action')
+const describeWait = ({ left }: DecisionRecord): string =>
+  left < Infinity ? 'during the cooldown' : 'during the last action'
 
 /** Explains why step scaling or target tracking is not scaling yet. */
 function alarmGuard(last: Evaluation): string | undefined {

@@ -95,6 +95,9 @@ const rolledBack = inPast(
       if (figures.phase === 'aborting')
         return `${version} is **aborted** and has ${describeShare(figures)}, because ${cause}. ${describeReleaseImpact(figures)}`
       if (figures.isRepeat) return `${version} is **released again** after each rollback. Last time, ${cause}.`
+      // A pipeline's next release follows soon, and its caption gives the detail.
+      if (figures.isPipeline && figures.cause === 'checks')
+        return `${version} was **rolled back** after ${formatCount(figures.failedChecks, 'failed checks')}.`
       return `${version} was **rolled back** because ${cause}.${figures.isPipeline ? '' : ` ${describeReleaseImpact(figures)}`}`
     },
   ),
@@ -212,6 +215,9 @@ export const news = (run: ReleaseState, { kind }: Caption): Caption | undefined 
 export const findOverloadedVersion = ({ now, params: set, world }: ReleaseState): Version | undefined =>
   ([1, 2] as const).find((version) => getOverloadRatio(world, set, version, now) > 0)
 
+const hasJustHurt = ({ calls, seconds }: ReleaseWorld): boolean =>
+  calls.hurt > (seconds.at(-1 - HARM_NOTICE_SECONDS)?.hurt ?? 0)
+
 function describeHarm(run: ReleaseState, summary: Caption): ReleaseCondition | undefined {
   const { calls, inheritedErrors = 0, rollout, seconds } = run.world
   const event = (isCalm(summary) ? undefined : summary.event) ?? asStandIn(summary.event ?? findLatestDecision(run))
@@ -220,7 +226,7 @@ function describeHarm(run: ReleaseState, summary: Caption): ReleaseCondition | u
   if (inheritedErrors > run.params.oldErrors) return inherited({}, event)
   const isFaulty =
     calls.failed > 0 && trueErrorRate(run.world, run.params, rollout.stable.version, run.now) >= UNHEALTHY_ERROR_RATE
-  const isAffectingUsers = summary.tone === 'fine' && calls.hurt > (seconds.at(-1 - HARM_NOTICE_SECONDS)?.hurt ?? 0)
+  const isAffectingUsers = summary.tone === 'fine' && hasJustHurt(run.world)
   // The errors of a version that has just been replaced do not count as the release's.
   const hasJustFailed =
     summary.tone === 'fine' &&
@@ -298,7 +304,7 @@ function describeRelease(run: ReleaseState): ReleaseCondition {
     return stable({ ...affected, stableVersion: rollout.stable.version, badGateway: calls.badGateway }, event)
   }
   const figures = readCanary(run)
-  if (!isReleasing(rollout) || (isRetrying(run) && (analysis.failed > 0 || !figures.isHealthy)))
+  if (!isReleasing(rollout) || (isRetrying(run) && (analysis.failed > 0 || !figures.isHealthy || hasJustHurt(world))))
     return describeRollback(run)
   if (state === 'stuck') return stalled({ ...figures, deadline: world.missedDeadline }, latest(machine.stalls))
   const plannedWeight = findRoundedWeight(world)
