@@ -87,8 +87,8 @@ type Rollback = Canary &
 const rolledBack = inPast(
   defineResponse(
     'rolledBack',
-    ({ isHealthy, isRepeat, phase }) =>
-      selectTone({ failed: phase === 'aborting', caution: isRepeat && !isHealthy, idle: true }),
+    ({ isHealthy, phase }) =>
+      selectTone({ failed: phase === 'aborting', caution: phase === 'retrying' && !isHealthy, idle: true }),
     (figures: Rollback) => {
       const version = `Version ${figures.canaryVersion}`
       const cause = describeRollbackCause(figures)
