@@ -320,7 +320,7 @@ test.each([
     'distributed-lock',
     '7608:pauseRate=0.42;13405:crash',
     18_420,
-    /Also, you pressed “Crash/,
+    /^You raised “Pause rate” to 0\.42\/s, and as a result 1 lock was lost while in use\.(?!.*[Cc]rash)/,
   ],
   [
     'leaves out the end of an episode that it does not name',

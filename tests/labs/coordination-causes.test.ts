@@ -50,7 +50,8 @@ describe('the lock', () => {
       { at: 9000, set: { fencing: 'maxSeen' } },
     ]
     const { text } = await ask('distributed-lock', 9500, acts, 'pause')
-    expect(text).toMatch(/checked no token\. The storage’s token check has since been changed\.$/)
+    expect(text).toMatch(/checked no token|token check was off/)
+    expect(text).toContain('The storage’s token check has since been changed.')
   })
 
   test('blames a delayed write, and not an earlier pause', async () => {
@@ -110,7 +111,7 @@ test('without consensus does not blame overselling on the healing of a partition
   const { text, causalActs } = await ask('without-consensus', 13_000, acts)
   expect(causalActs).toContain(0)
   expect(causalActs).not.toContain(2)
-  expect(text).toMatch(/“Heal the network”, and that helped: 57 tickets were oversold instead of 61\. Each shop/)
+  expect(text).toMatch(/“Heal the network”, and that helped: 57 tickets were oversold instead of 61\. Without quotas/)
 })
 
 test('hysteresis names the raised noise beside the changes of a single threshold', async () => {

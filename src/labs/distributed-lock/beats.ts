@@ -1,6 +1,7 @@
 import { formatCount, formatRoundedDuration } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { leaderless, notRenewing, stopped, twoLeaders } from './captions/election.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { notRenewing, twoLeaders } from './captions/election.ts'
+import type { LockCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { Obstacle } from './model/obstacles.ts'
 import type { LockWorld } from './model/world.ts'
@@ -17,8 +18,6 @@ const setbacks: Partial<Record<Obstacle, string>> = {
   partition: 'was cut off and could not renew its lock',
 }
 
-const findPaused = ({ now, world }: Run): number | undefined =>
-  world.actors.find(({ pausedUntil }) => now < pausedUntil)?.lock.number
 const isPaused = ({ now, world }: Run, client: number): boolean => now < (world.actors[client - 1]?.pausedUntil ?? 0)
 const holderOf = ({ world }: Run): number => world.groundTruth.holder[0]!
 const isOrphaned = ({ world }: Run): boolean => world.groundTruth.orphanedAt[0]! >= 0
@@ -37,55 +36,89 @@ const onExpiry = (isCrash: boolean) =>
     )
   })
 
-function standing(run: Run): Standing {
+function describeSafety(run: Run): string {
   const conflicts = run.since(storage.conflicts)
-  if (conflicts > 0)
-    return [
-      'failed',
-      'The data may be corrupt.',
-      `The storage has **accepted ${formatCount(conflicts, 'stale writes')}**, ` +
-        'made after the writer had lost the lock. The lock did not protect the data.',
-      'storage',
-    ]
   const rejected = run.since(storage.rejects)
-  const safety =
-    rejected > 0
-      ? `The storage has rejected ${formatCount(rejected, 'stale writes')}, so the data is safe.`
-      : 'No writes have conflicted.'
-  if (run.shows(twoLeaders))
-    return ['failed', 'Two clients act as leader.', `**Two clients** still act as leader. ${safety}`]
-  if (run.shows(leaderless) || run.shows(stopped))
-    return [
-      'caution',
-      'There is no leader.',
-      'There is **no leader**, so no work is done until a candidate finds the lease expired.',
-    ]
-  if (isOrphaned(run))
-    return [
-      'failed',
-      'The lock is still blocked.',
-      'The crashed client **still holds** the lock. Nobody else can take it until it expires.',
-    ]
-  const paused = findPaused(run)
-  if (paused)
-    return [
-      'caution',
-      `Client ${paused} is paused.`,
-      `Client ${paused} is **paused**, and ${holderOf(run) === paused ? 'still holds' : 'does not hold'} the lock. ${safety}`,
-      `client-${paused}`,
-    ]
-  const { acquireTimeout, clients: count, workTime } = run.params
-  const gaveUp = run.since(clients.givesUp)
-  if (gaveUp > 0 && (run.isRecent(clients.givesUp) || (count - 1) * workTime > acquireTimeout))
-    return [
-      'caution',
+  if (conflicts > 0) return `The storage has accepted ${formatCount(conflicts, 'stale writes')}.`
+  if (run.world.totals.conflicts > 0) return 'No further writes have conflicted.'
+  return rejected > 0
+    ? `The storage has rejected ${formatCount(rejected, 'stale writes')}, so the data is safe.`
+    : 'No writes have conflicted so far.'
+}
+
+const tell = (run: Run, title: string, text: string, object = 'lock'): Wording => [
+  title,
+  `${text} ${describeSafety(run)}`,
+  object,
+]
+
+const tellVacancy = (_: unknown, run: Run): Wording =>
+  tell(run, 'There is no leader.', 'There is **no leader** until a candidate finds the lease free or expired.')
+
+const outcomes: Outcomes<typeof params, LockWorld, LockCondition> = {
+  holding({ isReleaseMissing, owner, pauseLeft, user }, run) {
+    if (isReleaseMissing)
+      return tell(
+        run,
+        'The lock is blocked.',
+        `The release of client ${owner} **has not arrived**, so the lock stays taken.`,
+      )
+    const object = `client-${user}`
+    if (user > 0 && user !== owner)
+      return tell(
+        run,
+        `Client ${user} has lost its lock.`,
+        `Client ${user} **thinks it holds** a lock that it has lost.`,
+        object,
+      )
+    if (pauseLeft > 0)
+      return tell(run, `Client ${user} is paused.`, `Client ${user} is **paused**, and still holds the lock.`, object)
+    return tell(run, 'Clients take turns.', 'The lock goes to **one client at a time**.', 'storage')
+  },
+  orphaned: (_, run) =>
+    tell(
+      run,
+      'The lock is blocked.',
+      'The crashed client **still holds** the lock, and blocks the others until it expires.',
+    ),
+  corrupted: ({ conflicts }) => [
+    'The data may be corrupt.',
+    `The storage has **accepted ${formatCount(conflicts, 'stale writes')}**, ` +
+      'made after the writer had lost the lock. The lock did not protect the data.',
+    'storage',
+  ],
+  gaveUp: ({ gaveUp }, run) =>
+    tell(
+      run,
       'Clients wait too long.',
-      `Clients have **given up** waiting for the lock ${gaveUp === 1 ? 'once' : `${gaveUp} times`}. ${safety}`,
+      `Clients have **given up** waiting for the lock ${gaveUp === 1 ? 'once' : `${gaveUp} times`}.`,
       'clients',
-    ]
-  if (run.params.pauseRate > 0)
-    return ['caution', 'Pauses can strike again.', `No client is paused now, but random pauses continue. ${safety}`]
-  return ['fine', 'The data is safe.', `The lock goes to **one client at a time**. ${safety}`, 'storage']
+    ),
+  expiring: (_, run) =>
+    tell(
+      run,
+      'Locks expire while in use.',
+      `${run.params.pauseRate > 0 ? 'Random pauses continue' : 'The work outlasts the TTL'}, so locks can **expire while in use**.`,
+    ),
+  twoLeaders: (_, run) => tell(run, 'Two clients act as leader.', '**Two clients** act as leader.', 'clients'),
+  stopped: tellVacancy,
+  leaderless: tellVacancy,
+  leaderPaused: ({ leader }, run) =>
+    tell(
+      run,
+      'The leader is paused.',
+      `Client ${leader} is the leader, but is **paused** and does no work.`,
+      `client-${leader}`,
+    ),
+  notRenewing: ({ leader }, run) =>
+    tell(
+      run,
+      'The leader cannot renew.',
+      `Client ${leader} leads, but **cannot renew** its lease.`,
+      `client-${leader}`,
+    ),
+  leading: ({ leader }, run) =>
+    tell(run, 'There is one leader.', `Client ${leader} is the **only leader**.`, `client-${leader}`),
 }
 
 export const beats: LabBeats<typeof params, LockWorld> = {
@@ -249,6 +282,6 @@ export const beats: LabBeats<typeof params, LockWorld> = {
           ],
       ),
     ],
-    standing,
+    outcomes,
   },
 }

@@ -1,6 +1,7 @@
 import { formatCount } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
 import { memberStates } from '../../engines/gossip/member.ts'
+import type { GossipCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type GossipWorld, NEVER } from './model/world.ts'
 import type { params } from './params/index.ts'
@@ -33,60 +34,69 @@ const onVerdict = (isRight: boolean) =>
       ],
   )
 
-function standing(run: Run): Standing {
-  const { detector, number, replicas, rumor: spread, stats } = run.world
-  const [alive = 0] = stats.stateCounts
-  const reach =
-    number > 0
-      ? ` The newest rumor has reached ${spread.informed} of ${formatCount(replicas.up, 'running nodes')}` +
-        `${countMissing(run) > 0 && !hasStopped(run) ? ' so far' : ''}.`
-      : ''
-  const say = (tone: Standing[0], title: string, text: string): Standing => [tone, title, text + reach]
-  if (replicas.partitioned)
-    return say(
-      'failed',
-      'The network is still split.',
-      'The network is still **split**, so news stays on its own side.',
-    )
-  if (detector !== 'off' && stats.unknown.length > 0)
-    return say(
-      'caution',
-      'The crash is not known everywhere.',
-      `${stats.undetected.length > 0 ? '**No node** has' : '**Not every node** has'} declared the stopped node dead yet.`,
-    )
-  if (detector !== 'off' && alive < replicas.up && !isDown(run, stats.observer))
-    return say(
-      'caution',
-      'Some views are wrong.',
-      `${run.params.loss > 0 ? 'With messages being lost,' : 'Node'} n` +
-        `${stats.observer} does **not count every running node** as alive.`,
-    )
-  if (run.params.loss > 0)
-    return say(
-      'caution',
-      'Messages are still being lost.',
-      'The network still **loses messages**, which slows the spread of news.',
-    )
-  const knowsLosses = detector !== 'off' && replicas.up < replicas.nodes.used
-  if (countMissing(run) > 0)
-    return hasStopped(run)
-      ? say('caution', 'The rumor missed some nodes.', 'No node is spreading the rumor any more.')
-      : say(
-          'idle',
-          'Gossip goes on.',
-          knowsLosses
-            ? 'The remaining nodes all **know who is down**, and keep spreading news.'
-            : 'The running nodes can reach each other, and keep **spreading news**.',
-        )
-  if (replicas.up < replicas.nodes.used)
-    return say(
-      'fine',
-      'The other nodes carry on.',
-      detector === 'off'
-        ? 'The remaining nodes **carry on**.'
-        : 'The remaining nodes all **know who is down**, and carry on.',
-    )
-  return say('fine', 'The cluster is in step.', 'Every node is **running and reachable**.')
+const SPLIT: Wording = [
+  'The network is split.',
+  'The network is **split**, so news stays on its own side.',
+  'partition',
+]
+
+/** Says how the incident has left the membership lists, as a further sentence. */
+function describeViews({ before, world: { detector, replicas, stats } }: Run): string {
+  if (detector === 'off' || stats.stateCounts[0] !== replicas.up || stats.unknown.length > 0) return ''
+  if (stats.falseDeaths > before.stats.falseDeaths)
+    return ` Node n${stats.observer} counts every running node as alive again.`
+  return replicas.up < replicas.nodes.used ? ' The remaining nodes all know who is down.' : ''
+}
+
+function describeMisses({ before, world }: Run): string {
+  const count = world.incompleteRumors - before.incompleteRumors
+  return count > 0 ? ` ${formatCount(count, 'earlier rumors')} missed nodes.` : ''
+}
+
+const obstacles = {
+  partition: ' The network is split, so news stays on its own side.',
+  loss: ' The network loses many messages, which slows the spread of news.',
+  replacement: ' It replaced the previous one before that had reached every node.',
+} as const
+
+const outcomes: Outcomes<typeof params, GossipWorld, GossipCondition> = {
+  rumor({ informedNodes, obstacle, phase, up }, run) {
+    const reach = `The newest rumor has reached **${informedNodes} of ${formatCount(up, 'nodes')}**${phase === 'spreading' ? ' so far' : ''}.`
+    if (phase !== 'complete' && obstacle !== 'none')
+      return [obstacle === 'partition' ? SPLIT[0] : 'Rumors are hindered.', reach + obstacles[obstacle]]
+    const loss = run.params.loss > 0 ? ' The network still loses messages.' : ''
+    return [
+      informedNodes < up ? 'Gossip goes on.' : 'The newest rumor reached every node.',
+      reach + describeMisses(run) + (describeViews(run) || loss),
+    ]
+  },
+  missed: ({ missedNodes, obstacle, phase }) => [
+    'A rumor missed some nodes.',
+    `The ${phase === 'spreading' ? 'previous' : 'newest'} rumor **missed ${formatCount(missedNodes, 'nodes')}**, and no node spreads it any more.` +
+      (obstacle === 'partition' || obstacle === 'loss' ? obstacles[obstacle] : ''),
+  ],
+  membership({ isCrashUnknown, seenAlive, seenSuspect, up, watcher }, run) {
+    const { replicas, stats } = run.world
+    const cause = replicas.partitioned ? ' The network is split.' : ''
+    if (isCrashUnknown)
+      return [
+        'The crash is not known everywhere.',
+        `**${stats.undetected.length > 0 ? 'No' : 'Not every'} node** has declared the stopped node dead yet.${cause}`,
+      ]
+    const view = `Node n${watcher} counts **${formatCount(seenAlive, 'nodes')} as alive**`
+    return seenAlive === up && seenSuspect === 0
+      ? [`The view of n${watcher} is correct.`, `${view}, which is correct.${describeViews(run)}`]
+      : [
+          `The view of n${watcher} is out of step.`,
+          `${view} and suspects ${seenSuspect || 'none'}, with ${up} actually running.${cause}`,
+        ]
+  },
+  unwatched: () => ['No node watches the others.', '**No failure detector** runs, so no node learns of a crash.'],
+  partitioned: () => SPLIT,
+  falseDeath: (_, { world }) => [
+    'A running node was declared dead.',
+    `Node n${world.stats.falseDeath.member} was just **declared dead** by a peer, although it was running.`,
+  ],
 }
 
 export const beats: LabBeats<typeof params, GossipWorld> = {
@@ -135,6 +145,7 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
         [rumor.lost],
         { role: 'harm' },
         (_, run) =>
+          countMissing(run) > 0 &&
           isLostBy(run, 'partition') && [
             'A rumor could not cross.',
             'Nodes pass news, called a rumor, to random peers. The partition **blocks** every message meant for the other side.',
@@ -144,6 +155,7 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
         [rumor.lost],
         { key: 'lost', role: 'harm' },
         (_, run) =>
+          countMissing(run) > 0 &&
           isLostBy(run, 'loss') && [
             'Messages were lost.',
             'Nodes pass news, called a rumor, to random peers. One such message was **lost**, and its sender does not know.',
@@ -219,6 +231,6 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
           ],
       ),
     ],
-    standing,
+    outcomes,
   },
 }

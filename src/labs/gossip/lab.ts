@@ -2,7 +2,7 @@ import { defineLab } from '../../contract/lab.ts'
 import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { describeEvent } from './captions/events.ts'
-import { condition, explanations } from './captions/index.ts'
+import { condition, explanations, news } from './captions/index.ts'
 import { charts, metrics } from './charts.ts'
 import { designSlot } from './design/index.ts'
 import { diagrams } from './diagrams/index.ts'
@@ -54,6 +54,7 @@ const lab = defineLab({
   dials: ['rumorRate', 'loss'],
   sampleInterval: 50,
   condition,
+  news,
   explanations,
   presets,
   warnings,

@@ -1,8 +1,7 @@
 import { formatCount, nodeLetter } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { isCalm } from '../../contract/caption.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
 import { countReachable } from './captions/faults.ts'
-import { saturated, stalled } from './captions/index.ts'
+import { type ClusterCondition, rivals, saturated, stalled } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type ClusterWorld, findLeaders } from './model/world.ts'
 import type { params } from './params.ts'
@@ -15,62 +14,81 @@ const { onCaption, onEvent, onState } = createBeatRules<typeof params, ClusterWo
 const objectOf = (node: number): string => `node-${nodeLetter(node)}`
 const countFailed = ({ writes }: Run['world']): number => writes.refused + writes.unanswered
 
-function standing(run: Run): Standing {
-  const { before, world } = run
-  const [leader, old] = findLeaders(world)
+/** Adds what the incident has cost, and points at the newest leader. */
+function tell({ before, world }: Run, title: string, text: string): Wording {
+  const [leader] = findLeaders(world)
   const lost = world.ledger.population.lost - before.ledger.population.lost
   const failed = countFailed(world) - countFailed(before)
   const kept =
     failed > 0 ? `${formatCount(failed, 'writes')} failed, but nothing committed was lost.` : 'No write has failed.'
-  const say = (tone: Standing[0], title: string, text: string): Standing =>
-    lost > 0
-      ? ['failed', title, `${text} The cluster lost ${formatCount(lost, 'committed writes')}.`]
-      : [tone, title, `${text} ${kept}`, leader ? objectOf(leader.id) : 'followers']
-  if (!leader)
-    return say(
-      'failed',
-      'There is no leader.',
-      'There is **no leader**, so nothing can be written until an election succeeds.',
-    )
-  const name = nodeLetter(leader.id)
-  if (old)
-    return say(
-      'caution',
-      'Two nodes think they lead.',
-      `${name} is the newest leader, but ${nodeLetter(old.id)} **still thinks it leads** too.`,
-    )
-  if (countReachable(world, leader) < run.params.copiesNeeded)
-    return say('failed', 'The leader cannot commit.', `${name} leads, but reaches **too few nodes** to commit a write.`)
-  if (world.replicas.partitioned)
-    return say(
-      'caution',
-      'The network is still split.',
-      `The network is still **split**. ${name} leads, and serves only its own side.`,
-    )
-  if (run.params.diskRate > 0 && run.params.writeRate > run.params.diskRate)
-    return say(
-      'failed',
+  return lost > 0
+    ? [title, `${text} The cluster lost ${formatCount(lost, 'committed writes')}.`]
+    : [title, `${text} ${kept}`, leader ? objectOf(leader.id) : 'followers']
+}
+
+const nameLeader = (leader: string | undefined): string => (leader ? `${leader} leads for now` : 'There is no leader')
+
+const outcomes: Outcomes<typeof params, ClusterWorld, ClusterCondition> = {
+  noLeader: (_, run) =>
+    tell(run, 'There is no leader.', 'There is **no leader**, so nothing can be written until an election succeeds.'),
+  stalled: ({ stalled: name }, run) =>
+    tell(run, 'A leader is silent.', `${name}’s **disk is stalled**, so it sends no heartbeats.`),
+  rivals: ({ isSafe, leader, rival }, run) =>
+    isSafe
+      ? tell(
+          run,
+          'Two nodes think they lead.',
+          `${leader} is the newest leader. ${rival} **still thinks it leads**, but cannot commit.`,
+        )
+      : [
+          'Two nodes lead.',
+          `${leader} is the newest leader, but ${rival} **can still commit** too. Those committed writes can be lost.`,
+        ],
+  noQuorum: ({ copiesNeeded, leader, reached }, run) =>
+    reached < copiesNeeded
+      ? tell(run, 'The leader cannot commit.', `${leader} leads, but reaches **too few nodes** to commit a write.`)
+      : tell(run, 'The leader is isolated.', `${leader} leads, but has **lost contact** with the majority.`),
+  partitioned: ({ leader }, run) =>
+    tell(run, 'The network is split.', `The network is **split**. ${leader} leads, and serves only its own side.`),
+  lostWrites: ({ leader, lost }) => [
+    'Committed writes are lost.',
+    `${leader} is the only leader. The cluster **lost ${formatCount(lost, 'committed writes')}**, ` +
+      'because it elected a leader whose log was incomplete.',
+  ],
+  lossy: ({ leader }, run) =>
+    tell(run, 'Messages are being lost.', `${nameLeader(leader)}, and the network **loses messages**.`),
+  dropping: (_, run) => tell(run, 'Messages are being lost.', 'The network **loses messages**.'),
+  saturated: ({ leader }, run) =>
+    tell(
+      run,
       'The disks cannot keep up.',
-      `${name} leads, but writes still arrive **faster than a disk can store them**.`,
-    )
-  if (run.params.loss > 0)
-    return say(
-      'caution',
-      'Messages are still being lost.',
-      `${name} leads for now, but the network still **loses messages**.`,
-    )
-  const down = world.nodes.find(({ role }) => role === 'down')
-  if (down)
-    return say(
-      'caution',
+      `${nameLeader(leader)}, and writes arrive **faster than a disk can store them**.`,
+    ),
+  degraded: ({ firstDown, leader }, run) =>
+    tell(
+      run,
       'The cluster carries on.',
-      `**${name} leads** and commits writes. ${nodeLetter(down.id)} is still down, so its clients are not served.`,
-    )
-  return say(
-    isCalm(run.caption()) ? 'fine' : 'caution',
-    'The cluster has one leader.',
-    `**${name} is the only leader**, and reaches enough nodes to commit writes.`,
-  )
+      `**${leader} leads** and commits writes. ${firstDown} is down, so its clients are not served.`,
+    ),
+  failing: ({ isSlow, leader, noun, outcome }, run) =>
+    tell(
+      run,
+      'Requests failed recently.',
+      `${leader} is the only leader${isSlow ? ' and is slow' : ''}. ` +
+        `Some recent ${noun} **${outcome === 'refused' ? 'were rejected' : 'timed out'}**.`,
+    ),
+  unsafe: ({ leader }, run) =>
+    tell(
+      run,
+      'The quorums are too small.',
+      `${leader} leads, but the quorums are **too small**: a partition can lose committed writes.`,
+    ),
+  healthy: ({ leader }, run) =>
+    tell(
+      run,
+      'The cluster has one leader.',
+      `**${leader} is the only leader**, and reaches enough nodes to commit writes.`,
+    ),
 }
 
 export const beats: LabBeats<typeof params, ClusterWorld> = {
@@ -130,6 +148,17 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
         `${nodeLetter(node)} replaced its log with the leader’s, which lacked a committed write. ` +
           'That write is **lost**, although it had counted as safe.',
       ]),
+      onCaption(
+        rivals,
+        { role: 'harm', object: 'quorum', row: 'signal' },
+        ({ copiesNeeded, isSafe, leader, rival }, { world }) =>
+          !isSafe &&
+          countReachable(world, findLeaders(world)[0]!) >= copiesNeeded && [
+            'Both leaders could commit.',
+            `${rival} and ${leader} each reach the write quorum of ${copiesNeeded}, so **both leaders can commit**. ` +
+              'Only one of their logs can survive.',
+          ],
+      ),
       onEvent([roles.wins], { role: 'response' }, ({ node, votes }, run) => {
         const old = findLeaders(run.world).find(({ id }) => id !== node)
         const effect = old
@@ -193,6 +222,6 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
           : 'A client’s request **timed out**: no confirmation came from a leader in time.',
       ]),
     ],
-    standing,
+    outcomes,
   },
 }

@@ -2,7 +2,7 @@ import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
 import { explanations } from './captions/account.ts'
-import { condition, describeEvent } from './captions/index.ts'
+import { condition, describeEvent, news } from './captions/index.ts'
 import { charts, metrics } from './charts.ts'
 import { project } from './design/code.ts'
 import { projectOptions } from './design/index.ts'
@@ -54,6 +54,7 @@ const lab = defineLab({
   dials: ['writeRate', 'loss'],
   sampleInterval: 200,
   condition,
+  news,
   explanations,
   presets,
   warnings,

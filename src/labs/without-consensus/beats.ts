@@ -1,5 +1,7 @@
 import { formatCount, nodeLetter, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import type { Numbers } from '../../contract/run-state.ts'
+import type { ShopCondition } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { evaluateRun, type ShopWorld, selectedStrategy } from './model/world.ts'
 import type { params } from './params.ts'
@@ -32,26 +34,42 @@ function describeStrategy(run: Run): string {
     : 'Each shop decides alone, from its own copy of the data, a **replica**.'
 }
 
-function standing(run: Run): Standing {
+/** Adds what the incident has cost. `hasErrors` says that the title reports wrong results, which can be older. */
+function tell(run: Run, title: string, hasErrors = false): Wording {
   const [noun, fault] = errors[run.params.shared]
   const wrong = rise(run, 'incorrect')
   const rejected = rise(run, 'rejected')
   const harm =
-    wrong > 0 ? `${formatCount(wrong, noun)} ${pluralize(wrong, 'was', 'were')} ${fault}` : `no ${noun} were ${fault}`
+    wrong > 0
+      ? `${formatCount(wrong, noun)} ${pluralize(wrong, 'was', 'were')} ${fault}`
+      : `no ${hasErrors ? 'further ' : ''}${noun} were ${fault}`
   const price =
     rejected > 0
       ? `, and ${formatCount(rejected, 'requests')} ${pluralize(rejected, 'was', 'were')} rejected needlessly`
       : ''
-  const say = (tone: Standing[0], title: string): Standing => [
-    tone,
-    title,
-    `${title} So far, **${harm}**${price}.`,
+  return [title, `${title} In this incident, **${harm}**${price}.`, 'outcome']
+}
+
+/** Words results by their worst part. */
+const tellResults =
+  (wrong: string, correct: string) =>
+  ({ bad, refused }: Numbers<'bad' | 'refused'>, run: Run): Wording =>
+    tell(run, bad > 0 ? wrong : refused > 0 ? 'Shops have rejected requests.' : correct, bad > 0)
+
+const outcomes: Outcomes<typeof params, ShopWorld, ShopCondition> = {
+  sale: tellResults('The current sale is oversold.', 'The current sale is within its stock.'),
+  likes: tellResults('The count of likes is too low.', 'The merged count is correct.'),
+  price: tellResults('Reads have returned stale prices.', 'Reads return the latest price.'),
+  basket: ({ overwritten, resurrected }) => [
+    overwritten + resurrected > 0 ? 'The strategies disagree on the basket.' : 'The merged basket is correct.',
+    `Once the baskets are merged, last-writer-wins gets **${formatCount(overwritten, 'items')}** wrong, ` +
+      `set union ${resurrected}, and the CRDT none.`,
     'outcome',
-  ]
-  if (run.world.wasPartitioned) return say('caution', 'The shops are still split.')
-  if (run.params.loss > 0 && !needsQuorum(run)) return say('caution', 'Updates are still being lost.')
-  if (run.world.replicas.up < run.params.shops) return say('caution', 'A shop is still closed.')
-  return say(wrong + rejected > 0 ? 'caution' : 'fine', 'All shops can reach each other.')
+  ],
+  partitioned: (_, run) => tell(run, 'The shops are split.'),
+  closed: (_, run) => tell(run, 'A shop is closed.'),
+  lossy: (_, run) => tell(run, 'Updates are being lost.'),
+  lossIgnored: (_, run) => tell(run, 'Message loss is not modelled for quorums.'),
 }
 
 export const beats: LabBeats<typeof params, ShopWorld> = {
@@ -167,6 +185,6 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
         )
       }),
     ],
-    standing,
+    outcomes,
   },
 }

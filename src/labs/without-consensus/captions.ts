@@ -1,6 +1,13 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, nodeLetter, pluralize } from '../../base/units.ts'
-import { type Account, createExplainers } from '../../contract/account.ts'
-import { type Caption, type CaptionTone, defineCaption, joinCaptions, selectTone } from '../../contract/caption.ts'
+import { type Account, type Cause, createExplainers } from '../../contract/account.ts'
+import {
+  type CaptionOf,
+  type CaptionTone,
+  defineCaption,
+  isCalm,
+  joinCaptions,
+  selectTone,
+} from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { describeReplicaEvent } from '../../kits/replicas/observability.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -85,25 +92,39 @@ const lossIgnored = defineCaption(
   'idle',
   () => 'Message loss is not modelled for quorums, but a partition is.',
 )
-const partitioned = defineCaption('partitioned', 'caution', () => 'The partition hides the other side’s sales.')
+const partitioned = defineCaption('partitioned', 'caution', ({ hidesSales }: { readonly hidesSales: boolean }) =>
+  hidesSales ? 'The partition hides the other side’s sales.' : 'The shops are partitioned.',
+)
+const closed = defineCaption('closed', 'caution', () => 'A shop is closed.')
 const lossy = defineCaption('lossy', 'caution', () => 'Lost gossip keeps the replicas out of date.')
 
-/** Summarizes the results, and says why the replicas of a sale are stale. */
-export function condition(run: ShopRunState): Caption {
+type Results = CaptionOf<typeof price | typeof basket | typeof likes | typeof sale>
+type Notice = CaptionOf<typeof lossIgnored | typeof partitioned | typeof closed | typeof lossy>
+export type ShopCondition = Results | Notice
+
+/** Summarizes the results, and adds a fault that makes a sale's replicas stale or has done no harm so far. */
+export function condition(run: ShopRunState): ShopCondition {
   const { params } = run
+  const results = describeResults(run)
+  const fault = describeStaleness(run) ?? (isCalm(results) ? describeOutage(run) : undefined)
   const ignoresLoss = params.loss > 0 && (params.shared === 'price' || selectedStrategy(params) === 'majority')
-  return joinCaptions(describeResults(run), ignoresLoss ? lossIgnored({}) : describeStaleness(run))
+  return joinCaptions(results, fault ?? (ignoresLoss ? lossIgnored({}) : undefined))
 }
 
-function describeStaleness({ latest, params, world }: ShopRunState): Caption | undefined {
+function describeOutage({ latest, params, world }: ShopRunState): Notice | undefined {
+  if (world.wasPartitioned) return partitioned({ hidesSales: false }, latest(line.cuts))
+  return world.replicas.up < params.shops ? closed({}) : undefined
+}
+
+function describeStaleness({ latest, params, world }: ShopRunState): Notice | undefined {
   if (params.shared !== 'tickets' || selectedStrategy(params) !== optimisticStrategy(params)) return undefined
-  if (world.wasPartitioned) return partitioned({}, latest(line.cuts))
+  if (world.wasPartitioned) return partitioned({ hidesSales: true }, latest(line.cuts))
   const loss = params.loss >= HEAVY_LOSS && world.replicas.network.lost > 0 ? latest(replica.lost) : undefined
   return loss && lossy({}, loss)
 }
 
 /** Summarizes the results so far for the selected data type and strategy. */
-function describeResults({ latest, params, world }: ShopRunState): Caption {
+function describeResults({ latest, params, world }: ShopRunState): Results {
   const { shared, stock } = params
   const way = selectedStrategy(params)
   const { correct: good, incorrect: bad, rejected: refused } = selectedResult(world, params)
@@ -133,8 +154,12 @@ function describeResults({ latest, params, world }: ShopRunState): Caption {
 
 const { defineEvent, explainCaption } = createExplainers<typeof params, ShopWorld, ShopEvent>()
 
-/** Offers each fault that has stopped messages in this sale as a cause, the most frequent first. */
-function explain({ world }: ShopRunState, rule: string | undefined): Account<typeof params> {
+/** Offers each fault that has stopped messages in this sale as a cause, the most frequent first, and then a setting. */
+function explain(
+  { world }: ShopRunState,
+  rule: string | undefined,
+  setting?: Cause<typeof params>,
+): Account<typeof params> {
   const { closedShop, loss, partition } = world.stoppedBy
   const stopped = [
     { count: partition, blames: [{ act: 'cut' }], text: 'A partition kept the two sides from reaching each other.' },
@@ -146,10 +171,15 @@ function explain({ world }: ShopRunState, rule: string | undefined): Account<typ
     },
   ] as const
   return {
-    causes: stopped.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count),
+    causes: [...stopped.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count), setting],
     rule,
     present: partition > 0 && !world.wasPartitioned ? 'The partition has since healed.' : undefined,
   }
+}
+
+const NO_QUOTAS: Cause<typeof params> = {
+  blames: [{ setting: 'way', harmless: 'rights' }],
+  text: 'Without quotas, shops sold tickets before they had heard of all sales.',
 }
 
 const MAJORITY_RULE = 'A shop accepts a request only if it reaches more than half of the shops.'
@@ -173,8 +203,8 @@ export const explanations = [
     const hasFault = Object.values(present.world.stoppedBy).some((count) => count > 0)
     if (earlier > 0 && (bad > 0 || !hasFault))
       return explain(present, `Shops decide from their own replicas, which can be stale, and ${oversold}.`)
-    const stale = 'Each shop decides from its own replica, and some sold tickets before they had heard of all sales.'
-    return explain(present, bad > 0 ? stale : describeGossip(present))
+    const stale = 'Each shop decides from its own replica, which can lack the sales of the others.'
+    return bad > 0 ? explain(present, stale, NO_QUOTAS) : explain(present, describeGossip(present))
   }),
   explainCaption(likes, (_, { present }) => {
     const way = selectedStrategy(present.params)

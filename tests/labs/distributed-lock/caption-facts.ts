@@ -20,6 +20,8 @@ function user(run: RunRecorder) {
 export const facts: CaptionFacts = {
   figures: {
     owner: (run) => worldOf(run).groundTruth.holder[user(run)?.lock.resource ?? 0]!,
+    grantee: (run, { grantee, owner }) => owner || (grantee ? run.number('life.releases', 'client') : 0),
+    falseExpiries: (run) => worldOf(run).totals.falseExpiries,
     user: (run) => user(run)?.lock.number ?? 0,
     userToken: (run) => (run.params['fencing'] === 'none' ? 0 : (user(run)?.lock.token ?? 0)),
     pauseLeft: (run, figures) =>

@@ -1,5 +1,5 @@
 import { formatDuration, formatRoundedDuration, type Millis } from '../../../base/units.ts'
-import { type Caption, defineCaption, defineResponse } from '../../../contract/caption.ts'
+import { type Caption, type CaptionOf, defineCaption, defineResponse, inPast } from '../../../contract/caption.ts'
 import { asStandIn, findRecent, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { isLeader } from '../../../engines/lock/election.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -19,9 +19,9 @@ export const twoLeaders = defineCaption(
   ({ leader, rival }: Numbers<'leader' | 'rival'>) => `Clients ${leader} and ${rival} are **both acting as leader**.`,
 )
 
-const elected = defineResponse('elected', 'fine', ({ reason }: { readonly reason: string }) => reason)
+const elected = inPast(defineResponse('elected', 'fine', ({ reason }: { readonly reason: string }) => reason))
 
-export const stopped = defineResponse(
+const stopped = defineResponse(
   'stopped',
   'caution',
   ({ client, tried }: Numbers<'client' | 'tried'>) =>
@@ -29,7 +29,7 @@ export const stopped = defineResponse(
     'There is no leader until a candidate finds the Lease expired.',
 )
 
-export const leaderless = defineCaption<{ readonly hadLeader: boolean }, 'leaderless'>(
+const leaderless = defineCaption<{ readonly hadLeader: boolean }, 'leaderless'>(
   'leaderless',
   ({ hadLeader }) => (hadLeader ? 'caution' : 'idle'),
   () => '**No leader**: candidates wait until the Lease has been unchanged for the lease duration.',
@@ -57,8 +57,17 @@ const leading = defineCaption(
     `Client ${leader} **leads** with leaderTransitions ${leaderTransitions}, and renews every ${formatDuration(retryPeriod)}.`,
 )
 
-/** Describes the current leader and the latest election event. */
-export function electionCaption(run: RunState<typeof params, LockWorld>): Caption {
+export type ElectionCondition = CaptionOf<
+  typeof twoLeaders | typeof stopped | typeof leaderless | typeof leaderPaused | typeof notRenewing | typeof leading
+>
+
+/** Reports an election that a client has just won. */
+export function describeElection(run: RunState<typeof params, LockWorld>): Caption | undefined {
+  const win = run.latest(election.wins)
+  return win && run.untilRead(elected({ ...win.values, reason: run.tell(win) }, win), win.time)
+}
+
+export function describeLeader(run: RunState<typeof params, LockWorld>): ElectionCondition {
   const { latest, now, world } = run
   const [first, second] = world.actors.filter(({ candidate }) => isLeader(candidate))
   const stop = findRecent(run, now - run.last(election.wins), election.stops)
@@ -68,10 +77,6 @@ export function electionCaption(run: RunState<typeof params, LockWorld>): Captio
   const { candidate, lock, pausedUntil } = first
   const leader = lock.number
   if (second) return twoLeaders({ leader, rival: second.lock.number }, latest(election.wins))
-  const win = latest(election.wins)
-  const news =
-    win?.values.client === leader && run.untilRead(elected({ ...win.values, reason: run.tell(win) }, win), win.time)
-  if (news && now >= pausedUntil) return news
   if (now < pausedUntil) return leaderPaused({ leader, pauseLeft: pausedUntil - now }, renewal)
   if (candidate.deadline !== Infinity && candidate.hasRead)
     return notRenewing({ leader }, latest(election.checks, election.fails))

@@ -36,9 +36,17 @@ function explainStaleWrite(world: LockWorld, client: number): readonly Cause<typ
   return [{ blames: sources.messageFault, text: `The write of client ${client} spent ${transit} in the network.` }]
 }
 
+const weakFencing = (fencing: string): Cause<typeof params> => ({
+  blames: [{ setting: 'fencing', harmless: 'published' }],
+  text:
+    fencing === 'none'
+      ? 'The fencing token check was off, so the storage could not recognize a former holder’s write.'
+      : 'With that fencing token check, the storage learned a new token only from the new holder.',
+})
+
 const conflict = defineEvent([storage.conflicts], {
   account: ({ values: { client, token } }, { params: { fencing }, present, world }) => ({
-    causes: explainStaleWrite(world, client),
+    causes: [...explainStaleWrite(world, client), token > 0 ? weakFencing(fencing) : undefined],
     rule:
       `The storage accepted the stale write of client ${client}, because it ` +
       `${fencing === 'none' || token === 0 ? 'checked no token' : `had seen no token above ${formatNumber(token)}`}.`,

@@ -1,14 +1,24 @@
 import { capitalize, formatCount, formatDuration, formatNumber, type Millis } from '../../../base/units.ts'
-import { type Caption, defineCaption, defineResponse, selectTone } from '../../../contract/caption.ts'
+import {
+  type Caption,
+  type CaptionOf,
+  defineCaption,
+  defineResponse,
+  inPast,
+  isCalm,
+  joinCaptions,
+  selectTone,
+} from '../../../contract/caption.ts'
 import { asStandIn, type Numbers, type RunState } from '../../../contract/run-state.ts'
 import { isHolding } from '../../../engines/lock/client.ts'
-import { withFailureNotice } from '../../../kits/failure-notice.ts'
+import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import { hasTokenRegistration } from '../model/config.ts'
 import { findAssumedHolder } from '../model/faults.ts'
 import type { LockWorld } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { explainCaption, explainLockLoss, sources } from './causes.ts'
-import { electionCaption, electionExplanations } from './election.ts'
+import { describeElection, describeLeader, type ElectionCondition, electionExplanations } from './election.ts'
 import { eventExplanations } from './harm.ts'
 
 type LockRunState = RunState<typeof params, LockWorld>
@@ -22,23 +32,27 @@ const quote = ({ reason }: { readonly reason: string }): string => reason
 
 /** The events that a caption reports in their part's own words, the most harmful first. */
 const harms = [
-  [storage.conflicts, defineCaption('conflict', 'failed', quote)],
-  [life.snatches, defineCaption('lateRelease', 'failed', quote)],
-  [storage.rejects, defineCaption('rejection', 'caution', quote)],
+  [storage.conflicts, inPast(defineCaption('conflict', 'failed', quote))],
+  [life.snatches, inPast(defineCaption('lateRelease', 'failed', quote))],
+  [storage.rejects, inPast(defineCaption('rejection', 'caution', quote))],
 ] as const
 
-const expiry = defineResponse(
-  'expiry',
-  'caution',
-  ({ client, wroteSafely }: Numbers<'client'> & { readonly wroteSafely: boolean }) =>
-    `The lease of client ${client} **expired** without renewal.` +
-    (wroteSafely ? ' Its late write was safe: no other client had the lock.' : ''),
+const expiry = inPast(
+  defineResponse(
+    'expiry',
+    'caution',
+    ({ client, wroteSafely }: Numbers<'client'> & { readonly wroteSafely: boolean }) =>
+      `The lease of client ${client} **expired** without renewal.` +
+      (wroteSafely ? ' Its late write was safe: no other client had the lock.' : ''),
+  ),
 )
 
-const orphaned = defineCaption(
-  'orphaned',
-  'failed',
-  ({ owner }: Numbers<'owner' | 'waiting'>) => `Client ${owner} **crashed** holding the lock.`,
+const orphaned = inPast(
+  defineCaption(
+    'orphaned',
+    'failed',
+    ({ owner }: Numbers<'owner' | 'waiting'>) => `Client ${owner} **crashed** holding the lock.`,
+  ),
 )
 
 const gaveUp = defineCaption(
@@ -48,48 +62,75 @@ const gaveUp = defineCaption(
     `${formatCount(count, 'acquisitions')} failed so far, after waiting too long.`,
 )
 
-/** `owner` is the client that the service lists, and `user` the one that thinks it holds the lock. 0 is nobody. */
-type Holding = Numbers<'owner' | 'user' | 'userToken' | 'pauseLeft' | 'waiting' | 'denied'> &
+const corrupted = defineCaption(
+  'corrupted',
+  'failed',
+  ({ conflicts }: Numbers<'conflicts'>) => `The storage has accepted ${formatCount(conflicts, 'stale writes')}.`,
+)
+
+const expiring = defineCaption(
+  'expiring',
+  'caution',
+  ({ falseExpiries }: Numbers<'falseExpiries'>) => `${formatCount(falseExpiries, 'locks')} ended while in use so far.`,
+)
+
+/**
+ * `owner` is the client that the service lists, `user` the one that thinks it holds the lock, and `grantee` the owner or else
+ * the client that has released it. 0 is nobody.
+ */
+type Holding = Numbers<'owner' | 'grantee' | 'user' | 'userToken' | 'pauseLeft' | 'waiting' | 'denied'> &
   Readonly<Record<'hasSeveralLocks' | 'isOtherLock' | 'isOwnerWaiting' | 'isReleaseMissing', boolean>>
 
 /** The lock changes hands faster than a sentence can be read, so one kind covers every ordinary moment. */
-const holding = defineCaption(
-  'holding',
-  ({ owner, user, pauseLeft, isReleaseMissing }) =>
-    selectTone({ idle: user === 0, caution: isReleaseMissing, suspect: user > 0 && (user !== owner || pauseLeft > 0) }),
-  ({
-    owner,
-    user,
-    userToken,
-    pauseLeft,
-    waiting,
-    denied,
-    hasSeveralLocks,
-    isOtherLock,
-    isOwnerWaiting,
-    isReleaseMissing,
-  }: Holding) => {
-    const first = hasSeveralLocks ? 'the first lock' : 'the lock'
-    const lock = isOtherLock ? 'a lock' : first
-    const queue =
-      denied > 0
-        ? `. Client ${denied} was denied, so it retries with backoff`
-        : `, with ${waiting - Number(user === 0 && isOwnerWaiting)} waiting for a turn`
-    if (isReleaseMissing) return `The release of client ${owner} **has not arrived**, so ${lock} stays taken.`
-    if (user === 0 && owner === 0) return `${capitalize(lock)} is **available**.`
-    // This holds from the grant to the release, also while either is on its way.
-    if (user === 0 || (user === owner && pauseLeft === 0))
-      return `${capitalize(lock)} is **granted** to client ${owner}${queue}.`
-    const held = userToken > 0 ? `${lock} with token ${formatNumber(userToken)}` : lock
-    const truth = `In fact, ${owner === 0 ? 'nobody' : `client ${owner}`} holds it.`
-    const paused = `is **paused** for another ${formatDuration(Math.ceil(pauseLeft / 100) * 100)}`
-    if (pauseLeft > 0)
-      return user === owner
-        ? `Client ${user} is **paused** while holding ${lock}.`
-        : `Client ${user} ${paused} and thinks it holds ${lock}. ${truth}`
-    return `Client ${user} **thinks** it holds ${held}. ${truth}`
-  },
+const holding = inPast(
+  defineCaption(
+    'holding',
+    ({ owner, user, pauseLeft, isReleaseMissing }) =>
+      selectTone({
+        idle: user === 0,
+        caution: isReleaseMissing,
+        suspect: user > 0 && (user !== owner || pauseLeft > 0),
+      }),
+    ({
+      owner,
+      grantee,
+      user,
+      userToken,
+      pauseLeft,
+      waiting,
+      denied,
+      hasSeveralLocks,
+      isOtherLock,
+      isOwnerWaiting,
+      isReleaseMissing,
+    }: Holding) => {
+      const first = hasSeveralLocks ? 'the first lock' : 'the lock'
+      const lock = isOtherLock ? 'a lock' : first
+      const queue =
+        denied > 0
+          ? `. Client ${denied} was denied, so it retries with backoff`
+          : `, with ${waiting - Number(user === 0 && isOwnerWaiting)} waiting for a turn`
+      if (isReleaseMissing) return `The release of client ${owner} **has not arrived**, so ${lock} stays taken.`
+      if (user === 0 && grantee === 0) return `${capitalize(lock)} is **available**.`
+      // This also holds between a release and the next grant.
+      if (user === 0 || (user === owner && pauseLeft === 0))
+        return `${capitalize(lock)} was last **granted** to client ${grantee}${queue}.`
+      const held = userToken > 0 ? `${lock} with token ${formatNumber(userToken)}` : lock
+      const truth = `In fact, ${owner === 0 ? 'nobody' : `client ${owner}`} holds it.`
+      const paused = `is **paused** for another ${formatDuration(Math.ceil(pauseLeft / 100) * 100)}`
+      if (pauseLeft > 0)
+        return user === owner
+          ? `Client ${user} was **paused** while holding ${lock}.`
+          : `Client ${user} ${paused} and thinks it holds ${lock}. ${truth}`
+      return `Client ${user} **thinks** it holds ${held}. ${truth}`
+    },
+  ),
+  ({ owner, pauseLeft, user }) => pauseLeft > 0 && user === owner,
 )
+
+type Notice = CaptionOf<typeof corrupted | typeof gaveUp | typeof expiring>
+type HolderCondition = CaptionOf<typeof holding | typeof orphaned>
+export type LockCondition = HolderCondition | ElectionCondition | Notice
 
 /** Whether a holder has crashed since an event, which then is old news. */
 function isBeforeCrash({ last, world }: LockRunState, { time }: { readonly time: Millis }): boolean {
@@ -97,21 +138,37 @@ function isBeforeCrash({ last, world }: LockRunState, { time }: { readonly time:
   return crashedAt > time && (world.groundTruth.orphanedAt[0]! >= 0 || last(life.expires) > crashedAt)
 }
 
-/** Reports the most harmful recent event, or else a stale holder, or else who holds the first lock. */
-export function condition(run: LockRunState): Caption {
+/** Says who holds the first lock or leads, and adds lasting harm if that looks healthy. */
+export function condition(run: LockRunState): LockCondition {
+  const state = run.params.service === 'election' ? describeLeader(run) : describeHolder(run)
+  return isCalm(state) ? joinCaptions(state, findLastingHarm(run)) : state
+}
+
+/** Finds harm that the present settings let recur. */
+function findLastingHarm({ last, latest, now, params: values, world }: LockRunState): Notice | undefined {
+  const { conflicts, falseExpiries, gaveUp: count, gaveUpAt } = world.totals
+  if (conflicts > 0 && !hasTokenRegistration(values)) return corrupted({ conflicts }, latest(storage.conflicts))
+  if (values.service === 'election') return undefined
+  const { heartbeat, pauseRate, thinkTime, ttl, workTime } = values
+  // A timeout stays current until some client gets a lock, and until its own client is likely to have asked again.
+  const sinceTimeout = now - gaveUpAt
+  const isCurrent = !(last(clientParts.obtains) > gaveUpAt) || sinceTimeout < 2 * thinkTime
+  if (count > 0 && (isCurrent || isRecentFailure(sinceTimeout)))
+    return gaveUp({ gaveUp: count }, latest(clientParts.givesUp))
+  const outlastsTtl = workTime > ttl && (heartbeat === 0 || heartbeat >= ttl)
+  return falseExpiries > 0 && (pauseRate > 0 || outlastsTtl)
+    ? expiring({ falseExpiries }, asStandIn(latest(life.acquires)))
+    : undefined
+}
+
+/** Reports the most harmful recent event. */
+export function news(run: LockRunState): Caption | undefined {
   const [harm] = harms.flatMap(([part, report]) => {
     const event = run.latest(part)
     if (!event || (part === storage.rejects && isBeforeCrash(run, event))) return []
     return run.untilRead(report({ ...event.values, reason: run.tell(event) }, event), event.time) ?? []
   })
-  if (run.params.service === 'election') return harm ?? electionCaption(run)
-  const { gaveUp: count, gaveUpAt } = run.world.totals
-  const notice = () => gaveUp({ gaveUp: count }, run.latest(clientParts.givesUp))
-  // A timeout stays current until some client gets a lock, and until its own client is likely to have asked again.
-  const sinceTimeout = run.now - gaveUpAt
-  const isCurrent =
-    count > 0 && (!(run.last(clientParts.obtains) > gaveUpAt) || sinceTimeout < 2 * run.params.thinkTime)
-  return harm ?? describeExpiry(run) ?? withFailureNotice(describeHolder(run), isCurrent ? 0 : sinceTimeout, notice)
+  return harm ?? (run.params.service === 'election' ? describeElection(run) : describeExpiry(run))
 }
 
 function describeExpiry(run: LockRunState): Caption | undefined {
@@ -125,7 +182,7 @@ function describeExpiry(run: LockRunState): Caption | undefined {
   return run.untilRead(expiry({ ...expired.values, wroteSafely }, expired), expired.time)
 }
 
-function describeHolder({ latest, now, params: values, world }: LockRunState): Caption {
+function describeHolder({ latest, now, params: values, world }: LockRunState): HolderCondition {
   const waiters = world.actors.filter(({ lock }) => lock.state === 'asking' || lock.state.startsWith('waiting'))
   const waiting = waiters.length
   const { holder } = world.groundTruth
@@ -151,8 +208,11 @@ function describeHolder({ latest, now, params: values, world }: LockRunState): C
     release?.part === clientParts.releases &&
     release.values.client === owner &&
     now - release.time > LATE_RELEASE + values.latency
+  const change = latest(life.acquires, life.releases, life.expires)
+  const releaser = values.resources === 1 && change?.part === life.releases ? change.values.client : 0
   const figures = {
     owner,
+    grantee: owner || releaser,
     isReleaseMissing,
     user: assumed?.lock.number ?? 0,
     // A token matters only where the storage checks it.
@@ -164,7 +224,7 @@ function describeHolder({ latest, now, params: values, world }: LockRunState): C
     hasSeveralLocks: world.unfenced.length > 1,
     isOwnerWaiting: waiters.some(({ lock }) => lock.number === owner && lock.owner === world.groundTruth.owner[0]),
   }
-  if (!assumed) return holding(figures, latest(life.acquires, life.releases, life.expires))
+  if (!assumed) return holding(figures, change)
   const grant = latest(clientParts.obtains)
   return holding(figures, stale && grant?.values.client !== figures.user ? asStandIn(grant) : grant)
 }
@@ -181,6 +241,26 @@ export const explanations = [
       'The service cannot tell a crashed holder from a slow one, ' +
       `so the lock stays taken until its ${describeTtl(world, owner)} expires.`,
   })),
+  explainCaption(
+    expiring,
+    (
+      _,
+      {
+        present: {
+          params: { ttl },
+        },
+      },
+    ) => ({
+      causes: [
+        { blames: sources.pause, text: 'A paused holder could not renew its lock in time.' },
+        {
+          blames: [{ setting: 'heartbeat', harmless: Math.ceil(ttl / 3) }],
+          text: 'The heartbeat interval let no renewal arrive before the lock expired.',
+        },
+      ],
+      rule: `A lock expires after its ${formatDuration(ttl)} TTL unless its holder renews it.`,
+    }),
+  ),
   explainCaption(holding, ({ isReleaseMissing, owner, pauseLeft, user }, { occurrence, present: { world } }) => {
     if (isReleaseMissing)
       return { rule: `Without a release, the lock stays taken until its ${describeTtl(world, owner)} expires.` }

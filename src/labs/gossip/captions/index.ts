@@ -1,7 +1,16 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
-import { type Caption, defineCaption, selectTone } from '../../../contract/caption.ts'
+import {
+  type Caption,
+  type CaptionOf,
+  defineCaption,
+  hasKind,
+  isCalm,
+  joinCaptions,
+  selectTone,
+} from '../../../contract/caption.ts'
 import { asStandIn, type Numbers } from '../../../contract/run-state.ts'
 import { withFailureNotice } from '../../../kits/failure-notice.ts'
+import { isRunning } from '../../../kits/replicas/nodes.ts'
 import { hasMembershipIncident } from '../diagrams/index.ts'
 import { describeStopRule } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -9,9 +18,9 @@ import { NEVER } from '../model/world.ts'
 import { defineEvent, explainCaption, explainLostMessages, explainSilence, HEALED } from './causes.ts'
 import {
   describeChange,
-  describeDetection,
   findLatestChange,
   type GossipRunState,
+  type MembersCondition,
   memberExplanations,
   summarizeMembers,
 } from './members.ts'
@@ -22,7 +31,7 @@ const { rumor: parts } = partRegistry.parts
 const HEAVY_LOSS = 0.25
 
 const obstacles = {
-  partition: ' Messages cannot cross the partition.',
+  partition: ' The network is partitioned.',
   loss: ' Many messages are lost.',
   replacement: ' This rumor replaced the previous one before that reached every node.',
   none: '',
@@ -76,11 +85,34 @@ const missed = defineCaption(
 
 const falseDeath = defineCaption('falseDeath', 'caution', () => 'A running node was just declared dead.')
 
-/** Describes the cluster, and warns of false positives that the observer may not have heard of. */
-export const condition = (run: GossipRunState): Caption =>
-  withFailureNotice(describeCluster(run), run.now - run.world.stats.falseDeathAt, () =>
-    falseDeath({}, asStandIn(findLatestChange(run) ?? run.latest(parts.begins))),
-  )
+const partitioned = defineCaption('partitioned', 'caution', () => obstacles.partition.trim())
+
+type ClusterCondition = CaptionOf<typeof spreading | typeof missed> | MembersCondition
+export type GossipCondition = ClusterCondition | CaptionOf<typeof partitioned | typeof falseDeath>
+
+/** Describes the cluster, and warns of a partition or a false positive that the observer may not have noticed. */
+export function condition(run: GossipRunState): GossipCondition {
+  const cluster = describeCluster(run)
+  const findStandIn = () => asStandIn(findLatestChange(run) ?? run.latest(parts.begins))
+  if (isCalm(cluster) && run.world.replicas.partitioned) return joinCaptions(cluster, partitioned({}, findStandIn()))
+  return withFailureNotice(cluster, run.now - run.world.stats.falseDeathAt, () => falseDeath({}, findStandIn()))
+}
+
+/** Tells the observer's latest membership change, unless the current rumor matters more. */
+export function news(run: GossipRunState, current: Caption): Caption | undefined {
+  const { obstacle, phase = 'complete' } = current.figures ?? {}
+  const isHindered = phase !== 'complete' && obstacle !== 'none'
+  const isFollowed =
+    phase === 'spreading' && (hasKind(current, missed.kind) || !hasMembershipIncident(run.world, run.params, run.now))
+  return isHindered || isFollowed ? undefined : describeChange(run)
+}
+
+/** Whether the cluster is still detecting a crash, or the observer does not count every running node as alive. */
+function hasWrongViews({ now, params: values, world }: GossipRunState): boolean {
+  const { detector, replicas, stats } = world
+  if (stats.unknown.length > 0 && hasMembershipIncident(world, values, now)) return true
+  return detector !== 'off' && isRunning(replicas, stats.observer) && stats.stateCounts[0]! < replicas.up
+}
 
 function findObstacle({ params: values, world }: GossipRunState, phase: Progress['phase']): Progress['obstacle'] {
   if (world.replicas.partitioned) return 'partition'
@@ -88,8 +120,8 @@ function findObstacle({ params: values, world }: GossipRunState, phase: Progress
   return world.isOvertaking && world.rumor.infective > 0 ? 'replacement' : 'none'
 }
 
-/** Describes the current round while a rumor is spreading, and otherwise the observer's latest membership change. */
-function describeCluster(run: GossipRunState): Caption {
+/** Describes the current rumor, or else the observer's membership list. */
+function describeCluster(run: GossipRunState): ClusterCondition {
   const { latest, params: values, world } = run
   const { complete, replicas, round, rumor } = world
   const activity = rumor.infective > 0 || world.inFlight > 0 ? 'spreading' : 'stopped'
@@ -101,14 +133,10 @@ function describeCluster(run: GossipRunState): Caption {
     phase,
     obstacle: findObstacle(run, phase),
   } as const
-  const isUrgent = phase === 'spreading' || (phase === 'stopped' && world.number > 0 && progress.obstacle !== 'none')
-  const change = isUrgent ? undefined : describeChange(run)
-  if (change) return change
-  // A rumor that spreads well must not hide a crash that the cluster is still detecting.
-  const isRoutine = phase !== 'stopped' && progress.obstacle === 'none' && !(world.lastMissed > 0)
-  const incident = isRoutine && hasMembershipIncident(world, values, run.now) ? describeDetection(run) : undefined
-  if (incident) return incident
-  if (world.number === 0) return summarizeMembers(run)
+  // A rumor that spreads well must not hide a wrong view.
+  const spreadsWell =
+    phase === 'complete' || (phase === 'spreading' && progress.obstacle === 'none' && !(world.lastMissed > 0))
+  if (world.number === 0 || (spreadsWell && hasWrongViews(run))) return summarizeMembers(run)
   const hasDetector = world.detector !== 'off'
   if (phase === 'stopped')
     return missed(
@@ -136,6 +164,7 @@ function describeCluster(run: GossipRunState): Caption {
 }
 
 export const explanations = [
+  explainCaption(partitioned, () => ({ rule: 'A partition blocks every message between its two sides.' })),
   explainCaption(falseDeath, (_, { present }) => {
     const { faults, member } = present.world.stats.falseDeath
     return {
@@ -151,8 +180,13 @@ export const explanations = [
     const interruption = isPrevious ? 'the next rumor replaced it' : 'its last sender went down'
     const end = occurrence?.part === parts.tires ? stop : interruption
     const hasHealed = (lostBy.partition || world.replicas.partitioned) && !present.world.replicas.partitioned
+    const stopRule = {
+      blames: [{ setting: 'interest', harmless: 'kept' }],
+      text: `Under the stop rule, a node stops ${describeStopRule(values)}, so the rumor died out early.`,
+    } as const
+    const isStopRule = end === stop && values.forwards && !lostBy.partition
     return {
-      causes: explainLostMessages(number, lostBy),
+      causes: [...explainLostMessages(number, lostBy), isStopRule ? stopRule : undefined],
       rule: `Rumor ${number} had not reached ${nodes(missedNodes)} when ${end}.`,
       present: hasHealed ? HEALED : undefined,
     }

@@ -8,7 +8,15 @@ import {
   pluralize,
 } from '../../../base/units.ts'
 import type { DecisionEvidence } from '../../../contract/account.ts'
-import { type Caption, type CaptionTone, defineCaption, defineResponse, isCalm } from '../../../contract/caption.ts'
+import {
+  type Caption,
+  type CaptionOf,
+  type CaptionTone,
+  defineCaption,
+  defineResponse,
+  inPast,
+  isCalm,
+} from '../../../contract/caption.ts'
 import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
 import { isRunning } from '../../../kits/replicas/nodes.ts'
 import { partRegistry } from '../diagrams/parts.ts'
@@ -28,24 +36,29 @@ const accusations = [suspects, quiets, confirms, condemns, drops, expires, convi
 
 export const findLatestChange = ({ latest }: GossipRunState) => latest(...changeParts)
 
-/** Tells the observer's latest membership change, if it is recent, and the member's true state. */
+/** Tells the observer's latest membership change, if it is recent, and whether an accused member was down. */
 export function describeChange(run: GossipRunState): Caption | undefined {
   const event = findLatestChange(run)
-  if (!event) return undefined
+  // A restart clears the record of when its node was down.
+  if (!event || run.last(rumor.returns) > event.time) return undefined
   const { member } = event.values
   const downAt = run.world.stats.downAt[member]!
-  const downFor = downAt === NEVER ? undefined : run.now - downAt
+  const downFor = downAt === NEVER || downAt > event.time ? undefined : run.now - downAt
   const tone = partRegistry.texts[event.part]!.tone as CaptionTone
   return run.untilRead(memberChange({ member, downFor, tone, reason: run.tell(event) }, event), event.time)
 }
 
 type Change = Readonly<{ member: number; downFor: Millis | undefined; tone: CaptionTone; reason: string }>
 
-const memberChange = defineResponse(
-  'memberChange',
-  ({ tone }) => tone,
-  ({ downFor, member, reason }: Change) =>
-    `${reason} In fact **n${member} ` + `${downFor === undefined ? 'is up' : 'is down'}**.`,
+const memberChange = inPast(
+  defineResponse(
+    'memberChange',
+    ({ tone }) => tone,
+    ({ downFor, member, reason, tone }: Change) => {
+      if (isCalm({ tone })) return reason
+      return downFor === undefined ? `${reason} In fact **n${member} was up**.` : `${reason} **n${member} was down**.`
+    },
+  ),
 )
 
 const unwatched = defineCaption(
@@ -56,31 +69,32 @@ const unwatched = defineCaption(
     `${isTooLarge ? `: all-to-all heartbeats support at most ${MAX_HEARTBEAT_NODES} nodes` : ''}.`,
 )
 
-type Membership = Numbers<'watcher' | 'seenAlive' | 'seenSuspect' | 'seenDead' | 'up' | 'clusterSize'>
+type Membership = Numbers<'watcher' | 'seenAlive' | 'seenSuspect' | 'seenDead' | 'up' | 'clusterSize'> & {
+  /** Whether some running node does not know of a crash. */
+  readonly isCrashUnknown: boolean
+}
 
 const membership = defineCaption(
   'membership',
-  ({ clusterSize, seenAlive, seenDead, seenSuspect, up }) =>
-    seenSuspect > 0 || seenDead > 0 || up < clusterSize || seenAlive < up ? 'caution' : 'fine',
+  ({ isCrashUnknown, seenAlive, seenSuspect, up }) =>
+    isCrashUnknown || seenSuspect > 0 || seenAlive !== up ? 'caution' : 'fine',
   ({ clusterSize, seenAlive, seenDead, seenSuspect, up, watcher }: Membership) =>
     `n${watcher} sees **${formatNumber(seenAlive)} alive, ` +
     `${formatNumber(seenSuspect)} suspect, ${formatNumber(seenDead)} dead**. ` +
     `Actually, ${formatNumber(up)} of ${formatCount(clusterSize, 'nodes')} ${pluralize(up, 'is', 'are')} up.`,
 )
 
+export type MembersCondition = CaptionOf<typeof unwatched | typeof membership>
+
 /** Summarizes the observer's membership list. */
-export function summarizeMembers(run: GossipRunState): Caption {
+export function summarizeMembers(run: GossipRunState): MembersCondition {
   const { detector, replicas, stats } = run.world
   if (detector === 'off') return unwatched({ up: replicas.up, isTooLarge: run.params.watch !== 'off' })
   const [seenAlive = 0, seenSuspect = 0, seenDead = 0] = stats.stateCounts
   const figures = { watcher: stats.observer, seenAlive, seenSuspect, seenDead, up: replicas.up }
-  const summary = membership({ ...figures, clusterSize: replicas.nodes.used })
+  const summary = membership({ ...figures, clusterSize: replicas.nodes.used, isCrashUnknown: stats.unknown.length > 0 })
   return isCalm(summary) ? summary : { ...summary, event: run.latest(rumor.falls, ...accusations) }
 }
-
-/** Tells a recent membership change, or else the observer's list while some node does not know of a crash. */
-export const describeDetection = (run: GossipRunState): Caption | undefined =>
-  describeChange(run) ?? (run.world.stats.unknown.length > 0 ? summarizeMembers(run) : undefined)
 
 /** Names the timers for which the detection of a crash is waiting. */
 function describeDetectionTimers({ params: values, world }: GossipRunState, isSuspected: boolean): string {

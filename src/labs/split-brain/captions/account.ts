@@ -1,5 +1,5 @@
 import { formatCount, formatDuration, formatNumber, nodeLetter } from '../../../base/units.ts'
-import { type Account, createExplainers, type Inquiry } from '../../../contract/account.ts'
+import { type Account, type Cause, createExplainers, type Inquiry } from '../../../contract/account.ts'
 import type { Numbers } from '../../../contract/run-state.ts'
 import { majority } from '../../../engines/raft/node.ts'
 import { hasSafeQuorums, hasWriteOverlap, type Quorums } from '../../../engines/raft/quorums.ts'
@@ -7,7 +7,7 @@ import { partRegistry } from '../diagrams/parts.ts'
 import { type ClusterEvent, type ClusterWorld, findLeaders } from '../model/world.ts'
 import type { params } from '../params.ts'
 import { countReachable, describeRecovery, listFaults, listStalls } from './faults.ts'
-import { healthy, lossy, noQuorum, partitioned, rivals, saturated, stalled, unsafe } from './index.ts'
+import { degraded, healthy, lossy, noQuorum, partitioned, rivals, saturated, stalled, unsafe } from './index.ts'
 
 type ClusterInquiry = Inquiry<typeof params, ClusterWorld, ClusterEvent>
 
@@ -35,6 +35,16 @@ function describeQuorums(quorums: Quorums): string {
     : `${election} and a write quorum of ${copiesNeeded}, a new leader can lack a committed write.`
 }
 
+/** Offers the quorums as a cause, if they have ever been too small. */
+function blameQuorums({ minQuorums }: ClusterWorld): Cause<typeof params> | undefined {
+  const harmless = majority(minQuorums.nodes)
+  const blames = [
+    { setting: 'votesNeeded', harmless },
+    { setting: 'copiesNeeded', harmless },
+  ] as const
+  return hasSafeQuorums(minQuorums) ? undefined : { blames, text: describeQuorums(minQuorums) }
+}
+
 const describeCommit = ({ present }: ClusterInquiry): string =>
   `A write commits only if it reaches a leader that can store it on ${formatCount(present.params.copiesNeeded, 'nodes')}.`
 
@@ -46,11 +56,12 @@ export const explanations = [
   explainCaption(rivals, ({ copiesNeeded, rival }, inquiry) => {
     const { world } = inquiry.present
     const reached = countReachable(world, findLeaders(world)[1]!)
-    return explainCondition(
-      inquiry,
-      `${rival} has seen no higher term, so it still acts as leader; ` +
+    return {
+      causes: [...listFaults(inquiry.present), blameQuorums(world)],
+      rule:
+        `${rival} has seen no higher term, so it still acts as leader; ` +
         `it reaches ${formatCount(reached, 'nodes')}, and a commit needs ${copiesNeeded}.`,
-    )
+    }
   }),
   explainCaption(noQuorum, ({ copiesNeeded, reached }, inquiry) =>
     explainCondition(
@@ -67,6 +78,9 @@ export const explanations = [
     return { causes: listStalls(present), rule }
   }),
   explainCaption(saturated, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
+  explainCaption(degraded, (_, inquiry) =>
+    explainCondition(inquiry, 'A node that is down rejects its clients’ requests.'),
+  ),
   explainCaption(lossy, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
   explainCaption(partitioned, (_, inquiry) => explainCondition(inquiry, describeCommit(inquiry))),
   explainCaption(unsafe, (quorums) => ({ rule: describeQuorums(quorums) })),
@@ -106,16 +120,7 @@ export const explanations = [
       }
     },
   }),
-  defineEvent([decision.loses], {
-    account(_, { world: { minQuorums } }) {
-      const harmless = majority(minQuorums.nodes)
-      const blames = [
-        { setting: 'votesNeeded', harmless },
-        { setting: 'copiesNeeded', harmless },
-      ] as const
-      return { causes: hasSafeQuorums(minQuorums) ? [] : [{ blames, text: describeQuorums(minQuorums) }] }
-    },
-  }),
+  defineEvent([decision.loses], { account: (_, { world }) => ({ causes: [blameQuorums(world)] }) }),
   defineEvent([request.refused], {
     account({ event, values: { node } }, inquiry) {
       const isFenced = inquiry.latest(decision.fences)?.event === event

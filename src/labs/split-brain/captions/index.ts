@@ -7,7 +7,15 @@ import {
   nodeLetter,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, defineResponse, joinCaptions } from '../../../contract/caption.ts'
+import {
+  type Caption,
+  type CaptionOf,
+  defineCaption,
+  defineResponse,
+  hasKind,
+  inPast,
+  joinCaptions,
+} from '../../../contract/caption.ts'
 import { asStandIn, findRecent, type Numbers, type Occurrence } from '../../../contract/run-state.ts'
 import { pendingReplicaCount, type RaftNode } from '../../../engines/raft/node.ts'
 import { hasSafeQuorums } from '../../../engines/raft/quorums.ts'
@@ -39,12 +47,14 @@ const noLeader = defineCaption(
     (largestGroup < votesNeeded ? `, and can get at most ${largestGroup}.` : '.'),
 )
 
-const deposed = defineCaption(
-  'deposed',
-  ({ leader }) => (leader ? 'caution' : 'failed'),
-  (figures: Leading & Numbers<'node' | 'term' | 'sender'>) =>
-    `${nodeLetter(figures.node)} was a healthy leader, but ${nodeLetter(figures.sender)} **forced it to step down** ` +
-    `with the higher term ${formatNumber(figures.term)}. ${describeLeader(figures)}.`,
+const deposed = inPast(
+  defineCaption(
+    'deposed',
+    ({ leader }) => (leader ? 'caution' : 'failed'),
+    (figures: Leading & Numbers<'node' | 'term' | 'sender'>) =>
+      `${nodeLetter(figures.node)} was a healthy leader, but ${nodeLetter(figures.sender)} **forced it to step down** ` +
+      `with the higher term ${formatNumber(figures.term)}.`,
+  ),
 )
 
 export const stalled = defineCaption(
@@ -76,13 +86,16 @@ export const rivals = defineResponse(
   },
 )
 
-export const noQuorum = defineCaption(
-  'noQuorum',
-  ({ copiesNeeded, reached }) => (reached < copiesNeeded ? 'failed' : 'caution'),
-  (figures: Leading & Numbers<'reached' | 'copiesNeeded'>) =>
-    figures.reached < figures.copiesNeeded
-      ? `Leader ${figures.leader} **cannot commit** without ${figures.copiesNeeded} nodes.`
-      : `${describeLeader(figures)}, but has **lost contact with the majority**.`,
+export const noQuorum = inPast(
+  defineCaption(
+    'noQuorum',
+    ({ copiesNeeded, reached }) => (reached < copiesNeeded ? 'failed' : 'caution'),
+    (figures: Leading & Numbers<'reached' | 'copiesNeeded'>) =>
+      figures.reached < figures.copiesNeeded
+        ? `Leader ${figures.leader} **lost its write quorum** of ${figures.copiesNeeded} nodes.`
+        : `${describeLeader(figures)}, but has **lost contact with the majority**.`,
+  ),
+  ({ copiesNeeded, reached }) => reached < copiesNeeded,
 )
 
 export const partitioned = defineCaption(
@@ -97,7 +110,7 @@ const lostWrites = defineCaption(
   'failed',
   (figures: Leading & Numbers<'lost'>) =>
     `${describeLeader(figures)}. The cluster has **lost** ${formatCount(figures.lost, 'writes')} that it had committed, ` +
-    'because it elected a leader that did not have them.',
+    'because it elected a leader whose log was incomplete.',
 )
 
 /** Message loss and a saturated disk topple leaders faster than a sentence can be read, so each has one kind. */
@@ -122,17 +135,23 @@ export const saturated = defineCaption(
     (figures.stalled ? ` ${figures.stalled}’s disk is stalled.` : ''),
 )
 
+/** The clients of a node that is down fail too rarely for each failure to be a condition. */
+export const degraded = defineCaption(
+  'degraded',
+  'caution',
+  (figures: Unsteady & { readonly firstDown: string }) => `${describeUnsteady(figures)} ${figures.firstDown} is down.`,
+)
+
 type Failures = Leading &
   Numbers<'failedCount' | 'askedCount' | 'sinceStall'> & {
     readonly noun: 'writes' | 'reads'
     readonly outcome: 'unanswered' | 'refused'
     readonly isSlow: boolean
     readonly lastStalled: string | undefined
-    readonly firstDown: string | undefined
   }
 
 const failing = defineCaption('failing', 'caution', (figures: Failures) => {
-  const { askedCount, failedCount, firstDown, lastStalled, noun, outcome, sinceStall } = figures
+  const { askedCount, failedCount, lastStalled, noun, outcome, sinceStall } = figures
   const verb = outcome === 'unanswered' ? 'timed out' : `${pluralize(failedCount, 'was', 'were')} rejected`
   const summary =
     `${describeLeader(figures)}, but **${formatNumber(failedCount)} of ` +
@@ -143,7 +162,7 @@ const failing = defineCaption('failing', 'caution', (figures: Failures) => {
       `${summary}, ${sinceStall === failedCount ? 'all' : `${formatNumber(sinceStall)} of them`} since the ` +
       `disk stall on ${lastStalled} began.`
     )
-  return firstDown ? `${summary}. ${firstDown} is down.` : `${summary}.`
+  return `${summary}.`
 })
 
 export const unsafe = defineCaption(
@@ -162,10 +181,48 @@ export const healthy = defineCaption(
 
 const dropping = defineCaption('dropping', 'idle', () => 'The network is dropping messages.')
 
+export type ClusterCondition = CaptionOf<
+  | typeof noLeader
+  | typeof stalled
+  | typeof rivals
+  | typeof noQuorum
+  | typeof partitioned
+  | typeof lostWrites
+  | typeof lossy
+  | typeof saturated
+  | typeof degraded
+  | typeof failing
+  | typeof unsafe
+  | typeof healthy
+  | typeof dropping
+>
+
+function readLeading({ world }: ClusterRunState): Leading {
+  const [leader] = findLeaders(world)
+  return { leader: leader && nodeLetter(leader.id), leaderTerm: leader?.term }
+}
+
+const countFailures = ({ world: { reads, writes } }: ClusterRunState): Numbers<'failures' | 'requests'> => ({
+  failures: writes.unanswered + writes.refused + reads.unanswered + reads.refused,
+  requests: writes.asked + reads.asked,
+})
+
+/** Tells that a healthy leader was just forced to step down, unless that is routine or another leader remains. */
+export function news(run: ClusterRunState, current: Caption): Caption | undefined {
+  const {
+    disruptedBy,
+    faultAt,
+    leaders: { count },
+  } = run.world
+  const stepDown = run.latest(roles.outdated)
+  if (stepDown?.event !== disruptedBy || !Number.isNaN(faultAt) || count > 1) return undefined
+  if (hasKind(current, lossy.kind) || hasKind(current, saturated.kind)) return undefined
+  return run.untilRead(deposed({ ...readLeading(run), ...stepDown.values }, stepDown), stepDown.time)
+}
+
 /** Describes the cluster. */
-export function condition(run: ClusterRunState): Caption {
-  const [leader] = findLeaders(run.world)
-  const leading = { leader: leader && nodeLetter(leader.id), leaderTerm: leader?.term }
+export function condition(run: ClusterRunState): ClusterCondition {
+  const leading = readLeading(run)
   const unsteady = describeUnsteadyCluster(run, leading)
   const summary = unsteady ?? describeLeaders(run, leading)
   const isLossy = !unsteady && summary.tone !== 'fine' && run.params.loss >= HEAVY_LOSS
@@ -177,20 +234,19 @@ const findFailure = (run: ClusterRunState): Occurrence<never> | undefined =>
   findRecent(run, FAILURE_WINDOW, request.unanswered, request.refused) ??
   asStandIn(run.latest(request.asks, decision.decides, roles.wins, roles.asks, roles.timesOut))
 
-function describeUnsteadyCluster(run: ClusterRunState, leading: Leading): Caption | undefined {
+function describeUnsteadyCluster(run: ClusterRunState, leading: Leading): ClusterCondition | undefined {
   const { diskRate, loss, writeRate } = run.params
-  const { ledger, nodes, reads, replicas, writes } = run.world
+  const { ledger, nodes, replicas } = run.world
   if (replicas.partitioned || nodes.some(({ role }) => role === 'down') || ledger.population.lost > 0) return undefined
   if (!hasSafeQuorums(run.params) && findLeaders(run.world).length > 1) return undefined
-  const failures = writes.unanswered + writes.refused + reads.unanswered + reads.refused
-  const figures = { ...leading, failures, requests: writes.asked + reads.asked }
+  const figures = { ...leading, ...countFailures(run) }
   const blocked = nodes.find(({ id }) => remainingStall(run.world, id, run.now) > 0)
   if (diskRate > 0 && writeRate > diskRate)
     return saturated({ ...figures, stalled: blocked && nodeLetter(blocked.id) }, findFailure(run))
   return loss >= HEAVY_LOSS ? lossy({ ...figures, loss }, findFailure(run)) : undefined
 }
 
-function describeRivals(run: ClusterRunState, leading: Leading, old: RaftNode): Caption {
+function describeRivals(run: ClusterRunState, leading: Leading, old: RaftNode): ClusterCondition {
   const figures = {
     ...leading,
     leaders: run.world.leaders.count,
@@ -205,16 +261,11 @@ function describeRivals(run: ClusterRunState, leading: Leading, old: RaftNode): 
 }
 
 /** Describes the current leaders and whether they can safely commit writes. */
-function describeLeaders(run: ClusterRunState, leading: Leading): Caption {
+function describeLeaders(run: ClusterRunState, leading: Leading): ClusterCondition {
   const { latest, now, params: values, world } = run
   const { copiesNeeded, electionTimeout, votesNeeded } = values
   const [leader, old] = findLeaders(world)
   const { lost } = world.ledger.population
-  const stepDown = latest(roles.outdated)
-  const disruption =
-    stepDown?.event === world.disruptedBy &&
-    run.untilRead(deposed({ ...leading, ...stepDown.values }, stepDown), stepDown.time)
-  if (disruption && Number.isNaN(world.faultAt) && !old) return disruption
   if (!leader) {
     const largestGroup = Math.max(...world.nodes.map((node) => countReachable(world, node)))
     return noLeader({ largestGroup, votesNeeded }, latest(leaders.vacant))
@@ -228,6 +279,8 @@ function describeLeaders(run: ClusterRunState, leading: Leading): Caption {
     return noQuorum({ ...leading, reached, copiesNeeded }, isIsolated ? latest(roles.unheard) : findFailure(run))
   if (world.replicas.partitioned) return partitioned(leading, findFailure(run))
   if (lost > 0) return lostWrites({ ...leading, lost }, latest(decision.loses))
+  const down = world.nodes.find(({ role }) => role === 'down')
+  if (down) return degraded({ ...leading, ...countFailures(run), firstDown: nodeLetter(down.id) }, findFailure(run))
   const commit = latest(decision.decides)
   return (
     describeFailures(run, leading, leader.id) ??
@@ -238,9 +291,9 @@ function describeLeaders(run: ClusterRunState, leading: Leading): Caption {
 }
 
 /** Describes the requests that time out or are rejected despite a leader with a quorum, and a fault that explains it. */
-function describeFailures(run: ClusterRunState, leading: Leading, leader: number): Caption | undefined {
+function describeFailures(run: ClusterRunState, leading: Leading, leader: number): ClusterCondition | undefined {
   const { now, world } = run
-  const { failedAt, nodes, replicas, stalls, writes } = world
+  const { failedAt, replicas, stalls, writes } = world
   const outcome = (['unanswered', 'refused'] as const).find((key) =>
     isRecentFailure(now - failedAt[key], run.params.writeRate || run.params.readRate),
   )
@@ -249,7 +302,6 @@ function describeFailures(run: ClusterRunState, leading: Leading, leader: number
   const counts = world[noun]
   const stall = stalls.reduce((latest, other) => (other.until > latest.until ? other : latest))
   const wasStalled = stall.until > 0 && isRecentFailure(now - stall.until)
-  const down = nodes.find(({ role }) => role === 'down')
   const figures = {
     ...leading,
     noun,
@@ -259,7 +311,6 @@ function describeFailures(run: ClusterRunState, leading: Leading, leader: number
     isSlow: outcome === 'unanswered' && replicas.network.slowness[leader]! > 0,
     lastStalled: wasStalled ? nodeLetter(stalls.indexOf(stall)) : undefined,
     sinceStall: wasStalled ? counts[outcome] - stall.before[noun][outcome] : 0,
-    firstDown: down && nodeLetter(down.id),
   } as const
   return failing(figures, run.latest(request[outcome]) ?? findFailure(run))
 }

@@ -1,5 +1,5 @@
 import type { ProjectOptions } from '../../../design/code/project.ts'
-import { condition } from '../captions/index.ts'
+import { condition, news } from '../captions/index.ts'
 import type { ClusterWorld } from '../model/world.ts'
 import type { ClusterParams } from '../params.ts'
 import { views } from '../view/data.ts'
@@ -16,6 +16,8 @@ export const projectOptions: ProjectOptions<ClusterParams> = {
   replacedSettings: ['profile', 'copiesNeeded'],
   changes: {
     condition: (run) => condition({ ...run, params: withObservedQuorum(run.world, run.params as ClusterParams) }),
+    news: (run, current) =>
+      news({ ...run, params: withObservedQuorum(run.world, run.params as ClusterParams) }, current),
     views: views.map((view) => ({
       ...view,
       read: (world, values, now) => view.read(world, withObservedQuorum(world, values as ClusterParams), now),

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest'
+import { readCondition } from '../../../src/explain/caption.ts'
+import { startRun } from '../../contract/running.ts'
+import { openLink, tellLink } from '../../explain/ask-beats.ts'
+
+const LONG_JOBS =
+  '#/distributed-lock/play?ttl=30000&heartbeat=10000&workTime=300000&thinkTime=60000&acquireTimeout=10000' +
+  '&fencing=none&writes=5&acts=120000:cut'
+
+test('accepted stale writes stay the condition while the storage can accept more', async () => {
+  const { lab, scenario, time } = await openLink(`${LONG_JOBS}&at=345000`)
+  const run = startRun(lab, scenario)
+  run.advance({ time, event: Infinity })
+  expect(readCondition(lab, run)).toMatchObject({ mainKind: 'corrupted', figures: { conflicts: 2 }, tone: 'failed' })
+})
+
+test('a story that ends while a client works without its lock says so', async () => {
+  const { beats } = await tellLink(`${LONG_JOBS}&at=200000`)
+  expect(beats.at(-1)!.text).toBe(
+    'Client 3 **thinks it holds** a lock that it has lost. No writes have conflicted so far.',
+  )
+})

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest'
+import { tellLink } from '../../explain/ask-beats.ts'
+
+test('a healed partition ends with the missed rumors and the revived nodes', async () => {
+  const { beats } = await tellLink('#/gossip/play?acts=3900:partition;15200:heal&at=29000')
+  expect(beats.at(-1)!.text).toMatch(/2 earlier rumors missed nodes\. Node n0 counts every running node as alive again/)
+})
+
+test('a rumor that every node already knows is not said to be blocked', async () => {
+  const { beats } = await tellLink('#/gossip/play?acts=3900:partition&at=5000')
+  expect(beats.map(({ title }) => title)).not.toContain('A rumor could not cross.')
+  expect(beats.at(-1)).toMatchObject({ text: expect.stringContaining('split'), tone: 'caution' })
+})
+
+test('a crash that a rumor outruns is still the outcome until every node knows of it', async () => {
+  const { beats } = await tellLink('#/gossip/play?probeInterval=10000&probeTimeout=3000&acts=5000:crash&at=22000')
+  expect(beats.at(-1)).toMatchObject({ title: 'The crash is not known everywhere.', tone: 'caution' })
+})
