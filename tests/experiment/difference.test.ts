@@ -9,6 +9,7 @@ import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
 import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import { presetScenario, type Scenario, withSettings } from '../../src/scenario/scenario.ts'
 import { toyLab } from '../contract/toy-lab.ts'
+import { sampleSize } from '../sample.ts'
 
 function countsAt(scenario: Scenario, time: number): Float64Array {
   const run = startRun(toyLab, scenario)
@@ -25,7 +26,7 @@ test('two runs have taken the same parts until their first difference, and not a
       expect(countsAt(scenario, time - 1e-6)).toEqual(countsAt(second, time - 1e-6))
       expect(countsAt(scenario, time)).not.toEqual(countsAt(second, time))
     }),
-    { numRuns: 20 },
+    { numRuns: sampleSize(10, 20) },
   )
 })
 

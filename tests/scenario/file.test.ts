@@ -4,6 +4,7 @@ import { loadLabs } from '../../src/labs/catalog.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { MAX_FILE_LENGTH, parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
 import { toyLab } from '../contract/toy-lab.ts'
+import { sampleSize } from '../sample.ts'
 import { validShared } from './arbitrary.ts'
 
 const catalog = await loadLabs()
@@ -21,7 +22,7 @@ test.each([toyLab, ...catalog])('any valid scenario of $id round-trips through a
         problems: [],
       })
     }),
-    { numRuns: 40 },
+    { numRuns: sampleSize(15, 40) },
   )
 })
 

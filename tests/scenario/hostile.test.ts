@@ -8,6 +8,7 @@ import { compressText, MAX_UNPACKED_BYTES } from '../../src/scenario/sharing/pac
 import { MAX_RUN_DURATION } from '../../src/scenario/valid-values.ts'
 import { validateScenario } from '../../src/scenario/validate.ts'
 import { toyLab } from '../contract/toy-lab.ts'
+import { sampleSize } from '../sample.ts'
 import { anyText, validShared } from './arbitrary.ts'
 
 const labs = [toyLab]
@@ -87,7 +88,7 @@ describe('arbitrary input gives a valid scenario or a message and never throws:'
       fc.property(query, (pairs) => {
         expectValid(readLink(`/toy-gate?${pairs.map(([key, value]) => `${key}=${value}`).join('&')}`, labs))
       }),
-      { numRuns: 300 },
+      { numRuns: sampleSize(100, 300) },
     )
   })
 
@@ -99,7 +100,7 @@ describe('arbitrary input gives a valid scenario or a message and never throws:'
         const from = start % link.length
         expectValid(readLink(link.slice(0, from) + put + link.slice(from + length), labs))
       }),
-      { numRuns: 300 },
+      { numRuns: sampleSize(100, 300) },
     )
   })
 
@@ -120,7 +121,7 @@ describe('arbitrary input gives a valid scenario or a message and never throws:'
     )
     fc.assert(
       fc.property(fc.oneof(near, odd), (value) => expectValid(parseScenarioFile(clean(JSON.stringify(value)), labs))),
-      { numRuns: 300 },
+      { numRuns: sampleSize(100, 300) },
     )
     fc.assert(fc.property(anyText(50), (text) => expectValid(parseScenarioFile(text, labs))))
   })

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { EventQueue, MAX_QUEUE_CAPACITY } from '../../src/sim/event-queue.ts'
 import { namedStreams, type Random, seededStreams } from '../../src/sim/random.ts'
+import { sampleSize } from '../sample.ts'
 
 /** A reference queue, sorted by due time and then by insertion. */
 class PlainQueue {
@@ -61,7 +62,7 @@ test('events come out as from plain sorting, ties in the order of pushing', () =
       while (plain.waiting.length > 0) queue = take('pop', queue, plain)
       expect(queue.next).toBe(Infinity)
     }),
-    { numRuns: 500 },
+    { numRuns: sampleSize(170, 500) },
   )
 })
 

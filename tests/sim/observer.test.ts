@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { Simulation } from '../../src/sim/simulation.ts'
+import { sampleSize } from '../sample.ts'
 import { crowdRun, END } from './crowd.ts'
 import { scripted, scriptedRun } from './scripted.ts'
 
@@ -30,7 +31,7 @@ describe('samples', () => {
           expect(frames).toEqual(sampledWith((simulation) => simulation.advance(END), every))
         },
       ),
-      { numRuns: 40 },
+      { numRuns: sampleSize(15, 40) },
     )
   })
 

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { Model, Position } from '../../src/sim/model.ts'
 import { SeekableRun } from '../../src/sim/seekable-run.ts'
 import { Simulation } from '../../src/sim/simulation.ts'
+import { sampleSize } from '../sample.ts'
 import { type CrowdAct, crowdSetup } from './crowd.ts'
 
 const planned: readonly CrowdAct[] = [
@@ -39,7 +40,7 @@ test('fifty seeks to anywhere equal fifty replays', () => {
         expect(run.simulation.stateHash()).toBe(replayed(planned, to))
       }
     }),
-    { numRuns: 50 },
+    { numRuns: sampleSize(15, 50) },
   )
 })
 
@@ -55,7 +56,7 @@ test('a position that was reached is found again from its own time and event', (
       run.seek(position)
       expect([run.simulation.position, run.simulation.stateHash()]).toEqual([position, digest])
     }),
-    { numRuns: 30 },
+    { numRuns: sampleSize(10, 30) },
   )
 })
 
@@ -81,7 +82,7 @@ describe('acting', () => {
         run.seek({ time: 3500, event: Infinity })
         expect(run.simulation.stateHash()).toBe(replayed(run.acts, { time: 3500, event: Infinity }))
       }),
-      { numRuns: 60 },
+      { numRuns: sampleSize(20, 60) },
     )
   })
 
@@ -114,7 +115,7 @@ describe('acting', () => {
           expect(run.simulation.stateHash()).toBe(replayed(planned, to))
         }
       }),
-      { numRuns: 25 },
+      { numRuns: sampleSize(10, 25) },
     )
   })
 

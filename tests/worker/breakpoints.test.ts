@@ -7,6 +7,7 @@ import { circuitBreaker as lab } from '../../src/labs/circuit-breaker/lab.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { encodeLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { Session } from '../../src/worker/session.ts'
+import { sampleSize } from '../sample.ts'
 
 const scenario = presetScenario(lab)
 const END = 60_000
@@ -68,7 +69,7 @@ test('a condition triggers at the same position after a rewind and as a pause po
       expect(play(END + 1)).toMatchObject({ stop, position })
       expect(play(END + 1).position.time).toBeGreaterThan(position.time)
     }),
-    { numRuns: 40 },
+    { numRuns: sampleSize(15, 40) },
   )
 })
 

@@ -13,12 +13,13 @@ import { scalerMachine } from '../../../src/engines/autoscaling/machine.ts'
 import { defaultMatrixConfig, matrixProposal } from '../../../src/engines/autoscaling/matrix.ts'
 import { defaultScalerConfig } from '../../../src/engines/autoscaling/scaler.ts'
 import { thresholdProposal } from '../../../src/engines/autoscaling/threshold.ts'
+import { sampleSize } from '../../sample.ts'
 import { defaultStepConfig, defaultThresholdConfig, defaultTrackingConfig } from './default-configs.ts'
 import { Controller, cpuTarget, minutes, pods, round, seconds, withRules } from './hpa-harness.ts'
 
 const share = fc.double({ min: 0, max: 1.5, noNaN: true })
 const reading = fc.record({ cpu: share, memory: share, rps: fc.double({ min: 0, max: 5000, noNaN: true }) })
-const runs = { numRuns: 150, seed: 9 }
+const runs = { numRuns: sampleSize(50, 150), seed: 9 }
 
 const forecast = {
   method: 'trend',
@@ -142,7 +143,7 @@ describe('more load never yields fewer instances', () => {
         }
         expect(wanted(less)).toBeLessThanOrEqual(wanted(item))
       }),
-      { numRuns: 1000, seed: 9 },
+      { numRuns: sampleSize(330, 1000), seed: 9 },
     )
   })
 
@@ -162,7 +163,7 @@ describe('more load never yields fewer instances', () => {
           }).desired
         expect(desired(cpu)).toBeLessThanOrEqual(desired(cpu + more))
       }),
-      { numRuns: 500, seed: 9 },
+      { numRuns: sampleSize(170, 500), seed: 9 },
     )
   })
 })

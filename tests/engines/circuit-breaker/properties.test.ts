@@ -4,6 +4,7 @@ import { admitCall, recordCallResult } from '../../../src/engines/circuit-breake
 import { createBreakerConfig } from '../../../src/engines/circuit-breaker/configuration.ts'
 import type { BreakerProfile } from '../../../src/engines/circuit-breaker/profile.ts'
 import { deepCopy } from '../../../src/sim/copy.ts'
+import { sampleSize } from '../../sample.ts'
 import { Driver } from './driver.ts'
 import { type Act, acts, choices, numbers, play } from './play.ts'
 
@@ -31,7 +32,7 @@ describe.each(profiles)('%s under random operations', (profile) => {
           if (act.do === 'start' && driver.state === 'open') expect(driver.edges).not.toContain('probe')
         })
       }),
-      { numRuns: 30 },
+      { numRuns: sampleSize(10, 30) },
     )
   })
 
@@ -48,7 +49,7 @@ describe.each(profiles)('%s under random operations', (profile) => {
         ])
         expect(successes + failed + ignored + late).toBe(reported.ended)
       }),
-      { numRuns: 30 },
+      { numRuns: sampleSize(10, 30) },
     )
   })
 
@@ -63,7 +64,7 @@ describe.each(profiles)('%s under random operations', (profile) => {
         play(twin, later, () => {})
         expect(twin.breaker).toEqual(driver.breaker)
       }),
-      { numRuns: 30 },
+      { numRuns: sampleSize(10, 30) },
     )
   })
 })
@@ -84,7 +85,7 @@ test('successful calls close the breaker after any sequence of config changes', 
       }
       expect(driver.state).toBe('closed')
     }),
-    { numRuns: 1000 },
+    { numRuns: sampleSize(330, 1000) },
   )
 })
 

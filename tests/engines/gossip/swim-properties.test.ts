@@ -8,6 +8,7 @@ import { findRecord, NONE } from '../../../src/engines/gossip/update-store.ts'
 import { healNetwork, partitionNetwork } from '../../../src/kits/network.ts'
 import { flushOutbox, math, runCluster, type SwimCluster } from '../../../src/labs/gossip/theory/cluster.ts'
 import { deepCopy } from '../../../src/sim/copy.ts'
+import { sampleSize } from '../../sample.ts'
 import { countMessagesInFlight } from './inspection.ts'
 import { group, quickLinks, views } from './swim-harness.ts'
 
@@ -106,7 +107,7 @@ test('beliefs never regress, and the agreement count matches a recount', () => {
         expect(swim.agreeing[member]).toBe(informed.length)
       }
     }),
-    { numRuns: 60 },
+    { numRuns: sampleSize(20, 60) },
   )
 })
 
@@ -127,7 +128,7 @@ test('after the network heals, views converge and all running nodes are marked a
         expect(informedRatio(swim, member)).toBe(1)
       }
     }),
-    { numRuns: 40 },
+    { numRuns: sampleSize(15, 40) },
   )
 })
 
@@ -146,7 +147,7 @@ test('with reaping, no stopped node remains marked alive', () => {
       }
       expect(swim.members).toBe([...swim.counts].reduce((sum, one) => sum + one, 0))
     }),
-    { numRuns: 30 },
+    { numRuns: sampleSize(10, 30) },
   )
 })
 

@@ -4,6 +4,7 @@ import type { RateLimitDecision } from '../../../src/engines/rate-limit/decision
 import type { LeakyQueue } from '../../../src/engines/rate-limit/leaky-queue.ts'
 import type { LimiterConfig } from '../../../src/engines/rate-limit/limiter.ts'
 import type { TokenBucket } from '../../../src/engines/rate-limit/token-bucket.ts'
+import { sampleSize } from '../../sample.ts'
 import { anyLimiter, epoch, gaps, intervalOf, limiter, peakInSpan } from './samples.ts'
 
 const costs = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 5 })
@@ -40,7 +41,7 @@ test('retryAfter is sufficient and minimal at any clock value', () => {
         if (sooner > 0) expect(made.would(now + sooner, cost).allowed).toBe(false)
       })
     }),
-    { numRuns: 600 },
+    { numRuns: sampleSize(200, 600) },
   )
 })
 
@@ -61,7 +62,7 @@ test('retryAfter is infinite only when the cost exceeds the capacity', () => {
         })
       },
     ),
-    { numRuns: 300 },
+    { numRuns: sampleSize(100, 300) },
   )
 })
 
@@ -74,7 +75,7 @@ test('remaining equals the number of requests that pass immediately', () => {
         Object.assign(made.state, again)
       })
     }),
-    { numRuns: 300 },
+    { numRuns: sampleSize(100, 300) },
   )
 })
 
@@ -93,7 +94,7 @@ test('after resetAfter a key decides like a new one', () => {
       const both = Array.from({ length: 40 }, () => [made.passes(later), fresh.passes(later)])
       for (const [old, young] of both) expect(old).toBe(young)
     }),
-    { numRuns: 300 },
+    { numRuns: sampleSize(100, 300) },
   )
 })
 
@@ -111,7 +112,7 @@ test('a rejected request changes nothing', () => {
         else expect(spared.would(now, cost)).toEqual(reported)
       })
     }),
-    { numRuns: 300 },
+    { numRuns: sampleSize(100, 300) },
   )
 })
 
@@ -129,7 +130,7 @@ test('no interval T lets more than capacity + rate · T through a bucket, a mete
         })
       })
     }),
-    { numRuns: 300 },
+    { numRuns: sampleSize(100, 300) },
   )
 })
 
@@ -156,7 +157,7 @@ test('no window holds more than the limit of a sliding log', () => {
       const span = config.window * (1 - 1e-12)
       expect(peakInSpan(times, span, config.edge === 'closed')).toBeLessThanOrEqual(config.limit)
     }),
-    { numRuns: 300 },
+    { numRuns: sampleSize(100, 300) },
   )
 })
 
@@ -176,7 +177,7 @@ test('a leaky queue releases at least 1 ÷ rate apart and never exceeds its capa
         if (i > 0) expect(release - (releases[i - 1] ?? 0)).toBeGreaterThanOrEqual(1 / config.rate)
       })
     }),
-    { numRuns: 300 },
+    { numRuns: sampleSize(100, 300) },
   )
 })
 
@@ -197,6 +198,6 @@ test('after a clock rollback, the wait is no longer than after the last allowed 
       expect(after.retryAfter).toBeLessThanOrEqual(before + 2 * windows + grain(now, 1))
       expect(made.would(now - back + after.retryAfter).allowed).toBe(true)
     }),
-    { numRuns: 400 },
+    { numRuns: sampleSize(130, 400) },
   )
 })

@@ -18,6 +18,7 @@ import { formatTrace } from '../../../src/labs/api-gateway/view/path.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { type AnyRun, startRun, violatedInvariant } from '../../contract/running.ts'
 import { runChallenge } from '../../course/check/runs.ts'
+import { sampleSize } from '../../sample.ts'
 import { validScenario } from '../../scenario/arbitrary.ts'
 import { withTools } from '../with-tools.ts'
 
@@ -49,7 +50,7 @@ test('every request completes exactly once without leaks under any settings and 
     expect([budget.retrying, counts.attempts - counts.attemptsEnded, open.filter(Boolean).length]).toEqual([0, 0, 0])
     expect(violatedInvariant(lab, run)).toBeUndefined()
   })
-  fc.assert(endsOnce, { numRuns: 25 })
+  fc.assert(endsOnce, { numRuns: sampleSize(10, 25) })
 })
 
 test.each([

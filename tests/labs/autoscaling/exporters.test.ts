@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { readYaml } from '../../../src/formats/syntax/yaml.ts'
 import { scalingExporters } from '../../../src/labs/autoscaling/exporters/index.ts'
 import type { ScalingParams } from '../../../src/labs/autoscaling/params/index.ts'
+import { sampleSize } from '../../sample.ts'
 import { anyParams, defaultParams } from './any-params.ts'
 
 const exported = (key: string, set: Partial<ScalingParams> = {}): string => {
@@ -24,7 +25,7 @@ describe.each(scalingExporters)('$label', (target) => {
         else expect(text.split('\n').filter((line) => !hclLine.test(line))).toEqual([])
         expect(text.split('{').length).toBe(text.split('}').length)
       }),
-      { numRuns: 60, seed: 2 },
+      { numRuns: sampleSize(20, 60), seed: 2 },
     )
   })
 })

@@ -6,6 +6,7 @@ import { hpaImport } from '../../../src/labs/autoscaling/importers/index.ts'
 import { readHpa } from '../../../src/labs/autoscaling/importers/manifest.ts'
 import { hpaSpec } from '../../../src/labs/autoscaling/model/config.ts'
 import { params, type ScalingParams } from '../../../src/labs/autoscaling/params/index.ts'
+import { sampleSize } from '../../sample.ts'
 import { anyParams, defaultParams } from './any-params.ts'
 
 const settings = async (text: string) => {
@@ -104,7 +105,7 @@ describe('HPA text import', () => {
           expect(result.notices.every((notice) => notice.length < 300)).toBe(true)
         }
       }),
-      { numRuns: 200, seed: 4 },
+      { numRuns: sampleSize(70, 200), seed: 4 },
     )
   })
 
@@ -124,7 +125,7 @@ describe('HPA text import', () => {
           if (before?.select !== 'Disabled') expect(after?.policies).toEqual(before?.policies)
         }
       }),
-      { numRuns: 100, seed: 4 },
+      { numRuns: sampleSize(30, 100), seed: 4 },
     )
   })
 

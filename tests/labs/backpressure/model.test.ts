@@ -9,6 +9,7 @@ import type { PressureParams } from '../../../src/labs/backpressure/params/index
 import { lossProbability, meanInSystem, meanWaiting, mm1kOf } from '../../../src/labs/backpressure/theory/formulas.ts'
 import { simulationSetup, toInterventions } from '../../../src/scenario/run.ts'
 import { Simulation } from '../../../src/sim/simulation.ts'
+import { sampleSize } from '../../sample.ts'
 import { validScenario } from '../../scenario/arbitrary.ts'
 import { begin, beginPreset, firstRecorded, play, read, taken, violatedInvariants } from './run.ts'
 
@@ -231,7 +232,7 @@ test('invariants hold for any settings and actions', () => {
       run.advance({ time: 8000, event: 3000 })
       expect(found).toEqual([])
     }),
-    { numRuns: 60, seed: 4 },
+    { numRuns: sampleSize(20, 60), seed: 4 },
   )
 })
 

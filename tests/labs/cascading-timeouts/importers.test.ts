@@ -5,6 +5,7 @@ import { parseDuration } from '../../../src/formats/syntax/duration.ts'
 import { callPolicyExporters as exporters } from '../../../src/labs/cascading-timeouts/exporters/index.ts'
 import { createCallPolicyImporter } from '../../../src/labs/cascading-timeouts/importers.ts'
 import { type ChainParams, params } from '../../../src/labs/cascading-timeouts/params/index.ts'
+import { sampleSize } from '../../sample.ts'
 
 const input = (text: string) => createCallPolicyImporter(params).read(text)
 const read = async (text: string) => {
@@ -322,7 +323,7 @@ test('never throws, and produces readable notices', async () => {
       const found = await input(JSON.stringify(value))
       for (const sentence of 'failed' in found ? [found.failed] : found.notices) expect(sentence).toMatch(/[.]$/)
     }),
-    { numRuns: 300, seed: 4 },
+    { numRuns: sampleSize(100, 300), seed: 4 },
   )
 })
 

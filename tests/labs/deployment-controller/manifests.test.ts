@@ -7,6 +7,7 @@ import { readObjects } from '../../../src/formats/config/kubernetes.ts'
 import { deploymentController } from '../../../src/labs/deployment-controller/lab.ts'
 import type { ReleaseParams } from '../../../src/labs/deployment-controller/params/index.ts'
 import { findInvalidValues } from '../../contract/declarations.ts'
+import { sampleSize } from '../../sample.ts'
 import { record } from '../../scenario/arbitrary.ts'
 import { withTools } from '../with-tools.ts'
 import { startRelease } from './run.ts'
@@ -52,7 +53,7 @@ test('with any settings, an exported Rollout and its template can be read', asyn
       expect(back.set.window).toBe(Math.max(Number(set['window']), 60_000, 4 * Number(set['scrapeInterval'])))
       expect(back.set.noData).toBe(set['noData'] === 'pass' ? 'inconclusive' : set['noData'])
     }),
-    { numRuns: 40 },
+    { numRuns: sampleSize(15, 40) },
   )
 })
 

@@ -11,6 +11,7 @@ import { createOutcomeSweep, outcomeRatios } from '../../../src/scenario/sweep/o
 import { listRunIndexes } from '../../../src/scenario/sweep/sweep.ts'
 import { startRun, violatedInvariant } from '../../contract/running.ts'
 import { runChallenge } from '../../course/check/runs.ts'
+import { sampleSize } from '../../sample.ts'
 import { withTools } from '../with-tools.ts'
 import { startRelease } from './run.ts'
 
@@ -53,7 +54,7 @@ test('a rolling update stays within its replica limits under any operator comman
       at(100)
       return withinLimits
     }),
-    { numRuns: 300 },
+    { numRuns: sampleSize(100, 300) },
   )
 })
 
@@ -76,7 +77,7 @@ test('after any commands, crashes and scaling, every strategy converges to its r
       for (let second = 0; second < 100; second += 1) expect(violatedInvariant(lab, at(second).run)).toBeUndefined()
       expect(at(250).line).toMatch(new RegExp(`^(stable|degraded) (${scaled}\\+0 0|0\\+${scaled} 100)%`))
     }),
-    { numRuns: 200 },
+    { numRuns: sampleSize(70, 200) },
   )
 })
 

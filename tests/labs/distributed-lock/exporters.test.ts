@@ -5,6 +5,7 @@ import { applyDependentBounds, defaults, type Param } from '../../../src/contrac
 import { lockExporters } from '../../../src/labs/distributed-lock/exporters/index.ts'
 import { toElectionTimings } from '../../../src/labs/distributed-lock/exporters/kubernetes.ts'
 import { type LockParams, params } from '../../../src/labs/distributed-lock/params/index.ts'
+import { sampleSize } from '../../sample.ts'
 import { valid } from '../../scenario/arbitrary.ts'
 
 const defaultParams = defaults(params)
@@ -40,7 +41,7 @@ describe.each(lockExporters)('$label', (target) => {
         if (target.language === 'yaml')
           expect(text.split('\n').filter((line) => !/^(# .*|leaderElection:| {2}\w+: \w+|)$/.test(line))).toEqual([])
       }),
-      { numRuns: 80 },
+      { numRuns: sampleSize(30, 80) },
     )
   })
 })
@@ -149,7 +150,7 @@ describe('Kubernetes', () => {
         expect(renewDeadline).toBeGreaterThan(1.2 * retryPeriod)
         expect(retryPeriod).toBeGreaterThanOrEqual(1)
       }),
-      { numRuns: 200 },
+      { numRuns: sampleSize(70, 200) },
     )
   })
 })

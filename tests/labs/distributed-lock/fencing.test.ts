@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { PlannedAct } from '../../../src/contract/preset.ts'
 import type { LockParams } from '../../../src/labs/distributed-lock/params/index.ts'
 import { firstViolation } from '../../engines/lock/inspection.ts'
+import { sampleSize } from '../../sample.ts'
 import { preset, runLab } from './run.ts'
 
 const pause = (at: number, time: number): PlannedAct => ({ at, do: 'pause', with: { client: 0, time } })
@@ -51,11 +52,11 @@ const runWithFaults = (fencing: LockParams['fencing']) =>
 
 describe('the storage accepts no stale write under random faults', () => {
   test('when holders register their tokens', () => {
-    fc.assert(runWithFaults('stamped'), { numRuns: 60, seed: 3 })
+    fc.assert(runWithFaults('stamped'), { numRuns: sampleSize(20, 60), seed: 3 })
   })
 
   test('when the service registers tokens', () => {
-    fc.assert(runWithFaults('published'), { numRuns: 60, seed: 4 })
+    fc.assert(runWithFaults('published'), { numRuns: sampleSize(20, 60), seed: 4 })
   })
 })
 

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ASSUMED_HELD, spanIndexes, WAITING } from '../../../src/labs/distributed-lock/model/spans.ts'
 import type { LockParams } from '../../../src/labs/distributed-lock/params/index.ts'
+import { sampleSize } from '../../sample.ts'
 import { preset, runLab } from './run.ts'
 
 describe('without faults', () => {
@@ -127,6 +128,6 @@ test('clients make progress and invariants hold for any load and wait strategy',
       expect(broken).toEqual([])
       expect(world.totals.acquired).toBeGreaterThan(0)
     }),
-    { numRuns: 40, seed: 9 },
+    { numRuns: sampleSize(15, 40), seed: 9 },
   )
 })

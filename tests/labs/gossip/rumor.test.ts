@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { gossip } from '../../../src/labs/gossip/lab.ts'
+import { sampleSize } from '../../sample.ts'
 import { valid } from '../../scenario/arbitrary.ts'
 import { begin, invariantStatus, play, read, taken } from './run.ts'
 
@@ -133,7 +134,7 @@ test('the prediction stays between 0 and 1 when the round period changes', () =>
     }
     return true
   })
-  fc.assert(property, { numRuns: 40 })
+  fc.assert(property, { numRuns: sampleSize(15, 40) })
 })
 
 test('in-flight messages of an old rumor do not affect a new one', () => {

@@ -8,6 +8,7 @@ import { toEndpointService } from '../../../src/labs/health-checks/model/respons
 import { CHECK_AND_PROBE_COUNT } from '../../../src/labs/health-checks/model/topology.ts'
 import { getCheckState } from '../../../src/labs/health-checks/model/world.ts'
 import type { HealthParams } from '../../../src/labs/health-checks/params/index.ts'
+import { sampleSize } from '../../sample.ts'
 import { begin, type HealthRun, invariantStatus, read } from './run.ts'
 
 const reads = fc.constantFrom('own' as const, 'critical' as const, 'all' as const)
@@ -124,7 +125,7 @@ describe('under random faults', () => {
         expect(asked.every((check) => check.last === 'timeout' && !isOverdue(check))).toBe(true)
         expect(invariantStatus(run, 'slot')).toBe(true)
       }),
-      { numRuns: 20 },
+      { numRuns: sampleSize(10, 20) },
     )
   })
 
@@ -164,7 +165,7 @@ describe('detection', () => {
         expect(read(run, 'detection')).toBeLessThanOrEqual(fall * period * 1000 + 700)
         expect(read(run, 'falseRemovals')).toBe(0)
       }),
-      { numRuns: 25, seed: 7 },
+      { numRuns: sampleSize(10, 25), seed: 7 },
     )
   })
 

@@ -7,6 +7,7 @@ import { createLimiterStats, recordAllowedUnits } from '../../../src/labs/rate-l
 import type { LimiterParams } from '../../../src/labs/rate-limiting/params/index.ts'
 import { buildLevelCurve } from '../../../src/labs/rate-limiting/view/curve.ts'
 import { readSideBySide } from '../../../src/labs/rate-limiting/view/data.ts'
+import { sampleSize } from '../../sample.ts'
 import { begin, type LimiterRun, play } from './run.ts'
 
 const drawn: readonly LaneKey[] = [
@@ -55,7 +56,7 @@ test('reconstructed curves match the actual levels', () => {
         }
       })
     }),
-    { numRuns: 25 },
+    { numRuns: sampleSize(10, 25) },
   )
 })
 
@@ -85,7 +86,7 @@ test('the peak per window matches a recount of the allowed calls', () => {
         expect(stats.peak[limiterIndex[lane]], lane).toBe(max)
       }
     }),
-    { numRuns: 25 },
+    { numRuns: sampleSize(10, 25) },
   )
 })
 

@@ -7,6 +7,7 @@ import {
   nextCompletionTime,
   takeCompletedJob,
 } from '../../../src/labs/thundering-herd/model/shared-service.ts'
+import { sampleSize } from '../../sample.ts'
 
 /** When each job is done: jobs join at their times, in this order. */
 function finished(jobs: readonly (readonly [at: number, work: number])[], cores: number): readonly number[] {
@@ -76,6 +77,6 @@ test('completion times match a fine-grained time-slicing simulation', () => {
       for (const [job, time] of finished(sorted, cores).entries())
         expect(Math.abs(time - expected[job]!)).toBeLessThan(3)
     }),
-    { numRuns: 30 },
+    { numRuns: sampleSize(10, 30) },
   )
 })

@@ -9,6 +9,7 @@ import type { ShaperParams } from '../../../src/labs/traffic-shaper/params.ts'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import { startRun, violatedInvariant } from '../../contract/running.ts'
 import { runChallenge } from '../../course/check/runs.ts'
+import { sampleSize } from '../../sample.ts'
 import { validScenario } from '../../scenario/arbitrary.ts'
 import { withTools } from '../with-tools.ts'
 
@@ -129,7 +130,7 @@ test('transmissions never overlap, and each type’s bytes are conserved, for an
     }
     expect(held.map((_, type) => inFlight(flows, type))).toEqual(held)
   })
-  fc.assert(holds, { numRuns: 40 })
+  fc.assert(holds, { numRuns: sampleSize(15, 40) })
 })
 
 test.each([

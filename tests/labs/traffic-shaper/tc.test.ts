@@ -5,6 +5,7 @@ import { tcNumber } from '../../../src/formats/config/tc.ts'
 import { exporters } from '../../../src/labs/traffic-shaper/exporters.ts'
 import { importers } from '../../../src/labs/traffic-shaper/importers.ts'
 import { params, type ShaperParams } from '../../../src/labs/traffic-shaper/params.ts'
+import { sampleSize } from '../../sample.ts'
 
 const exported = (set: Partial<ShaperParams>, key = 'tc'): string =>
   exporters.find((file) => file.key === key)!.text({ ...defaults(params), ...set })
@@ -157,7 +158,7 @@ test('a malformed script yields valid settings and complete notices', async () =
       expect(validValue((params as Params)[name]!, value)).toBe(value)
     expect(result.notices.join()).not.toMatch(/NaN|undefined/)
   })
-  await fc.assert(holds, { numRuns: 50 })
+  await fc.assert(holds, { numRuns: sampleSize(15, 50) })
 })
 
 test.each([

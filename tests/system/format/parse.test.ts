@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { example } from '../../../src/system/examples/example.ts'
 import { parseSystem } from '../../../src/system/format/parse.ts'
 import { system } from '../../../src/system/lab.ts'
+import { sampleSize } from '../../sample.ts'
 import { compile, start } from '../run.ts'
 
 const TRAFFIC = 'traffic: { to: a, rate: 10 }\n'
@@ -185,7 +186,7 @@ describe('invalid input', () => {
         expect(lab === undefined).toBe(diagnostics.length > 0)
         for (const { line } of diagnostics) expect(text.split('\n')[line - 1]).toBeDefined()
       }),
-      { seed: 33, numRuns: 300 },
+      { seed: 33, numRuns: sampleSize(100, 300) },
     )
   })
 })

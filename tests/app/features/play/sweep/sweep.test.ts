@@ -14,6 +14,7 @@ import { createTrialSweep, defaultTrial } from '../../../../../src/scenario/swee
 import { validateScenario } from '../../../../../src/scenario/validate.ts'
 import { executeJob } from '../../../../../src/worker/job.ts'
 import { toyLab } from '../../../../contract/toy-lab.ts'
+import { sampleSize } from '../../../../sample.ts'
 
 /** Workers that play their next run when they are called. */
 const workers = new Set<() => void>()
@@ -65,7 +66,7 @@ test('worker count, completion order and cancellation neither change the result 
       state().cancel()
       expect(analyzeSweep(toyLab, question, sweep, state().results)).toEqual(expected)
     }),
-    { numRuns: 20 },
+    { numRuns: sampleSize(10, 20) },
   )
 })
 
