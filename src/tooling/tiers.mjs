@@ -48,8 +48,9 @@ export function listUncommittedFiles() {
  */
 function isQuickestOfLayer(file, recorded) {
   const layer = file.split('/')[1]
-  const others = Object.entries(recorded).filter(([other]) => other.startsWith(`tests/${layer}/`))
-  return existsSync(`src/${layer}`) && others.every(([, seconds]) => seconds >= (recorded[file] ?? Infinity))
+  const isQuicker = (/** @type {string} */ other) =>
+    other.startsWith(`tests/${layer}/`) && (recorded[other] ?? Infinity) < (recorded[file] ?? Infinity)
+  return existsSync(`src/${layer}`) && !Object.keys(recorded).some(isQuicker)
 }
 
 /**

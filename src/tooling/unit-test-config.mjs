@@ -36,18 +36,24 @@ const native = {
   execArgv: ['--import', './src/tooling/source-hook.mjs'],
 }
 
+/** V8 optimises a function only after it has run about ten times as long as usual. The flag differs between its versions. */
+const OPTIMISE_LATER = process.versions.node.startsWith('20.')
+  ? '--interrupt-budget=700000'
+  : '--invocation-count-for-turbofan=40000'
+
 /**
  * For processes that run many models briefly, where V8's optimising compiler takes a third of the CPU time. With less
- * inlining, it saves more than the slower code costs.
+ * inlining and a later start, it saves more than the slower code costs.
  */
 const nativeShared = {
   ...native,
   isolate: false,
-  execArgv: [...native.execArgv, '--max-inlined-bytecode-size-cumulative=300'],
+  execArgv: [...native.execArgv, OPTIMISE_LATER, '--max-inlined-bytecode-size-cumulative=300'],
 }
 
 /** The quick tier runs models more briefly still, so it inlines less, and spends memory to collect garbage less often. */
 const QUICK_FLAGS = [
+  OPTIMISE_LATER,
   '--max-inlined-bytecode-size-cumulative=100',
   '--no-flush-bytecode',
   '--min-semi-space-size=64',
@@ -71,6 +77,7 @@ const projects = {
   // Components that are only rendered to text need Vite, but can share a process.
   markup: { ...withVite, setupFiles, isolate: false },
   page: withVite,
+  'page-quick': { ...withVite, execArgv: [...(withVite.execArgv ?? []), ...QUICK_FLAGS] },
   // The other tests have no side effects, so they share a process and load each lab once.
   pure: nativeShared,
   quick: { ...nativeShared, execArgv: [...native.execArgv, ...QUICK_FLAGS] },
@@ -84,8 +91,9 @@ const projects = {
 function chooseProject(file, tier) {
   if (tier !== 'quick' && NEEDS_FRESH_PROCESS.includes(file)) return 'alone'
   const source = readFileSync(file, 'utf8')
-  if (source.includes('@vitest-environment') || WITH_GLOBALS.some((pattern) => pattern.test(file))) return 'page'
-  if (file.endsWith('.tsx')) return /\bvi\.|app\/state\/|store\.ts|setState/.test(source) ? 'page' : 'markup'
+  const page = tier === 'quick' ? 'page-quick' : 'page'
+  if (source.includes('@vitest-environment') || WITH_GLOBALS.some((pattern) => pattern.test(file))) return page
+  if (file.endsWith('.tsx')) return /\bvi\.|app\/state\/|store\.ts|setState/.test(source) ? page : 'markup'
   if (tier === 'quick') return 'quick'
   return tier === 'slow' && OF_BUILDER.test(file) ? 'builder' : 'pure'
 }
