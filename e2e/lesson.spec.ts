@@ -10,6 +10,7 @@ import { reportStep, withoutTermMarks } from '../src/course/model/step-text.ts'
 import { lesson as breakerLesson } from '../src/labs/circuit-breaker/course/steps.ts'
 import { circuitBreaker } from '../src/labs/circuit-breaker/lab.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
+import { sampleOf } from '../tests/sample.ts'
 import { catalog } from './catalog.ts'
 import { test, testUncached } from './fixtures.ts'
 import {
@@ -405,9 +406,12 @@ async function expectEachControlOnce(page: Page, lab: AnyLab, step: LessonStep):
   }
 }
 
+/** `tests/lessons` checks the result of every step of every lab without a browser. */
+const sample = sampleOf(catalog, 6)
+
 for (const lab of catalog) {
-  // `tests/lessons` checks the results of the other steps without a browser.
-  testUncached(`${lab.id}: loads within its budget, and a goal is met on the picture`, async ({ page }) => {
+  const suite = sample.includes(lab) ? {} : release
+  testUncached(`${lab.id}: loads within its budget, and a goal is met on the picture`, suite, async ({ page }) => {
     const errors = collectErrors(page)
     const all = await openLesson(page, lab)
     let wasTouched = false

@@ -4,10 +4,21 @@ import { runDigest } from '../src/experiment/run-digest.ts'
 import { readLink } from '../src/scenario/sharing/codec.ts'
 import { drag, openPlay, virtualTime, watchDiagram } from '../tests/contract/play-session.ts'
 import { startRun } from '../tests/contract/running.ts'
+import { sampleOf } from '../tests/sample.ts'
 import { catalog } from './catalog.ts'
 import { test } from './fixtures.ts'
 import { runUntil } from './lockstep.ts'
-import { button, clockOf, collectErrors, dragSlider, eventOf, findViolations, openAt, shownDigest } from './page.ts'
+import {
+  button,
+  clockOf,
+  collectErrors,
+  dragSlider,
+  eventOf,
+  findViolations,
+  openAt,
+  release,
+  shownDigest,
+} from './page.ts'
 
 /** The second of playback at which a slider is dragged. */
 const DRAG_AT = 2
@@ -42,9 +53,13 @@ function readAddress(page: Page) {
   return read.kind === 'lab' ? read.shared : undefined
 }
 
+/** The contract plays every lab's sliders and steps without a browser. */
+const sample = sampleOf(catalog, 5)
+
 // `readme.spec.ts` opens Play from the home page, and reopens its address in another browser.
 for (const lab of catalog) {
-  test(`${lab.id}: reacts to a slider and steps back, and its address gives the same run`, async ({ page }) => {
+  const suite = sample.includes(lab) ? {} : release
+  test(`${lab.id}: reacts to a slider and steps back, and its address gives the same run`, suite, async ({ page }) => {
     const errors = collectErrors(page)
     const { dial, parts } = findReaction(lab)
     const arrows = parts.map((name) => `[data-part="${name.split('.')[1]}"]`)
