@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
+import { listAffectedTests, listChangedFiles, listSharedTestFiles } from './affected-tests.mjs'
 import { build, isBuilt } from './build.mjs'
 import { lint } from './check.mjs'
 import { ensureInstalled } from './install.mjs'
-import { listSharedTestFiles } from './lab-tests.mjs'
 import { reportSize } from './size.mjs'
 import { formatSummary, slowest, sumTallies, tallyPlaywright, tallyStep, tallyVitest } from './tally.mjs'
 import { describeTestSeed } from './test-seed.mjs'
@@ -185,6 +185,24 @@ async function labSuite(name) {
   return [built, ...others, await stepOnSite(built, 'browser tests', () => browserTests([], { SETPOINT_LAB: name }))]
 }
 
+/**
+ * `npm test -- --changed [revision]`: the unit test files of both tiers that the changes since a revision affect.
+ *
+ * @param {string} revision
+ */
+function changedSuite(revision = 'HEAD') {
+  return step(`tests affected by changes since ${revision}`, () => {
+    const changed = listChangedFiles(revision)
+    const affected = listAffectedTests(changed)
+    console.log(
+      `Changed files: ${changed.length}. Affected test files: ${affected.length} of ${listTestFiles().length}.`,
+    )
+    if (affected.length === 0) return sumTallies([])
+    // The whole list would be too long for a command line on Windows.
+    return unitTests('vitest', affected.length === listTestFiles().length ? [] : affected)
+  })
+}
+
 /** `npm run test:record`: records the durations of the suites' last runs, and runs the files that still have none. */
 async function recordDurations() {
   const recorded = readDurations()
@@ -204,6 +222,7 @@ async function runSelection([selection, ...options]) {
   })
   if (installed.failed > 0) return [installed]
   if (selection === undefined) return coreSuite()
+  if (selection === '--changed') return [await changedSuite(options[0])]
   if (selection === '--record') return recordDurations()
   if (selection === '--release') return releaseSuite(options)
   return selection === '--extended' ? extendedSuite(options) : labSuite(selection)

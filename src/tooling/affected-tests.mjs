@@ -1,0 +1,156 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync, readFileSync } from 'node:fs'
+import { posix } from 'node:path'
+import { listFiles } from './fingerprint.mjs'
+import { listTestFiles } from './tiers.mjs'
+
+// Selects unit test files by the paths that they and their modules mention. Vitest's own `--changed` would compile every
+// module first, and would miss the documents and fixtures that tests read.
+
+const STATIC_IMPORT = /^(?:import|export)(?! type )(?:[^'`=]* from)? '(\.[^']+)'/gm
+/** Also matches the threads that a module starts, and the list that follows `import.meta.glob`. */
+const DYNAMIC_IMPORT = /\b(?:import|import\.meta\.glob(?:<\w+>)?|new URL)\(\s*\[?['`](\.[^'`]+)['`]/g
+/** A path from the repository's root, a file name or a relative URL, in a test or one of its helpers. */
+const DATA_PATH = /['`]((?:\.ci|\.github|docs|e2e|public|src|tests)(?:\/[^'`\s]*)?|[\w./-]+\.[a-z]{2,5})['`]/g
+/** A variable part of a path: `${id}`, `{a,b}` or `*`. */
+const WILDCARD = /\$?\{[^}]*\}|\*+/
+const CODE = /\.(tsx?|[cm]js)$/
+
+/** A change to one of these files can affect any test. */
+const OF_EVERY_TEST = [
+  'package.json',
+  'package-lock.json',
+  'vite.config.ts',
+  'src/tooling/source-hook.mjs',
+  'src/tooling/test-seed.mjs',
+  'src/tooling/unit-test-config.mjs',
+  'tests/load-on-demand.ts',
+  'tests/setup.ts',
+]
+
+const CATALOGS = ['src/labs/catalog.ts', 'src/labs/task-catalog.ts', 'src/api/answers/course.ts']
+
+/** @typedef {{ imported: string[], onDemand: string[], read: RegExp[] }} References What one module depends on. */
+
+/** @type {Map<string, References>} */
+const references = new Map()
+/** @type {readonly string[] | undefined} */
+let modules
+
+/**
+ * Matches a path, or anything in the folder that it names.
+ *
+ * @param {string} path
+ */
+function toPattern(path) {
+  const parts = path.replace(/\/$/, '').split(WILDCARD)
+  return new RegExp(`^${parts.map((part) => part.replaceAll(/[^\w/]/g, '\\$&')).join('.+')}(/|$)`)
+}
+
+/** @param {string} path possibly with wildcards */
+function expand(path) {
+  if (!WILDCARD.test(path)) return [path]
+  modules ??= ['src', 'tests'].flatMap(listFiles).map((file) => file.replaceAll('\\', '/'))
+  const pattern = toPattern(path)
+  return modules.filter((file) => pattern.test(file))
+}
+
+/**
+ * @param {string} file
+ * @returns {References}
+ */
+function readReferences(file) {
+  const known = references.get(file)
+  if (known) return known
+  const source = CODE.test(file) && existsSync(file) ? readFileSync(file, 'utf8') : ''
+  const find = (/** @type {RegExp} */ pattern) => Array.from(source.matchAll(pattern), ([, path = '']) => path)
+  const resolve = (/** @type {string} */ path) => posix.join(posix.dirname(file), path.replace(/\?.*/, ''))
+  const data = file.startsWith('tests/') ? find(DATA_PATH).filter((path) => !/^\.+\/.*\.(tsx?|mjs)$/.test(path)) : []
+  const found = {
+    imported: find(STATIC_IMPORT).map(resolve),
+    onDemand: find(DYNAMIC_IMPORT).map(resolve).flatMap(expand),
+    read: data.flatMap((path) => [path, resolve(path)]).map(toPattern),
+  }
+  references.set(file, found)
+  return found
+}
+
+/**
+ * The lab that owns a source or test file. The builder counts as one.
+ *
+ * @param {string} path
+ */
+const labOf = (path) => /^(?:src|tests)\/(?:labs\/([^/]+)|system)\//.exec(path)?.[0].split('/').at(-2)
+
+/**
+ * Lists a test file and the modules that it can load. The catalog can load any lab, but a lab's tests only ask for their own.
+ *
+ * @param {string} test
+ * @param {string} [within] follows only the imports of the modules in this folder
+ */
+function listModules(test, within = '') {
+  const lab = labOf(test)
+  const found = new Set([test])
+  for (const file of found) {
+    if (!file.startsWith(within)) continue
+    const { imported, onDemand } = readReferences(file)
+    for (const path of imported) found.add(path)
+    for (const path of onDemand) if (!lab || file === test || (labOf(path) ?? lab) === lab) found.add(path)
+  }
+  return [...found]
+}
+
+/**
+ * Lists the test files that load or read one of the changed files. Tests can also list a folder, so any other file in
+ * `tests/` that is not code affects the test files of the nearest folder that has some.
+ *
+ * @param {readonly string[]} changed paths from the repository's root
+ * @returns {readonly string[]}
+ */
+export function listAffectedTests(changed) {
+  const tests = listTestFiles()
+  if (changed.some((path) => OF_EVERY_TEST.includes(path))) return tests
+  /** @type {(path: string) => string} */
+  const findTestFolder = (path) =>
+    tests.some((test) => test.startsWith(`${posix.dirname(path)}/`))
+      ? posix.dirname(path)
+      : findTestFolder(posix.dirname(path))
+  const folders = changed.filter((path) => /^tests\/.+\//.test(path) && !CODE.test(path)).map(findTestFolder)
+  const paths = new Set(changed)
+  const isAffected = (/** @type {string} */ file) =>
+    paths.has(file) || readReferences(file).read.some((pattern) => changed.some((path) => pattern.test(path)))
+  return tests.filter((test) => folders.includes(posix.dirname(test)) || listModules(test).some(isAffected))
+}
+
+/**
+ * Lists the test files that can have a case for a lab, besides those of any one lab: they load a catalog or the lab itself,
+ * or they name the lab, as in a command or a route.
+ *
+ * @param {string} lab its ID
+ * @returns {readonly string[]}
+ */
+export function listSharedTestFiles(lab) {
+  const loadsLab = (/** @type {string} */ path) => CATALOGS.includes(path) || path.startsWith(`src/labs/${lab}/`)
+  const hasCase = (/** @type {string} */ file) =>
+    listModules(file, 'tests/').some(loadsLab) || readFileSync(file, 'utf8').includes(lab)
+  return listTestFiles().filter((file) => !file.includes(lab) && labOf(file) === undefined && hasCase(file))
+}
+
+/**
+ * Lists the files that differ from the last commit that HEAD shares with a revision, including new and deleted ones.
+ *
+ * @param {string} revision
+ * @param {string} [cwd] the checkout
+ */
+export function listChangedFiles(revision, cwd = '.') {
+  const commands = [
+    ['diff', '-z', '--name-only', '--no-renames', '--merge-base', '--end-of-options', revision, '--'],
+    ['ls-files', '-z', '--others', '--exclude-standard'],
+  ]
+  return commands.flatMap((args) => {
+    const { error, status, stderr, stdout } = spawnSync('git', args, { cwd, encoding: 'utf8' })
+    if (status !== 0)
+      throw new Error(`Git cannot list the changes since ${revision}: ${error?.message ?? stderr.trim()}`)
+    return stdout.split('\0').filter((path) => path !== '')
+  })
+}
