@@ -31,7 +31,7 @@ export interface Caption {
   readonly isResponse?: boolean | undefined
   /** It claims nothing about the present, so it can stay until it is read. Any other caption leaves once it is outdated. */
   readonly isPast?: boolean | undefined
-  /** In a system or a user's design, tells apart the sentences of one kind. Each of those stays until it is read. */
+  /** Tells apart the sentences of one kind, as in a system or a user's design. Each of them stays until it is read. */
   readonly variant?: string | undefined
   /** How far lasting trouble has gone, if no total shows that. What happened tells the clause of the largest size. */
   readonly extent?: { readonly size: number; readonly clause: string } | undefined

@@ -47,6 +47,8 @@ export interface Replays {
   readonly without: (removal: Removal) => ReplayResult | undefined
   /** The index of the first act that is recent enough to be replayed. */
   readonly firstAct: number
+  /** Whether the replays begin where the run does. */
+  readonly isWhole: boolean
 }
 
 const keyOf = ({ acts, held, restored }: Removal): string => JSON.stringify([acts.toSorted(), held, restored])
@@ -90,7 +92,11 @@ export function* replayWithout(
     if (copy.now >= until.time)
       measured.set(key, { recent: subtract(total, start), around: subtract(read(), start), total, captionKind })
   }
-  return { without: (removal) => measured.get(keyOf(removal)), firstAct: countActs(history, earliest) }
+  return {
+    without: (removal) => measured.get(keyOf(removal)),
+    firstAct: countActs(history, earliest),
+    isWhole: earliest === 0,
+  }
 }
 
 /** A setting that was changed too early to be replayed returns to its first value where the replay begins. */

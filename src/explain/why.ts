@@ -127,7 +127,7 @@ function tellFurtherSetting(
   { causes }: Finding,
   { setting }: IncidentAccount,
 ): string | undefined {
-  if (!setting) return undefined
+  if (!setting || causes.kind === 'tooFarBack') return undefined
   const named = [
     ...(causes.cause?.blames ?? []).flatMap((blame) => ('setting' in blame ? blame.setting : [])),
     ...[...causes.controls.flat(), ...('uses' in causes ? causes.uses : [])].flatMap((act) =>

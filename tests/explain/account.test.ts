@@ -27,7 +27,8 @@ test('the turning point is the recovery that follows the last harm', async () =>
 
 test.each([
   [
-    '#/distributed-lock/play?ttl=30000&heartbeat=10000&workTime=300000&thinkTime=60000&acquireTimeout=10000&fencing=none&writes=5&acts=120000:cut&at=345000',
+    '#/distributed-lock/play?ttl=30000&heartbeat=10000&workTime=300000&thinkTime=60000' +
+      '&acquireTimeout=10000&fencing=none&writes=5&acts=120000:cut&at=345000',
     /accepted a stale write/,
   ],
   [
@@ -50,7 +51,8 @@ test.each([
   ['that turns the mechanism off', '#/distributed-lock/play?acts=2700:fencing=none;6400:pause&at=15000', 'fencing'],
   [
     'changed in the link',
-    '#/deployment-controller/play?replicas=1&arrivalRate=10&strategy=rolling&unavailable=1&minReady=120000&acts=10000:release&at=13000',
+    '#/deployment-controller/play?replicas=1&arrivalRate=10&strategy=rolling&unavailable=1' +
+      '&minReady=120000&acts=10000:release&at=13000',
     'unavailable',
   ],
   [

@@ -43,7 +43,7 @@ export interface AccountQuery {
   readonly question?: Question
 }
 
-/** A recovery between the last harm and the calm is what ended the trouble. Otherwise it is the latest response before the last harm. */
+/** Returns the latest response before the harm stopped. A recovery also counts until the caption is calm. */
 function findTurningResponse(sightings: readonly Sighting[], stopped: Position, calm: Position): Sighting | undefined {
   const responses = sightings.filter(
     ({ beat, isDetail, isRecovery }) =>

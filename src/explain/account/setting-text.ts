@@ -14,12 +14,10 @@ export function tellSetting(lab: AnyLab, { difference, params, set, text }: Deci
   const [name, value] = Object.entries(set).find(([each]) => set[each] !== params[each]) ?? Object.entries(set)[0]!
   const param: Param = lab.params[name]
   const label = `“${qualifiedLabel(param)}”`
-  const replay = `In a replay with ${label} ${LINKS[param.kind] ?? ''}${formatParamValue(param, value)}`
-  const result = describeDifference(lab, { ...difference, own: difference.other, other: difference.own }, params)
-  const title = `The setting ${label} decided.`
-  return [
-    title,
-    [text, `${replay}, ${result}.`].find((each) => each && fitsBeat(each)) ??
-      `${replay}, most of the harm was avoided.`,
-  ]
+  const replay = `In a replay ${difference ? '' : 'of the last part '}with ${label}`
+  const opening = `${replay} ${LINKS[param.kind] ?? ''}${formatParamValue(param, value)}`
+  const amounts =
+    difference && describeDifference(lab, { ...difference, own: difference.other, other: difference.own }, params)
+  const sentence = [text, amounts && `${opening}, ${amounts}.`].find((each) => each && fitsBeat(each))
+  return [`The setting ${label} decided.`, sentence ?? `${opening}, most of the harm was avoided.`]
 }

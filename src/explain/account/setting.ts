@@ -23,9 +23,10 @@ interface Candidate {
   readonly text?: string
 }
 
-/** A setting without which a replay loses most of an incident's harm. `difference.other` is the replay's amount. */
+/** A setting without which a replay loses most of an incident's harm. */
 export interface DecidingSetting extends Candidate {
-  readonly difference: Difference
+  /** The totals of the run and, as `other`, of the replay. Undefined if the run is too long to replay whole. */
+  readonly difference: Difference | undefined
   /** The settings under which the harm was done. */
   readonly params: ParamValues
 }
@@ -85,7 +86,7 @@ export function* findDecidingSetting(
     return { acts: [], held: Object.fromEntries(listChanged(params, bounded).map((name) => [name, bounded[name]!])) }
   })
   const effect = { position, since: start, part: undefined, caption: undefined }
-  const { without } = yield* replayWithout(recorded, effect, [{ acts: [] }, ...removals])
+  const { isWhole, without } = yield* replayWithout(recorded, effect, [{ acts: [] }, ...removals])
   const actual = without({ acts: [] })
   const measure = { key: figure[0], figure: figure[1], needed: MAJORITY, periods: ['recent'] } as const
   const benefits = listWeighedFigures(lab).filter(([, { isBenefit }]) => isBenefit)
@@ -95,7 +96,8 @@ export function* findDecidingSetting(
     const [difference] = compare([figure], actual.total, other.total)
     // A setting under which less work is done avoids the harm without being its cause.
     const doesLess = compare(benefits, actual.total, other.total).some(({ isBetter }) => isBetter)
-    if (difference && !doesLess) return { set, difference, params, ...(text !== undefined && { text }) }
+    if (difference && !doesLess)
+      return { set, difference: isWhole ? difference : undefined, params, ...(text !== undefined && { text }) }
   }
   return undefined
 }

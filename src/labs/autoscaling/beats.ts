@@ -165,7 +165,8 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
         const { isLate, isShort, ready, warming } = readService(run)
         const cause =
           ready + warming > 0
-            ? `${isShort ? `${formatCount(ready + warming, 'instances')} cannot` : 'The instances could not'} keep up with the requests`
+            ? `${isShort ? `${formatCount(ready + warming, 'instances')} cannot` : 'The instances could not'} ` +
+              'keep up with the requests'
             : 'No instance is serving'
         return isLate && ['Requests piled up.', `${cause}, so a **queue** has built up. Users wait longer.`]
       }),

@@ -37,7 +37,8 @@ const tellOverload = ({ hasPods }: { readonly hasPods: boolean }): Wording =>
 const tellStable = (_: unknown, run: Run): Wording =>
   withLosses(run, [
     'One version serves everyone.',
-    `${run.since(machine.completes) > 0 ? 'A new version was **promoted**, and' : 'No release is under way, and the **stable version**'} gets all traffic.`,
+    `${run.since(machine.completes) > 0 ? 'A new version was **promoted**, and' : 'No release is under way, and the **stable version**'} ` +
+      'gets all traffic.',
   ])
 
 const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseCondition> = {
@@ -92,7 +93,8 @@ const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseCondition> = {
   releasing: (figures, run) =>
     withLosses(run, [
       'A release is under way.',
-      `A ${figures.isHealthy ? '' : 'faulty '}release is **under way**, and gets ${describeShare(figures)}.${figures.failedCheck ? ' Its latest check failed.' : ''}`,
+      `A ${figures.isHealthy ? '' : 'faulty '}release is **under way**, ` +
+        `and gets ${describeShare(figures)}.${figures.failedCheck ? ' Its latest check failed.' : ''}`,
       `version${figures.canaryVersion}`,
     ]),
 }

@@ -130,7 +130,9 @@ function listDelays(run: SwitchingRunState): readonly (Cause<typeof params> | un
     low < level && level < high
       ? {
           blames: [{ setting: 'band', harmless: 0 }],
-          text: `With “Hysteresis” of ${percent(band)}, the true utilization of ${percent(level)} lies between the thresholds, where nothing changes.`,
+          text:
+            `With “Hysteresis” of ${percent(band)}, the true utilization of ` +
+            `${percent(level)} lies between the thresholds, where nothing changes.`,
         }
       : undefined,
   ]

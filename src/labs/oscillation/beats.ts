@@ -27,7 +27,8 @@ const tellRange =
   (verb: string) =>
   ({ highest, lowest }: Numbers<'lowest' | 'highest'>, run: Run): Wording => [
     'The count is not steady.',
-    `The count is **not steady**: lately it has ${verb} between ${Math.round(lowest)} and ${instances(highest)}. ${describeLosses(run)}`,
+    `The count is **not steady**: lately it has ${verb} between ` +
+      `${Math.round(lowest)} and ${instances(highest)}. ${describeLosses(run)}`,
   ]
 
 const outcomes: Outcomes<typeof params, LoopWorld, LoopCondition> = {

@@ -144,7 +144,8 @@ function blameIntegral({
   return {
     blames: [{ setting: 'rule', harmless: 'share' }],
     text:
-      `The integral term, with an “Integral time” of ${formatCount(integralTime, 'evaluations')}, keeps correcting for past errors` +
+      `The integral term, with an “Integral time” of ${formatCount(integralTime, 'evaluations')}, ` +
+      'keeps correcting for past errors' +
       `${delay > 0 ? `, which it sees ${formatDuration(delay)} late` : ''}.`,
   }
 }

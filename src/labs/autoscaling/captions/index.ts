@@ -43,7 +43,10 @@ const { decision, hpa, machine } = partRegistry.parts
 const FREQUENT_CRASHES = 60
 const MAX_STEP_INTERVAL: Millis = 40_000
 
-/** The fleet and its load now. `isLate`: the queue holds half a second of work or more. `isShort`: the load exceeds the capacity. */
+/**
+ * The fleet and its load now. `isLate` means that the queue holds half a second of work or more, and `isShort` that the
+ * load exceeds the capacity.
+ */
 type Service = Numbers<'pending' | 'starting' | 'warming' | 'ready' | 'terminating' | 'waiting' | 'offered'> &
   Readonly<Record<'isLate' | 'isShort', boolean>>
 
@@ -123,7 +126,10 @@ export const overloaded = inPast(
     (figures: Overload) => {
       const block = describeLastingBlock(figures)?.replaceAll('**', '')
       if (block) return `Requests **are queued**. ${block}.`
-      return `The load **exceeded the capacity**, ${hasWaited(figures) && figures.left! < Infinity ? 'and the cooldown blocked scaling' : 'so requests had to queue'}.`
+      return (
+        'The load **exceeded the capacity**, ' +
+        `${hasWaited(figures) && figures.left! < Infinity ? 'and the cooldown blocked scaling' : 'so requests had to queue'}.`
+      )
     },
   ),
   (figures) => !describeLastingBlock(figures),
@@ -165,7 +171,10 @@ export const holding = inPast(
       const blocked = explainBlockedScaling(figures)
       if (blocked !== undefined) return `${blocked}.`
       const { current, desired } = figures
-      return `The autoscaler ${desired === current ? 'kept' : 'chose'} **${instances(desired)}**: ${describeSteadyState(figures)}.`
+      return (
+        `The autoscaler ${desired === current ? 'kept' : 'chose'} ` +
+        `**${instances(desired)}**: ${describeSteadyState(figures)}.`
+      )
     },
   ),
   (figures) => hasWaited(figures) || !explainBlockedScaling(figures),

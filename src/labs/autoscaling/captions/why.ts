@@ -73,7 +73,9 @@ function blameLimits({ params: settings, world }: ScalingRunState): readonly (Sc
     state === 'cooldown.waiting'
       ? {
           blames: [{ setting: wasUp ? 'cooldownUp' : 'cooldownDown', harmless: 0 }],
-          text: `The “Scale-${wasUp ? 'up' : 'down'} cooldown” of ${formatDuration(cooldown)} kept the autoscaler from adding instances.`,
+          text:
+            `The “Scale-${wasUp ? 'up' : 'down'} cooldown” of ` +
+            `${formatDuration(cooldown)} kept the autoscaler from adding instances.`,
         }
       : undefined,
     world.fleet.desired >= maxInstances
@@ -98,12 +100,16 @@ function blameFlapping({ params: settings }: ScalingRunState): ScalingCause | un
   if (applied === 'hpa' && hpaDownWindow < harmless)
     return {
       blames: [{ setting: 'hpaDownWindow', harmless }],
-      text: `With a “Scale-down stabilization” window of ${formatDuration(hpaDownWindow)}, the HPA removed pods that it soon needed again.`,
+      text:
+        `With a “Scale-down stabilization” window of ${formatDuration(hpaDownWindow)}, ` +
+        'the HPA removed pods that it soon needed again.',
     }
   if (applied !== 'thresholds' || lower <= upper / 2) return undefined
   return {
     blames: [{ setting: 'lower', harmless: Math.floor(40 * upper) / 100 }],
-    text: `The thresholds of ${formatPercent(lower)} and ${formatPercent(upper)} are so close that one scaling step can cross both.`,
+    text:
+      `The thresholds of ${formatPercent(lower)} and ${formatPercent(upper)} ` +
+      'are so close that one scaling step can cross both.',
   }
 }
 
