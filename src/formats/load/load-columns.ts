@@ -2,7 +2,8 @@ import { groupBy } from '../../base/group-by.ts'
 import type { ImportFailure } from '../../contract/tools.ts'
 import { parseNumberColumn } from '../syntax/numbers.ts'
 import { isStatistic, outcomeOf, parseCloudWatchLabel } from './quantity-name.ts'
-import type { Column } from './series.ts'
+import { describeAmbiguity, keepEarliestStage } from './same-requests.ts'
+import { type Column, quoteNames } from './series.ts'
 
 // Which of a table's numeric columns add up to the load, with each request counted once.
 
@@ -76,9 +77,9 @@ function selectOutcomes(columns: readonly NumericColumn[]): readonly NumericColu
 
 /**
  * CloudWatch counts a request under several metrics and statistics, and under each set of dimensions. Takes the largest
- * metric of the best kind, without the columns that only narrow another's dimensions.
+ * metric of the best kind, without the columns that only narrow another's dimensions. Unknown metrics are ambiguous.
  */
-function selectCloudWatch(columns: readonly NumericColumn[]): readonly NumericColumn[] | undefined {
+function selectCloudWatch(columns: readonly NumericColumn[]): readonly NumericColumn[] | ImportFailure | undefined {
   const counts = columns.flatMap((column) => {
     const label = column.quantity.kind === 'count' && parseCloudWatchLabel(column.name)
     return label ? { ...column, ...label } : []
@@ -86,7 +87,9 @@ function selectCloudWatch(columns: readonly NumericColumn[]): readonly NumericCo
   const rank = ([first]: readonly (typeof counts)[number][]): number =>
     2 * Number(/^(RequestCount|Requests|Invocations|Count)$/.test(first!.metric)) + Number(first!.statistic === 'Sum')
   const groups = [...groupBy(counts, ({ metric, statistic }) => `${metric} ${statistic}`).values()]
-  const [best] = groups.sort((a, b) => rank(b) - rank(a) || sumOf(b) - sumOf(a))
+  const [best, next] = groups.sort((a, b) => rank(b) - rank(a) || sumOf(b) - sumOf(a))
+  if (best && next && rank(best) === rank(next) && rank(best) < 2)
+    return describeAmbiguity(quoteNames(counts.map(({ name }) => name)), best[0]!.name)
   return best
     ?.toSorted((a, b) => a.dimensions.length - b.dimensions.length || a.period - b.period)
     .filter(
@@ -110,11 +113,16 @@ function describeMissing(columns: readonly Column[]): ImportFailure {
 /** Returns the columns to add up. Each keeps its `cells`, by which it can be identified. */
 export function selectLoadColumns(numeric: readonly Column[], separator: string): readonly Column[] | ImportFailure {
   const columns = numeric
-    .filter(({ name, quantity }) => !(quantity.kind === 'unknown' && DESCRIPTIVE.test(name)))
+    .filter(
+      ({ name, quantity }) => quantity.kind !== 'time' && !(quantity.kind === 'unknown' && DESCRIPTIVE.test(name)),
+    )
     .map((column): NumericColumn => {
       const { perSecond, values } = parseNumberColumn(column.cells, separator)
       return { ...column, perSecond, sum: values.reduce((sum, value) => sum + (value || 0), 0) }
     })
-  const selected = selectCloudWatch(columns) ?? selectOutcomes(columns) ?? selectRequests(columns)
-  return selected.length > 0 ? selected : describeMissing(columns)
+  const loads = columns.filter(({ quantity }) => quantity.kind !== 'other')
+  const earliest = new Set(keepEarliestStage(loads))
+  const distinct = columns.filter((column) => column.quantity.kind === 'other' || earliest.has(column))
+  const selected = selectCloudWatch(columns) ?? selectOutcomes(distinct) ?? selectRequests(distinct)
+  return 'failed' in selected || selected.length > 0 ? selected : describeMissing(columns)
 }

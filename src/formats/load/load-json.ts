@@ -1,4 +1,6 @@
+import { groupBy } from '../../base/group-by.ts'
 import { type Fields, isFields } from '../syntax/fields.ts'
+import { parseIsoTime } from '../syntax/iso-time.ts'
 import type { Table } from './load-table.ts'
 import { inferQuantity } from './quantity-name.ts'
 
@@ -13,6 +15,8 @@ const SECONDS = 'time (s)'
 const MILLISECONDS = 'time (ms)'
 /** Maximum number of columns taken from a list of objects. */
 const MAX_KEYS = 100
+/** Series are padded to a common time axis only up to this size. */
+const MAX_JOINED_CELLS = 2_000_000
 
 /** Builds a table from column arrays. */
 const table = (names: readonly string[], columns: readonly List[], location: string): Table => ({
@@ -68,7 +72,44 @@ function namedRows({ columns, data, rows, values }: Fields, location: string): T
   return { names, rows: list.map((row, i) => ({ cells: row.map(text), location: `${location}point ${i + 1}` })) }
 }
 
-/** Reads `aws cloudwatch` output, where each sum is the request count of one period. */
+/** Returns a label in the form of the console's download. `get-metric-data` states no period, and rarely the statistic. */
+function toFullLabel(label: string, period: number): string {
+  if (inferQuantity(label).kind === 'rate' || !Number.isFinite(period)) return label
+  const hasStatistic = / (?:Sum|SampleCount|Average|Minimum|Maximum|p[\d.]+)$/.test(label)
+  return `${label}${hasStatistic ? '' : ' Sum'} ${period}`
+}
+
+/** Joins the results of `aws cloudwatch get-metric-data` in one table, so that its metrics are compared with each other. */
+function metricData({ MetricDataResults: results }: Fields, location: string): Table | undefined {
+  if (!isList(results) || results.length === 0 || !results.every(isFields)) return undefined
+  // A long series comes in several pages.
+  const series = [...groupBy(results, ({ Id: id, Label: label }) => `${text(id)} ${text(label)}`).values()].map(
+    (pages) => ({
+      label: text(pages[0]!['Label'] ?? pages[0]!['Id']),
+      points: new Map(
+        pages.flatMap(({ Timestamps: times, Values: values }) =>
+          isList(times) && isList(values) ? times.map((time, i) => [text(time), values[i]] as const) : [],
+        ),
+      ),
+    }),
+  )
+  const times = [...new Set(series.flatMap(({ points }) => [...points.keys()]))]
+  if (series.length * times.length > MAX_JOINED_CELLS) return undefined
+  const periodOf = (written: Iterable<string>): number => {
+    const seconds = [...written].map((time) => Number(time) || parseIsoTime(time)).sort((a, b) => a - b)
+    return Math.ceil(seconds.reduce((least, time, i) => Math.min(least, time - seconds[i - 1]! || Infinity), Infinity))
+  }
+  // Periods without requests have no point, so the shortest step of any series is the period.
+  const period = series.reduce((least, { points }) => Math.min(least, periodOf(points.keys())), Infinity)
+  const names = series.map(({ label }) => toFullLabel(label, period))
+  return table(
+    ['time', ...names],
+    [times, ...series.map(({ points }) => times.map((time) => points.get(time)))],
+    location,
+  )
+}
+
+/** Reads other `aws cloudwatch` output, where each sum is the request count of one period. */
 function cloudWatch(value: Fields, location: string): Table | undefined {
   const { Datapoints: points, Label: label, Timestamps: times, Values: values } = value
   if (isList(times) && isList(values)) return table(['time', text(label)], [times, values], location)
@@ -109,7 +150,11 @@ function series(value: Fields, location: string): Table | undefined {
   if (isList(datapoints))
     return table([SECONDS, text(target)], [column(datapoints, 1), column(datapoints, 0)], location)
   return (
-    cloudWatch(value, location) ?? artillery(value, location) ?? frame(value, location) ?? namedRows(value, location)
+    metricData(value, location) ??
+    cloudWatch(value, location) ??
+    artillery(value, location) ??
+    frame(value, location) ??
+    namedRows(value, location)
   )
 }
 

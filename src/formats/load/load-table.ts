@@ -1,11 +1,11 @@
 import type { ImportFailure } from '../../contract/tools.ts'
 import { parseNumberColumn } from '../syntax/numbers.ts'
 import type { Row } from '../syntax/table.ts'
-import { parseTimeColumn, type TimeColumn } from '../syntax/times.ts'
 import { selectLoadColumns } from './load-columns.ts'
 import { parseRequestTable } from './load-log.ts'
 import { inferQuantity, statedTimeUnit } from './quantity-name.ts'
-import { type Column, describeLeftOut, quoteNames, type RecordedSeries, type Series } from './series.ts'
+import { type Column, describeLeftOut, filled, mostly, quoteNames, type RecordedSeries, type Series } from './series.ts'
+import { findTimes } from './time-column.ts'
 
 /** Rows and column names. `names` is empty if there is no header. */
 export interface Table {
@@ -24,7 +24,6 @@ const MAX_NAME_LENGTH = 500
 /** Rows are padded to the widest one. Limiting the padding per cell keeps memory in proportion to the input. */
 const MAX_PADDING = 20
 
-const filled = (cells: readonly string[]): readonly string[] => cells.filter((cell) => cell !== '')
 /** Common placeholders for a missing value. */
 const MISSING = /^(n\/?a|null|undefined|none|[-–—])$/i
 const looksNumeric = (cell: string): boolean => /^([+\-−]?[.,]?\d|[+-]?(nan|inf)$)/i.test(cell)
@@ -89,46 +88,6 @@ function columnsOf({ names, rows }: Table): readonly Column[] | ImportFailure {
   })
 }
 
-const mostly = (cells: readonly string[], is: (cell: string, at: number) => boolean): boolean =>
-  cells.filter(is).length * 2 > filled(cells).length
-
-/** Finds and parses the time column, combining separate date and time columns if needed. */
-function timesOf(
-  columns: readonly Column[],
-  separator: string,
-): (TimeColumn & { readonly columns: readonly Column[] }) | ImportFailure {
-  const named = columns.filter(({ quantity }) => quantity.kind === 'time')
-  const [date, clock] = named
-  if (
-    date &&
-    clock &&
-    mostly(date.cells, (cell) => !cell.includes(':')) &&
-    mostly(clock.cells, (cell) => /^\d\d?:\d\d/.test(cell))
-  )
-    return {
-      ...parseTimeColumn(
-        date.cells.map((cell, i) => `${cell} ${clock.cells[i]}`),
-        separator,
-      ),
-      columns: [date, clock],
-    }
-  const unknown = columns.filter(({ quantity }) => quantity.kind === 'unknown')
-  for (const column of [...named, ...unknown]) {
-    const times = parseTimeColumn(column.cells, separator, statedTimeUnit(column.name))
-    if ('failed' in times || mostly(column.cells, (_, i) => !Number.isNaN(times.seconds[i])))
-      return { ...times, columns: [column] }
-  }
-  return { failed: describeMissingTimes(named), ...(named.length === 0 && { code: 'otherData' }) }
-}
-
-function describeMissingTimes([named]: readonly Column[]): string {
-  const [first = ''] = filled(named?.cells ?? [])
-  const cause = named
-    ? `The column ${quoteNames([named.name])} has values such as “${first.slice(0, 40)}”, which are not times`
-    : 'No time column was found'
-  return `${cause}. Use seconds, dates such as 2024-05-31 10:00, or times of day.`
-}
-
 /** Returns each row's series name. If timestamps repeat, the text columns distinguish the interleaved series. */
 function seriesNames(columns: readonly Column[], seconds: readonly number[]): readonly string[] {
   const texts = columns.filter(({ cells }) => filled(cells).length > 0 && !cells.some(looksNumeric))
@@ -147,9 +106,9 @@ function isData({ names, rows }: Table, separator: string): boolean {
   return separator !== '' && rows.length > 1 && regular.length > 0.8 * rows.length
 }
 
-/** Extracts request time series from a table. An error names the line of the header or of the first row. */
-export function extractSeries(table: Table, separator: string): RecordedSeries | ImportFailure {
-  const read = seriesIn(table, separator)
+/** Extracts request time series from a table. `wanted` selects a column. An error names the header or the first row. */
+export function extractSeries(table: Table, separator: string, wanted?: string): RecordedSeries | ImportFailure {
+  const read = seriesIn(table, separator, wanted)
   const { names, rows } = table
   if (
     !('failed' in read) &&
@@ -163,17 +122,18 @@ export function extractSeries(table: Table, separator: string): RecordedSeries |
   return 'failed' in read && line ? { ...read, failed: `${line.replace('line', 'Line')}: ${read.failed}` } : read
 }
 
-function seriesIn(table: Table, separator: string): RecordedSeries | ImportFailure {
+function seriesIn(table: Table, separator: string, wanted: string | undefined): RecordedSeries | ImportFailure {
   if (table.rows.length === 0) return { failed: 'The table has a header but no data rows.' }
   const columns = columnsOf(table)
   if ('failed' in columns) return columns
   const log = parseRequestTable(columns)
   if (log) return log
-  const times = timesOf(columns, separator)
+  const times = findTimes(columns, separator)
   if ('failed' in times) return times
   const rest = columns.filter((column) => !times.columns.includes(column))
   const numeric = rest.filter(({ cells }) => mostly(cells, (cell) => looksNumeric(cell) && !DATED.test(cell)))
-  const requests = selectLoadColumns(numeric, separator)
+  const selected = numeric.filter(({ name }) => name === wanted)
+  const requests = selected.length > 0 ? selected : selectLoadColumns(numeric, separator)
   if ('failed' in requests) return requests
   const names = seriesNames(rest, times.seconds)
   const series = new Map<string, Series & { readonly points: Series['points'][number][] }>()
@@ -209,6 +169,7 @@ function seriesIn(table: Table, separator: string): RecordedSeries | ImportFailu
         quantity: quantityOf(column, name, perSecond),
         points: [],
         raw: table.raw === true,
+        isSelected: selected.length > 0 || name === wanted,
       }
       item.points.push({ seconds, value, location })
       series.set(name, item)

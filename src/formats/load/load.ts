@@ -8,7 +8,7 @@ import { parseDelimited } from '../syntax/table.ts'
 import { tablesInJson } from './load-json.ts'
 import { parseAccessLog, parseK6Log } from './load-log.ts'
 import { extractSeries, splitTables } from './load-table.ts'
-import { type Rates, type RecordedSeries, ratesOf } from './series.ts'
+import { quoteNames, type Rates, type RecordedSeries, ratesOf } from './series.ts'
 
 /** A parsed load trace, with a notice for each adjustment or assumption. */
 export type LoadResult = { readonly trace: Trace; readonly notices: readonly string[] } | ImportFailure
@@ -20,27 +20,31 @@ const NAMED = 3
 
 /**
  * Parses a recorded load from tables (Locust, Grafana, spreadsheets), access logs or Prometheus responses. Series are
- * summed, times become relative to the first point, and ignored data is reported. Never throws.
+ * summed, times become relative to the first point, and ignored data is reported. `wanted` selects one column
+ * or series. Never throws.
  */
-export function readLoad(text: string): LoadResult {
+export function readLoad(text: string, wanted?: string): LoadResult {
   // Leading line breaks are kept so that line numbers match the file.
   const trimmed = cleanPastedText(text).trimEnd()
   if (trimmed === '') return { failed: 'There is nothing to read: the text is empty.', unrecognized: true }
   const log = parseAccessLog(trimmed)
-  if (log) return combineTables([log])
+  if (log) return combineTables([log], wanted)
   const way = PROMTOOL.test(trimmed) ? fromPromtool : /^\s*[{[]/.test(trimmed) ? fromJson : fromLines
-  return way(trimmed)
+  return way(trimmed, wanted)
 }
 
 /** Matches promtool's text output: a metric followed by timestamped values. */
 const PROMTOOL = /=>[ \t\r]*\n\s*\S+ @\[/
 
-function fromLines(text: string): LoadResult {
+function fromLines(text: string, wanted?: string): LoadResult {
   const { rows, separator } = parseDelimited(text)
-  return combineTables(splitTables(rows).map((table) => extractSeries(table, separator)))
+  return combineTables(
+    splitTables(rows).map((table) => extractSeries(table, separator, wanted)),
+    wanted,
+  )
 }
 
-function fromPromtool(text: string): LoadResult {
+function fromPromtool(text: string, wanted?: string): LoadResult {
   const tables = text
     .trim()
     .split(/^(?=.*=>[ \t]*$)/m)
@@ -53,10 +57,13 @@ function fromPromtool(text: string): LoadResult {
       })
       return { names: ['time (s)', name], rows, raw: /^\w/.test(name) }
     })
-  return combineTables(tables.map((table) => extractSeries(table, '')))
+  return combineTables(
+    tables.map((table) => extractSeries(table, '', wanted)),
+    wanted,
+  )
 }
 
-function fromJson(text: string): LoadResult {
+function fromJson(text: string, wanted?: string): LoadResult {
   const value = parsed(text)
   if (value === undefined)
     return {
@@ -64,7 +71,7 @@ function fromJson(text: string): LoadResult {
       unrecognized: true,
     }
   const log = parseK6Log(value)
-  if (log) return combineTables([log])
+  if (log) return combineTables([log], wanted)
   const response = isFields(value) ? value : {}
   if (response['status'] === 'error') return { failed: `Prometheus returned an error: ${errorText(response['error'])}` }
   const data = isFields(response['data']) ? response['data'] : response
@@ -73,7 +80,10 @@ function fromJson(text: string): LoadResult {
   const tables = tablesInJson(value)
   if (tables.length === 0 && data['resultType'] === 'matrix')
     return { failed: 'No time series matched the Prometheus query. Check its selector and time range.' }
-  return combineTables(tables.map((table) => extractSeries(table, '')))
+  return combineTables(
+    tables.map((table) => extractSeries(table, '', wanted)),
+    wanted,
+  )
 }
 
 /** Parses JSON, or JSON Lines as exported by VictoriaMetrics. */
@@ -93,7 +103,7 @@ const errorText = (error: unknown): string =>
   typeof error === 'string' ? error.slice(0, 200) : 'no details were given.'
 
 /** Combines tables into one load. Unusable tables produce notices, or an error if none is usable. */
-function combineTables(read: readonly (RecordedSeries | ImportFailure)[]): LoadResult {
+function combineTables(read: readonly (RecordedSeries | ImportFailure)[], wanted?: string): LoadResult {
   const found = read.flatMap((item) => ('failed' in item ? [] : [item]))
   const failed = read.flatMap((item) => ('failed' in item ? [item] : []))
   if (found.length === 0)
@@ -101,15 +111,18 @@ function combineTables(read: readonly (RecordedSeries | ImportFailure)[]): LoadR
       failed.find((item) => !item.unrecognized) ??
       failed[0] ?? { failed: 'No time series was found in the input.', unrecognized: true }
     )
+  const series = found.flatMap((table) => table.series)
   const rates = ratesOf({
-    series: found.flatMap(({ series }) => series),
+    series,
     errors: found.flatMap(({ errors }) => errors),
     notices: [
       ...found.flatMap(({ notices }) => notices),
       ...failed.map((item) => `A table was ignored. ${item.failed}`),
     ],
   })
-  const load = traceFrom(rates)
+  const isMissing = wanted !== undefined && !series.some(({ isSelected }) => isSelected)
+  const missing = { failed: `The recorded load has no column or series named ${quoteNames([wanted ?? ''])}.` }
+  const load = isMissing ? missing : 'failed' in rates ? rates : traceFrom(rates)
   return 'failed' in load && found.every(({ doubtful }) => doubtful) ? { ...load, unrecognized: true } : load
 }
 

@@ -1,6 +1,8 @@
 import { formatDuration, formatNumber } from '../../base/units.ts'
 import { formatList } from '../../base/word-list.ts'
+import type { ImportFailure } from '../../contract/tools.ts'
 import { type Quantity, statedInterval } from './quantity-name.ts'
+import { describeAmbiguity, selectDistinct } from './same-requests.ts'
 
 /** A raw data point and its location in the input. */
 export interface Point {
@@ -14,6 +16,8 @@ export interface Series {
   readonly quantity: Quantity
   /** Whether this is a raw Prometheus metric rather than a function result. If it never decreases, it is a counter. */
   readonly raw?: boolean
+  /** The user asked for it by name. */
+  readonly isSelected?: boolean
   readonly points: readonly Point[]
 }
 
@@ -22,6 +26,12 @@ export interface Column {
   readonly quantity: Quantity
   readonly cells: readonly string[]
 }
+
+export const filled = (cells: readonly string[]): readonly string[] => cells.filter((cell) => cell !== '')
+
+/** Whether more than half of the cells that are not empty pass a test. */
+export const mostly = (cells: readonly string[], is: (cell: string, at: number) => boolean): boolean =>
+  cells.filter(is).length * 2 > filled(cells).length
 
 /** Quotes the names of columns or series for a notice, listing at most three. */
 export function quoteNames(names: readonly string[]): string {
@@ -213,22 +223,46 @@ const isTotal = ({ name }: Series): boolean =>
 const inOrder = (points: readonly Point[]): boolean =>
   points.every(({ seconds }, i) => seconds >= (points[i - 1]?.seconds ?? -Infinity))
 
-/** Combines series into one request rate. */
-export function ratesOf({ errors, notices, series }: RecordedSeries): Rates {
-  const filled = series.filter(({ points }) => points.length > 0)
-  const totals = filled.filter(isTotal)
+const convert = (series: Series): Converted =>
+  toRates({ ...series, points: series.points.toSorted((a, b) => a.seconds - b.seconds) })
+
+/** Returns the series that add up to the load, or undefined if that is ambiguous. */
+function selectSeries(series: readonly Series[]): readonly Series[] | undefined {
+  const selected = series.filter(({ isSelected }) => isSelected)
+  const totals = series.filter(isTotal)
+  if (selected.length > 0 || totals.length === 1) return selected.length > 0 ? selected : totals
   // The AWS CLI returns each metric as a series. This one is an average of the requests that RequestCount counts.
-  const counted = filled.filter(({ name }) => !name.includes('RequestCountPerTarget'))
-  const taken = totals.length === 1 ? totals : counted.length > 0 ? counted : filled
+  const counted = series.filter(({ name }) => !name.includes('RequestCountPerTarget'))
+  if (series.length < 2) return series
+  const sizeOf = (item: Series): number => convert(item).points.reduce((sum, { value }) => sum + (value || 0), 0)
+  const distinct = selectDistinct(counted.length > 0 ? counted : series, sizeOf)
+  // A proxy and its service both count each request, under metrics of their own.
+  const metrics = new Set(distinct?.flatMap(({ name, raw }) => (raw ? name.replace(/\{.*/s, '') : [])))
+  return metrics.size > 1 ? undefined : distinct
+}
+
+/** Whether most points share their time with another, so that keeping one of each would lose most of the load. */
+const repeatsTimes = ({ points }: Series): boolean =>
+  points.length > 2 && 2 * new Set(points.map(({ seconds }) => seconds)).size <= points.length
+
+/** Combines series into one request rate. */
+export function ratesOf({ errors, notices, series }: RecordedSeries): Rates | ImportFailure {
+  const all = series.filter(({ points }) => points.length > 0)
+  const taken = selectSeries(all)
+  if (!taken) return describeAmbiguity(quoteNames(all.map(({ name }) => name)), all[0]!.name)
+  if (taken.some(repeatsTimes))
+    return {
+      failed:
+        'Most rows have the same time as another. Add a column with the full time of each row, or a text column that ' +
+        'names its series.',
+    }
   const messages = [...notices]
   if (!taken.every(({ points }) => inOrder(points))) messages.push('Times were not in order: the points were sorted.')
-  const rates = taken.map((item) =>
-    toRates({ ...item, points: [...item.points].sort((a, b) => a.seconds - b.seconds) }),
-  )
+  const rates = taken.map(convert)
   const names = quoteNames(taken.map(({ name }) => name))
-  if (taken.length < filled.length && totals.length === 1)
+  if (taken.length < all.length && taken.length === 1 && isTotal(taken[0]!))
     messages.push(`Only ${names} was imported, as the total of the other series. Rename it to add them all up.`)
-  if (taken.length < filled.length) messages.push(describeLeftOut(filled.filter((item) => !taken.includes(item))))
+  if (taken.length < all.length) messages.push(describeLeftOut(all.filter((item) => !taken.includes(item))))
   if (taken.length > 1) messages.push(`${taken.length} series were added up${names && `: ${names}`}.`)
   const points = rates.length === 1 ? (rates[0]?.points ?? []) : sumSeries(rates.map((item) => item.points))
   return { points, errors, notices: [...messages, ...describeReadings(taken, rates)] }

@@ -49,6 +49,15 @@ export const isOverlay = ({ name, text }: ProjectFile): boolean =>
   (isKustomization({ name, text }) || /^(?:resources|bases):/m.test(text)) &&
   /^(?:patches\w*|replacements|components|transformers|replicas):(?![ \t]*(?:\d|\[\]))/m.test(text)
 
+/** Whether a text is a kustomization without its resources, or has one whose resources are in another folder or repository. */
+export function listsOtherFolders(text: string): boolean {
+  const lists = [...text.matchAll(/^(?:resources|bases):\s*?(\[.*|(?:\n[ \t]*[-#].*)+)/gm)]
+  const paths = lists.flatMap(([, list]) => list!.replace(/#.*/g, '').match(/[\w.][^\s,'"\]]*/g) ?? [])
+  const isAlone = splitFiles(text).length === 0
+  const isPaths = paths.length > 0 && !paths.some((path) => path.endsWith(':'))
+  return isPaths && paths.some((path) => isAlone || /^\.\.|:\/\//.test(path) || !/\.(?:ya?ml|json)$/.test(path))
+}
+
 /** Returns a file's format, if it is one whose files refer to each other. */
 export function formatOf(file: ProjectFile): Format | undefined {
   const name = baseNameOf(file)

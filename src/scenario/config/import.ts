@@ -1,3 +1,4 @@
+import { formatNumber } from '../../base/units.ts'
 import { formatList } from '../../base/word-list.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Params } from '../../contract/param.ts'
@@ -5,7 +6,14 @@ import { outOfRange, roundToValid } from '../../contract/range.ts'
 import type { Importer, ImportFailure, ImportResult, LabTools } from '../../contract/tools.ts'
 import { lineAt } from '../../formats/syntax/json-error.ts'
 import { capNotices, type NoticeLimit } from '../../formats/syntax/notice.ts'
-import { formatOf, isKustomization, isOverlay, splitFiles } from '../../formats/syntax/project.ts'
+import {
+  formatOf,
+  isKustomization,
+  isOverlay,
+  listsOtherFolders,
+  type ProjectFile,
+  splitFiles,
+} from '../../formats/syntax/project.ts'
 import { sizeLimitNotice } from '../notice.ts'
 import { findValueOffset } from './import-line.ts'
 
@@ -78,6 +86,17 @@ export const maxImportLength = (importers: readonly AnyImporter[]): number =>
 /** Whether the text could belong to another lab, because no importer that was tried recognised it. */
 export const mayBelongElsewhere = ({ cause }: ImportError): boolean => cause === 'format' || cause === 'syntax'
 
+/** Whether the files of one configuration exceed its limit together. */
+export const isOversized = (files: readonly ProjectFile[]): boolean =>
+  files.length > 1 && files.reduce((sum, { text }) => sum + text.length, 0) > DEFAULT_MAX_LENGTH
+
+function describeOversized(files: readonly ProjectFile[]): string {
+  const largest = files.toSorted((a, b) => b.text.length - a.text.length).slice(0, 3)
+  const sizes = largest.map(({ name, text }) => `${name} (${formatNumber(text.length)})`)
+  const advice = `The largest files are ${formatList(sizes)}. Import only the files with the settings.`
+  return `${sizeLimitNotice(DEFAULT_MAX_LENGTH)} ${advice}`
+}
+
 /**
  * Runs the importers whose size limit the text meets. Returns the results of those that succeed, with their notices
  * capped, or else one error. The page and the CLI import only through this function.
@@ -87,11 +106,12 @@ export async function importText(
   input: string,
   wanted?: string,
 ): Promise<readonly ImportSuccess[] | ImportError> {
-  if (input.length > DEFAULT_MAX_LENGTH || !splitFiles(input).some(isKustomization))
-    return readText(importers, input, wanted, [])
+  const files = splitFiles(input)
+  if (isOversized(files)) return { failed: describeOversized(files), cause: 'size' }
+  if (!files.some(isKustomization)) return readText(importers, input, wanted, [])
   const { patches, text, unlisted } = await (await import('../../formats/syntax/patches.ts')).withoutNonResources(input)
-  const name = (lead: string, files: readonly string[]): readonly string[] =>
-    files.length > 0 ? [`${lead}: ${formatList(files)}.`] : []
+  const name = (lead: string, names: readonly string[]): readonly string[] =>
+    names.length > 0 ? [`${lead}: ${formatList(names)}.`] : []
   const read = await readText(importers, text, wanted, [
     ...name('Patches that were left out', patches),
     ...name('Left out, because no kustomization lists them as resources', unlisted),
@@ -143,6 +163,11 @@ async function readText(
   const diagnosis = await (await import('../../formats/syntax/diagnosis.ts')).diagnoseText(text)
   if (diagnosis) return { failed: diagnosis, cause: 'syntax' }
   if (overlays[0]) return { failed: shortened(overlays[0]), cause: 'format' }
+  if (listsOtherFolders(text))
+    return {
+      failed: 'The resources of this kustomization are elsewhere. Import the output of `kubectl kustomize`.',
+      cause: 'format',
+    }
   const [only] = failures.length === 1 ? failures : []
   // A YAML reader reports a syntax error for any other language, which the diagnosis has just ruled out as the cause.
   if (only && only.code !== 'invalidYaml') return { failed: shortened(only.failed), cause: 'format' }

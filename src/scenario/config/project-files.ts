@@ -5,7 +5,7 @@ import type { SpringApplication } from '../../formats/config/spring-applications
 import { findUnincluded } from '../../formats/syntax/nginx-includes.ts'
 import { formatOf, groupFiles, joinFiles, type ProjectFile } from '../../formats/syntax/project.ts'
 import { HELM_TEMPLATE } from '../../formats/syntax/yaml.ts'
-import { importText } from './import.ts'
+import { importText, isOversized } from './import.ts'
 
 // Which of a project's files apply to a lab. The page and the CLI both use this rule.
 
@@ -94,6 +94,9 @@ export async function selectFiles<File extends ChosenFile>(
   importers: readonly Importer<Params>[],
 ): Promise<Selection<File>> {
   const deployed = files.length > 1 ? listDeployed(files) : files
+  // Reading this group gives its error at once, so nothing is parsed.
+  const oversized = groupFiles(deployed).find(isOversized)
+  if (oversized) return { groups: [oversized], skipped: files.filter((file) => !oversized.includes(file)) }
   const all = await listConfigurations(deployed, importers)
   if (all.length <= 1 && all.flat().length === files.length) return { groups: all, skipped: [] }
   const applying: (readonly File[])[] = []

@@ -15,11 +15,12 @@ const recordedLoad: Importer<typeof params> = {
   read: loadFrom,
 }
 
-async function loadFrom(text: string): Promise<ImportResult<typeof params>> {
+async function loadFrom(text: string, wanted?: string): Promise<ImportResult<typeof params>> {
   const { readLoad } = await import('../../../formats/load/load.ts')
-  const read = readLoad(text)
+  const read = readLoad(text, wanted)
   if ('failed' in read) return read
-  return { set: { loadShape: 'trace', trace: serializeTrace(read.trace) }, notices: read.notices }
+  const set = { loadShape: 'trace', trace: serializeTrace(read.trace) } as const
+  return { set, notices: read.notices, ...(wanted !== undefined && { names: [wanted] }) }
 }
 
 const example = `apiVersion: autoscaling/v2

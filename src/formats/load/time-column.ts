@@ -1,0 +1,72 @@
+// Which of a table's columns give the time of each row.
+import type { ImportFailure } from '../../contract/tools.ts'
+import { parseTimeColumn, type TimeColumn } from '../syntax/times.ts'
+import { statedTimeUnit } from './quantity-name.ts'
+import { type Column, filled, mostly, quoteNames } from './series.ts'
+
+type Times = TimeColumn & { readonly columns: readonly Column[] }
+
+const DATE_OR_CLOCK = /\d[-/.]\d+[-/.]\d|\d:\d\d/
+/** Bounds the cost of a table that is full of dates. */
+const MAX_CANDIDATES = 8
+
+const countDistinct = (times: Times): number =>
+  'failed' in times ? 0 : new Set(times.seconds.filter((seconds) => !Number.isNaN(seconds))).size
+
+const isDated = ({ cells }: Column): boolean => DATE_OR_CLOCK.test(cells.find((cell) => cell !== '') ?? '')
+const isHour = ({ name }: Column): boolean => /^hour(?:[ _]?of[ _]?day)?$/i.test(name)
+const isMinute = ({ name }: Column): boolean => /^minute$/i.test(name)
+
+/** Joins a date with a time of day, or with the numbers in `hour` and `minute`. The date is optional with both numbers. */
+function joinFields(columns: readonly Column[], separator: string): readonly Times[] {
+  const date = columns.find((column) => isDated(column) && mostly(column.cells, (cell) => !cell.includes(':')))
+  const clock = columns.find(
+    ({ cells, quantity }) => quantity.kind === 'time' && mostly(cells, (cell) => /^\d\d?:\d\d/.test(cell)),
+  )
+  const [hour, minute] = [isHour, isMinute].map((is) => columns.find(is))
+  const used = (clock ? [date, clock] : hour ? [date, hour, minute] : []).filter((column) => column !== undefined)
+  if (used.length < 2) return []
+  const clockAt = (i: number): string =>
+    clock?.cells[i] ?? `${hour!.cells[i]!.padStart(2, '0')}:${(minute?.cells[i] ?? '0').padStart(2, '0')}`
+  const cells = used[0]!.cells.map((_, i) => `${date?.cells[i] ?? ''} ${clockAt(i)}`.trim())
+  return [{ ...parseTimeColumn(cells, separator), columns: used }]
+}
+
+/**
+ * Finds and parses the times. The first column that is named as a time gives them, unless that is a calendar field beside
+ * full dates, or another column of times tells more rows apart.
+ */
+export function findTimes(columns: readonly Column[], separator: string): Times | ImportFailure {
+  const named = columns.filter(({ quantity }) => quantity.kind === 'time')
+  const parse = (column: Column): Times => ({
+    ...parseTimeColumn(column.cells, separator, statedTimeUnit(column.name)),
+    columns: [column],
+  })
+  const isTimes = (times: Times): boolean =>
+    'failed' in times || mostly(times.columns[0]!.cells, (_, i) => !Number.isNaN(times.seconds[i]))
+  const isField = (column: Column): boolean => (isHour(column) || isMinute(column)) && !isDated(column)
+  const dated = columns.filter((column) => column.quantity.kind !== 'time' && isDated(column))
+  const likely = [...named.filter((column) => !isField(column)), ...dated, ...named.filter(isField)]
+  let [best] = joinFields(columns, separator).filter(isTimes)
+  for (const column of likely.slice(0, MAX_CANDIDATES)) {
+    if (best && ('failed' in best || countDistinct(best) >= filled(column.cells).length)) break
+    const times = parse(column)
+    // A second column of elapsed times can be a latency, whatever it is called.
+    const isFiner = best && !('unitless' in times && times.unitless) && countDistinct(times) > countDistinct(best)
+    if (isTimes(times) && (!best || isFiner)) best = times
+  }
+  if (best) return best
+  for (const column of columns.filter(({ quantity }) => quantity.kind === 'unknown')) {
+    const times = parse(column)
+    if (isTimes(times)) return times
+  }
+  return { failed: describeMissingTimes(named), ...(named.length === 0 && { code: 'otherData' }) }
+}
+
+function describeMissingTimes([named]: readonly Column[]): string {
+  const [first = ''] = filled(named?.cells ?? [])
+  const cause = named
+    ? `The column ${quoteNames([named.name])} has values such as “${first.slice(0, 40)}”, which are not times`
+    : 'No time column was found'
+  return `${cause}. Use seconds, dates such as 2024-05-31 10:00, or times of day.`
+}
