@@ -146,13 +146,18 @@ export function* findGoalGaps(
   if (monitor || open.size === 0) return gaps
 
   run.observer = undefined
-  yield* followRun(run, { events, timerEnd, until: Math.max(horizon, MIN_LOOK_AHEAD) }, budget, () => {
+  const until = Math.max(horizon, MIN_LOOK_AHEAD)
+  yield* followRun(run, { events, timerEnd, until }, budget, () => {
     addLaterMisses([...open].flatMap(([i, isMissed]) => (isMissed() ? i : [])))
     return open.size === 0
   })
   if (timer && run.now < lastAct + timer.value)
     for (const i of open.keys())
       gaps[i]!.push({ kind: 'unreached', at: run.now, value: timer.value, setting: timer.name })
+  const load = lab.overdue?.load?.(run.params as never) ?? 0
+  // Without any capacity, requests soon become overdue, and the goal has seen them.
+  if (load > 1 && load < Infinity && run.now < until)
+    for (const i of open.keys()) gaps[i]!.push({ kind: 'overloaded', at: run.now, value: load })
   return gaps
 }
 
@@ -165,6 +170,11 @@ export function describeGoalGap({ lab, notation, shared }: RunRequest, goal: Goa
     return (
       `${passed}, but ${setting} is ${formatDuration(value!)}, ` +
       `and the run was followed only for ${formatDuration(at)}. Use ${until} for a longer run.`
+    )
+  if (kind === 'overloaded')
+    return (
+      `${passed}, but the load exceeds the capacity by ${formatQuantity(value! - 1, 'share')}, so a backlog can keep ` +
+      `growing. The run was followed only for ${formatDuration(at)}. Use ${until} for a longer run.`
     )
   const amount = value === null ? 'no result' : formatQuantity(value, lab.probes[omits ?? goal.probe]!.unit)
   const advice =

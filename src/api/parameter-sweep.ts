@@ -9,7 +9,7 @@ import {
   spreadAxisValues,
   sweepableParams,
 } from '../scenario/sweep/question.ts'
-import { getSweepRunScenario, type SweepAxis } from '../scenario/sweep/sweep.ts'
+import { getSweepRunScenario, groupByCell, type SweepAxis } from '../scenario/sweep/sweep.ts'
 import { analyzeSweep, sweepToTable } from '../scenario/sweep/sweep-analysis.ts'
 import { createTrialSweep, trialScenario, visibleMetrics } from '../scenario/sweep/trial.ts'
 import { runBatch } from './batch.ts'
@@ -18,6 +18,7 @@ import type { Execution } from './execution.ts'
 import { describeGoalGap, findGoalGaps } from './goal-gaps.ts'
 import { type Notation, suggestionSuffix } from './notation.ts'
 import { type RunRequest, readParamValue, requireProbe } from './request.ts'
+import { describeUndecided, findDecidingLength } from './undecided-goals.ts'
 import { countRuns } from './worker-protocol.ts'
 
 /** An axis as the client wrote it: a list of values, or a range to divide. */
@@ -48,6 +49,16 @@ export async function runParameterSweep(request: RunRequest, input: SweepInput, 
   const caveats = gaps.flatMap((own, i) =>
     own.map((gap) => `With the best setting, ${describeGoalGap(request, sweep.goals[i]!, gap)}`),
   )
+  for (const [i, goal] of sweep.goals.entries()) {
+    // One setting is replayed: the first that only unfinished times made miss.
+    const runs = groupByCell(sweep, results).find(
+      (cell) =>
+        cell.some(({ goals }) => goals[i]?.unfinished) &&
+        cell.every(({ goals }) => goals[i]?.passed || goals[i]?.unfinished),
+    )
+    const length = runs && (await execution.drive(findDecidingLength(lab, sweep, i, runs, execution.budget)))
+    if (length) caveats.push(`With some settings, ${describeUndecided(request, goal, length)}`)
+  }
   return { sweep, results, analysis, caveats, table: sweepToTable(question, analysis) }
 }
 

@@ -9,6 +9,7 @@ import type { Execution } from './execution.ts'
 import { describeGoalGap, findGoalGaps } from './goal-gaps.ts'
 import { linkToRun } from './link.ts'
 import type { RunRequest } from './request.ts'
+import { describeUndecided, findDecidingLength } from './undecided-goals.ts'
 
 /** The number of runs needed for a scenario, its goals and its comparison. */
 export const countPlannedRuns = ({ shared: { goals, versus, trial } }: RunRequest): number =>
@@ -41,6 +42,11 @@ export async function checkGoals(request: RunRequest, measured: GoalTrial, execu
   const gaps = passes.includes(true)
     ? await execution.drive(findGoalGaps(request, sweep.scenarios, sweep.goals, printedEnd, execution.budget))
     : []
+  const lengths: (Millis | undefined)[] = []
+  for (const i of sweep.goals.keys())
+    lengths.push(
+      passes[i] ? undefined : await execution.drive(findDecidingLength(lab, sweep, i, results, execution.budget)),
+    )
   const verdicts = sweep.goals.map((goal, i) => {
     const seeds = results.map(({ run, goals }) => ({
       seed: sweep.scenarios[run]!.seed,
@@ -54,14 +60,17 @@ export async function checkGoals(request: RunRequest, measured: GoalTrial, execu
       goal: serializeCondition(goal),
       passed: passes[i]!,
       uncovered: passes[i] && gaps[i]?.length ? gaps[i] : undefined,
+      decidedBy: lengths[i],
       restsOnGuesses,
       restsOnMismatch: asSystem(lab)?.mismatches?.length ? (true as const) : undefined,
       seeds,
       link: firstMiss < 0 ? undefined : linkToRun(request, sweep, firstMiss),
     }
   })
-  const caveats = verdicts.flatMap(({ uncovered = [] }, i) =>
-    uncovered.map((gap) => describeGoalGap(request, sweep.goals[i]!, gap)),
+  const caveats = verdicts.flatMap(({ decidedBy, uncovered = [] }, i) =>
+    decidedBy === undefined
+      ? uncovered.map((gap) => describeGoalGap(request, sweep.goals[i]!, gap))
+      : describeUndecided(request, sweep.goals[i]!, decidedBy),
   )
   const notices = [...new Set(results.flatMap(({ failed }) => failed ?? [])), ...shortRunWarnings(sweep), ...caveats]
   return { sweep, results, caveats, notices, json: { trial, goals: verdicts } }

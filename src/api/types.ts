@@ -170,8 +170,9 @@ export interface GoalGap {
    * `later`: a run of length `at` misses the goal. `earlier`: the probe describes only the end of the run, and missed
    * the goal at `at`. `omitted`: the probe leaves out `value` outcomes, which the probe `omits` counts.
    * `unreached`: the search for a later miss stopped at `at`, before the duration `value` of `setting` had elapsed.
+   * `overloaded`: it stopped at `at`, while the load was `value` times the capacity.
    */
-  readonly kind: 'later' | 'earlier' | 'omitted' | 'unreached'
+  readonly kind: 'later' | 'earlier' | 'omitted' | 'unreached' | 'overloaded'
   readonly at: number
   readonly value: number | null
   readonly omits?: string
@@ -186,6 +187,8 @@ export interface GoalResult {
   readonly passed: boolean
   /** Present if the goal passed, but a longer run or a fuller probe misses it. */
   readonly uncovered?: readonly GoalGap[]
+  /** Present if the goal was missed only by a time that was still running within its bound: an `until` that decides it. */
+  readonly decidedBy?: number
   /** Present while the system has guessed values, so that `passed` may not hold for the real system. */
   readonly restsOnGuesses?: true
   /** Present if an entry operation did not match its traces when imported. */

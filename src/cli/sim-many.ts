@@ -60,7 +60,7 @@ export async function reportGoals(
       : 'passed'
   const rows = results.map(({ run, goals }) => [
     String(sweep.scenarios[run]?.seed),
-    ...goals.map((goal) => `${formatMeasurement(lab, goal)} ${goal.passed ? passed : 'MISSED'}`),
+    ...goals.map((goal) => `${goal.passed ? passed : 'MISSED'}: ${formatMeasurement(lab, goal)}`),
   ])
   const missed = json.goals.flatMap(({ seeds, link }, i) => {
     const misses = seeds.filter(({ passed }) => !passed)

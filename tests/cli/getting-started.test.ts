@@ -22,7 +22,7 @@ test('the commands of Getting started miss the goal, and meet it after the fix',
   expect(results.map(({ status }) => status)).toEqual([0, 5, 0])
   expect(results[1]?.stderr).toMatch(/missed on 5 of 5 seeds.*#\/circuit-breaker/s)
   expect(results[2]?.stderr).toBe('')
-  expect(results[2]?.stdout.match(/calls passed/g)).toHaveLength(5)
+  expect(results[2]?.stdout.match(/passed: \d+ calls/g)).toHaveLength(5)
 })
 
 test('Getting started names the controls of Play', () => {

@@ -194,3 +194,30 @@ test.each([
   const { status, stderr } = await simulate(argv, await loadAllLabs(), () => 1000 * checks++)
   expect([status, stderr]).toEqual([0, expect.stringContaining('--within ran out')])
 })
+
+describe('a short trial', () => {
+  const recovery = `${play('circuit-breaker')} --set openWait=30s --act 5s:kill --act 20s:heal --seeds 2`
+
+  test.each([
+    [`${recovery} --goal timeToRecover:atMost:45000`, 0],
+    [`${recovery} --goal timeToRecover:atMost:10000`, 5],
+    [`${play('split-brain')} --act 5s:crash --until 5050 --seeds 2 --goal takeover:atMost:20000`, 0],
+  ])('names the --until that decides an unfinished time: %s', async (options, status) => {
+    const short = await sim(`${options} --json`)
+    const [{ decidedBy }] = JSON.parse(short.stdout).goals
+    expect([short.status, short.stderr]).toEqual([5, expect.stringMatching(/Use --until \w+ to decide it/)])
+    const long = await sim(`${options.replace(/ --until \w+/, '')} --until ${decidedBy}`)
+    expect([long.status, long.stderr]).toEqual([status, expect.not.stringContaining('to decide it')])
+  })
+
+  test('gives no such advice for a time that is beyond its bound', async () => {
+    expect((await sim(`${recovery} --goal timeToRecover:atMost:1000`)).stderr).not.toContain('to decide it')
+  })
+
+  test('says that the load exceeds the capacity', async () => {
+    const queue = `${play('backpressure')} --set producers=1 --set serviceTime=10 --set capacity=100000 --seeds 1`
+    const check = (offered: number) => sim(`${queue} --set offered=${offered} --goal runP99:atMost:10000`)
+    expect(await check(101)).toMatchObject({ status: 0, stderr: expect.stringContaining('exceeds the capacity by 1') })
+    expect(await check(90)).toMatchObject({ status: 0, stderr: '' })
+  })
+})

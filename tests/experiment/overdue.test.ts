@@ -151,7 +151,7 @@ test('the CLI exits with status 5 and counts the overdue requests', async () => 
     '--lab feedback-loops --set timeout=1h --act 1s:pause(lasts=1h) --until 15s --seeds 1 --goal lost:atMost:0'
   const { status, stdout } = await runSimCommand(command.split(' '), labs)
   expect(status).toBe(5)
-  expect(stdout).toMatch(/Overdue requests: \d+\..*excluding overdue.*overdue\) MISSED/s)
+  expect(stdout).toMatch(/Overdue requests: \d+\..*excluding overdue.*MISSED: .*overdue\)/s)
 })
 
 test('every worst case belongs to a probe', () => {

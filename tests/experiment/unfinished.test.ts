@@ -17,7 +17,7 @@ const BREAKER = '--lab circuit-breaker --until 50s --seeds 3'
 
 test('a breaker that never closes misses a recovery goal', async () => {
   const command = `${BREAKER} --set openWait=54000 --goal timeToRecover:atMost:15000`
-  expect(await run(command)).toMatchObject({ status: 5, stdout: expect.stringContaining('unfinished MISSED') })
+  expect(await run(command)).toMatchObject({ status: 5, stdout: expect.stringContaining('MISSED: unfinished') })
   const report = JSON.parse((await run(`${command} --json`)).stdout)
   expect(report).toMatchObject({ probes: { timeToRecover: 13_000 }, unfinished: ['timeToRecover'] })
   expect(report.goals[0].seeds[0]).toMatchObject({ value: 13_000, passed: false, unfinished: true })
