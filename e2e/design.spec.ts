@@ -72,6 +72,9 @@ test('a pasted diagram gets the version marker, shows its rules and runs', async
   await expect(page.getByText('Open has no rule of its own').first()).toBeInViewport()
   await button(page, 'Run').click()
   await expect(page.locator('.design .d-drawing')).toContainText('at least 4')
+  await expect(page.locator('.design-warning')).toHaveCount(0)
+  await paste(page, informal('the gremlins return'))
+  await expect(page.locator('.design-warning')).toHaveCount(1)
   expect(errors).toEqual([])
 })
 

@@ -198,11 +198,17 @@ function resolveVersus(
   return { ...base, ...readSettings(versus, specLabOf(lab, second), second, notation) }
 }
 
+function describeFix({ label, lines, swapsWith }: NonNullable<Diagnostic['fix']>, line: number): string {
+  if (swapsWith !== undefined) return ` To fix it, swap lines ${swapsWith} and ${line}.`
+  // A completion keeps its line, and adds others below it.
+  const [, ...added] = lines.split('\n')
+  if (added.length === 0) return ` ${label}.`
+  return ` To complete it, add ${added.map((each) => `“${each.trim()}”`).join(', ')}.`
+}
+
 function describeDiagnostic({ fix, isWarning, line, message, severity }: Diagnostic): string {
   if (!isWarning) return `Line ${line} of the design${severity === 'note' ? ':' : ' is ignored.'} ${message}`
-  // A completion keeps its line, and adds others below it.
-  const [, ...added] = fix?.lines.split('\n') ?? []
-  const offer = added.length > 0 ? ` To complete it, add ${added.map((each) => `“${each.trim()}”`).join(', ')}.` : ''
+  const offer = fix ? describeFix(fix, line) : ''
   return `Line ${line} of the design: Warning: ${message}${offer}`
 }
 

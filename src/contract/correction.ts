@@ -39,6 +39,14 @@ export const readingCorrection = <P extends Params>(semantics: number): Correcti
   affects: (run) => run.hasDesign && run.ever((params) => !isCode(designOf(params))),
 })
 
+/** The correction to the reading of prose, shared by all labs that accept diagrams. */
+export const proseCorrection = <P extends Params>(semantics: number): Correction<P> => ({
+  semantics,
+  description:
+    'In an informal diagram, words that only happen to parse are now prose, and more steps and numbers take effect.',
+  affects: (run) => run.hasDesign && run.ever((params) => !isCode(designOf(params))),
+})
+
 /** The correction to the sandbox, shared by the labs that run code. `settings` are those that reach the constructor. */
 export const codeCorrection = <P extends Params>(
   semantics: number,

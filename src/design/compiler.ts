@@ -218,7 +218,10 @@ export function compileOutline(
       to: to === undefined ? undefined : indexOf(boxes, to),
     }),
   )
+  const { admissions, answers } = vocabulary
+  const isCounted = admissions !== undefined && labels.some(({ text }) => text.toLowerCase().includes(admissions))
   return {
+    ...(isCounted && { countedDecision: Object.keys(answers)[0]! }),
     flowchart: outline.flowchart,
     states: boxes.map((box) => compileState(box, boxes, rules, vocabulary)),
     arrows: rules.filter(({ to }) => to !== undefined),

@@ -18,6 +18,12 @@ export interface InformalArrow {
 /** Transitions between conventional states. The first leaves the initial state, and each other a state named before it. */
 export type StateGraph = readonly (readonly [from: string, to: string])[]
 
+/** `passes` is true while no cooldown runs. `starts` holds the assignments that go with every decision other than the default. */
+export interface Cooldown {
+  readonly passes: string
+  readonly starts: string
+}
+
 /** The meaning of an informal flowchart condition. */
 export interface FlowCondition {
   readonly guard: string
@@ -26,11 +32,12 @@ export interface FlowCondition {
   readonly before?: string
   readonly ifTrue?: string
   readonly ifFalse?: string
-  /**
-   * Set for a question that can cancel a decision made before it. `passes` is true while it cancels nothing, and `starts`
-   * holds the assignments that go with every decision other than the default.
-   */
-  readonly cooldown?: { readonly passes: string; readonly starts: string }
+  /** Set for a question that can cancel a decision made before it. */
+  readonly cooldown?: Cooldown
+  /** True for a limit that the lab enforces, so that a step before the question can already decide. */
+  readonly isEnforced?: boolean
+  /** Words of other questions whose effect this condition includes, such as “Window expired?”. */
+  readonly covers?: RegExp
   /** The decisions if the guard is true and if it is false, for a branch whose nodes make none. */
   readonly implies?: readonly [ifTrue: string, ifFalse: string]
 }
@@ -64,6 +71,14 @@ export interface Conventions {
   readonly decisions?: Readonly<Record<string, RegExp>>
   /** Interprets a flowchart condition. `question` is the node that a labeled edge leaves, and `steps` are all other nodes. */
   condition?(words: Words, question: Words, steps: readonly Words[]): FlowCondition | undefined
+  /** Flowchart conditions that parse, but do not mean what they would literally. */
+  readonly prose?: RegExp
+  /** Words of a flowchart's step that states a setting, such as a limit. Its numbers must appear in a rule. */
+  readonly settings?: RegExp
+  /** Returns the argument that a flowchart node states for a decision, such as “2” for “Add 2 pods”. */
+  amount?(label: string, decision: string): string | undefined
+  /** Interprets a flowchart's step that makes further decisions wait. */
+  pause?(step: Words): Cooldown | undefined
   /** Returns the duration of the lease that an arrow grants, if it names one. */
   findLease?(arrow: InformalArrow): string | undefined
   /** Words for behavior that interpreted rules do not reproduce. */

@@ -116,21 +116,41 @@ function listRivals({ arrows }: Design, arrow: DesignRule): readonly DesignRule[
   return siblings.filter((other) => !other.guard && (fixedDelayOf(other) ?? Infinity) < (fixedDelayOf(arrow) ?? 0))
 }
 
+/** True for a name that is no condition by itself: a setting, a measurement, or the count that includes the current event. */
+export const isAlwaysTrue = ({ kind, name, unit }: NamedValue, { events }: DesignVocabulary): boolean =>
+  kind === 'slider' || (kind === 'reading' && (Boolean(unit) || name === Object.values(events)[DECISION_EVENT]!.count))
+
+/** Why an arrow can never fire. `yielding` is the line of an arrow that could be tried after it instead. */
+interface DeadArrow {
+  readonly reason: string
+  readonly yielding?: number
+}
+
 /** Explains why an arrow can never fire. Returns undefined if it can, or if that cannot be decided. */
-export function explainDeadArrow(design: Design, vocabulary: DesignVocabulary, arrow: DesignRule): string | undefined {
+export function explainDeadArrow(
+  design: Design,
+  vocabulary: DesignVocabulary,
+  arrow: DesignRule,
+): DeadArrow | undefined {
   const { from, guard, trigger } = arrow
-  // In a flowchart, an edge without a condition may only illustrate.
-  if (trigger === NEVER || (design.flowchart && !guard)) return undefined
+  if (trigger === NEVER) return undefined
   const absence = explainAbsence(design, vocabulary, from, trigger)
-  if (absence) return absence
-  if (!canHold(guard, [], [])) return 'its condition is never true'
+  if (absence) return { reason: absence }
+  if (!canHold(guard, [], [])) return { reason: 'its condition is never true' }
   const limits = [...(guard?.names ?? []).flatMap(toLimit), ...listCounterLimits(design, vocabulary, from)]
   const exceeded = limits.find((limit) => !canHold(guard, [], [limit]))
-  if (exceeded) return exceeded.reason
+  if (exceeded) return { reason: exceeded.reason }
   // An alternative way to the same state loses nothing by coming second.
   const rivals = listRivals(design, arrow).filter(({ to }) => to !== arrow.to)
-  const winner = rivals.find((rival) => !rival.guard || !canHold(guard, [rival.guard], limits))
-  return winner && `the arrow to ${design.states[winner.to!]!.label} in line ${winner.line} always fires first`
+  const isConstant = ({ bareName }: CompiledValue): boolean =>
+    design.flowchart !== undefined && bareName !== undefined && isAlwaysTrue(bareName, vocabulary)
+  const winner = rivals.find(
+    (rival) => !rival.guard || isConstant(rival.guard) || !canHold(guard, [rival.guard], limits),
+  )
+  if (!winner) return undefined
+  const reason = `the arrow to ${design.states[winner.to!]!.label} in line ${winner.line} always fires first`
+  const canYield = guard && trigger !== AFTER && !arrow.isElse && canHold(winner.guard, [guard], limits)
+  return canYield ? { reason, yielding: winner.line } : { reason }
 }
 
 /** Explains that an arrow needs a setting above its default, such as a queue that holds 1000 items. */

@@ -20,7 +20,7 @@ export interface DesignInstance {
   last: number
   streak: number
   readonly variables: number[]
-  /** The latest events other than the decision event in this state. Kept only if the design uses `within`. */
+  /** The latest results in this state, and any default decisions that are counted. Kept only if the design uses `within`. */
   readonly history?: { readonly event: number; readonly time: Millis }[]
   /** Rule indices of the timeouts that have already fired in this state. */
   firedTimeouts: number[]
@@ -45,6 +45,8 @@ export interface DesignReading<World = unknown, Values = unknown> {
   read(context: EvalContext<World, Values>): number
   /** Computes the value from a part of the history, for `failures within 10 s`. */
   readonly within?: ((events: readonly number[]) => number) | undefined
+  /** Set if a result leaves a window at the instant when its age equals the window's length. */
+  readonly expiresAtLength?: boolean
   /** Set if the value stays between 0 and a number, or between 0 and a setting with the default `usually`. */
   readonly atMost?: number | { readonly name: string; readonly usually: number }
 }
@@ -59,6 +61,8 @@ interface DecisionSpec {
   readonly amount?: number
   /** Set if the argument is a percentage rather than a count. */
   readonly unit?: 'share'
+  /** What the decision does if its argument is just a reading, by the reading's name. Nobody means that. */
+  readonly extremes?: Readonly<Record<string, string>>
 }
 
 /** The events, decisions and values that designs can use in one lab. */
@@ -89,6 +93,10 @@ export interface DesignVocabulary<World = unknown, Values = unknown> {
   readonly conventions: Conventions
   /** Set while a task's answer is read. An informal label then gets no condition that it does not state. */
   readonly isTask?: boolean
+  /** The name of the value that counts default decisions, which `within` turns into a sliding window. */
+  readonly admissions?: string
+  /** The default settings, if no reading needs the lab's world. A flowchart is then tried before it runs. */
+  readonly trialSettings?: Values
   /** Initial variable values for flowcharts, which have no syntax for them. */
   readonly initialValues?: Readonly<Record<string, string>>
 }
@@ -103,12 +111,14 @@ export interface CompiledValue {
   readonly read: (context: EvalContext) => number
   /** The values that a whole expression refers to. */
   readonly names?: readonly NamedValue[]
+  /** Set for a whole expression that is nothing but a name. */
+  readonly bareName?: NamedValue
   /** Set for a whole expression without arithmetic, whose truth depends only on the order of its names and constants. */
   readonly comparisons?: { readonly constants: readonly number[]; holdFor(values: SupposedValues): boolean }
 }
 
 /** A value that a design can refer to by name: a lab metric, a parameter or one of its own variables. */
-export interface NamedValue extends CompiledValue, Pick<DesignReading, 'within' | 'atMost'> {
+export interface NamedValue extends CompiledValue, Pick<DesignReading, 'within' | 'atMost' | 'expiresAtLength'> {
   readonly name: string
   readonly kind: 'reading' | 'slider' | 'variable'
   readonly description: string
@@ -184,6 +194,8 @@ export interface Design {
   readonly setupLabel?: string
   readonly events: number
   readonly keepsHistory: boolean
+  /** The default decision, if the design reads how often it was made. That count follows those of the events. */
+  readonly countedDecision?: string
   readonly variables: readonly NamedValue[]
 }
 

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../contract/design/design-slot.ts'
+import type { Diagnostic, DrawnPart } from '../contract/design/design-slot.ts'
 import { editDistance, similarNames } from '../contract/similar-names.ts'
 
 /** The mistakes that the reader of informal labels treats differently from other invalid rules. */
@@ -61,6 +61,19 @@ export interface Completion {
   readonly lines: readonly string[]
 }
 
+/** Where a warning is shown, and the smallest edit that resolves it. At most one kind of edit is given. */
+export interface Remedy {
+  readonly parts?: readonly DrawnPart[]
+  /** The offending text in the line, and what to write in its place. */
+  readonly words?: string
+  readonly replacement?: string
+  readonly completion?: Completion | undefined
+  /** The line to change places with. */
+  readonly swap?: { readonly line: number; readonly label: string } | undefined
+  /** The text of a question, to be replaced by a condition that the user chooses. */
+  readonly condition?: string
+}
+
 /** Maximum number of diagnostics for a design that cannot run. */
 const MAX_DIAGNOSTICS = 50
 
@@ -101,21 +114,38 @@ export class DiagnosticCollector {
   }
 
   /** Adds a warning about a line that runs as written, but cannot be meant. */
-  warn(line: number, message: string, words = '', completion?: Completion): void {
-    const fix = completion && { fix: this.#insertAfter(line, completion) }
-    this.#note({ ...this.#create('note', line, message, words), isWarning: true, ...fix })
+  warn(line: number, message: string, remedy: Remedy = {}): void {
+    const { completion, condition, parts, replacement, swap, words = condition ?? '' } = remedy
+    const fix = completion ? this.#insertAfter(line, completion) : swap && this.#swap(line, swap)
+    this.#note({
+      ...this.#create('note', line, message, words, replacement),
+      isWarning: true,
+      ...(parts && { parts }),
+      ...(fix && { fix }),
+      ...(condition !== undefined && this.#askAbout(line, condition, true)),
+    })
+  }
+
+  /** Swapping lines that hold further arrows would reorder those too. */
+  #swap(line: number, other: NonNullable<Remedy['swap']>): Diagnostic['fix'] {
+    const [own = '', lines = ''] = [line, other.line].map((each) => this.#lines[each - 1])
+    const isPlain = line !== other.line && [own, lines].every((text) => text.split(/[-=]>|[;&] /).length === 2)
+    return isPlain ? { label: other.label, lines, swapsWith: other.line } : undefined
   }
 
   /** Asks for a rule to replace an unclear label. */
   ask(line: number, message: string, label: string, isCondition = false): void {
+    this.#note({ ...this.#create('left out', line, message, label), ...this.#askAbout(line, label, isCondition) })
+  }
+
+  #askAbout(line: number, label: string, isCondition: boolean): Pick<Diagnostic, 'question'> {
     const source = (this.#lines[line - 1] ?? '').trimEnd()
-    const diagnostic = this.#create('left out', line, message, label)
     const at = source.lastIndexOf(label)
-    const [before, after] =
-      isCondition && at >= 0
-        ? [source.slice(0, at), source.slice(at + label.length)]
-        : [`${source.replace(/(?<!:):(?!:).*|;$| %%.*/, '').trimEnd()} : `, '']
-    this.#note(isCondition && at < 0 ? diagnostic : { ...diagnostic, question: { label, isCondition, before, after } })
+    if (isCondition && at < 0) return {}
+    const [before, after] = isCondition
+      ? [source.slice(0, at), source.slice(at + label.length)]
+      : [`${source.replace(/(?<!:):(?!:).*|;$| %%.*/, '').trimEnd()} : `, '']
+    return { question: { label, isCondition, before, after } }
   }
 
   /** Asks for a rule to add on a new line, between `prefix` and `after`. */

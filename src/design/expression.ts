@@ -20,7 +20,7 @@ export interface Expression extends CompiledValue {
 
 const WORD = String.raw`(?!(?:and|or|not)\b)[\p{L}_][\p{L}\d_]*`
 const AMOUNT = String.raw`(\d+\.?\d*|\.\d+)(?: ?((?:ms|s|secs?|seconds?|mins?|minutes?|h|hours?)\b|%))?`
-const TOKEN = new RegExp(String.raw`${AMOUNT}|${WORD}(?: ${WORD})*|and|or|not|[<>=!]=|&&|\|\||\S`, 'giu')
+const TOKEN = new RegExp(String.raw`${AMOUNT}|${WORD}(?:(?<! within) ${WORD})*|and|or|not|[<>=!]=|&&|\|\||\S`, 'giu')
 
 const WITHIN = / within$/i
 
@@ -204,16 +204,17 @@ class Parser {
 
   /** Parses the rest of `failures within 10 s` or `failures within 20`, which means the last 20 results. */
   #windowed(name: string): Operand {
-    const { within, ...named } = this.#scope.get(normalizeName(name)) ?? {}
+    const { within, expiresAtLength, ...named } = this.#scope.get(normalizeName(name)) ?? {}
     if (!within) throw new RuleError(`“within” must follow a count of results, and “${name}” is not one.`, name)
     const size = this.#value()
     const read: CompiledValue['read'] = (context) => {
       const { history = [] } = context.instance
       const span = size.read(context)
-      const recent = history.filter(({ time }, index) =>
-        size.unit === 'ms' ? context.now - time <= span : history.length - index <= span,
-      )
-      return within(recent.map(({ event }) => event))
+      const isOld = ({ time }: (typeof history)[number], index: number): boolean => {
+        const age = size.unit === 'ms' ? context.now - time : history.length - index
+        return age > span || (age === span && size.unit === 'ms' && expiresAtLength === true)
+      }
+      return within(history.slice(history.findLastIndex(isOld) + 1).map(({ event }) => event))
     }
     return { unit: '', ...named, read }
   }
@@ -307,5 +308,6 @@ export function compileExpression(source: string, scope: ValueScope): Expression
   })
   const constants = parser.listComparedConstants()
   const plain = constants && { comparisons: { constants, holdFor: supposing(text, scope) } }
-  return { read, unit, template, names: [...parser.names], ...plain }
+  const bareName = scope.get(normalizeName(text))
+  return { read, unit, template, names: [...parser.names], ...plain, ...(bareName && { bareName }) }
 }

@@ -297,7 +297,7 @@ export function deriveStateMachine(
     machine.labels.push(rule)
     diagnostics.addReading(rule.line, `This branch is interpreted as “${state} : ${rule.text}”.`, rule.text)
   }
-  for (const [at, text] of finder.skipped) diagnostics.add('note', at, `“${text}” is not simulated.`, text)
+  for (const [at, text] of finder.skipped) diagnostics.warn(at, `“${text}” is not simulated.`, { words: text })
   diagnostics.add('note', line, 'This flowchart switches between states, so it runs and is drawn as a state machine.')
   machine.start = { line, from: initial, text: '' }
   return machine

@@ -1,58 +1,71 @@
-import { searchBreadthFirst } from '../base/graph.ts'
+import type { DrawnPart } from '../contract/design/design-slot.ts'
 import { type FlowCondition, findDecision } from './conventions.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
+import { FlowGraph } from './flow-graph.ts'
 import { readBranch } from './flowchart.ts'
+import { applyCooldownQuestion, withCooldown } from './informal-cooldown.ts'
 import { findRuleError } from './informal-label.ts'
+import { hasLiteralGuard, isProseDecision } from './informal-prose.ts'
 import type { DiagramOutline, OutlineLabel } from './outline.ts'
 import { ignoresDenial } from './plain-words.ts'
 import { type CompileContext, parseAssignment, splitActions } from './rule.ts'
 import { listQuantities, readWords, type Words } from './words.ts'
 
-const edgesOf = ({ labels }: DiagramOutline): readonly OutlineLabel[] => labels.filter(({ to }) => to !== undefined)
-
-const hasValidGuard = ({ caption, text }: OutlineLabel, context: CompileContext): boolean =>
-  caption !== '' && text !== '' && !findRuleError(text, context)
-
 /** True if the flowchart has conditions and all of them are valid as written. */
 export function isFormalFlowchart(flow: DiagramOutline, context: CompileContext): boolean {
-  const labeled = edgesOf(flow).filter(({ caption }) => caption !== '')
-  return labeled.length > 0 && labeled.every((edge) => hasValidGuard(edge, context))
+  const labeled = flow.labels.filter(({ caption, to }) => to !== undefined && caption !== '')
+  return labeled.length > 0 && labeled.every((edge) => hasLiteralGuard(edge, flow, context))
 }
+
+const listDecisions = ({ text, to }: OutlineLabel): readonly string[] =>
+  to === undefined ? splitActions(text).filter((action) => !parseAssignment(action)) : []
+
+/** Returns a decision without its argument: “add” for “add 2”. */
+const verbOf = (decision: string): string => decision.split(' ')[0]!.toLowerCase()
 
 /** Rewrites the informal conditions and steps of a flowchart that runs once per decision. */
 class FlowInterpreter {
   readonly #flow: DiagramOutline
+  readonly #graph: FlowGraph
   readonly #context: CompileContext
   readonly #diagnostics: DiagnosticCollector
   readonly #steps: readonly Words[]
+  readonly #literal: ReadonlySet<OutlineLabel>
   readonly #conditions = new Map<OutlineLabel, FlowCondition>()
-  /** Edges that lead back to an earlier node. */
-  readonly #loops = new Set<OutlineLabel>()
   /** Nodes at or before a condition that can be evaluated. */
   readonly #deciding = new Set<string>()
 
   constructor(flow: DiagramOutline, context: CompileContext, diagnostics: DiagnosticCollector) {
     this.#flow = flow
+    this.#graph = new FlowGraph(flow)
     this.#context = context
     this.#diagnostics = diagnostics
-    this.#steps = [...flow.boxes.values()].flatMap(({ label, shape }) => (shape === 'question' ? [] : readWords(label)))
-    for (const edge of edgesOf(flow)) {
-      const condition = hasValidGuard(edge, context) ? undefined : this.#findCondition(edge)
-      // A lab has one quota, so only the first node that tests it does.
-      const isRepeat = [...this.#conditions].some(
-        ([other, { before }]) => other.from !== edge.from && before !== undefined && before === condition?.before,
-      )
-      if (condition && !isRepeat) this.#conditions.set(edge, condition)
+    const boxes = [...flow.boxes.values()]
+    const titles = new Set(boxes.flatMap(({ group }) => group?.text ?? []))
+    const labels = boxes.flatMap(({ label, shape }) => (shape === 'question' ? [] : label))
+    this.#steps = [...labels, ...titles].map((label) => readWords(label))
+    this.#literal = new Set(this.#graph.edges.filter((edge) => hasLiteralGuard(edge, flow, context)))
+    for (const edge of this.#graph.edges) {
+      const condition = this.#literal.has(edge) ? undefined : this.#findCondition(edge)
+      if (condition) this.#conditions.set(edge, condition)
     }
-    this.#explore(flow.start!.from, [], new Set())
+    this.#keepOneQuota()
+    const tests = this.#graph.edges.filter((edge) => this.#isTest(edge)).map(({ from }) => from)
+    for (const name of this.#graph.follow(this.#graph.start))
+      if (this.#graph.follow(name).some((later) => tests.includes(later))) this.#deciding.add(name)
   }
 
   run(): void {
     const flow = this.#flow
     const isFormal = isFormalFlowchart(flow, this.#context)
-    const edges = flow.labels.map((label) => (label.to === undefined || isFormal ? label : this.#readEdge(label)))
-    // A branch that is never taken decides nothing, even if it says "Drop the extra token".
-    const isEntered = (name: string): boolean => edges.some(({ inert, to }) => to === name && inert !== 'no effect')
+    flow.labels = flow.labels.flatMap((label) => this.#withoutProse(label))
+    const edges = flow.labels.map((label) => (label.to === undefined ? label : this.#readEdge(label, isFormal)))
+    this.#markCoveredBoxes()
+    // The decision of a branch that is never taken is read so that its loss can be reported, unless it is only upkeep,
+    // as in “Bucket full? Drop the extra token”. A task reports such a branch as idle.
+    const isSkipped = ({ from, inert }: OutlineLabel): boolean =>
+      inert === 'no effect' && Boolean(this.#context.vocabulary.isTask || flow.boxes.get(from)!.actsElsewhere)
+    const isEntered = (name: string): boolean => edges.some((edge) => edge.to === name && !isSkipped(edge))
     const steps = [...flow.boxes.keys()].filter(isEntered).flatMap((name) => this.#readDecision(name))
     const listed = (part: 'setup' | 'before') => [
       ...new Set([...this.#conditions.values()].flatMap((item) => item[part] ?? [])),
@@ -63,38 +76,78 @@ class FlowInterpreter {
       this.#diagnostics.add('note', line, `Each decision starts with “${text.slice(7)}”.`)
     flow.start = { ...start, text: `/ ${[...splitActions(start.text), ...listed('setup')].join(', ')}` }
     flow.labels = [...before, ...[...edges, ...steps].map((label) => this.#applyCooldown(label))]
-    this.#markCooldownSteps()
+    if (!isFormal && this.#conditions.size > 0) this.#reportUnusedNumbers()
   }
 
-  /** The steps after a cooldown's question show what it does to the decision. */
-  #markCooldownSteps(): void {
-    const first = [...this.#conditions].flatMap(([{ to }, { cooldown }]) => (cooldown && to) || [])
-    const follow = (name: string): readonly string[] =>
-      this.#leaving(name).flatMap(({ to }) => (to && !this.#deciding.has(to) ? to : []))
-    const after = searchBreadthFirst(
-      first.filter((name) => !this.#deciding.has(name)),
-      follow,
-    )
-    for (const box of this.#flow.boxes.values()) box.actsElsewhere ||= after.has(box.name)
+  /** Warns about a setting that a step states, or a comparison that follows a Yes or No, if no rule has its number. */
+  #reportUnusedNumbers(): void {
+    const { boxes, labels, start } = this.#flow
+    const used = [
+      '0',
+      '1',
+      '1 s',
+      ...[start!, ...labels].flatMap(({ inert, text }) => (inert ? [] : listQuantities(text))),
+    ]
+    const check = (line: number, label: string, part: DrawnPart): void => {
+      const unused = readWords(label).quantities.find((quantity) => !used.includes(quantity))
+      if (unused) this.#diagnostics.warn(line, `No rule uses the ${unused} in “${label}”.`, { parts: [part] })
+    }
+    for (const { label, line, name, shape } of boxes.values())
+      if (shape !== 'question' && this.#context.vocabulary.conventions.settings?.test(readWords(label).text))
+        check(line, label, { from: name })
+    for (const { caption = '', from, line, to } of this.#conditions.keys())
+      if (readWords(caption).comparison) check(line, caption, { from, to: to! })
   }
 
-  /** Makes a node's decision start the cooldown. The first decision wins, so one before the question must test it too. */
+  /** A lab has one quota. The first question with a rejecting branch tests it, and any other is not simulated. */
+  #keepOneQuota(): void {
+    const quotas = [...this.#conditions].filter(([, { implies }]) => implies).map(([edge]) => edge)
+    const asksQuota = (name: string): boolean => quotas.some(({ from }) => from === name)
+    const rejects = (edge: OutlineLabel): boolean =>
+      this.#graph.behind(edge, asksQuota).some((name) => this.#intervenes(name))
+    const { from } = quotas.find(rejects) ?? quotas[0] ?? {}
+    const { setup } = this.#conditions.get(quotas.find((edge) => edge.from === from)!) ?? {}
+    const isOtherLimit = (name: string): boolean =>
+      quotas.some((edge) => edge.from === name && rejects(edge) && this.#conditions.get(edge)?.setup !== setup)
+    for (const edge of quotas.filter((each) => each.from !== from && !isOtherLimit(each.from)))
+      this.#conditions.delete(edge)
+  }
+
+  /** Marks the boxes whose meaning a condition carries out: steps after a cooldown's question, and covered questions. */
+  #markCoveredBoxes(): void {
+    const conditions = [...this.#conditions]
+    const after = conditions
+      .flatMap(([edge, { cooldown }]) => (cooldown ? this.#graph.behind(edge, (name) => this.#deciding.has(name)) : []))
+      .filter((name) => !this.#deciding.has(name))
+    for (const box of this.#flow.boxes.values())
+      box.actsElsewhere ||=
+        box.shape === 'question'
+          ? conditions.some(([, { covers }]) => covers?.test(readWords(box.label).text))
+          : after.includes(box.name)
+  }
+
   #applyCooldown(label: OutlineLabel): OutlineLabel {
-    const branches = [...this.#conditions].filter(([, { cooldown }]) => cooldown)
-    const [edge, { cooldown } = { cooldown: undefined }] = branches[0] ?? []
-    const actions = label.to === undefined && label.text.startsWith('entry') ? splitActions(label.text) : []
-    const acts = actions.some((action) => !parseAssignment(action) && action !== this.#defaultDecision)
-    if (!edge || !cooldown || !acts) return label
-    const isBefore = searchBreadthFirst([label.from], (name) =>
-      this.#leaving(name).flatMap((next) => (this.#loops.has(next) ? [] : [next.to!])),
-    ).has(edge.from)
-    const [, skips] = branches.find(([{ to }]) => this.#findDecisionAt(to!) === this.#defaultDecision) ?? []
-    const guard = isBefore ? ` [${skips ? `not (${skips.guard})` : cooldown.passes}]` : ''
-    return { ...label, text: `entry${guard} / ${[...actions, cooldown.starts].join(', ')}` }
-  }
-
-  #leaving(name: string): readonly OutlineLabel[] {
-    return edgesOf(this.#flow).filter(({ from }) => from === name)
+    const acts = label.text.startsWith('entry') && listDecisions(label).some((each) => each !== this.#defaultDecision)
+    if (!acts) return label
+    const branches = [...this.#conditions]
+      .filter(([, { cooldown }]) => cooldown)
+      .map(([edge, condition]) => ({
+        edge,
+        condition,
+        skips: this.#findDecisionAt(edge.to!) === this.#defaultDecision,
+      }))
+    if (branches.length > 0) return applyCooldownQuestion(label, branches, this.#graph)
+    // A design with variables keeps its own time.
+    if (this.#context.variables.length > 0) return label
+    for (const name of this.#graph.follow(label.from)) {
+      const box = this.#flow.boxes.get(name)!
+      const cooldown = this.#context.vocabulary.conventions.pause?.(readWords(box.label))
+      if (!cooldown || box.shape === 'question') continue
+      const message = `“${box.label}” is interpreted as “${cooldown.starts}”, and nothing is decided before that time.`
+      this.#diagnostics.addReading(box.line, message, cooldown.starts, box.label)
+      return withCooldown(label, cooldown, cooldown.passes)
+    }
+    return label
   }
 
   get #defaultDecision(): string {
@@ -106,32 +159,47 @@ class FlowInterpreter {
     return shape === 'question' ? undefined : findDecision(this.#context.vocabulary.conventions, label)
   }
 
-  /** Returns the branch of a question that is not simulated on which nothing goes wrong. */
+  /** True for a node whose words make a decision other than the default. */
+  #intervenes(name: string): boolean {
+    return (this.#findDecisionAt(name) ?? this.#defaultDecision) !== this.#defaultDecision
+  }
+
+  /**
+   * Returns the branch to take out of a question that is not simulated. That is the only way to a decision that a condition
+   * has called for, as in “CPU high? Capacity left? Scale up”, or else the one on which nothing goes wrong.
+   */
   #findUsualBranch(branches: readonly OutlineLabel[]): OutlineLabel | undefined {
+    const { from } = branches[0]!
+    const listVerbs = (names: readonly string[]): readonly string[] =>
+      names.filter((name) => this.#intervenes(name)).map((name) => verbOf(this.#findDecisionAt(name)!))
+    const elsewhere = listVerbs(this.#graph.follow(this.#graph.start, (name) => name === from))
+    const isCalledFor = this.#graph.edges.some(
+      (edge) =>
+        this.#isTest(edge) &&
+        (this.#conditions.get(edge)?.implies?.[0] ?? (readBranch(edge.caption!) === false && this.#defaultDecision)) !==
+          this.#defaultDecision &&
+        this.#graph.behind(edge, (name) => this.#deciding.has(name)).includes(from),
+    )
+    const isOnlyWay = (edge: OutlineLabel): boolean =>
+      isCalledFor && listVerbs(this.#graph.behind(edge)).some((verb) => !elsewhere.includes(verb))
     const isUsual = ({ to }: OutlineLabel): boolean =>
-      (this.#findDecisionAt(to!) ?? this.#defaultDecision) === this.#defaultDecision &&
-      readWords(this.#flow.boxes.get(to!)!.label).outcome !== 'failure'
-    return branches.find(isUsual) ?? branches[0]
+      !this.#intervenes(to!) && readWords(this.#flow.boxes.get(to!)!.label).outcome !== 'failure'
+    return branches.find(isOnlyWay) ?? branches.find(isUsual) ?? branches[0]
   }
 
   #isGuarded(edge: OutlineLabel): boolean {
-    return this.#conditions.has(edge) || hasValidGuard(edge, this.#context)
+    return this.#conditions.has(edge) || this.#literal.has(edge)
   }
 
-  #explore(name: string, path: readonly string[], seen: Set<string>): void {
-    seen.add(name)
-    for (const edge of this.#leaving(name)) {
-      if (edge.to === name || path.includes(edge.to!)) this.#loops.add(edge)
-      else if (!seen.has(edge.to!)) this.#explore(edge.to!, [...path, name], seen)
-      const isTest = this.#isGuarded(edge) && !this.#conditions.get(edge)?.cooldown
-      if (isTest || (!this.#loops.has(edge) && this.#deciding.has(edge.to!))) this.#deciding.add(name)
-    }
+  /** A cooldown's question can come after the decision that it cancels, so it is no test. */
+  #isTest(edge: OutlineLabel): boolean {
+    return this.#isGuarded(edge) && !this.#conditions.get(edge)?.cooldown
   }
 
   #findCondition({ caption = '', from }: OutlineLabel): FlowCondition | undefined {
     const { vocabulary, variables } = this.#context
-    if (caption === '' || this.#leaving(from).length < 2) return undefined
     const branch = readBranch(caption)
+    if (caption === '' || (branch === undefined && this.#graph.leaving(from).length < 2)) return undefined
     const question = readWords(this.#flow.boxes.get(from)!.label)
     const words = branch === undefined ? readWords(caption) : question
     const read = (each: Words) =>
@@ -140,7 +208,7 @@ class FlowInterpreter {
     if (!found) return undefined
     // “Bucket not empty?” has the words of “Bucket empty?”, and the opposite answer.
     const isDenied = ignoresDenial(words.text, (other) => read(readWords(other))?.guard === found.guard)
-    const kept = ['0', '1', ...listQuantities(`${found.guard} ${found.before}`)]
+    const kept = ['0', '1', '1 s', ...listQuantities(`${found.guard} ${found.before} ${found.cooldown?.starts}`)]
     if (!words.quantities.every((quantity) => kept.includes(quantity))) return undefined
     // A design that maintains the variable itself gets only the comparison.
     const isOwn = variables.some(({ name }) => found.before?.startsWith(`${name} =`))
@@ -155,32 +223,100 @@ class FlowInterpreter {
       : { ...rest, guard, ifTrue }
   }
 
+  /** Returns the amount that a node or the steps after it state for a decision, as in “Scale out”, then “Add 2 pods”. */
+  #findAmount(name: string, decision: string): string | undefined {
+    const verb = verbOf(decision)
+    for (const later of this.#graph.follow(name, (each) => this.#graph.onward(each).length > 1)) {
+      const isSame = verbOf(this.#findDecisionAt(later) ?? '') === verb
+      const amount = this.#context.vocabulary.conventions.amount?.(this.#flow.boxes.get(later)!.label, verb)
+      if (isSame && amount) return amount
+    }
+    return undefined
+  }
+
+  /** Removes a node's decisions that only happen to parse, and a phrase such as “Scale up” if an amount goes with it. */
+  #withoutProse(label: OutlineLabel): readonly OutlineLabel[] {
+    const written = this.#flow.boxes.get(label.from)!.label
+    const prose = listDecisions(label).filter(
+      (action) =>
+        isProseDecision(action, this.#context) || (!written.includes(action) && this.#findAmount(label.from, action)),
+    )
+    if (prose.length === 0) return [label]
+    const kept = splitActions(label.text).filter((action) => !prose.includes(action))
+    return kept.length > 0 ? [{ ...label, text: `${label.text.split(' ')[0]} / ${kept.join(', ')}` }] : []
+  }
+
   /** Nodes before the last condition make no decision, even if they say "Accept connection". */
   #readDecision(name: string): readonly OutlineLabel[] {
     const { label, line, shape } = this.#flow.boxes.get(name)!
-    const decides = this.#flow.labels.some(
-      ({ from, text, to }) => from === name && !to && splitActions(text).some((action) => !parseAssignment(action)),
-    )
-    if (decides || shape === 'question' || shape === 'start' || this.#deciding.has(name)) return []
-    const entering = edgesOf(this.#flow).filter(({ to }) => to === name)
+    const decides = this.#flow.labels.some((each) => each.from === name && listDecisions(each).length > 0)
+    if (decides || shape === 'question' || shape === 'start' || this.#precedesTest(name)) return []
+    const entering = this.#graph.edges.filter(({ to }) => to === name)
     // A step that skips an action only shows what the cooldown has already done to the decision.
-    const isSkip = entering.some((edge) => this.#conditions.get(edge)?.cooldown)
+    const isSkip = entering.every((edge) => this.#conditions.get(edge)?.cooldown)
     if (isSkip && this.#findDecisionAt(name) === this.#defaultDecision) return []
     const implied = entering.length === 1 ? this.#conditions.get(entering[0]!)?.implies?.[0] : undefined
     const decision = this.#findDecisionAt(name) ?? (implied === this.#defaultDecision ? undefined : implied)
     if (decision === undefined) return []
-    const { count } = readWords(label)
-    const rule = count && decision.includes(' ') ? decision.replace(/ .*/, ` ${count}`) : decision
+    const takesAmount = this.#context.vocabulary.answers[verbOf(decision)]?.amount !== undefined
+    const amount = takesAmount ? this.#findAmount(name, decision) : undefined
+    const rule = amount ? `${verbOf(decision)} ${amount}` : decision
     this.#diagnostics.addReading(line, `“${label}” is interpreted as “${rule}”.`, rule, label)
+    const { count, percent } = readWords(label)
+    if (takesAmount && !amount && (count ?? percent))
+      this.#diagnostics.warn(line, `“${label}” runs as “${rule}”, which does not use ${count ?? percent}.`, {
+        parts: [{ from: name }],
+      })
     return [{ line, from: name, text: `entry / ${rule}` }]
   }
 
-  #readEdge(edge: OutlineLabel): OutlineLabel {
+  /** A step such as “Scale up” may be followed by a test of the limit, which the lab enforces anyway. */
+  #precedesTest(name: string): boolean {
+    const isTest = (edge: OutlineLabel): boolean => this.#isTest(edge) && !this.#conditions.get(edge)?.isEnforced
+    const later = this.#graph.follow(name)
+    const isRepeated = later.slice(1).some((each) => this.#intervenes(each))
+    return this.#deciding.has(name) && (isRepeated || later.some((each) => this.#graph.leaving(each).some(isTest)))
+  }
+
+  /** A loop that assigns nothing could never end, so it only shows that the flowchart runs again. */
+  #endsDecision(edge: OutlineLabel, isFormal: boolean): boolean {
+    if (!this.#graph.loops.has(edge) || edge.to === this.#graph.start) return false
+    const cycle = this.#graph.follow(edge.to!).filter((name) => this.#graph.follow(name).includes(edge.from))
+    const assigns = ({ from, text, to }: OutlineLabel): boolean =>
+      to === undefined && cycle.includes(from) && splitActions(text).some(parseAssignment)
+    return !isFormal || !this.#flow.labels.some(assigns)
+  }
+
+  /** Returns the guard under which a question leads to an intervention without a further test. */
+  #findTrigger(name: string): string | undefined {
+    const edge = this.#graph
+      .leaving(name)
+      .find(
+        (each) =>
+          this.#isTest(each) &&
+          this.#graph.behind(each, (later) => this.#deciding.has(later)).some((later) => this.#intervenes(later)),
+      )
+    return edge && (this.#conditions.get(edge)?.guard ?? /\[(.*)\]/.exec(edge.text)![1])
+  }
+
+  /** Where a step fans out to several questions, the flow goes to the first one that intervenes, or else to the first. */
+  #findParallelGuard(edge: OutlineLabel, siblings: readonly OutlineLabel[]): string | undefined {
+    if (this.#flow.boxes.get(edge.from)!.shape === 'question' && siblings.some(({ caption }) => caption))
+      return undefined
+    const tests = siblings.filter(({ to }) => this.#deciding.has(to!))
+    const triggers = tests.map(({ to }) => this.#findTrigger(to!))
+    const index = tests.indexOf(edge)
+    if (index < 0 || !triggers.slice(1).some(Boolean)) return undefined
+    if (index === 0) return 'else'
+    return triggers[index] && (triggers[0] ? `(${triggers[index]}) and not (${triggers[0]})` : triggers[index])
+  }
+
+  #readEdge(edge: OutlineLabel, isFormal: boolean): OutlineLabel {
     const { caption = '', from, line } = edge
     const note = (message: string, rule: string): void => this.#diagnostics.addReading(line, message, rule, caption)
-    const event = from === this.#flow.start!.from ? Object.keys(this.#context.vocabulary.events)[0] : ''
-    const { label } = this.#flow.boxes.get(from)!
-    if (this.#loops.has(edge) && edge.to !== this.#flow.start!.from) {
+    const event = from === this.#graph.start ? Object.keys(this.#context.vocabulary.events)[0] : ''
+    const { label, shape } = this.#flow.boxes.get(from)!
+    if (this.#endsDecision(edge, isFormal)) {
       note('This arrow leads back to an earlier step, so the decision ends here.', 'no effect')
       return { ...edge, inert: 'no effect' }
     }
@@ -193,23 +329,47 @@ class FlowInterpreter {
       )
       return { ...edge, text: `${event} ${rule}` }
     }
-    if (hasValidGuard(edge, this.#context)) return edge
-    const siblings = this.#leaving(from).filter((other) => !this.#loops.has(other))
+    if (this.#literal.has(edge)) return edge
+    const siblings = this.#graph.onward(from)
+    const isBesideGuard = this.#graph.leaving(from).some((other) => this.#isGuarded(other))
+    const parallel = isBesideGuard ? undefined : this.#findParallelGuard(edge, siblings)
+    if (parallel) {
+      note(`The questions after “${label}” are asked in turn, so this arrow runs as “[${parallel}]”.`, `[${parallel}]`)
+      return { ...edge, text: `${event} [${parallel}]` }
+    }
+    if (isFormal) return edge
     // The compiler reports a second Yes or No as a duplicate. Its question is not at fault.
-    if (siblings.some((other) => other.caption === caption && hasValidGuard(other, this.#context))) return edge
-    if (siblings.some((other) => this.#isGuarded(other)))
-      return /^(else|otherwise|default|)$/i.test(caption) ? { ...edge, text: `${event} [else]` } : this.#ask(edge)
+    if (siblings.some((other) => other.caption === caption && this.#literal.has(other))) return edge
+    const isElse = /^(else|otherwise|default|)$/i.test(caption)
+    if (isBesideGuard && !isElse && !this.#isRemainder(edge)) return this.#ask(edge)
+    if (isBesideGuard && !isElse) note(`“${caption}” is interpreted as “[else]”.`, '[else]')
+    if (isBesideGuard) return { ...edge, text: `${event} [else]` }
     const onward = siblings.find(({ to }) => this.#deciding.has(to!))
     const isPast = this.#deciding.size > 0 && !this.#deciding.has(from)
     const hasComparison = /[<>≤≥]=? ?\d/.test(`${label} ${caption}`.replace(/<br ?\/?>/g, ''))
     if ((hasComparison && caption !== '') || (siblings.length > 1 && !onward && !isPast)) return this.#ask(edge)
-    const isTaken = edge === (onward ?? this.#findUsualBranch(siblings))
-    if (siblings.length > 1 && this.#flow.boxes.get(from)!.shape === 'question')
+    const isTaken = siblings.length > 0 && edge === (onward ?? this.#findUsualBranch(siblings))
+    if (siblings.length > 1 && shape === 'question')
       note(
         `“${label}” is not simulated, so this branch is ${isTaken ? 'always' : 'never'} taken.`,
         isTaken ? 'always' : 'never',
       )
     return isTaken ? { ...edge, text: `${event} []` } : { ...edge, inert: 'no effect' }
+  }
+
+  /** True for the one branch that the conditions beside it leave over, such as “Normal”, if it changes nothing. */
+  #isRemainder(edge: OutlineLabel): boolean {
+    const unread = this.#graph.leaving(edge.from).filter((other) => !this.#isGuarded(other))
+    const later = this.#graph.behind(edge)
+    return (
+      !this.#context.vocabulary.isTask &&
+      unread.length === 1 &&
+      this.#graph
+        .leaving(edge.from)
+        .some((other) => this.#graph.behind(other).some((name) => this.#intervenes(name))) &&
+      !later.some((name) => this.#deciding.has(name) || this.#intervenes(name)) &&
+      (later.length === 0 || later.some((name) => this.#findDecisionAt(name) === this.#defaultDecision))
+    )
   }
 
   #ask(edge: OutlineLabel): OutlineLabel {

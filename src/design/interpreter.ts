@@ -41,7 +41,7 @@ export const createInstance = (design: Design, now: Millis): DesignInstance => (
   state: design.states[design.initial]!.initial,
   since: now,
   innerSince: now,
-  counts: Array.from({ length: design.events }, () => 0),
+  counts: Array.from({ length: design.events + Number(design.countedDecision !== undefined) }, () => 0),
   last: DECISION_EVENT,
   streak: 0,
   variables: design.variables.map(() => 0),
@@ -146,7 +146,7 @@ export function dispatchDesignEvent(execution: Execution, event: number): void {
   if (event !== DECISION_EVENT) {
     instance.streak = instance.last === event ? instance.streak + 1 : 1
     instance.last = event
-    if ((instance.history?.push({ event, time: execution.now }) ?? 0) > DESIGN_LIMITS.history) instance.history!.shift()
+    remember(execution, event)
   }
   const arrow = findEnabled(stateOf(execution).arrows, event, execution)
   if (arrow) fireTransition(execution, arrow)
@@ -163,6 +163,18 @@ export function dispatchDesignEvent(execution: Execution, event: number): void {
     ran ||= rule.guard !== undefined
   }
   fireEventlessTransitions(execution)
+  if (event === DECISION_EVENT) countDecision(execution)
+}
+
+function remember({ instance: { history }, now }: Execution, event: number): void {
+  if (history && history.push({ event, time: now }) > DESIGN_LIMITS.history) history.shift()
+}
+
+function countDecision(execution: Execution): void {
+  const { countedDecision, events } = execution.design
+  if (countedDecision === undefined || (execution.answer ?? countedDecision) !== countedDecision) return
+  execution.instance.counts[events]! += 1
+  remember(execution, DECISION_EVENT)
 }
 
 function getExpiry(rule: DesignRule, execution: Execution): Millis {

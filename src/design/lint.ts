@@ -78,6 +78,11 @@ export function lintFlowchart(design: Design, { answers }: DesignVocabulary, dia
   }
   const reached = findReachableStates(design)
   const answered = findDownstreamNodes(design, answering)
+  /** “Reject”, and then “Return 429”, is one decision. */
+  const repeats = (node: DesignState): boolean =>
+    answering.every(
+      (other) => `${other.answers}` === `${node.answers}` || !findDownstreamNodes(design, [other]).has(node),
+    )
   for (const [index, node] of states.entries()) {
     const { line, name, shape } = node
     const note = (message: string): void => diagnostics.add('note', line, message, name)
@@ -86,7 +91,7 @@ export function lintFlowchart(design: Design, { answers }: DesignVocabulary, dia
       note(`No arrow leads to ${quote(node)}. The flow starts at ${quote(states[initial]!)}.`)
     if (!reached.has(index)) continue
     if (answered.has(node)) {
-      if (node.answers.length > 0)
+      if (node.answers.length > 0 && !repeats(node))
         note(`A node before ${quote(node)} also makes a decision, and the first decision wins.`)
     } else if (shape === 'end' && node.answers.length === 0)
       note(

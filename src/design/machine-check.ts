@@ -1,7 +1,9 @@
 import { searchBreadthFirst } from '../base/graph.ts'
+import type { DrawnPart } from '../contract/design/design-slot.ts'
 import { explainDeadArrow, explainUnusualBound } from './dead-arrows.ts'
 import { AFTER, ALWAYS, DECISION_EVENT, type Design, type DesignRule, type DesignVocabulary, NEVER } from './design.ts'
 import type { Completion, DiagnosticCollector } from './diagnostics.ts'
+import { checkFlowchart } from './flow-check.ts'
 import type { DiagramOutline } from './outline.ts'
 import { roleOf } from './roles.ts'
 import { splitActions } from './rule.ts'
@@ -28,7 +30,11 @@ class MachineCheck {
 
   run(): void {
     for (const arrow of this.#design.arrows) this.#checkArrow(arrow)
-    if (this.#design.flowchart) return
+    this.#checkAmounts()
+    if (this.#design.flowchart) {
+      checkFlowchart(this.#design, this.#outline, this.#vocabulary, this.#diagnostics, this.#live)
+      return
+    }
     const { initial, states } = this.#design
     const reached = searchBreadthFirst([states[initial]!.outer], (outer) => this.#listTargets(outer))
     for (const outer of reached) {
@@ -37,17 +43,65 @@ class MachineCheck {
       else this.#checkExpiry(outer)
     }
     if (reached.size > 1) this.#checkEffect()
+    this.#checkOutcomes(reached)
+  }
+
+  /** Returns the arrow of a transition, or the state of an internal rule. */
+  #partOf({ from, to }: Pick<DesignRule, 'from' | 'to'>): DrawnPart {
+    const { states } = this.#design
+    return { from: states[from]!.name, ...(to !== undefined && { to: states[to]!.name }) }
+  }
+
+  /** Reports an action whose size is a reading, such as “add instances”, which doubles the fleet. */
+  #checkAmounts(): void {
+    for (const rule of [...this.#design.arrows, ...this.#design.states.flatMap(({ rules }) => rules)])
+      for (const action of rule.actions) {
+        const name = action.value.bareName?.name ?? ''
+        const effect = 'answer' in action && this.#vocabulary.answers[action.answer]!.extremes?.[name]
+        if (!effect) continue
+        const written = new RegExp(`${action.answer} (?:\\w+ )?${name}`, 'i')
+        const [words = `${action.answer} ${name}`] =
+          written.exec(this.#diagnostics.source.split('\n')[rule.line - 1]!) ?? []
+        const message = `“${words}” ${effect}, because “${name}” is read as a number. If you mean that, write “1 * ${name}”.`
+        this.#diagnostics.warn(rule.line, message, {
+          parts: [this.#partOf(rule)],
+          words,
+          replacement: `${action.answer} 1`,
+        })
+      }
+  }
+
+  /** Reports a decision that only unreachable states make. */
+  #checkOutcomes(reached: ReadonlySet<number>): void {
+    const { arrows, states } = this.#design
+    const listMade = (outer: number): readonly string[] =>
+      [...arrows, ...states.flatMap(({ rules }) => rules)]
+        .filter(({ from }) => states[from]!.outer === outer)
+        .flatMap(({ actions }) => actions.flatMap((action) => ('answer' in action ? action.answer : [])))
+    const made = [Object.keys(this.#vocabulary.answers)[0]!, ...[...reached].flatMap(listMade)]
+    for (const [index, { label, line, name }] of this.#isInformal ? states.entries() : []) {
+      const lost = listMade(index).find((decision) => !made.includes(decision))
+      if (lost === undefined) continue
+      const message = `The decision “${lost}” can never happen, because no arrow that can fire leads to ${label}.`
+      this.#diagnostics.warn(line, message, { parts: [{ from: name }], words: name })
+      made.push(lost)
+    }
   }
 
   #checkArrow(arrow: DesignRule): void {
     const { states } = this.#design
     const subject = `The arrow from ${states[arrow.from]!.label} to ${states[arrow.to!]!.label}`
-    const reason = explainDeadArrow(this.#design, this.#vocabulary, arrow)
-    if (reason) this.#diagnostics.warn(arrow.line, `${subject} can never fire, because ${reason}.`)
+    const { reason, yielding } = explainDeadArrow(this.#design, this.#vocabulary, arrow) ?? {}
+    const parts = [this.#partOf(arrow)]
+    const canSwap = yielding !== undefined && !this.#outline.isDerived
+    const swap = canSwap ? { line: yielding, label: 'Try this arrow first' } : undefined
+    // In a flowchart, an edge without a condition may only illustrate.
+    if (reason && (arrow.guard || !this.#design.flowchart))
+      this.#diagnostics.warn(arrow.line, `${subject} can never fire, because ${reason}.`, { parts, swap })
     if (reason || arrow.trigger === NEVER) return
     this.#live.push(arrow)
     const condition = explainUnusualBound(arrow)
-    if (condition) this.#diagnostics.warn(arrow.line, `${subject} can fire only if ${condition}.`)
+    if (condition) this.#diagnostics.warn(arrow.line, `${subject} can fire only if ${condition}.`, { parts })
   }
 
   /** Returns the other top-level states that a top-level state's arrows lead to. */
@@ -79,7 +133,7 @@ class MachineCheck {
     const own = rules.find(({ actions }) => actions.some((action) => 'answer' in action))
     if (!own || !expected.startsWith(`${event} /`) || this.#listDecisions(outer).some((each) => each !== usual)) return
     const message = `${label} always decides “${usual}”, although such a state exists to decide “${splitActions(expected)}”.`
-    this.#diagnostics.warn(own.line, message)
+    this.#diagnostics.warn(own.line, message, { parts: [this.#partOf(own)] })
   }
 
   /** Reports a machine whose states all behave alike. */
@@ -156,7 +210,8 @@ class MachineCheck {
    */
   #reportGap(line: number, message: string, name: string, completion: Completion | undefined): void {
     const isOffered = !this.#vocabulary.isTask && !this.#outline.isDerived
-    if (this.#isInformal) this.#diagnostics.warn(line, message, name, isOffered ? completion : undefined)
+    const remedy = { parts: [{ from: name }], words: name, completion: isOffered ? completion : undefined }
+    if (this.#isInformal) this.#diagnostics.warn(line, message, remedy)
     else this.#diagnostics.add('note', line, message, name)
   }
 }

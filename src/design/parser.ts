@@ -36,6 +36,11 @@ function getPriority({ fix, idle, isWarning, question, runsAs, severity }: Diagn
   return severity === 'stops' ? 0 : fix || question ? 1 : 2
 }
 
+/** True for a flowchart that, as it was read, makes no decision or does something that cannot be meant. */
+const isMisread = ({ design, diagnostics }: ParsedDesign): boolean =>
+  design?.flowchart !== undefined &&
+  (design.states.every(({ answers }) => answers.length === 0) || diagnostics.some(({ isWarning }) => isWarning))
+
 /**
  * Parses a Mermaid state diagram or flowchart with a lab's vocabulary. Never throws. A design without a version marker
  * is read literally if that finds no fault, so that saved designs keep their results.
@@ -45,15 +50,24 @@ export function parseDesign(source: string, usual: DesignVocabulary, scope: Valu
   const vocabulary = text === source ? usual : toTaskVocabulary(usual)
   const version = declaredVersionOf(text)
   const parsed = parseAs(version === 2, text, vocabulary, scope)
-  if (version !== undefined || parsed.diagnostics.length === 0) return parsed
+  const isPlain = parsed.diagnostics.length === 0 && !parsed.design?.flowchart
+  if (version !== undefined || isPlain) return parsed
   const informal = parseAs(true, text, vocabulary, scope)
   if (parsed.diagnostics.some(({ severity }) => severity !== 'note')) return informal
-  const countReadings = ({ diagnostics }: ParsedDesign): number => diagnostics.filter(({ runsAs }) => runsAs).length
-  if (countReadings(informal) <= countReadings(parsed)) return parsed
+  const listReadings = ({ diagnostics }: ParsedDesign) => diagnostics.flatMap(({ runsAs }) => runsAs ?? [])
+  const literal = listReadings(parsed)
+  const interpreted = listReadings(informal)
+  if (interpreted.length <= literal.length) return parsed
+  if (isMisread(parsed)) return informal
+  const harmless = [...literal, Object.keys(vocabulary.answers)[0], 'no effect']
+  const differs = parsed.design?.flowchart && interpreted.some((rule) => !harmless.includes(rule))
+  if (!differs && parsed.diagnostics.length === 0) return parsed
   const offer = new DiagnosticCollector(text)
-  const message = 'This design has no version marker, so it is read literally. Add one to interpret its words.'
-  offer.addMissingLine('note', splitSourceLines(text)[0]!.line, message, VERSION_MARKER)
-  return { ...parsed, diagnostics: [...offer.all, ...parsed.diagnostics] }
+  const { line } = splitSourceLines(text)[0]!
+  const message = `This design has no version marker, so it is read literally. Add “${VERSION_MARKER}” to interpret its words.`
+  offer.addMissingLine('note', line, message, VERSION_MARKER)
+  const offers = offer.all.map((each): Diagnostic => (differs ? { ...each, isWarning: true } : each))
+  return { ...parsed, diagnostics: [...offers, ...parsed.diagnostics] }
 }
 
 function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary, scope: ValueScope): ParsedDesign {

@@ -14,7 +14,7 @@ import type { SourceLine } from './outline.ts'
 import { type CompileContext, parseAssignment, splitActions } from './rule.ts'
 
 /** Readings available in every lab: event counters and time. */
-function commonReadings({ events }: DesignVocabulary): Record<string, DesignReading> {
+function commonReadings({ admissions, answers, events }: DesignVocabulary): Record<string, DesignReading> {
   const readings: Record<string, DesignReading> = {}
   for (const [index, [event, { count }]] of Object.entries(events).entries()) {
     if (count === undefined) continue
@@ -29,6 +29,13 @@ function commonReadings({ events }: DesignVocabulary): Record<string, DesignRead
       read: ({ instance }) => (instance.last === index ? instance.streak : 0),
     }
   }
+  if (admissions !== undefined)
+    readings[admissions] = {
+      description: `Number of “${Object.keys(answers)[0]}” decisions since this state was entered.`,
+      read: ({ instance }) => instance.counts[Object.keys(events).length]!,
+      within: (recent) => recent.filter((event) => event === DECISION_EVENT).length,
+      expiresAtLength: true,
+    }
   return {
     ...readings,
     'in state': {

@@ -73,15 +73,18 @@ const normalizeNumbers = (text: string): string =>
   text
     .replace(new RegExp(String.raw`\b(?:${NUMBER_WORDS.join('|')})\b`, 'g'), (word) => `${NUMBER_WORDS.indexOf(word)}`)
     .replace(/\b(?:third|fourth|fifth)\b/g, (word) => `${['third', 'fourth', 'fifth'].indexOf(word) + 3}`)
+    .replace(/(?<![\w.])(\d+(?:\.\d+)?)k\b/g, (_, thousands: string) => `${Math.round(1000 * Number(thousands))}`)
     .replace(/(?<=\d),(?=\d{3}\b)/g, '')
     .replace(/(?:(?<![<>=])=|\bto) ?0(?![.\d])|\+=? ?1\b(?! token)/g, '')
     .replace(/\b\d+ ?x (?=cool|wait|time|back|delay)/g, 'doubled ')
     .replace(/\b0 (?=fail|error)/g, 'no ')
-    .replace(/\b(?:5xx|429|50[234])\b(?! ?(?:ms|s)\b)|(?<=(?:http|status|returns?) )500\b/g, 'error')
+    .replace(/\b(?:[45]xx|40[1348]|429|50[234])\b(?! ?(?:ms|s)\b)|(?<=(?:http|status|returns?) )500\b/g, 'error')
     .replace(/\b500(?=(?: or|,| ?\/) ?error\b)|(?<=\berror(?: or|,| ?\/) ?)500(?= ?[,)])/g, 'error')
     .replace(/\b(?:5xx|429|50[234])s\b/g, 'errors')
     .replace(/\b2xx\b|\b200 ok\b|(?<=(?:http|status|returns?) )200\b/g, 'ok')
     .replace(/(?:\/ ?|\bper |\b(?:in|within|for|after) an? )(sec(?:ond)?|s|min(?:ute)?|hour)\b/g, ' in 1 $1')
+    .replace(/(?:\/ ?|\bper )day\b/g, ' in 24 h')
+    .replace(/(?:\/ ?|\bper )hr?\b/g, ' in 1 h')
 
 function formatQuantity(value: string, unit: string | undefined): string {
   if (unit === undefined) return value
@@ -149,7 +152,7 @@ export function readWords(label: string, isNegated = false): Words {
     isRate,
     isThreshold: THRESHOLD.test(text) || /\b(?:failures|errors|successes)\b/.test(text),
     isTimer: TIMER.test(text),
-    isManual: /manual|operator|admin|\bforce|override|human|\bdisable|isolate/.test(text),
+    isManual: /manual|user clicks|operator|admin|\bforce|override|human|\bdisable|isolate/.test(text),
   }
 }
 

@@ -14,7 +14,6 @@ import { designed, exerciseOf, play, tasksPassed } from './running.ts'
 const labs = await loadLabs()
 const labNamed = (id: string): AnyLab => labs.find((lab) => lab.id === id)!
 const breaker = labNamed('circuit-breaker')
-const { review } = breaker.designSlot!
 
 const marked = (...lines: readonly string[]): string => withVersionMarker(stateDiagram(...lines))
 const flowchart = (...lines: readonly string[]): string => withVersionMarker(['flowchart TD', ...lines].join('\n'))
@@ -157,11 +156,10 @@ describe('conventional states', () => {
     expect(await runCli(' \n')).toMatchObject({ status: 2, stderr: expect.stringContaining('is empty') })
   })
 
-  test('a node named Reject stays prose in an unmarked flowchart, and a note offers the marker', () => {
+  test('an unmarked flowchart in which no node decides literally is read informally', () => {
     const text = 'flowchart TD\nS --> Q{calls > 2?}\nQ -->|Yes| R[Reject it]\nQ -->|No| A[Allow]'
-    expect(runOutage(text).lastDecision).toBe('allow')
-    expect(review(text).diagnostics[0]?.fix?.label).toBe('Add %% setpoint: 2')
-    expect(runOutage(withVersionMarker(text)).lastDecision).toBe('reject')
+    expect(runOutage(text).lastDecision).toBe('reject')
+    expect(runOutage(`${text}\n%% setpoint: 1`).lastDecision).toBe('allow')
   })
 })
 

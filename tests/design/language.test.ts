@@ -247,7 +247,8 @@ test.each([
   ['Q -->|Yes| pass\nQ -->|No| refuse\nT --> S', 'No arrow leads to “T”'],
   ['Q -> refuse', 'Use --> to write an arrow'],
 ])('a flowchart ending in %j reports: %s', (lines, message) => {
-  expect(review(`flowchart TD\nS --> Q{calls > 2?}\n${lines}\n${LITERAL}`).diagnostics).toMatchObject([
+  const { diagnostics } = review(`flowchart TD\nS --> Q{calls > 2?}\n${lines}\n${LITERAL}`)
+  expect(diagnostics.filter(({ isWarning }) => !isWarning)).toMatchObject([
     { message: expect.stringContaining(message) },
   ])
 })

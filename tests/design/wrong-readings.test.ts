@@ -47,3 +47,18 @@ test('a status code in the plural is not a duration', () => {
     'after window',
   ])
 })
+
+test('a status code is no count, and a call’s timeout is no window', () => {
+  expect(rulesOf('circuit-breaker', 'Closed --> Open : 401 Unauthorized')).toEqual(['failure'])
+  expect(rulesOf('circuit-breaker', 'Closed --> Open : error or timeout (>12s)').join()).not.toContain('within')
+})
+
+test('the states in which a node joins or a lock is attempted take no time', () => {
+  expect(rulesOf('gossip', 'Joining --> Alive : membership acknowledged')).toEqual(['[else]'])
+  expect(rulesOf('distributed-lock', 'Attempting --> Locked : Lock acquired')).toEqual(['[else]'])
+})
+
+test('thousands keep their size, and several failures do not run as one', () => {
+  expect(rulesOf('backpressure', 'Flowing --> Paused : depth > 2K')[0]).toBe('[size > 2000]')
+  expect(review('gossip', 'Alive --> Suspect : K consecutive failures')[0]).toHaveProperty('question')
+})

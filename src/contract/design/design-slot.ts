@@ -24,16 +24,24 @@ export interface Diagnostic {
   readonly message: string
   /** Set for a note about behavior that cannot be meant, such as an arrow that never fires. */
   readonly isWarning?: true
-  /** A quick fix: its button label and the replacement for the line. */
-  readonly fix?: { readonly label: string; readonly lines: string }
+  /** The parts of the drawing that a warning is about. The first is the one to edit. */
+  readonly parts?: readonly DrawnPart[]
+  /** A quick fix: its button label and the replacement for the line. The line `swapsWith` gets the line's old text. */
+  readonly fix?: { readonly label: string; readonly lines: string; readonly swapsWith?: number }
   /** The rule that an informal label on this line runs as. */
   readonly runsAs?: string
   /** Set if the user must choose the rule for an unclear label. */
   readonly question?: RuleQuestion
   /** The variable that a note is about, which nothing uses or which never changes. */
   readonly variable?: string
-  /** In a task: the box that does nothing, or with `to`, the arrow from it. */
-  readonly idle?: { readonly from: string; readonly to?: string }
+  /** In a task: the part that does nothing. */
+  readonly idle?: DrawnPart
+}
+
+/** A state or box by its name, or with `to`, the arrow from it. */
+export interface DrawnPart {
+  readonly from: string
+  readonly to?: string
 }
 
 /** Asks for the rule of an unclear label. The answer replaces the line with `before`, the rule and `after`. */
@@ -206,11 +214,12 @@ export const settableParamsOf = (lab: {
   lab.designSlot || lab.project ? { ...lab.params, [DESIGN]: design } : lab.params
 
 /** Returns the design source with a diagnostic's quick fix applied. */
-export const applyQuickFix = (text: string, { line, fix }: Diagnostic): string =>
-  text
-    .split('\n')
-    .map((written, index) => (fix && index + 1 === line ? fix.lines : written))
-    .join('\n')
+export function applyQuickFix(text: string, { line, fix }: Diagnostic): string {
+  const lines = text.split('\n')
+  const edit = (written: string, index: number): string =>
+    index + 1 === line ? fix!.lines : index + 1 === fix!.swapsWith ? lines[line - 1]! : written
+  return fix ? lines.map(edit).join('\n') : text
+}
 
 /** The comment that opts a design in to informal labels and conventional state behavior. */
 export const VERSION_MARKER = '%% setpoint: 2'

@@ -28,7 +28,7 @@ const lab = defineLab({
   number: 5,
   title: 'Autoscaling',
   question: 'How many instances do you need, and why do autoscalers flap?',
-  semantics: 5,
+  semantics: 6,
   corrections,
   digestKeys,
   params,

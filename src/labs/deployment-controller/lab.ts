@@ -28,7 +28,7 @@ const lab = defineLab({
   number: 12,
   title: 'Deployment controller',
   question: 'How can a bad release be caught before it affects many users?',
-  semantics: 4,
+  semantics: 5,
   corrections,
   digestKeys,
   params,

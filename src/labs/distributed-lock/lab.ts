@@ -28,7 +28,7 @@ const lab = defineLab({
   number: 3,
   title: 'Distributed lock',
   question: 'Who holds the lock, and who may write?',
-  semantics: 7,
+  semantics: 8,
   corrections,
   digestKeys,
   params,

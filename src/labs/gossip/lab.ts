@@ -25,7 +25,7 @@ const lab = defineLab({
   number: 6,
   title: 'Gossip membership',
   question: 'How does an update reach every node without a leader?',
-  semantics: 12,
+  semantics: 13,
   corrections,
   digestKeys,
   params,

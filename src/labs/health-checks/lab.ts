@@ -27,7 +27,7 @@ const lab = defineLab({
   number: 7,
   title: 'Health checks',
   question: 'Is this service healthy, and what should happen when it is not?',
-  semantics: 8,
+  semantics: 9,
   corrections,
   digestKeys,
   params,

@@ -28,7 +28,7 @@ const lab = defineLab({
   number: 2,
   title: 'Rate limiting',
   question: 'Which requests get through, and what does each algorithm do to a burst?',
-  semantics: 8,
+  semantics: 9,
   corrections,
   digestKeys,
   params,

@@ -1,24 +1,6 @@
-import { AT_ONCE, type Conventions, type FlowCondition, type InformalArrow } from '../../../design/conventions.ts'
-import type { Words } from '../../../design/words.ts'
-
-/** Returns the comparison of CPU or memory that a label describes. `rises` is the direction if the label has none. */
-function loadGuard({ comparison, isThreshold, percent, text }: Words, rises?: boolean): string | undefined {
-  if (/queue|\blag\b|latency|\brps\b|replica|instance|cool/.test(text)) return undefined
-  const isLow = /\blow|under ?utili|idle|decreas|drop|scale (?:down|in)/.test(text)
-  const isHigh = /\bhigh|exceed|above|overload|increas|spike|scale (?:up|out)/.test(text)
-  const goesUp = comparison
-    ? comparison[0] === '>'
-    : isLow || isHigh
-      ? !isLow
-      : isThreshold || percent || text === ''
-        ? rises
-        : undefined
-  if (goesUp === undefined) return undefined
-  const isDenied = !comparison && /\b(?:not|no longer) (?:too )?(?:high|low|idle|overload|under)/.test(text)
-  const sign = isDenied ? (goesUp ? '<=' : '>=') : goesUp ? '>' : '<'
-  const metric = /\bmem/.test(text) && !/cpu/.test(text) ? 'memory' : 'CPU'
-  return `${metric} ${comparison ?? sign} ${percent ?? (goesUp ? 'upper' : 'lower')}`
-}
+import { AT_ONCE, type Conventions, type InformalArrow } from '../../../design/conventions.ts'
+import { amount, condition, DOWN, decisions, pause, UP } from './flow-conventions.ts'
+import { loadGuard } from './load-guard.ts'
 
 function transition({ from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {
   const { count, duration, isManual, isTimer, outcome, text } = words
@@ -51,24 +33,6 @@ function taskTransition(arrow: InformalArrow): readonly string[] | undefined {
   return hasEnded || isTimer || outcome ? rules : undefined
 }
 
-/** Interprets “In cooldown?”. Its duration is in the question or in a step such as “Start cooldown, 3 minutes”. */
-function testCooldown(question: Words, steps: readonly Words[]): FlowCondition {
-  const { duration = 'cooldownUp' } =
-    [question, ...steps].find(({ text, duration }) => duration && /cool/.test(text)) ?? {}
-  const passes = 'now >= cooldownEnd'
-  return {
-    guard: /\b(?:elapsed|expired|over|passed|ended|finished|done|completed?|not|no|outside)\b/.test(question.text)
-      ? passes
-      : 'now < cooldownEnd',
-    // A decision must not see the cooldown that it starts, so that takes effect at the next evaluation.
-    before: 'cooldownEnd = nextCooldownEnd',
-    cooldown: { passes, starts: `nextCooldownEnd = now + ${duration}` },
-  }
-}
-
-const UP = /scal(?:e|ing) ?(?:up|out)\b/
-const DOWN = /scal(?:e|ing) ?(?:down|in)\b/
-
 /** Rules for interpreting the informal labels that are common in autoscaler diagrams. */
 export const conventions: Conventions = {
   states: {
@@ -78,16 +42,12 @@ export const conventions: Conventions = {
     Evaluating: { names: /^(?:evaluat|check|analy[sz])/ },
   },
   transition,
-  inTask: { transition: taskTransition },
-  condition(words, _, steps) {
-    if (/cool/.test(words.text) && !words.comparison && !/cpu|mem|\bnow\b/.test(words.text))
-      return testCooldown(words, steps)
-    const guard = loadGuard(words)
-    return guard === undefined ? undefined : { guard }
-  },
-  decisions: {
-    'add addStep': new RegExp(`${UP.source}|^(?:add|launch|increase) `),
-    'remove removeStep': new RegExp(`${DOWN.source}|^(?:remove|terminate|decrease) `),
-    hold: /maintain|no (?:change|action|scaling)|do nothing|\bkeep|\bhold|\bskip/,
-  },
+  // A task asks for the cooldown, so a step that only names one does not supply it.
+  inTask: { transition: taskTransition, pause: () => undefined },
+  condition,
+  prose: /cpu ?\/ ?mem|memory ?\/ ?cpu/,
+  settings: /cool|stabiliz/,
+  decisions,
+  amount,
+  pause,
 }

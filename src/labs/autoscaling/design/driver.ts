@@ -34,8 +34,14 @@ export const designDriver = new DesignDriver<ScalingWorld, ScalingParams>(params
       description: 'Add one instance, or a specified number, as in “add 3”. Fractions round up.',
       tone: 'fine',
       amount: 1,
+      extremes: { instances: 'doubles the fleet', requests: 'adds an instance for every request per second' },
     },
-    remove: { description: 'Remove one instance, or a specified number. Fractions round up.', tone: 'fine', amount: 1 },
+    remove: {
+      description: 'Remove one instance, or a specified number. Fractions round up.',
+      tone: 'fine',
+      amount: 1,
+      extremes: { instances: 'removes all that it can', requests: 'removes all that it can' },
+    },
   },
   readings: {
     CPU: { description: 'Reported CPU utilization.', unit: 'share', read: ({ world }) => world.observed.cpu },

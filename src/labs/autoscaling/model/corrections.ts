@@ -3,6 +3,7 @@ import {
   codeCorrection,
   dependentLimitCorrection,
   flowchartCorrection,
+  proseCorrection,
 } from '../../../contract/correction.ts'
 import { designOf } from '../../../contract/design/design-slot.ts'
 import type { params } from '../params/index.ts'
@@ -39,4 +40,5 @@ export const corrections: readonly Correction<typeof params>[] = [
     description: 'In a flowchart design, a question such as “In cooldown?” is now simulated.',
     affects: (run) => run.ever((set) => /^\s*(?:flowchart|graph)\b[\s\S]*cool/im.test(designOf(set))),
   },
+  proseCorrection(6),
 ]

@@ -28,7 +28,7 @@ function spaceGuard({ comparison, count, percent, text }: Words): string {
 /** Returns the comparison of the queue depth that a label describes. `rises` is the direction if the label has none. */
 function depthGuard(words: Words, rises: boolean | undefined): string | undefined {
   const { comparison, count, percent, text } = words
-  if (/cpu|memory|latency|error|\brate\b|\blag\b/.test(text)) return undefined
+  if (/cpu|memory|latency|error|\brate\b|\blag\b|priority|retr[iy]/.test(text)) return undefined
   if (SPACE.test(text) && !/size|depth|length|mark|full|drain/.test(text)) return spaceGuard(words)
   const isFalling = FALLING.test(text) || (SPACE.test(text) && !LACK.test(text))
   const isRising = RISING.test(text)
@@ -83,7 +83,7 @@ export const conventions: Conventions = {
     return guard === undefined ? undefined : { guard }
   },
   decisions: {
-    red: /reject|\bdrop|block|\bshed|pause|\bstop|\b(?:429|503)|\bred\b/,
+    red: /reject|\bdrop|discard|block|\bshed|pause|\bstop|\b(?:429|503)|\bred\b/,
     yellow: /slow|throttl|delay|back ?pressure|yellow/,
     green: /accept|enqueue|\badd\b|green|normal|continue|resume/,
   },

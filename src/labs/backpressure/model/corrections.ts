@@ -3,6 +3,7 @@ import {
   codeCorrection,
   dependentLimitCorrection,
   flowchartCorrection,
+  proseCorrection,
   readingCorrection,
 } from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
@@ -25,4 +26,5 @@ export const corrections: readonly Correction<typeof params>[] = [
   flowchartCorrection(4),
   codeCorrection(5, ['capacity', 'bounded', 'high', 'low']),
   readingCorrection(6),
+  proseCorrection(7),
 ]

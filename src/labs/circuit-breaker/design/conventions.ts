@@ -71,6 +71,8 @@ function transition(arrow: InformalArrow): readonly string[] | undefined {
   if (words.isManual || to === 'Overridden' || from === 'Overridden') return []
   if (OTHER_SIGNALS.test(words.text) && !words.outcome) return undefined
   if (from === 'Open') return leaveOpen(arrow)
+  // In “timeout (> 12 s)”, the duration is a call's, and not a window.
+  if (/time ?outs? \(?> ?\d+ ?m?s\b/.test(words.text)) return undefined
   const isOnlyTime = !words.outcome && !words.isThreshold && !words.count && !words.percent
   if (words.duration && isOnlyTime) return /slow|response/.test(words.text) ? undefined : [`after ${words.duration}`]
   if (words.isTimer && isOnlyTime && from === undefined) return ['after openWait']

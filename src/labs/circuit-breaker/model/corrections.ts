@@ -3,6 +3,7 @@ import {
   codeCorrection,
   dependentLimitCorrection,
   flowchartCorrection,
+  proseCorrection,
   readingCorrection,
 } from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
@@ -50,4 +51,5 @@ export const corrections: readonly Correction<typeof params>[] = [
   },
   codeCorrection(7, ['windowCalls', 'failuresToOpen', 'minimumCalls', 'openWait', 'probes', 'probesToClose']),
   readingCorrection(8),
+  proseCorrection(9),
 ]

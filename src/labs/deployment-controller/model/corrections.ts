@@ -1,4 +1,4 @@
-import type { Correction } from '../../../contract/correction.ts'
+import { type Correction, proseCorrection } from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
 
 /** Model changes that can alter the results of older links, oldest first. */
@@ -27,4 +27,5 @@ export const corrections: readonly Correction<typeof params>[] = [
       run.ever(({ judge }) => judge === 'zTest' || judge === 'sprt' || judge === 'cusum') &&
       run.ever((set) => Math.max(set.interval, set.initialDelay) + set.metricsLate + set.scrapeInterval > 720_000),
   },
+  proseCorrection(5),
 ]

@@ -65,7 +65,9 @@ function findRole(entering: readonly InformalArrow[], leaving: readonly Informal
 const states = {
   Free: { names: /^(?:lock )?(?:free|available|unlocked|idle|no lock|unheld|unowned|vacant)$/ },
   Ended: { names: /^(?:lock )?(?:expired|released|stale)$/ },
-  Passing: { names: /^(?:acquiring|renewing|refreshing|extending|releasing|requesting)$/ },
+  Passing: {
+    names: /^(?:acquiring|renewing|refreshing|extending|releasing|requesting|attempting|trying|locking|unlocking)$/,
+  },
   Held: { names: /\b(?:held|locked|acquired|owned|leased|extended|renewed|holding)\b/ },
 }
 

@@ -1,4 +1,4 @@
-import { type Correction, codeCorrection, readingCorrection } from '../../../contract/correction.ts'
+import { type Correction, codeCorrection, proseCorrection, readingCorrection } from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
 
 /** Model changes that can alter the results of older links, oldest first. */
@@ -20,4 +20,5 @@ export const corrections: readonly Correction<typeof params>[] = [
   },
   codeCorrection(6, ['ttl']),
   readingCorrection(7),
+  proseCorrection(8),
 ]

@@ -1,23 +1,30 @@
-import type { Conventions, InformalArrow, StateGraph } from '../../../design/conventions.ts'
+import { AT_ONCE, type Conventions, type InformalArrow, type StateGraph } from '../../../design/conventions.ts'
 
 const SILENCE =
   /\bno (?:\w+ )?(?:ack|response|reply|heartbeat|answer)|silen|time(?:s|d)? ?out|unresponsive|\bnot\b|suspect|suspicion/
 
 function transition({ from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {
   const { count, duration, isTimer, outcome, text } = words
-  if (isLoop || to === 'Removed') return []
+  if (isLoop || to === 'Removed' || words.isManual) return []
+  if (from === 'Joining' && (to === 'Joining' || to === 'Alive')) return [AT_ONCE]
   if (to === 'Alive') {
-    const isAlive = /refut|incarnation|\back|alive|join|heartbeat|respon|recover|restart|back|receiv|^$/.test(text)
+    const isAlive = /refut|incarnation|\back|alive|join|heartbeat|respon|recover|restart|return|back|receiv|^$/.test(
+      text,
+    )
     return outcome !== 'failure' && (isAlive || outcome) ? ['alive anew'] : undefined
   }
   if (to === 'Dead' && /leav|left|depart|shut ?down/.test(text)) return ['declared dead']
   if (from === 'Suspect' && to === 'Dead') {
+    // A number beside a timeout is a factor or a number of rounds, and not one of accusers.
+    if (count && isTimer && outcome !== 'failure') return undefined
     if (count) return outcome === 'failure' ? [`silent [silences >= ${count}]`] : [`[accusers >= ${count}]`]
     if (duration || isTimer || /^$|\bno |\bnot /.test(text)) return [`after ${duration ?? 'suspicion timeout'}`]
   }
   if (to === 'Dead' && /confirm|declar|dead/.test(text)) return ['declared dead']
   if (to === undefined) return duration ? [`after ${duration}`] : undefined
   if (outcome !== 'failure' && !SILENCE.test(text) && text !== '') return undefined
+  // Several failures are not one, and the lab has no setting for their number.
+  if (words.isConsecutive && !count) return undefined
   // Each node probes few peers, so most failed probes are another node's and arrive as an accusation.
   return count ? [`silent [silences >= ${count}]`] : ['silent', 'accused']
 }
@@ -34,6 +41,8 @@ export const conventions: Conventions = {
     Suspect: { names: /suspect|suspicious|^pfail$/, rule: 'asked / suspect' },
     Dead: { names: /\bdead\b|^(?:failed|fail|faulty|down|confirm\w*|left|unreachable|offline)$/, rule: 'asked / dead' },
     Removed: { names: /^(?:removed|evicted|reaped|pruned|tombstoned?)$/, rule: 'asked / dead' },
+    // The lab's nodes are members from the start, so this state takes no time.
+    Joining: { names: /^(?:joining|unknown|new|discovered|initial\w*|bootstrap\w*)$/ },
     Alive: { names: /\balive\b|^(?:healthy|up|active|online|live)$/ },
   },
   transition,

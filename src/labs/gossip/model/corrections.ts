@@ -2,6 +2,7 @@ import {
   type Correction,
   codeCorrection,
   dependentLimitCorrection,
+  proseCorrection,
   readingCorrection,
 } from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
@@ -61,4 +62,5 @@ export const corrections: readonly Correction<typeof params>[] = [
     description: 'Changing the rate or interval of rumors no longer restarts the wait for the next one.',
     affects: (run) => run.changes('rumorRate', 'rumorEvery'),
   },
+  proseCorrection(13),
 ]

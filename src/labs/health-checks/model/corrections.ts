@@ -3,6 +3,7 @@ import {
   codeCorrection,
   dependentLimitCorrection,
   flowchartCorrection,
+  proseCorrection,
   readingCorrection,
 } from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
@@ -48,4 +49,5 @@ export const corrections: readonly Correction<typeof params>[] = [
     description: 'The background checks of a hung process now time out instead of passing.',
     affects: (run) => run.performs('hang') || run.ever(({ hungShare }) => hungShare > 0),
   },
+  proseCorrection(9),
 ]

@@ -1,6 +1,7 @@
 import type { Conventions, FlowCondition, FlowStep, InformalArrow } from '../../../design/conventions.ts'
 import { anyOf, dropDenied } from '../../../design/plain-words.ts'
 import { readWords, type Words } from '../../../design/words.ts'
+import { statesLimit, windowOf } from './windows.ts'
 
 const EXHAUSTED = anyOf(
   /exceed|\bover\b|more than|reached|\bhit\b|empty|exhaust|deplet|\bfull\b|too many/,
@@ -8,7 +9,17 @@ const EXHAUSTED = anyOf(
   /not (?:enough|allowed|available)|(?:tokens?|remaining) ?(?:<|=)/,
   /^(?!.*(?:token|remaining)).*>/,
 )
+const QUOTA = anyOf(
+  /token|bucket|limit|quota|count|^(?:is |request )*allowed|capacity|\brate\b|throttl/,
+  /requests ?[<>]|\d requests|in (?:\w+ )?window ?[<>]/,
+)
 const AVAILABLE = /availab|enough|\bhas\b|\bhave\b|within|under|below|allow|\bok\b|\bleft\b|remaining|\bpass|[<>]/
+
+/** Questions about the upkeep of a bucket or a window, which the test of the quota includes. */
+const BOOKKEEPING = anyOf(
+  /window.*(?:expir|elaps|reset|passed|\bover\b|ended)|(?:new|same|current) window$|refill|bucket full/,
+  /\b(?:key|bucket|entry|record|counter) (?:exists?|found)|first request/,
+)
 
 /** Returns a token bucket with the capacity and refill rate that the flowchart's nodes give, or else the sliders'. */
 function bucketOf(steps: readonly Words[]): Record<'before' | 'setup' | 'gain' | 'cap', string> {
@@ -27,35 +38,31 @@ function bucketOf(steps: readonly Words[]): Record<'before' | 'setup' | 'gain' |
   }
 }
 
-/** Interprets a test of the quota as a token bucket, or as a fixed window if it mentions a count or a period. */
+/** Interprets a test of the quota as a token bucket, or as a window if it or a step mentions one, or if it compares a count. */
 function condition(words: Words, question: Words, steps: readonly Words[]): FlowCondition | undefined {
-  const { count, duration, text } = words
+  const { count, text } = words
   const subject = `${text} ${question.text}`
-  if (
-    !/token|bucket|limit|quota|count|^(?:is |request )*allowed|capacity|\brate\b|requests ?[<>]|\d requests|throttl/.test(
-      subject,
-    )
-  )
-    return undefined
+  if (!QUOTA.test(subject)) return undefined
   if (/(?:auth|jwt|valid|exists?|enabled|config)/.test(text)) return undefined
+  if (/window.*(?:expir|elaps|reset|passed|ended)|new window/.test(text)) return undefined
   // A full leaky bucket has no room for a request. A full token bucket only stops the refill.
   if (/\bfull\b/.test(text) && steps.some((each) => /\btokens?\b/.test(each.text))) return undefined
   const isExhausted = EXHAUSTED.test(text)
   if (!isExhausted && !AVAILABLE.test(text) && !(words === question && /limit|token/.test(text))) return undefined
-  const isWindow = !/token|bucket/.test(subject) && (count !== undefined || /count|window|requests/.test(subject))
-  const period = duration ?? 'window'
+  const hasBucket = (each: string): boolean => /token|bucket/.test(each)
+  const isDrawnAsWindow =
+    steps.some((each) => /window/.test(each.text) || statesLimit(each)) && !steps.some((each) => hasBucket(each.text))
+  const isWindow =
+    !hasBucket(subject) && (count !== undefined || /count|window|requests/.test(subject) || isDrawnAsWindow)
   const { before, setup } = bucketOf(steps)
-  const quota = isWindow
-    ? {
-        guard: `used ${isExhausted ? '>=' : '<'} ${count ?? 'limit'}`,
-        before: `used = used * (now < windowEnd), windowEnd = max(windowEnd, (now >= windowEnd) * (now + ${period}))`,
-        setup: 'windowEnd = 0 s',
-      }
-    : { guard: `tokens ${isExhausted ? '<' : '>='} cost`, before, setup }
+  const { takes, ...quota } = isWindow
+    ? windowOf(words, [question, ...steps], isExhausted ? '>=' : '<')
+    : { guard: `tokens ${isExhausted ? '<' : '>='} cost`, before, setup, takes: 'tokens -= cost' }
   return {
     ...quota,
     implies: isExhausted ? ['reject', 'allow'] : ['allow', 'reject'],
-    [isExhausted ? 'ifFalse' : 'ifTrue']: isWindow ? 'used += 1' : 'tokens -= cost',
+    covers: BOOKKEEPING,
+    [isExhausted ? 'ifFalse' : 'ifTrue']: takes,
   }
 }
 
@@ -138,8 +145,10 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
 }
 
 const decisions = {
-  reject:
-    /reject|refuse|\bden(?:y|ied)|\b429|too many|\bdrop|block|throttl|limited|exceeded|discard|\bwait|delay|retry after/,
+  reject: anyOf(
+    /reject|refuse|\bden(?:y|ied)|\b429|too many|\bdrop|block|throttl|limited|exceeded/,
+    /discard|\bwait|delay|retry after|return false/,
+  ),
   allow: anyOf(
     /allow|accept|forward|process|proceed|consume|\bpass\b|execute|\b200|\bserved?\b/,
     /\bhandler?\b(?<!error handler)|continue|(?:take|deduct|decrement|remove) /,
@@ -156,6 +165,12 @@ export const conventions: Conventions = {
   },
   transition,
   condition,
+  // The question maintains the bucket, unless a formula shows that the steps do.
+  step: (label, steps, written) =>
+    steps.some(({ text }) => /(?:^|, )tokens ?[-+]?= /.test(text)) ? step(label, steps, written) : undefined,
+  settings: /\blimit\b|capacity|\bmax|burst|window|refill|\breq\w* +in /,
+  // In a flowchart, “requests” is never reset and “rate” is a setting.
+  prose: /^(?:requests|rate) ?[<>]=? ?limit$/,
   inTask: {
     condition: taskCondition,
     step,

@@ -1,3 +1,4 @@
+import { defaults } from '../../../contract/param.ts'
 import { DesignDriver, incrementDesignCounter } from '../../../design/driver.ts'
 import { storeDecision } from '../model/history.ts'
 import { LIMITER_COUNT } from '../model/lanes.ts'
@@ -37,6 +38,8 @@ export const designDriver = new DesignDriver<LimiterWorld, LimiterParams>(params
   wording,
   conventions,
   code,
+  admissions: 'admissions',
+  trialSettings: defaults(params),
   initialValues: { tokens: 'capacity' },
 })
 

@@ -2,6 +2,7 @@ import {
   type Correction,
   codeCorrection,
   flowchartCorrection,
+  proseCorrection,
   readingCorrection,
 } from '../../../contract/correction.ts'
 import type { params } from '../params/index.ts'
@@ -32,4 +33,5 @@ export const corrections: readonly Correction<typeof params>[] = [
   },
   codeCorrection(7, ['capacity', 'refill']),
   readingCorrection(8),
+  proseCorrection(9),
 ]

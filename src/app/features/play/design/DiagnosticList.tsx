@@ -12,6 +12,12 @@ const severityStyles = {
 const toneOf = ({ idle, isWarning, severity }: Diagnostic) =>
   isWarning || idle ? 'caution' : severityStyles[severity].tone
 
+/** Labels the button that opens a popover. A warning has one only if no quick fix resolves it. */
+function nameEdit({ fix, idle, parts, question }: Diagnostic): string | undefined {
+  if (idle || question) return idle ? 'Choose what it does' : 'Choose rule'
+  return parts?.[0] && !fix ? `Edit ${parts[0].to === undefined ? 'it' : 'the arrow'}` : undefined
+}
+
 interface Props {
   readonly diagnostics: readonly Diagnostic[]
   /** The source that the diagnostics refer to. Undefined while it is being edited. */
@@ -19,7 +25,7 @@ interface Props {
   /** Whether the source and its line numbers are on screen. */
   readonly showsLines: boolean
   readonly onChange: (text: string) => void
-  /** Opens the popover for a diagnostic's question or idle part. Undefined while the design cannot run. */
+  /** Opens the popover for a diagnostic's question, or for the part that it is about. Undefined while the design cannot run. */
   readonly onAsk: ((diagnostic: Diagnostic) => void) | undefined
 }
 
@@ -64,14 +70,14 @@ export function DiagnosticList({ diagnostics, text, showsLines, onChange, onAsk 
                 {diagnostic.fix.label}
               </button>
             )}
-            {(diagnostic.question ?? diagnostic.idle) && onAsk && (
+            {nameEdit(diagnostic) && onAsk && (
               <button
                 type="button"
                 className="button small"
                 aria-disabled={text === undefined}
                 onClick={() => text !== undefined && onAsk(diagnostic)}
               >
-                {diagnostic.idle ? 'Choose what it does' : 'Choose rule'}
+                {nameEdit(diagnostic)}
               </button>
             )}
           </li>

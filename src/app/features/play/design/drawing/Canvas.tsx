@@ -6,6 +6,7 @@ import type { DiagramEditor } from '../../../../diagram/diagram-props.ts'
 import type { DiagramHeights } from '../../../../diagram/fit.ts'
 import { LiveDiagram } from '../../../../diagram/LiveDiagram.tsx'
 import { useSteadyLayout } from '../layout/use-steady-layout.ts'
+import { listConcerned } from './drafts.ts'
 import { applyIntent, removeElement } from './edits.ts'
 import { createDesignFrames } from './frames.ts'
 import type { Scene } from './geometry.ts'
@@ -110,7 +111,14 @@ export function Canvas({ lab, text, editor, isEditable, expected }: Props) {
           onHeights={setHeights}
         />
         {scene && design && (
-          <Overlay scene={scene} gesture={gesture} hovered={hovered} subject={subject} parts={design.parts} />
+          <Overlay
+            scene={scene}
+            gesture={gesture}
+            hovered={hovered}
+            subject={subject}
+            parts={design.parts}
+            warned={lab.designSlot!.review(text).diagnostics.flatMap((each) => listConcerned(design.parts, each))}
+          />
         )}
         <p id={help} className="design-keys">
           Arrow keys move, Enter edits or adds an arrow, and Delete removes.

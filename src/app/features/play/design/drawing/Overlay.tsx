@@ -1,4 +1,5 @@
 import type { DesignParts } from '../../../../../contract/design/design-parts.ts'
+import type { Element } from './drafts.ts'
 import { type Box, boxAt, findHandles, type Point, type Scene, sketchArrow } from './geometry.ts'
 import { endGesture, findDropTarget, type Gesture, type Grip } from './gesture.ts'
 import type { Subject } from './placement.ts'
@@ -10,6 +11,8 @@ interface Props {
   readonly hovered: Grip | undefined
   /** What the open popover is about. */
   readonly subject: Subject | undefined
+  /** The elements that a warning is about. */
+  readonly warned: readonly Element[]
 }
 
 const toPath = (points: readonly Point[]): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`
@@ -17,6 +20,20 @@ const toPath = (points: readonly Point[]): string => `M${points.map(({ x, y }) =
 const Ring = ({ box: { x, y, width, height } }: { readonly box: Box }) => (
   <rect className="design-ring" x={x - 4} y={y - 4} width={width + 8} height={height + 8} rx={9} />
 )
+
+/** Outlines a box, or an arrow's label, and puts a warning sign on its corner. */
+function Warning({ scene, element }: { readonly scene: Scene; readonly element: Element }) {
+  const arrow = scene.arrows.find(({ index }) => element.kind === 'arrow' && index === element.index)
+  const node = scene.nodes.find(({ name }) => element.kind === 'node' && name === element.name)
+  const box = node?.box ?? (arrow && (arrow.label ?? boxAt(arrow.points[arrow.points.length >> 1]!)))
+  if (!box) return null
+  return (
+    <g className="design-warning">
+      <Ring box={box} />
+      <path d="M0-8 8 6H-8ZM0-3v4m0 1.5v1.5" transform={`translate(${box.x + box.width + 6} ${box.y - 5})`} />
+    </g>
+  )
+}
 
 function Sketch({ points }: { readonly points: readonly Point[] }) {
   const [before, head] = points.slice(-2) as [Point, Point]
@@ -52,13 +69,16 @@ function Drag({ scene, parts, gesture }: Pick<Props, 'scene' | 'parts'> & { read
   )
 }
 
-/** Draws what is being dragged, pointed at or edited on top of the diagram. */
-export function Overlay({ scene, parts, gesture, hovered, subject }: Props) {
+/** Draws warnings, and what is being dragged, pointed at or edited, on top of the diagram. */
+export function Overlay({ scene, parts, gesture, hovered, subject, warned }: Props) {
   const arrow = subject?.arrow ?? scene.arrows.find(({ index }) => hovered?.kind === 'arrow' && index === hovered.index)
   const port = scene.nodes.find(({ name }) => hovered?.kind === 'node' && name === hovered.name)?.box
   const edited = subject && !subject.arrow && !subject.sketch ? subject.boxes[0] : undefined
   return (
     <svg className="design-overlay" aria-hidden="true">
+      {warned.map((element, index) => (
+        <Warning key={String(index)} scene={scene} element={element} />
+      ))}
       {gesture?.isDragging ? (
         <Drag scene={scene} parts={parts} gesture={gesture} />
       ) : (

@@ -1,5 +1,5 @@
-import type { DesignArrow, FlowchartNode, StateNode } from '../../../../../contract/design/design-parts.ts'
-import type { Diagnostic } from '../../../../../contract/design/design-slot.ts'
+import type { DesignArrow, DesignParts, FlowchartNode, StateNode } from '../../../../../contract/design/design-parts.ts'
+import type { Diagnostic, DrawnPart } from '../../../../../contract/design/design-slot.ts'
 import { splitGuard } from '../../../../../contract/design/design-wording.ts'
 import { labelLines } from '../../../../../machine/mermaid-text.ts'
 import { BLANK_SENTENCE, type EditedDesign, isDecision, readActions, readSentence, type Sentence } from './sentence.ts'
@@ -145,14 +145,26 @@ export function draftElement(design: EditedDesign, element: Element): Draft {
   return 'rules' in node ? draftState(design, node) : draftBox(design, node)
 }
 
-/** Returns the draft that answers a diagnostic's question, or gives its idle box or arrow an effect. */
+/** Returns the draft that answers a diagnostic's question, or edits the part that it is about. */
 export function draftDiagnostic(design: EditedDesign, diagnostic: Diagnostic): Draft {
-  const { idle } = diagnostic
-  if (!idle) return { kind: 'label', diagnostic, sentence: BLANK_SENTENCE }
-  const index = design.parts.arrows.findIndex(
-    ({ from, line, to }) => line === diagnostic.line && from === idle.from && to === idle.to,
-  )
-  return draftElement(design, index < 0 ? { kind: 'node', name: idle.from } : { kind: 'arrow', index })
+  const [element] = diagnostic.question ? [] : listConcerned(design.parts, diagnostic)
+  return element ? draftElement(design, element) : { kind: 'label', diagnostic, sentence: BLANK_SENTENCE }
+}
+
+/** Returns the elements that a warning is about. For a line that is ignored, those are its questions, arrows or boxes. */
+export function listConcerned({ arrows, nodes }: DesignParts, diagnostic: Diagnostic): readonly Element[] {
+  const { idle, line, parts = idle && [idle], severity } = diagnostic
+  const inLine = <Part extends { readonly line: number }>(all: readonly Part[]): readonly Part[] =>
+    all.filter((part) => part.line === line)
+  const boxes = inLine<StateNode | FlowchartNode>(nodes).map(({ name }) => ({ from: name }))
+  const questions = boxes.filter(({ from }) => nodes.some(({ kind, name }) => name === from && kind === 'question'))
+  const ignored: readonly DrawnPart[] = [questions, inLine(arrows), boxes].find(({ length }) => length > 0) ?? []
+  return (parts ?? (severity === 'left out' ? ignored : [])).flatMap(({ from, to }): readonly Element[] => {
+    const joining = arrows.filter((arrow) => arrow.from === from && arrow.to === to)
+    const [arrow] = [...inLine(joining), ...joining]
+    if (arrow) return [{ kind: 'arrow', index: arrows.indexOf(arrow) }]
+    return nodes.some(({ name }) => name === from) ? [{ kind: 'node', name: from }] : []
+  })
 }
 
 /** Returns the element that a draft changes. Undefined if it adds one. */

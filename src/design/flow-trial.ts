@@ -1,0 +1,52 @@
+// Runs a flowchart outside its lab. This finds faults in its arithmetic, which no test of single guards can see.
+import type { Millis } from '../base/units.ts'
+import { DECISION_EVENT, type Design } from './design.ts'
+import { createInstance, dispatchDesignEvent, type Execution, startInstance } from './interpreter.ts'
+
+/** Bursts start at 0 ms, 1 ms, 3 ms and so on, so that both a short and a long window fill up. */
+const BURSTS = 20
+const BURST_SIZE = 250
+/** Longer than any window or refill that a lab can play. */
+const REST: Millis = 31 * 24 * 3_600_000
+
+interface TrialResult {
+  readonly events: number
+  /** How many decisions were not the default. */
+  readonly interventions: number
+  /** The node that intervened at the first event, and the one that did after the rest. */
+  readonly firstIn: number | undefined
+  readonly lastIn: number | undefined
+}
+
+/** Sends bursts of decision events until both kinds of decision have occurred, and one more after a long rest. */
+export function tryFlowchart(design: Design, usual: string, params: unknown): TrialResult {
+  const instance = createInstance(design, 0)
+  const ignore = (): void => undefined
+  const executeAt = (now: Millis): Execution => ({
+    design,
+    instance,
+    member: 0,
+    world: undefined,
+    params,
+    now,
+    answer: undefined,
+    amount: 0,
+    decidedIn: 0,
+    steps: 0,
+    onTransition: ignore,
+    onGuard: ignore,
+    entered: ignore,
+  })
+  function intervene(now: Millis): number | undefined {
+    const execution = executeAt(now)
+    dispatchDesignEvent(execution, DECISION_EVENT)
+    return (execution.answer ?? usual) === usual ? undefined : execution.decidedIn
+  }
+  startInstance(executeAt(0))
+  const firstIn = intervene(0)
+  let events = 1
+  let interventions = Number(firstIn !== undefined)
+  for (; events < BURSTS * BURST_SIZE && (interventions === 0 || interventions === events); events += 1)
+    if (intervene((1 << Math.floor(events / BURST_SIZE)) - 1) !== undefined) interventions += 1
+  return { events, interventions, firstIn, lastIn: intervene(REST) }
+}

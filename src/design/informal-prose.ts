@@ -1,0 +1,28 @@
+// Words that happen to parse, such as “Add instances” or “Refill”, are prose in an informal flowchart.
+import { labelLines } from '../machine/mermaid-text.ts'
+import { isAlwaysTrue } from './dead-arrows.ts'
+import { normalizeName } from './design.ts'
+import { readBranch } from './flowchart.ts'
+import { findRuleError } from './informal-label.ts'
+import type { DiagramOutline, OutlineLabel } from './outline.ts'
+import { toPlainWords } from './plain-words.ts'
+import { type CompileContext, parseAssignment } from './rule.ts'
+
+/** True if an edge has a condition that is valid and meant as it is written. */
+export function hasLiteralGuard(edge: OutlineLabel, { boxes }: DiagramOutline, context: CompileContext): boolean {
+  const { caption = '', from, text } = edge
+  if (caption === '' || text === '' || findRuleError(text, context)) return false
+  const { scope, variables, vocabulary } = context
+  const words = labelLines(readBranch(caption) === undefined ? caption : boxes.get(from)!.label).join(' ')
+  const named = scope.get(normalizeName(words.replace(/\?$/, '')))
+  if (named && isAlwaysTrue(named, vocabulary)) return false
+  return variables.length > 0 || !vocabulary.conventions.prose?.test(toPlainWords(words))
+}
+
+/** True for a decision whose argument is a noun, as in “Add instances” and “Add 2 pods”. A faulty formula stays an error. */
+export function isProseDecision(action: string, context: CompileContext): boolean {
+  const argument = action.split(' ').slice(1).join(' ')
+  if (argument === '' || parseAssignment(action) || !context.vocabulary.conventions.amount) return false
+  if (context.scope.get(normalizeName(argument))?.kind === 'reading') return true
+  return !/[\w)] [-+*/] [\d(]|\d [-+*/] \w/.test(argument) && findRuleError(`entry / ${action}`, context) !== undefined
+}

@@ -1,0 +1,112 @@
+// How people draw an autoscaler as a flowchart.
+import type { Cooldown, FlowCondition } from '../../../design/conventions.ts'
+import { anyOf, toPlainWords } from '../../../design/plain-words.ts'
+import { readWords, type Words } from '../../../design/words.ts'
+import { loadGuard } from './load-guard.ts'
+
+export const UP = /scal(?:e|ing) ?(?:up|out)\b/
+export const DOWN = /scal(?:e|ing) ?(?:down|in)\b/
+const INSTANCE = '(?:instance|replica|pod|node|server|vm|worker|container|task|machine|unit)s?'
+const MORE = '(?:add|launch|increase|provision|spin up|start|create)'
+const FEWER = '(?:remove|terminate|decrease|reduce|spin down|shut down|stop|delete)'
+const OBJECT = String.raw`(?: \S+){0,3}? (?:${INSTANCE}|capacity|resources)\b`
+/** The lab cannot change the size of an instance. */
+const NO_RESIZE = '(?!memory|ram|cpu|disk|storage)'
+
+export const decisions = {
+  'add addStep': new RegExp(
+    String.raw`${UP.source}|\b${MORE}(?! to\b)${OBJECT}|^(?:launch|increase) ${NO_RESIZE}|^add \d|upscale`,
+  ),
+  'remove removeStep': new RegExp(
+    String.raw`${DOWN.source}|\b${FEWER}(?! from\b)${OBJECT}|^(?:terminate|decrease) ${NO_RESIZE}|^remove \d|downs(?:cale|ize)`,
+  ),
+  hold: /maintain|no (?:change|action|scaling)|do nothing|\bkeep|\bhold|\bskip/,
+}
+
+const CHANGE = /(?:\b(?:add|remove|launch|terminate|by) |(?:^|[ (])[+-] ?)([\d.]+%?)/
+const COUNTED = new RegExp(String.raw`(?<!\b(?:to|max|min|maximum|minimum) |[\d.])(\d+)(?: \w+)? ${INSTANCE}\b`)
+const SINGLE = new RegExp(String.raw`\b(?:an?|another)(?: \w+)? ${INSTANCE}\b`)
+
+/** Returns the number of instances that a step adds or removes. A step that names a total gets the difference. */
+export function amount(label: string, decision: string): string | undefined {
+  // Words treat “+1” as a counter's increment, and drop it.
+  const text = /\+ ?1\b/.test(label) ? toPlainWords(label) : readWords(label).text.replace(' percent', '%')
+  const [, change] = CHANGE.exec(text) ?? []
+  if (change) return change.endsWith('%') ? `${change} * instances` : change
+  const [, from, to] = /(?:(\d+) |(?<!\b(?:add|launch|remove) up) )to (\d+)\b(?!%)/.exec(text) ?? []
+  if (from) return `${Math.abs(Number(to) - Number(from))}`
+  if (to) return decision === 'add' ? `${to} - instances` : `instances - ${to}`
+  return COUNTED.exec(text)?.[1] ?? (SINGLE.test(text) ? '1' : undefined)
+}
+
+/** Interprets a step such as “Cooldown” or “Wait 5 minutes” after a scaling action. */
+export function pause({ duration, text }: Words): Cooldown | undefined {
+  if (!/cool|stabiliz/.test(text) && !(duration && /\b(?:wait|sleep)/.test(text))) return undefined
+  return { passes: 'now >= cooldownEnd', starts: `cooldownEnd = now + ${duration ?? 'cooldownUp'}` }
+}
+
+/** Interprets “In cooldown?”. Its duration is in the question or in a step such as “Start cooldown, 3 minutes”. */
+function testCooldown(question: Words, steps: readonly Words[]): FlowCondition {
+  const { duration = 'cooldownUp' } =
+    [question, ...steps].find(({ text, duration }) => duration && /cool/.test(text)) ?? {}
+  const passes = 'now >= cooldownEnd'
+  return {
+    guard: /\b(?:elapsed|expired|over|passed|ended|finished|done|completed?|not|no|outside|ok)\b/.test(question.text)
+      ? passes
+      : 'now < cooldownEnd',
+    // A decision must not see the cooldown that it starts, so that takes effect at the next evaluation.
+    before: 'cooldownEnd = nextCooldownEnd',
+    cooldown: { passes, starts: `nextCooldownEnd = now + ${duration}` },
+  }
+}
+
+const FLEET = new RegExp(String.raw`\b(?:${INSTANCE}|current|count|size|capacity|at|reached|below|above)\b`)
+const AT_LIMIT = anyOf(/\bat\b|reached|\bhit\b|already/, /^[^<>]*=/)
+
+/** Interprets a test of the fleet's size, such as “At max replicas?” or “Pods > 2?”. */
+function testSize({ comparison, count, text }: Words): string | undefined {
+  if (text.startsWith('can ') && (UP.test(text) || DOWN.test(text)))
+    return UP.test(text) ? 'instances < maxInstances' : 'instances > minInstances'
+  const limit = /\bmax/.test(text) ? 'max' : /\bmin/.test(text) ? 'min' : undefined
+  if (!FLEET.test(text) || /cpu|mem|load|util|pending|desired|%|\bmax.*\bmin|\bmin.*\bmax/.test(text)) return undefined
+  const bound = count ?? (limit && `${limit}Instances`)
+  const isFleet = limit !== undefined || new RegExp(`^(?:current )?${INSTANCE}(?: count)? ?[<>]`).test(text)
+  const reached = limit === 'max' ? '>=' : '<='
+  const sign = comparison ?? (/\babove|more than/.test(text) ? '>' : AT_LIMIT.test(text) ? reached : undefined)
+  return isFleet && bound && sign ? `instances ${sign} ${bound}` : undefined
+}
+
+/** Interprets a test of the request rate. */
+function testRate({ comparison, count, text }: Words): string | undefined {
+  const isPerSecond = /\b[rq]ps\b|\breq\w*\b.*\bin 1 s(?:ec\w*)?\b/.test(text)
+  return isPerSecond && comparison && count ? `requests ${comparison} ${count}` : undefined
+}
+
+/** Interprets a test of the load. A comparison of anything else, such as “Breaches >= 2”, is not one. */
+function testLoad(words: Words): string | undefined {
+  const [, subject = ''] = /^([^<>]*)[<>]/.exec(words.text) ?? []
+  const isLoad = /^$|cpu|mem|load|util|usage|metric|traffic|demand|value|avg|average|current|desired/.test(subject)
+  return isLoad ? loadGuard(words) : undefined
+}
+
+/** Interprets one comparison, or several that are all joined by “or” or all by “and”. */
+function testMetrics(text: string): string | undefined {
+  const [joint = ''] = / (?:or|and) /.exec(text) ?? []
+  const shared = /^cpu ?(?:\/| or | and ) ?mem\w*(.*)/.exec(text)?.[1]
+  const parts = shared ? [`cpu${shared}`, `memory${shared}`] : text.split(/,? (?:or|and),? /)
+  if (/ or\b/.test(text) && / and\b/.test(text)) return undefined
+  const guards = parts.map((part) => readWords(part)).map((each) => testRate(each) ?? testSize(each) ?? testLoad(each))
+  return guards.includes(undefined) ? undefined : guards.join(joint || ' or ')
+}
+
+/** Interprets a question or a branch's label. “CPU < 30% for 10 min” must hold at every evaluation of that time. */
+export function condition(words: Words, _: Words, steps: readonly Words[]): FlowCondition | undefined {
+  const { comparison, duration, text } = words
+  if (/cool/.test(text) && !comparison && !/cpu|mem|\bnow\b/.test(text)) return testCooldown(words, steps)
+  const [, test = text, lasting] = /^(.*?)[ ,(]+for (.*)/.exec(text) ?? []
+  const guard = testMetrics(duration ? test : text)
+  if (guard === undefined) return undefined
+  if (!duration || lasting === undefined) return { guard, isEnforced: guard.startsWith('instances') }
+  const since = `${guard.replace(/>=?/g, 'Above').replace(/<=?/g, 'Below').replace(/\W/g, '')}Since`
+  return { guard: `now - ${since} >= ${duration}`, before: `${since} = max(${since}, (not (${guard})) * now)` }
+}

@@ -1,0 +1,47 @@
+import type { FlowCondition } from '../../../design/conventions.ts'
+import { anyOf } from '../../../design/plain-words.ts'
+import type { Words } from '../../../design/words.ts'
+
+/** A sliding log is named, or drawn by its steps: it stores timestamps, and removes the old ones. */
+const SLIDING = anyOf(
+  /\bslid(?:e|ing)\b|rolling|moving window|\b(?:last|past) (?:\d|n\b|second|minute|hour)/,
+  /timestamps|(?:add|record|store|append|push|log) (?:\w+ )?timestamp|\bz(?:add|card|count|rem\w+|set)\b|sorted set/,
+  /(?:remove|drop|evict|prune|purge|clean|discard|filter)\w* (?:\w+ )?(?:old|expired|stale|outdated)/,
+)
+const WEIGHTED = /weight|(?:previous|prev) (?:window|count)/
+
+/** True for a step such as “Limit: 100 per minute”. */
+export const statesLimit = ({ count, period, text }: Words): boolean =>
+  Boolean(count && period && /limit|req|max/.test(text))
+
+/** A window's test, and the assignment with which an allowed request counts against it. */
+type WindowTest = Pick<FlowCondition, 'guard' | 'before' | 'setup'> & { readonly takes: string }
+
+/** Interprets a test of a count as a sliding window counter, a sliding log or a fixed window, whichever the nodes describe. */
+export function windowOf(test: Words, others: readonly Words[], comparison: '<' | '>='): WindowTest {
+  const all = [test, ...others]
+  const says = (pattern: RegExp): boolean => all.some(({ text }) => pattern.test(text))
+  const stated = others.find(statesLimit)
+  const timed = others.find(({ duration, text }) => duration && /window|last|past|older/.test(text))
+  const period = test.duration ?? (stated ?? timed)?.duration ?? 'window'
+  const bound = `${comparison} ${test.count ?? stated?.count ?? 'limit'}`
+  const restart = 'used = used * (now < windowEnd)'
+  if (says(WEIGHTED)) {
+    const isNext = `(now >= windowEnd and now < windowEnd + ${period})`
+    return {
+      guard: `used + previous * (windowEnd - now) / ${period} ${bound}`,
+      before:
+        `previous = previous * (now < windowEnd) + used * ${isNext}, ${restart}, ` +
+        `windowEnd = max(windowEnd + ${isNext} * ${period}, (now >= windowEnd + ${period}) * (now + ${period}))`,
+      setup: 'windowEnd = 0 s',
+      takes: 'used += 1',
+    }
+  }
+  if (says(SLIDING) && !says(/fixed window/)) return { guard: `admissions within ${period} ${bound}`, takes: '' }
+  return {
+    guard: `used ${bound}`,
+    before: `${restart}, windowEnd = max(windowEnd, (now >= windowEnd) * (now + ${period}))`,
+    setup: 'windowEnd = 0 s',
+    takes: 'used += 1',
+  }
+}
