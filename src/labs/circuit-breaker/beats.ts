@@ -1,7 +1,7 @@
 import { formatCount, formatDuration, formatNumber } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing, type Wording } from '../../contract/beats.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
 import { TIMEOUT } from '../../kits/faults.ts'
-import { overloadCycle } from './captions/index.ts'
+import { type BreakerCondition, overloadCycle } from './captions/index.ts'
 import { probeHangs } from './captions/tripped.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { DOWN, LATE, QUEUED, rankObstacles, SLOWED } from './model/obstacles.ts'
@@ -37,68 +37,77 @@ const opened = (run: Run, cause: string): Wording => [
   `${cause}, so the breaker **opened**: it stops calling the backend. Callers get ${rejection(run)} at once.`,
 ]
 
-function standing(run: Run): Standing {
-  const { audit, totals } = run.world
-  const { arrivalRate, backend, serviceTime, workers } = run.params
-  if (run.shows(overloadCycle))
-    return [
-      'failed',
-      'The backend cannot keep up.',
-      'More calls arrive than the backend can serve. ' +
-        'It is **overloaded** whenever the breaker closes, and callers are rejected whenever it opens.',
-      'backend',
-    ]
-  if (audit.state === 'forcedOpen')
-    return [
-      'failed',
-      'The breaker stays open.',
-      `The breaker is **forced open**. Every caller gets ${rejection(run)} until it is reset.`,
-    ]
-  if (audit.state === 'halfOpen')
-    return [
-      'caution',
-      'The breaker is testing the backend.',
-      'The breaker is **half-open**: only test calls, called probes, reach the backend' +
-        `${backend === 'down' ? ', which is still down' : ''}. Other callers are rejected until the probes succeed.`,
-    ]
-  if (audit.state === 'open')
-    return [
-      'failed',
-      'Callers are still rejected.',
-      `The breaker is **open**${backend === 'down' ? ', and the backend is still down' : ''}. ` +
-        `Callers get ${rejection(run)} at once, until test calls succeed.`,
-    ]
-  const state = audit.state === 'disabled' ? 'The breaker is **disabled**' : 'The breaker is **closed**'
-  if (backend === 'down')
-    return [
-      'failed',
-      'Calls still go to the backend.',
-      `${state}, so calls still go to the backend, which is down and cannot serve them.`,
-    ]
-  if (run.isRecent(flow.fails, flow.uncounted))
-    return [
-      'caution',
-      'Some calls are failing.',
-      'Some calls have just failed. ' +
-        `${state}${audit.state === 'closed' ? ', because it has not counted enough failures to open' : ''}. ` +
-        'Every call goes to the backend.',
-    ]
-  if (arrivalRate * serviceTime > 1000 * workers)
-    return [
-      'caution',
-      'The backend is falling behind.',
-      `More calls arrive than the backend can serve. ${state} and lets them all through, since none is failing now.`,
-      'backend',
-    ]
-  if (isFaulty(run))
-    return [
-      'caution',
-      'The breaker lets calls through.',
-      `The fault remains, but no call has failed lately. ${state}, so every call goes to the backend.`,
-    ]
-  return totals.failed > run.before.totals.failed
-    ? ['fine', 'Calls succeed again.', `Calls have stopped failing. ${state}, so every call goes to the backend.`]
-    : ['fine', 'No call has failed.', `No call has failed. ${state}, so every call goes to the backend.`]
+const describePassing = ({ world }: Run): string =>
+  `The breaker is **${world.audit.state === 'disabled' ? 'disabled' : 'closed'}**, so every call goes to the backend.`
+
+function tellCalm(run: Run): Wording {
+  const hasFailed = run.world.totals.failed > run.before.totals.failed
+  const title = hasFailed ? 'No call has failed lately.' : 'No call has failed.'
+  return [
+    title,
+    `${isFaulty(run) ? `${title.slice(0, -1)}, although the fault remains.` : title} ${describePassing(run)}`,
+  ]
+}
+
+const unprotectedCalls = {
+  down: 'The backend is down and cannot serve calls.',
+  overloaded: 'Calls time out in the backend’s queue.',
+  slow: 'The backend is slow.',
+  failing: 'Some calls are failing.',
+}
+
+const outcomes: Outcomes<typeof params, BreakerWorld, BreakerCondition> = {
+  closed: (_, run) => tellCalm(run),
+  unprotected: ({ backend }, run) =>
+    backend === 'up'
+      ? tellCalm(run)
+      : ['Nothing protects the calls.', `${unprotectedCalls[backend]} ${describePassing(run)}`],
+  strained: ({ trouble }, run) => [
+    `The backend is ${trouble}.`,
+    `The backend is ${trouble}, but no call has failed lately. ${describePassing(run)}`,
+    'backend',
+  ],
+  unanswered: () => [
+    'Calls still go to the backend.',
+    'The backend is down. The breaker is still **closed**, because it learns of a failure only when a call times out.',
+  ],
+  tolerating: ({ isSlow }) => [
+    isSlow ? 'Some calls were slow.' : 'Some calls failed.',
+    `Recent calls ${isSlow ? 'were slow' : 'failed'}. The breaker is **closed**, because it has not counted enough of them to open. ` +
+      'Every call goes to the backend.',
+  ],
+  overflowing: ({ lock }) => [
+    'Calls overflow their queue.',
+    `The breaker is closed, but calls are **rejected** because too many wait for ${lock ? 'its lock' : 'a thread'}.`,
+  ],
+  tripped({ isProbing }, run) {
+    const isDown = run.params.backend === 'down'
+    return isProbing
+      ? [
+          'The breaker is testing the backend.',
+          'The breaker is **half-open**: only test calls, called probes, reach the backend' +
+            `${isDown ? ', which is still down' : ''}. Other callers are rejected until the probes succeed.`,
+        ]
+      : [
+          'Callers are rejected.',
+          `The breaker is **open**${isDown ? ', and the backend is still down' : ''}. ` +
+            `Callers get ${rejection(run)} at once, until test calls succeed.`,
+        ]
+  },
+  probeHangs: ({ probeTimeout }) => [
+    'The breaker waits for a probe.',
+    `The breaker is **half-open**, and rejects every call while its probe hangs. That probe’s timeout is ${formatDuration(probeTimeout)}.`,
+  ],
+  forced: (_, run) => [
+    'The breaker stays open.',
+    `The breaker is **forced open**. Every caller gets ${rejection(run)} until it is reset.`,
+  ],
+  overloadCycle: () => [
+    'The backend cannot keep up.',
+    'More calls arrive than the backend can serve. ' +
+      'It is **overloaded** whenever the breaker closes, and callers are rejected whenever it opens.',
+    'backend',
+  ],
 }
 
 export const beats: LabBeats<typeof params, BreakerWorld> = {
@@ -217,6 +226,6 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
           ],
       ),
     ],
-    standing,
+    outcomes,
   },
 }

@@ -101,7 +101,7 @@ test('only the close that follows an outage says how long the backend had been b
   ]
   const at = (until: number): string => caption(play(until, { connectionErrors: 0, failuresToOpen: 1 }, acts))
   expect(at(9000)).toContain('after the backend came back')
-  expect(at(17_000)).toMatch(/closed and allows calls again\.$/)
+  expect(at(17_000)).toMatch(/closed and allowed calls again\.$/)
 })
 
 describe('the half-open caption reports probe progress', () => {
@@ -113,7 +113,7 @@ describe('the half-open caption reports probe progress', () => {
 
   test('results and the half-open timeout', () => {
     const library = { profile: 'resilience4j', slowAfter: 1000, probes: 4 } as const
-    expect(probing(library, 2)).toBe('The half-open breaker began probing: 2 of 4 results in.')
+    expect(probing(library, 2)).toBe('The half-open breaker is probing: 2 of 4 results in.')
     const hanging = probing({ ...library, halfOpenLongest: 5000 }, 4, 2)
     expect(hanging).toContain('0 of 4 results in.')
     expect(hanging).toContain('If still undecided, it reopens at 00:11.2.')

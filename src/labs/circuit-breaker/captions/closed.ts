@@ -7,7 +7,14 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, defineResponse, joinCaptions } from '../../../contract/caption.ts'
+import {
+  type Caption,
+  type CaptionOf,
+  defineCaption,
+  defineResponse,
+  inPast,
+  joinCaptions,
+} from '../../../contract/caption.ts'
 import type { Numbers, RunState } from '../../../contract/run-state.ts'
 import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
 import { measureTripProgress } from '../../../engines/circuit-breaker/statistics.ts'
@@ -63,10 +70,8 @@ export const tolerating = defineCaption('tolerating', 'caution', (progress: Prog
     : `${ALLOWS}. A recent failure is not in its current count.`
 })
 
-export const unanswered = defineCaption(
-  'unanswered',
-  'caution',
-  () => 'The backend went **down**, so calls began to wait for a timeout.',
+export const unanswered = inPast(
+  defineCaption('unanswered', 'caution', () => 'The backend went **down**, so calls began to wait in vain.'),
 )
 
 const overflowing = defineCaption(
@@ -78,28 +83,34 @@ const overflowing = defineCaption(
 
 const lostUpdate = defineCaption('lostUpdate', 'caution', () => 'An update was just lost.')
 
-const reset = defineCaption(
-  'reset',
-  'fine',
-  ({ closedAt }: Numbers<'closedAt'>) =>
-    `The breaker was **reset** at ${formatEventTime(closedAt)}, which cleared its counts.`,
+const reset = inPast(
+  defineCaption(
+    'reset',
+    'fine',
+    ({ closedAt }: Numbers<'closedAt'>) =>
+      `The breaker was **reset** at ${formatEventTime(closedAt)}, which cleared its counts.`,
+  ),
 )
 
-const presumed = defineCaption(
-  'presumed',
-  'caution',
-  ({ stayed, closedAt }: Numbers<'stayed' | 'closedAt'>) =>
-    `Half-open timed out after ${formatDuration(stayed)}: the breaker **closed** at ${formatEventTime(closedAt)}.`,
+const presumed = inPast(
+  defineCaption(
+    'presumed',
+    'caution',
+    ({ stayed, closedAt }: Numbers<'stayed' | 'closedAt'>) =>
+      `Half-open timed out after ${formatDuration(stayed)}: the breaker **closed** at ${formatEventTime(closedAt)}.`,
+  ),
 )
 
-const recovered = defineResponse(
-  'recovered',
-  'fine',
-  ({ successes, seen, recovery }: Numbers<'successes' | 'seen'> & { readonly recovery: Millis | undefined }) =>
-    `${formatNumber(successes)} of ${formatCount(seen, 'probes')} succeeded, so the breaker **closed** ` +
-    (recovery === undefined
-      ? 'and allows calls again.'
-      : `${formatDuration(Math.round(recovery / 10) * 10)} after the backend came back.`),
+const recovered = inPast(
+  defineResponse(
+    'recovered',
+    'fine',
+    ({ successes, seen, recovery }: Numbers<'successes' | 'seen'> & { readonly recovery: Millis | undefined }) =>
+      `${formatNumber(successes)} of ${formatCount(seen, 'probes')} succeeded, so the breaker **closed** ` +
+      (recovery === undefined
+        ? 'and allowed calls again.'
+        : `${formatDuration(Math.round(recovery / 10) * 10)} after the backend came back.`),
+  ),
 )
 
 /** Measures how near the breaker is to tripping, by slow calls if they are closer to their threshold than failures. */
@@ -124,8 +135,10 @@ function describeClosing(run: BreakerRunState): Caption | undefined {
   return recovered({ ...run.numbers(machine.closes), recovery: recovery === NEVER ? undefined : recovery }, event)
 }
 
-/** Describes what a closed breaker counts, or why it has just closed. */
-export function closedCaption(run: BreakerRunState): Caption {
+/** Describes what a closed breaker counts. */
+export function closedCaption(
+  run: BreakerRunState,
+): CaptionOf<typeof closed | typeof overflowing | typeof tolerating | typeof unanswered> {
   const { last, latest, now, world } = run
   if (isRecentFailure(now - last(threads.overflows)))
     return overflowing({ lock: run.params.lock }, latest(threads.overflows))
@@ -142,12 +155,15 @@ export function closedCaption(run: BreakerRunState): Caption {
   if (isSilent && world.audit.inFlight > 0) return unanswered({}, latest(flow.whenClosed))
   const hasResults = world.requests.served.succeeded + world.totals.failed > 0
   const withoutFailures = progress.among === 0 && hasResults ? 'nothing' : 'successes'
-  const calm = closed({ counts: progress.bad > 0 ? 'failures' : withoutFailures }, latest(machine.succeeds))
-  const loss = latest(threads.loses)
+  return closed({ counts: progress.bad > 0 ? 'failures' : withoutFailures }, latest(machine.succeeds))
+}
+
+/** Tells of an update that a closed breaker has just lost, or why it has just closed. */
+export function closedNews(run: BreakerRunState, condition: Caption): Caption | undefined {
+  const loss = run.latest(threads.loses)
   const closing = describeClosing(run)
   return (
-    (loss && run.untilRead(joinCaptions(calm, lostUpdate({}, loss)), loss.time)) ??
-    (closing && run.untilRead(closing, closing.event!.time)) ??
-    calm
+    (loss && run.untilRead(joinCaptions(condition, lostUpdate({}, loss)), loss.time)) ??
+    (closing && run.untilRead(closing, closing.event!.time))
   )
 }

@@ -1,14 +1,21 @@
 import { formatCount, formatEventTime, formatNumber } from '../../../base/units.ts'
-import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import {
+  type Caption,
+  type CaptionOf,
+  defineCaption,
+  hasKind,
+  isCalm,
+  joinCaptions,
+} from '../../../contract/caption.ts'
 import type { Numbers } from '../../../contract/run-state.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { QUEUED, rankObstacles } from '../model/obstacles.ts'
 import { RECENT_CALLS } from '../model/world.ts'
 import { countWastedWork, measureTraffic } from '../view/traffic.ts'
-import { type BreakerRunState, closedCaption } from './closed.ts'
+import { type BreakerRunState, closed, closedCaption, closedNews } from './closed.ts'
 import { describePermitRace } from './permit.ts'
-import { trippedCaption } from './tripped.ts'
+import { probeHangs, tripped, trippedCaption } from './tripped.ts'
 
 const { flow, machine } = partRegistry.parts
 
@@ -46,15 +53,40 @@ export const unprotected = defineCaption(
     `${backend === 'overloaded' && retries ? ' Their retries refill the queue.' : ''}`,
 )
 
+/** Trouble at the backend that has not failed a call lately, so the breaker cannot see it. */
+const strained = defineCaption(
+  'strained',
+  'caution',
+  ({ trouble }: { readonly trouble: 'down' | 'slow' | 'falling behind' }) => `The backend is ${trouble}.`,
+)
+
+export type BreakerCondition = CaptionOf<
+  | typeof closedCaption
+  | typeof forced
+  | typeof overloadCycle
+  | typeof strained
+  | typeof trippedCaption
+  | typeof unprotected
+>
+
+/** The calls per second that a healthy backend can serve. */
+const readBackendRate = ({ params }: BreakerRunState): number => (1000 * params.workers) / params.serviceTime
+
+function withStrain(run: BreakerRunState, caption: BreakerCondition): BreakerCondition {
+  const { arrivalRate, backend } = run.params
+  const trouble = backend === 'up' ? arrivalRate > readBackendRate(run) && 'falling behind' : backend
+  return trouble && isCalm(caption) ? joinCaptions(caption, strained({ trouble }, caption.event)) : caption
+}
+
 /** Describes the breaker's current state and the measurements that caused it. */
-export function condition(run: BreakerRunState): Caption {
+export function condition(run: BreakerRunState): BreakerCondition {
   const { audit, milestones } = run.world
   switch (audit.state) {
     case 'closed':
-      return describeOverload(run) ?? closedCaption(run)
+      return describeOverload(run) ?? withStrain(run, closedCaption(run))
     case 'open':
     case 'halfOpen':
-      return describeOverload(run) ?? describePermitRace(run) ?? trippedCaption(run)
+      return describeOverload(run) ?? trippedCaption(run)
     case 'forcedOpen': {
       const rejectedSince = audit.rejected - milestones.rejectedBefore
       const figures = { forcedAt: run.last(machine.forces), rejectedSince, fallback: run.params.fallback }
@@ -63,15 +95,21 @@ export function condition(run: BreakerRunState): Caption {
     case 'disabled': {
       const retries = measureTraffic(run.world, run.now).retried > 0
       const event = run.latest(flow.uncounted, flow.whenClosed, machine.disables)
-      return unprotected({ backend: classifyBackend(run), retries }, event)
+      return withStrain(run, unprotected({ backend: classifyBackend(run), retries }, event))
     }
   }
 }
 
+export function news(run: BreakerRunState, condition: Caption): Caption | undefined {
+  if (hasKind(condition, closed.kind)) return closedNews(run, condition)
+  return condition.kind === tripped.kind || condition.kind === probeHangs.kind ? describePermitRace(run) : undefined
+}
+
 /** Under a lasting overload, the breaker opens again too soon after closing for each change to be read. */
-function describeOverload({ last, latest, now, params: values, world }: BreakerRunState): Caption | undefined {
-  const { arrivalRate, backend, serviceTime, workers } = values
-  const backendRate = (1000 * workers) / serviceTime
+function describeOverload(run: BreakerRunState): BreakerCondition | undefined {
+  const { last, latest, now, world } = run
+  const { arrivalRate, backend } = run.params
+  const backendRate = readBackendRate(run)
   const isCycling =
     now - last(machine.closes) < 2 * world.breaker.wait && !(last(machine.reopens) > last(machine.closes))
   if (!isCycling || backend !== 'up' || arrivalRate <= backendRate) return undefined

@@ -1,5 +1,5 @@
 import { formatCount, formatNumber } from '../../../base/units.ts'
-import { type Caption, defineResponse } from '../../../contract/caption.ts'
+import { type Caption, defineResponse, inPast } from '../../../contract/caption.ts'
 import type { Numbers } from '../../../contract/run-state.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { hasContention } from '../model/config.ts'
@@ -7,18 +7,22 @@ import type { BreakerRunState } from './closed.ts'
 
 const { flow, machine, threads } = partRegistry.parts
 
-const raced = defineResponse(
-  'raced',
-  'failed',
-  ({ inFlight, permitted }: Numbers<'inFlight' | 'permitted'>) =>
-    `Without the lock, threads took the **same permit** and sent ${formatCount(inFlight, 'probes')} ` +
-    `instead of ${formatNumber(permitted)}.`,
+const raced = inPast(
+  defineResponse(
+    'raced',
+    'failed',
+    ({ inFlight, permitted }: Numbers<'inFlight' | 'permitted'>) =>
+      `Without the lock, threads took the **same permit** and sent ${formatCount(inFlight, 'probes')} ` +
+      `instead of ${formatNumber(permitted)}.`,
+  ),
 )
 
-const tookTurns = defineResponse(
-  'tookTurns',
-  'caution',
-  () => 'With the **lock**, threads took turns, and calls that found no permit left were rejected.',
+const tookTurns = inPast(
+  defineResponse(
+    'tookTurns',
+    'caution',
+    () => 'With the **lock**, threads took turns, and calls that found no permit left were rejected.',
+  ),
 )
 
 /** Says how contending threads have shared the half-open permits since the breaker opened. */

@@ -6,7 +6,7 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, defineResponse } from '../../../contract/caption.ts'
+import { type CaptionOf, defineCaption, defineResponse, inPast } from '../../../contract/caption.ts'
 import type { Numbers, Occurrence } from '../../../contract/run-state.ts'
 import { type BreakerConfig, backoffWait, requiredProbeCount } from '../../../engines/circuit-breaker/policy.ts'
 import { hasFreePermit } from '../../../engines/circuit-breaker/probing.ts'
@@ -78,29 +78,37 @@ function describeWait({ earlyDecision, fallback, hasEarlierTimeout, isTimed, wai
   return `Calls ${fallback ? 'get the fallback' : 'fail fast'} for ${left} more.`
 }
 
+/** Half-open often ends before its caption is read, so that caption is in the past tense until there is more to tell. */
+const isFirstProbe = ({ decidesAt, hasPermit, probesDone, probesOut }: Probing): boolean =>
+  probesDone === 0 && decidesAt === undefined && (hasPermit || probesOut > 0)
+
 function describeProbing(probing: Probing): string {
+  if (isFirstProbe(probing)) return 'The breaker became half-open and began **probing**.'
   const { decidesAt, hasPermit, isByRate, probesDone, probesNeeded, probesOut, thenOpens } = probing
   const progress = isByRate ? `${formatCount(probesNeeded, 'results')} in` : `${formatNumber(probesNeeded)} succeeded`
   const stuck = probesOut === 0 && !hasPermit ? ', and no permit is left' : ''
   const fallback = thenOpens ? 'reopens' : 'closes'
   const limit = decidesAt === undefined ? '' : ` If still undecided, it ${fallback} at ${formatEventTime(decidesAt)}.`
-  return `The half-open breaker began **probing**: ${formatNumber(probesDone)} of ${progress}${stuck}.${limit}`
+  return `The half-open breaker is **probing**: ${formatNumber(probesDone)} of ${progress}${stuck}.${limit}`
 }
 
 /** Half-open can be over in milliseconds, so it shares a kind with Open. */
-export const tripped = defineResponse(
-  'tripped',
-  ({ isProbing }) => (isProbing ? 'caution' : 'failed'),
-  (figures: Opening & ((Open & { readonly isProbing: false }) | (Probing & { readonly isProbing: true }))) => {
-    const { hasWaited, limit = 0, rule, seen = 0 } = figures
-    const verb = ['timeout', 'ignoredProbe', 'failedProbes', 'slowProbes'].includes(rule) ? 'reopened' : 'opened'
-    const cause = describeCause(figures)
-    if (figures.isProbing) return describeProbing(figures)
-    const excess = hasWaited
-      ? ` Its threshold of ${formatNumber(limit)} applies only after ${formatCount(seen, 'calls')}.`
-      : ''
-    return `${cause}, so the breaker **${verb}**.${excess} ${describeWait(figures)}`
-  },
+export const tripped = inPast(
+  defineResponse(
+    'tripped',
+    ({ isProbing }) => (isProbing ? 'caution' : 'failed'),
+    (figures: Opening & ((Open & { readonly isProbing: false }) | (Probing & { readonly isProbing: true }))) => {
+      const { hasWaited, limit = 0, rule, seen = 0 } = figures
+      const verb = ['timeout', 'ignoredProbe', 'failedProbes', 'slowProbes'].includes(rule) ? 'reopened' : 'opened'
+      const cause = describeCause(figures)
+      if (figures.isProbing) return describeProbing(figures)
+      const excess = hasWaited
+        ? ` Its threshold of ${formatNumber(limit)} applies only after ${formatCount(seen, 'calls')}.`
+        : ''
+      return `${cause}, so the breaker **${verb}**.${excess} ${describeWait(figures)}`
+    },
+  ),
+  (figures) => figures.isProbing && isFirstProbe(figures),
 )
 
 export const probeHangs = defineCaption(
@@ -143,7 +151,7 @@ export function findOldestProbe({ audit, requests: { calls } }: BreakerWorld): n
 }
 
 /** Says why the breaker opened, and when it probes or what its probes have found. */
-export function trippedCaption(run: BreakerRunState): Caption {
+export function trippedCaption(run: BreakerRunState): CaptionOf<typeof probeHangs | typeof tripped> {
   const { latest, now, params: values, world } = run
   const { audit, breaker, config } = world
   const event = latest(machine.opens, machine.opensSlow, machine.reopens, machine.givesUp)!
