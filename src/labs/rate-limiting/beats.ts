@@ -1,8 +1,7 @@
 import { formatCount, formatDuration, formatNumber } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { outage, overloaded, unlimited, violation } from './captions/index.ts'
-import { listDecisions } from './captions/limiters.ts'
-import { queueing } from './captions/selected-limiter.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { type LimiterCondition, outage, overloaded, violation } from './captions/index.ts'
+import { listDecisions, nameInSentence } from './captions/limiters.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { limiterIndex } from './model/lanes.ts'
 import type { LimiterWorld } from './model/world.ts'
@@ -41,13 +40,9 @@ const algorithms: Readonly<Record<Algorithm, readonly [rule: string, exhausted: 
   gates: ['Each call must pass several limits', 'One ran out', 'Each limit regains quota over time'],
 }
 
-/** Only a limiter that has rejected nothing for this long, in milliseconds, is said to allow every call. */
-const CALM = 1500
-
 const laneOf = (run: Run): number => limiterIndex[run.params.focus]
 const countRejected = (run: Run, lane = laneOf(run)): number =>
   run.world.totals.refused[lane]! - run.before.totals.refused[lane]!
-const hasBursts = ({ params: { pattern, patternCalls } }: Run): boolean => pattern === 'bursts' && patternCalls > 0
 
 const tiers = { gateUser: 'One user’s', gateAddress: 'One IP address’s', gateGlobal: 'The global' } as const
 
@@ -96,46 +91,65 @@ const decisions = (Object.keys(algorithms) as Algorithm[]).flatMap((key) => {
   ]
 })
 
-function standing(run: Run): Standing {
-  const down = run.shows(outage)
-  if (down)
-    return [
-      'failed',
-      'The shared server is still down.',
-      `The gateways still have no shared count, so they **${down.failsOpen ? 'allow' : 'reject'} every call**.`,
-    ]
-  if (run.shows(overloaded))
-    return [
-      'failed',
-      'The backend is overloaded.',
-      'The backend is **overloaded**: more calls have reached it than it can handle.',
-      'backend',
-    ]
-  if (run.shows(unlimited))
-    return ['idle', 'Nothing limits the calls.', 'There is **no limit**, so every call reaches the backend.']
+function tellRejections(run: Run): Wording {
   const rejected = countRejected(run)
-  const total = formatCount(rejected, 'calls')
-  const calmFor = run.now - run.world.rejectedAt[laneOf(run)]!
-  if (rejected > 0 && calmFor < (hasBursts(run) ? Math.max(CALM, run.params.patternEvery) : CALM))
-    return [
-      'caution',
-      'Excess calls are rejected.',
-      `The limiter has **rejected ${total}** so far, the latest moments ago. ` +
-        (describeFairness(run) ?? 'The backend gets only the calls that fit the limit.'),
-    ]
-  if (run.shows(queueing))
-    return [
-      'caution',
-      'Calls wait their turn.',
-      `Calls **wait** in the queue and reach the backend at a steady rate. The limiter has rejected ${total}.`,
-    ]
   return rejected > 0
     ? [
-        'fine',
-        'Rejections have stopped.',
-        `Traffic is within the limit, so **rejections have stopped**. The limiter kept ${total} away from the backend.`,
+        'Excess calls were rejected.',
+        `The limiter has **rejected ${formatCount(rejected, 'calls')}** so far. ` +
+          (describeFairness(run) ?? 'The backend gets only the calls that fit the limit.'),
       ]
-    : ['fine', 'Every call was allowed.', 'The traffic has stayed within the limit, so **no call was rejected**.']
+    : ['No further call was rejected.', 'The limiter **rejected** calls shortly before, but none since.']
+}
+
+function tellCalm(run: Run): Wording {
+  const rejected = countRejected(run)
+  return rejected > 0
+    ? [
+        'Rejections have stopped.',
+        'Traffic is within the limit, so **rejections have stopped**. ' +
+          `The limiter kept ${formatCount(rejected, 'calls')} away from the backend.`,
+      ]
+    : ['Every call was allowed.', 'The traffic has stayed within the limit, so **no call was rejected**.']
+}
+
+const outcomes: Outcomes<typeof params, LimiterWorld, LimiterCondition> = {
+  allowing: (_, run) => tellCalm(run),
+  usersServed: (_, run) => tellCalm(run),
+  rejecting: (_, run) => tellRejections(run),
+  usersRejected: (_, run) => tellRejections(run),
+  outage: ({ failsOpen }) => [
+    'The shared server is still down.',
+    `The gateways still have no shared count, so they **${failsOpen ? 'allow' : 'reject'} every call**.`,
+  ],
+  overloaded: () => [
+    'The backend is overloaded.',
+    'The backend is **overloaded**: more calls have reached it than it can handle.',
+    'backend',
+  ],
+  unlimited: () => ['Nothing limits the calls.', 'There is **no limit**, so every call reaches the backend.'],
+  queueing: (_, run) => [
+    'Calls wait their turn.',
+    'Calls **wait** in the queue and reach the backend at a steady rate. ' +
+      `The limiter has rejected ${formatCount(countRejected(run), 'calls')}.`,
+  ],
+  waiting: ({ longestWait }) => [
+    'Calls wait for tokens.',
+    `Calls **wait** for the bucket’s refill. One that would wait longer than ${formatDuration(longestWait)} is rejected.`,
+  ],
+  usedUp: () => ['The quota is used up.', 'Earlier calls have **used up** the quota, so a call would be rejected now.'],
+  gcraBacklog: () => [
+    'GCRA keeps its old schedule.',
+    'GCRA still **rejects** calls, because it keeps the schedule that it computed under the earlier settings.',
+  ],
+  tooLarge: ({ cost, largest, limiter }) => [
+    'A call costs too much.',
+    `A call costs ${formatNumber(cost)}, but ${nameInSentence(limiter)} allows at most ${formatNumber(largest)}, so it **never** fits.`,
+  ],
+  badTtl: () => [
+    'The naive code fails.',
+    'The naive code **fails**, because the server accepts only a TTL of whole seconds.',
+  ],
 }
 
 export const beats: LabBeats<typeof params, LimiterWorld> = {
@@ -225,6 +239,6 @@ export const beats: LabBeats<typeof params, LimiterWorld> = {
         )
       }),
     ],
-    standing,
+    outcomes,
   },
 }

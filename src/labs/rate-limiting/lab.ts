@@ -2,7 +2,7 @@ import { defineLab } from '../../contract/lab.ts'
 import { withDesignSlot } from '../../design/design-slot.ts'
 import { acts } from './acts.ts'
 import { describeEvent } from './captions/events.ts'
-import { condition } from './captions/index.ts'
+import { condition, news } from './captions/index.ts'
 import { explanations } from './captions/why.ts'
 import { charts, isWindowLimiter, metrics } from './charts.ts'
 import { designSlot } from './design/index.ts'
@@ -66,6 +66,7 @@ const lab = defineLab({
   dials: ['background', 'patternCalls'],
   sampleInterval: 100,
   condition,
+  news,
   explanations,
   presets,
   warnings,

@@ -1,6 +1,6 @@
 import { capitalize, formatCount, formatEventTime, formatNumber, formatQuantity } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
-import { type Caption, defineCaption, type Figures, selectTone } from '../../../contract/caption.ts'
+import { type Caption, defineCaption, type Figures, inPast, selectTone } from '../../../contract/caption.ts'
 import type { Numbers } from '../../../contract/run-state.ts'
 import { type LaneKey, lanes, limiterIndex } from '../model/lanes.ts'
 import { expectedRejectionRate } from '../theory/expected.ts'
@@ -20,11 +20,13 @@ function listAllowed(figures: Allowed & Figures): string {
 const countAllowed = ({ params: settings }: LimiterRunState, count: (lane: number) => number): Allowed =>
   Object.fromEntries(listCaptionLimiters(settings).map((lane) => [lanes[lane]!.key, count(lane)]))
 
-const burst = defineCaption(
-  'burst',
-  'caution',
-  (figures: Allowed & Numbers<'sent' | 'sentAt'>) =>
-    `Of the **burst** of ${formatCount(figures.sent, 'calls')} at ${formatEventTime(figures.sentAt)}, ${listAllowed(figures)}.`,
+const burst = inPast(
+  defineCaption(
+    'burst',
+    'caution',
+    (figures: Allowed & Numbers<'sent' | 'sentAt'>) =>
+      `Of the **burst** of ${formatCount(figures.sent, 'calls')} at ${formatEventTime(figures.sentAt)}, ${listAllowed(figures)}.`,
+  ),
 )
 
 /** Reports how much of the last manual burst each visible limiter allowed. */

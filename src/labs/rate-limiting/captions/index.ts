@@ -7,13 +7,14 @@ import {
   formatQuantity,
   type Millis,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption } from '../../../contract/caption.ts'
+import { type Caption, type CaptionOf, defineCaption, inPast } from '../../../contract/caption.ts'
 import { asStandIn, type Numbers } from '../../../contract/run-state.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { gaugeMax, nominalLimit } from '../model/bounds.ts'
 import { isWholeSeconds } from '../model/config.ts'
 import { FIRST_NAIVE_LIMITER, type LaneKey, lanes, limiterIndex } from '../model/lanes.ts'
 import { levelNow } from '../model/levels.ts'
+import { countAllowedAfter } from '../model/metrics.ts'
 import { isLocalCounting } from '../params/distributed.ts'
 import { showsOnlySelected } from '../params/limits.ts'
 import { nextWindowBoundary } from '../view/curve.ts'
@@ -22,7 +23,7 @@ import { getQuotaStatus } from '../view/quota-status.ts'
 import { backendCapacity, isUnlimited } from '../view/traffic.ts'
 import { describeBurst, describeFairness, describeRandomLoss, summarize } from './comparison.ts'
 import { findDecision, type LimiterRunState, listComparedLimiters, nameInSentence } from './limiters.ts'
-import { describeSelected } from './selected-limiter.ts'
+import { describeSelected, isAboutSelected } from './selected-limiter.ts'
 import { describeUsers } from './users.ts'
 
 const { bucket } = partRegistry.parts
@@ -73,15 +74,17 @@ type Violation = Limiter &
     readonly cause: keyof typeof excessReasons | undefined
   }
 
-export const violation = defineCaption('violation', 'failed', (figures: Violation) => {
-  const { cause, cost, limiter, nominal, peak, peakAt, window } = figures
-  const units = `**${formatNumber(peak)}**`
-  return (
-    `${capitalize(nameInSentence(limiter))} allowed ${cost === 1 ? `${units} calls` : `a total cost of ${units}`} in the ` +
-    `${formatDuration(window)} from ${formatEventTime(peakAt - window)}, ` +
-    `exceeding its limit of ${formatNumber(nominal)}${cause ? `: ${excessReasons[cause](figures)}` : ''}.`
-  )
-})
+export const violation = inPast(
+  defineCaption('violation', 'failed', (figures: Violation) => {
+    const { cause, cost, limiter, nominal, peak, peakAt, window } = figures
+    const units = `**${formatNumber(peak)}**`
+    return (
+      `${capitalize(nameInSentence(limiter))} allowed ${cost === 1 ? `${units} calls` : `a total cost of ${units}`} in the ` +
+      `${formatDuration(window)} from ${formatEventTime(peakAt - window)}, ` +
+      `exceeding its limit of ${formatNumber(nominal)}${cause ? `: ${excessReasons[cause](figures)}` : ''}.`
+    )
+  }),
+)
 
 export const badTtl = defineCaption(
   'badTtl',
@@ -125,31 +128,50 @@ export const balanceSet = defineCaption(
   (figures: Numbers<'balance' | 'setAt'>) => `${describeBalance(figures)} **No call** has arrived since.`,
 )
 
-const balanceUsed = defineCaption(
-  'balanceUsed',
-  'fine',
-  (figures: Numbers<'balance' | 'setAt' | 'elapsed' | 'left' | 'cost'>) =>
-    `${describeBalance(figures)} After ${formatDuration(figures.elapsed)} a call found ` +
-    `${formatNumber(figures.left + figures.cost)} and left **${formatNumber(figures.left)}**.`,
+const balanceUsed = inPast(
+  defineCaption(
+    'balanceUsed',
+    'fine',
+    (figures: Numbers<'balance' | 'setAt' | 'elapsed' | 'left' | 'cost'>) =>
+      `${describeBalance(figures)} After ${formatDuration(figures.elapsed)} a call found ` +
+      `${formatNumber(figures.left + figures.cost)} and left **${formatNumber(figures.left)}**.`,
+  ),
 )
 
-/** Describes the most significant recent event. */
-export function condition(run: LimiterRunState): Caption {
-  const recentEvent =
-    describeOutage(run) ??
-    describeBackendLoad(run) ??
-    describeSetBalance(run) ??
-    describeViolation(run) ??
-    describeBadTtl(run) ??
-    describeLargeCost(run) ??
-    describeGcraBacklog(run) ??
-    describeWaiting(run) ??
-    describeUsers(run)
-  if (showsOnlySelected(run.params)) return recentEvent ?? describeFairness(run) ?? describeSelected(run)
-  return recentEvent ?? describeBurst(run) ?? describeFairness(run) ?? describeRandomLoss(run) ?? summarize(run)
+export type LimiterCondition =
+  | CaptionOf<
+      | typeof badTtl
+      | typeof describeSelected
+      | typeof gcraBacklog
+      | typeof outage
+      | typeof overloaded
+      | typeof tooLarge
+      | typeof unlimited
+      | typeof waiting
+    >
+  | NonNullable<ReturnType<typeof describeUsers>>
+
+/** Describes the most significant problem, or else what the selected limiter is doing. */
+export const condition = (run: LimiterRunState): LimiterCondition =>
+  describeOutage(run) ??
+  describeBackendLoad(run) ??
+  describeBadTtl(run) ??
+  describeLargeCost(run) ??
+  describeGcraBacklog(run) ??
+  describeWaiting(run) ??
+  describeUsers(run) ??
+  describeSelected(run)
+
+/** Reports a recent event, or compares the totals of several users or limiters. */
+export function news(run: LimiterRunState, { kind }: Caption): Caption | undefined {
+  if (kind === outage.kind || kind === overloaded.kind || kind === unlimited.kind) return undefined
+  const event = describeSetBalance(run) ?? describeViolation(run)
+  if (event || !isAboutSelected(kind)) return event
+  if (showsOnlySelected(run.params)) return describeFairness(run)
+  return describeBurst(run) ?? describeFairness(run) ?? describeRandomLoss(run) ?? summarize(run)
 }
 
-function describeOutage(run: LimiterRunState): Caption | undefined {
+function describeOutage(run: LimiterRunState): LimiterCondition | undefined {
   const { focus, order, server, showDistributed, unreachable } = run.params
   const isShown = showDistributed || focus === 'distributed'
   if (!run.params.limiting || server === 'up' || isLocalCounting(order) || !isShown) return undefined
@@ -158,13 +180,14 @@ function describeOutage(run: LimiterRunState): Caption | undefined {
 }
 
 /** Reports a backend that is overloaded, or that no effective limit protects. */
-function describeBackendLoad(run: LimiterRunState): Caption | undefined {
+function describeBackendLoad(run: LimiterRunState): LimiterCondition | undefined {
   const { now, params: settings, world } = run
   const lane = limiterIndex[settings.focus]
   const peak = world.stats.peak[lane]!
   const limiter = isUnlimited(settings) ? undefined : settings.focus
-  if (peak > backendCapacity(settings) && now - world.stats.peakAt[lane]! < settings.window)
-    return overloaded({ limiter, peak }, findDecision(run, 'allows'))
+  const since = now - settings.window
+  const received = world.stats.peakAt[lane]! > since ? peak : countAllowedAfter(world.stats, lane, since)
+  if (received > backendCapacity(settings)) return overloaded({ limiter, peak }, findDecision(run, 'allows'))
   return limiter ? undefined : unlimited({}, findDecision(run, 'allows'))
 }
 
@@ -220,14 +243,14 @@ function findExcessCause(run: LimiterRunState, limiter: LaneKey): Violation['cau
 }
 
 /** The naive distributed limiter throws on every call when its TTL is not a whole number of seconds. */
-function describeBadTtl(run: LimiterRunState): Caption | undefined {
+function describeBadTtl(run: LimiterRunState): LimiterCondition | undefined {
   const { code, showDistributed, window } = run.params
   if (code === 'correct' || !showDistributed || isWholeSeconds(window)) return undefined
   return badTtl({ window, throws: run.world.stats.refused[limiterIndex.referenceShared]! }, findDecision(run, 'allows'))
 }
 
 /** Explains why GCRA still rejects after a rate increase: its theoretical arrival time was computed at the old rate. */
-function describeGcraBacklog(run: LimiterRunState): Caption | undefined {
+function describeGcraBacklog(run: LimiterRunState): LimiterCondition | undefined {
   const { now, params: settings, world } = run
   if (!(settings.showGcra || settings.focus === 'gcra')) return undefined
   if (levelNow(world, limiterIndex.gcra, now) <= settings.capacity + 0.001) return undefined
@@ -238,7 +261,7 @@ function describeGcraBacklog(run: LimiterRunState): Caption | undefined {
 }
 
 /** Reports a call cost that exceeds a limiter's capacity. */
-function describeLargeCost(run: LimiterRunState): Caption | undefined {
+function describeLargeCost(run: LimiterRunState): LimiterCondition | undefined {
   const { params: settings } = run
   const max = (lane: number): number => gaugeMax(settings, lane) + (lane === limiterIndex.leakyQueue ? 1 : 0)
   const lane = visibleLimiters(settings).find((item) => item < FIRST_NAIVE_LIMITER && settings.cost > max(item))
@@ -246,7 +269,7 @@ function describeLargeCost(run: LimiterRunState): Caption | undefined {
   return tooLarge({ cost: settings.cost, largest: max(lane), limiter: lanes[lane]!.key }, findDecision(run, 'rejects'))
 }
 
-function describeWaiting(run: LimiterRunState): Caption | undefined {
+function describeWaiting(run: LimiterRunState): LimiterCondition | undefined {
   const { latest, params: settings, world } = run
   if (world.waiting === 0 || !(settings.showTokenBucket || settings.focus === 'tokenBucket')) return undefined
   return waiting(

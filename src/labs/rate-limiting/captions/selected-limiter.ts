@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { type Caption, defineCaption, defineResponse } from '../../../contract/caption.ts'
+import { type CaptionOf, defineCaption, defineResponse, inPast } from '../../../contract/caption.ts'
 import { selectedBranch } from '../diagrams/algorithm-flow.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { limiterIndex } from '../model/lanes.ts'
@@ -79,11 +79,10 @@ const allowing = defineCaption(
   'fine',
   ({ rule }: Selected) => `${reasons[rule][0]}, so every call is **allowed**.`,
 )
-const rejecting = defineResponse(
-  'rejecting',
-  'caution',
-  ({ rule, inOutage }: Selected & { readonly inOutage: boolean }) =>
+const rejecting = inPast(
+  defineResponse('rejecting', 'caution', ({ rule, inOutage }: Selected & { readonly inOutage: boolean }) =>
     inOutage ? 'The gateways **failed closed** and rejected calls while the shared server was down.' : reasons[rule][1],
+  ),
 )
 export const usedUp = defineCaption(
   'usedUp',
@@ -96,8 +95,13 @@ export const queueing = defineCaption(
   () => 'Calls **wait** in the queue, which releases them at a constant rate.',
 )
 
+const kinds = [allowing, queueing, rejecting, usedUp]
+
+/** Whether a caption of this kind says no more than what the selected limiter is doing. */
+export const isAboutSelected = (kind: string | undefined): boolean => kinds.some((each) => each.kind === kind)
+
 /** Explains what the selected limiter is doing now. */
-export function describeSelected(run: LimiterRunState): Caption {
+export function describeSelected(run: LimiterRunState): CaptionOf<(typeof kinds)[number]> {
   const { now, params: settings, world } = run
   const rule = selectedBranch(settings) === 'local' ? 'local' : settings.focus
   const lane = limiterIndex[settings.focus]

@@ -1,6 +1,6 @@
 import { capitalize } from '../../../base/units.ts'
 import { formatList } from '../../../base/word-list.ts'
-import { type Caption, defineCaption, defineResponse } from '../../../contract/caption.ts'
+import { type CaptionOf, defineCaption, defineResponse, inPast } from '../../../contract/caption.ts'
 import { findRejectingLimit, showsEachUser } from '../model/users.ts'
 import { findDecision, type LimiterRunState } from './limiters.ts'
 import { REJECTION_WINDOW } from './selected-limiter.ts'
@@ -15,17 +15,19 @@ function nameUsers({ user1, user2, user3 }: Outcomes, outcome: string): string {
   return numbers.length === 0 ? '' : `${numbers.length === 1 ? 'user' : 'users'} ${formatList(numbers)}`
 }
 
-const usersRejected = defineResponse('usersRejected', 'caution', (outcomes: Outcomes) => {
-  const clauses = Object.entries(limitNames)
-    .filter(([limit]) => nameUsers(outcomes, limit))
-    .map(([limit, name], index) =>
-      index === 0
-        ? `The **${name} limit** rejected calls from ${nameUsers(outcomes, limit)}`
-        : `the ${name} limit from ${nameUsers(outcomes, limit)}`,
-    )
-  const served = nameUsers(outcomes, 'served')
-  return `${clauses.join(', and ')}.${served && ` ${capitalize(served)} lost none.`}`
-})
+const usersRejected = inPast(
+  defineResponse('usersRejected', 'caution', (outcomes: Outcomes) => {
+    const clauses = Object.entries(limitNames)
+      .filter(([limit]) => nameUsers(outcomes, limit))
+      .map(([limit, name], index) =>
+        index === 0
+          ? `The **${name} limit** rejected calls from ${nameUsers(outcomes, limit)}`
+          : `the ${name} limit from ${nameUsers(outcomes, limit)}`,
+      )
+    const served = nameUsers(outcomes, 'served')
+    return `${clauses.join(', and ')}.${served && ` ${capitalize(served)} lost none.`}`
+  }),
+)
 
 const usersServed = defineCaption(
   'usersServed',
@@ -34,7 +36,7 @@ const usersServed = defineCaption(
 )
 
 /** Says who has just been rejected, and at which limit. */
-export function describeUsers(run: LimiterRunState): Caption | undefined {
+export function describeUsers(run: LimiterRunState): CaptionOf<typeof usersRejected | typeof usersServed> | undefined {
   const { now, params, world } = run
   if (!showsEachUser(params)) return undefined
   const limits = world.userRejections

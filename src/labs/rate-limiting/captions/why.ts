@@ -51,6 +51,9 @@ function describeLimit({ capacity, limit, refill, window }: LimiterParams, limit
     : `${formatNumber(limit)} per ${formatDuration(window)}`
 }
 
+/** A lower rate would be printed as 0/s. */
+const MIN_RATE = 0.01
+
 /** Blames the load. The replay keeps half of what the limiter sustains, so that a normal load is not blamed. */
 function blameLoad(run: LimiterRunState, limiter = run.params.focus): Account<typeof params>['causes'] {
   const { background, users, window } = run.params
@@ -61,7 +64,7 @@ function blameLoad(run: LimiterRunState, limiter = run.params.focus): Account<ty
   // A burst can empty a small bucket although the rate over the window is one that the limiter sustains.
   const exceedsRate = !isComplete || slots.length > (sustained * window) / 1000
   const limit =
-    users === 1 && exceedsRate && Number.isFinite(sustained)
+    users === 1 && exceedsRate && Number.isFinite(sustained) && sustained >= MIN_RATE
       ? `, and the limiter sustains ${formatQuantity(sustained, '/s')}`
       : ''
   return [
@@ -124,7 +127,7 @@ export const explanations = [
     causes: blameLoad(present),
     rule:
       `The backend can handle ${formatCount(present.params.backendLimit, 'calls')} in one window, ` +
-      `and it received ${formatNumber(peak)}.`,
+      `and it received up to ${formatNumber(peak)}.`,
   })),
   explainCaption(violation, ({ cause, limiter, nominal }, { present }) => ({
     ...blameReasons<typeof params>(
