@@ -58,7 +58,7 @@ describe('trouble is not shown as health', () => {
     ['distributed-lock?service=election&acts=20000:crash&at=30000', '**No leader**'],
     ['distributed-lock?service=election&acts=20000:cut&at=24000', '**cannot renew**'],
     ['api-gateway?arrivalRate=0.1&timeout=70&serviceTime=12000&at=200000', 'failed so far'],
-    ['cascading-timeouts?arrivalRate=0.05&callTimeout=20&serviceTime=30000&at=310000', 'failed'],
+    ['cascading-timeouts?arrivalRate=0.05&callTimeout=20&serviceTime=30000&at=310000', 'no call can succeed'],
     ['oscillation?load=1&lost=5&at=750450', '**Too few** instances'],
     ['push-or-pull?way=pull&pullEvery=60000&at=22000', 'at its next poll'],
     ['rate-limiting?background=0&patternCalls=300&patternEvery=60000&at=100000', 'were rejected'],

@@ -1,7 +1,6 @@
-import { formatCount, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { isCalm } from '../../contract/caption.ts'
-import { rejectsAll } from './captions/index.ts'
+import { formatCount, formatDuration, formatQuantity, pluralize } from '../../base/units.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { type ChainCondition, isMostlyWasted } from './captions/index.ts'
 import { serviceCapacity } from './charts.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { ChainWorld } from './model/world.ts'
@@ -14,41 +13,65 @@ const { onEvent, onState } = createBeatRules<typeof params, ChainWorld>()
 
 const countUnserved = ({ requests: { served } }: Run['world']): number => served.failed + served.rejected
 const queueOf = ({ world }: Run): number => world.requests.services.waiting.at(-1)!
-const isOverloaded = (run: Run): boolean => run.params.arrivalRate > serviceCapacity(run.params)
 /** The service whose calls the diagram follows. */
 const nameOf = (run: Run): string => run.params.watched.toUpperCase()
 
-function standing(run: Run): Standing {
+/** Adds the user requests that the incident has cost. */
+function withLosses(run: Run, title: string, text: string): Wording {
   const unserved = countUnserved(run.world) - countUnserved(run.before)
-  const losses =
-    unserved > 0
-      ? `${formatCount(unserved, 'user requests')} failed or ${pluralize(unserved, 'was', 'were')} rejected.`
-      : 'No user request has failed.'
-  if (run.params.service === 'stopped')
-    return ['failed', 'C is still stopped.', `C is still **stopped**, so new requests cannot succeed. ${losses}`]
-  if (run.shows(rejectsAll))
-    return [
-      'failed',
-      'Every call is rejected.',
-      `C is idle, because the **deadline check** expects no call to finish in time. ${losses}`,
-    ]
-  if (run.params.service === 'slow')
-    return ['caution', 'C is still slow.', `C is still **slow**, so every service before it waits longer. ${losses}`]
-  if (run.params.slowShare > 0 && !isOverloaded(run))
-    return ['caution', 'Slow calls continue.', `A share of the calls to C is still **slow**. ${losses}`]
-  if (isOverloaded(run))
-    return [
-      'failed',
-      'C cannot keep up.',
-      `More requests arrive than C can serve, so it is still **overloaded**. ${losses}`,
-    ]
-  return isCalm(run.caption())
-    ? ['fine', 'C keeps up.', `C **keeps up** with its calls, and none is queued. ${losses}`]
-    : [
-        'caution',
-        'The chain has not settled.',
-        `C is running, with ${formatCount(queueOf(run), 'calls')} queued, but the chain has **not settled** yet. ${losses}`,
+  return unserved > 0
+    ? [
+        title,
+        `${text} ${formatCount(unserved, 'user requests')} failed or ${pluralize(unserved, 'was', 'were')} rejected.`,
       ]
+    : [title, `${text} No user request has failed.`]
+}
+
+const outcomes: Outcomes<typeof params, ChainWorld, ChainCondition> = {
+  stopped: (_, run) =>
+    withLosses(run, 'C is still stopped.', 'C is still **stopped**, so new requests cannot succeed.'),
+  errors: ({ errorShare }, run) =>
+    withLosses(run, 'C returns errors.', `C **fails** ${formatQuantity(errorShare, 'share')} of its calls.`),
+  tooSlow: ({ isConstant, needed, shortest }) => [
+    'The work outlasts the timeout.',
+    `The work at C takes ${isConstant ? '' : 'about '}${formatDuration(needed)} and the timeout is ${formatDuration(shortest)}, ` +
+      `so **${isConstant ? 'no call can succeed' : 'calls fail even without a queue'}**.`,
+  ],
+  rejectsAll: (_, run) =>
+    withLosses(
+      run,
+      'Every call is rejected.',
+      'C is idle, because the **deadline check** expects no call to finish in time.',
+    ),
+  rejectsLate: (_, run) =>
+    withLosses(
+      run,
+      'Late calls are rejected.',
+      `${run.params.arrivalRate > serviceCapacity(run.params) ? 'C cannot serve every request, so the' : 'The'} ` +
+        '**deadline check** rejects calls with too little time left.',
+    ),
+  rejectedByCode: (_, run) =>
+    withLosses(run, 'Calls are rejected.', 'The code **rejects** some calls before they start.'),
+  failedRequests: (_, run) =>
+    withLosses(run, 'Requests have just failed.', 'C is running, but some recent requests **failed**.'),
+  work(figures, run) {
+    const { areWorkersWasted, isFailing, isOverloaded, isSlowed, line } = figures
+    if (isMostlyWasted(figures) || areWorkersWasted)
+      return withLosses(
+        run,
+        'C wastes its work.',
+        'C spends its time on **abandoned calls**, whose callers have given up.',
+      )
+    if (isSlowed)
+      return withLosses(run, 'C is still slow.', 'C is still **slow**, so every service before it waits longer.')
+    if (isOverloaded)
+      return withLosses(run, 'C cannot keep up.', 'More requests arrive than C can serve, so it is **overloaded**.')
+    if (isFailing) return withLosses(run, 'Requests are failing.', 'C is running, but recent requests **failed**.')
+    if (line > 0)
+      return withLosses(run, 'Calls wait at C.', `C is running, with **${formatCount(line, 'calls')} queued**.`)
+    const despite = run.params.slowShare > 0 ? 'Some calls are still slow, but ' : ''
+    return withLosses(run, 'C keeps up.', `${despite}C **keeps up**, and no call is queued.`)
+  },
 }
 
 export const beats: LabBeats<typeof params, ChainWorld> = {
@@ -130,6 +153,6 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
           ],
       ),
     ],
-    standing,
+    outcomes,
   },
 }

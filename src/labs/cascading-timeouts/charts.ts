@@ -15,7 +15,7 @@ export const serviceCapacity = (values: ChainParams): number =>
   (values.workers * 1000) / withSlowdown(values).serviceTime
 
 /** Returns the shortest timeout between the user and service C. */
-const shortestTimeout = (values: ChainParams): Millis =>
+export const shortestTimeout = (values: ChainParams): Millis =>
   Math.min(values.patience, ...computeWorstCaseDurations(values).flatMap(({ timeout, worst }) => [timeout, worst]))
 
 /** Returns the longest queue at C in which every call can still finish in time: workers × (timeout − work) ÷ work. */

@@ -1,3 +1,4 @@
+import { shortestTimeout } from '../../../src/labs/cascading-timeouts/charts.ts'
 import type { ChainWorld } from '../../../src/labs/cascading-timeouts/model/world.ts'
 import { type CaptionFacts, countOutcomes } from '../../contract/captions/figures.ts'
 import type { RunRecorder } from '../../contract/captions/run-recorder.ts'
@@ -27,6 +28,8 @@ export const facts: CaptionFacts = {
     abandoned: (run) => countFinished(run, true),
     span: (run) => run.now - findWindowStart(run),
     busy: (run) => run.probe('inC') - run.probe('line'),
+    needed: (run) => meanServiceTime(run) / (1 + 9 * run.setting('slowShare')),
+    shortest: (run) => shortestTimeout(run.params as never),
     capacity: (run) => (1000 * run.setting('workers')) / meanServiceTime(run),
   },
   countHarm: (run) => run.probe('failed') + run.probe('refused'),

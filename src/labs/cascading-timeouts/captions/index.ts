@@ -7,12 +7,20 @@ import {
   type Millis,
   pluralize,
 } from '../../../base/units.ts'
-import { type Caption, defineCaption, defineResponse, joinCaptions, selectTone } from '../../../contract/caption.ts'
+import {
+  type Caption,
+  type CaptionOf,
+  defineCaption,
+  defineResponse,
+  inPast,
+  joinCaptions,
+  selectTone,
+} from '../../../contract/caption.ts'
 import type { Numbers, Occurrence, RunState } from '../../../contract/run-state.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../../kits/requests/probes.ts'
 import { resolveCallSettings } from '../../../kits/requests/settings.ts'
-import { serviceCapacity } from '../charts.ts'
+import { serviceCapacity, shortestTimeout } from '../charts.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { type ChainEvent, type ChainWorld, FAILING_ERROR_RATE, SLOW_CALL_FACTOR } from '../model/world.ts'
 import { type params, selectedServiceIndex } from '../params/index.ts'
@@ -53,22 +61,33 @@ export const erring = defineCaption(
     `**${calls(Math.round(perUser))}** to C (${formatCount(users, 'users')} so far).`,
 )
 
+export const tooSlow = defineCaption(
+  'tooSlow',
+  'failed',
+  ({ isConstant, needed, shortest }: Numbers<'needed' | 'shortest'> & { readonly isConstant: boolean }) =>
+    `C needs ${isConstant ? '' : 'about '}${formatDuration(needed)} for a call, but the timeout is ${formatDuration(shortest)}, ` +
+    `so **${isConstant ? 'no call can succeed' : 'calls fail even without a queue'}**.`,
+)
+
 type Work = Numbers<'finished' | 'abandoned' | 'span' | 'busy' | 'line' | 'capacity'> & {
   readonly cancels: boolean
   readonly isFailing: boolean
+  readonly isSlowed: boolean
+  readonly isOverloaded: boolean
   readonly areWorkersWasted: boolean
   /** C checks a deadline that is later than A's, because none is propagated and the timeouts do not shrink. */
   readonly checksLateDeadline: boolean
   readonly slowCalls: keyof typeof slowCallNotes
 }
 
-const isMostlyWasted = ({ abandoned, finished }: Work): boolean => abandoned > 0 && abandoned >= finished / 2
+export const isMostlyWasted = ({ abandoned, finished }: Work): boolean => abandoned > 0 && abandoned >= finished / 2
 
 /** The counts move with every call, so one kind reports them however many calls were wasted. */
 export const work = defineCaption(
   'work',
   (figures) => {
     if (figures.isFailing || figures.areWorkersWasted || isMostlyWasted(figures)) return 'failed'
+    if (figures.isSlowed || figures.isOverloaded) return 'caution'
     return figures.finished === 0 ? 'idle' : selectTone({ caution: figures.line > 0 })
   },
   (figures: Work) => {
@@ -107,10 +126,12 @@ export const rejectsAll = defineCaption(
     'Its estimate changes only when a call finishes, so raise the timeout or relax the check.',
 )
 
-export const rejectsLate = defineResponse<{ readonly isFailing: boolean }, 'rejectsLate'>(
-  'rejectsLate',
-  ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
-  () => 'The **deadline check** rejects calls with too little time left.',
+export const rejectsLate = inPast(
+  defineResponse<{ readonly isFailing: boolean }, 'rejectsLate'>(
+    'rejectsLate',
+    ({ isFailing }) => (isFailing ? 'failed' : 'caution'),
+    () => 'The **deadline check** rejected calls with too little time left.',
+  ),
 )
 
 const retryCondition = defineCaption(
@@ -133,15 +154,28 @@ const failedRequests = defineCaption(
   },
 )
 
+export type ChainCondition = CaptionOf<
+  | typeof erring
+  | typeof failedRequests
+  | typeof rejectedByCode
+  | typeof rejectsAll
+  | typeof rejectsLate
+  | typeof stopped
+  | typeof tooSlow
+  | typeof work
+>
+
 /** Describes service C, and counts the failed requests where that description does not show them. */
-export function condition(run: ChainRunState): Caption {
+export function condition(run: ChainRunState): ChainCondition {
   const { failed, offered, rejected: refused } = run.world.requests.served
   const { service, showsHarm = true } = describeService(run)
-  const summary = joinCaptions(service, describeRetryCondition(run, service))
-  if (showsHarm || !isRecentFailure(run.now - run.world.stats.failedAt, run.params.arrivalRate)) return summary
+  if (showsHarm || !isRecentFailure(run.now - run.world.stats.failedAt, run.params.arrivalRate)) return service
   // The count continues the sentence about C, and comes and goes with the waste that it stands in for.
-  return { ...joinCaptions(summary, failedRequests({ failed, offered, refused }, findHarm(run))), kind: summary.kind! }
+  return { ...joinCaptions(service, failedRequests({ failed, offered, refused }, findHarm(run))), kind: service.kind! }
 }
+
+export const news = (run: ChainRunState, condition: Caption): Caption =>
+  joinCaptions(condition, describeRetryCondition(run, condition))
 
 /** Names the retry condition that applies to the current failures, if the policy retries only some kinds. */
 function describeRetryCondition({ params }: ChainRunState, { tone }: Caption): Caption | undefined {
@@ -166,8 +200,17 @@ const findHarm = ({ latest }: ChainRunState): Occurrence<never> | undefined =>
   latest(call.forsakenInLine, call.forsakenAtWork, call.refuses, call.errs, retry.counts, request.fails) ??
   latest(call.begins, request.asks)
 
+/** Reports failing requests whose work alone outlasts a timeout. A learner's code sets its own timeouts. */
+function describeSlowWork(run: ChainRunState): ChainCondition | undefined {
+  const { now, params, world } = run
+  if (world.code || !isRecentFailure(now - world.stats.failedAt, params.arrivalRate)) return undefined
+  const needed = params.serviceTime * (params.service === 'slow' ? params.slowFactor : 1)
+  const figures = { needed, shortest: shortestTimeout(params), isConstant: params.serviceDistribution === 'constant' }
+  return needed > figures.shortest ? tooSlow(figures, findHarm(run)) : undefined
+}
+
 /** Describes service C's recent throughput and wasted work. `showsHarm` is false if that omits failed requests. */
-function describeService(run: ChainRunState): { readonly service: Caption; readonly showsHarm?: boolean } {
+function describeService(run: ChainRunState): { readonly service: ChainCondition; readonly showsHarm?: boolean } {
   const { latest, now, params, world } = run
   const { errorShare } = params
   const line = world.requests.services.waiting.at(-1)!
@@ -177,6 +220,8 @@ function describeService(run: ChainRunState): { readonly service: Caption; reado
   const perUser = probes.perUser.read(world, params, now)
   if (errorShare >= FAILING_ERROR_RATE && perUser > 0)
     return { service: erring({ errorShare, perUser, users: world.arrivals.total }, latest(call.errs) ?? findHarm(run)) }
+  const slowWork = describeSlowWork(run)
+  if (slowWork) return { service: slowWork }
   const { rows, span } = findRecentlyFinishedCalls(world, now, Math.max(THROUGHPUT_WINDOW, params.serviceTime))
   const { abandonedAtWork, wasted } = readChain(world, params, now).hops.at(-1)!
   const hasFailures = isRecentFailure(now - world.stats.failedAt)
@@ -190,6 +235,8 @@ function describeService(run: ChainRunState): { readonly service: Caption; reado
     capacity: serviceCapacity(params),
     cancels: world.rules.cancels,
     isFailing,
+    isSlowed: params.service === 'slow',
+    isOverloaded: params.arrivalRate > serviceCapacity(params),
     areWorkersWasted: abandonedAtWork > 0 && wasted >= params.workers,
     checksLateDeadline:
       !world.code &&
@@ -201,7 +248,7 @@ function describeService(run: ChainRunState): { readonly service: Caption; reado
   }
   if (isMostlyWasted(figures))
     return { service: work(figures, latest(call.forNobody, call.forsakenAtWork) ?? findHarm(run)) }
-  if (!isRecentFailure(now - world.stats.deadlineRejectedAt)) {
+  if (!isRecentFailure(now - world.stats.deadlineRejectedAt, params.arrivalRate)) {
     const showsHarm = figures.areWorkersWasted
     const event = hasFailures || showsHarm ? findHarm(run) : latest(call.begins, call.answers)
     return { service: work(figures, event), showsHarm }
@@ -211,7 +258,7 @@ function describeService(run: ChainRunState): { readonly service: Caption; reado
   if (world.code) return { service: rejectedByCode({ busy, isFailing }, rejection) }
   return rows.length + busy === 0
     ? { service: rejectsAll({}, rejection) }
-    : { service: rejectsLate({ isFailing }, rejection), showsHarm: false }
+    : { service: rejectsLate({ isFailing }, rejection), showsHarm: !isFailing }
 }
 
 /** Describes an event for the log. */

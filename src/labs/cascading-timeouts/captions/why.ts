@@ -1,14 +1,14 @@
 import { entryRow } from '../../../base/circular-log.ts'
-import { formatApart, formatCount, formatNumber } from '../../../base/units.ts'
+import { formatApart, formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
 import { type Account, type Cause, createExplainers, type DecisionEvidence } from '../../../contract/account.ts'
 import { isCalm } from '../../../contract/caption.ts'
 import { serviceName } from '../../../kits/requests/worst-case.ts'
 import { serviceCapacity } from '../charts.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { ChainEvent, ChainWorld, Fault } from '../model/world.ts'
-import type { params } from '../params/index.ts'
+import { params } from '../params/index.ts'
 import { probes } from '../probes.ts'
-import { type ChainRunState, erring, rejectsAll, rejectsLate, stopped, work } from './index.ts'
+import { type ChainRunState, erring, rejectsAll, rejectsLate, stopped, tooSlow, work } from './index.ts'
 
 type ChainCause = Cause<typeof params>
 
@@ -17,6 +17,9 @@ const { defineEvent, explainCaption } = createExplainers<typeof params, ChainWor
 
 /** From this many calls at C per user, retries are a notable part of its load. */
 const AMPLIFIED = 1.2
+
+/** A timeout of this many times the work leaves room for the other services and some queueing. */
+const AMPLE_TIME = 4
 
 const running = [{ setting: 'service', harmless: 'running' }] as const
 
@@ -123,6 +126,20 @@ export const explanations = [
       blameRetries(present)?.text ??
       'A call that fails on arrival takes no worker, so its caller gets the error at once.',
   })),
+  explainCaption(tooSlow, ({ needed, shortest }, { present }) => {
+    const setting = present.params.patience === shortest ? 'patience' : 'callTimeout'
+    const timeout: ChainCause = {
+      blames: (['patience', 'callTimeout'] as const).map((each) => ({
+        setting: each,
+        harmless: Math.min(params[each].max, Math.max(present.params[each], AMPLE_TIME * needed)),
+      })),
+      text: `“${params[setting].label}” allowed only ${formatDuration(shortest)}, but C needed ${formatDuration(needed)} for a call.`,
+    }
+    return {
+      causes: [present.params.service === 'slow' ? FAULTS.slow : undefined, timeout],
+      rule: 'A call succeeds only if its work ends before any caller in the chain times out.',
+    }
+  }),
   // C is idle, so neither the load nor a fault keeps calls from it.
   explainCaption(rejectsAll, (_, { present }) => ({ rule: explainRejection(present).rule })),
   explainCaption(rejectsLate, (_, { present }) => explainRejection(present)),

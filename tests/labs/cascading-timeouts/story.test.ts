@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest'
+import { cascadingTimeouts as lab } from '../../../src/labs/cascading-timeouts/lab.ts'
+import { tellLink } from '../../explain/ask-beats.ts'
+import { askWhy, openPlay } from '../../explain/play.ts'
+
+test('work that outlasts the timeout is told as a lasting failure', async () => {
+  const { beats } = await tellLink('#/cascading-timeouts/play?serviceTime=3000&arrivalRate=0.5&at=60000')
+  expect(beats.at(-1)).toMatchObject({
+    tone: 'failed',
+    text: 'The work at C takes 3 s and the timeout is 2 s, so **no call can succeed**.',
+  })
+})
+
+test('Why names the timeout that the work outlasts', () => {
+  const { account } = askWhy(openPlay(lab, [], 60_000, { serviceTime: 3000, arrivalRate: 0.5 }))
+  expect(account?.join(' ')).toContain('“Call timeout” allowed only 2 s, but C needed 3 s for a call.')
+})
