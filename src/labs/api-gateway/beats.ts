@@ -1,7 +1,7 @@
 import { capitalize, formatCount, formatPercent, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { isCalm } from '../../contract/caption.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes } from '../../contract/beats.ts'
 import { countQueuedAttempts, ejectionCauses } from './captions/causes.ts'
+import type { GatewayCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { GatewayStage } from './model/request.ts'
 import { type GatewayWorld, pooledBackends } from './model/world.ts'
@@ -23,6 +23,15 @@ const stages: Readonly<Record<GatewayStage, string>> = {
   backend: 'none of its attempts at a backend succeeded',
 }
 
+/** The gateway sheds load at the token stage too, before it checks any token. */
+function explainFailure({ params: { maxRequests }, world: { incident } }: Run): string {
+  if (incident.stage === 'token' && incident.tokenFailure === 'crowded')
+    return `the gateway was at its limit of ${formatCount(maxRequests, 'concurrent requests')}`
+  if (incident.stage === 'token' && incident.tokenFailure === 'busy')
+    return 'too many token checks were queued at the gateway'
+  return stages[incident.stage]
+}
+
 const rise = ({ before, world }: Run, read: (counts: Run['world']['counts']) => number): number =>
   read(world.counts) - read(before.counts)
 const countEjected = ({ world }: Run): number => pooledBackends(world).filter(({ state }) => state !== 'used').length
@@ -35,29 +44,45 @@ function listFaults(run: Run): readonly string[] {
     isBroken && 'a backend is still faulty',
     flaky > 0 && 'connection errors continue',
     noisyRate > 0 && 'the flood continues',
-    countQueuedAttempts(run.world) > workers * backends && 'the backends are overloaded',
+    countQueuedAttempts(run.world) > workers * backends && 'attempts queue at the backends',
   ].filter((clause) => clause !== false)
 }
 
-function standing(run: Run): Standing {
+function describeLosses(run: Run): string {
   const failed = rise(run, (counts) => counts.failed)
-  const losses =
-    failed > 0 ? `**${formatCount(failed, 'legitimate requests')} failed**.` : '**No legitimate request has failed**.'
+  return failed > 0
+    ? `**${formatCount(failed, 'legitimate requests')} failed** so far.`
+    : '**No legitimate request has failed**.'
+}
+
+function describePool(run: Run): string {
   const ejected = countEjected(run)
-  const pool =
-    ejected > 0
-      ? `${ejected} of ${formatCount(pooledBackends(run.world).length, 'backends')} ${pluralize(ejected, 'is', 'are')} ejected.`
-      : 'Every backend is in use.'
-  const faults = listFaults(run).slice(0, 2)
-  if (faults.length > 0)
-    return ['caution', `${capitalize(faults[0]!)}.`, `${capitalize(faults.join(', and '))}. ${pool} ${losses}`]
-  return ejected === 0 && isCalm(run.caption())
-    ? ['fine', 'Requests succeed.', `Every backend is in use, and requests succeed. ${losses}`]
-    : [
-        'caution',
-        'Service is not back to normal.',
-        `${ejected > 0 ? `Service is not back to normal. ${pool}` : 'Some recent requests were slow or failed.'} ${losses}`,
-      ]
+  return ejected > 0
+    ? `${ejected} of ${formatCount(pooledBackends(run.world).length, 'backends')} ${pluralize(ejected, 'is', 'are')} ejected.`
+    : 'Every backend is in use.'
+}
+
+const outcomes: Outcomes<typeof params, GatewayWorld, GatewayCondition> = {
+  served(_, run) {
+    const faults = listFaults(run).slice(0, 2).join(' and ')
+    const text = faults ? `${capitalize(faults)}, but requests succeed.` : 'Requests succeed.'
+    return ['Requests succeed.', `${text} ${describePool(run)} ${describeLosses(run)}`]
+  },
+  slow(_, run) {
+    const [fault] = listFaults(run)
+    return [
+      'Requests are slow.',
+      `Many requests are slow${fault ? `, and ${fault}` : ''}. ${describePool(run)} ${describeLosses(run)}`,
+    ]
+  },
+  failures: (_, run) => [
+    'Requests have just failed.',
+    `${describeLosses(run)} The latest failed because ${explainFailure(run)}.`,
+  ],
+  idle: ({ pending }, run) => [
+    'No request has just completed.',
+    `No legitimate request completed in the last second${pending > 0 ? `, and the gateway holds ${formatCount(pending, 'requests')}` : ''}. ${describeLosses(run)}`,
+  ],
 }
 
 export const beats: LabBeats<typeof params, GatewayWorld> = {
@@ -119,7 +144,7 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
         (run) =>
           rise(run, ({ failed }) => failed) > 0 && [
             'Users began to see failures.',
-            `A legitimate request **failed**, because ${stages[run.world.incident.stage]}.`,
+            `A legitimate request **failed**, because ${explainFailure(run)}.`,
           ],
       ),
       onState(
@@ -146,6 +171,6 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
           ],
       ),
     ],
-    standing,
+    outcomes,
   },
 }

@@ -1,7 +1,7 @@
 import { defineLab } from '../../contract/lab.ts'
 import { withProject } from '../../design/code/project.ts'
 import { acts } from './acts.ts'
-import { condition, describeEvent } from './captions/index.ts'
+import { condition, describeEvent, news } from './captions/index.ts'
 import { explanations } from './captions/why.ts'
 import { charts, metrics } from './charts.ts'
 import { project } from './design/code.ts'
@@ -57,6 +57,7 @@ const lab = defineLab({
   dials: ['arrivalRate', 'flaky'],
   sampleInterval: 250,
   condition,
+  news,
   explanations,
   presets,
   warnings,

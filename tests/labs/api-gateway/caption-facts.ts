@@ -26,6 +26,8 @@ export const facts: CaptionFacts = {
     pending: (run) => worldOf(run).open.filter(Boolean).length,
     queued: (run) => worldOf(run).requests.calls.phase.filter((phase) => phase === QUEUED).length,
     ejected: (run) => run.setting('backends') - run.probe('usable'),
+    'broke.faultyBackend': (run, { faultyBackend }) =>
+      run.params[`backend${faultyBackend}`] === 'healthy' ? NaN : faultyBackend!,
     faultyBackend: (run, { condition, faultyBackend }) =>
       run.params[`backend${faultyBackend}`] === condition ? faultyBackend! : NaN,
   },

@@ -57,7 +57,7 @@ type Faulty = Numbers<'faultyBackend' | 'watchedShare'> & {
   readonly isCapped: boolean
 }
 
-const faulty = defineCaption(
+export const faulty = defineCaption(
   'faulty',
   'fine',
   ({ condition, faultyBackend, isCapped, looksIdle, router, watchedShare }: Faulty) =>

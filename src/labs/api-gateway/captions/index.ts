@@ -1,5 +1,12 @@
 import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
-import { type Caption, defineCaption, joinCaptions, MAX_CAPTION_LENGTH } from '../../../contract/caption.ts'
+import {
+  type Caption,
+  type CaptionOf,
+  defineCaption,
+  inPast,
+  joinCaptions,
+  MAX_CAPTION_LENGTH,
+} from '../../../contract/caption.ts'
 import type { Numbers } from '../../../contract/run-state.ts'
 import { isRecentFailure } from '../../../kits/failure-notice.ts'
 import { noRetryLabels } from '../diagrams/moves.ts'
@@ -13,7 +20,7 @@ import {
   type NoRetryReason,
   SLOW_THRESHOLD,
 } from '../model/world.ts'
-import { describeBackends, describeFlood, describeStage, type GatewayRunState } from './causes.ts'
+import { describeBackends, describeFlood, describeStage, faulty, type GatewayRunState } from './causes.ts'
 
 const { tries } = partRegistry.parts
 
@@ -58,6 +65,18 @@ const failures = defineCaption(
   },
 )
 
+/** A health check can eject a backend before a longer sentence about its fault is read. */
+const broke = inPast(
+  defineCaption(
+    'broke',
+    'fine',
+    ({ faultyBackend }: Numbers<'faultyBackend'>) => `Backend ${faultyBackend} became **faulty**.`,
+  ),
+)
+
+/** A cause is calm, so a caption that joins one has one of these as its main kind. */
+export type GatewayCondition = CaptionOf<typeof failures | typeof idle | typeof served | typeof slow>
+
 /** Returns the keys whose counters rose in the last second, from the most to the least. */
 const rank = <Key extends string>(world: GatewayWorld, read: (counts: GatewayWorld['counts']) => Record<Key, number>) =>
   (Object.keys(read(world.counts)) as Key[])
@@ -90,7 +109,7 @@ function describeFailures(run: GatewayRunState, completed: number): Caption {
 }
 
 /** Reports how many legitimate requests failed or were slow in the last second, and the main cause. */
-export function condition(run: GatewayRunState): Caption {
+function describeRequests(run: GatewayRunState): Caption {
   const { latest, now, world } = run
   const completed = countInLastSecond(world, ({ legitimate }) => legitimate)
   if (world.counts.failed > 0 && isRecentFailure(now - world.incident.lastFailureAt, run.params.arrivalRate))
@@ -103,6 +122,13 @@ export function condition(run: GatewayRunState): Caption {
   }
   const detail = backends ?? describeFlood(run)
   return joinCaptions(served({}, detail?.event ?? latest(tries.succeeds)), detail)
+}
+
+export const condition = describeRequests as (run: GatewayRunState) => GatewayCondition
+
+export function news({ untilRead, world }: GatewayRunState, { event, kind }: Caption): Caption | undefined {
+  if (kind !== `${served.kind}+${faulty.kind}`) return undefined
+  return untilRead(broke({ faultyBackend: world.watched + 1 }, event), world.backends[world.watched]!.changedAt)
 }
 
 const eventDescriptions: Partial<Record<GatewayEvent['type'], string>> = {

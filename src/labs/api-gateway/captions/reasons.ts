@@ -91,7 +91,7 @@ function describeObstacle(run: GatewayRunState, obstacle: Obstacle, backend: num
 export function listPoolReasons(run: GatewayRunState, first?: number): readonly GatewayReason[] {
   const found = pooledBackends(run.world).flatMap(({ condition, failedAt, lastFailure, state }, index) => {
     const hasFailed = state !== 'used' || isRecentFailure(run.now - failedAt)
-    const obstacle = hasFailed ? lastFailure : condition === 'slow' && condition
+    const obstacle = hasFailed ? lastFailure : (condition === 'slow' || condition === 'silent') && condition
     return obstacle ? [{ isFirst: index + 1 === first, reason: describeObstacle(run, obstacle, index + 1) }] : []
   })
   const reasons = found.toSorted((a, b) => Number(b.isFirst) - Number(a.isFirst)).map(({ reason }) => reason)

@@ -1,11 +1,11 @@
 import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
-import { createExplainers, type DecisionEvidence, type Inquiry } from '../../../contract/account.ts'
+import { type Cause, createExplainers, type DecisionEvidence, type Inquiry } from '../../../contract/account.ts'
 import { blameReasons, type Reason } from '../../../kits/reasons.ts'
 import { describeLastAttempt, describeThreshold, findRequest } from '../diagrams/moves.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import type { GatewayRequest } from '../model/request.ts'
 import { type GatewayEvent, type GatewayWorld, pooledBackends, SLOW_THRESHOLD } from '../model/world.ts'
-import type { params } from '../params/index.ts'
+import { params } from '../params/index.ts'
 import { limit, newTokens } from './causes.ts'
 import { idle, slow } from './index.ts'
 import { listFloods, listPoolReasons } from './reasons.ts'
@@ -30,6 +30,11 @@ function explainLimit(inquiry: GatewayInquiry, stage: string | undefined, isShar
       `with a burst of ${formatNumber(found.burst)}.`
   return { ...blame('The bucket ran empty', listFloods(inquiry, isShared), inquiry), rule }
 }
+
+const blameMaxRequests = ({ params: { maxRequests } }: GatewayInquiry): Cause<typeof params> => ({
+  blames: [{ setting: 'maxRequests', harmless: params.maxRequests.max }],
+  text: `“${params.maxRequests.label}” was ${formatNumber(maxRequests)}, so pending requests left no room for new ones.`,
+})
 
 /** A backend that was ejected for one reason can fail its probes for another. */
 function noteNewReason({ present, world }: GatewayInquiry, number: number): { readonly present: string } | undefined {
@@ -79,8 +84,14 @@ export const explanations = [
   defineEvent([gates.overloaded], {
     account({ values }, inquiry) {
       const isCrowded = findRequest(inquiry.world, values.request)?.steps.at(-1)?.result === 'crowded'
+      const { causes = [], present } = blame(
+        'Requests piled up',
+        isCrowded ? listPoolReasons(inquiry) : listFloods(inquiry, true),
+        inquiry,
+      )
       return {
-        ...blame('Requests piled up', isCrowded ? listPoolReasons(inquiry) : listFloods(inquiry, true), inquiry),
+        causes: isCrowded ? [...causes, blameMaxRequests(inquiry)] : causes,
+        present,
         rule: isCrowded
           ? `The gateway held its maximum of ${formatCount(inquiry.params.maxRequests, 'requests')}, ` +
             'and rejected further ones with 503.'

@@ -114,7 +114,7 @@ export const model: Model<GatewayParams, GatewayWorld, GatewayEvent, (typeof str
     closeExpiredConnections(world, ctx)
     for (const [index, condition] of backendValues(params, 'backend').entries()) {
       if (condition === world.backends[index]!.condition) continue
-      Object.assign(world.backends[index]!, { condition, changedBy: ctx.number })
+      Object.assign(world.backends[index]!, { condition, changedBy: ctx.number, changedAt: ctx.now })
     }
     const faulty = pooledBackends(world).findIndex(({ condition }) => condition !== 'healthy')
     if (faulty >= 0 && world.backends[world.watched]!.condition === 'healthy') world.watched = faulty

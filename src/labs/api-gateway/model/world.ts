@@ -84,7 +84,7 @@ function firstWatched(params: GatewayParams): number {
 /** Why an attempt failed. A healthy backend with a queue is an `overload`, and one without is only `late`. */
 export type Obstacle = Exclude<GatewayRequest['met'], 'healthy'> | 'overload' | 'late'
 
-/** Creates an available backend. `changedBy` is the event that last changed its condition. */
+/** Creates an available backend. `changedBy` and `changedAt` give the event that last changed its condition. */
 export const createBackend = (condition: GatewayParams['backend1']) => ({
   condition,
   state: backendMachine.initial,
@@ -92,6 +92,7 @@ export const createBackend = (condition: GatewayParams['backend1']) => ({
   since: 0,
   crashedUntil: 0,
   changedBy: 0,
+  changedAt: NaN,
   /** Why and when an attempt last failed there. */
   lastFailure: 'fails' as Obstacle,
   failedAt: NaN,
