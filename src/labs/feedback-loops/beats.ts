@@ -1,6 +1,7 @@
 import { formatCount, formatDuration, formatPercent, formatRoundedDuration } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Standing } from '../../contract/beats.ts'
-import { measureLoad } from './captions.ts'
+import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
+import { collapsed, type FeedbackCondition, type Load } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { backlogSeconds, type FeedbackWorld, NOMINAL_CAPACITY } from './model/index.ts'
 import type { params } from './params.ts'
@@ -8,24 +9,12 @@ import type { params } from './params.ts'
 type Run = Instant<typeof params, FeedbackWorld>
 
 const { call, condition } = partRegistry.parts
-const { onEvent, onState } = createBeatRules<typeof params, FeedbackWorld>()
+const { onCaption, onEvent, onState } = createBeatRules<typeof params, FeedbackWorld>()
 
 /** A change of capacity by this share is told. */
 const NOTABLE_CHANGE = 0.1
 
 const isPaused = ({ now, world }: Run): boolean => now < world.resumeAt
-
-/** Whether the service could handle the new requests, but not with the retries. */
-function isKeptBusyByRetries(run: Run): boolean {
-  const { attempts, capacity, retries } = measureLoad(run.world)
-  return (
-    !isPaused(run) &&
-    run.world.state !== 'steady' &&
-    retries > 0 &&
-    attempts > capacity &&
-    run.params.arrivalRate < capacity
-  )
-}
 
 function explainCollapse(run: Run): string {
   if (isPaused(run)) return ' The service is paused, so clients time out.'
@@ -34,50 +23,78 @@ function explainCollapse(run: Run): string {
     : ''
 }
 
-function standing(run: Run): Standing {
-  const { before, world } = run
+/** Adds the requests that the incident has cost. */
+function withLosses({ before, world }: Run, title: string, text: string): Wording {
   const failed = world.lost - before.lost
-  const losses =
-    failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request has failed for good.'
-  if (isPaused(run))
-    return [
-      'caution',
-      'The service is still paused.',
-      `The service is still **paused**, and its queue is growing. ${losses}`,
-    ]
-  if (isKeptBusyByRetries(run))
-    return [
-      'failed',
-      'The service has not recovered.',
-      `The service has **not recovered**. It could handle the new requests, but retries keep it overloaded. ${losses}`,
-    ]
-  if (run.params.arrivalRate > world.capacity)
-    return [
-      'failed',
+  return [
+    title,
+    `${text} ${failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request has failed for good.'}`,
+  ]
+}
+
+function tellLoad({ excess }: Load, run: Run): Wording {
+  if (excess === 'retries')
+    return withLosses(
+      run,
+      'Retries keep the service overloaded.',
+      'The service could handle the new requests, but **retries keep it overloaded**.',
+    )
+  if (excess === 'demand')
+    return withLosses(
+      run,
       'Demand exceeds the capacity.',
-      `Users make **more requests than the service can handle**, even without retries. ${losses}`,
-    ]
-  if (run.params.errors > 0)
-    return [
-      'caution',
-      'The errors continue.',
-      `The service still **returns errors** for ${formatPercent(run.params.errors)} of attempts. ${losses}`,
-    ]
-  if (world.state !== 'steady')
-    return [
-      'caution',
-      'The service is still behind.',
-      'The service has **not recovered yet**. ' +
-        `Its queue holds ${formatRoundedDuration(backlogSeconds(world) * 1000)} of work. ${losses}`,
-    ]
-  if (run.isRecent(call.holds))
-    return [
-      'caution',
+      'Users make **more requests than the service can handle**, even without retries.',
+    )
+  const work = backlogSeconds(run.world) * 1000
+  return work > 0
+    ? withLosses(
+        run,
+        'The service is behind.',
+        `The load is within the capacity, but the **queue** holds ${formatRoundedDuration(work)} of work.`,
+      )
+    : withLosses(run, 'The queue has drained.', 'The queue has **drained**, but many recent requests did not succeed.')
+}
+
+const outcomes: Outcomes<typeof params, FeedbackWorld, FeedbackCondition> = {
+  steady: (_, run) =>
+    withLosses(run, 'The service responds in time.', 'The queue is short, so the service **responds in time**.'),
+  paused: (_, run) =>
+    withLosses(run, 'The service is still paused.', 'The service is still **paused**, so requests queue.'),
+  strained: tellLoad,
+  collapsed: (load, run) =>
+    load.isStarved
+      ? withLosses(
+          run,
+          'Clients still hold back.',
+          'The queue is empty, but clients still **drop most requests** themselves.',
+        )
+      : tellLoad(load, run),
+  throttling: (_, run) =>
+    withLosses(
+      run,
       'Clients still hold back.',
-      `The queue is short, but clients still **drop some requests** themselves. ${losses}`,
-      'clients',
-    ]
-  return ['fine', 'The service responds in time.', `The queue is short, so the service **responds in time**. ${losses}`]
+      'The queue is short, but clients still **drop some requests** themselves.',
+    ),
+  outpaced: (_, run) =>
+    withLosses(
+      run,
+      'Demand exceeds the capacity.',
+      'The queue is short so far, but users make **more requests than the service can handle**.',
+    ),
+  erring: (_, run) =>
+    withLosses(
+      run,
+      'The errors continue.',
+      `The service **returns errors** for ${formatPercent(run.params.errors)} of attempts.`,
+    ),
+  retrying: (_, run) =>
+    withLosses(
+      run,
+      'Clients retry errors.',
+      'The queue is short. Some responses were errors, and clients **retried** them.',
+    ),
+  justFailed: (_, run) =>
+    withLosses(run, 'Requests have just failed.', 'The queue is short, but some requests have **just failed**.'),
 }
 
 export const beats: LabBeats<typeof params, FeedbackWorld> = {
@@ -116,12 +133,12 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
         `Attempts arrive faster than they are served, so the **queue** holds ${formatRoundedDuration(work)} ` +
           `of work. Clients wait only ${formatDuration(run.params.timeout)} for a response.`,
       ]),
-      onState(
+      onCaption(
+        collapsed,
         { role: 'harm', object: 'attempts', row: 'response' },
-        (run) =>
-          run.world.state === 'collapsed' &&
-          run.isRecent(call.expires) &&
-          isKeptBusyByRetries(run) && [
+        ({ excess }, run) =>
+          excess === 'retries' &&
+          run.now - run.last(call.expires) < run.params.timeout && [
             'Retries fed the overload.',
             'Retries lengthen the queue, so more attempts time out, which causes more retries. ' +
               'This **positive feedback loop** prolongs the overload.',
@@ -148,11 +165,21 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
         `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded.` +
           explainCollapse(run),
       ]),
+      onState(
+        { role: 'response', row: 'signal' },
+        (run) =>
+          !isPaused(run) &&
+          run.now - run.world.resumeAt < CONTROL_PERIOD &&
+          run.world.resumeAt > run.before.resumeAt && [
+            'The pause ended.',
+            'The **pause ended**, so the service works through its queue, oldest request first.',
+          ],
+      ),
       onEvent([call.leaves], { role: 'harm', object: 'failed', isDetail: true }, () => [
         'A client gave up.',
         'An attempt did not succeed and its client will not try again, so that user’s request **failed** for good.',
       ]),
     ],
-    standing,
+    outcomes,
   },
 }

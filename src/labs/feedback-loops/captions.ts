@@ -1,6 +1,6 @@
 import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../base/units.ts'
 import { type Account, createExplainers } from '../../contract/account.ts'
-import { type Caption, defineCaption, defineResponse, joinCaptions } from '../../contract/caption.ts'
+import { type CaptionOf, defineCaption, defineResponse, inPast, joinCaptions } from '../../contract/caption.ts'
 import type { Numbers, RunState } from '../../contract/run-state.ts'
 import { isRecentFailure } from '../../kits/failure-notice.ts'
 import { describeRequestEvent } from '../../kits/requests/probes.ts'
@@ -21,11 +21,11 @@ type FeedbackRunState = RunState<typeof params, FeedbackWorld>
 const { call, condition: health } = partRegistry.parts
 const { defineEvent, explainCaption } = createExplainers<typeof params, FeedbackWorld, FeedbackEvent>()
 
-const paused = defineCaption<{ readonly isCollapsed: boolean }, 'paused'>(
+const paused = defineCaption<Readonly<{ isCollapsed: boolean; hasErrors: boolean }>, 'paused'>(
   'paused',
   ({ isCollapsed }) => (isCollapsed ? 'failed' : 'caution'),
-  ({ isCollapsed }) =>
-    `The service is **paused**, ${isCollapsed ? 'and most recent requests have not succeeded' : 'so requests queue'}.`,
+  ({ hasErrors }) =>
+    `The service is **paused**${hasErrors ? ', and recent requests have not succeeded' : ': requests queue'}.`,
 )
 
 const steady = defineCaption('steady', 'fine', () => 'The queue is short, so the service **responds in time**.')
@@ -33,6 +33,8 @@ const steady = defineCaption('steady', 'fine', () => 'The queue is short, so the
 const throttling = defineResponse('throttling', 'caution', () => 'Clients are throttling requests.')
 
 const retrying = defineCaption('retrying', 'caution', () => 'Some responses are errors, and their retries add load.')
+
+const outpaced = defineCaption('outpaced', 'caution', () => 'New requests exceed its capacity.')
 
 const justFailed = defineCaption('justFailed', 'caution', () => 'Some requests have just failed.')
 
@@ -43,50 +45,61 @@ const erring = defineCaption<{ readonly isCollapsed: boolean }, 'erring'>(
   () => 'Requests failed because the service **returned errors**.',
 )
 
-/** Attempts and the retries among them are those of the last second. */
-type Load = Numbers<'attempts' | 'retries' | 'capacity'>
+/** Attempts and the retries among them are those of the last second. `excess` names what exceeds the capacity. */
+export type Load = Numbers<'attempts' | 'retries' | 'capacity'> & { readonly excess: 'retries' | 'demand' | undefined }
 
-function describeLoad({ attempts, retries, capacity: exact }: Load): string {
-  const capacity = Math.round(exact)
-  if (attempts <= capacity) return 'The load now lets **the queue drain**.'
-  if (attempts - retries <= capacity) return '**Only the retries** keep the service overloaded.'
-  return `**${formatCount(attempts, 'attempts')} per second** exceed the capacity of ${formatNumber(capacity)}.`
+function describeLoad({ attempts, capacity, excess }: Load): string {
+  if (!excess) return 'The load now lets **the queue drain**.'
+  if (excess === 'retries') return '**Only the retries** keep the service overloaded.'
+  return `**${formatCount(attempts, 'attempts')} per second** exceed the capacity of ${formatNumber(Math.round(capacity))}.`
 }
 
 const strained = defineCaption('strained', 'caution', (load: Load & { readonly hasBacklog: boolean }) =>
-  load.hasBacklog
-    ? `Requests wait in the queue. ${describeLoad(load)}`
-    : 'The queue is empty, and the service is **recovering**.',
-)
-/** A collapse counts successes, so the other requests may have failed or may still be waiting for a retry. */
-const collapsed = defineCaption(
-  'collapsed',
-  'failed',
-  (load: Load & { readonly retriesAll: boolean; readonly isStarved: boolean }) =>
-    `${load.retriesAll ? 'Attempts timed out, and clients retry them' : 'Most recent requests have not succeeded'}. ` +
-    (load.isStarved ? 'The queue is empty, but clients still **throttle** most requests.' : describeLoad(load)),
+  load.hasBacklog ? `Requests wait in the queue. ${describeLoad(load)}` : 'The queue has **drained**.',
 )
 
-export function measureLoad(world: FeedbackWorld): Load {
+/**
+ * A collapse counts successes, so the other requests may have failed or may still be waiting for a retry. Once the load fits,
+ * the states change too quickly to read, so that sentence is in the past tense.
+ */
+export const collapsed = inPast(
+  defineCaption('collapsed', 'failed', (load: Load & { readonly retriesAll: boolean; readonly isStarved: boolean }) => {
+    const harm = load.retriesAll ? 'Attempts timed out and were retried' : 'Most recent requests did not succeed'
+    if (load.isStarved) return `${harm}. The queue is empty, but clients still **throttle** most requests.`
+    return load.excess ? `${harm}. ${describeLoad(load)}` : `${harm}, but the queue **began to drain**.`
+  }),
+  (load) => !load.isStarved && !load.excess,
+)
+
+type Notice = CaptionOf<typeof justFailed | typeof outpaced | typeof retrying | typeof throttling>
+
+export type FeedbackCondition =
+  | Notice
+  | CaptionOf<typeof collapsed | typeof erring | typeof paused | typeof steady | typeof strained>
+
+function measureLoad(world: FeedbackWorld): Load {
   const rate = (counter: 'users' | 'repeated' | 'held'): number =>
     counterIncrease(world, counter, EVALUATIONS_PER_SECOND)
-  return {
-    attempts: rate('users') + rate('repeated') - rate('held'),
-    retries: rate('repeated'),
-    capacity: world.capacity,
-  }
+  const { capacity } = world
+  const retries = rate('repeated')
+  const requests = rate('users') - rate('held')
+  const excess = requests > Math.round(capacity) ? 'demand' : 'retries'
+  const attempts = requests + retries
+  return { attempts, retries, capacity, excess: attempts > Math.round(capacity) ? excess : undefined }
 }
 
 /** Says whether the service keeps up with the attempts of the last second. */
-export function condition(run: FeedbackRunState): Caption {
+export function condition(run: FeedbackRunState): FeedbackCondition {
   const { last, latest, now, world } = run
   const { errors, timeout } = run.params
-  if (now < world.resumeAt) return paused({ isCollapsed: world.state === 'collapsed' }, latest(call.sends, call.again))
   const isRecent = (time: number): boolean => isRecentFailure(now - time)
+  const isCollapsed = world.state === 'collapsed'
+  if (now < world.resumeAt)
+    return paused({ isCollapsed, hasErrors: isCollapsed && isRecent(world.erredAt) }, latest(call.sends, call.again))
   const isOverloaded =
     backlogSeconds(world) * 1000 > timeout / 2 || isRecent(last(call.expires)) || isRecent(world.rejectedAt)
   if (errors > 0 && isRecent(world.erredAt) && !isOverloaded && isRecent(last(call.leaves)))
-    return erring({ isCollapsed: world.state === 'collapsed' }, latest(call.leaves))
+    return erring({ isCollapsed }, latest(call.leaves))
   if (world.state === 'steady') return joinCaptions(steady({}, latest(call.answers)), findNotice(run))
   const load = measureLoad(world)
   if (world.state === 'strained')
@@ -99,11 +112,21 @@ export function condition(run: FeedbackRunState): Caption {
 }
 
 /** A short queue does not mean that every request succeeds. */
-function findNotice({ last, latest, now, params: { arrivalRate }, world }: FeedbackRunState): Caption | undefined {
+function findNotice({
+  last,
+  latest,
+  now,
+  params: { arrivalRate, late, waiting },
+  world,
+}: FeedbackRunState): Notice | undefined {
   const isRecent = (part: number): boolean => isRecentFailure(now - last(part), arrivalRate)
   if (isRecent(call.holds)) return throttling({}, latest(call.holds))
   if (isRecentFailure(now - world.erredAt) && isRecent(call.again)) return retrying({}, latest(call.fails))
-  return isRecent(call.leaves) ? justFailed({}, latest(call.leaves)) : undefined
+  if (isRecent(call.leaves)) return justFailed({}, latest(call.leaves))
+  // Added capacity or a concurrency limit closes the gap before a queue builds up.
+  return arrivalRate > world.capacity && waiting !== 'added' && late !== 'limit'
+    ? outpaced({}, latest(call.answers))
+    : undefined
 }
 
 /** Lists what the last second's counts and the recorded failures show to have loaded the service or failed its attempts. */
@@ -184,6 +207,7 @@ export const explanations = [
     causes: listCauses(present),
     rule: 'Each retry is one more attempt for the service.',
   })),
+  explainCaption(outpaced, (_, { present }) => explainOverload(present)),
   explainCaption(justFailed, (_, { present }) => ({ causes: listCauses(present) })),
   explainCaption(steady, (_, { present }) => ({ rule: describeQueue(present) })),
   defineEvent([health.strains, health.collapses, call.expires, call.fails, call.leaves, call.holds], {

@@ -18,9 +18,9 @@ test('the caption tells errors from a retry storm', () => {
 test('the caption does not report failed requests while retries save them', () => {
   const { caption, probe } = watchPlay(lab, {}, { at: 4200, do: 'pause' })(6.5)
   expect(probe('lost')).toBe(0)
-  expect(caption.text).toMatch(/^Attempts timed out, and clients retry them\./)
+  expect(caption.text).toMatch(/^Attempts timed out and were retried/)
   const withoutRetries = watchPlay(lab, { tries: 0 }, { at: 4200, do: 'pause' })(6.5)
-  expect(withoutRetries.caption.text).toMatch(/^Most recent requests have not succeeded\./)
+  expect(withoutRetries.caption.text).toMatch(/^Most recent requests did not succeed/)
 })
 
 test('failures from an earlier error rate are not blamed on the latest one', () => {
