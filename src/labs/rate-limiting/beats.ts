@@ -186,10 +186,16 @@ export const beats: LabBeats<typeof params, LimiterWorld> = {
   },
   mechanism: {
     object: 'limiter',
-    purpose: (run) => [
-      'The limiter checks each call.',
-      `${algorithms[run.params.focus][0]}. A **rate limiter** rejects only the calls that exceed its limit.`,
-    ],
+    purpose: (run) =>
+      !run.params.limiting
+        ? [
+            'Rate limiting is off.',
+            'Rate limiting is **off**, so nothing checks the calls on their way to the backend.',
+          ]
+        : [
+            'The limiter checks each call.',
+            `${algorithms[run.params.focus][0]}. A **rate limiter** rejects only the calls that exceed its limit.`,
+          ],
     rules: [
       onCaption(outage, { role: 'harm' }, ({ failsOpen }) => [
         'The gateways lost their count.',
