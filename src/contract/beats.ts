@@ -1,4 +1,4 @@
-import type { Caption, CaptionKind, CaptionTone, Figures, TypedCaption } from './caption.ts'
+import type { CaptionKind, Figures, TypedCaption } from './caption.ts'
 import type { Params } from './param.ts'
 import type { Numbers, OccurrenceOf, RunState } from './run-state.ts'
 import type { RowRole } from './timeline.ts'
@@ -7,13 +7,10 @@ import type { RowRole } from './timeline.ts'
 export interface Instant<P extends Params, World> extends RunState<P, World> {
   /** The world just before the incident. */
   readonly before: World
-  readonly caption: () => Caption
   /** Returns the figures of the caption or the condition, if either is of this kind. */
   readonly shows: <Given extends Figures>(kind: CaptionKind<Given>) => Given | undefined
   /** Counts the occurrences of these parts since the incident began. */
   readonly since: (...parts: readonly number[]) => number
-  /** Whether one of these parts occurred in the last two seconds of playback. */
-  readonly isRecent: (...parts: readonly number[]) => boolean
   /** Whether the rule with this key has applied in this incident. */
   readonly follows: (key: string) => boolean
 }
@@ -43,7 +40,7 @@ interface RuleHead extends Subject {
   readonly isDetail?: true
 }
 
-/** One thing that can happen in an incident. It is told where it first applies. */
+/** One thing that can happen in an incident. It can be told wherever it applies, so it must be true at any repeat. */
 export interface BeatRule<P extends Params, World> extends RuleHead {
   /** Without parts, it is tested five times per second of playback. */
   readonly parts?: readonly number[]
@@ -55,9 +52,6 @@ type ButtonWording = readonly [done: string, happened: string, meaning: string, 
 
 /** How an act is told if it was aimed at one object. The meaning defaults to the button's. */
 type TargetWording = readonly [done: string, happened: string, object: string, meaning?: string]
-
-/** How things stand. `fine` means that the incident is over, unless trouble returns. `idle` is routine work in progress. */
-export type Standing = readonly [tone: CaptionTone, ...Wording]
 
 /** The kinds of condition that any lab can have. Their outcomes have a default wording. */
 type CommonCondition =
@@ -83,9 +77,8 @@ export interface MechanismBeats<P extends Params, World> {
   purpose(run: Instant<P, World>): Wording
   /** The most important first. Each must make sense without the others, because any can be left out. */
   readonly rules: readonly BeatRule<P, World>[]
-  standing?(run: Instant<P, World>): Standing
   /** Declare it with the type `Outcomes`, so that a kind without words does not compile. */
-  readonly outcomes?: Readonly<Record<string, (figures: never, run: Instant<P, World>) => Wording>>
+  readonly outcomes: Readonly<Record<string, (figures: never, run: Instant<P, World>) => Wording>>
 }
 
 /** The sentences from which a lab's incidents are told. A lab's `beats.ts` exports them as `beats`. */

@@ -114,11 +114,15 @@ function findTurnToCalm({ causes, episodes }: Finding): number {
   return ended?.back[0] ?? Math.max(-1, ...controls.map((uses) => findPeak(episodes, uses)))
 }
 
-/** Replaces a fix that came only after the harm had stopped, and gained nothing. */
-function tellLateFix(causes: Finding['causes'], { turningPoint }: IncidentAccount): string | undefined {
+/** Qualifies a fix that gained nothing, because it came only after the harm had stopped. */
+function markLateFix(
+  helpful: string | undefined,
+  causes: Finding['causes'],
+  { turningPoint }: IncidentAccount,
+): string | undefined {
   const { laterAct = Infinity, position } = turningPoint ?? {}
-  const isLate = causes.kind === 'fix' && causes.differences.length === 0 && causes.uses[0]! >= laterAct
-  return isLate ? `The harm had stopped by ${formatEventTime(position!.time)}, before the latest action.` : undefined
+  const isLate = helpful && causes.kind === 'fix' && causes.differences.length === 0 && causes.uses[0]! >= laterAct
+  return isLate ? `${helpful.slice(0, -1)}, but the harm had stopped by ${formatEventTime(position!.time)}.` : helpful
 }
 
 /** Names the setting that decided the incident, unless the answer's cause or one of its actions is that setting. */
@@ -245,7 +249,7 @@ export function* explain(recorded: RecordedRun, query: WhyQuery): Generator<numb
     context?.moments.some(({ kind, position }) => kind === 'harm' && position.time <= context.subject.time) ?? false
   const source = { ...toActionSource(recorded, query.scheduled), episodes: finding.episodes, params }
   const told = tellCauses(source, { ...causes, harm: causes.harm && markPending(recorded, causes.harm) }, hadHarm)
-  const actions = { ...told, helpful: tellLateFix(causes, incident) ?? told.helpful }
+  const actions = { ...told, helpful: markLateFix(told.helpful, causes, incident) }
   // If the caption's event is in What happened, as a breaker's closing is, it is the recovery and not routine.
   const isRoutine =
     caption &&

@@ -16,7 +16,7 @@ test('a recovery that the autoscaler made is told before the user lowers the loa
   const lowered = beats.findLastIndex(({ role }) => role === 'action')
   expect(facts!.stoppedAt).toBe(130_000)
   expect(beats[lowered - 1]).toMatchObject({ role: 'response', tone: 'fine' })
-  expect(why).toContain('The harm had stopped by 02:10.0')
+  expect(why).toContain('but the harm had stopped by 02:10.0')
 })
 
 test('the turning point is the recovery that follows the last harm', async () => {

@@ -14,9 +14,8 @@ import type { Beat } from '../types.ts'
 import { findRow } from './rows.ts'
 import type { IncidentSpan } from './span.ts'
 
-// These durations are in playback time.
+/** How much playback passes between two readings. */
 const READING_PERIOD: Millis = 200
-const RECENT: Millis = 2000
 /** Later readings are this share of the incident's age apart, so that a long one needs few of them. */
 const READING_GROWTH = 1 / 300
 
@@ -173,11 +172,9 @@ class Witness {
       ...state,
       now,
       before: this.#before,
-      caption,
       condition,
       shows: ({ kind }) => [caption(), condition()].find((each) => hasKind(each, kind))?.figures as never,
       since: (...parts) => parts.reduce((sum, part) => sum + state.count(part) - this.#countsBefore[part]!, 0),
-      isRecent: (...parts) => parts.some((part) => now - state.last(part) < RECENT * playSpeedOf(this.#lab)),
       follows: (key) => this.#keys.has(key),
     }
   }

@@ -23,9 +23,8 @@ const commonOutcomes: Readonly<Record<string, (figures: never) => Wording>> = {
 export const toNarration = (mechanism: MechanismBeats<Params, unknown>): Narration => ({
   ...mechanism,
   tellOutcome(run, condition) {
-    if (mechanism.standing) return mechanism.standing(run)
     const { figures, mainKind, tone } = condition() as TypedCaption
-    const tell = mechanism.outcomes?.[mainKind] ?? commonOutcomes[mainKind]!
+    const tell = mechanism.outcomes[mainKind] ?? commonOutcomes[mainKind]!
     return [tone, ...tell(figures as never, run)]
   },
 })

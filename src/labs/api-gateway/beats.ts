@@ -81,7 +81,8 @@ const outcomes: Outcomes<typeof params, GatewayWorld, GatewayCondition> = {
   ],
   idle: ({ pending }, run) => [
     'No request has just completed.',
-    `No legitimate request completed in the last second${pending > 0 ? `, and the gateway holds ${formatCount(pending, 'requests')}` : ''}. ${describeLosses(run)}`,
+    'No legitimate request completed in the last ' +
+      `second${pending > 0 ? `, and the gateway holds ${formatCount(pending, 'requests')}` : ''}. ${describeLosses(run)}`,
   ],
 }
 

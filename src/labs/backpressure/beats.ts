@@ -64,7 +64,8 @@ const outcomes: Outcomes<typeof params, PressureWorld, PressureCondition> = {
       : conclude(
           run,
           'The queue has room.',
-          `The queue **has room** for new items${depth > 0 ? `, and its oldest has waited ${formatDuration(Math.round(oldestWait))}` : ''}.`,
+          'The queue **has room** for new ' +
+            `items${depth > 0 ? `, and its oldest has waited ${formatDuration(Math.round(oldestWait))}` : ''}.`,
         )
   },
   slowNetwork: (_, run) =>

@@ -34,7 +34,8 @@ const outcomes: Outcomes<typeof params, ChainWorld, ChainCondition> = {
     withLosses(run, 'C returns errors.', `C **fails** ${formatQuantity(errorShare, 'share')} of its calls.`),
   tooSlow: ({ isConstant, needed, shortest }) => [
     'The work outlasts the timeout.',
-    `The work at C takes ${isConstant ? '' : 'about '}${formatDuration(needed)} and the timeout is ${formatDuration(shortest)}, ` +
+    `The work at C takes ${isConstant ? '' : 'about '}${formatDuration(needed)} ` +
+      `and the timeout is ${formatDuration(shortest)}, ` +
       `so **${isConstant ? 'no call can succeed' : 'calls fail even without a queue'}**.`,
   ],
   rejectsAll: (_, run) =>

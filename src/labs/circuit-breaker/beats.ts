@@ -73,7 +73,8 @@ const outcomes: Outcomes<typeof params, BreakerWorld, BreakerCondition> = {
   ],
   tolerating: ({ isSlow }) => [
     isSlow ? 'Some calls were slow.' : 'Some calls failed.',
-    `Recent calls ${isSlow ? 'were slow' : 'failed'}. The breaker is **closed**, because it has not counted enough of them to open. ` +
+    `Recent calls ${isSlow ? 'were slow' : 'failed'}. The breaker is **closed**, ` +
+      'because it has not counted enough of them to open. ' +
       'Every call goes to the backend.',
   ],
   overflowing: ({ lock }) => [
@@ -96,7 +97,8 @@ const outcomes: Outcomes<typeof params, BreakerWorld, BreakerCondition> = {
   },
   probeHangs: ({ probeTimeout }) => [
     'The breaker waits for a probe.',
-    `The breaker is **half-open**, and rejects every call while its probe hangs. That probe’s timeout is ${formatDuration(probeTimeout)}.`,
+    'The breaker is **half-open**, and rejects every call while its probe hangs. ' +
+      `That probe’s timeout is ${formatDuration(probeTimeout)}.`,
   ],
   forced: (_, run) => [
     'The breaker stays open.',

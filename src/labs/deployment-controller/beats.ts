@@ -38,6 +38,7 @@ const tellStable = (_: unknown, run: Run): Wording =>
   withLosses(run, [
     'One version serves everyone.',
     `${run.since(machine.completes) > 0 ? 'A new version was **promoted**, and' : 'No release is under way, and the **stable version**'} ` +
+      '' +
       'gets all traffic.',
   ])
 

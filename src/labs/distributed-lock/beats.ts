@@ -98,7 +98,8 @@ const outcomes: Outcomes<typeof params, LockWorld, LockCondition> = {
     tell(
       run,
       'Locks expire while in use.',
-      `${run.params.pauseRate > 0 ? 'Random pauses continue' : 'The work outlasts the TTL'}, so locks can **expire while in use**.`,
+      `${run.params.pauseRate > 0 ? 'Random pauses continue' : 'The work outlasts the TTL'}, ` +
+        'so locks can **expire while in use**.',
     ),
   twoLeaders: (_, run) => tell(run, 'Two clients act as leader.', '**Two clients** act as leader.', 'clients'),
   stopped: tellVacancy,

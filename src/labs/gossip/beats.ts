@@ -61,7 +61,9 @@ const obstacles = {
 
 const outcomes: Outcomes<typeof params, GossipWorld, GossipCondition> = {
   rumor({ informedNodes, obstacle, phase, up }, run) {
-    const reach = `The newest rumor has reached **${informedNodes} of ${formatCount(up, 'nodes')}**${phase === 'spreading' ? ' so far' : ''}.`
+    const reach =
+      `The newest rumor has reached **${informedNodes} of ` +
+      `${formatCount(up, 'nodes')}**${phase === 'spreading' ? ' so far' : ''}.`
     if (phase !== 'complete' && obstacle !== 'none')
       return [obstacle === 'partition' ? SPLIT[0] : 'Rumors are hindered.', reach + obstacles[obstacle]]
     const loss = run.params.loss > 0 ? ' The network still loses messages.' : ''
@@ -72,7 +74,8 @@ const outcomes: Outcomes<typeof params, GossipWorld, GossipCondition> = {
   },
   missed: ({ missedNodes, obstacle, phase }) => [
     'A rumor missed some nodes.',
-    `The ${phase === 'spreading' ? 'previous' : 'newest'} rumor **missed ${formatCount(missedNodes, 'nodes')}**, and no node spreads it any more.` +
+    `The ${phase === 'spreading' ? 'previous' : 'newest'} rumor **missed ` +
+      `${formatCount(missedNodes, 'nodes')}**, and no node spreads it any more.` +
       (obstacle === 'partition' || obstacle === 'loss' ? obstacles[obstacle] : ''),
   ],
   membership({ isCrashUnknown, seenAlive, seenSuspect, up, watcher }, run) {

@@ -144,7 +144,8 @@ const outcomes: Outcomes<typeof params, LimiterWorld, LimiterCondition> = {
   ],
   tooLarge: ({ cost, largest, limiter }) => [
     'A call costs too much.',
-    `A call costs ${formatNumber(cost)}, but ${nameInSentence(limiter)} allows at most ${formatNumber(largest)}, so it **never** fits.`,
+    `A call costs ${formatNumber(cost)}, but ${nameInSentence(limiter)} ` +
+      `allows at most ${formatNumber(largest)}, so it **never** fits.`,
   ],
   badTtl: () => [
     'The naive code fails.',

@@ -65,7 +65,8 @@ export const tooSlow = defineCaption(
   'tooSlow',
   'failed',
   ({ isConstant, needed, shortest }: Numbers<'needed' | 'shortest'> & { readonly isConstant: boolean }) =>
-    `C needs ${isConstant ? '' : 'about '}${formatDuration(needed)} for a call, but the timeout is ${formatDuration(shortest)}, ` +
+    `C needs ${isConstant ? '' : 'about '}${formatDuration(needed)} for a call, ` +
+    `but the timeout is ${formatDuration(shortest)}, ` +
     `so **${isConstant ? 'no call can succeed' : 'calls fail even without a queue'}**.`,
 )
 

@@ -133,7 +133,9 @@ export const explanations = [
         setting: each,
         harmless: Math.min(params[each].max, Math.max(present.params[each], AMPLE_TIME * needed)),
       })),
-      text: `“${params[setting].label}” allowed only ${formatDuration(shortest)}, but C needed ${formatDuration(needed)} for a call.`,
+      text:
+        `“${params[setting].label}” allowed only ${formatDuration(shortest)}, ` +
+        `but C needed ${formatDuration(needed)} for a call.`,
     }
     return {
       causes: [present.params.service === 'slow' ? FAULTS.slow : undefined, timeout],
