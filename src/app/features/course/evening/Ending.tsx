@@ -126,13 +126,24 @@ function Built({ progress, isOwn }: { readonly progress: Progress; readonly isOw
 
 function HandIn({ progress }: { readonly progress: Progress }) {
   const { name = '' } = progress
-  const link = encodeHandInLink(name, selectEveningWork(progress))
+  const work = selectEveningWork(progress)
+  const link = encodeHandInLink(name, work)
+  const afterReference = EVENING_LABS.filter(({ lab }) =>
+    Object.values(work[lab]?.tasks ?? {}).some((each) => each.afterReference || each.solutionAfterReference),
+  ).map(({ task }) => task)
   return (
     <section className="ending-hand-in">
       <h2>Hand it in</h2>
-      <p>
-        This link holds your name and your answers to these tasks, and nothing else. Copy it again after any change.
-      </p>
+      <p>Your teacher can read everything that the link carries:</p>
+      <ul>
+        <li>The name that you enter here.</li>
+        <li>Your latest answer to each of these tasks, and the last one that passed.</li>
+        <li>
+          Whether you had seen the reference before you wrote each answer.
+          {afterReference.length > 0 && ` You had for ${afterReference.map((key) => `task ${key}`).join(' and ')}.`}
+        </li>
+      </ul>
+      <p>Copy it again after any change.</p>
       <label>
         Your name
         <input

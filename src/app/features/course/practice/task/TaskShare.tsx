@@ -15,7 +15,10 @@ export function TaskShare({
   const link = encodeAnswerLink(lab.id, task.key, answer, wasReferenceShownFirst(lab.id, task, answer))
   return (
     <Dialog title="Share this answer" onClose={onClose}>
-      <p>The link opens the task with this answer. Whoever opens it can check it, and keeps their own saved work.</p>
+      <p>
+        The link carries this answer, and whether you had seen the reference before you wrote it. Whoever opens it can
+        check the answer, and keeps their own saved work.
+      </p>
       {link.length > MAX_LINK_LENGTH ? (
         <p role="status">This answer is too long for a link.</p>
       ) : (
