@@ -143,7 +143,7 @@ export const tasks: readonly CourseTask<P>[] = [
       'This lock is granted once, with a new fencing token, and then stays **Held** for ever. Complete its life ' +
       'cycle. A holder sends **extend** every 500 ms while it works, and must not lose the lock before it sends ' +
       '**release**. It can also crash, and its messages can arrive after it has lost the lock. For a timer, use ' +
-      'the lab’s time to live of 1.5 s or your own.',
+      'the lab’s time to live of 1.5 s or your own. Only the storage’s token check stops a stale write.',
     starter: { design: stateDiagram(...lockStates) },
     requirements,
     hints: [
@@ -174,7 +174,8 @@ export const tasks: readonly CourseTask<P>[] = [
     explanation:
       'The lock is a lease: it ends on release, or when its time to live passes without a heartbeat. Each heartbeat ' +
       'restarts the timer, so a short TTL suits long work too. Checking the sender keeps an earlier holder from ' +
-      'releasing or extending someone else’s lock.',
+      'releasing or extending someone else’s lock. It cannot stop a stale write, which never passes through the ' +
+      'lock: only the storage’s check of the fencing token does that.',
     screen: { metrics: [validWrites, 'orphanTime'], chart: 'clients' },
     speed: 2,
   },

@@ -84,9 +84,9 @@ export const lesson: Lesson<P> = {
       key: 'crdt',
       title: 'One entry per shop',
       text:
-        'A **CRDT** (conflict-free replicated data type) can be merged in any order without losing updates. In this ' +
-        'counter, each replica keeps one entry per shop and increments only its own. A [merge](merged) takes the ' +
-        'larger value of each entry.',
+        'A **CRDT** (conflict-free replicated data type) converges, whatever the order of its merges. This one also ' +
+        'keeps every like: each replica has one entry per shop and increments only its own. A [merge](merged) takes ' +
+        'the larger value of each entry.',
       scenario: { preset: 'likes' },
       pauseAt: { at: 12_500 },
       speed: 2,
@@ -168,7 +168,7 @@ export const lesson: Lesson<P> = {
       },
       why: { question: 'Why was a ticket oversold?', part: 'replica.oversells' },
       result:
-        '**[{bad} tickets were oversold.](outcome)** A CRDT loses no sale, but it cannot enforce an **invariant**: a ' +
+        '**[{bad} tickets were oversold.](outcome)** This CRDT loses no sale, but it cannot enforce an **invariant**: a ' +
         'rule that must always hold, such as “never sell more than the stock”.',
       claims: [{ value: 'bad', atLeast: 30 }],
     },
@@ -260,9 +260,7 @@ export const lesson: Lesson<P> = {
       screen: { ...bothRuns('With your quotas', 'refused'), pictureHeight: 185, diagram: 'line' },
       controls: ['firstShare', { param: 'asksBelow', min: 0, max: 6 }],
       turn: {
-        goal:
-          'In the picture, choose [how to divide the stock](rules), so that the [shops](shops) reject at most 5 buyers ' +
-          'in the first 6 s.',
+        goal: 'Choose the initial quotas so that the [shops](shops) reject at most 5 buyers in the first 6 s.',
         hint: 'No quota can cross the partition. Where must it be before the network fails?',
         solution: { set: { firstShare: 'demand' } },
         misses: [

@@ -12,7 +12,6 @@ import { DroppedWork } from '../../../view/system/DroppedWork.tsx'
 import { Pile } from '../../../view/system/Pile.tsx'
 import { Total } from '../../../view/Total.tsx'
 import { Gauge } from '../../../view/touch/Gauge.tsx'
-import { Options } from '../../../view/touch/Options.tsx'
 import { demandWeights, selectedStrategy, traced } from '../model/world.ts'
 import type { ShopParams } from '../params.ts'
 import type { ShopsViewData, StrategyColumn } from './data.ts'
@@ -34,17 +33,6 @@ export function Shops(props: ShopsProps & { readonly compact: boolean }) {
   const { settings, shops } = props
   const column = shops.columns.find(({ way }) => way === selectedStrategy(settings))!
   const { all, correct, incorrect, rejected } = column
-  const rules =
-    column.way === 'rights' ? (
-      <Options
-        param="firstShare"
-        label="Initial quotas"
-        options={{ equal: 'Equal', demand: 'By demand' }}
-        current={settings.firstShare}
-      />
-    ) : (
-      <Gauge param="gossipEvery" />
-    )
   const isSale = settings.shared === 'tickets'
   const count = shops.open.length
   const isCut = shops.together < count
@@ -57,7 +45,7 @@ export function Shops(props: ShopsProps & { readonly compact: boolean }) {
   const most = Math.max(correct + incorrect, merged.correct + merged.incorrect, isSale ? 1.5 * all : 1)
   return (
     <Scene
-      controls={props.compact && rules}
+      controls={props.compact && column.way !== 'rights' && <Gauge param="gossipEvery" />}
       summary={`${formatCount(count, 'shops')}, ${isCut ? 'partitioned' : 'connected'}.`}
       totals={`${title}: ${good}, ${formatNumber(incorrect)} ${harm}.`}
     >

@@ -5,7 +5,7 @@ import type { Point } from '../../../view/system/LaneMarkers.tsx'
 export function arrangeShops({ height, isNarrow, width }: SceneSize, count: number, together: number) {
   const outcomeWidth = isNarrow ? 92 : 150
   const hasBuyers = !isNarrow && count <= 5
-  const margin = hasBuyers ? 88 : 35
+  const margin = hasBuyers ? 64 : 35
   const gap = 28
   const pitch = (width - gap - outcomeWidth - 2 * margin - (isNarrow ? 0 : 12)) / (count - 1)
   const hasNotes = pitch >= 34
@@ -15,7 +15,10 @@ export function arrangeShops({ height, isNarrow, width }: SceneSize, count: numb
     const across = (2 * shop) / (count - 1) - 1
     const x = margin + shop * pitch + (shop < together ? 0 : gap)
     const y = height / 2 + (shop % 2 ? 1 : -1) * radius * Math.sqrt(1 - (count > 7 ? 0.4 : 0.93) * across * across)
-    return { at: [x, y] as Point, buyers: [x + (across > 0 ? 1 : -1) * (hasBuyers ? 74 : 30), y] as Point }
+    // In a low picture, the space beside an inner shop is next to its outer neighbour, so its buyers also move away from that.
+    const drop = hasBuyers && Math.abs(across) < 1 ? (shop % 2 ? 20 : -20) : 0
+    const reach = hasBuyers ? size / 2 + 22 : 30
+    return { at: [x, y] as Point, buyers: [x + (across > 0 ? reach : -reach), y + drop] as Point }
   })
   const outcomeHeight = Math.min(250, height - 6)
   const outcome: Box = [width - outcomeWidth, (height - outcomeHeight) / 2, outcomeWidth, outcomeHeight]
