@@ -59,6 +59,8 @@ const layers = {
     'experiment',
     'course',
     'explain',
+    'api/answers',
+    'api/answer-types.ts',
     'labs/beat-catalog.ts',
     'labs/catalog.ts',
     'labs/task-catalog.ts',
@@ -158,7 +160,7 @@ const featureImports = {
   'builder/traces': ['play/inspect'],
   'builder/weak-points': ['play/sweep'],
   'course/backup': ['builder/system', 'course/notebook', 'sharing/present'],
-  'course/evening': ['course/outline', 'play/design', 'site/navigation'],
+  'course/evening': ['course/outline', 'course/teachers', 'play/design', 'site/navigation'],
   'course/learn': ['course/outline', 'play/parameters', 'play/summary', 'site/catalog', 'site/glossary'],
   'course/notebook': ['play/stage', 'site/catalog', 'site/navigation'],
   'course/practice': [
@@ -171,6 +173,7 @@ const featureImports = {
     'site/catalog',
     'site/navigation',
   ],
+  'course/teachers': ['course/outline', 'site/catalog', 'site/navigation'],
   'play/challenges': ['course/outline', 'play/sweep'],
   'play/code': ['course/outline', 'play/design', 'play/inspect'],
   'play/compare': ['play/sweep'],
@@ -224,7 +227,7 @@ const libraryImporters = {
   gifenc: '^src/app/features/sharing/capture/gif[.]ts$',
   minisearch: '^src/app/features/site/search/',
   diff: '^src/app/ui/diff-lines[.]ts$',
-  fflate: '^src/(scenario/sharing/packing[.]ts|tooling/site[.]mjs)$',
+  fflate: '^src/(scenario/sharing/packing[.]ts|course/submissions/zip[.]ts|tooling/site[.]mjs)$',
   'lucide-react': '^src/(app/|view/|labs/[^/]+/(View[.]tsx$|view/(?!data[./])))',
   '@fontsource-variable': '^src/app/',
   'react-dom': '^src/app/',
@@ -266,7 +269,8 @@ const labTools = '(tools|exporters|importers)[./]'
 /** The modules of src/design that labs import. */
 const eagerDesignFiles = '(design-slot|driver|conventions|words|plain-words|code/project)[.]ts$'
 
-const browserCode = { path: '^src/', pathNot: '^src/(api|cli|tooling)/' }
+/** The page's worker also checks classes, with `api/answers` and the files that it imports. */
+const browserCode = { path: '^src/', pathNot: '^src/(api/(?!answers/|(error|load|notation)[.])|cli/|tooling/)' }
 
 /** Builds one rule per folder of `root`: within `root`, it may import only itself and the paths in `table`. */
 function importRules(prefix, root, table) {

@@ -1,11 +1,13 @@
+import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
 import { createGradebook } from '../src/api/index.ts'
+import { encodeHandInLink } from '../src/course/answers/hand-in-link.ts'
 import { loadTasks } from '../src/labs/task-catalog.ts'
 import { loadLesson } from '../tests/lessons/load.ts'
 import { test } from './fixtures.ts'
 import { goToStep } from './lesson-page.ts'
 import { runUntil } from './lockstep.ts'
-import { button, collectErrors } from './page.ts'
+import { button, collectErrors, findViolations } from './page.ts'
 import { TOUCH_PHONE } from './windows.ts'
 
 const TASKS = { 'circuit-breaker': '1.1', 'rate-limiting': '2.2', 'distributed-lock': '3.2', backpressure: '4.1' }
@@ -91,7 +93,74 @@ test('the main button leads from the home page through the evening to a link tha
 
   await page.goto(link)
   await expect(page.getByRole('heading', { name: 'The evening’s answers of Zoë O’Neil' })).toBeVisible()
-  await expect(page.getByRole('link', { name: 'Open task 3.2' })).toHaveAttribute('href', /task=3\.2&answer=/)
+  await expect(page.getByRole('main').getByRole('status')).toHaveText('4 of 4 tasks are solved.')
+  await expect(page.getByRole('link', { name: 'Open task 3.2' })).toHaveAttribute('href', /task=3\.2&.*answer=/)
+  expect(errors).toEqual([])
+})
+
+test('a teacher checks a class, opens a failing answer and saves the gradebook, and nothing is stored', async ({
+  page,
+}) => {
+  const errors = collectErrors(page)
+  const { reference, starter } = (await loadTasks('distributed-lock')).find(({ key }) => key === '3.2')!
+  const handIn = (name: string, answer: typeof starter): string => {
+    const tasks = { '3.2': { version: 1, answer, afterReference: true } }
+    return `https://example.org/#${encodeHandInLink(name, { 'distributed-lock': { tasks } })}`
+  }
+  const wrong = handIn('<b>Bea</b>', { design: `${starter['design']}\nHeld --> Available : release` })
+  await page.goto('./#/course')
+  await page.getByRole('link', { name: 'For teachers' }).click()
+  await page.getByLabel('Task to assign').selectOption('distributed-lock/3.2')
+  await button(page, 'Add task').click()
+  await expect(page.getByLabel(/^Link to Task 3\.2/)).toHaveValue(/#\/distributed-lock\?task=3\.2$/)
+  // The preferences note which of a lab's diagrams was last shown.
+  const readStorage = () =>
+    page.evaluate(() =>
+      [localStorage, sessionStorage].flatMap(Object.entries).filter(([key]) => !key.startsWith('setpoint.preferences')),
+    )
+  const stored = await readStorage()
+
+  await page.getByLabel(/^Links/).fill(`${handIn('Ada', reference)}\n${wrong}`)
+  await page.getByRole('main').evaluate((main) => {
+    const dataTransfer = new DataTransfer()
+    dataTransfer.items.add(new File(['Name,Email\nCy,cy@example.org'], 'roster.csv'))
+    main.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
+  })
+  await button(page, 'Remove roster.csv').waitFor()
+  // The second press comes before the worker can respond.
+  await button(page, 'Check the class').evaluate(async (check: HTMLElement) => {
+    check.click()
+    await Promise.resolve()
+    check.click()
+  })
+  await page.getByText('The check was cancelled.').waitFor()
+  await button(page, 'Check the class').click()
+  await page.getByText('Checked 3 learners.').waitFor()
+  await button(page, '<b>Bea</b>').click()
+  await expect(page.locator('.gradebook-attempts')).toContainText('The reference was shown before')
+  expect(await findViolations(page, '.teachers')).toEqual([])
+
+  const failed = page.getByRole('link', { name: /^Failed/ })
+  await failed.click()
+  await button(page, /^Showing the run at/).waitFor()
+  await page.goBack()
+  await expect(failed).toBeFocused()
+  const download = page.waitForEvent('download')
+  await button(page, 'Save gradebook').click()
+  expect(readFileSync(await (await download).path(), 'utf8').split('\r\n')).toEqual([
+    'key,name,email,distributed-lock/3.2,total',
+    'Ada,Ada,,solved,1',
+    '<b>Bea</b>,<b>Bea</b>,,failed,0',
+    'cy@example.org,Cy,cy@example.org,unanswered,0',
+    '',
+  ])
+  expect(await readStorage()).toEqual(stored)
+
+  // Whoever keeps such an answer must hand it in as written after the reference.
+  await failed.click()
+  await button(page, 'Keep as my answer').click()
+  await page.goto('./#/evening?end')
+  await expect(page.locator('.ending-hand-in')).toContainText('You had for task 3.2.')
   expect(errors).toEqual([])
 })
 

@@ -197,7 +197,7 @@ test('at 200% zoom, the picture is whole beside the controls in Play, a lesson a
 })
 
 test('every page fits small windows', async ({ page }) => {
-  for (const address of ['./#/', './#/course', './#/glossary', './#/about', './#/no-such-lab']) {
+  for (const address of ['./#/', './#/course', './#/teachers', './#/glossary', './#/about', './#/no-such-lab']) {
     await page.goto(address)
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible()
     for (const size of SMALL_WINDOWS) {

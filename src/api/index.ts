@@ -229,8 +229,13 @@ async function checkClass(sources: readonly AnswerSource[], options: CheckOption
       : validate('task' in source ? singleAnswer : answerFile, source, `sources.${index}`),
   )
   // Reading drills needs the system format, which most programs never load.
-  const { checkSources } = await import('./answers/check.ts')
-  return checkSources(await loadCourse(), read as readonly AnswerSource[], checked, execution)
+  const [{ checkSources }, { executeChecks }] = await Promise.all([
+    import('./answers/check.ts'),
+    import('./check-threads.ts'),
+  ])
+  return checkSources(await loadCourse(), read as readonly AnswerSource[], checked, (checks) =>
+    executeChecks(checks, execution),
+  )
 }
 
 /**

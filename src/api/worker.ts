@@ -2,8 +2,8 @@ import workerpool from 'workerpool'
 import { loadSandboxFor } from '../contract/design/code-slot.ts'
 import { measureRun } from '../experiment/sweep.ts'
 import { loadLab } from '../labs/catalog.ts'
-import { executeCheck, type SharedChecks } from './answers/judge.ts'
-import { claimRun, type RunOutcome, type SharedBatch } from './worker-protocol.ts'
+import { type Check, executeCheck } from './answers/judge.ts'
+import { claimRun, type RunOutcome, type SharedBatch, type SharedWork } from './worker-protocol.ts'
 
 // The entry point of a worker thread.
 
@@ -24,9 +24,9 @@ async function joinBatch(batch: SharedBatch): Promise<void> {
 }
 
 /** Does the same for checks of answers. */
-async function joinChecks(work: SharedChecks): Promise<void> {
+async function joinChecks(work: SharedWork & { readonly checks: readonly Check[] }): Promise<void> {
   for (let run = claimRun(work); run !== undefined; run = claimRun(work))
-    workerpool.workerEmit(await executeCheck(work, run))
+    workerpool.workerEmit(await executeCheck(work.checks, run))
 }
 
 workerpool.worker({ joinBatch, joinChecks })

@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs'
 import type { Answer, AnswerSource, CheckedAnswer, GradebookRow } from '../api/answer-types.ts'
 import { namesDrill } from '../api/answers/assignment.ts'
-import { checkSources, type FoundFile } from '../api/answers/check.ts'
+import { checkSources } from '../api/answers/check.ts'
 import { loadCourse, requireChallenge, requireTask } from '../api/answers/course.ts'
 import { toGradebook } from '../api/answers/gradebook.ts'
+import { formatAnswersCsv, formatGradebookCsv, listProblems } from '../api/answers/output.ts'
+import { executeChecks } from '../api/check-threads.ts'
 import { Execution } from '../api/execution.ts'
 import { suggestionSuffix } from '../api/notation.ts'
 import { readParamValue } from '../api/request.ts'
@@ -13,15 +15,15 @@ import { DESIGN } from '../contract/design/design-slot.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { getTaskParam, listTaskControls } from '../course/answers/task-link.ts'
 import type { Course, LabTask } from '../course/model/task-kinds.ts'
+import { type FoundFile, MAX_FILE_LENGTH } from '../course/submissions/found-files.ts'
 import { isLink } from '../course/submissions/link-text.ts'
-import { formatCsv } from '../scenario/csv.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
 import { type CliArguments, splitAssignment, UsageError } from './sim-arguments.ts'
 import { readSystemFile, readTextFile } from './sim-files.ts'
 import type { ProgressListener } from './sim-progress.ts'
 import type { CommandResult } from './sim-run.ts'
 import { notation } from './sim-scenario.ts'
-import { MAX_FILE_LENGTH, readSubmissions } from './sim-submissions.ts'
+import { readSubmissions } from './sim-submissions.ts'
 
 /** Reads the answer of `--task` from `--design` and `--set`. */
 function readAnswer({ lab, task }: LabTask, { design, set }: CliArguments): Answer {
@@ -63,18 +65,6 @@ function readChallengeAnswer({ lab, task }: LabTask, { set, system }: CliArgumen
   return { name: system ?? '--set', lab: lab.id, task: task.key, answer }
 }
 
-const fields = [
-  'source',
-  'name',
-  'lab',
-  'task',
-  'verdict',
-  'reason',
-  'referenceShownFirst',
-  'sameAs',
-  'details',
-] as const
-
 /** The table shortens a row's details to this many characters. The other formats keep them whole. */
 const MAX_DETAILS_WIDTH = 60
 
@@ -109,19 +99,12 @@ function formatText(rows: readonly CheckedAnswer[]): string {
 const formatJson = (rows: readonly object[], format: 'json' | 'jsonl'): string =>
   format === 'json' ? `${JSON.stringify(rows, undefined, 2)}\n` : rows.map((row) => `${JSON.stringify(row)}\n`).join('')
 
-function formatGradebook(rows: readonly GradebookRow[], format: CliArguments['format']): string {
-  if (format === 'json' || format === 'jsonl') return formatJson(rows, format)
-  return formatCsv([
-    ['key', 'name', 'email', ...Object.keys(rows[0]!.items), 'total'],
-    ...rows.map(({ key, name, email, items, total }) => [key, name, email, ...Object.values(items), total]),
-  ])
-}
+const formatGradebook = (rows: readonly GradebookRow[], format: CliArguments['format']): string =>
+  format === 'json' || format === 'jsonl' ? formatJson(rows, format) : formatGradebookCsv(rows)
 
 function formatResults(rows: readonly CheckedAnswer[], format: CliArguments['format']): string {
   if (format === 'json' || format === 'jsonl') return formatJson(rows, format)
-  if (format === 'csv')
-    return formatCsv([fields, ...rows.map((row) => fields.map((field) => String(row[field] ?? '')))])
-  return formatText(rows)
+  return format === 'csv' ? formatAnswersCsv(rows) : formatText(rows)
 }
 
 const splitKeys = (lists: readonly string[] = []): readonly string[] =>
@@ -166,7 +149,7 @@ export async function checkAnswerFiles(args: CliArguments, onProgress?: Progress
     jobs: args.jobs,
     onProgress: (progress) => onProgress?.(progress, 'Checking', 'distinct answers'),
   })
-  const checked = await checkSources(course, sources, options, execution)
+  const checked = await checkSources(course, sources, options, (checks) => executeChecks(checks, execution))
   const { rows } = checked
   if (rows.length === 0) throw new UsageError('None of these links is for a task that --task or --lab selects.')
   const has = (verdict: CheckedAnswer['verdict']): boolean => rows.some((row) => row.verdict === verdict)
@@ -175,12 +158,9 @@ export async function checkAnswerFiles(args: CliArguments, onProgress?: Progress
   const isUnsolved = gradebook
     ? gradebook.some(({ items, total }) => total === 0 || total < Object.keys(items).length)
     : has('failed') || has('unanswered')
-  const problems = rows.filter(({ verdict }) => verdict === 'unreadable' || verdict === 'error')
   return {
     stdout: gradebook ? formatGradebook(gradebook, args.format) : formatResults(rows, args.format),
-    stderr: [...warnings, ...problems.map(({ source, reason }) => `${source}: ${reason}`)]
-      .map((line) => `${line}\n`)
-      .join(''),
+    stderr: [...warnings, ...listProblems(rows)].map((line) => `${line}\n`).join(''),
     status: has('unreadable') ? 2 : has('error') ? 3 : isUnsolved ? 5 : 0,
   }
 }

@@ -7,7 +7,7 @@ import { run, runTool } from './tool.mjs'
 const catalog = 'src/labs/catalog.ts'
 const labList = 'src/app/features/site/catalog/lab-list.ts'
 /** Page routes, which cannot be used as lab ids. A test compares them with the router's. */
-const pages = ['about', 'course', 'drill', 'embed', 'evening', 'glossary', 'present', 'reflection', 'why']
+const pages = ['about', 'course', 'drill', 'embed', 'evening', 'glossary', 'present', 'reflection', 'teachers', 'why']
 
 /** A minimal working lab. It lives with the tests, which check it against the lab contract. */
 const template = 'tests/tooling/lab-template'

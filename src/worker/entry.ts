@@ -9,7 +9,7 @@ import { decodeText } from '../scenario/encoding.ts'
 import type { ReadRequest } from '../system/import/read-input.ts'
 import type { TraceEvidence } from '../system/import/trace-evidence.ts'
 import { loadNarrator } from './beats-loader.ts'
-import type { DrillJob, Frame, Job, JobProgress, Request } from './protocol.ts'
+import type { ClassJob, DrillJob, Frame, Job, JobProgress, Request } from './protocol.ts'
 import { Session } from './session.ts'
 import { omitUnchangedSettings } from './sharing.ts'
 
@@ -60,7 +60,8 @@ async function respond(request: Request): Promise<void> {
 
 async function handleJob(job: Job): Promise<void> {
   try {
-    await (isDrillJob(job) ? runDrillJob(job) : runLabJob(job))
+    if (job.kind === 'class') await (await import('./class-job.ts').catch(failToLoad)).executeClassJob(job, post)
+    else await (isDrillJob(job) ? runDrillJob(job) : runLabJob(job))
     post({ finished: true })
   } catch (error) {
     post({ failed: reason(error) })
@@ -69,7 +70,7 @@ async function handleJob(job: Job): Promise<void> {
 
 const isDrillJob = (job: Job): job is DrillJob => 'exercise' in job || job.kind === 'drill'
 
-async function runLabJob(job: Exclude<Job, DrillJob>): Promise<void> {
+async function runLabJob(job: Exclude<Job, DrillJob | ClassJob>): Promise<void> {
   const code = Promise.all([import('./job.ts'), import('../labs/task-catalog.ts')]).catch(failToLoad)
   const [[{ executeCheck, executeJob }, { loadAllTasks }]] = await Promise.all([code, fetchLab(job.lab)])
   await fetchRunners(job)

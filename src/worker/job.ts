@@ -15,7 +15,7 @@ import { measureRun } from '../experiment/sweep.ts'
 import { measureTheoryRow, theoryRows } from '../experiment/theory-check.ts'
 import { type ComparedPeriod, findWithoutBeat } from '../explain/without-beat.ts'
 import { loadCourseTasks } from '../labs/task-catalog.ts'
-import type { DrillJob, Job, JobProgress } from './protocol.ts'
+import type { ClassJob, DrillJob, Job, JobProgress } from './protocol.ts'
 
 /** Number of search runs between progress updates. */
 const PROGRESS_INTERVAL = 10
@@ -38,7 +38,7 @@ export async function executeCheck(labs: readonly AnyLab[], job: CheckJob): Prom
 /** Executes a job and yields progress with partial results. The last three arguments are those of its lab, if it names one. */
 export function* executeJob(
   labs: readonly AnyLab[],
-  job: Exclude<Job, DrillJob | CheckJob>,
+  job: Exclude<Job, DrillJob | ClassJob | CheckJob>,
   tasks: readonly CourseTask[] = [],
   theories: readonly Theory[] = [],
   searches: readonly AnyViolationSearch[] = [],

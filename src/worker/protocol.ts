@@ -1,3 +1,4 @@
+import type { CheckedAnswer, CheckOptions, GradebookRow } from '../api/answer-types.ts'
 import type { Millis } from '../base/units.ts'
 import type { Caption } from '../contract/caption.ts'
 import type { VisibleDiagram } from '../contract/display/visible-parts.ts'
@@ -342,6 +343,7 @@ export interface Frame {
 /** A cancellable batch of runs for a background worker, which reports progress and partial results. */
 export type Job =
   | DrillJob
+  | ClassJob
   /** Judges an answer to a task or challenge. */
   | { readonly kind: 'check'; readonly lab: string; readonly task: string; readonly answer: ParamValues }
   /** Reads the cells of a table task from its run. */
@@ -390,6 +392,29 @@ export type DrillJob = { readonly lab: string } & (
   | { readonly kind: 'drill-fix'; readonly exercise: Exercise; readonly text: string }
 )
 
+/** Checks what a class has handed in, as `setpoint-sim --check` does. */
+export interface ClassJob extends Pick<CheckOptions, 'tasks' | 'challenges' | 'learnerBy'> {
+  readonly kind: 'class'
+  /** Links and files. A file from a folder is named by its path, and an empty folder's name ends with a slash. */
+  readonly inputs: readonly (string | File)[]
+}
+
+export interface ReviewedAnswer extends CheckedAnswer {
+  /** The answer to a task that the verdict is about. */
+  readonly answer?: ParamValues
+  /** Opens that answer, or a drill's. It is a URL fragment without the `#`. */
+  readonly link?: string
+}
+
+export interface ClassReport {
+  readonly answers: readonly ReviewedAnswer[]
+  /** Each of the `attempts` is also in `answers`. */
+  readonly learners: readonly (GradebookRow & { readonly attempts: readonly ReviewedAnswer[] })[]
+  /** What the CLI writes to stderr. */
+  readonly warnings: readonly string[]
+  readonly csv: { readonly gradebook: string; readonly answers: string }
+}
+
 export type JobResult =
   /** Some jobs have no partial result. */
   | { readonly kind: 'pending' }
@@ -397,6 +422,7 @@ export type JobResult =
   | { readonly kind: 'drill-place'; readonly verdict: PlaceVerdict }
   | { readonly kind: 'drill-fix'; readonly verdict: FixVerdict }
   | { readonly kind: 'check'; readonly verdict: TaskVerdict }
+  | { readonly kind: 'class'; readonly report: ClassReport }
   | { readonly kind: 'without'; readonly beat: WithoutBeat }
   | { readonly kind: 'table'; readonly table: SolvedTable }
   | { readonly kind: 'theory'; readonly points: readonly TheoryPoint[] }

@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import fc from 'fast-check'
 import { zipSync } from 'fflate'
 import { afterAll, describe, expect, test } from 'vitest'
@@ -12,6 +12,7 @@ import { encodeAnswerLink } from '../../src/course/answers/task-link.ts'
 import { solveTable } from '../../src/course/check/table-check.ts'
 import { listInputCells } from '../../src/course/model/table-cells.ts'
 import type { LabTask } from '../../src/course/model/task-kinds.ts'
+import { checkOnPage } from '../course/submissions/on-page.ts'
 import { sampleSize } from '../sample.ts'
 
 type Files = Readonly<Record<string, string | Uint8Array>>
@@ -50,7 +51,7 @@ const backup = (name: string, { lab, task } = first, answer = task.reference): s
     progress: { labs: { [lab.id]: { tasks: { [task.key]: { version: 1, answer } } } } },
   })
 
-/** Checks a text as one file, or several files as a folder. */
+/** Checks a text as one file, or several files as a folder. The page must give the same verdicts. */
 async function check(input: string | Files, args = ONE) {
   const folder = mkdtempSync(join(root, 'class-'))
   for (const [name, content] of Object.entries(typeof input === 'string' ? { list: input } : input)) {
@@ -60,6 +61,13 @@ async function check(input: string | Files, args = ONE) {
   const path = typeof input === 'string' ? join(folder, 'list') : folder
   const { status, stdout, stderr } = await runSimCommand(['--check', path, ...args, '--json', '--jobs', '1'])
   const rows: CheckedAnswer[] = JSON.parse(stdout || '[]')
+  const dropped =
+    typeof input === 'string'
+      ? { list: input }
+      : Object.fromEntries(Object.entries(input).map(([name, content]) => [`${basename(folder)}/${name}`, content]))
+  const report = stdout === '' ? undefined : await checkOnPage(dropped, args)
+  const summarize = (all: readonly CheckedAnswer[]) => all.map(({ name, task, verdict }) => [name, task, verdict])
+  if (report) expect(summarize(report.answers)).toEqual(summarize(rows))
   return { status, stderr, rows, sheet: rows.map(({ name, verdict }) => `${name}: ${verdict}`).sort() }
 }
 

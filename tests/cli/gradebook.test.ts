@@ -12,6 +12,7 @@ import { encodeAnswerLink } from '../../src/course/answers/task-link.ts'
 import { solveTable } from '../../src/course/check/table-check.ts'
 import { listInputCells } from '../../src/course/model/table-cells.ts'
 import type { LabTask } from '../../src/course/model/task-kinds.ts'
+import { checkOnPage, toCliOutput } from '../course/submissions/on-page.ts'
 
 type Files = Readonly<Record<string, string | Uint8Array>>
 
@@ -34,7 +35,7 @@ const OTHER = linkTo(second)
 const ONE = ['--task', columnOf(first)]
 const BOTH = [...ONE, '--task', columnOf(second)]
 
-/** Passes each file or folder at the top as an input of its own. */
+/** Passes each file or folder at the top as an input of its own. The page must give the same gradebook and warnings. */
 async function sim(files: Files, args: readonly string[]) {
   const folder = mkdtempSync(join(root, 'class-'))
   for (const [name, content] of Object.entries(files)) {
@@ -44,7 +45,11 @@ async function sim(files: Files, args: readonly string[]) {
   const inputs = [...new Set(Object.keys(files).map((name) => join(folder, name.split('/')[0]!)))]
   const { status, stdout, stderr } = await runSimCommand(['--check', ...inputs, '--gradebook', ...args, '--jobs', '1'])
   const shorten = (text: string): string => text.replaceAll(folder + sep, '')
-  return { status, stdout: shorten(stdout), stderr: shorten(stderr) }
+  const output = { stdout: shorten(stdout), stderr: shorten(stderr) }
+  const report = stdout === '' ? undefined : await checkOnPage(files, args)
+  // The page separates folders with slashes on every system.
+  if (report && sep === '/') expect(toCliOutput(report, args.includes('--json'))).toEqual(output)
+  return { status, ...output }
 }
 
 async function grade(files: Files, args = ONE) {

@@ -1,4 +1,3 @@
-import { setTimeout } from 'node:timers/promises'
 import { DRILL } from '../../course/answers/drill-work.ts'
 import { MAX_NAME_LENGTH } from '../../course/answers/task-work.ts'
 import type { Course } from '../../course/model/task-kinds.ts'
@@ -7,11 +6,13 @@ import { settleNames } from '../../course/submissions/disputes.ts'
 import { settleDownloads } from '../../course/submissions/downloads.ts'
 import { type FileContext, readFile } from '../../course/submissions/file.ts'
 import { assignOwners } from '../../course/submissions/folders.ts'
+import type { FoundFile } from '../../course/submissions/found-files.ts'
 import { identifyLearners, type Learner, labelRow } from '../../course/submissions/learners.ts'
 import { readLink } from '../../course/submissions/links.ts'
 import { findPlace } from '../../course/submissions/platforms.ts'
 import { linkRosters } from '../../course/submissions/rosters.ts'
 import {
+  type Candidate,
   createCopyFinder,
   normalizeName,
   readWrittenAnswer,
@@ -20,19 +21,11 @@ import {
   unreadable,
 } from '../../course/submissions/submission.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'
-import type { AnswerFile, AnswerSource, CheckedAnswer, CheckOptions } from '../answer-types.ts'
-import { POLL_INTERVAL, WorkerTeam } from '../batch.ts'
+import type { AnswerSource, CheckedAnswer, CheckOptions } from '../answer-types.ts'
 import { SetpointError } from '../error.ts'
-import type { Execution } from '../execution.ts'
-import { claimRun, shareWork } from '../worker-protocol.ts'
 import { resolveAssignment } from './assignment.ts'
 import { requireTask } from './course.ts'
-import { type Check, type CheckOutcome, executeCheck } from './judge.ts'
-
-/** A file that the CLI found, perhaps in a `folder` of submissions. One with a `problem` keeps its place among the results. */
-export type FoundFile = (AnswerFile | { readonly name: string; readonly problem: string }) & {
-  readonly folder?: string
-}
+import type { Check, CheckOutcome } from './judge.ts'
 
 type Input = AnswerSource | FoundFile
 
@@ -87,28 +80,6 @@ async function readClass(tasks: Course, inputs: readonly Input[], options: Check
   return { items: assignment.items, learners, submissions: all.filter(({ isSkipped }) => !isSkipped) }
 }
 
-/** Executes checks on the calling thread and, if they turn out to be long, on worker threads too. */
-async function executeAll(checks: readonly Check[], execution: Execution): Promise<ReadonlyMap<number, CheckOutcome>> {
-  const work = { ...shareWork(checks.length), checks }
-  const outcomes = new Map<number, CheckOutcome>()
-  const team = new WorkerTeam('joinChecks', work, outcomes, execution.jobs - 1)
-  let counted = 0
-  execution.plan(checks.length)
-  try {
-    while (counted < checks.length) {
-      const run = claimRun(work)
-      if (run !== undefined) outcomes.set(run, await executeCheck(work, run))
-      team.growIfWorthwhile()
-      await execution.pause(run === undefined ? setTimeout(POLL_INTERVAL) : undefined)
-      team.throwIfFailed()
-      for (; counted < outcomes.size; counted += 1) execution.completeRun()
-    }
-    return outcomes
-  } finally {
-    await team.stop()
-  }
-}
-
 /** Puts a learner's text on one line, without the control characters that could redraw or reorder a terminal's output. */
 export const toPlainText = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}\s]+/gu, ' ').trim()
 
@@ -130,14 +101,19 @@ export interface CheckedClass {
   /** Each submission has the row at its index. */
   readonly submissions: readonly Submission[]
   readonly rows: CheckedAnswer[]
+  /** The answer that each row's verdict is about. */
+  readonly judged: readonly (Candidate | undefined)[]
 }
+
+/** Executes checks, and returns each outcome under the index of its check. */
+export type CheckRunner = (checks: readonly Check[]) => Promise<ReadonlyMap<number, CheckOutcome>>
 
 /** Reruns every answer in the sources. Identical answers are checked once. Throws `SetpointError` for an unknown task or lab. */
 export async function checkSources(
   course: Course,
   sources: readonly Input[],
   options: CheckOptions,
-  execution: Execution,
+  runChecks: CheckRunner,
 ): Promise<CheckedClass> {
   const { items, learners, submissions } = await readClass(course, sources, options)
   const keys = submissions.map(({ about, candidates, drill }) =>
@@ -148,17 +124,15 @@ export async function checkSources(
         JSON.stringify({ lab: about.lab.id, task: about.task.key, answers: candidates.map(({ answer }) => answer) }),
   )
   const runs = new Map([...new Set(keys.filter((key) => typeof key === 'string'))].map((key, run) => [key, run]))
-  const outcomes = await executeAll(
-    [...runs.keys()].map((key) => JSON.parse(key) as Check),
-    execution,
-  )
+  const byRun = await runChecks([...runs.keys()].map((key) => JSON.parse(key) as Check))
+  const outcomes = keys.map((key) => (key ? byRun.get(runs.get(key)!) : undefined))
+  const judged = outcomes.map((outcome, index) => outcome && submissions[index]!.candidates[outcome.answer])
   const findCopy = createCopyFinder()
   const rows = submissions.map((submission, index): CheckedAnswer => {
-    const { source, about, candidates, drill, note = '', isUnreadable } = submission
+    const { source, about, drill, note = '', isUnreadable } = submission
     const { name, details } = labelRow(submission, learners.get(submission))
-    const key = keys[index]
-    const outcome = key ? outcomes.get(runs.get(key)!) : undefined
-    const judged = outcome && candidates[outcome.answer]
+    const outcome = outcomes[index]
+    const candidate = judged[index]
     return {
       source: toPlainText(source),
       name: toPlainName(name),
@@ -166,10 +140,10 @@ export async function checkSources(
       task: drill?.id ?? about?.task.key ?? '',
       verdict: outcome?.verdict ?? (isUnreadable ? 'unreadable' : 'unanswered'),
       reason: toPlainText(outcome ? `${note} ${describeMark(submission, outcome)} ${outcome.reason}` : note),
-      referenceShownFirst: judged?.afterReference ?? drill?.gaveUp ?? null,
-      sameAs: judged ? toPlainText(findCopy(submission, judged, learners.get(submission))) : '',
+      referenceShownFirst: candidate?.afterReference ?? drill?.gaveUp ?? null,
+      sameAs: candidate ? toPlainText(findCopy(submission, candidate, learners.get(submission))) : '',
       details: toPlainText(details),
     }
   })
-  return { items, learners, submissions, rows }
+  return { items, learners, submissions, rows, judged }
 }

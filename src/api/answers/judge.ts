@@ -8,7 +8,6 @@ import { describeVerdict } from '../../course/model/verdict-text.ts'
 import { ResourceLimitError } from '../../experiment/limit-diagnosis.ts'
 import { loadLab, loadSystemLab } from '../../labs/catalog.ts'
 import type { CheckedAnswer } from '../answer-types.ts'
-import type { SharedWork } from '../worker-protocol.ts'
 import { loadLabTasks } from './course.ts'
 
 /** The answers of one learner to one task. They are checked up to the first that passes. */
@@ -20,11 +19,6 @@ interface TaskCheck {
 
 /** For a drill, the `d` of a valid link with an answer. */
 export type Check = TaskCheck | { readonly drill: string }
-
-/** Checks that several threads work on. */
-export interface SharedChecks extends SharedWork {
-  readonly checks: readonly Check[]
-}
 
 export interface CheckOutcome extends Pick<CheckedAnswer, 'verdict' | 'reason'> {
   /** The index of the check. */
@@ -66,7 +60,7 @@ async function judgeDrill(packed: string): Promise<Pick<CheckOutcome, 'verdict' 
 }
 
 /** Executes one check with the page's own judges. */
-export async function executeCheck({ checks }: SharedChecks, run: number): Promise<CheckOutcome> {
+export async function executeCheck(checks: readonly Check[], run: number): Promise<CheckOutcome> {
   const check = checks[run]!
   if ('drill' in check) return { ...(await judgeDrill(check.drill)), run, answer: 0 }
   const { task: key, answers } = check

@@ -43,6 +43,7 @@ const DrillPage = lazyComponent('This drill', () => import('./workbench/DrillPag
 const Glossary = lazyComponent('The glossary', () => import('../features/site/glossary/Glossary.tsx'), page)
 const Course = lazyComponent('The course', () => import('../features/course/practice/CoursePage.tsx'), page)
 const Evening = lazyComponent('The evening', () => import('../features/course/evening/EveningPage.tsx'), page)
+const Teachers = lazyComponent('This page', () => import('../features/course/teachers/TeachersPage.tsx'), page)
 const Reflection = lazyComponent(
   'This page',
   () => import('../features/course/notebook/reflection/Reflection.tsx'),
@@ -144,6 +145,8 @@ function CurrentPage({ page }: { readonly page: Page }) {
       return <Course key={getHistoryEntryId()} />
     case 'evening':
       return <Evening key={getHistoryEntryId()} />
+    case 'teachers':
+      return <Teachers key={getHistoryEntryId()} />
     case 'drill':
       return <DrillPage key={getHistoryEntryId()} />
     case 'about':
@@ -198,6 +201,7 @@ const titles: Readonly<Record<Page['kind'], string>> = {
   task: 'Task · Setpoint',
   course: 'Course · Setpoint',
   evening: 'One evening · Setpoint',
+  teachers: 'For teachers · Setpoint',
   drill: 'On-call drill · Setpoint',
   glossary: 'Glossary · Setpoint',
   reflection: 'Reflection · Setpoint',

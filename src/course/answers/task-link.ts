@@ -80,3 +80,6 @@ export function decodeAnswer(lab: AnyLab, task: CourseTask, value: string): Read
   const raw = whole && version === ANSWER_VERSION ? tryParseJson(text) : undefined
   return isRecord(raw) ? validateAnswer(lab, task, raw) : { answer: undefined, problems: ['It is damaged or cut off.'] }
 }
+
+/** Turns an answer's link into a teacher's: it checks the answer at once, and leaves no trace in the reader's progress. */
+export const toReviewLink = (link: string): string => link.replace('?', '?review&')

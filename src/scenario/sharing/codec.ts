@@ -16,7 +16,7 @@ const MAX_ACTS_LENGTH = 1_500
 const MAX_SHORT_ACTS_LENGTH = 300
 
 /** The pages besides the home page and the labs. */
-export const pages = ['glossary', 'about', 'reflection', 'present', 'course', 'evening', 'drill'] as const
+export const pages = ['glossary', 'about', 'reflection', 'present', 'course', 'evening', 'teachers', 'drill'] as const
 
 /** Matches the path prefix of symptom pages. */
 const SYMPTOM = /^why(\/|$)/

@@ -1,12 +1,14 @@
-// Grades a generated class with the CLI, and compares the sheet with what was planted.
+// Grades a generated class with the CLI, and compares the sheet with what was planted and with the page's.
+import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 import { zipSync } from 'fflate'
 import type { GradebookRow } from '../../../src/api/index.ts'
 import { runSimCommand } from '../../../src/cli/sim-command.ts'
 import { createDice, drawMembers, drawTasks, drawTeams, type Member, type Planted } from './classes.ts'
 import { type Exporter, exporters, fullName, toCsv } from './downloads.ts'
+import { checkOnPage } from './on-page.ts'
 
 export const FAULTS = ['merged', 'lost', 'wrongly unanswered', 'other'] as const
 
@@ -104,7 +106,13 @@ async function grade(inputs: Readonly<Record<string, string | Uint8Array>>, args
       '--jobs',
       '1',
     ])
-    return { rows: JSON.parse(stdout || '[]'), stderr }
+    const rows: readonly GradebookRow[] = JSON.parse(stdout || '[]')
+    const { learners } = (await checkOnPage(inputs, args))!
+    assert.deepEqual(
+      learners.map(({ attempts: _, ...row }) => row),
+      rows.map((row) => ({ ...row, key: row.key.replaceAll(folder + sep, '') })),
+    )
+    return { rows, stderr }
   } finally {
     rmSync(folder, { recursive: true })
   }

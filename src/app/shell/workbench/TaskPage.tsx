@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { TaskAnswer } from '../../../course/model/course-task.ts'
 import type { CourseTask } from '../../../course/model/task-kinds.ts'
 import { listOutline, type OutlineItem, taskLink } from '../../features/course/outline/outline.ts'
 import { useEarlierVersions } from '../../features/course/outline/use-earlier-versions.tsx'
@@ -55,7 +54,7 @@ interface TaskScreenProps {
   readonly lab: AnyLab
   readonly task: CourseTask
   readonly item: OutlineItem
-  readonly shared: TaskAnswer | undefined
+  readonly shared: OpenedTask['shared']
   readonly checks: boolean
 }
 

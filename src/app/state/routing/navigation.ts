@@ -67,6 +67,7 @@ export type Page =
   | { readonly kind: 'about' }
   | { readonly kind: 'course' }
   | { readonly kind: 'evening' }
+  | { readonly kind: 'teachers' }
   | { readonly kind: 'drill' }
   | { readonly kind: 'symptom'; readonly name: SymptomKey | undefined }
   | { readonly kind: 'reflection' }

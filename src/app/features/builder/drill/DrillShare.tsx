@@ -23,7 +23,10 @@ export function DrillShare({ drill: { answer, exercise }, onClose }: DrillProps 
           <p>Everyone who opens this link gets drill {drillId(exercise)}, without your answer.</p>
           <LocalLinkNote url={toAbsoluteUrl(bare)} />
           <CopyField label="Drill link" text={toAbsoluteUrl(bare)} />
-          <p>To hand in your work, send this link. It carries your diagnosis and your fix.</p>
+          <p>
+            To hand in your work, send this link. It carries your diagnosis, your fix, your numbers of wrong guesses and
+            hints, and whether you opened the debrief before you had solved the drill.
+          </p>
           <CopyField label="Answer link" text={toAbsoluteUrl(answered)} />
         </>
       ) : (

@@ -1,11 +1,7 @@
 import './ending.css'
-import { useEffect, useMemo, useRef } from 'react'
-import * as v from 'valibot'
-import { tryParseJson } from '../../../../base/json.ts'
-import { salvage } from '../../../../base/salvage.ts'
-import { encodeHandInLink, unpackHandIn } from '../../../../course/answers/hand-in-link.ts'
+import { useEffect, useRef } from 'react'
+import { encodeHandInLink } from '../../../../course/answers/hand-in-link.ts'
 import type { Progress } from '../../../../course/answers/progress.ts'
-import { answersSchema } from '../../../../course/answers/stored-progress.ts'
 import { MAX_NAME_LENGTH } from '../../../../course/answers/task-work.ts'
 import { MAX_LINK_LENGTH } from '../../../../scenario/sharing/link-text.ts'
 import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
@@ -14,17 +10,14 @@ import { suspendPlayback } from '../../../state/run/playback.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { LocalLinkNote } from '../../../ui/LocalLinkNote.tsx'
-import { lazyComponent } from '../../../ui/lazy.tsx'
 import { PageBar } from '../../site/navigation/PageBar.tsx'
 import { listEvening, selectEveningWork } from '../outline/evening.ts'
 import { describeTime, listOutline } from '../outline/outline.ts'
+import { HandedIn } from './HandedIn.tsx'
+import { BuiltDiagram } from './LazyDiagram.tsx'
 
-const BuiltDiagram = lazyComponent('This diagram', () => import('./BuiltDiagram.tsx'), {
-  fallback: <p className="ending-diagram">Loading…</p>,
-})
-
-/** The evening's last page. `packed` is the `answer` of a link that was handed in, whose work is then shown instead. */
-export default function Ending({ packed }: { readonly packed: string | null }) {
+/** The evening's last page. The work in a link that was `handedIn` is shown instead of the user's own. */
+export default function Ending({ handedIn }: { readonly handedIn: string | undefined }) {
   const main = useRef<HTMLElement>(null)
   useEffect(() => {
     // The previous run is no longer visible.
@@ -36,7 +29,7 @@ export default function Ending({ packed }: { readonly packed: string | null }) {
     <div className="page">
       <PageBar />
       <main ref={main} id="main" className="ending" tabIndex={-1}>
-        {packed === null ? <OwnEvening /> : <HandedIn packed={packed} />}
+        {handedIn === undefined ? <OwnEvening /> : <HandedIn link={handedIn} />}
       </main>
     </div>
   )
@@ -63,44 +56,14 @@ function OwnEvening() {
         </a>
       )}
       <h2>What you built</h2>
-      <Built progress={progress} isOwn />
+      <Built progress={progress} />
       <HandIn progress={progress} />
       <WhereNext progress={progress} />
     </>
   )
 }
 
-const handInSchema = v.object({ name: v.optional(v.string(), ''), progress: answersSchema })
-
-function HandedIn({ packed }: { readonly packed: string }) {
-  const { name, progress, problem } = useMemo(() => {
-    const { backup = '', problem = 'It is damaged.' } = unpackHandIn(packed)
-    const { value } = salvage(handInSchema, tryParseJson(backup))
-    const labs = value?.progress?.labs
-    return {
-      name: value?.name?.slice(0, MAX_NAME_LENGTH),
-      progress: labs && { ...useProgress.getInitialState(), labs },
-      problem,
-    }
-  }, [packed])
-  if (!progress) {
-    return (
-      <>
-        <h1 tabIndex={-1}>The answers in this link cannot be opened</h1>
-        <p>{problem} Ask for the link again.</p>
-      </>
-    )
-  }
-  return (
-    <>
-      <h1 tabIndex={-1}>{name ? `The evening’s answers of ${name}` : 'The evening’s answers'}</h1>
-      <p>These answers came with the link. Open one to check it. Your own saved work stays as it is.</p>
-      <Built progress={progress} isOwn={false} />
-    </>
-  )
-}
-
-function Built({ progress, isOwn }: { readonly progress: Progress; readonly isOwn: boolean }) {
+function Built({ progress }: { readonly progress: Progress }) {
   const tasks = listEvening(progress).filter(({ kind }) => kind === 'task')
   return (
     <ol className="ending-built">
@@ -108,16 +71,14 @@ function Built({ progress, isOwn }: { readonly progress: Progress; readonly isOw
         <li key={key} className="card">
           <header>
             <strong>{label}</strong>
-            {isOwn && <span data-solved={done}>{done ? 'Solved' : 'Not solved yet'}</span>}
+            <span data-solved={done}>{done ? 'Solved' : 'Not solved yet'}</span>
           </header>
           {done || started ? (
-            <BuiltDiagram lab={lab} task={key} work={progress.labs[lab]!} ownLink={isOwn ? link : undefined} />
+            <BuiltDiagram lab={lab} task={key} work={progress.labs[lab]!} />
           ) : (
-            <>
-              <p className="ending-diagram">There is no answer to this task.</p>
-              {isOwn && <a href={link}>Open task {key}</a>}
-            </>
+            <p className="ending-diagram">There is no answer to this task.</p>
           )}
+          <a href={link}>Open task {key}</a>
         </li>
       ))}
     </ol>

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { enterEvening } from '../../../state/page/evening.ts'
+import { EVENING_LINK, enterEvening } from '../../../state/page/evening.ts'
 import { getHashQuery, replaceRoute } from '../../../state/routing/navigation.ts'
 import { usePreferences } from '../../../state/storage/preferences.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
@@ -22,5 +22,5 @@ export default function EveningPage() {
     enterEvening()
     replaceRoute(next.link)
   }, [next])
-  return next ? waiting : <Ending packed={query.get('answer')} />
+  return next ? waiting : <Ending handedIn={query.has('answer') ? `${EVENING_LINK}?${query}` : undefined} />
 }

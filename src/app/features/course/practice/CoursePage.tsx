@@ -40,7 +40,8 @@ export default function CoursePage() {
         <h1>Course: control and coordination</h1>
         <p>
           Each lab begins with a short lesson that assumes no knowledge of its topic. The simulation checks your
-          answers, and your work is saved in this browser.
+          answers, and your work is saved in this browser. To assign and check homework, see{' '}
+          <a href="#/teachers">For teachers</a>.
         </p>
         <Evening />
         <h2 className="course-whole">The whole course</h2>

@@ -125,6 +125,13 @@ const courseEntries: readonly SearchEntry[] = [
     target: '#/course',
   },
   {
+    kind: 'Course',
+    title: 'For teachers',
+    note: 'Present a lesson, assign tasks and check a class.',
+    words: 'teacher, teaching, homework, assignment, grade, grading, gradebook, roster, students, check a class',
+    target: '#/teachers',
+  },
+  {
     kind: 'Lab',
     title: 'System builder',
     note: 'Combine the mechanisms in your own architecture, or import one, then break it.',

@@ -29,6 +29,7 @@ const queries: Readonly<Record<string, readonly string[]>> = {
     'bulkhead',
     'service hangs',
   ],
+  teachers: ['teacher', 'for teachers', 'homework', 'gradebook', 'grading', 'check a class'],
   'why/retries': ['retries', 'retry storm', 'metastable', 'does not recover', 'maxAttempts'],
   'why/pods-restart': [
     'CrashLoopBackOff',

@@ -5,7 +5,6 @@ import { readOwnAnswer } from '../../../../../course/answers/saved-answer.ts'
 import { decodeAnswer, isAfterReference } from '../../../../../course/answers/task-link.ts'
 import { challengeTaskKey } from '../../../../../course/model/challenge-key.ts'
 import { findChallengeTask } from '../../../../../course/model/challenge-task.ts'
-import type { TaskAnswer } from '../../../../../course/model/course-task.ts'
 import { listRevealedTasks } from '../../../../../course/model/design-challenge.ts'
 import type { CourseTask } from '../../../../../course/model/task-kinds.ts'
 import { loadCourseTasks } from '../../../../../labs/task-catalog.ts'
@@ -21,24 +20,42 @@ import {
   useProgress,
 } from '../../../../state/storage/progress.ts'
 import { loadModule } from '../../../../ui/module-loading.ts'
+import type { OtherAnswer } from './use-attempt.ts'
 
 /** What a task's address names. */
 export interface OpenedTask {
   /** Undefined if the lab has no such task. */
   readonly task: CourseTask | undefined
   /** The answer that came with the link. */
-  readonly shared: TaskAnswer | undefined
+  readonly shared: OtherAnswer | undefined
   /** Whether the link asks for the answer to be checked at once. */
   readonly checks: boolean
 }
 
-async function findTask(lab: AnyLab, query: URLSearchParams): Promise<CourseTask | undefined> {
+/** Finds the task, and the tasks whose reference its starter shows. */
+async function findTask(lab: AnyLab, query: URLSearchParams) {
   const challenge = query.get('challenge')
-  if (challenge !== null) return loadModule(() => findChallengeTask(lab, challengeTaskKey(challenge)))
+  if (challenge !== null)
+    return { task: await loadModule(() => findChallengeTask(lab, challengeTaskKey(challenge))), revealed: [] }
   const tasks = await loadModule(() => loadCourseTasks(lab))
   const task = tasks.find(({ key }) => key === query.get('task'))
-  if (task) recordShownReferences(lab.id, listRevealedTasks(lab, tasks, task))
-  return task
+  return { task, revealed: task ? listRevealedTasks(lab, tasks, task) : [] }
+}
+
+/** Reads the answer in a link, and whether it shows the reference to someone who did not write it. */
+function readSharedAnswer(lab: AnyLab, task: CourseTask, query: URLSearchParams) {
+  const packed = query.get('answer')
+  if (packed === null) return undefined
+  const { answer, problems } = decodeAnswer(lab, task, packed)
+  if (problems.length > 0) {
+    const title = answer ? 'Part of the answer in this link was ignored.' : 'The answer in this link cannot be opened.'
+    showNotice(title, summarizeProblems(problems))
+  }
+  if (!answer) return undefined
+  const own = readOwnAnswer(lab, task, selectLabProgress(useProgress.getState(), lab.id))
+  // A table's reference comes from its run.
+  const isReference = task.kind !== 'table' && isSameJson(answer, task.reference)
+  return { answer, showsReference: !isSameJson(answer, own) && (isAfterReference(query) ?? isReference) }
 }
 
 /** Stops whatever the page ran before, and loads the task that a link's query names. */
@@ -47,20 +64,15 @@ export async function openTask(lab: AnyLab, query: URLSearchParams): Promise<Ope
   resetStudy()
   clearExplanation()
   suspendPlayback()
-  updateProgress(lab.id, { opened: true })
-  const task = await findTask(lab, query)
-  const checks = query.has('check')
-  const packed = query.get('answer')
-  if (!task || packed === null) return { task, shared: undefined, checks }
-  const { answer, problems } = decodeAnswer(lab, task, packed)
-  if (problems.length > 0) {
-    const title = answer ? 'Part of the answer in this link was ignored.' : 'The answer in this link cannot be opened.'
-    showNotice(title, summarizeProblems(problems))
+  const { task, revealed } = await findTask(lab, query)
+  const read = task && readSharedAnswer(lab, task, query)
+  const reveals = task && read?.showsReference ? [...revealed, task.key] : revealed
+  // A teacher who only looks at an answer has not worked on the task.
+  const isReview = read !== undefined && query.has('review')
+  if (!isReview) {
+    updateProgress(lab.id, { opened: true })
+    recordShownReferences(lab.id, reveals)
   }
-  const own = readOwnAnswer(lab, task, selectLabProgress(useProgress.getState(), lab.id))
-  // A table's reference comes from its run.
-  const isReference = answer !== undefined && task.kind !== 'table' && isSameJson(answer, task.reference)
-  if (answer && !isSameJson(answer, own) && (isAfterReference(query) ?? isReference))
-    recordShownReferences(lab.id, [task.key])
-  return { task, shared: answer, checks }
+  const shared = read && ({ source: 'link', answer: read.answer, reveals } as const)
+  return { task, shared, checks: isReview || query.has('check') }
 }

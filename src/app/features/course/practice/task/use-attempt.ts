@@ -26,6 +26,8 @@ const SETTINGS_DELAY: Millis = 60
 export interface OtherAnswer {
   readonly source: 'reference' | 'link' | 'starter'
   readonly answer: TaskAnswer
+  /** The tasks whose reference counts as shown, at the latest once the answer is edited, kept or left for the user's own. */
+  readonly reveals?: readonly string[]
 }
 
 /** The learner's work on one task. */
@@ -154,9 +156,9 @@ function useRestore(replace: Attempt['replace'], check: () => void, atOnce: bool
 }
 
 /** Holds the answer to a task, saves it, and checks it on request or if `checks` is set. `shared` is the answer from a link. */
-export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | undefined, checks: boolean): Attempt {
+export function useAttempt(lab: AnyLab, task: CourseTask, shared: OtherAnswer | undefined, checks: boolean): Attempt {
   const own = useOwnAnswer(lab, task)
-  const [other, setOther] = useState<OtherAnswer | undefined>(shared && { source: 'link', answer: shared })
+  const [other, setOther] = useState(shared)
   const [checked, setChecked] = useState<Checked>()
   const job = useBackgroundJob()
   const answer = other?.answer ?? own
@@ -180,7 +182,9 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
       Promise.resolve(verdict.run && run.show(verdict.run)).then(reveal, reveal)
     })
   }
+  const recordRevealed = (): void => recordShownReferences(lab.id, other?.reveals ?? [])
   const view = (next: OtherAnswer | undefined): void => {
+    recordRevealed()
     setOther(next)
     setChecked(undefined)
     history.replaceState(history.state, '', taskLink(lab.id, task.key))
@@ -189,11 +193,13 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: TaskAnswer | u
     if (JSON.stringify(next) === JSON.stringify(answer)) return
     setChecked(undefined)
     if (other) {
+      recordRevealed()
       saveEdited(lab.id, task.key, answer, next)
       setOther({ ...other, answer: next })
     } else saveAnswer(lab.id, task, next)
   }
   const replace = (next: TaskAnswer): void => {
+    recordRevealed()
     replaceAnswer(lab, task, next)
     view(undefined)
   }

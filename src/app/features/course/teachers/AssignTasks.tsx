@@ -1,0 +1,78 @@
+import { X } from 'lucide-react'
+import { useRef } from 'react'
+import { groupBy } from '../../../../base/group-by.ts'
+import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
+import { EVENING_LINK } from '../../../state/page/evening.ts'
+import { useProgress } from '../../../state/storage/progress.ts'
+import { CopyField } from '../../../ui/CopyField.tsx'
+import { IconButton } from '../../../ui/IconButton.tsx'
+import { LocalLinkNote } from '../../../ui/LocalLinkNote.tsx'
+import { listEvening } from '../outline/evening.ts'
+import { describeTime } from '../outline/outline.ts'
+import { type Assignable, assignables, nameItem } from './assignable.ts'
+import { chooseTasks, useClassInput } from './store.ts'
+
+const eveningTime = describeTime(listEvening(useProgress.getInitialState()))
+
+export function AssignTasks() {
+  return (
+    <section aria-labelledby="assign-tasks">
+      <h2 id="assign-tasks">Assign tasks</h2>
+      <p>
+        <b>The evening</b> is a ready homework of four lessons and four tasks, and takes {eveningTime}. On its last
+        page, each learner enters a name and copies one link to send you.
+      </p>
+      <CopyField label="Evening’s link" text={toAbsoluteUrl(EVENING_LINK)} />
+      <LocalLinkNote url={toAbsoluteUrl(EVENING_LINK)} />
+      <p>
+        <b>Or choose tasks</b> and send their links. Each learner presses <b>Share</b> on a task, and sends you that
+        link beside their name. For many tasks, ask for the backup from the About page, which also holds their notes.
+      </p>
+      <ChosenTasks />
+    </section>
+  )
+}
+
+function ChosenTasks() {
+  const chosen = useClassInput((state) => state.chosen)
+  const select = useRef<HTMLSelectElement>(null)
+  const offered = assignables.filter((item) => !chosen.includes(item))
+  const add = (): void => chooseTasks([...chosen, ...offered.filter(({ column }) => column === select.current?.value)])
+  const remove = (item: Assignable): void => {
+    chooseTasks(chosen.filter((other) => other !== item))
+    select.current?.focus()
+  }
+  return (
+    <>
+      <div className="teachers-row">
+        <select ref={select} aria-label="Task to assign">
+          {[...groupBy(offered, ({ labTitle }) => labTitle)].map(([title, items]) => (
+            <optgroup key={title} label={title}>
+              {items.map(({ column, label }) => (
+                <option key={column} value={column}>
+                  {label}
+                </option>
+              ))}
+            </optgroup>
+          ))}
+        </select>
+        <button type="button" className="button" onClick={add}>
+          Add task
+        </button>
+      </div>
+      <ul className="teachers-chosen" aria-label="Chosen tasks">
+        {chosen.map((item) => (
+          <li key={item.column}>
+            <div className="teachers-item">
+              <span>
+                <a href={item.link}>{nameItem(item)}</a>, {describeTime([item])}
+              </span>
+              <IconButton label={`Remove ${nameItem(item)}`} icon={X} onClick={() => remove(item)} />
+            </div>
+            <CopyField label={`Link to ${nameItem(item)}`} text={toAbsoluteUrl(item.link)} main />
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}

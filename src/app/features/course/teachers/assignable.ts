@@ -1,0 +1,50 @@
+// The tasks and challenges that a teacher can assign, under the names that the gradebook gives its columns.
+import { challengeTaskKey } from '../../../../course/model/challenge-key.ts'
+import type { ClassJob } from '../../../../worker/protocol.ts'
+import { EVENING_LABS } from '../../../state/page/evening.ts'
+import { SYSTEM } from '../../../state/session/system.ts'
+import { useProgress } from '../../../state/storage/progress.ts'
+import { listLabs } from '../../site/catalog/lab-list.ts'
+import { listOutline, type OutlineItem } from '../outline/outline.ts'
+
+export interface Assignable extends OutlineItem {
+  /** `lab/task`. */
+  readonly column: string
+  readonly lab: string
+  readonly labTitle: string
+}
+
+export const assignables: readonly Assignable[] = [...listLabs([]), { id: SYSTEM, title: 'System builder' }].flatMap(
+  ({ id, title }) =>
+    listOutline(id, useProgress.getInitialState())
+      .filter(({ kind }) => kind !== 'lesson')
+      .map((item) => {
+        const task = item.kind === 'challenge' ? challengeTaskKey(item.key) : item.key
+        return { ...item, column: `${id}/${task}`, lab: id, labTitle: title }
+      }),
+)
+
+const findAssignable = (column: string): Assignable | undefined => assignables.find((each) => each.column === column)
+
+export const eveningTasks: readonly Assignable[] = EVENING_LABS.map(
+  ({ lab, task }) => findAssignable(`${lab}/${task}`)!,
+)
+
+/** Names an item without its context. Only a task's number tells its lab. */
+export const nameItem = ({ kind, label, labTitle }: Assignable): string =>
+  kind === 'task' ? label : `${labTitle}, ${label}`
+
+/** Returns a column's short heading and its full name. A drill has only its ID. */
+export function nameColumn(column: string): { readonly short: string; readonly full: string } {
+  const item = findAssignable(column)
+  if (!item) return { short: column, full: column }
+  return { short: item.kind === 'task' ? item.heading : item.title, full: nameItem(item) }
+}
+
+export function toAssignment(items: readonly Assignable[]): Pick<ClassJob, 'tasks' | 'challenges'> {
+  const toName = ({ lab, key }: Assignable): string => `${lab}/${key}`
+  return {
+    tasks: items.filter(({ kind }) => kind !== 'challenge').map(toName),
+    challenges: items.filter(({ kind }) => kind === 'challenge').map(toName),
+  }
+}

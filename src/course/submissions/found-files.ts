@@ -1,0 +1,80 @@
+// Turns the bytes of a file or ZIP archive into texts, within the limits that the CLI and the page share.
+import { formatNumber } from '../../base/units.ts'
+import { decodeText } from '../../scenario/encoding.ts'
+import { sizeLimitNotice } from '../../scenario/notice.ts'
+import { listZipEntries, type ZipEntry } from './zip.ts'
+
+/** A file, perhaps in a `folder` of submissions. One with a `problem` keeps its place among the results. */
+export type FoundFile = ({ readonly text: string } | { readonly problem: string }) & {
+  readonly name: string
+  readonly folder?: string
+}
+
+/** A browser stores about 5 million characters, and a backup indents them. */
+export const MAX_FILE_LENGTH = 20_000_000
+/** An archive is unpacked in memory. These limits allow a thousand learners five files and 200 kB each. */
+export const MAX_ENTRIES = 5000
+export const MAX_ARCHIVE_BYTES = 200_000_000
+
+export const EMPTY_FOLDER = 'This folder has no files.'
+const TOO_LARGE = `holds more than ${MAX_ARCHIVE_BYTES / 1e6} MB`
+
+/** Whether a file or folder is one that operating systems and archivers leave behind. */
+export const isSystemFile = (name: string): boolean => /^(\.(?!\.?$)|__MACOSX$|Thumbs\.db$|desktop\.ini$)/i.test(name)
+
+// biome-ignore lint/style/noRestrictedGlobals: it orders files, and no run or verdict depends on that
+export const compareNames = new Intl.Collator('en', { numeric: true }).compare
+
+const isArchive = (name: string): boolean => /\.zip$/i.test(name)
+
+const refuseArchive = (name: string, problem: string): readonly FoundFile[] => [
+  { name, problem: `This ZIP archive ${problem}. Extract it, and check the folder.` },
+]
+
+const refuseText = (name: string): readonly FoundFile[] => [{ name, problem: sizeLimitNotice(MAX_FILE_LENGTH) }]
+
+/** Returns the result for a file that has too many bytes to be read. */
+export function refuseBySize(name: string, bytes: number): readonly FoundFile[] | undefined {
+  if (isArchive(name)) return bytes > MAX_ARCHIVE_BYTES ? refuseArchive(name, TOO_LARGE) : undefined
+  // No supported encoding needs more than 3 bytes per character, plus a byte order mark.
+  return bytes > 3 * (MAX_FILE_LENGTH + 1) ? refuseText(name) : undefined
+}
+
+function unpack(path: string, all: readonly ZipEntry[]): readonly FoundFile[] {
+  const entries = all
+    .filter(({ name }) => !name.split('/').some(isSystemFile))
+    .sort((a, b) => compareNames(a.name, b.name))
+  if (entries.length === 0) return [{ name: path, problem: 'This ZIP archive has no files.' }]
+  return entries.flatMap((entry): readonly FoundFile[] => {
+    const name = `${path}/${entry.name}`
+    if (entry.size > MAX_FILE_LENGTH) return refuseText(name)
+    if (!name.endsWith('/')) return [{ name, text: decodeText(entry.read()) }]
+    const hasFiles = entries.some((other) => other !== entry && other.name.startsWith(entry.name))
+    return hasFiles ? [] : [{ name, problem: EMPTY_FOLDER }]
+  })
+}
+
+/** Checks an archive's directory against the limits before anything is unpacked. */
+function readArchive(path: string, bytes: Uint8Array): readonly FoundFile[] {
+  const entries = new Map<string, ZipEntry>()
+  let total = 0
+  try {
+    for (const entry of listZipEntries(bytes)) {
+      total += entry.size
+      if (total > MAX_ARCHIVE_BYTES) return refuseArchive(path, TOO_LARGE)
+      if (entries.has(entry.name)) return refuseArchive(path, 'has two entries with the same path')
+      if (entries.set(entry.name, entry).size > MAX_ENTRIES)
+        return refuseArchive(path, `has more than ${formatNumber(MAX_ENTRIES)} entries`)
+    }
+    return unpack(path, [...entries.values()])
+  } catch {
+    return refuseArchive(path, 'is damaged, encrypted or compressed with an unusual method')
+  }
+}
+
+/** Reads a file, or every file of an archive, once it has passed `refuseBySize`. Never throws. */
+export function readHandedInFile(name: string, bytes: Uint8Array): readonly FoundFile[] {
+  if (isArchive(name)) return readArchive(name, bytes)
+  const text = decodeText(bytes)
+  return text.length > MAX_FILE_LENGTH ? refuseText(name) : [{ name, text }]
+}
