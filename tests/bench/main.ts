@@ -26,6 +26,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --loading [route…]
        npm run bench -- --designs
        npm run bench -- --answers [jobs…]
+       npm run bench -- --class-page [--rounds number]
        npm run bench -- --classes seeds
        npm run bench -- --mutants [--mutant-seed number] [task…]
        npm run bench -- --challenges [--mutant-seed number] [--rounds number] [lab or lab/key…]
@@ -60,6 +61,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --soak    the heaps of the page and its workers after a collection, over ten minutes at top speed with both runs and Why
   --symptoms the time to a verdict on the page of each symptom, or of those named
   --answers the time to check 30 complete backups, with one job and one per core, or with these numbers of jobs
+  --class-page the time to check a class of 60 on the built page and with the CLI on one thread, in turn
   --classes the gradebook of a generated class and its course platform's download for each seed: 1001..1200
   --families every case of the tests of which the suites run a sample, or of those whose path contains a word
   --designs the time to read a design, hostile texts included
@@ -136,6 +138,7 @@ const { values, positionals } = parseArgs({
     mutants: { type: 'boolean', default: false },
     'mutant-seed': { type: 'string', default: '1' },
     answers: { type: 'boolean', default: false },
+    'class-page': { type: 'boolean', default: false },
     classes: { type: 'string' },
     designs: { type: 'boolean', default: false },
     system: { type: 'boolean', default: false },
@@ -191,6 +194,7 @@ else if (values.challenges)
   )
 else if (values.mutants) await (await import('./mutants.ts')).reportMutants(Number(values['mutant-seed']), positionals)
 else if (values.answers) await (await import('./answers.ts')).reportAnswers(values.quick, positionals.map(Number))
+else if (values['class-page']) await (await import('./class-page.ts')).reportClassPage(Number(values.rounds ?? 5))
 else if (values.families) await (await import('./families.ts')).reportFamilies(positionals)
 else if (values.classes) await (await import('./classes.ts')).reportClasses(values.classes)
 else if (values.designs) (await import('./designs.ts')).reportDesigns(Number(values.rounds ?? 5))

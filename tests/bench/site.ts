@@ -8,7 +8,10 @@ export async function onSite(use: (browser: Browser, site: string) => Promise<vo
   if (!isBuilt() && !(await build())) throw new Error('The site could not be built; the reason is above.')
   // Memory measurement requires cross-origin isolation.
   const headers = { 'Cross-Origin-Opener-Policy': 'same-origin', 'Cross-Origin-Embedder-Policy': 'require-corp' }
-  const server = await preview({ logLevel: 'warn', preview: { port: 4391, host: '127.0.0.1', headers } })
+  const server = await preview({
+    logLevel: 'warn',
+    preview: { port: Number(process.env['BENCH_PORT'] ?? 4391), host: '127.0.0.1', headers },
+  })
   const program = installedBrowser({ full: true }) ?? installedBrowser()
   const browser = await chromium.launch({
     ...(program ? { executablePath: program } : {}),
