@@ -58,9 +58,9 @@ function listDifferences(log: ExperimentLog, seen: readonly Observation[]): read
 /** Opens a sentence with the differences. If they do not fit, they follow it, so that the lesson needs no scrolling. */
 function withDifferences(sentence: string, differences: readonly string[]): string {
   if (differences.length === 0) return sentence
-  const condition = `With ${differences.length > 2 ? `${differences[0]} and more` : differences.join(' and ')}`
-  const opened = `${condition}: ${sentence}`
-  return opened.replaceAll('**', '').length <= MAX_LENGTH ? opened : `${sentence} (${condition}.)`
+  const condition = differences.length > 2 ? `${differences[0]} and more` : differences.join(' and ')
+  const opened = `With ${condition}: ${sentence}`
+  return opened.replaceAll('**', '').length <= MAX_LENGTH ? opened : `${sentence.slice(0, -1)} (with ${condition}).`
 }
 
 /** Gives the lab's lesson if this run shows it, and otherwise says what did not happen. Both name the settings that differ. */

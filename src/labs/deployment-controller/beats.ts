@@ -37,9 +37,9 @@ const tellOverload = ({ hasPods }: { readonly hasPods: boolean }): Wording =>
 const tellStable = (_: unknown, run: Run): Wording =>
   withLosses(run, [
     'One version serves everyone.',
-    `${run.since(machine.completes) > 0 ? 'A new version was **promoted**, and' : 'No release is under way, and the **stable version**'} ` +
-      '' +
-      'gets all traffic.',
+    run.since(machine.completes) > 0
+      ? 'A new version was **promoted**, and gets all traffic.'
+      : 'No release is under way, and the **stable version** gets all traffic.',
   ])
 
 const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseCondition> = {

@@ -47,7 +47,7 @@ test.each([
 
 test.each([
   [60, 'With Failures to open at 6 calls and Probes to close at 3 calls: x'],
-  [110, 'x (With Failures to open at 6 calls and Probes to close at 3 calls.)'],
+  [110, 'x (with Failures to open at 6 calls and Probes to close at 3 calls).'],
 ])('a lesson of %d characters reads “%s”', (length, opening) => {
   const { progress } = play(`200:failuresToOpen=6;300:probesToClose=3;${STEPS}`, { conclude: () => 'x'.repeat(length) })
   expect(progress.conclusion).toContain(opening)
