@@ -14,6 +14,9 @@ import { chooseTasks, useClassInput } from './store.ts'
 
 const eveningTime = describeTime(listEvening(useProgress.getInitialState()))
 
+/** The course's links start with `#`. */
+const toUrl = (link: string): string => toAbsoluteUrl(link.slice(1))
+
 export function AssignTasks() {
   return (
     <section aria-labelledby="assign-tasks">
@@ -22,8 +25,8 @@ export function AssignTasks() {
         <b>The evening</b> is a ready homework of four lessons and four tasks, and takes {eveningTime}. On its last
         page, each learner enters a name and copies one link to send you.
       </p>
-      <CopyField label="Evening’s link" text={toAbsoluteUrl(EVENING_LINK)} />
-      <LocalLinkNote url={toAbsoluteUrl(EVENING_LINK)} />
+      <CopyField label="Evening’s link" text={toUrl(EVENING_LINK)} />
+      <LocalLinkNote url={toUrl(EVENING_LINK)} />
       <p>
         <b>Or choose tasks</b> and send their links. Each learner presses <b>Share</b> on a task, and sends you that
         link beside their name. For many tasks, ask for the backup from the About page, which also holds their notes.
@@ -69,7 +72,7 @@ function ChosenTasks() {
               </span>
               <IconButton label={`Remove ${nameItem(item)}`} icon={X} onClick={() => remove(item)} />
             </div>
-            <CopyField label={`Link to ${nameItem(item)}`} text={toAbsoluteUrl(item.link)} main />
+            <CopyField label={`Link to ${nameItem(item)}`} text={toUrl(item.link)} main />
           </li>
         ))}
       </ul>
