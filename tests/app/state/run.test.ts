@@ -4,6 +4,7 @@ import { addActs, changeAction, removeAction } from '../../../src/app/features/p
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import {
   goToEnd,
+  nextTransition,
   pause,
   pauseAndWait,
   play,
@@ -16,7 +17,7 @@ import {
 import { startPresetPlayback, usePresetPlayback } from '../../../src/app/state/run/preset-playback.ts'
 import { openPreset, redo, restartRun, setParam, triggerAction, undo } from '../../../src/app/state/run/run.ts'
 import { connectSimulation, refreshFrameDetail } from '../../../src/app/state/run/simulation-connection.ts'
-import { useSession } from '../../../src/app/state/session/session.ts'
+import { showNotice, useSession } from '../../../src/app/state/session/session.ts'
 import type { Command, Frame } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { doorLab as lab } from '../../worker/door.ts'
@@ -383,4 +384,17 @@ test('restarting ignores setting changes that were scheduled but not reached', a
   pause()
   await advanceFrames(5)
   expect(known()).toEqual(before)
+})
+
+test('a step withdraws the notice of an earlier one, and no other notice that starts with the same words', async () => {
+  void openPreset(lab)
+  seek(0)
+  await advanceFrames(4)
+  previousTransition()
+  await advanceFrames(4)
+  const [stayed] = useSession.getState().notices
+  expect(stayed?.key).toBe('stop')
+  showNotice(stayed!.title, ['Another notice'])
+  nextTransition()
+  expect(useSession.getState().notices).toMatchObject([{ lines: ['Another notice'] }])
 })
