@@ -87,6 +87,8 @@ export class CaptionPacer {
     const unread = readingTime(caption.unqualified ?? caption.text) - this.#shownFor
     if (severityOf(caption) === 0 && severityOf(live.caption) > 0) return live
     if (!canBeHeld(this.#shown)) return this.#urgent ?? live
+    // The same subject has moved on, as when a node that was marked dead is alive again.
+    if (caption.variant === undefined && caption.kind === live.caption.kind) return live
     if (this.#urgent && (unread <= 0 || unread > MAX_DELAY)) return this.#urgent
     if (looksAlike(live, this.#shown) || this.#outdatedFor > MAX_OUTDATED) return live
     const hasLasted = Math.max(this.#liveFor, elapsed) >= MIN_DURATION

@@ -81,3 +81,27 @@ test.each([
   expect(Object.keys(facts!.setting ?? {}).filter((name) => name !== 'unavailable')).toEqual([])
   expect(beats.map(({ text }) => text).join(' ')).not.toContain('never rolled back')
 })
+
+const textOf = async (link: string) => (await tellLink(link)).beats.map(({ text }) => text).join(' ')
+
+test('a fault that outlasts a later repair is said to last', async () => {
+  const text = await textOf('#/traffic-shaper/play?acts=2000:mislabel;4000:lostOnWay=0.1;7000:repair&at=12000')
+  expect(text).toMatch(/“Packet loss.*” is still 10%/)
+})
+
+test('trouble that needs no action is not left to seem the action’s doing', async () => {
+  const { beats } = await tellLink('#/circuit-breaker/play?connectionErrors=0.3&acts=9000:probesToClose=3&at=14000')
+  expect(beats[0]!.text).toContain('before any action')
+})
+
+test('a slider that is raised in steps is one action', async () => {
+  const text = await textOf(
+    '#/circuit-breaker/play?acts=2000:arrivalRate=5;8000:arrivalRate=6;14000:arrivalRate=7&at=18000',
+  )
+  expect(text.match(/rais/g)).toHaveLength(1)
+})
+
+test('a response that never stopped is not told again after the next action', async () => {
+  const { beats } = await tellLink('#/rate-limiting/play?acts=2000:background=40;6000:burst&at=9000')
+  expect(beats.filter(({ title }) => title.startsWith('Again'))).toEqual([])
+})

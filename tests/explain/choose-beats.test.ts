@@ -52,7 +52,7 @@ test.each([
   [
     'a second fault keeps its response',
     'kill fails opens burst fails opens',
-    'Kill. fails opens Burst. Again: opens end',
+    'Kill. fails opens Burst. Again: fails Again: opens end',
   ],
   [
     'a recovery that did not last is followed by the relapse',

@@ -129,6 +129,13 @@ test('a claim about the present leaves as soon as it is outdated', () => {
   expect(pacer.shown.caption.kind).toBe('draining')
 })
 
+test('an event gives way at once to a later one of its kind', () => {
+  const change = { kind: 'change', text: 'a'.repeat(80), isPast: true }
+  const pacer = new CaptionPacer({ time: 0, caption: { ...change, tone: 'failed' } })
+  pacer.play({ time: 100, caption: { ...change, tone: 'caution' } }, 100)
+  expect(pacer.shown.time).toBe(100)
+})
+
 test('a long caption leaves once it has been outdated for 4.5 s', () => {
   const pacer = new CaptionPacer({ time: 0, caption: { tone: 'failed', text: 'a'.repeat(180), variant: 'a' } })
   const times = [4000, 5000].map((time, index) => {

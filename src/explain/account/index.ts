@@ -1,4 +1,5 @@
 import type { Millis } from '../../base/units.ts'
+import type { Episode } from '../../scenario/episodes.ts'
 import type { Position } from '../../sim/model.ts'
 import { type Finding, investigate, type Question } from '../investigation.ts'
 import type { RecordedRun } from '../moment-search.ts'
@@ -6,6 +7,7 @@ import { type HarmCourse, traceHarm } from './harm.ts'
 import { type Narration, type Observations, observeIncident, type Sighting } from './observe.ts'
 import { type DecidingSetting, findDecidingSetting } from './setting.ts'
 import { findIncidentSpan, type IncidentSpan } from './span.ts'
+import { listTroubles } from './troubles.ts'
 
 /** A rule that applies more often than this in an incident tells a continuous activity, and not separate decisions. */
 const MAX_DECISIONS = 8
@@ -24,6 +26,10 @@ export interface IncidentAccount {
   /** Its period and its actions. Undefined if nothing has happened. */
   readonly span: IncidentSpan | undefined
   readonly harm: HarmCourse | undefined
+  /** Whether this is the run's first incident, and trouble preceded it, so that not all of it is the actions' doing. */
+  readonly hadTrouble: boolean
+  /** The faults that were set with a slider and still apply at the end. */
+  readonly lasting: readonly Episode[]
   /** Undefined while the trouble lasts. `setting` or the outcome then gives the reason. */
   readonly turningPoint: TurningPoint | undefined
   readonly setting: DecidingSetting | undefined
@@ -76,5 +82,9 @@ export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generat
   const end = observed?.outcomes.at(-1)?.position ?? recorded.run.simulation.position
   const setting = harm && (yield* findDecidingSetting(recorded, span, harm, harm.calm ?? end))
   const turningPoint = harm && findTurningPoint(recorded, span, harm, observed?.sightings)
-  return { span, harm, turningPoint, setting, observed, finding }
+  const lasting =
+    span?.episodes.filter((each) => each.kind === 'setting' && each.isFault && each.end === undefined) ?? []
+  const firstAct = recorded.history.acts[0]?.at ?? 0
+  const hadTrouble = span?.start === firstAct && listTroubles(recorded.lab, recorded.log, firstAct - 1).length > 0
+  return { span, hadTrouble, lasting, harm, turningPoint, setting, observed, finding }
 }

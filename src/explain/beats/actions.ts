@@ -18,14 +18,23 @@ const VERBS = {
   other: ['set', 'began moving', 'changed', 'began moving'],
 } as const
 
-/** Splits acts into presses and drags. A drag that turned back is two: to its extreme, and from there to where it rested. */
+/**
+ * Splits acts into presses and drags. A slider that goes on in the same direction after a rest is still one drag. One that
+ * turned back is two: to its extreme, and from there to where it rested.
+ */
 function listGestures({ history, lab }: ActionSource, episodes: readonly Episode[]): readonly ControlUses[] {
   const controls = new Map(episodes.flatMap(({ acts, control }) => acts.map((act) => [act, control] as const)))
+  const ways = episodes.flatMap(({ back, out }) => [out, back])
   const drags: number[][] = []
   for (const act of [...controls.keys()].sort((a, b) => a - b)) {
     const previous = drags.at(-1)?.at(-1) ?? -1
+    const goesOn = ways.some((way) => way.includes(previous) && way.includes(act))
     const isSame =
-      controls.get(previous) === controls.get(act) && isSameDrag(lab, history.acts[previous]!, history.acts[act]!)
+      controls.get(previous) === controls.get(act) &&
+      isSameDrag(lab, history.acts[previous]!, {
+        ...history.acts[act]!,
+        ...(goesOn && { at: history.acts[previous]!.at }),
+      })
     if (isSame) drags.at(-1)!.push(act)
     else drags.push([act])
   }

@@ -8,6 +8,8 @@ import { type Action, fitsBeat, keepsMeaning, tellActions } from './action-beat.
 
 /** With the outcome, an incident has at most seven beats. */
 const MAX_STEPS = 6
+/** A rule that applies again within this many pauses has never stopped applying. */
+const CONTINUOUS = 3
 
 /** Something that a story can tell. */
 type Item = Pick<Sighting, 'beat' | 'premise'> | Action
@@ -62,22 +64,34 @@ function arrange(items: readonly Item[], room: number): readonly Step[] {
 }
 
 /** Lists what a story can tell, the most important first. The README has these rules as a table. */
-function listByPriority({ actions, relief, sightings, turningPoint }: StoryParts): readonly (readonly Item[])[] {
+function listByPriority(
+  { actions, relief, sightings, turningPoint }: StoryParts,
+  pause: Millis,
+): readonly (readonly Item[])[] {
   const main = sightings.filter(({ isDetail }) => !isDetail)
   const firsts = sightings.filter((each) => sightings.find(({ rule }) => rule === each.rule) === each).sort(byRule)
   const isResponse = ({ beat, isRecovery }: Sighting): boolean => beat.role === 'response' && !isRecovery
+  const isHarm = ({ beat }: Sighting): boolean => beat.role === 'harm'
   /** Lists the sightings from an item to the next action. */
   function listAfter(item: Item): readonly Sighting[] {
     const next = actions.find((action) => byPosition(action, item) > 0)
     return main.filter((each) => byPosition(each, item) >= 0 && (!next || byPosition(each, next) < 0))
   }
-  function findEffect(action: Action): Sighting | undefined {
-    const after = listAfter(action).toSorted(byRule)
-    if (action.kind === 'back') return after.find(({ isRecovery }) => isRecovery)
-    const fresh = after.find((each) => firsts.includes(each) && !each.isRecovery)
-    return action.kind === 'cause'
-      ? (after.find(isResponse) ?? fresh ?? after.find(({ isRecovery }) => !isRecovery))
-      : undefined
+  /** Lists the sightings between one and the previous of its rule. Undefined for a first. */
+  function listSinceLast(sighting: Sighting): readonly Sighting[] | undefined {
+    const index = sightings.indexOf(sighting)
+    const previous = sightings.findLastIndex(({ rule }, at) => at < index && rule === sighting.rule)
+    return previous < 0 ? undefined : sightings.slice(previous, index)
+  }
+  const isNew = (sighting: Sighting): boolean =>
+    startOf(sighting).time - (listSinceLast(sighting)?.[0]?.beat.position.time ?? -Infinity) >= CONTINUOUS * pause
+  /** Returns an action's most important effect of a kind. A repeated response comes with the recovery before it. */
+  function findEffect(action: Action, accepts: (sighting: Sighting) => boolean): readonly Sighting[] {
+    const wanted = (each: Sighting): boolean =>
+      action.kind === 'back' ? each.isRecovery : accepts(each) && isNew(each)
+    const effect = action.kind === 'tuning' ? undefined : listAfter(action).toSorted(byRule).find(wanted)
+    const recovery = effect && isResponse(effect) && listSinceLast(effect)?.findLast(({ isRecovery }) => isRecovery)
+    return recovery ? [recovery, effect] : withRelapse(effect)
   }
   /** A recovery that did not last is told only with what undid it. */
   function withRelapse(sighting: Sighting | undefined): readonly Sighting[] {
@@ -94,14 +108,17 @@ function listByPriority({ actions, relief, sightings, turningPoint }: StoryParts
     actions.findLast(({ control }) => control === action.control) === action
   const deliberate = actions.filter(({ kind }) => kind !== 'nudge')
   const faults = deliberate.filter((action) => action.kind !== 'tuning' && isEdge(action))
+  // Nobody credits a new fault with a recovery.
+  const couldBeCredited = relief && actions.find((action) => byPosition(action, { beat: relief }) > 0)?.kind !== 'cause'
   return [
-    ...alone([actions[0], turningPoint?.response, relief && { beat: relief }]),
+    ...alone([actions[0], turningPoint?.response, couldBeCredited ? { beat: relief } : undefined]),
     ...alone([main.find(isResponse) ?? main[0], ...faults, ...deliberate.filter(isEdge)]),
-    ...alone([main.find(({ beat }) => beat.role === 'harm')]),
-    ...faults.map((action) => withRelapse(findEffect(action))),
+    ...alone([main.find(isHarm)]),
+    ...faults.map((action) => findEffect(action, isResponse)),
+    ...faults.toReversed().map((action) => findEffect(action, isHarm)),
     ...alone(deliberate),
     ...firsts.filter(({ beat, isDetail }) => !isDetail && beat.role === 'response').map(withRelapse),
-    ...deliberate.map((action) => withRelapse(findEffect(action))),
+    ...deliberate.map((action) => findEffect(action, (each) => !each.isRecovery)),
     ...firsts.filter(({ isDetail }) => !isDetail).map(withRelapse),
     ...firsts.map(withRelapse),
     ...alone(actions),
@@ -131,7 +148,7 @@ export function chooseBeats(parts: StoryParts, pause: Millis): readonly Beat[] {
   const reason = setting ?? (hasResponse && actions.length + sightings.length > 1 ? undefined : purpose)
   const room = MAX_STEPS - Number(reason !== undefined)
   let told: readonly Item[] = []
-  for (const items of listByPriority(parts)) {
+  for (const items of listByPriority(parts, pause)) {
     const longer = [...new Set([...told, ...items.flatMap(withPremises)])]
     if (longer.length > told.length && arrange(longer, room).length <= room) told = longer
   }

@@ -14,6 +14,7 @@ import type { Beat, Incident } from '../types.ts'
 import { tellActions } from './action-beat.ts'
 import { listActions } from './actions.ts'
 import { chooseBeats } from './choose.ts'
+import { addContext } from './context.ts'
 import { deriveNarration } from './derived.ts'
 import { toNarration } from './outcome.ts'
 
@@ -54,7 +55,7 @@ function tellRelief(
     reading.params as ParamValues,
   )
   const title = 'The harm stopped growing.'
-  const text = `The harm **stopped growing** here. So far, ${amount}.`
+  const text = `By now, ${amount}. From here on, the harm **stopped growing**.`
   return { ...outcomes[0]!, position: reading.position, role: 'response', tone: 'fine', title, text, object: undefined }
 }
 
@@ -83,7 +84,8 @@ export function* tellIncident(
   const setting = title && text ? { ...observed.purpose, title, text } : undefined
   const relief = tellRelief(recorded, account, observed)
   const margin = MARGIN * playSpeedOf(lab)
-  const beats = chooseBeats({ ...observed, actions, calm: harm?.calm, relief, setting, turningPoint }, margin)
+  const chosen = chooseBeats({ ...observed, actions, calm: harm?.calm, relief, setting, turningPoint }, margin)
+  const beats = addContext(lab, chosen, actions, account)
   const to = Math.min(now, (beats.at(-1)?.position.time ?? now) + margin)
   const facts = {
     end,

@@ -174,7 +174,7 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
     high: ['The queue signals backpressure when it is that full.', 'queue'],
     low: ['Backpressure ends when the queue has drained that far.', 'queue'],
     networkRate: ['That is how fast items can leave the last buffer.', 'buffers'],
-    capacity: ['The queue has room for that many.', 'queue'],
+    capacity: ['The queue has room for that many items.', 'queue'],
   },
   mechanism: {
     object: 'queue',

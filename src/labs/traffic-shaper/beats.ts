@@ -72,8 +72,8 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
       'router',
     ],
     repair: [
-      'cleared the faults',
-      'the faults were cleared',
+      'restored the link speed and the labels',
+      'the link speed and the labels were restored',
       'No more mislabelled traffic is sent, and the link has its full speed.',
       'link',
     ],

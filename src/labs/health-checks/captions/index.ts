@@ -34,6 +34,7 @@ import {
   findLatestProbe,
   findSlowProbe,
   type HealthRunState,
+  type Rotation,
   type status,
   statusCaption,
 } from './status.ts'
@@ -79,7 +80,7 @@ export const dependencyFault = defineCaption(
 export const churn = defineCaption(
   'churn',
   'failed',
-  (figures: Numbers<'available' | 'pods' | 'restarts'>) =>
+  (figures: Rotation & Numbers<'restarts'>) =>
     `${describeRotation(figures)}, with ${formatCount(figures.restarts, 'restarts')} so far.`,
 )
 

@@ -108,18 +108,23 @@ export const checksFail = inPast(
   ({ effect }) => effect === 'unready',
 )
 
-export const countAvailable = ({ replicas, rotations }: HealthWorld): Numbers<'available' | 'pods'> => ({
-  available: rotations.reduce((sum, rotation) => sum + rotation.available, 0),
-  pods: replicas.length,
+/** A pod that was killed stays in rotation until its readiness probe fails. */
+export type Rotation = Numbers<'available' | 'pods'> & { readonly hasStopping: boolean }
+
+export const countAvailable = (world: HealthWorld): Rotation => ({
+  available: world.rotations.reduce((sum, rotation) => sum + rotation.available, 0),
+  pods: world.replicas.length,
+  hasStopping: world.replicas.some(({ container, host }) => container.state === 'stopping' && isAvailable(world, host)),
 })
 
-export const describeRotation = ({ available, pods }: Numbers<'available' | 'pods'>): string =>
-  `**${formatNumber(available)} of ${formatCount(pods, 'pods')}** ` + `${pluralize(available, 'is', 'are')} in rotation`
+export const describeRotation = ({ available, hasStopping, pods }: Rotation): string =>
+  `**${formatNumber(available)} of ${formatCount(pods, 'pods')}** ${pluralize(available, 'is', 'are')} ` +
+  `in rotation${hasStopping ? ', even while stopping' : ''}`
 
 export const status = defineCaption(
   'status',
   ({ available, pods }) => (available < pods ? 'caution' : 'fine'),
-  (figures: Numbers<'available' | 'pods' | 'served'>) =>
+  (figures: Rotation & Numbers<'served'>) =>
     `${describeRotation(figures)}, with ${formatCount(figures.served, 'requests')} served so far.`,
 )
 

@@ -28,7 +28,7 @@ function noticeDuration(settings: LimiterParams): Millis {
 const reasons: Readonly<Record<LimiterParams['focus'] | 'local', readonly [allows: string, rejects: string]>> = {
   tokenBucket: [
     'Each call finds a token in the bucket',
-    'The bucket ran **empty**, so calls beyond the refill rate were rejected.',
+    'Recent calls outran the refill, found the bucket **empty**, and were rejected.',
   ],
   fixedWindow: [
     'The window’s count is within the limit',
