@@ -270,7 +270,8 @@ function describeQueue(run: PressureRunState, isOverloaded: boolean): PressureCo
   if (!values.bounded && fifo.size > values.capacity)
     return (peakDepth < effectiveCapacity(values) ? unbounded : outOfMemory)(queue, arrival)
   const canCycle = isOverloaded && values.system === 'queue' && values.consumerState !== 'stopped'
-  const isCycling = canCycle && now - last(machine.relaxes) < CYCLE_DURATION
+  // Backpressure that ended before the settings changed says nothing about the present load.
+  const isCycling = canCycle && now - last(machine.relaxes) < Math.min(CYCLE_DURATION, now - world.averages.since)
   // An overflow that recurs with every cycle is one lasting condition, until a setting changes.
   const recurs = isCycling && ['unaware', 'tooFast'].includes(world.episode.fullBecause)
   const overflow =

@@ -55,7 +55,7 @@ export const overloaded = defineCaption(
   'overloaded',
   'caution',
   ({ isProbed }: { readonly isProbed: boolean }) =>
-    `Overloaded pods fail requests${isProbed ? ' and have no thread free for probes' : ''}.`,
+    `Overloaded pods failed requests${isProbed ? ' and had no thread free for probes' : ''}.`,
 )
 
 export const slowProbes = defineCaption(
