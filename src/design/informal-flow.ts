@@ -316,6 +316,8 @@ class FlowInterpreter {
     const note = (message: string, rule: string): void => this.#diagnostics.addReading(line, message, rule, caption)
     const event = from === this.#graph.start ? Object.keys(this.#context.vocabulary.events)[0] : ''
     const { label, shape } = this.#flow.boxes.get(from)!
+    // In a task, a flowchart of rules runs exactly as it is drawn, and so does its mistake.
+    if (isFormal && this.#context.vocabulary.isTask) return edge
     if (this.#endsDecision(edge, isFormal)) {
       note('This arrow leads back to an earlier step, so the decision ends here.', 'no effect')
       return { ...edge, inert: 'no effect' }
