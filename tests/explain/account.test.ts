@@ -105,3 +105,13 @@ test('a response that never stopped is not told again after the next action', as
   const { beats } = await tellLink('#/rate-limiting/play?acts=2000:background=40;6000:burst&at=9000')
   expect(beats.filter(({ title }) => title.startsWith('Again'))).toEqual([])
 })
+
+test('the worst harm is told between the action behind it and its undoing', async () => {
+  const { beats, facts } = await tellLink(
+    '#/oscillation/play?acts=20000:more;50000:delay=2000;100000:delay=0&at=140000',
+  )
+  expect(facts!.worstAt).toBeGreaterThan(50_000)
+  expect(
+    beats.filter(({ position: { time }, role }) => role === 'harm' && time > 50_000 && time < 100_000),
+  ).not.toEqual([])
+})

@@ -5,7 +5,7 @@ import { isHarm, listWeighedFigures, type NamedFigure, prefer } from '../effect.
 import { MIN_CALM, type Reading } from '../moment-log.ts'
 import type { RecordedRun } from '../moment-search.ts'
 import type { IncidentSpan } from './span.ts'
-import { listTroubles, selectTroubles } from './troubles.ts'
+import { listTroubles, selectTroubles, type Trouble } from './troubles.ts'
 
 /** A reading at which one of the lab's figures had risen since the reading before. */
 export interface Rise {
@@ -23,6 +23,8 @@ export interface HarmCourse {
   readonly stopped: Position | undefined
   /** From here on, the caption was calm. */
   readonly calm: Position | undefined
+  /** The incident's periods of trouble. */
+  readonly troubles: readonly Trouble[]
 }
 
 /** Lists the rises of a figure in a period, while the caption reported trouble. */
@@ -48,7 +50,8 @@ export const findFastest = (rises: readonly Rise[]): Reading | undefined =>
 /** Reads the course of an incident's harm from the run's log. Returns undefined if the caption never reported trouble. */
 export function traceHarm(recorded: RecordedRun, { end, start }: IncidentSpan): HarmCourse | undefined {
   const { lab, log } = recorded
-  const trouble = selectTroubles(listTroubles(lab, log, end), start, end).at(-1)
+  const troubles = selectTroubles(listTroubles(lab, log, end), start, end)
+  const trouble = troubles.at(-1)
   if (!trouble) return undefined
   const harms = listWeighedFigures(lab).flatMap((figure) => {
     const rises = isHarm(figure[1]) ? listRises(recorded, figure, start, end) : []
@@ -62,5 +65,6 @@ export function traceHarm(recorded: RecordedRun, { end, start }: IncidentSpan): 
     worst: main && findFastest(main.rises),
     stopped: trouble.end && (lastRise && lastRise.time >= trouble.start.time ? lastRise : trouble.end),
     calm: trouble.end,
+    troubles,
   }
 }

@@ -62,13 +62,17 @@ function findTurningResponse(sightings: readonly Sighting[], stopped: Position, 
 function findTurningPoint(
   { history }: RecordedRun,
   { episodes }: IncidentSpan,
-  { calm, stopped }: HarmCourse,
+  { calm, stopped, troubles, worst }: HarmCourse,
   sightings: readonly Sighting[] = [],
 ): TurningPoint | undefined {
   if (!stopped || !calm) return undefined
   const later = episodes.flatMap(({ acts }) => acts).filter((act) => history.acts[act]!.at > stopped.time)
   const laterAct = later.length > 0 ? Math.min(...later) : undefined
-  return { position: stopped, response: findTurningResponse(sightings, stopped, calm), laterAct }
+  // If trouble came and went several times, the response is the one that first met the action behind the worst harm.
+  const actedAt = history.acts.findLast(({ at }) => at <= (worst?.position.time ?? Infinity))?.at ?? 0
+  const end = troubles.find((each) => each.end!.time > actedAt)?.end ?? calm
+  const response = findTurningResponse(sightings, end.time < stopped.time ? end : stopped, end)
+  return { position: stopped, response, laterAct }
 }
 
 /** Works out what happened in an incident. It replays copies of the run, and yields its progress whenever the budget expires. */

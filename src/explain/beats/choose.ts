@@ -22,6 +22,8 @@ export interface StoryParts extends Observations, Pick<IncidentAccount, 'turning
   /** Says that the harm has stopped, for a story in which an action follows that. */
   readonly relief: Beat | undefined
   readonly setting: Beat | undefined
+  /** How things stood when the harm rose fastest. */
+  readonly worst?: Beat | undefined
   /** Where the caption became calm for good. */
   readonly calm: Position | undefined
 }
@@ -65,7 +67,7 @@ function arrange(items: readonly Item[], room: number): readonly Step[] {
 
 /** Lists what a story can tell, the most important first. The README has these rules as a table. */
 function listByPriority(
-  { actions, relief, sightings, turningPoint }: StoryParts,
+  { actions, relief, sightings, turningPoint, worst }: StoryParts,
   pause: Millis,
 ): readonly (readonly Item[])[] {
   const main = sightings.filter(({ isDetail }) => !isDetail)
@@ -108,11 +110,18 @@ function listByPriority(
     actions.findLast(({ control }) => control === action.control) === action
   const deliberate = actions.filter(({ kind }) => kind !== 'nudge')
   const faults = deliberate.filter((action) => action.kind !== 'tuning' && isEdge(action))
+  /** The first harm stands for the worst, unless the worst followed a later action. Then that action's own harm does. */
+  function findWorst(): Item | undefined {
+    const action = worst && actions.findLast((each) => byPosition(each, { beat: worst }) < 0)
+    if (!worst || !action || byPosition(action, main.find(isHarm) ?? actions[0]!) <= 0) return undefined
+    return findEffect(action, isHarm).find(isHarm) ?? { beat: worst }
+  }
   // Nobody credits a new fault with a recovery.
   const couldBeCredited = relief && actions.find((action) => byPosition(action, { beat: relief }) > 0)?.kind !== 'cause'
   return [
     ...alone([actions[0], turningPoint?.response, couldBeCredited ? { beat: relief } : undefined]),
-    ...alone([main.find(isResponse) ?? main[0], ...faults, ...deliberate.filter(isEdge)]),
+    ...alone([main.find(isResponse) ?? main[0], ...faults, findWorst()]),
+    ...alone(deliberate.filter(isEdge)),
     ...alone([main.find(isHarm)]),
     ...faults.map((action) => findEffect(action, isResponse)),
     ...faults.toReversed().map((action) => findEffect(action, isHarm)),

@@ -59,6 +59,14 @@ function tellRelief(
   return { ...outcomes[0]!, position: reading.position, role: 'response', tone: 'fine', title, text, object: undefined }
 }
 
+/** Says how things stood when the harm rose fastest. If no action followed and the trouble lasts, the outcome says that. */
+function tellWorst({ history }: RecordedRun, { harm }: IncidentAccount, { outcomes }: Observations): Beat | undefined {
+  const time = harm?.worst?.position.time
+  if (time === undefined || (!harm?.calm && history.acts.every(({ at }) => at <= time))) return undefined
+  const outcome = outcomes.find(({ position }) => position.time >= time)
+  return outcome && outcome.tone !== 'fine' && outcome.tone !== 'idle' ? { ...outcome, role: 'harm' } : undefined
+}
+
 /** Tells an incident of a run in beats. It replays a copy, and yields its progress whenever the budget expires. */
 export function* tellIncident(
   recorded: RecordedRun,
@@ -83,8 +91,9 @@ export function* tellIncident(
   const [title, text] = account.setting ? tellSetting(lab, account.setting) : []
   const setting = title && text ? { ...observed.purpose, title, text } : undefined
   const relief = tellRelief(recorded, account, observed)
+  const worst = tellWorst(recorded, account, observed)
   const margin = MARGIN * playSpeedOf(lab)
-  const chosen = chooseBeats({ ...observed, actions, calm: harm?.calm, relief, setting, turningPoint }, margin)
+  const chosen = chooseBeats({ ...observed, actions, calm: harm?.calm, relief, setting, turningPoint, worst }, margin)
   const beats = addContext(lab, chosen, actions, account)
   const to = Math.min(now, (beats.at(-1)?.position.time ?? now) + margin)
   const facts = {

@@ -101,7 +101,7 @@ const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseCondition> = {
 }
 
 /** Whether a version that has just rejected requests now has the pods for that demand, or its successor has. */
-function hasGainedPods({ now, params: set, world }: Run): boolean {
+function hasEnoughPods({ now, params: set, world }: Run): boolean {
   const version = world.failures[1].rejectedAt > (world.failures[2].rejectedAt || 0) ? 1 : 2
   const { capacity, demand, rejectedAt } = world.failures[version]
   const successors = capacity === 0 && !isRouted(set) ? countEndpoints(world, version === 1 ? 2 : 1) : 0
@@ -159,9 +159,9 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
         { after: 'overloaded', role: 'recovery', object: 'traffic' },
         (run) =>
           !findOverloadedVersion(run) &&
-          hasGainedPods(run) && [
-            'New pods became ready.',
-            'New pods became **ready**, so there are enough to serve the load again.',
+          hasEnoughPods(run) && [
+            'There are enough pods again.',
+            'There are **enough ready pods** to serve the load again.',
           ],
       ),
       onEvent(

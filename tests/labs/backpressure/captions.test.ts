@@ -1,3 +1,4 @@
+import '../../load-on-demand.ts'
 import { expect, test } from 'vitest'
 import { selectCaption } from '../../../src/contract/caption.ts'
 import { createRunState } from '../../../src/experiment/run-state.ts'
@@ -5,6 +6,7 @@ import { backpressure } from '../../../src/labs/backpressure/lab.ts'
 import type { PressureParams } from '../../../src/labs/backpressure/params/index.ts'
 import { tellLink } from '../../explain/ask-beats.ts'
 import { askWhy, openPlay } from '../../explain/play.ts'
+import { readLinkTexts } from '../link-texts.ts'
 import { watchPlay } from '../watch-play.ts'
 import { play } from './run.ts'
 
@@ -58,4 +60,9 @@ test('too little credit is a lasting bottleneck, and Why names its setting', asy
   expect(askWhy(openPlay(backpressure, [], 20_000, { ...set, cores: 500 })).account!.join(' ')).toMatch(
     /“Credit per producer” is too low/,
   )
+})
+
+test('backpressure that ended before the overload began is no cycle', async () => {
+  const { caption } = await readLinkTexts('#/backpressure/play?acts=4024:burst(items=20);9727:slowdown=5.5&at=11000')
+  expect(caption.kind).toBe('accepting+overload')
 })
