@@ -30,7 +30,10 @@ test('a walkthrough points at each beat, is shared, and leaves the run as it was
   await expectAccessible(page)
   await page.keyboard.press('End')
   await expect(sentence).toContainText(/waited for a timeout instead of .* In return/)
-  await expect(page.locator('.without-picture[aria-busy="false"]')).toHaveText([/down/, /down/])
+  await expect(page.locator('.without-picture[aria-busy="false"]')).toHaveText([
+    /With the breaker/,
+    /Without the breaker/,
+  ])
   await expect(page.locator('[data-chart="gauge"]')).toContainText('Longest current wait')
   await button(page, 'Share').click()
   const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()

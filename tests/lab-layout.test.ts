@@ -25,7 +25,7 @@ const modules = [
   'view/data',
 ]
 const requiredFiles = ['lab.ts', 'about.md', 'beats.ts', 'course/steps.ts', 'course/challenges.ts']
-const otherEntries = [...requiredFiles, 'course', 'View.tsx', 'view']
+const otherEntries = [...requiredFiles, 'comparison.ts', 'course', 'View.tsx', 'view']
 
 /** The module that defines each field of the lab contract. */
 const fieldModules: Partial<Record<keyof AnyLab, string>> = {

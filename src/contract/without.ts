@@ -92,6 +92,8 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly terms?: (params: Values<P>) => Readonly<Record<string, string>>
   /** What the mechanism is for, most important first. The first that differs decides whether it helps. */
   readonly gains: Readonly<Record<string, Figure<P, World>>>
+  /** What the lab's further mechanisms are for. Only a walkthrough that takes one of them away reads and charts it. */
+  readonly furtherGains?: Readonly<Record<string, Figure<P, World>>>
   /** A gauge that shows what the gain means for one caller. It is only charted, below the gain. */
   readonly gauge?: Pick<Figure<P, World>, 'label' | 'read' | 'unit'>
   /** What the mechanism can cost, most important first. */
@@ -201,11 +203,12 @@ export function figuresOf<P extends Params, World>({
 
 /** The figures that Without can chart, by their names in the samples. A price is a gain where it turns out lower. */
 export function listChartedFigures({
+  furtherGains,
   gains,
   gauge,
   prices,
 }: Without): Readonly<Record<string, NonNullable<Without['gauge']>>> {
-  const figures = Object.entries({ ...gains, ...prices, ...(gauge && { gauge }) })
+  const figures = Object.entries({ ...gains, ...prices, ...furtherGains, ...(gauge && { gauge }) })
   return Object.fromEntries(figures.map(([key, figure]) => [`without.${key}`, figure]))
 }
 

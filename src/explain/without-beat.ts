@@ -1,29 +1,23 @@
-import type { Millis } from '../base/units.ts'
+import { capitalize, type Millis } from '../base/units.ts'
+import type { LabComparison } from '../contract/comparison.ts'
 import { labOf } from '../contract/derive.ts'
-import { findChartedGain, summarizeWithout } from '../contract/display/without-text.ts'
+import { designOf } from '../contract/design/design-slot.ts'
+import { findChartedGain, summarizeWithout, type WithoutSummary } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import { type Figure, figuresOf, type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
+import type { ParamValues } from '../contract/param.ts'
+import { listChartedFigures, type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
 import { startRun } from '../experiment/condition.ts'
-import type { Tone } from '../machine/part.ts'
+import { findReason, readSituation } from '../scenario/comparison.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
-import { withoutMechanism } from '../scenario/without.ts'
 import type { Position } from '../sim/model.ts'
 import { fitsBeat } from './beats/action-beat.ts'
-import { readCaption } from './caption.ts'
+import { focusOn, redeclare, removeMechanism, restoreMechanism, restoreSetting, type SecondRun } from './second-run.ts'
 
-/** The runs are compared at the ends of this many equal parts of the incident. */
-const PARTS = 60
-/** The growth of the gain is measured over this many parts, which evens out single requests. */
-const WINDOW = 6
-/** An instant is a candidate if the gain grows by at least this share of its fastest growth. */
-const MIN_GROWTH = 0.7
-/** The largest gap in severity can be a chance spike, so any instant with this share of it qualifies. */
-const MIN_CONTRAST = 0.7
 /** Progress is reported after this many events. */
 const SLICE = { events: 50_000 }
-
-const SEVERITY: Partial<Record<Tone, number>> = { caution: 1, suspect: 1, refused: 1, failed: 2 }
+/** A missing gain was chance if this many other seeds all have one. Each costs two replays. */
+const OTHER_SEEDS = 2
 
 /** An incident of a run. */
 export interface ComparedPeriod {
@@ -32,105 +26,136 @@ export interface ComparedPeriod {
   readonly to: Millis
   /** False if the run has not been played to the incident's end. */
   readonly isOver: boolean
+  /** Other values of the settings that decided the incident, from its account. */
+  readonly setting?: ParamValues | undefined
 }
 
-/** The last beat of a walkthrough: the whole incident's gain and price, at the instant when the gain is plainest. */
+/** The last beat of a walkthrough. It stands at the instant whose totals it quotes. */
 export interface WithoutBeat {
+  /**
+   * `gain`: the mechanism or the restored setting helped. `harm` and `noGain`: it did not, for a reason that the text
+   * gives. `chance`: it helped only on other seeds. `open`: there is no gain, and no known reason.
+   */
+  readonly kind: 'gain' | 'harm' | 'noGain' | 'chance' | 'open'
   readonly position: Position
+  readonly title: string
   readonly text: string
   /** The key of the figure to chart. */
   readonly gain: string
+  readonly second: SecondRun
 }
 
-interface Reading {
-  readonly outcome: RunOutcome
-  /** How bad things look: the lab's gauge, or else the caption's tone. */
-  readonly severity: number
+/** Two runs at the end of an incident, and the lab whose declaration weighs them. */
+interface Pair {
+  readonly lab: AnyLab
+  readonly second: SecondRun
+  readonly withIt: RunOutcome
+  readonly withoutIt: RunOutcome
 }
 
-/** Reads a run at each time. It yields the time that it has reached. */
-function* readRun(named: AnyLab, scenario: Scenario, times: readonly Millis[]): Generator<Millis, readonly Reading[]> {
-  const lab = labOf(named, scenario.params)
-  const run = startRun(lab, scenario)
-  const readings: Reading[] = []
-  for (const time of times) {
-    while (run.advance({ time, event: Infinity }, SLICE) === 'behind') yield run.now
-    if (run.now < time) break
-    const outcome = readOutcome(lab.play!.without, run as never, lab.interceptions?.(run.world))
-    const gauge = lab.play!.without.gauge?.read(run.world, run.params as never, time)
-    readings.push({ outcome, severity: gauge ?? SEVERITY[readCaption(lab, run).tone] ?? 0 })
-    if (readings.length % WINDOW === 0) yield time
+/** Yields the completed share of each replay, and 1 at its end. */
+type Replays<Result> = Generator<number, Result>
+
+function* replay(lab: AnyLab, scenario: Scenario, to: Millis, without: Without): Replays<RunOutcome> {
+  const active = labOf(lab, scenario.params)
+  const run = startRun(active, scenario)
+  while (run.advance({ time: to, event: Infinity }, SLICE) === 'behind') yield run.now / (to + 1)
+  if (run.now < to) throw new Error('One of the two runs stopped before the end of the incident.')
+  yield 1
+  return readOutcome(without, run as never, active.interceptions?.(run.world))
+}
+
+function summarize({ lab, second, withIt, withoutIt }: Pair, isOver: boolean): WithoutSummary {
+  const period = second.isRestored ? 'In the replay' : isOver ? 'Overall' : 'So far'
+  const [full, brief] = [false, true].map((isBrief) => summarizeWithout(lab, withIt, withoutIt, period, isBrief))
+  const shortest = second.isRestored ? { ...brief!, text: brief!.lead } : brief!
+  return [full!, brief!].find(({ text }) => fitsBeat(text)) ?? shortest
+}
+
+const hasGain = (pair: Pair): boolean => summarize(pair, true).hasGain
+
+/** Chooses the second run: the mechanism or setting that the user took away, or else the mechanism that the incident tested. */
+function* choosePair(named: AnyLab, { removables }: LabComparison, period: ComparedPeriod): Replays<Pair> {
+  const { from, scenario, setting, to } = period
+  const main = labOf(named, scenario.params)
+  const situation = readSituation(named, scenario, from, to)
+  const removable = designOf(scenario.params) === '' && removables?.find(({ applies }) => applies(situation))
+  const lab = removable ? focusOn(main, removable) : main
+  const without = lab.play!.without as Without
+  const own = yield* replay(named, scenario, to, without)
+  function* pairWith(second: SecondRun): Replays<Pair> {
+    const other = yield* replay(named, second.scenario, to, without)
+    const [withIt, withoutIt] = second.isRestored ? [other, own] : [own, other]
+    return { lab, second, withIt: { ...withIt, name: second.name }, withoutIt }
   }
-  return readings
-}
-
-/** Subtracts earlier incidents from the final figures. A peak that this incident did not raise becomes NaN. */
-function omitEarlier(without: Without, readings: readonly Reading[]): RunOutcome {
-  const first = readings[0]!.outcome.figures
-  const last = readings.at(-1)!.outcome
-  const amountOf = (key: string, { isMomentary, isOfLatest, isPeak }: Figure): number => {
-    const value = last.figures[key]!
-    if (isMomentary || isOfLatest) return value
-    if (isPeak) return value !== 0 && value === first[key] ? NaN : value
-    return Math.max(0, value - (first[key] || 0))
+  if (own.isOff) return yield* pairWith(restoreMechanism(lab, scenario, to))
+  const restored = setting && restoreSetting(lab, scenario, to, setting)
+  if (restored) {
+    const pair = yield* pairWith(restored)
+    // A setting can also do harm that the mechanism is not meant to prevent.
+    const wider = { ...pair, lab: redeclare(lab, { gains: { ...without.gains, ...without.effects } }) }
+    const helped = [pair, wider].find(hasGain)
+    if (helped) return helped
   }
-  const figures = Object.entries({ ...figuresOf(without), ...without.causes })
-  return { ...last, figures: Object.fromEntries(figures.map(([key, figure]) => [key, amountOf(key, figure)])) }
+  return yield* pairWith(removeMechanism(lab, scenario, from, to))
 }
 
-/**
- * Returns the index of a reading at which the gap in a figure opens fastest. Of several, it takes the middle of those at
- * which the severities differ most, so that the pictures differ too.
- */
-function findPlainest(key: string, own: readonly Reading[], other: readonly Reading[]): number {
-  const gaps = own.map(({ outcome }, index) => other[index]!.outcome.figures[key]! - outcome.figures[key]! || 0)
-  const direction = Math.sign(gaps.at(-1)! - gaps[0]!)
-  const growth = gaps.map((gap, index) => direction * (gap - gaps[Math.max(0, index - WINDOW)]!))
-  const fastest = Math.max(...growth)
-  const candidates = growth.flatMap((each, index) => (each >= MIN_GROWTH * fastest ? index : []))
-  const contrastAt = (index: number): number => other[index]!.severity - own[index]!.severity
-  const sharpest = Math.max(...candidates.map(contrastAt))
-  const plainest = candidates.filter((index) => contrastAt(index) >= Math.min(sharpest, MIN_CONTRAST * sharpest))
-  return plainest[Math.floor((plainest.length - 1) / 2)] ?? own.length - 1
+function* gainsOnOtherSeeds(named: AnyLab, pair: Pair, { scenario, to }: ComparedPeriod): Replays<boolean> {
+  const { lab, second } = pair
+  const [first, other] = second.isRestored ? [second.scenario, scenario] : [scenario, second.scenario]
+  for (let step = 1; step <= OTHER_SEEDS; step += 1) {
+    const seed = scenario.seed > Number.MAX_SAFE_INTEGER - OTHER_SEEDS ? step : scenario.seed + step
+    const withIt = yield* replay(named, { ...first, seed }, to, lab.play!.without as Without)
+    const withoutIt = yield* replay(named, { ...other, seed }, to, lab.play!.without as Without)
+    if (!hasGain({ ...pair, withIt, withoutIt })) return false
+  }
+  return true
 }
 
-/** Replays an incident with and without the mechanism, and yields the completed share. Throws if a run stops early. */
+/** Joins a sentence and as many of the following ones as fit in a beat. */
+const extend = (first: string, ...further: readonly string[]): string =>
+  further.reduce((text, next) => (fitsBeat(`${text} ${next}`.trim()) ? `${text} ${next}`.trim() : text), first)
+
+function* conclude(named: AnyLab, comparison: LabComparison, period: ComparedPeriod): Replays<WithoutBeat> {
+  const { from, isOver, scenario, to } = period
+  const pair = yield* choosePair(named, comparison, period)
+  const { lab, second, withIt, withoutIt } = pair
+  const summary = summarize(pair, isOver)
+  const { gains } = named.play!.without
+  const told = findChartedGain(lab, summary, withIt, withoutIt)
+  const beat = {
+    position: { time: to, event: LAST_EVENT },
+    title: `${second.isRestored ? 'With' : 'Without'} ${second.name}`,
+    gain: `without.${told}` in listChartedFigures(named.play!.without as Without) ? told : Object.keys(gains)[0]!,
+    second,
+  }
+  if (summary.hasGain) return { ...beat, kind: 'gain', text: summary.text }
+  if (summary.kind === 'off' || summary.kind === 'pending') return { ...beat, kind: 'open', text: summary.text }
+  if (yield* gainsOnOtherSeeds(named, pair, period)) {
+    const text = `This time, ${second.name} brought no clear gain. That was chance: replays with other random seeds show one.`
+    return { ...beat, kind: 'chance', text }
+  }
+  const situation = readSituation(named, second.isRestored ? second.scenario : scenario, from, to)
+  // The lab's reasons are about its main mechanism.
+  const isMain = lab.play!.without.gains === gains
+  const reason = isMain ? findReason(comparison, situation, summary, withIt, withoutIt) : undefined
+  if (!reason) return { ...beat, kind: 'open', text: extend(summary.text, withIt.hint) }
+  const amount = reason.kind === 'harm' && summary.price ? `${capitalize(summary.price)}.` : ''
+  return { ...beat, kind: reason.kind, text: extend(reason.text, amount) }
+}
+
+/** Compares an incident with a second run, and yields the completed share. Throws if a run stops early. */
 export function* findWithoutBeat(
   lab: AnyLab,
-  { scenario, from, to, isOver }: ComparedPeriod,
+  comparison: LabComparison,
+  period: ComparedPeriod,
 ): Generator<number, WithoutBeat> {
-  const times = Array.from({ length: PARTS + 1 }, (_, part) => Math.floor(from + ((to - from) * part) / PARTS))
-  function* read(variant: Scenario, done: number): Generator<number, readonly Reading[]> {
-    const work = readRun(lab, variant, times)
-    for (;;) {
-      const step = work.next()
-      if (!step.done) yield done + (step.value / to || 0) / 2
-      else if (step.value.length === times.length) return step.value
-      else throw new Error('One of the two runs stopped before the end of the incident.')
-    }
+  const work = conclude(lab, comparison, period)
+  // The number of replays is not known in advance, so each fills half of what remains.
+  for (let remaining = 1; ; ) {
+    const step = work.next()
+    if (step.done) return step.value
+    yield 1 - remaining * (1 - step.value / 2)
+    if (step.value === 1) remaining /= 2
   }
-  const own = yield* read(scenario, 0)
-  const other = yield* read(withoutMechanism(scenario, lab, to), 0.5)
-  // The first incident is told with the run's totals, which the charts and the Without switch show too.
-  const isFirst = scenario.acts.every(({ at }) => at >= from)
-  const sumUp = (readings: readonly Reading[]): RunOutcome =>
-    isFirst ? readings.at(-1)!.outcome : omitEarlier(lab.play!.without, readings)
-  const periods = isFirst ? ['Overall', 'Overall so far'] : ['This time', 'This time so far']
-  const summarize = (period: string, isBrief: boolean) =>
-    summarizeWithout(lab, sumUp(own), sumUp(other), period, isBrief)
-  const period = periods[isOver ? 0 : 1]!
-  const account =
-    [summarize(period, false), summarize(period, true)].find(({ text }) => fitsBeat(text)) ??
-    summarize(isFirst ? (isOver ? period : 'So far') : 'This time', true)
-  // Drop a hint such as “Hang a process” if the user did that during the incident.
-  const hint = own.slice(WINDOW).every(({ outcome }) => outcome.hint) ? sumUp(own).hint : ''
-  const [lead] = account.figures
-  // A momentary figure is quoted from the end, so only the pictures of that instant agree with it.
-  const isAtEnd = lead === undefined || figuresOf(lab.play!.without)[lead]?.isMomentary
-  const time = times[isAtEnd ? PARTS : findPlainest(lead, own, other)]!
-  const gain = findChartedGain(lab, account, sumUp(own), sumUp(other))
-  // A mechanism that does not help against this fault may help against another, which the lab's hint names.
-  const lacksGain = account.kind === 'same' || (account.kind === 'costs' && lead !== gain)
-  const hinted = `${account.text} ${hint}`.trim()
-  return { position: { time, event: LAST_EVENT }, text: lacksGain && fitsBeat(hinted) ? hinted : account.text, gain }
 }

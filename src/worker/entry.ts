@@ -72,9 +72,13 @@ const isDrillJob = (job: Job): job is DrillJob => 'exercise' in job || job.kind 
 
 async function runLabJob(job: Exclude<Job, DrillJob | ClassJob>): Promise<void> {
   const code = Promise.all([import('./job.ts'), import('../labs/task-catalog.ts')]).catch(failToLoad)
-  const [[{ executeCheck, executeJob }, { loadAllTasks }]] = await Promise.all([code, fetchLab(job.lab)])
+  const [[{ executeCheck, executeJob, executeWithout }, { loadAllTasks }]] = await Promise.all([
+    code,
+    fetchLab(job.lab),
+  ])
   await fetchRunners(job)
   if (job.kind === 'check') return post(await executeCheck(labs, job))
+  if (job.kind === 'without') return executeWithout(labs, job, post)
   const tasks = 'task' in job ? await loadAllTasks(job.lab) : []
   const lab = labs.find(({ id }) => id === job.lab)
   const toolsOf = (params = {}) => lab && labOf(lab, params).loadTools().catch(failToLoad)

@@ -13,7 +13,8 @@ import { demonstrateWarning } from '../experiment/proof.ts'
 import { type AnyViolationSearch, searchForViolation } from '../experiment/search.ts'
 import { measureRun } from '../experiment/sweep.ts'
 import { measureTheoryRow, theoryRows } from '../experiment/theory-check.ts'
-import { type ComparedPeriod, findWithoutBeat } from '../explain/without-beat.ts'
+import { findWithoutBeat } from '../explain/without-beat.ts'
+import { loadComparison } from '../labs/comparison-catalog.ts'
 import { loadCourseTasks } from '../labs/task-catalog.ts'
 import type { ClassJob, DrillJob, Job, JobProgress } from './protocol.ts'
 
@@ -28,17 +29,33 @@ function findLab(labs: readonly AnyLab[], id: string): AnyLab {
   return lab
 }
 
-/** Unlike other jobs, a check can load further code. */
+/** Unlike most jobs, a check can load further code. */
 export async function executeCheck(labs: readonly AnyLab[], job: CheckJob): Promise<JobProgress> {
   const lab = findLab(labs, job.lab)
   const task = (await findChallengeTask(lab, job.task)) ?? findByKey(lab, 'task', await loadCourseTasks(lab), job.task)
   return completed({ kind: 'check', verdict: await checkAnswer(lab, task, job.answer) })
 }
 
+type WithoutJob = Extract<Job, { kind: 'without' }>
+
+/** Finds a walkthrough's last beat, for which it loads the lab's reasons. */
+export async function executeWithout(
+  labs: readonly AnyLab[],
+  job: WithoutJob,
+  post: (progress: JobProgress) => void,
+): Promise<void> {
+  const work = findWithoutBeat(findLab(labs, job.lab), await loadComparison(job.lab), job)
+  for (;;) {
+    const step = work.next()
+    if (step.done) return post(completed({ kind: 'without', beat: step.value }))
+    post({ done: step.value, total: 1, result: { kind: 'pending' } })
+  }
+}
+
 /** Executes a job and yields progress with partial results. The last three arguments are those of its lab, if it names one. */
 export function* executeJob(
   labs: readonly AnyLab[],
-  job: Exclude<Job, DrillJob | ClassJob | CheckJob>,
+  job: Exclude<Job, DrillJob | ClassJob | CheckJob | WithoutJob>,
   tasks: readonly CourseTask[] = [],
   theories: readonly Theory[] = [],
   searches: readonly AnyViolationSearch[] = [],
@@ -65,8 +82,6 @@ export function* executeJob(
       const pair = job.shrink ? minimizeRunPair(lab, job.pair, findDifferences(lab, job.pair, job.until)) : job.pair
       return yield completed({ kind: 'differences', pair, ...findDifferences(lab, pair, job.until) })
     }
-    case 'without':
-      return yield* runWithoutJob(lab, job)
     case 'proof':
       return yield completed(runProofJob(lab, job))
     case 'sweep':
@@ -90,15 +105,6 @@ function runProofJob(lab: AnyLab, job: Extract<Job, { kind: 'proof' }>): JobProg
   const proof = own ?? (warning && demonstrateWarning(lab, warning, warning.example))
   if (!proof) throw new Error(`${lab.id} cannot demonstrate a warning for ${job.param}`)
   return { kind: 'proof', proof, own: own !== undefined }
-}
-
-function* runWithoutJob(lab: AnyLab, period: ComparedPeriod): Generator<JobProgress> {
-  const work = findWithoutBeat(lab, period)
-  for (;;) {
-    const step = work.next()
-    if (step.done) return yield completed({ kind: 'without', beat: step.value })
-    yield { done: step.value, total: 1, result: { kind: 'pending' } }
-  }
 }
 
 function* runSweepJob(lab: AnyLab, { runs, sweep }: Extract<Job, { kind: 'sweep' }>): Generator<JobProgress> {

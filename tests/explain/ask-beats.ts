@@ -1,6 +1,8 @@
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { BeatsQuery } from '../../src/explain/beats/index.ts'
+import { type ComparedPeriod, findWithoutBeat, type WithoutBeat } from '../../src/explain/without-beat.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
+import { loadComparison } from '../../src/labs/comparison-catalog.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { readLink } from '../../src/scenario/sharing/codec.ts'
 import { loadNarrator } from '../../src/worker/beats-loader.ts'
@@ -17,6 +19,24 @@ export async function playForBeats(lab: AnyLab, scenario: Scenario, time: number
 
 export const askBeats = (session: Session, query: BeatsQuery = {}): Incident =>
   session.handle({ id: 0, kind: 'beats', ...query }).incident!
+
+export async function compareRuns(lab: AnyLab, period: ComparedPeriod): Promise<WithoutBeat> {
+  const work = findWithoutBeat(lab, await loadComparison(lab.id), period)
+  for (;;) {
+    const step = work.next()
+    if (step.done) return step.value
+  }
+}
+
+/** Returns the last beat of an incident, in a run that was played up to `time`. */
+export const askLastBeat = (lab: AnyLab, scenario: Scenario, time: number, incident: Incident): Promise<WithoutBeat> =>
+  compareRuns(lab, {
+    scenario,
+    from: incident.from,
+    to: Math.min(incident.to, time),
+    isOver: incident.isOver ?? false,
+    setting: incident.facts?.setting,
+  })
 
 /** Reads a lab's link, which must give a time. */
 export async function openLink(link: string): Promise<{ lab: AnyLab; scenario: Scenario; time: number }> {

@@ -8,14 +8,15 @@ import type { Scenario } from '../../src/scenario/scenario.ts'
 import { encodeShortLink } from '../../src/scenario/sharing/codec.ts'
 import { LAST_EVENT } from '../../src/scenario/valid-values.ts'
 import { followExperiment, listFaultButtons, listSentences, pressAt, watch } from '../worker/caption-reader.ts'
-import { askBeats, openLink, playForBeats } from './ask-beats.ts'
+import { askBeats, askLastBeat, openLink, playForBeats } from './ask-beats.ts'
 import { drawRun, RUN_KINDS } from './beat-runs.ts'
 
 const USAGE = 'Usage: npm run story -- <link>... | <lab> [count] [seed] | <lab> playing [seed]'
 
 async function printStory(lab: AnyLab, scenario: Scenario, time: number): Promise<void> {
   const session = await playForBeats(lab, scenario, time)
-  const { beats, facts, start } = askBeats(session)
+  const incident = askBeats(session)
+  const { beats, facts, start } = incident
   const { caption, why } = session.handle({ id: 0, kind: 'why' })
   console.log(`\n#${encodeShortLink({ scenario, position: { time, event: LAST_EVENT }, breakpoints: [] }, lab)}`)
   console.log(`  Account: ${JSON.stringify({ start, ...facts })}`)
@@ -23,6 +24,10 @@ async function printStory(lab: AnyLab, scenario: Scenario, time: number): Promis
     console.log(
       `  ${formatEventTime(position.time)} ${role}, ${tone}: ${text.startsWith(title) ? '' : `[${title}] `}${text}`,
     )
+  if (beats.length > 0) {
+    const { kind, text, title } = await askLastBeat(lab, scenario, time, incident)
+    console.log(`  Last beat (${kind}): [${title}] ${text}`)
+  }
   console.log(`  Caption (${caption.kind}, ${caption.tone}): ${caption.text}\n  Why: ${why?.account?.join(' ')}`)
 }
 

@@ -1,86 +1,53 @@
 import { expect, test } from 'vitest'
 import { listTimelineRows } from '../../src/app/charts/rows.ts'
 import { summarizeWithout } from '../../src/contract/display/without-text.ts'
-import type { AnyLab } from '../../src/contract/lab.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
 import { figuresOf } from '../../src/contract/without.ts'
 import { fitsBeat } from '../../src/explain/beats/action-beat.ts'
-import { type ComparedPeriod, findWithoutBeat, type WithoutBeat } from '../../src/explain/without-beat.ts'
+import type { WithoutBeat } from '../../src/explain/without-beat.ts'
 import { labIds, loadLabCore } from '../../src/labs/catalog.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import { Session } from '../../src/worker/session.ts'
 import { HintFollower } from '../conclusions/hint-follower.ts'
 import { playParams } from '../contract/play-session.ts'
+import { compareRuns as compare } from './ask-beats.ts'
 import { listAlgorithms } from './beat-runs.ts'
 
 const labs = (await Promise.all(labIds.map((id) => loadLabCore(id)))).flatMap((lab) => (lab?.play ? lab : []))
 const breaker = labs[0]!
-
-function compare(lab: AnyLab, period: ComparedPeriod): WithoutBeat {
-  const work = findWithoutBeat(lab, period)
-  for (;;) {
-    const step = work.next()
-    if (step.done) return step.value
-  }
-}
 
 const outage = (from: number, to: number): PlannedAct[] => [
   { at: from, do: 'kill' },
   { at: to, do: 'heal' },
 ]
 
-const compareBreaker = (acts: readonly PlannedAct[], from: number, to: number, isOver = true): WithoutBeat =>
+const compareBreaker = (acts: readonly PlannedAct[], from: number, to: number, isOver = true): Promise<WithoutBeat> =>
   compare(breaker, { scenario: { ...presetScenario(breaker, 'play'), acts }, from, to, isOver })
 
 const countsIn = ({ text }: WithoutBeat): number[] => text.match(/\d+/g)!.map(Number)
 
-test('the beat stands in the outage, and also tells the price that is paid after it', () => {
-  const { position, text } = compareBreaker(outage(5000, 15_000), 4000, 25_000)
-  expect(position.time).toBeGreaterThan(8000)
-  expect(position.time).toBeLessThan(15_000)
+test('the beat stands at the end, and also tells the price that is paid after it', async () => {
+  const { position, text } = await compareBreaker(outage(5000, 15_000), 4000, 25_000)
+  expect(position.time).toBe(25_000)
   expect(text).toMatch(/^Overall, .* waited for a timeout instead of \d+\. In return, \d+ fewer calls succeeded\.$/)
 })
 
-test('an unfinished incident is told as unfinished', () => {
-  expect(compareBreaker([{ at: 5000, do: 'kill' }], 4000, 12_000, false).text).toMatch(
-    /^Overall so far, with the breaker/,
+test('an unfinished incident is told as unfinished', async () => {
+  expect((await compareBreaker([{ at: 5000, do: 'kill' }], 4000, 12_000, false)).text).toMatch(
+    /^So far, with the breaker/,
   )
 })
 
-test('a beat that quotes a momentary figure stands at that moment', () => {
+test('a beat that quotes a momentary figure stands at that moment', async () => {
   const limiter = labs.find(({ id }) => id === 'rate-limiting')!
   const scenario = { ...presetScenario(limiter, 'play'), acts: [{ at: 5000, set: { background: 20 } }] }
-  const beat = compare(limiter, { scenario, from: 4000, to: 15_000, isOver: false })
+  const beat = await compare(limiter, { scenario, from: 4000, to: 15_000, isOver: false })
   expect(beat).toMatchObject({ gain: 'recent', position: { time: 15_000 } })
 })
 
-test('a second incident leaves out the totals of the first', () => {
-  const [, without] = countsIn(compareBreaker([...outage(5000, 35_000), ...outage(60_000, 70_000)], 59_000, 80_000))
-  // Four calls arrive each second, for ten seconds.
-  expect(without).toBeGreaterThan(30)
-  expect(without).toBeLessThan(50)
-})
-
-test('the beat stands in the outage, wherever the incident is taken to end', () => {
-  for (let to = 18_000; to <= 24_000; to += 500)
-    expect(compareBreaker(outage(5000, 15_000), 4000, to).position.time).toBeLessThan(15_000)
-})
-
-test('it says so if there was no gain', () => {
-  expect(compareBreaker(outage(5000, 5300), 4000, 12_000).text).toBe('Overall, the breaker brought no clear gain.')
-})
-
-test('without a gain, it names a fault that would show one', () => {
-  const gossip = labs.find(({ id }) => id === 'gossip')!
-  const scenario = { ...presetScenario(gossip, 'play'), acts: [{ at: 3000, set: { rumorRate: 20 } }] }
-  expect(compare(gossip, { scenario, from: 2000, to: 12_000, isOver: true }).text).toMatch(
-    /no clear gain.*message loss/,
-  )
-})
-
-test.each([1, 2, 4, 30])('following the breaker’s hint at pace %d gains more than it costs', (pace) => {
+test.each([1, 2, 4, 30])('following the breaker’s hint at pace %d gains more than it costs', async (pace) => {
   const { scenario, end } = new HintFollower(breaker, pace).followAll(pace).frame
-  const [own, other, price = 0] = countsIn(compare(breaker, { scenario, from: 0, to: end.time, isOver: true }))
+  const [own, other, price = 0] = countsIn(await compare(breaker, { scenario, from: 0, to: end.time, isOver: true }))
   expect(other).toBeGreaterThan(2 * own!)
   expect(other! - own!).toBeGreaterThan(price)
 })
@@ -102,10 +69,10 @@ test.each(labs)('$id: Without charts each gain with the value that its sentence 
   }
 })
 
-test('a sentence with four numbers gives way to the brief one', () => {
+test('a sentence with four numbers gives way to the brief one', async () => {
   const limiter = labs.find(({ id }) => id === 'rate-limiting')!
   const scenario = { ...presetScenario(limiter, 'play'), acts: [{ at: 3000, do: 'burst' }] }
-  const beat = compare(limiter, { scenario, from: 2000, to: 9000, isOver: true })
+  const beat = await compare(limiter, { scenario, from: 2000, to: 9000, isOver: true })
   expect(beat.text).toMatch(/peak load was \d+ calls instead of \d+\. In return, \d+ calls were rejected\.$/)
 })
 
@@ -134,14 +101,14 @@ test.each(labs)('$id: each gain fits in a beat with each price', (lab) => {
 })
 
 test.each([
-  ['play', /no clear gain.* This compares rumors, not crash detection/],
+  ['play', /with the failure detector, 0 crashes went undetected instead of 1/],
   ['detecting', /0 failures went undetected instead of 1/],
-])('a crash and a restart in gossip’s %s do not make failure detection look useless', (preset, told) => {
+])('a crash and a restart in gossip’s %s do not make failure detection look useless', async (preset, told) => {
   const lab = labs.find(({ id }) => id === 'gossip')!
   const acts = [
     { at: 3000, do: 'crash' },
     { at: 13_000, do: 'restart' },
   ]
   const scenario = { ...presetScenario(lab, preset), acts }
-  expect(compare(lab, { scenario, from: 2000, to: 15_000, isOver: true }).text).toMatch(told)
+  expect((await compare(lab, { scenario, from: 2000, to: 15_000, isOver: true })).text).toMatch(told)
 })

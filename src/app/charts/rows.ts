@@ -195,14 +195,14 @@ function withOtherRun(rows: readonly TimelineRow[], { other, params }: RowContex
 }
 
 /** The rows that draw a gain for the runs with and without the mechanism. */
-function listGainRows(lab: AnyLab, gain: string): readonly QuantityRow[] {
-  const common = { kind: 'chart', role: 'result', source: 'own', peer: 'other', peerName: 'without' } as const
+function listGainRows(lab: AnyLab, gain: string, peerName = 'without'): readonly QuantityRow[] {
+  const common = { kind: 'chart', role: 'result', source: 'own', peer: 'other', peerName } as const
   return listGainCharts(lab, gain).map((chart) => ({
     ...common,
     id: chart.key,
     key: chart.key,
     title: chart.title,
-    chart,
+    chart: peerName === 'restored' ? { ...chart, series: [{ ...chart.series[0]!, label: 'your run' }] } : chart,
     isGain: true,
   }))
 }
@@ -215,13 +215,17 @@ function withGain(
   lab: AnyLab,
   rows: readonly TimelineRow[],
   selection: RowSelection,
-  { gain, subject }: RowContext,
+  { gain, other, subject }: RowContext,
 ): readonly TimelineRow[] {
   if (gain === undefined || (selection !== 'story' && selection !== 'all')) return rows
   const stays = ({ isMain, role }: TimelineRow): boolean =>
     selection === 'all' || isMain || role === 'result' || (role === 'response' && subject !== 'gain')
   const kept = rows.filter(stays)
-  return kept.toSpliced(kept.findLastIndex(({ role }) => role !== undefined) + 1, 0, ...listGainRows(lab, gain))
+  return kept.toSpliced(
+    kept.findLastIndex(({ role }) => role !== undefined) + 1,
+    0,
+    ...listGainRows(lab, gain, other?.name),
+  )
 }
 
 function selectRows(lab: AnyLab, selection: RowSelection, context: RowContext): readonly TimelineRow[] {

@@ -192,6 +192,16 @@ function tellBriefly(difference: Difference): string {
   return figure.unit ? fillClause(brief, gap, `${formatAsOneNumber(figure, gap)} longer`) : tellGap(brief)
 }
 
+/** An account with at most one gain and one price. */
+export interface WithoutSummary extends WithoutAccount {
+  /** Whether it reports one of the lab's gains, or a lower price while no gain differs. */
+  readonly hasGain: boolean
+  /** Its first sentence. */
+  readonly lead: string
+  /** The price, as a clause. */
+  readonly price?: string
+}
+
 /** Shortens the account of two runs to one gain and one price. `period` opens its sentence: "So far". */
 export function summarizeWithout(
   lab: AnyLab,
@@ -199,9 +209,9 @@ export function summarizeWithout(
   other: RunOutcome,
   period: string,
   isBrief: boolean,
-): WithoutAccount {
+): WithoutSummary {
   const account = describeWithout(lab, own, other)
-  if (account.kind === 'off' || account.kind === 'pending') return account
+  if (account.kind === 'off' || account.kind === 'pending') return { ...account, hasGain: false, lead: account.text }
   const reported = listReported(lab, account, own, other)
   const gain = reported.find(({ isBetter }) => isBetter)
   const price = reported.find(({ isBetter }) => !isBetter)
@@ -211,7 +221,12 @@ export function summarizeWithout(
   const first = gain ? `with ${own.name}, ${tell(gain)}` : `${own.name} brought no clear gain`
   const second = price ? ` ${gain ? 'In return,' : 'The price:'} ${tell(price)}.` : ''
   const figures = [gain, price].flatMap((each) => each?.key ?? [])
-  return complete({ kind: account.kind, text: `${period}, ${first}.${second}`, figures }, own, other)
+  return {
+    ...complete({ kind: account.kind, text: `${period}, ${first}.${second}`, figures }, own, other),
+    hasGain: gain !== undefined && (account.kind !== 'worse' || gain.key in withoutOf(lab).gains),
+    lead: fillTerms(`${period}, ${first}.`, own.terms),
+    ...(price && { price: fillTerms(tell(price), own.terms) }),
+  }
 }
 
 /** Tells a difference of means as a clause with both values, or with their gap if the text counts good things. */

@@ -2,20 +2,25 @@ import type { Wording } from '../../contract/beats.ts'
 import { formatParamValue, qualifiedLabel } from '../../contract/display/text.ts'
 import { describeDifference } from '../../contract/display/without-text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
-import type { Param } from '../../contract/param.ts'
+import type { Param, ParamValue } from '../../contract/param.ts'
 import { fitsBeat } from '../beats/action-beat.ts'
 import type { DecidingSetting } from './setting.ts'
 
 /** What stands between a setting's label and its value. */
 const LINKS: Partial<Record<Param['kind'], string>> = { number: 'at ', choice: 'set to ' }
 
+/** Names a setting with a value, as it reads after "with". */
+export function nameSetting(lab: AnyLab, name: string, value: ParamValue): string {
+  const param: Param = lab.params[name]
+  return `“${qualifiedLabel(param)}” ${LINKS[param.kind] ?? ''}${formatParamValue(param, value)}`
+}
+
 /** Names the setting that decided, in the lab's words or else with the result of its replay. */
 export function tellSetting(lab: AnyLab, { difference, params, set, text }: DecidingSetting): Wording {
   const [name, value] = Object.entries(set).find(([each]) => set[each] !== params[each]) ?? Object.entries(set)[0]!
   const param: Param = lab.params[name]
   const label = `“${qualifiedLabel(param)}”`
-  const replay = `In a replay ${difference ? '' : 'of the last part '}with ${label}`
-  const opening = `${replay} ${LINKS[param.kind] ?? ''}${formatParamValue(param, value)}`
+  const opening = `In a replay ${difference ? '' : 'of the last part '}with ${nameSetting(lab, name, value)}`
   const amounts =
     difference && describeDifference(lab, { ...difference, own: difference.other, other: difference.own }, params)
   const sentence = [text, amounts && `${opening}, ${amounts}.`].find((each) => each && fitsBeat(each))

@@ -37,7 +37,8 @@ function canVary({ params }: AnyLab, name: string): boolean {
   return group === 'mechanism' && ['number', 'choice', 'switch'].includes(kind) && !restarts && !replays
 }
 
-const listChanged = (values: ParamValues, others: ParamValues): readonly string[] =>
+/** Lists the names of `others` that have another value in `values`. */
+export const listChanged = (values: ParamValues, others: ParamValues): readonly string[] =>
   Object.keys(others).filter((name) => values[name] !== others[name])
 
 /** Lists the settings that differ from the nearest preset, each with the preset's value. The latest change comes first. */

@@ -79,6 +79,9 @@ export const without = defineWithout<typeof params, GossipWorld>({
       read: (world, { rumors }) => (rumors ? 0 : countUndetected(world)),
     },
   },
+  furtherGains: {
+    unnoticed: { label: 'Undetected crashes', text: '{n} {crash|crashes} went undetected', read: countUndetected },
+  },
   prices: {
     falseDeaths: {
       label: 'False positives',

@@ -1,8 +1,11 @@
 import { useEffect, useState } from 'react'
 import type { Millis } from '../../../base/units.ts'
-import { describeWithout, findChartedGain, type WithoutAccount } from '../../../contract/display/without-text.ts'
+import type { LabComparison } from '../../../contract/comparison.ts'
+import { findChartedGain, type WithoutAccount } from '../../../contract/display/without-text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { RunOutcome } from '../../../contract/without.ts'
+import { loadComparison } from '../../../labs/comparison-catalog.ts'
+import { explainWithout } from '../../../scenario/comparison.ts'
 import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
 import { withoutMechanism } from '../../../scenario/without.ts'
 import type { Frame } from '../../../worker/protocol.ts'
@@ -15,7 +18,7 @@ import { getPendingOpenCommand } from './simulation-connection.ts'
 /** How many of the user's latest frames are kept for the second run, which arrives at their times a little later. */
 const KEPT_FRAMES = 60
 
-type Measured = Pick<Frame, 'position'> & { readonly outcome: RunOutcome }
+type Measured = Pick<Frame, 'position' | 'scenario'> & { readonly outcome: RunOutcome }
 
 /** Starts the run beside the user's. `name` is its name in notices. */
 const startPairedRun = (name: string, vary: (scenario: Scenario) => Scenario, until?: Millis): SecondaryRun =>
@@ -39,12 +42,14 @@ export function startBeforeRun(): () => void {
   return () => run.close()
 }
 
-/** Runs the scenario without the mechanism that is selected at the position, or at the end of an incident. */
-export const startRunWithout = (lab: AnyLab, until?: Millis): SecondaryRun =>
-  startPairedRun(
-    'The run without the mechanism',
-    (scenario) => withoutMechanism(scenario, lab, until ?? useSession.getState().frame?.position.time),
-    until,
+/** Runs the scenario that a walkthrough compares an incident with, which ends at `until`. */
+export const startSecondRun = (scenario: Scenario, until: Millis): SecondaryRun =>
+  startPairedRun('The second run', () => scenario, until)
+
+/** Runs the scenario without the mechanism that is selected at the position. */
+const startRunWithout = (lab: AnyLab): SecondaryRun =>
+  startPairedRun('The run without the mechanism', (scenario) =>
+    withoutMechanism(scenario, lab, useSession.getState().frame?.position.time),
   )
 
 const isMeasured = (frame: Frame | undefined): frame is Frame & Measured => frame?.outcome !== undefined
@@ -55,6 +60,8 @@ export function useRunWithout(lab: AnyLab): WithoutAccount | undefined {
   useEffect(() => {
     let recent: readonly Measured[] = []
     let latest: WithoutAccount | undefined
+    let comparison: LabComparison = {}
+    let isShown = true
     const update = (): void => {
       const { frame: first, playing } = useSession.getState()
       const { frame: second, catchingUp } = useBaselineRun.getState()
@@ -66,7 +73,7 @@ export function useRunWithout(lab: AnyLab): WithoutAccount | undefined {
       }
       if (catchingUp || !own || !isMeasured(second)) return
       // A paused sentence depends on the two runs alone, so that the recipient of a link reads the same one.
-      const next = describeWithout(lab, own.outcome, second.outcome, playing ? latest : undefined)
+      const next = explainWithout(lab, comparison, own, second.outcome, playing ? latest : undefined)
       if (next.text !== latest?.text) setAccount(next)
       latest = next
       const gain = findChartedGain(lab, next, own.outcome, second.outcome)
@@ -75,7 +82,13 @@ export function useRunWithout(lab: AnyLab): WithoutAccount | undefined {
     // The second run's store changes with every frame of either run.
     const unsubscribe = useBaselineRun.subscribe(update)
     const run = startRunWithout(lab)
+    // If the reasons fail to load, the sentence is still right without them.
+    void loadComparison(lab.id).then((loaded) => {
+      comparison = loaded
+      if (isShown) update()
+    }, console.warn)
     return () => {
+      isShown = false
       unsubscribe()
       run.close()
       setAccount(undefined)

@@ -5,7 +5,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import type { Scenario, Study } from '../../../scenario/scenario.ts'
 import type { Tuning } from '../../../scenario/tune/tuning.ts'
-import type { Beat, Frame, FrameDetail, StopReason, WhyExplanation } from '../../../worker/protocol.ts'
+import type { Beat, Frame, FrameDetail, StopReason, WhyExplanation, WithoutBeat } from '../../../worker/protocol.ts'
 import type { NoticeAction } from '../../ui/recovery.ts'
 import { type Comparison, NO_COMPARISON } from './comparison.ts'
 import type { TimeRange } from './time-range.ts'
@@ -111,6 +111,8 @@ export interface Session {
   readonly loan: Loan | undefined
   /** In the run without the mechanism: the key of the figure that is charted as the gain. */
   readonly gain: string | undefined
+  /** In a walkthrough's second run: how it differs from the user's. */
+  readonly variation: Pick<WithoutBeat['second'], 'isRestored' | 'name'> | undefined
   /** True while a run that follows the main one shows another time or scenario. */
   readonly catchingUp: boolean
   /** The actual playback speed, if it is below the selected speed. */
@@ -179,6 +181,7 @@ export const initialRunState = {
   incidentStart: undefined,
   playing: false,
   gain: undefined,
+  variation: undefined,
   catchingUp: false,
   actualSpeed: undefined,
   since: undefined,

@@ -1,7 +1,7 @@
 import { formatMetrics, formatProbes } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
+import { useBaselineRun, usePeerName } from '../../../state/run/baseline-store.ts'
 import { usePairing } from '../../../state/run/compare.ts'
 import { isAtPausePoint, usePresetPlayback } from '../../../state/run/preset-playback.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
@@ -39,7 +39,7 @@ function useBaseline(): BaselineReadings | undefined {
   const isLive = useBaselineRun((state) => state.frame !== undefined)
   const isBehind = useBaselineRun((state) => state.catchingUp)
   const stepReadings = isLive ? live : measured
-  const pairing = usePairing()
+  const pairing = usePeerName(usePairing())
   if (pairing && isLive) return { title: pairing, readings: live, isBehind }
   if (designing) return { title: 'with the reference', readings: reference }
   if (stepTitle !== undefined && stepReadings) return { title: stepTitle, readings: stepReadings, isBehind }

@@ -44,7 +44,8 @@ export interface PairedViewsProps {
 
 /** The pictures of the user's run and the one beside it, what they show, and the mechanism's diagram. */
 export default function PairedViews({ pairing, lab, tab, natural, figure, caption }: PairedViewsProps) {
-  const name = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never)) ?? 'it'
+  const mechanism = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never))
+  const { isRestored, name = mechanism ?? 'it' } = useBaselineRun((state) => state.variation) ?? {}
   const isOff = useSession(({ frame }) => frame?.outcome?.isOff)
   // A walkthrough has its own sentence, which is about the two pictures.
   const isInWalkthrough = useIsInWalkthrough()
@@ -81,7 +82,7 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
   } as React.CSSProperties
   const isTuning = pairing === 'before'
   const isShort = !natural && stageHeight < MIN_CAPTION_HEIGHT
-  const ownTitle = isOff ? 'Your run' : `With ${name}`
+  const ownTitle = isOff || isRestored ? 'Your run' : `With ${name}`
   const own = (
     <Picture lab={lab} tab={tab} usual={usual} title={isTuning ? <RunTitle lab={lab} run="After" /> : ownTitle} />
   )
@@ -91,7 +92,7 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
         lab={lab}
         tab={tab}
         usual={usual}
-        title={isTuning ? <RunTitle lab={lab} run="Before" /> : `Without ${name}`}
+        title={isTuning ? <RunTitle lab={lab} run="Before" /> : `${isRestored ? 'With' : 'Without'} ${name}`}
       />
     </DisplayedRunContext>
   )

@@ -1,7 +1,7 @@
 import { useContext, useMemo } from 'react'
 import type { ComparedRun, StateHistory } from '../../../charts/chart-props.ts'
 import { getMainStateMachine } from '../../../charts/tones.ts'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
+import { useBaselineRun, usePeerName } from '../../../state/run/baseline-store.ts'
 import { useIsComparing, usePairing, useRunB } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
@@ -10,13 +10,13 @@ import { useSession } from '../../../state/session/session.ts'
 /** Returns the other run of a comparison, if there is one. */
 export function useComparedRun(): ComparedRun | undefined {
   const on = useIsComparing()
-  const name = usePairing()
+  const name = usePeerName(usePairing())
   const second = name ? useBaselineRun : useRunB
   const useOther = useContext(DisplayedRunContext) === useSession ? second : useSession
   const params = useOther((state) => state.frame?.params)
   const samples = useOther((state) => state.detail?.samples)
   const tracks = useOther((state) => state.detail?.tracks)
-  const gain = useOther((state) => (name === 'without' ? state.gain : undefined))
+  const gain = useOther((state) => (name && name !== 'before' ? state.gain : undefined))
   const figures = useOther((state) => (gain === undefined ? undefined : state.detail?.figures))
   return useMemo(
     () => ((on || name) && params ? { params, samples, tracks, name, gain, figures } : undefined),

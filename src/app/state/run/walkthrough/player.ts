@@ -12,7 +12,7 @@ import { useVisibleDiagram } from '../../session/visible-diagram.ts'
 import { useBaselineRun } from '../baseline-store.ts'
 import { requestStep } from '../inspection.ts'
 import { type BorrowedRun, borrowRun } from '../lending.ts'
-import { startRunWithout } from '../paired-run.ts'
+import { startSecondRun } from '../paired-run.ts'
 import { suspendPlayback, zoomTo } from '../playback.ts'
 import { getPresetSpeed } from '../playback-rate.ts'
 import { pushUndoStep } from '../run.ts'
@@ -35,7 +35,7 @@ export interface WalkthroughRequest {
 }
 
 interface WalkthroughState {
-  /** One for each beat, ending with the run without the mechanism. Empty until they are known, or if nothing happened. */
+  /** One for each beat, ending with the comparison. Empty until they are known, or if nothing happened. */
   readonly titles: readonly string[]
   readonly index: number
   /** The sentence, once the run is at the instant that it describes. */
@@ -94,13 +94,21 @@ class Player {
     return this.#move.signal
   }
 
-  #compare({ from, isOver = false, to }: Incident, { end, scenario }: Frame): Promise<WithoutBeat | string> {
+  #compare(
+    { beats, facts, from, isOver = false, to }: Incident,
+    { end, scenario }: Frame,
+  ): Promise<WithoutBeat | string> {
+    const period = { scenario, from, to: Math.min(to, end.time), isOver, setting: facts?.setting }
     this.#comparison ??= runBackgroundJob(
-      { kind: 'without', lab: scenario.lab, scenario, from, to: Math.min(to, end.time), isOver },
+      { kind: 'without', lab: scenario.lab, ...period },
       ({ done, total }) => useWalkthrough.setState({ compared: done / total }),
       this.#loan.signal,
     ).then(
-      ({ result }) => (result as Extract<typeof result, { kind: 'without' }>).beat,
+      ({ result }) => {
+        const { beat } = result as Extract<typeof result, { kind: 'without' }>
+        useWalkthrough.setState(({ titles }) => ({ titles: titles.with(beats.length, beat.title) }))
+        return beat
+      },
       (failure: Error) => {
         this.#comparison = undefined
         useWalkthrough.setState({ compared: 0 })
@@ -142,8 +150,8 @@ class Player {
     const beat = await this.#compare(incident, useSession.getState().frame!)
     if (typeof beat === 'string') return beat
     if (signal.aborted) return beat.text
-    this.#runWithout ??= startRunWithout(this.#lab, incident.to)
-    useBaselineRun.setState({ gain: beat.gain })
+    this.#runWithout ??= startSecondRun(beat.second.scenario, beat.position.time)
+    useBaselineRun.setState({ gain: beat.gain, variation: beat.second })
     pointAt({ row: 'gain' }, true)
     await this.#travel(start && { ...start, position: { time: incident.from, event: Infinity } }, beat.position, signal)
     return beat.text
