@@ -227,6 +227,16 @@ test('Undo, and turning Replay off after a reload, return from another incident'
   expect(readScreen()).toEqual(own)
 })
 
+test('Keep returns from another incident to the user’s own, with After’s settings', async () => {
+  await perform(BREAKER, ['setting', 'Replay'])
+  const after = frame().scenario
+  app.showIncident({ ...after, acts: [{ at: 1000, do: 'burst' }] }, 6000)
+  await showFrames(4)
+  app.keepTuning()
+  await showFrames(4)
+  expect(frame().scenario).toEqual(after)
+})
+
 test('several timed acts are one undo step', async () => {
   const [before] = await perform(BREAKER, [])
   const acts = [

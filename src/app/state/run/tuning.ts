@@ -1,10 +1,11 @@
 import { rememberLast } from '../../../base/remember.ts'
 import type { Millis } from '../../../base/units.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
 import { planTuning, withoutTuning } from '../../../scenario/tune/tuning.ts'
-import { encodeRun } from '../page/history.ts'
+import { encodeRun, parseSavedRun } from '../page/history.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
 import { NO_COMPARISON } from '../session/comparison.ts'
+import { useLoadedLabs } from '../session/loaded-labs.ts'
 import { getTuning, type Session, useSession } from '../session/session.ts'
 import { type BorrowedRun, borrowRun } from './lending.ts'
 import { pushUndoStep, showVariation } from './run.ts'
@@ -55,8 +56,21 @@ export function showIncident(after: Scenario, time: Millis): void {
   showVariation(after, { ...comparison, ownRun, furthest: findOwnEnd(comparison, shown) }, time)
 }
 
-/** Ends the tuning and continues with the After run. */
+/** Ends the tuning and continues with After's settings. The incident of a separate test gives way to the user's own. */
 export function keepTuning(): void {
   pushUndoStep('keeping the settings', { separate: true })
+  const shown = takeSnapshot()
+  if (shown?.comparison.kind === 'tuning' && shown.comparison.ownRun !== undefined) {
+    const { comparison, scenario } = shown
+    const own = parseSavedRun({ run: comparison.ownRun! }, useLoadedLabs.getState().labs)
+    const settings = Object.fromEntries(
+      Object.keys(comparison.tuning.before).map((name) => [name, scenario.params[name]!]),
+    )
+    if (own.kind === 'lab') {
+      const { position, scenario: played } = own.shared
+      showVariation(withSettings(played, settings), NO_COMPARISON, position?.time, findOwnEnd(comparison, shown))
+      return
+    }
+  }
   useSession.setState({ comparison: NO_COMPARISON })
 }
