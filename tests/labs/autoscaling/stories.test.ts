@@ -32,3 +32,11 @@ test('a load above the capacity is trouble before a queue has formed', async () 
   const { caption } = await readLinkTexts('#/autoscaling/play?acts=31000:rate=760&at=31100')
   expect(caption).toMatchObject({ kind: 'overloaded', tone: 'caution' })
 })
+
+test('a step from before a crash is not told after it', async () => {
+  const acts = '48700:rate=800;51200:rate=1200;58200:rate=1550;80400:rate=1200;83300:rate=480;105600:outage'
+  for (const at of [107_000, 112_000, 121_800]) {
+    const { caption } = await readLinkTexts(`#/autoscaling/play?s=6&acts=${acts}&at=${at}&end`)
+    expect(caption.text).not.toMatch(/crash.*scaled up/)
+  }
+})

@@ -253,6 +253,8 @@ export function news(run: ScalingRunState, present: Caption): Caption | undefine
   const { now, params: settings, world } = run
   const action = findRecentAction(world, now) ?? findRepeatedAction(world, now)
   if (!action || [crashing, noMetrics, frozen, flapping].some(({ kind }) => hasKind(present, kind))) return undefined
+  // After the sentence about a crash, an earlier step would read as the response to it.
+  if (isReplacing(world) && (findAction(run)?.time ?? 0) < world.marks.crashAt) return undefined
   const report = scaled({ ...readEvaluation(world, settings, action), ...readService(run) }, findAction(run))
   // A step in the other direction is another sentence, so it waits until this one is read.
   return withCrash(
