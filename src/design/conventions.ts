@@ -38,6 +38,8 @@ export interface FlowCondition {
   readonly isEnforced?: boolean
   /** Words of other questions whose effect this condition includes, such as “Window expired?”. */
   readonly covers?: RegExp
+  /** Words of steps that this condition carries out, such as “Increment counter”. */
+  readonly performs?: RegExp
   /** The decisions if the guard is true and if it is false, for a branch whose nodes make none. */
   readonly implies?: readonly [ifTrue: string, ifFalse: string]
 }

@@ -7,7 +7,7 @@ import { applyCooldownQuestion, withCooldown } from './informal-cooldown.ts'
 import { findRuleError } from './informal-label.ts'
 import { hasLiteralGuard, isProseDecision } from './informal-prose.ts'
 import type { DiagramOutline, OutlineLabel } from './outline.ts'
-import { ignoresDenial } from './plain-words.ts'
+import { dropDenied, ignoresDenial } from './plain-words.ts'
 import { type CompileContext, parseAssignment, splitActions } from './rule.ts'
 import { listQuantities, readWords, type Words } from './words.ts'
 
@@ -61,6 +61,7 @@ class FlowInterpreter {
     flow.labels = flow.labels.flatMap((label) => this.#withoutProse(label))
     const edges = flow.labels.map((label) => (label.to === undefined ? label : this.#readEdge(label, isFormal)))
     this.#markCoveredBoxes()
+    if (this.#context.vocabulary.isTask) this.#markUsedSteps()
     // The decision of a branch that is never taken is read so that its loss can be reported, unless it is only upkeep,
     // as in “Bucket full? Drop the extra token”. A task reports such a branch as idle.
     const isSkipped = ({ from, inert }: OutlineLabel): boolean =>
@@ -79,7 +80,7 @@ class FlowInterpreter {
     if (!isFormal && this.#conditions.size > 0) this.#reportUnusedNumbers()
   }
 
-  /** Warns about a setting that a step states, or a comparison that follows a Yes or No, if no rule has its number. */
+  /** Warns about a step's setting, a comparison after a Yes or No, or a question's period, if no rule has its number. */
   #reportUnusedNumbers(): void {
     const { boxes, labels, start } = this.#flow
     const used = [
@@ -88,15 +89,16 @@ class FlowInterpreter {
       '1 s',
       ...[start!, ...labels].flatMap(({ inert, text }) => (inert ? [] : listQuantities(text))),
     ]
-    const check = (line: number, label: string, part: DrawnPart): void => {
-      const unused = readWords(label).quantities.find((quantity) => !used.includes(quantity))
+    const check = (line: number, label: string, part: DrawnPart, hasSetting: boolean): void => {
+      const { namedPeriod, quantities } = readWords(label)
+      const unused = [...(hasSetting ? quantities : []), namedPeriod].find((each) => each && !used.includes(each))
       if (unused) this.#diagnostics.warn(line, `No rule uses the ${unused} in “${label}”.`, { parts: [part] })
     }
     for (const { label, line, name, shape } of boxes.values())
-      if (shape !== 'question' && this.#context.vocabulary.conventions.settings?.test(readWords(label).text))
-        check(line, label, { from: name })
+      if (shape === 'question' || this.#context.vocabulary.conventions.settings?.test(readWords(label).text))
+        check(line, label, { from: name }, shape !== 'question')
     for (const { caption = '', from, line, to } of this.#conditions.keys())
-      if (readWords(caption).comparison) check(line, caption, { from, to: to! })
+      check(line, caption, { from, to: to! }, readWords(caption).comparison !== undefined)
   }
 
   /** A lab has one quota. The first question with a rejecting branch tests it, and any other is not simulated. */
@@ -124,6 +126,20 @@ class FlowInterpreter {
         box.shape === 'question'
           ? conditions.some(([, { covers }]) => covers?.test(readWords(box.label).text))
           : after.includes(box.name)
+  }
+
+  /** Marks the steps that a condition carries out, and those without which it would be read differently. */
+  #markUsedSteps(): void {
+    for (const box of this.#flow.boxes.values()) {
+      if (box.shape === 'question') continue
+      const { text } = readWords(box.label)
+      const others = this.#steps.filter((step) => step.text !== text)
+      box.actsElsewhere ||= [...this.#conditions].some(
+        ([edge, condition]) =>
+          condition.performs?.test(dropDenied(text)) ||
+          JSON.stringify(this.#findCondition(edge, others)) !== JSON.stringify(condition),
+      )
+    }
   }
 
   #applyCooldown(label: OutlineLabel): OutlineLabel {
@@ -196,14 +212,13 @@ class FlowInterpreter {
     return this.#isGuarded(edge) && !this.#conditions.get(edge)?.cooldown
   }
 
-  #findCondition({ caption = '', from }: OutlineLabel): FlowCondition | undefined {
+  #findCondition({ caption = '', from }: OutlineLabel, steps = this.#steps): FlowCondition | undefined {
     const { vocabulary, variables } = this.#context
     const branch = readBranch(caption)
     if (caption === '' || (branch === undefined && this.#graph.leaving(from).length < 2)) return undefined
     const question = readWords(this.#flow.boxes.get(from)!.label)
     const words = branch === undefined ? readWords(caption) : question
-    const read = (each: Words) =>
-      vocabulary.conventions.condition?.(each, words === question ? each : question, this.#steps)
+    const read = (each: Words) => vocabulary.conventions.condition?.(each, words === question ? each : question, steps)
     const found = read(words)
     if (!found) return undefined
     // “Bucket not empty?” has the words of “Bucket empty?”, and the opposite answer.

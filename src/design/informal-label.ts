@@ -78,7 +78,7 @@ export function interpretLabel(
 
 /** Notes the rules that a label runs as, and any words in it that they do not reproduce. */
 export function reportRules(
-  { line, text }: OutlineLabel,
+  { from, line, text, to }: OutlineLabel,
   rules: readonly string[],
   { vocabulary }: CompileContext,
   diagnostics: DiagnosticCollector,
@@ -89,6 +89,9 @@ export function reportRules(
   const message = `${subject} is interpreted as ${rules.map((rule) => `“${rule}”`).join(' or ')}.`
   const fix = isReplaceable && text !== '' && rules.length === 1 && !unsupported ? rules[0] : undefined
   diagnostics.addReading(line, message, rules.join(' or '), text, fix)
+  const { namedPeriod } = readWords(text)
+  if (namedPeriod && !['1 s', ...listQuantities(rules.join(' '))].includes(namedPeriod))
+    diagnostics.warn(line, `No rule uses the ${namedPeriod} in “${text}”.`, { parts: [to ? { from, to } : { from }] })
   if (unsupported) diagnostics.add('note', line, `The rule for this arrow does not cover “${unsupported}”.`, text)
 }
 

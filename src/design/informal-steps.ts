@@ -25,6 +25,12 @@ export function interpretSteps(flow: DiagramOutline, context: CompileContext, di
     // A step that only points into the flow runs in the background.
     const isBeside = name === first || !reached.has(name)
     if (isBeside && !step.isContinuous) continue
+    // A step such as “Capacity 10” acts through the step that takes its number.
+    for (const other of context.vocabulary.isTask ? steps : []) {
+      const { text } = readWords(other.label)
+      const rest = allWords.filter((words) => words.text !== text)
+      other.actsElsewhere ||= conventions.step!(label, rest, written)?.actions !== step.actions
+    }
     if (!step.isContinuous) written.push(step.actions)
     box.actsElsewhere = isBeside
     rules.push({ line, from: isBeside ? first : name, text: `${isBeside ? 'exit' : 'entry'} / ${step.actions}` })

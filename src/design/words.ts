@@ -1,3 +1,4 @@
+import { findNamedPeriod } from './named-period.ts'
 import { anyOf, toPlainWords } from './plain-words.ts'
 
 export type NamedOutcome = 'success' | 'failure'
@@ -16,6 +17,8 @@ export interface Words {
   readonly duration: string | undefined
   /** The duration in "5 failures within 10 s". */
   readonly period: string | undefined
+  /** A period without a number, as in "this minute" or "hourly". It is not among the quantities. */
+  readonly namedPeriod: string | undefined
   /** The number of results in "5 of the last 20". */
   readonly sample: string | undefined
   /** The number of results in "minimum 10 calls". */
@@ -85,6 +88,7 @@ const normalizeNumbers = (text: string): string =>
     .replace(/(?:\/ ?|\bper |\b(?:in|within|for|after) an? )(sec(?:ond)?|s|min(?:ute)?|hour)\b/g, ' in 1 $1')
     .replace(/(?:\/ ?|\bper )day\b/g, ' in 24 h')
     .replace(/(?:\/ ?|\bper )hr?\b/g, ' in 1 h')
+    .replace(/(?<=\b(?:wait|sleep) )an? (?=minute\b|hour\b)/g, '1 ')
 
 function formatQuantity(value: string, unit: string | undefined): string {
   if (unit === undefined) return value
@@ -133,6 +137,9 @@ export function readWords(label: string, isNegated = false): Words {
   const counts = quantities.filter((item) => /^\d+$/.test(item))
   for (const other of [minimum, sample]) if (isRate || counts.length > 1) remove(counts, other)
   const duration = quantities.find((item) => item.includes(' '))
+  const namedPeriod = findNamedPeriod(text)
+  const hasPeriod = /\b(?:in|within|over|last|past|window|rolling|during)\b|\//.test(text)
+  const recent = /\b(?:this|current|last|past|same|within|today)\b/.test(text) ? namedPeriod : undefined
   const written = findComparison(text)
   const flips = isNegated !== /\bnot (?:yet )?(?:reach|exceed|elaps|expir|met|over|above|below|under)/.test(text)
   const comparison = flips ? NEGATED[written ?? '>='] : written
@@ -142,7 +149,8 @@ export function readWords(label: string, isNegated = false): Words {
     count: counts[0],
     percent: quantities.find((item) => item.endsWith('%')),
     duration,
-    period: /\b(?:in|within|over|last|past|window|rolling|during)\b|\//.test(text) ? duration : undefined,
+    period: (hasPeriod ? duration : undefined) ?? recent,
+    namedPeriod,
     sample,
     minimum,
     quantities,

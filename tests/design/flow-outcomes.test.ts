@@ -134,6 +134,29 @@ describe('a limiter’s flowchart', () => {
     expect(limiting(flowchart('S --> L[7 req/min limit] --> In', ...quota('Under limit?')))[1]).toBe(7)
   })
 
+  test.each([
+    ['Start', 'Under 7 requests this minute?', 'now + 1 min'],
+    ['Start', 'Under 7 requests a minute?', 'now + 1 min'],
+    ['Start', 'Under 7 requests per hour?', 'now + 1 h'],
+    ['Start', 'Under 7 requests today?', 'now + 24 h'],
+    ['Start', 'Under 7 requests per week?', 'now + 168 h'],
+    ['Start', 'Hourly count < 7?', 'now + 1 h'],
+    ['Start', 'Under 7 requests in the last second?', 'within 1 s'],
+    ['Start', 'Under 7 requests in the past half hour?', 'within 30 min'],
+    ['Reset the counter every minute', 'Count < 7?', 'now + 1 min'],
+    ['Count requests per minute', 'Count < 7?', 'now + 1 min'],
+    ['Count a second attempt too', 'Count < 7?', 'now + window'],
+  ])('takes its period from “%s” and “%s”', (step, question, period) => {
+    const text = flowchart(`S --> L[${step}] --> In`, ...quota(question))
+    const { diagnostics } = limiter.designSlot!.review(text)
+    expect(diagnostics.map(({ message }) => message).join()).toContain(period)
+    expect(faultsOf(limiter, text)).toEqual([])
+  })
+
+  test('allows no more than its limit “this minute”', () => {
+    expect(limiting(flowchart(...quota('Under 7 requests this minute?')))[1]).toBe(7)
+  })
+
   test('keeps a loop that computes something', () => {
     const text = flowchart('In --> Zero[n = 0] --> Step[n += 1] --> Q{n < 3?}', 'Q -->|Yes| Step', 'Q -->|No| allow')
     expect([rulesOf(limiter, text), faultsOf(limiter, text)]).toEqual([[], []])
@@ -166,6 +189,13 @@ describe('a warning', () => {
       limiter,
       flowchart('S --> A[Limit: 9/day] --> B[Limit: 5/day] --> In', ...quota('Under limit?')),
       'No rule uses the 5',
+    ],
+    [limiter, flowchart(...quota('Tokens left this hour?')), 'No rule uses the 1 h'],
+    [scaler, flowchart(...thresholds('add', 'remove', 'CPU > 75% in the last minute?')), 'No rule uses the 1 min'],
+    [
+      scaler,
+      withVersionMarker('stateDiagram-v2\n[*] --> A\nA --> ScalingUp : CPU > 75% this hour'),
+      'No rule uses the 1 h',
     ],
     [limiter, flowchart(...quota('requests <= 10?')), 'still happens after a month'],
     [limiter, flowchart(...quota('cost > capacity?')), 'is the outcome of every request'],

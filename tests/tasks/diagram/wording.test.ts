@@ -136,6 +136,43 @@ test('a verdict quotes every box that does nothing, and offers the editor’s ac
   expect(reason).toContain('“add the tokens earned since the last request”')
 })
 
+describe('a box that the reading uses is not idle', () => {
+  const listIdle = (id: string, design: string): readonly string[] =>
+    withTaskReading(labNamed(id))
+      .designSlot!.review(`flowchart TD\n%% setpoint: 2\n${design}`)
+      .diagnostics.flatMap(({ idle }) => idle?.from ?? [])
+
+  test.each([
+    ['Increment counter', []],
+    ['Add 1 to the count', []],
+    ['Record timestamp', []],
+    ['Use a sliding window', []],
+    ['Do not increment', ['I']],
+    ['Say hello', ['I']],
+  ])('“%s” in a window', (step, idle) => {
+    const design = `C[Request] --> Q{More than 100 requests this minute?}\nQ -->|yes| X[Drop]\nQ -->|no| I[${step}] --> S[Allow]`
+    expect(listIdle('rate-limiting', design)).toEqual(idle)
+  })
+
+  test('the size of a bucket', () => {
+    const design =
+      'A[Request] --> S[Bucket size 20] --> B[Refill tokens] --> C{tokens >= 1?}\nC -->|Yes| D[Take a token]'
+    expect(listIdle('rate-limiting', `${design}\nC -->|No| E[Reject]`)).toEqual([])
+  })
+
+  test.each([
+    ['In cooldown?', 'Start 10 minute cooldown', []],
+    ['In cooldown?', 'Start cooldown', []],
+    ['In cooldown?', 'Send an email', ['G']],
+    ['CPU > 99%?', 'Start cooldown', ['W', 'G']],
+  ])('“%s” and “%s” in an autoscaler', (question, step, idle) => {
+    const design =
+      `A[Read CPU] --> B{${question}}\nB -->|Yes| W[Wait]\nB -->|No| C{CPU > 80%?}\nC -->|Yes| D[Scale out]\n` +
+      `C -->|No| E{CPU < 30%?}\nE -->|Yes| F[Scale in]\nE -->|No| W\nD --> G[${step}]\nF --> G`
+    expect(listIdle('autoscaling', design)).toEqual(idle)
+  })
+})
+
 test('a verdict quotes every arrow that does nothing', async () => {
   const labels = ['by magic', 'on Tuesdays', 'admin forces it manually', 'whenever']
   const arrows = labels.map((label) => `Held --> Free: ${label}`)

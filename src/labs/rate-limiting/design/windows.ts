@@ -4,26 +4,42 @@ import type { Words } from '../../../design/words.ts'
 
 /** A sliding log is named, or drawn by its steps: it stores timestamps, and removes the old ones. */
 const SLIDING = anyOf(
-  /\bslid(?:e|ing)\b|rolling|moving window|\b(?:last|past) (?:\d|n\b|second|minute|hour)/,
+  /\bslid(?:e|ing)\b|rolling|moving window|\b(?:last|past) (?:\d|n\b|sec|min|hour|hr|half|day|week|month)/,
   /timestamps|(?:add|record|store|append|push|log) (?:\w+ )?timestamp|\bz(?:add|card|count|rem\w+|set)\b|sorted set/,
   /(?:remove|drop|evict|prune|purge|clean|discard|filter)\w* (?:\w+ )?(?:old|expired|stale|outdated)/,
 )
 const WEIGHTED = /weight|(?:previous|prev) (?:window|count)/
 
 /** True for a step such as “Limit: 100 per minute”. */
-export const statesLimit = ({ count, period, text }: Words): boolean =>
-  Boolean(count && period && /limit|req|max/.test(text))
+export const statesLimit = ({ count, namedPeriod, period, text }: Words): boolean =>
+  Boolean(count && (period ?? namedPeriod) && /limit|req|max/.test(text))
+
+const lengthOf = ({ duration, namedPeriod }: Words): string | undefined => duration ?? namedPeriod
+
+/** True for a step that gives the window's length, such as “Reset the counter every minute”. */
+const statesLength = (step: Words): boolean =>
+  lengthOf(step) !== undefined &&
+  (/window|last|past|older/.test(step.text) ||
+    (/\bcount|\b(?:limit|quota)\b/.test(step.text) && !/retry|again|wait|block|\bban|exceed|reject/.test(step.text)))
+
+/** The steps that every window's test includes: counting a request, reading the count, and forgetting old requests. */
+const UPKEEP = anyOf(
+  /\bincr|^count(?:er)?\b|\b(?:record|log|store|count) (?:\w+ )?(?:request|call|hit)|timestamp/,
+  /\b(?:increase|bump|add|update|raise|reset|clear|get|read|fetch|load|check|look up)\b.*\b(?:count(?:er)?|window)\b/,
+  /\bnew window|\b(?:remove|drop|evict|prune|purge|discard) (?:\w+ )?(?:old|expired|stale)/,
+)
 
 /** A window's test, and the assignment with which an allowed request counts against it. */
-type WindowTest = Pick<FlowCondition, 'guard' | 'before' | 'setup'> & { readonly takes: string }
+type WindowTest = Pick<FlowCondition, 'guard' | 'before' | 'setup' | 'performs'> & { readonly takes: string }
 
 /** Interprets a test of a count as a sliding window counter, a sliding log or a fixed window, whichever the nodes describe. */
 export function windowOf(test: Words, others: readonly Words[], comparison: '<' | '>='): WindowTest {
   const all = [test, ...others]
   const says = (pattern: RegExp): boolean => all.some(({ text }) => pattern.test(text))
   const stated = others.find(statesLimit)
-  const timed = others.find(({ duration, text }) => duration && /window|last|past|older/.test(text))
-  const period = test.duration ?? (stated ?? timed)?.duration ?? 'window'
+  const timed =
+    others.find((step) => /window|last|past|older/.test(step.text) && step.duration) ?? others.find(statesLength)
+  const period = lengthOf(test) ?? lengthOf(stated ?? timed ?? test) ?? 'window'
   const bound = `${comparison} ${test.count ?? stated?.count ?? 'limit'}`
   const restart = 'used = used * (now < windowEnd)'
   if (says(WEIGHTED)) {
@@ -35,13 +51,16 @@ export function windowOf(test: Words, others: readonly Words[], comparison: '<' 
         `windowEnd = max(windowEnd + ${isNext} * ${period}, (now >= windowEnd + ${period}) * (now + ${period}))`,
       setup: 'windowEnd = 0 s',
       takes: 'used += 1',
+      performs: UPKEEP,
     }
   }
-  if (says(SLIDING) && !says(/fixed window/)) return { guard: `admissions within ${period} ${bound}`, takes: '' }
+  if (says(SLIDING) && !says(/fixed window/))
+    return { guard: `admissions within ${period} ${bound}`, takes: '', performs: UPKEEP }
   return {
     guard: `used ${bound}`,
     before: `${restart}, windowEnd = max(windowEnd, (now >= windowEnd) * (now + ${period}))`,
     setup: 'windowEnd = 0 s',
     takes: 'used += 1',
+    performs: UPKEEP,
   }
 }
