@@ -71,7 +71,7 @@ test('the commands of the Teaching guide run', async () => {
     '5',
     '5',
     '5',
-    expect.stringMatching(/^5guide.roster.csv:2: Skipped/),
+    '5',
     '0',
     '5',
   ])

@@ -223,10 +223,10 @@ describe('with a roster', () => {
     expect({ sheet, stderr }).toEqual({ sheet: ['Ada: solved', JOHN], stderr: '' })
   })
 
-  test('joined rows get one report, and a learner’s comment stays', async () => {
+  test('a roster’s rows need no link, and a learner’s comment stays', async () => {
     const files = form(`John Backus,j@example.org,${LINK}\nÉmile Zola,e@example.org,I was ill`)
     const { rows, stderr } = await check({ ...files, 'roster.csv': ROSTER })
-    expect(stderr).toMatch(/^[^\n]*roster.csv: Skipped. 2 lines have no link[^\n]*\n$/)
+    expect(stderr).toBe('')
     expect(rows[1]).toMatchObject({
       source: expect.stringContaining('form.csv:3'),
       details: expect.stringMatching(/I was ill.*20262/),

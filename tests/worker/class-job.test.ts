@@ -37,6 +37,32 @@ test('a learner’s empty folder gets a row, and system files get none', async (
   ])
 })
 
+const ROSTER = 'Name,Email\nAda Lovelace,ada@example.org\nTom Task,tom@example.org\nAbe Absent,abe@example.org'
+
+const listWarnings = async (links: string, roster = ROSTER): Promise<readonly string[]> =>
+  (await runClassJob({ inputs: toFiles({ 'roster.csv': roster, links }), tasks: ['3.2'] })).warnings
+
+test('a roster is reported only for a learner whom it repeats', async () => {
+  const links = `Ada Lovelace ${RIGHT}\nTom Task ${RIGHT}`
+  expect(await listWarnings(links)).toEqual([])
+  expect(await listWarnings(links, `${ROSTER}\nAbe Absent,abe@example.org`)).toEqual([
+    expect.stringContaining('Abe Absent has another entry'),
+  ])
+})
+
+test('a link without an answer and a damaged link are reported with their learners, and an absence is not', async () => {
+  const links = `Ada Lovelace ${RIGHT.slice(0, -30)}\nTom Task https://example.org/#/${lab.id}?task=3.2`
+  expect(await listWarnings(links)).toEqual([
+    'links:2: “Tom Task”: This link has no answer. Ask for the link from Share.',
+    expect.stringMatching(/^links:1: “Ada Lovelace”: The answer in this link cannot be opened/),
+  ])
+})
+
+test('the advice on an unmatched name mentions a column only for a table', async () => {
+  expect(await listWarnings(`Bo Other ${RIGHT}`)).toEqual([expect.stringMatching(/the name that the roster has\.$/)])
+  expect(await listWarnings(`Name,Link\nBo Other,${RIGHT}`)).toEqual([expect.stringContaining('heading of a column')])
+})
+
 /** Blobs share their parts, so this takes only one megabyte. */
 const ofMegabytes = (name: string, count: number): File =>
   new File(Array(count).fill(new Blob([new Uint8Array(1e6)])), name)

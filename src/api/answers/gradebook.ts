@@ -8,6 +8,7 @@ import { normalizeName, type Submission } from '../../course/submissions/submiss
 import type { CheckedAnswer, CheckOptions, GradebookRow } from '../answer-types.ts'
 import { listAuthorshipWarnings } from './authorship.ts'
 import { type CheckedClass, toPlainName, toPlainText } from './check.ts'
+import { describeRow } from './output.ts'
 
 type Verdict = CheckedAnswer['verdict']
 
@@ -70,9 +71,17 @@ function findBestVerdict(learner: Learner, item: Item, verdicts: ReadonlyMap<Sub
   return RANKING.find((verdict) => attempts.includes(verdict)) ?? 'unanswered'
 }
 
+/** In a gradebook, a link without an answer has the same verdict as handing in nothing. */
+const listEmptyLinks = ({ learners, submissions, rows }: CheckedClass): readonly string[] =>
+  submissions.flatMap((each, index) => {
+    const row = rows[index]!
+    const isLink = learners.has(each) && row.task !== '' && !each.isFromBackup
+    return isLink && row.verdict === 'unanswered' ? describeRow(row) : []
+  })
+
 /** Lists the learners in the order in which the inputs first name them. */
 export function toGradebook(checked: CheckedClass, { onWarning }: CheckOptions): GradebookRow[] {
-  for (const warning of listAuthorshipWarnings(checked)) onWarning?.(warning)
+  for (const warning of [...listAuthorshipWarnings(checked), ...listEmptyLinks(checked)]) onWarning?.(warning)
   const verdicts = new Map(checked.submissions.map((each, index) => [each, checked.rows[index]!.verdict]))
   const columns = listColumns(checked)
   const learners = [...new Set(checked.learners.values())]

@@ -1,5 +1,6 @@
 // What the CLI prints and the page saves.
 import { formatCsv } from '../../scenario/csv.ts'
+import { quoteUntrusted } from '../../scenario/notice.ts'
 import type { CheckedAnswer, GradebookRow } from '../answer-types.ts'
 
 const fields = [
@@ -23,8 +24,10 @@ export const formatGradebookCsv = (rows: readonly GradebookRow[]): string =>
     ...rows.map(({ key, name, email, items, total }) => [key, name, email, ...Object.values(items), total]),
   ])
 
+/** Says where a row comes from, whose it is, and why it has its verdict. */
+export const describeRow = ({ source, name, reason }: CheckedAnswer): string =>
+  `${source}: ${name && `${quoteUntrusted(name)}: `}${reason}`
+
 /** Explains each row that could not be judged. */
 export const listProblems = (rows: readonly CheckedAnswer[]): readonly string[] =>
-  rows.flatMap(({ source, verdict, reason }) =>
-    verdict === 'unreadable' || verdict === 'error' ? `${source}: ${reason}` : [],
-  )
+  rows.filter(({ verdict }) => verdict === 'unreadable' || verdict === 'error').map(describeRow)

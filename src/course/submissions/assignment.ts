@@ -55,12 +55,17 @@ function isRedundant(each: Submission, learner: Learner | undefined): boolean {
   return learner !== undefined && isBlank(each) && (each !== learner.blank || !learner.submissions.every(isBlank))
 }
 
-/** Most rows of a roster are redundant, so a file gets one report for all of them. */
+/** A file gets one report for all of its redundant lines. A roster needs no links, so only its repeated learners count. */
 function reportRedundant(
   { source, submissions }: Source,
   learners: ReadonlyMap<Submission, Learner>,
 ): readonly Submission[] {
-  const [first, ...others] = submissions.filter((each) => isRedundant(each, learners.get(each)))
+  const lines = new Set(submissions)
+  const isOnlyListing = (each: Submission): boolean => {
+    const listings = learners.get(each)?.listings.filter((listing) => lines.has(listing))
+    return listings?.length === 1 && listings[0] === each
+  }
+  const [first, ...others] = submissions.filter((each) => isRedundant(each, learners.get(each)) && !isOnlyListing(each))
   if (!first) return []
   if (others.length === 0) return [skipped(first, `${first.note} ${first.name} has another entry.`)]
   const count = formatNumber(others.length + 1)

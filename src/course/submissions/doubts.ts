@@ -23,8 +23,17 @@ export interface Doubt {
 const MAX_COMPARED = 10
 
 const BY_COLUMN = 'give --learner-by the heading of a column that identifies learners'
-const BY_NAME = `If no two learners share a name, use --learner-by name. Otherwise, ${BY_COLUMN}.`
-const BY_ADDRESS = `If they are one learner, give both the same email address, or ${BY_COLUMN}.`
+const BY_NAME = 'If no two learners share a name, use --learner-by name.'
+const BY_ADDRESS = 'give both the same email address'
+
+/** Only a table has columns. A list of links or a learner's own file has none. */
+const hasColumns = (person: Person): boolean => person.some(({ submission }) => submission.cells)
+
+function adviseOnNamesakes(people: readonly Person[], canUseName: boolean): string {
+  const canUseColumn = people.every(hasColumns)
+  if (canUseName) return `${BY_NAME} Otherwise, ${canUseColumn ? BY_COLUMN : `${BY_ADDRESS} if they are one learner`}.`
+  return `If they are one learner, ${BY_ADDRESS}${canUseColumn ? `, or ${BY_COLUMN}` : ''}.`
+}
 
 function areTwoLearners(pair: readonly Person[]): boolean {
   return pair.every(isListed) || areCertainlyApart(pair) || (pair.some(isListed) && areApartInDownload(pair))
@@ -48,7 +57,8 @@ function describeUnlisted(person: Person, headings: ReadonlySet<string>): string
   const work = person.find(({ submission }) => !isBlank(submission)) ?? person[0]!
   const outcome = 'matches nobody in the roster, and has a row of its own.'
   if (work.name === '') return `${work.submission.source}: This work has no name, so it ${outcome}`
-  return `${introduce(work)} ${outcome} ${adviseOnAccount(person, headings) ?? `If it is a listed learner’s, ${BY_COLUMN}.`}`
+  const remedy = hasColumns(person) ? BY_COLUMN : 'give it the name that the roster has'
+  return `${introduce(work)} ${outcome} ${adviseOnAccount(person, headings) ?? `If it is a listed learner’s, ${remedy}.`}`
 }
 
 /** Only a roster or an option can say whether rows with one ID and two names are one learner's. */
@@ -104,7 +114,7 @@ export function findDoubts(people: People, isByName: boolean) {
       if (others.length === 0) continue
       const own = [person, ...others]
       const byAccount = own.flatMap((each) => (isListed(each) ? [] : (adviseOnAccount(each, headings) ?? [])))
-      doubts.set(person, { others, advice: byAccount[0] ?? (canUseName(own) ? BY_NAME : BY_ADDRESS) })
+      doubts.set(person, { others, advice: byAccount[0] ?? adviseOnNamesakes(own, canUseName(own)) })
     }
   }
   addDisputes(people, doubts)

@@ -6,6 +6,7 @@ import { downloadText } from '../../../ui/clipboard.ts'
 import { ScrollRegion } from '../../../ui/ScrollRegion.tsx'
 import { AnswerFacts, VerdictMark } from './AnswerFacts.tsx'
 import { nameColumn } from './assignable.ts'
+import { startReview } from './review.ts'
 import { useClassCheck } from './store.ts'
 
 /** More warnings than this start collapsed, so that the table stays in view. */
@@ -31,7 +32,10 @@ export const Gradebook = memo(function Gradebook({ report }: { readonly report: 
         <button type="button" className="button" onClick={() => downloadText('answers.csv', csv.answers, 'text/csv')}>
           Save all verdicts
         </button>
-        <p className="note">Both are CSV files. Import them into a spreadsheet as UTF-8.</p>
+        <p className="note">
+          Both are CSV files. Import them into a spreadsheet as UTF-8. The saved gradebook does not show “after
+          reference”; the file with all verdicts does, under referenceShownFirst.
+        </p>
       </div>
       <p className="note">
         A verdict opens the learner’s best attempt, at the moment where it fails. A name shows the reasons. Names and
@@ -104,7 +108,7 @@ function LearnerRow({ id, learner }: RowProps) {
           const best = attempts.find((each) => columnOf(each) === column && each.verdict === verdict)
           return (
             <td key={column}>
-              <AnswerLink id={`${id}-${column}`} link={best?.link}>
+              <AnswerLink id={`${id}-${column}`} link={best?.link} learner={name || key}>
                 <VerdictMark verdict={verdict} />
                 <span className="unseen">
                   : {nameColumn(column).short}, {name || key}
@@ -127,7 +131,7 @@ function LearnerRow({ id, learner }: RowProps) {
   )
 }
 
-function Attempts({ id, learner: { attempts } }: RowProps) {
+function Attempts({ id, learner: { attempts, key, name } }: RowProps) {
   if (attempts.length === 0) return <p>No answer was matched to this learner.</p>
   return (
     <ul className="gradebook-attempts">
@@ -135,7 +139,7 @@ function Attempts({ id, learner: { attempts } }: RowProps) {
         // biome-ignore lint/suspicious/noArrayIndexKey: a report never changes, and attempts may repeat
         <li key={index}>
           <p>
-            <AnswerLink id={`${id}-attempt-${index}`} link={attempt.link}>
+            <AnswerLink id={`${id}-attempt-${index}`} link={attempt.link} learner={name || key}>
               {attempt.task && nameColumn(columnOf(attempt)).full}
             </AnswerLink>{' '}
             <VerdictMark verdict={attempt.verdict} />
@@ -151,13 +155,18 @@ function Attempts({ id, learner: { attempts } }: RowProps) {
 interface AnswerLinkProps {
   readonly id: string
   readonly link: string | undefined
+  readonly learner: string
   readonly children: ReactNode
 }
 
-function AnswerLink({ children, id, link }: AnswerLinkProps) {
+function AnswerLink({ children, id, learner, link }: AnswerLinkProps) {
   if (link === undefined) return children
+  const open = (): void => {
+    useClassCheck.setState({ opened: id })
+    startReview(link, learner)
+  }
   return (
-    <a id={id} href={`#${link}`} onClick={() => useClassCheck.setState({ opened: id })}>
+    <a id={id} href={`#${link}`} onClick={open}>
       {children}
     </a>
   )

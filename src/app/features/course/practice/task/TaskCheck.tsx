@@ -191,19 +191,34 @@ const sources = {
 } as const
 
 /** Says whose answer is on screen, unless it is the learner's own. */
-export function AnswerBanner({ attempt: { source, view, keep } }: AttemptProps) {
+export function AnswerBanner({ attempt: { source, learner, view, keep } }: AttemptProps) {
   if (source === 'own') return null
   return (
     <div className="task-banner" role="status">
       <p>
-        <strong>{sources[source]}</strong> If you keep it, your answer moves to Earlier versions.
+        <strong>
+          {learner === undefined ? (
+            sources[source]
+          ) : (
+            <>
+              This is the answer of <bdi>{learner}</bdi>.
+            </>
+          )}
+        </strong>{' '}
+        If you keep it, your answer moves to Earlier versions.
       </p>
       <button type="button" className="button" onClick={keep}>
         Keep as my answer
       </button>
-      <button type="button" className="button" onClick={() => view(undefined)}>
-        Back to my answer
-      </button>
+      {learner === undefined ? (
+        <button type="button" className="button" onClick={() => view(undefined)}>
+          Back to my answer
+        </button>
+      ) : (
+        <a className="button" href="#/teachers">
+          Back to the gradebook
+        </a>
+      )}
     </div>
   )
 }

@@ -20,6 +20,7 @@ import {
   useProgress,
 } from '../../../../state/storage/progress.ts'
 import { loadModule } from '../../../../ui/module-loading.ts'
+import { findReviewedLearner } from '../../teachers/review.ts'
 import type { OtherAnswer } from './use-attempt.ts'
 
 /** What a task's address names. */
@@ -73,6 +74,7 @@ export async function openTask(lab: AnyLab, query: URLSearchParams): Promise<Ope
     updateProgress(lab.id, { opened: true })
     recordShownReferences(lab.id, reveals)
   }
-  const shared = read && ({ source: 'link', answer: read.answer, reveals } as const)
+  const shared =
+    read && ({ source: 'link', answer: read.answer, reveals, learner: findReviewedLearner(query) } as const)
   return { task, shared, checks: isReview || query.has('check') }
 }

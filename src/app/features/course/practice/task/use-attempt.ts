@@ -28,12 +28,15 @@ export interface OtherAnswer {
   readonly answer: TaskAnswer
   /** The tasks whose reference counts as shown, at the latest once the answer is edited, kept or left for the user's own. */
   readonly reveals?: readonly string[]
+  /** Whose answer it is, if a teacher opened it from the gradebook. */
+  readonly learner?: string | undefined
 }
 
 /** The learner's work on one task. */
 export interface Attempt {
   readonly lab: AnyLab
   readonly task: CourseTask
+  readonly learner: OtherAnswer['learner']
   /** The answer on screen. */
   readonly answer: TaskAnswer
   readonly source: OtherAnswer['source'] | 'own'
@@ -212,5 +215,5 @@ export function useAttempt(lab: AnyLab, task: CourseTask, shared: OtherAnswer | 
   }
   const isChecking = job.running || (checked?.identity === identity && !verdict)
   const actions = { change, check, view, keep, replace, restore }
-  return { lab, task, answer, source, verdict, job, isChecking, ...actions, ...run, ...help }
+  return { lab, task, answer, source, learner: other?.learner, verdict, job, isChecking, ...actions, ...run, ...help }
 }
