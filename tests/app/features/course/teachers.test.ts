@@ -5,7 +5,6 @@ import { resolveAssignment } from '../../../../src/api/answers/assignment.ts'
 import { loadCourse, requireTask } from '../../../../src/api/answers/course.ts'
 import { openTask } from '../../../../src/app/features/course/practice/task/open-task.ts'
 import { assignables, toAssignment } from '../../../../src/app/features/course/teachers/assignable.ts'
-import { startReview } from '../../../../src/app/features/course/teachers/review.ts'
 import { addFiles, useClassInput } from '../../../../src/app/features/course/teachers/store.ts'
 import { encodeAnswerLink, toReviewLink } from '../../../../src/course/answers/task-link.ts'
 
@@ -20,10 +19,9 @@ test('only the answer that was opened from the gradebook has its learner’s nam
   const { lab, task } = requireTask(await loadCourse(), undefined, '3.2')
   const open = async (link: string) => (await openTask(lab, new URLSearchParams(link.split('?')[1]))).shared?.learner
   const link = encodeAnswerLink(lab.id, task.key, task.reference)
-  startReview(toReviewLink(link), 'Ada')
-  expect(await open(toReviewLink(link))).toBe('Ada')
+  expect(await open(`${link}&review=Ada`)).toBe('Ada')
   expect(await open(link)).toBeUndefined()
-  expect(await open(toReviewLink(encodeAnswerLink(lab.id, task.key, task.starter)))).toBeUndefined()
+  expect(await open(toReviewLink(link))).toBeUndefined()
 }, 60_000)
 
 test('files and folders with the same name stay apart', () => {

@@ -6,7 +6,6 @@ import { downloadText } from '../../../ui/clipboard.ts'
 import { ScrollRegion } from '../../../ui/ScrollRegion.tsx'
 import { AnswerFacts, VerdictMark } from './AnswerFacts.tsx'
 import { nameColumn } from './assignable.ts'
-import { startReview } from './review.ts'
 import { useClassCheck } from './store.ts'
 
 /** More warnings than this start collapsed, so that the table stays in view. */
@@ -161,12 +160,10 @@ interface AnswerLinkProps {
 
 function AnswerLink({ children, id, learner, link }: AnswerLinkProps) {
   if (link === undefined) return children
-  const open = (): void => {
-    useClassCheck.setState({ opened: id })
-    startReview(link, learner)
-  }
+  // The task's page shows the value of `review` as the learner's name.
+  const named = link.replace('?review&', `?${new URLSearchParams({ review: learner })}&`)
   return (
-    <a id={id} href={`#${link}`} onClick={open}>
+    <a id={id} href={`#${named}`} onClick={() => useClassCheck.setState({ opened: id })}>
       {children}
     </a>
   )

@@ -20,8 +20,10 @@ import {
   useProgress,
 } from '../../../../state/storage/progress.ts'
 import { loadModule } from '../../../../ui/module-loading.ts'
-import { findReviewedLearner } from '../../teachers/review.ts'
 import type { OtherAnswer } from './use-attempt.ts'
+
+/** A longer name would push the answer out of view. */
+const MAX_LEARNER_LENGTH = 100
 
 /** What a task's address names. */
 export interface OpenedTask {
@@ -74,7 +76,7 @@ export async function openTask(lab: AnyLab, query: URLSearchParams): Promise<Ope
     updateProgress(lab.id, { opened: true })
     recordShownReferences(lab.id, reveals)
   }
-  const shared =
-    read && ({ source: 'link', answer: read.answer, reveals, learner: findReviewedLearner(query) } as const)
+  const learner = query.get('review')?.slice(0, MAX_LEARNER_LENGTH) || undefined
+  const shared = read && ({ source: 'link', answer: read.answer, reveals, learner } as const)
   return { task, shared, checks: isReview || query.has('check') }
 }
