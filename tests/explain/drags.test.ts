@@ -427,8 +427,8 @@ test.each([
     'dates the start of backpressure',
     'backpressure',
     '8441:burst(items=20);12987:slowdown=4.5',
-    16_718,
-    /At 00:08\.4, backpressure started/,
+    19_500,
+    /At 00:17\.3, backpressure started/,
   ],
   [
     'does not deny harm that has passed',

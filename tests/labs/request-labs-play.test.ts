@@ -63,7 +63,7 @@ test.each(paths)('a request sent by hand in %s with %j visits %s', async (id, se
 })
 
 test.each<[string, ParamValues, RegExp]>([
-  ['rate-limiting', { background: 20 }, /ran \*\*empty/],
+  ['rate-limiting', { background: 20 }, /bucket \*\*empty/],
   ['rate-limiting', { background: 20, focus: 'gcra' }, /too early/],
   ['api-gateway', { arrivalRate: 100 }, /because of overload/],
   ['api-gateway', { flaky: 1 }, /refuse 100% of connections, and circuit breakers have ejected/],
