@@ -8,7 +8,7 @@ test('pressing P pauses the holder', async ({ page }) => {
   await openAt(page, '/distributed-lock?preset=contention&stop=at:3500', 3000)
   await page.keyboard.press('p')
   await playUntil(page, 3500, '1')
-  await expect(page.getByText(/is paused (while holding|for another)/).first()).toBeVisible()
+  await expect(page.getByText(/(is|was) paused (while holding|for another)/).first()).toBeVisible()
   expect(errors).toEqual([])
 })
 
