@@ -91,6 +91,22 @@ export async function bundleApi(outDir, siteDir) {
 }
 
 /**
+ * Leaves out the labs' Theory pages, which only the site opens.
+ *
+ * @returns {import('vite').Plugin}
+ */
+function withoutTheory() {
+  const stub = '\0theory'
+  return {
+    name: 'setpoint:without-theory',
+    enforce: 'pre',
+    resolveId: (id, importer = '', { kind }) =>
+      kind === 'dynamic-import' && /^\.\/theory\b/.test(id) && importer.endsWith('tools.ts') ? stub : undefined,
+    load: (id) => (id === stub ? `throw new Error('This build has no Theory pages.')` : undefined),
+  }
+}
+
+/**
  * Bundles entry points with all their libraries. Each lab is a chunk, so that a thread parses only the one that it runs.
  * The chunks are CommonJS, because Node.js 20 has no code cache for ES modules.
  *
@@ -103,7 +119,7 @@ async function bundleChunks(input, outDir, sandbox) {
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
-    plugins: [markdown(), sandbox, licences()],
+    plugins: [withoutTheory(), markdown(), sandbox, licences()],
     ssr: { noExternal: true },
     define: { BUNDLED_WORKER: JSON.stringify('worker.js') },
     build: {

@@ -18,7 +18,9 @@ export function drawings(publicDir = 'public') {
 
   /** @param {string} name */
   function hashedAsset(name) {
-    const source = JSON.stringify(omitRepeatedSvgs(JSON.parse(readFileSync(join(folder, `${name}.json`), 'utf8'))))
+    const all = omitRepeatedSvgs(JSON.parse(readFileSync(join(folder, `${name}.json`), 'utf8')))
+    // Only `npm run regenerate` reads the hash of a drawing's inputs.
+    const source = JSON.stringify(all, (key, value) => (key === 'inputHash' ? undefined : value))
     const hash = createHash('sha256').update(source).digest('hex').slice(0, 8)
     return { fileName: `assets/${name}-${hash}.json`, source }
   }

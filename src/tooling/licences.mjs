@@ -33,16 +33,24 @@ export function licences() {
 /** @param {ReadonlySet<string>} bundledPackages their folders */
 function allLicences(bundledPackages) {
   const own = `Setpoint\n\n${readFileSync('LICENSE', 'utf8').trim()}\n`
+  /** @type {Map<string, string[]>} The packages that share each text. */
+  const headings = new Map()
+  for (const [heading, text] of [...bundledPackages].map(packageLicence).sort())
+    headings.set(text, [...new Set([...(headings.get(text) ?? []), heading])])
+  const others = [...headings].map(([text, names]) => [...names, text].join('\n'))
   // The byte order mark declares UTF-8, because static hosts often serve text files without a charset.
-  return `\ufeff${[own, ...new Set([...bundledPackages].map(packageLicence).sort())].join(`\n${SEPARATOR}\n\n`)}`
+  return `\ufeff${[own, ...others].join(`\n${SEPARATOR}\n\n`)}`
 }
 
-/** @param {string} folder */
+/**
+ * @param {string} folder
+ * @returns {[heading: string, text: string]}
+ */
 function packageLicence(folder) {
   /** @type {{ name: string, version: string }} */
   const { name, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'))
   const files = readdirSync(folder).filter((file) => LICENCE_FILE.test(file))
   if (files.length === 0) throw new Error(`${name} is bundled but has no licence file.`)
   const found = files.sort().map((file) => `${readFileSync(join(folder, file), 'utf8').trim()}\n`)
-  return [`${name} ${version}\nhttps://www.npmjs.com/package/${name}/v/${version}\n`, ...found].join('\n')
+  return [`${name} ${version}\nhttps://www.npmjs.com/package/${name}/v/${version}\n`, found.join('\n')]
 }
