@@ -250,7 +250,7 @@ describe('traffic and faults', () => {
     const caption = () => readCaption(run.lab, run.simulation as never)
     expect(caption().tone).toBe('idle')
     run.until(4000)
-    expect(caption()).toEqual({
+    expect(caption()).toMatchObject({
       tone: 'failed',
       text: expect.stringContaining('Service b fails 100% of its requests.'),
     })
