@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { listViewTabs } from '../src/contract/display/layout.ts'
 import { labIds } from '../src/labs/catalog.ts'
-import { encodeSequenceLink } from '../src/scenario/sharing/sequence.ts'
+import { encodeSequenceLink } from '../src/scenario/sharing/sequence-codec.ts'
 import { catalog } from './catalog.ts'
 import { findDiagramDefects } from './diagram-geometry.ts'
 import { test } from './fixtures.ts'

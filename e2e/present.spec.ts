@@ -1,6 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import jsQR from 'jsqr'
-import { encodeSequenceLink, serializeSequenceFile } from '../src/scenario/sharing/sequence.ts'
+import { encodeSequenceLink, serializeSequenceFile } from '../src/scenario/sharing/sequence-codec.ts'
 import { test } from './fixtures.ts'
 import {
   button,

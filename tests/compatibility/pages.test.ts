@@ -11,7 +11,7 @@ import {
   readSequenceFile,
   readSequenceLink,
   serializeSequenceFile,
-} from '../../src/scenario/sharing/sequence.ts'
+} from '../../src/scenario/sharing/sequence-codec.ts'
 import { loadFixtures, missingLeaves } from './fixtures.ts'
 import { sampleDisplay, sampleSequence, sampleViews } from './samples.ts'
 

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { parseDisplayOptions, withDisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
 import { parseLink } from '../../src/scenario/sharing/link-text.ts'
+import { MAX_BOOKMARKS } from '../../src/scenario/sharing/sequence.ts'
 import {
   encodeSequenceLink,
-  MAX_BOOKMARKS,
   parseSequence,
   readSequenceFile,
   readSequenceLink,
   serializeSequenceFile,
-} from '../../src/scenario/sharing/sequence.ts'
+} from '../../src/scenario/sharing/sequence-codec.ts'
 
 const moments = ['Größe & “Zeit”?', '合意 #2 🙂', 'Who has not heard the news yet, and why not?'].map(
   (caption, index) => ({

@@ -4,12 +4,12 @@ import { useRef, useState } from 'react'
 import { formatCount } from '../../../../base/units.ts'
 import type { Bookmark } from '../../../../scenario/sharing/bookmark.ts'
 import { MAX_LINK_LENGTH } from '../../../../scenario/sharing/link-text.ts'
+import type { Sequence } from '../../../../scenario/sharing/sequence.ts'
 import {
   encodeSequenceLink,
   readSequenceFile,
-  type Sequence,
   serializeSequenceFile,
-} from '../../../../scenario/sharing/sequence.ts'
+} from '../../../../scenario/sharing/sequence-codec.ts'
 import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
 import { usePage } from '../../../state/routing/navigation.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
@@ -19,8 +19,9 @@ import { readFileText } from '../../../ui/file-text.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
 import { LocalLinkNote } from '../../../ui/LocalLinkNote.tsx'
 import { AddToSequence, StorageWarning } from './AddToSequence.tsx'
-import { presentRun, presentSequence } from './actions.ts'
+import { presentSequence } from './actions.ts'
 import { BookmarkList } from './BookmarkList.tsx'
+import { presentRun } from './present-run.ts'
 import { deleteSequence, editSequence, saveSequence, selectCurrentSequence, useSequences } from './store.ts'
 
 /** Status message for the last operation, with an optional undo. */

@@ -1,18 +1,10 @@
-import { encodeSequenceLink, readSequenceFile, type Sequence } from '../../../../scenario/sharing/sequence.ts'
+import type { Sequence } from '../../../../scenario/sharing/sequence.ts'
+import { encodeSequenceLink, readSequenceFile } from '../../../../scenario/sharing/sequence-codec.ts'
 import { closeDialog } from '../../../state/page/dialogs.ts'
-import { usePage } from '../../../state/routing/navigation.ts'
-import { interruptLoans, showNotice } from '../../../state/session/session.ts'
+import { showNotice } from '../../../state/session/session.ts'
 import { readFileText } from '../../../ui/file-text.ts'
 import { setFullScreen } from '../../../ui/full-screen.ts'
 import { saveSequence } from './store.ts'
-
-/** Presents the current run. */
-export function presentRun(): void {
-  closeDialog()
-  interruptLoans('takeover')
-  usePage.setState({ page: { kind: 'lab', presented: true } })
-  void setFullScreen(true)
-}
 
 /** Presents a sequence from a zero-based bookmark index, in a new history entry. */
 export function presentSequence(sequence: Sequence, index = 0): void {

@@ -10,7 +10,7 @@ import { nextTransition, previousTransition } from '../../../state/run/playback.
 import { redo, restartRun, restartWithSeed, triggerAction, undo } from '../../../state/run/run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { setPreferences } from '../../../state/storage/preferences.ts'
-import { presentRun } from '../../sharing/present/actions.ts'
+import { presentRun } from '../../sharing/present/present-run.ts'
 import type { SearchEntry } from './entries.ts'
 
 const command = (title: string, words: string, target: SearchEntry['target']): SearchEntry => ({
