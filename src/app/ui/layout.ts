@@ -7,8 +7,8 @@ import { useMediaQuery } from './use-media.ts'
 export type Layout = 'laptop' | 'tablet' | 'phone'
 
 /** Windows that are too small for three columns. */
-export const STACKED_LAYOUT_QUERY = '(max-width: 1023px), (max-height: 479px)'
-export const PHONE_LAYOUT_QUERY = '(max-width: 699px), (max-height: 479px)'
+export const STACKED_LAYOUT_QUERY = '(width < 64rem), (height < 30rem)'
+export const PHONE_LAYOUT_QUERY = '(width < 43.75rem), (height < 30rem)'
 
 /** The layout that fits the window. Stylesheets read it from the workbench's `data-layout`. */
 export function useLayout(): Layout {
@@ -19,4 +19,4 @@ export function useLayout(): Layout {
 }
 
 /** Whether the window has a phone's width, whatever its height. */
-export const useIsNarrow = (): boolean => useMediaQuery('(max-width: 699px)')
+export const useIsNarrow = (): boolean => useMediaQuery('(width < 43.75rem)')

@@ -57,7 +57,7 @@ function SolvedTask({ lab, item }: { readonly lab: AnyLab; readonly item: Outlin
   const { label, link } = useNextStep(lab.id, item)
   useTaskSystem(lab, item.key)
   const hint = useSession((session) => describeDesignHint(lab, session))
-  const isPhone = useMediaQuery('(max-width: 699px) and (min-height: 480px)')
+  const isPhone = useMediaQuery('(width < 43.75rem) and (min-height: 30rem)')
   const hasRun = hint !== undefined
   useEffect(() => {
     if (isPhone && hasRun) revealStage()

@@ -96,6 +96,7 @@ export async function createViewCamera(sheet: Sheet): Promise<ViewCamera> {
   const height = heights.reduce((sum, part) => sum + part, isNarrow ? NARROW_FOOTER_HEIGHT : FOOTER_HEIGHT)
   const { theme = 'light' } = document.documentElement.dataset
   const { backgroundColor } = getComputedStyle(document.body)
+  const { fontSize } = getComputedStyle(document.documentElement)
   const copyPage = (): HTMLElement => {
     const page = document.createElement('div')
     for (const [index, part] of listParts(sheet).entries()) {
@@ -108,7 +109,8 @@ export async function createViewCamera(sheet: Sheet): Promise<ViewCamera> {
     return page
   }
   const take = async (scale: number): Promise<CanvasRenderingContext2D> => {
-    const start = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" data-theme="${theme}">`
+    const root = `data-theme="${theme}" font-size="${fontSize}"`
+    const start = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" ${root}>`
     const frame = `<foreignObject width="${width}" height="${height}">`
     const content = encodedStyle + encode(copyPage())
     const image = new Image()
