@@ -3,6 +3,7 @@ import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 
 const FOLDER = 'drawings'
+const COORDINATES = /(?<= (?:transform|d|viewBox)=")([^"]*)/
 
 /**
  * Publishes the pre-rendered diagrams in `public/drawings` and defines `DRAWING_URLS`, which maps `lab.diagram` to a
@@ -45,14 +46,18 @@ export function drawings(publicDir = 'public') {
 }
 
 /**
- * Keeps one copy of each SVG, because variants and layouts of a diagram often come out the same. A repeat becomes the
- * index of the first, which `app/diagram/repeated-svg.ts` reverses.
+ * Keeps one copy of each piece of SVG. The variants and layouts of a diagram repeat its markup, and differ mostly in
+ * their coordinates. A repeat becomes the index of the first, which `app/diagram/repeated-svg.ts` reverses.
  *
  * @param {readonly { svg: string }[]} all
  */
 function omitRepeatedSvgs(all) {
-  return all.map((drawing, index) => {
-    const first = all.findIndex(({ svg }) => svg === drawing.svg)
-    return first < index ? { ...drawing, svg: first } : drawing
-  })
+  /** @type {Map<string, number>} */
+  const indexes = new Map()
+  const publish = (/** @type {string} */ piece) => {
+    const index = indexes.get(piece)
+    if (index === undefined) indexes.set(piece, indexes.size)
+    return index ?? piece
+  }
+  return all.map((drawing) => ({ ...drawing, svg: drawing.svg.split(COORDINATES).map(publish) }))
 }

@@ -37,11 +37,11 @@ test('a build has each drawing once, at the URL that the page requests, and the 
   expect(files).toContain(join(dist, 'icon.svg'))
 })
 
-test('a build has an SVG once if several drawings share it, and the page restores every drawing', async () => {
-  const all = ['<a/>', '<b/>', '<a/>', '<b/>', '<a/>'].map((svg, key) => ({ key, svg }))
+test('a build has the markup and coordinates that drawings share only once, and the page restores every drawing', async () => {
+  const all = ['M1', 'M2', 'M1', '', 'M2'].map((d, key) => ({ key, svg: `<path d="${d}"/><g transform="${d}"/>` }))
   const { dist, url } = await buildProject(JSON.stringify(all))
   const published = readFileSync(join(dist, url), 'utf8')
-  expect(published.match(/<\w\/>/g)).toEqual(['<a/>', '<b/>'])
+  expect(published.match(/<path|<g|M\d/g)).toEqual(['<path', 'M1', '<g', 'M2'])
   expect(restoreRepeatedSvgs(JSON.parse(published))).toEqual(all)
 })
 

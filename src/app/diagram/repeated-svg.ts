@@ -2,15 +2,16 @@ interface HasSvg {
   readonly svg: string
 }
 
-/** A drawing as the site serves it. A number is the index of an earlier drawing with the same SVG. */
-type Published<Drawing extends HasSvg> = Omit<Drawing, 'svg'> & { readonly svg: string | number }
+/** A drawing as a build publishes it, in pieces. A number stands for the piece that the file spelled out at that index. */
+type Published<Drawing extends HasSvg> = Omit<Drawing, 'svg'> & { readonly svg: string | readonly (string | number)[] }
 
-/** Gives each drawing its SVG, which `src/tooling/drawings.mjs` publishes only once. */
+/** Gives each drawing its SVG, whose pieces `src/tooling/drawings.mjs` publishes only once. */
 export function restoreRepeatedSvgs<Drawing extends HasSvg>(
   drawings: readonly Published<Drawing>[],
 ): readonly Drawing[] {
+  const pieces: string[] = []
+  const restore = (piece: string | number) => pieces[typeof piece === 'number' ? piece : pieces.push(piece) - 1]
   return drawings.map(
-    (drawing) =>
-      (typeof drawing.svg === 'number' ? { ...drawing, svg: drawings[drawing.svg]!.svg } : drawing) as Drawing,
+    ({ svg, ...rest }) => ({ ...rest, svg: typeof svg === 'string' ? svg : svg.map(restore).join('') }) as Drawing,
   )
 }
