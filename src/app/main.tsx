@@ -36,6 +36,7 @@ function start(): void {
   useSession.subscribe(({ playing }) => document.documentElement.toggleAttribute('data-plays', playing))
   watchFirstPicture()
   preloadModule(() => afterFirstPicture(() => import('./diagram/Diagram.tsx')))
+  preloadModule(() => afterFirstPicture(() => import('./diagram/drawing-urls.ts')))
   startRouter()
   if (isEmbedded) return
   preloadModule(() => import('./shell/workbench/Workbench.tsx'))

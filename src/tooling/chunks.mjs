@@ -58,6 +58,23 @@ const EXPORTERS = /[\\/]src[\\/]kits[\\/]exporters[\\/]/
 const UNGROUPED = /node_modules[\\/]recharts[\\/]/
 const WORKER_ENTRY = /\/src\/worker\/entry\.ts$/
 
+/** The chunks that a first picture can include. */
+const FIRST_CHUNK = /\/(shell|stage|kits?|player|showcase|diagram|lab|View|lesson)-/
+const LATER_CHUNK = new RegExp(`/(stage|kits|${LATER_TIERS.map(({ name }) => name).join('|')})-`)
+
+/**
+ * Selects the scripts that a dynamic import in the chunk `host` requests at once. The host has to carry their names, which
+ * hardly compress. So a first picture names only the tiers, and the browser finds the small chunks through their imports.
+ *
+ * @param {string} host
+ * @param {string[]} scripts
+ */
+export function selectPreloads(host, scripts) {
+  // A worker cannot preload.
+  if (/\/entry-|-shared-/.test(host)) return []
+  return FIRST_CHUNK.test(host) ? scripts.filter((name) => LATER_CHUNK.test(name)) : scripts
+}
+
 /**
  * Groups shared modules into a few chunks. By itself the bundler makes a chunk for each combination of importers, so
  * that a lab would need 200 files.

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { BUILDER_ROOTS, LAB_ROOT } from './chunks.mjs'
+import { BUILDER_ROOTS, LAB_ROOT, selectPreloads } from './chunks.mjs'
 
 /** The ID of the element in `index.html` that holds the list. */
 const ELEMENT_ID = 'first-files'
@@ -33,7 +33,12 @@ export function firstFiles() {
     name: 'setpoint:first-files',
     apply: 'build',
     config: () => ({
-      build: { modulePreload: { resolveDependencies: (file, scripts) => (LAB_CHUNK.test(file) ? [] : scripts) } },
+      build: {
+        modulePreload: {
+          resolveDependencies: (file, scripts, { hostId }) =>
+            LAB_CHUNK.test(file) ? [] : selectPreloads(hostId, scripts),
+        },
+      },
     }),
     buildStart() {
       const args = ['--import', './src/tooling/source-hook.mjs', 'src/tooling/diagrams-first.ts']

@@ -37,9 +37,6 @@ export interface DiagramLayout extends RenderedSvg {
   readonly visible: MermaidSource
 }
 
-/** URL of the pre-rendered drawings of each `lab.diagram`. Defined by `src/tooling/drawings.mjs`. */
-declare const DRAWING_URLS: Readonly<Record<string, string>>
-
 /** In a narrower window, in pixels, a diagram that is rendered in the page also gets a layout with short lines. */
 const NARROW_WINDOW = 480
 
@@ -101,7 +98,8 @@ export async function loadLayouts(
   variant: DiagramVariant,
   notes: Readonly<Record<string, string>>,
 ): Promise<readonly DiagramLayout[]> {
-  const url = DRAWING_URLS[getDrawingName(lab, diagram)]
+  const { drawingUrls } = await loadModule(() => import('./drawing-urls.ts'))
+  const url = drawingUrls[getDrawingName(lab, diagram)]
   const [drawings] = await Promise.all([url ? fetchDrawings(url).catch(() => []) : [], loadDiagramFont()])
   const layouts = selectPrerendered(drawings, lab, diagram, variant)
   if (layouts.length > 0) return layouts
