@@ -18,6 +18,7 @@ import { persistProgress } from './state/storage/progress.ts'
 import { listenForDataClear } from './state/storage/storage.ts'
 import { afterFirstPicture } from './ui/first-picture.ts'
 import { isAssetLoadError, loadModule } from './ui/module-loading.ts'
+import { watchTextScale } from './ui/text-scale.ts'
 import { surviveTranslation } from './ui/translation.ts'
 import { whenIdle } from './ui/when-idle.ts'
 
@@ -30,6 +31,7 @@ function start(): void {
   const root = document.getElementById('root')
   if (!root) throw new Error('the page has no root')
   surviveTranslation(document.body)
+  watchTextScale()
   createRoot(root, { onCaughtError: logCaughtError }).render(<App />)
   connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call), paceSteps(), scheduleTimeoutCheck)
   // Browser tests stop the page's clock while this is set.

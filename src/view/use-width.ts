@@ -17,7 +17,7 @@ export function useSize(element: React.RefObject<HTMLElement | null>): readonly 
 
 export const useWidth = (element: React.RefObject<HTMLElement | null>): number => useSize(element)[0]
 
-/** Returns viewport pixels per element pixel. Greater than 1 on a scaled presentation slide. */
+/** Returns viewport pixels per element pixel. Greater than 1 in an enlarged figure. */
 export const getElementScale = (element: Element): number =>
   element instanceof HTMLElement && element.offsetWidth > 0
     ? element.getBoundingClientRect().width / element.offsetWidth
@@ -28,7 +28,7 @@ export function getPointerPosition({
   clientX,
   clientY,
   currentTarget,
-}: React.PointerEvent): readonly [x: number, y: number] {
+}: React.MouseEvent): readonly [x: number, y: number] {
   const { left, top } = currentTarget.getBoundingClientRect()
   const scale = getElementScale(currentTarget)
   return [(clientX - left) / scale, (clientY - top) / scale]

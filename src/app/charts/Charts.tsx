@@ -95,7 +95,7 @@ export default function Charts(props: ChartsProps) {
   return (
     <figure
       ref={figure}
-      className="charts"
+      className="charts scaled"
       data-zoomed={props.zoomed || undefined}
       style={{ width: props.width, height: layout.total }}
       aria-label="Charts"

@@ -29,8 +29,11 @@ const ENTRY = { width: 170, height: 22 }
 
 /** Converts a rendered element to a self-contained SVG. Text stays text. */
 export function elementToSvg(root: HTMLElement): Promise<string> {
+  // Positions are measured on the page, but computed styles do not include its zoom.
+  root.style.setProperty('--text-scale', '1')
   const box = root.getBoundingClientRect()
   const parts = layers(root).flatMap((child) => (child instanceof Text ? textsAt(child, box) : drawingAt(child, box)))
+  root.style.removeProperty('--text-scale')
   return svgText(box, parts)
 }
 

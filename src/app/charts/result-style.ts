@@ -4,7 +4,12 @@ const text = { fill: 'var(--ink-2)', fontSize: 11 }
 
 /** Recharts props shared by the sweep, theory and symptom charts. */
 export const resultChartStyle = {
-  chart: { responsive: true, style: { width: '100%', height: 270 }, margin: { top: 8, right: 20, bottom: 0, left: 0 } },
+  chart: {
+    responsive: true,
+    className: 'scaled',
+    style: { width: '100%', height: 270 },
+    margin: { top: 8, right: 20, bottom: 0, left: 0 },
+  },
   grid: { stroke: 'var(--line)', vertical: false, syncWithTicks: true },
   axis: { type: 'number', stroke: 'var(--line-strong)', tick: text },
   legend: {

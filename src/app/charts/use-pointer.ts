@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react'
 import type { Millis } from '../../base/units.ts'
+import { getPointerPosition } from '../../view/use-width.ts'
 import { rangeBetween, type TimeRange } from '../state/session/time-range.ts'
 
 interface PointerOptions {
@@ -28,7 +29,7 @@ export function useChartPointer(options: PointerOptions) {
   const timeAt = (x: number): Millis =>
     Math.round(view.from + (Math.min(Math.max(x, 0), width) / width) * (view.to - view.from))
   const played = (time: Millis): Millis => Math.min(Math.max(time, 0), end)
-  const pointerX = (event: PointerEvent): number => event.clientX - event.currentTarget.getBoundingClientRect().left
+  const pointerX = (event: PointerEvent): number => getPointerPosition(event)[0]
   const release = (event: PointerEvent): void => {
     const from = start.current
     const x = pointerX(event)

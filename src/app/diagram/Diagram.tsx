@@ -2,6 +2,7 @@ import { LocateFixed, Maximize, Minus, Plus } from 'lucide-react'
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react'
 import type { ParamValues } from '../../contract/param.ts'
 import { topLevelState } from '../../machine/machine.ts'
+import { toRem } from '../ui/text-scale.ts'
 import { DiagramTooltip } from './DiagramTooltip.tsx'
 import type { LiveDiagramSettings } from './diagram-frame.ts'
 import type { DiagramProps } from './diagram-props.ts'
@@ -44,7 +45,7 @@ function DiagramOfLab(props: DiagramProps) {
     <div
       ref={container}
       className="diagram"
-      style={props.natural ? { height: heights?.preferred ?? LOADING_HEIGHT, flex: 'none' } : undefined}
+      style={props.natural ? { height: toRem(heights?.preferred ?? LOADING_HEIGHT), flex: 'none' } : undefined}
       data-kind={definition.kind}
       data-diagram={diagram.key}
       data-compact={compact || undefined}

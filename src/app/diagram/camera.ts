@@ -1,3 +1,4 @@
+import { getTextScale } from '../ui/text-scale.ts'
 import { fitScale, type Size, VIEWPORT_MARGIN } from './fit.ts'
 
 const zoomStep = 1.25
@@ -23,10 +24,16 @@ export function clampCamera(view: Camera, drawing: Size, viewport: Size): Camera
   }
 }
 
+/** The fitted scale, whose limits follow the browser's font size. */
+function fitToText(drawing: Size, { width, height }: Size, canScroll = false): number {
+  const scale = getTextScale()
+  return scale * fitScale(drawing, { width: width / scale, height: height / scale }, canScroll)
+}
+
 /** Shows the whole drawing, or the top of one that scrolls. */
 export function fitCamera(drawing: Size, viewport: Size, canScroll = false): Camera {
   return clampCamera(
-    { scale: fitScale(drawing, viewport, canScroll), x: VIEWPORT_MARGIN, y: VIEWPORT_MARGIN },
+    { scale: fitToText(drawing, viewport, canScroll), x: VIEWPORT_MARGIN, y: VIEWPORT_MARGIN },
     drawing,
     viewport,
   )
@@ -40,8 +47,8 @@ export function zoomCamera(
   drawing: Size,
   viewport: Size,
 ): Camera {
-  const smallest = fitScale(drawing, viewport)
-  const scale = Math.min(MAX_SCALE, Math.max(smallest, view.scale * factor))
+  const smallest = fitToText(drawing, viewport)
+  const scale = Math.min(MAX_SCALE * getTextScale(), Math.max(smallest, view.scale * factor))
   const ratio = scale / view.scale
   return clampCamera({ scale, x: at.x - (at.x - view.x) * ratio, y: at.y - (at.y - view.y) * ratio }, drawing, viewport)
 }

@@ -5,7 +5,7 @@ export interface Size {
   readonly height: number
 }
 
-/** The heights, in pixels, that a diagram needs at a given width. */
+/** The heights, in pixels at the usual font size, that a diagram needs at a given width. */
 export interface DiagramHeights {
   /** The height at which labels are 11 px tall. */
   readonly min: number

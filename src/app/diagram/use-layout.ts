@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
-import { useSize } from '../../view/use-width.ts'
 import { afterFirstPicture } from '../ui/first-picture.ts'
+import { useScaledSize } from '../ui/text-scale.ts'
 import type { DiagramProps } from './diagram-props.ts'
 import { chooseLayout, chooseShortestLayout, type DiagramHeights, requiredHeights, withoutNeedlessFold } from './fit.ts'
 import { type DiagramLayout, loadFirstLayouts, loadLayouts } from './layouts.ts'
@@ -18,7 +18,7 @@ export function useDiagramLayout(
   container: RefObject<HTMLElement | null>,
 ): { layout: LoadedLayout | undefined; heights: DiagramHeights | undefined } {
   const loaded = useLoadedLayouts(props)
-  const [width, height] = useSize(container)
+  const [width, height] = useScaledSize(container)
   const layouts = useMemo(() => {
     const suitable = loaded && withoutNeedlessFold(loaded, width)
     return suitable && props.steady ? [chooseShortestLayout(suitable, width)] : suitable

@@ -14,10 +14,11 @@ interface SceneCardProps {
 function placeCard(card: HTMLElement): void {
   const scene = card.closest('.scene')?.getBoundingClientRect()
   if (!scene) return
-  const { offsetHeight: height, offsetWidth: width } = card
+  const { height, width } = card.getBoundingClientRect()
+  const zoom = card.currentCSSZoom || 1
   const left = Math.min(scene.left + (scene.width - width) / 2, innerWidth - width - MARGIN)
   const top = scene.bottom + height + MARGIN <= innerHeight ? scene.bottom : scene.top - height
-  card.style.translate = `${Math.round(Math.max(MARGIN, left))}px ${Math.round(Math.max(MARGIN, top))}px`
+  card.style.translate = `${Math.round(Math.max(MARGIN, left) / zoom)}px ${Math.round(Math.max(MARGIN, top) / zoom)}px`
 }
 
 /** The details and actions of an object in a scene. The card stands outside the scene, so that it covers no other object. */

@@ -47,7 +47,7 @@ export default function Showcase({ lab }: { readonly lab: AnyLab }) {
         <PlayButton />
       </header>
       <div className="showcase-picture">
-        <div className="view-pane">
+        <div className="view-pane scaled">
           <LabView lab={lab} view={tab.key} maps={false} compact controls={backendOnly} />
         </div>
       </div>

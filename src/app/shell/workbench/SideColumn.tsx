@@ -2,7 +2,9 @@ import { ChevronsLeft, ChevronsRight } from 'lucide-react'
 import { type ReactNode, useSyncExternalStore } from 'react'
 import { setPreferences, usePreferences } from '../../state/storage/preferences.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
+import { getTextScale, toRem, useTextScale } from '../../ui/text-scale.ts'
 
+// Widths are in pixels at the usual font size.
 const COLLAPSED_WIDTH = 36
 const MIN_SIDE_WIDTH = 280
 /** The largest part of the window's width that a side column takes. */
@@ -28,13 +30,13 @@ export function SideColumn({ id, children }: { readonly id: Side; readonly child
   const open = usePreferences((state) => state[side.open])
   const stored = usePreferences((state) => state[side.width])
   const share = stored === usePreferences.getInitialState()[side.width] ? side.share : 0
-  const windowWidth = useSyncExternalStore(onResize, () => innerWidth)
+  const windowWidth = useSyncExternalStore(onResize, () => innerWidth) / useTextScale()
   const width = open ? Math.max(MIN_SIDE_WIDTH, stored, Math.round(windowWidth * share)) : COLLAPSED_WIDTH
   return (
     <div
       id={id}
       className="side-column"
-      style={{ '--width': `min(${width}px, ${MAX_SIDE_SHARE * 100}vw)` } as React.CSSProperties}
+      style={{ '--width': `min(${toRem(width)}, ${MAX_SIDE_SHARE * 100}vw)` } as React.CSSProperties}
     >
       {open ? (
         children
@@ -56,13 +58,14 @@ export function SideColumn({ id, children }: { readonly id: Side; readonly child
 /** Resizes a column by pointer or arrow keys. Enter, or dragging it to the edge, collapses the column. */
 function Separator({ id, width }: { readonly id: Side; readonly width: number }) {
   const side = sides[id]
-  const max = Math.round(innerWidth * MAX_SIDE_SHARE)
+  const max = Math.round((innerWidth / getTextScale()) * MAX_SIDE_SHARE)
   const resize = (wanted: number): void => {
     const open = wanted > MIN_SIDE_WIDTH / 2
     setPreferences({ [side.open]: open, ...(open && { [side.width]: Math.min(max, Math.round(wanted)) }) })
   }
   const drag = ({ currentTarget, pointerId, clientX }: React.PointerEvent): void => {
-    if (currentTarget.hasPointerCapture(pointerId)) resize(id === 'left' ? clientX : innerWidth - clientX)
+    if (currentTarget.hasPointerCapture(pointerId))
+      resize((id === 'left' ? clientX : innerWidth - clientX) / getTextScale())
   }
   const step = (event: React.KeyboardEvent): void => {
     const by = { ArrowRight: KEY_STEP, ArrowLeft: -KEY_STEP }[event.key]

@@ -1,10 +1,10 @@
 import { useRef, useState } from 'react'
 import { findStepDiagram } from '../../../course/model/step-screen.ts'
-import { useSize } from '../../../view/use-width.ts'
 import { getPictureHeight, HEADING_HEIGHT, StepDiagram, StepPictures } from '../../features/play/stage/StepStage.tsx'
 import { SharedCaption } from '../../features/play/summary/Headline.tsx'
 import { useSession } from '../../state/session/session.ts'
 import { useLayout } from '../../ui/layout.ts'
+import { toRem, useScaledSize } from '../../ui/text-scale.ts'
 import { useScrollCue } from '../../ui/use-scroll-cue.ts'
 import type { StepFrameProps } from './StepStack.tsx'
 
@@ -17,7 +17,7 @@ const USUAL_DIAGRAM_HEIGHT = 150
  */
 export function StepGrid({ lab, step, tab, compared, controls, text, caption, children }: StepFrameProps) {
   const view = useRef<HTMLDivElement>(null)
-  const [, room] = useSize(view)
+  const [, room] = useScaledSize(view)
   const [measured, setMeasured] = useState(0)
   const isLaptop = useLayout() === 'laptop'
   useScrollCue(view)
@@ -32,7 +32,7 @@ export function StepGrid({ lab, step, tab, compared, controls, text, caption, ch
     <div
       className="step-columns"
       data-pictures={isRow ? 'row' : 'column'}
-      style={{ '--row-height': `${pictureHeight}px` } as React.CSSProperties}
+      style={{ '--row-height': toRem(pictureHeight) } as React.CSSProperties}
     >
       {text}
       <section id="main" className="stage step-stage" tabIndex={-1} aria-label="Simulation">

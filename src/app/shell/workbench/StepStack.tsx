@@ -7,6 +7,7 @@ import type { PictureControls } from '../../../view/touch/controls.ts'
 import { getPictureHeight, HEADING_HEIGHT, StepDiagram, StepPictures } from '../../features/play/stage/StepStage.tsx'
 import { SharedCaption } from '../../features/play/summary/Headline.tsx'
 import { Tabs } from '../../ui/Tabs.tsx'
+import { useTextScale } from '../../ui/text-scale.ts'
 import { usePinned } from '../../ui/use-pinned.ts'
 
 /** The largest part of the window's height that a figure may cover while the step's text scrolls below it. */
@@ -50,7 +51,8 @@ export function StepStack({ lab, step, tab, compared, controls, text, caption, c
   }
   const figure = !tab || (hasChoice && diagramStep === step.key) ? 'diagram' : 'picture'
   const isPair = tab !== undefined && compared && step.screen.compare !== undefined
-  const room = innerHeight * (step.turn ? MAX_GOAL_SHARE : MAX_PINNED_SHARE) - (hasChoice ? TABS_HEIGHT : 0)
+  const windowHeight = innerHeight / useTextScale()
+  const room = windowHeight * (step.turn ? MAX_GOAL_SHARE : MAX_PINNED_SHARE) - (hasChoice ? TABS_HEIGHT : 0)
   const isSplit = isPair && 2 * (getPictureHeight(lab, step, tab) + HEADING_HEIGHT) > room
   const shared = tab && { lab, step, tab, compared, controls }
   const picture = shared && <StepPictures {...shared} {...(isSplit && { only: 'run' })} />

@@ -9,6 +9,7 @@ import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { selectView } from '../../../state/storage/preferences.ts'
 import { IconButton } from '../../../ui/IconButton.tsx'
+import { toRem } from '../../../ui/text-scale.ts'
 import { useDrawnScope } from './graph/drawn-scope.ts'
 import { useOpenDiagram } from './store.ts'
 
@@ -73,7 +74,7 @@ export function StateDiagram({ lab, natural }: { readonly lab: AnyLab; readonly 
         </b>
         <IconButton label="Close state diagram" icon={X} onClick={close} />
       </header>
-      <div className="view-pane" data-kind="diagram" style={{ minHeight: heights?.min }}>
+      <div className="view-pane" data-kind="diagram" style={{ minHeight: heights && toRem(heights.min) }}>
         <LiveDiagram lab={lab} name={shown.key} compact natural={natural} idle={isRunB} onHeights={setHeights} />
       </div>
     </div>

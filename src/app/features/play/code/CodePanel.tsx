@@ -4,12 +4,12 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { isCode } from '../../../../contract/param.ts'
 import type { Solution } from '../../../../contract/solution.ts'
 import { loadCodingTask } from '../../../../labs/task-catalog.ts'
-import { useWidth } from '../../../../view/use-width.ts'
 import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { openScenario } from '../../../state/run/run.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
+import { useScaledSize } from '../../../ui/text-scale.ts'
 import { codingTasks } from '../../course/outline/outline.ts'
 import { findClosestSolution, listMismatches, toMatchingScenario } from './matching.ts'
 import { SourceFile, type SourceFileProps } from './SourceFile.tsx'
@@ -64,7 +64,7 @@ export default function CodePanel({ lab }: { readonly lab: AnyLab }) {
 function SolutionsPanel({ lab }: { readonly lab: AnyLab }) {
   const solutions = lab.solutions as readonly Solution[]
   const root = useRef<HTMLDivElement>(null)
-  const wide = useWidth(root) >= WIDE
+  const wide = useScaledSize(root)[0] >= WIDE
   const isRunB = useContext(DisplayedRunContext) !== useSession
   const closest = useDisplayedRun(({ frame }) => findClosestSolution(solutions, frame?.params ?? {}))
   // The user's choice lasts until the settings select another solution.

@@ -2,6 +2,7 @@ import './plan-timeline.css'
 import { useState } from 'react'
 import { formatTimestamp, type Millis } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { getPointerPosition } from '../../../../view/use-width.ts'
 import { TIMELINE_PADDING } from '../../../charts/StateStrip.tsx'
 import { createTargetedAction } from '../../../state/session/scenario-edits.ts'
 import { addActs } from './actions.ts'
@@ -26,8 +27,7 @@ function timeAt(x: number, { total, width }: Scale): Millis {
 /** Wraps the timeline so that action buttons can be dropped on it. */
 export function PlanTimeline({ lab, children, ...scale }: React.PropsWithChildren<Scale & { readonly lab: AnyLab }>) {
   const [target, setTarget] = useState<Millis>()
-  const under = (event: React.DragEvent): Millis =>
-    timeAt(event.clientX - event.currentTarget.getBoundingClientRect().left, scale)
+  const under = (event: React.DragEvent): Millis => timeAt(getPointerPosition(event)[0], scale)
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the dialog does the same without dragging
     <div

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Millis } from '../../../../base/units.ts'
+import { getElementScale, getPointerPosition } from '../../../../view/use-width.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { showTextNotice } from '../../../state/session/session.ts'
 import type { TimeRange } from '../../../state/session/time-range.ts'
@@ -56,15 +57,14 @@ export function useBandPointer(handles: readonly Handle[], view: TimeRange, widt
   const onPointerDown = (event: React.PointerEvent<HTMLElement>): void => {
     if (event.button !== 0 || !event.isPrimary || press.current?.drag) return
     const { reach, slip } = event.pointerType === 'touch' ? FINGER : MOUSE
-    const { left, top } = event.currentTarget.getBoundingClientRect()
-    const handle = findHandle(handles, event.clientX - left, event.clientY - top, reach)
+    const handle = findHandle(handles, ...getPointerPosition(event), reach)
     press.current = handle && { handle, x: event.clientX, slip }
     if (handle) event.currentTarget.setPointerCapture(event.pointerId)
   }
   const onPointerMove = (event: React.PointerEvent<HTMLElement>): void => {
     const held = press.current
     if (!held || !event.currentTarget.hasPointerCapture(event.pointerId)) return
-    const moved = event.clientX - held.x
+    const moved = (event.clientX - held.x) / getElementScale(event.currentTarget)
     const { band, left, part } = held.handle
     if (Math.abs(moved) >= held.slip) held.drag ??= startEpisodeDrag(band.marker.episode!, part)
     if (!held.drag) return

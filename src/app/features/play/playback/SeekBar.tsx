@@ -30,7 +30,9 @@ export default function SeekBar(props: SeekBarProps) {
   const width = useWidth(area)
   return (
     <section className="scrubber" aria-label="Timeline">
-      <div ref={area}>{width > 0 && <Strip {...props} width={width} />}</div>
+      <div ref={area} className="scaled">
+        {width > 0 && <Strip {...props} width={width} />}
+      </div>
 
       <Restore />
     </section>

@@ -14,6 +14,7 @@ import { useRunningStep } from '../../../state/session/lesson.ts'
 import { selectWalkthrough, useSession } from '../../../state/session/session.ts'
 import { afterFirstPicture } from '../../../ui/first-picture.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
+import { useTextScale } from '../../../ui/text-scale.ts'
 import { useComparedRun, useReferenceStateHistory } from './use-compared-run.ts'
 
 const Charts = lazyComponent('The charts', () => afterFirstPicture(() => import('../../../charts/Charts.tsx')), {
@@ -75,7 +76,8 @@ const ignore = (): void => undefined
 const HELD_STILL = { Handles: undefined, notes: undefined, zoomed: false, onSeek: ignore, onView: ignore }
 
 /** The timeline of the displayed run. The optional props replace that run's own data. */
-export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
+export function LiveCharts({ lab, width, height, firstScreen, ...rest }: LiveChartsProps) {
+  const scale = useTextScale()
   const frame = useDisplayedRun((state) => state.frame)
   const detail = useDisplayedRun((state) => state.detail)
   const beside = useComparedRun()
@@ -117,6 +119,9 @@ export function LiveCharts({ lab, ...rest }: LiveChartsProps) {
       followed={followed}
       playing={playing}
       {...rest}
+      width={width / scale}
+      height={height && height / scale}
+      firstScreen={firstScreen && firstScreen / scale}
       onCursor={setTimeCursor}
       onSeek={seek}
       onView={zoomTo}

@@ -3,12 +3,12 @@ import { useContext, useRef, useState } from 'react'
 import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { useSize } from '../../../../view/use-width.ts'
 import type { DiagramHeights } from '../../../diagram/fit.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { type PhoneFigure, useLeadsWithPicture } from '../../../state/page/panels.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
+import { toRem, useScaledSize } from '../../../ui/text-scale.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { arrangeFigures, COMPACT_HEIGHT, findDesignColumns } from './arrangement.ts'
@@ -43,7 +43,7 @@ interface OverviewProps {
  */
 export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
   const root = useRef<HTMLDivElement>(null)
-  const [width, height] = useSize(root)
+  const [width, height] = useScaledSize(root)
   useScrollCue(root)
   const [needed, setNeeded] = useState(USUAL_DIAGRAM)
   const [override, setOverride] = useState<boolean>()
@@ -73,9 +73,9 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
     ? { pictureHeight: sceneHeight, pictureStyle: { height: sceneHeight } }
     : fitPicture(systemHeight, arrangement === 'row' ? width / 2 : width, spare)
   const slack = Math.max(0, room - pictureHeight)
-  const marginBottom = lab.play?.sendOne && !natural ? Math.min(TRACKED_LABEL_HEIGHT, slack) : undefined
+  const marginBottom = lab.play?.sendOne && !natural ? toRem(Math.min(TRACKED_LABEL_HEIGHT, slack)) : undefined
   const Chevron = open ? ChevronUp : ChevronRight
-  const heights = { '--diagram-height': `${needed.min}px`, '--row-columns': findDesignColumns(space) }
+  const heights = { '--diagram-height': toRem(needed.min), '--row-columns': findDesignColumns(space) }
   return (
     <div
       ref={root}
@@ -88,7 +88,7 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
         <div
           className="overview-system"
           data-compact={isCompact}
-          style={open ? { height: pictureHeight, marginBottom } : undefined}
+          style={open ? { height: toRem(pictureHeight), marginBottom } : undefined}
         >
           {(!open || override) && (
             <button
@@ -104,7 +104,7 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
           )}
           {open && (
             // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
-            <div className="view-pane" tabIndex={0} style={pictureStyle} onFocusCapture={() => setUsed(true)}>
+            <div className="view-pane scaled" tabIndex={0} style={pictureStyle} onFocusCapture={() => setUsed(true)}>
               <LabView lab={lab} view={tab.key} maps={maps} compact={isCompact} />
             </div>
           )}
@@ -115,7 +115,7 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
       <div
         className="view-pane overview-diagram"
         data-kind="diagram"
-        style={{ minHeight: open || figure ? needed.min : 0 }}
+        style={{ minHeight: open || figure ? toRem(needed.min) : 0 }}
       >
         {diagram && (
           <LiveDiagram

@@ -4,7 +4,6 @@ import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { ShowsTotalsContext } from '../../../../view/Total.tsx'
-import { useSize } from '../../../../view/use-width.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
@@ -13,6 +12,7 @@ import { useRunWithout } from '../../../state/run/paired-run.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
+import { toRem, useScaledSize } from '../../../ui/text-scale.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { Catch } from '../tuning/Catch.tsx'
@@ -57,8 +57,8 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
   const [needed, setNeeded] = useState(USUAL_DIAGRAM)
   const root = useRef<HTMLDivElement>(null)
   const figures = useRef<HTMLDivElement>(null)
-  const [, stageHeight] = useSize(root)
-  const [width, height] = useSize(figures)
+  const [, stageHeight] = useScaledSize(root)
+  const [width, height] = useScaledSize(figures)
   useScrollCue(figures)
   const hasPictures = tab.kind === 'overview' || tab.kind === 'custom'
   const usual = tab.kind === 'custom' ? VIEW_HEIGHT : (lab.layout.systemHeight ?? DEFAULT_SYSTEM_HEIGHT)
@@ -75,10 +75,10 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
     arrangement === 'row' || natural || height >= 2 * least + (diagram && arrangement === 'column' ? needed.min : 0)
   const rows = isStack && width < TWO_PICTURES_WIDTH ? 2 : 1
   const style = {
-    '--diagram-height': `${needed.min}px`,
+    '--diagram-height': toRem(needed.min),
     '--row-columns': findDesignColumns(space),
-    '--least-height': `${least}px`,
-    '--usual-height': `${rows * (usual + TITLE_HEIGHT)}px`,
+    '--least-height': toRem(least),
+    '--usual-height': toRem(rows * (usual + TITLE_HEIGHT)),
   } as React.CSSProperties
   const isTuning = pairing === 'before'
   const isShort = !natural && stageHeight < MIN_CAPTION_HEIGHT
@@ -116,7 +116,7 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
             <TabView lab={lab} tab={tab} natural={natural} offersExample />
           )}
           {diagram && (
-            <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: needed.min }}>
+            <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: toRem(needed.min) }}>
               <div className="view-pane overview-diagram" data-kind="diagram">
                 <LiveDiagram
                   lab={lab}
@@ -156,7 +156,7 @@ interface PictureProps extends Pick<PairedViewsProps, 'lab' | 'tab'> {
 
 function Picture({ lab, tab, usual, title }: PictureProps) {
   const root = useRef<HTMLElement>(null)
-  const [, height] = useSize(root)
+  const [, height] = useScaledSize(root)
   const compact = tab.kind === 'overview' && height < usual + TITLE_HEIGHT
   const isOwn = useContext(DisplayedRunContext) === useSession
   const isBehind = useDisplayedRun((state) => state.catchingUp)
@@ -168,7 +168,7 @@ function Picture({ lab, tab, usual, title }: PictureProps) {
       {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
       <div className="overview-system" data-compact={compact}>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
-        <div className="view-pane" tabIndex={0} inert={!isOwn}>
+        <div className="view-pane scaled" tabIndex={0} inert={!isOwn}>
           <LabView
             lab={lab}
             view={tab.key}

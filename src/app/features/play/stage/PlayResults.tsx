@@ -13,6 +13,7 @@ import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
 import { useDisplayedParams } from '../../../state/session/displayed-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
 import { selectWalkthrough, useSession } from '../../../state/session/session.ts'
+import { getTextScale } from '../../../ui/text-scale.ts'
 import { useRoomBelowHeader } from '../../../ui/use-room-below-header.ts'
 import { BandHandles } from '../plan/lazy-handles.ts'
 import { ChartArea, FittedCharts } from './ChartArea.tsx'
@@ -61,7 +62,7 @@ export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
         <FittedCharts
           lab={lab}
           rows="story"
-          room={isInStage ? Math.max(MIN_HEIGHT, firstScreen ?? 0) : undefined}
+          room={isInStage ? Math.max(MIN_HEIGHT * getTextScale(), firstScreen ?? 0) : undefined}
           Handles={BandHandles}
         />
       )}

@@ -13,6 +13,7 @@ import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/dis
 import { useLesson } from '../../../state/session/lesson.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
+import { toRem } from '../../../ui/text-scale.ts'
 import { LabView } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT } from './Overview.tsx'
 import { useStepHeading } from './use-step-heading.ts'
@@ -57,7 +58,7 @@ export function StepPictures({ lab, step, tab, compared, only, controls }: StepP
   const { screen, baseline } = step
   const heading = useStepHeading(lab, screen)
   const other = compared && screen.compare !== undefined ? baseline?.title : undefined
-  const style = { '--picture-height': `${getPictureHeight(lab, step, tab)}px`, '--pictures': other && !only ? 2 : 1 }
+  const style = { '--picture-height': toRem(getPictureHeight(lab, step, tab)), '--pictures': other && !only ? 2 : 1 }
   return (
     <div className="step-pictures" style={style as React.CSSProperties}>
       {other !== undefined && only !== 'run' && (
@@ -93,7 +94,7 @@ function Picture({ lab, tab, title, controls = NO_CONTROLS }: PictureProps) {
         <StepGraph view={tab.key} />
       ) : tab.kind === 'overview' || tab.kind === 'custom' ? (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
-        <div className="view-pane" tabIndex={0} inert={isBaseline}>
+        <div className="view-pane scaled" tabIndex={0} inert={isBaseline}>
           <LabView lab={lab} view={tab.key} maps compact paired={title !== undefined} controls={controls} />
         </div>
       ) : (
@@ -128,10 +129,10 @@ export function StepDiagram({ lab, step: { screen, stepThrough }, natural, onMin
         natural || isAlone
           ? {}
           : {
-              minHeight: needed.min,
+              minHeight: toRem(needed.min),
               flex: isSubject
-                ? `1 ${SHRINKS_FIRST} ${needed.preferred}px`
-                : `0 ${SHRINKS_FIRST} ${needed.min + DIAGRAM_PADDING}px`,
+                ? `1 ${SHRINKS_FIRST} ${toRem(needed.preferred)}`
+                : `0 ${SHRINKS_FIRST} ${toRem(needed.min + DIAGRAM_PADDING)}`,
             }
       }
     >

@@ -13,6 +13,7 @@ import { useSession } from '../../../state/session/session.ts'
 import { YAML_VIEW } from '../../../state/session/system.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
+import { toRem } from '../../../ui/text-scale.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { LabView } from './LabView.tsx'
 import { OutcomeCurveView, SweepMapView } from './MapView.tsx'
@@ -65,11 +66,12 @@ function Pane(props: TabViewProps) {
   const pane = useRef<HTMLDivElement>(null)
   const [heights, setHeights] = useState<DiagramHeights>()
   useScrollCue(pane)
+  const isLabView = tab.kind === 'custom' && tab.key !== YAML_VIEW && tab.key !== TRACES_VIEW
   return (
     <div
       ref={pane}
-      className="view-pane"
-      style={{ '--diagram-height': `${heights?.min ?? 0}px` } as React.CSSProperties}
+      className={isLabView ? 'view-pane scaled' : 'view-pane'}
+      style={{ '--diagram-height': toRem(heights?.min ?? 0) } as React.CSSProperties}
       data-kind={tab.kind}
       data-follows-state={!natural || undefined}
       tabIndex={tab.kind === 'custom' ? 0 : undefined}

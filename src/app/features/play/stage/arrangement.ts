@@ -1,5 +1,6 @@
 import type { DiagramHeights } from '../../../diagram/fit.ts'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
+import { toRem } from '../../../ui/text-scale.ts'
 
 /** The least height, in pixels, at which a picture is complete in the compact form that lessons use. */
 export const COMPACT_HEIGHT = 140
@@ -36,7 +37,7 @@ const DIAGRAM_PADDING = 16
 export function findDesignColumns({ width, height, design }: Space): string | undefined {
   if (!design?.minWidth || design.min + COMPACT_HEIGHT + TITLE_HEIGHT <= height) return undefined
   const column = design.minWidth + DIAGRAM_PADDING
-  return column + MIN_PICTURE_WIDTH <= width ? `minmax(0, 3fr) minmax(${column}px, 2fr)` : undefined
+  return column + MIN_PICTURE_WIDTH <= width ? `minmax(0, 3fr) minmax(${toRem(column)}, 2fr)` : undefined
 }
 
 /**

@@ -77,7 +77,7 @@ export function TradeOffLine({ param, change, chart, figure }: PlotProps<NumberP
   const ticks = fitTicks(stops.map(axis.valueAt).map((value) => ({ x: xOf(value), label: tickOf(value) })))
   return (
     <>
-      <svg className="trade-off-line" height={BOTTOM + 18} aria-hidden>
+      <svg className="trade-off-line scaled" height={BOTTOM + 18} aria-hidden>
         <line x1={percent(gap)} x2="100%" y1={BOTTOM} y2={BOTTOM} />
         {[...new Set([0, highest])].map((mean) => (
           <text key={mean} x={-7} y={yOf(mean) + 1} textAnchor="end">

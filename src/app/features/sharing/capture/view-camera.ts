@@ -2,6 +2,7 @@ import { formatTimestamp } from '../../../../base/units.ts'
 import { describeChange } from '../../../../contract/display/text.ts'
 import { canvasToPng } from '../../../charts/image-export.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { getTextScale } from '../../../ui/text-scale.ts'
 import { canReadPixels, NO_CANVAS_ACCESS } from './canvas-access.ts'
 import { copyElement, withAncestors } from './copy-element.ts'
 import { readPageStyles } from './page-styles.ts'
@@ -109,7 +110,7 @@ export async function createViewCamera(sheet: Sheet): Promise<ViewCamera> {
     return page
   }
   const take = async (scale: number): Promise<CanvasRenderingContext2D> => {
-    const root = `data-theme="${theme}" font-size="${fontSize}"`
+    const root = `data-theme="${theme}" style="font-size:${fontSize};--text-scale:${getTextScale()}"`
     const start = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" ${root}>`
     const frame = `<foreignObject width="${width}" height="${height}">`
     const content = encodedStyle + encode(copyPage())

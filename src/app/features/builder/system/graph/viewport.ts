@@ -1,5 +1,6 @@
 import type { Viewport } from '@xyflow/react'
 import type { Size } from '../../../../diagram/fit.ts'
+import { getTextScale } from '../../../../ui/text-scale.ts'
 import { type Box, CARD, centreOf, clamp, type GraphLayout, LEGIBLE_ZOOM } from './geometry.ts'
 
 const MAX_FITTED_ZOOM = 1.4
@@ -9,6 +10,8 @@ const PADDING = { side: 9, bottom: 40 }
 /** Content is redrawn each time the zoom has changed by this factor. */
 const RESOLUTION_STEP = 1.04
 
+const legibleZoom = (): number => LEGIBLE_ZOOM * getTextScale()
+
 /** The resolution at which every node has room for a card. */
 const fullResolution = ({ nodeHeight }: GraphLayout): number => Math.max(1, CARD.height / nodeHeight)
 
@@ -17,7 +20,7 @@ const fullResolution = ({ nodeHeight }: GraphLayout): number => Math.max(1, CARD
  * 11 px tall. So a node has room only for its name from a distance, and for a whole card from close up.
  */
 export function resolutionAt(layout: GraphLayout, zoom: number): number {
-  const steps = Math.floor(Math.log(zoom / LEGIBLE_ZOOM) / Math.log(RESOLUTION_STEP) + 1e-9)
+  const steps = Math.floor(Math.log(zoom / legibleZoom()) / Math.log(RESOLUTION_STEP) + 1e-9)
   return Math.min(fullResolution(layout), RESOLUTION_STEP ** steps)
 }
 
@@ -35,7 +38,11 @@ function centreOn(box: Box, zoom: number, frame: Size): Viewport {
 /** Shows all of `bounds`. */
 export function fitViewport(bounds: Box, frame: Size): Viewport {
   const { width, height } = roomIn(frame)
-  return centreOn(bounds, Math.min(MAX_FITTED_ZOOM, width / bounds.width, height / bounds.height), frame)
+  return centreOn(
+    bounds,
+    Math.min(MAX_FITTED_ZOOM * getTextScale(), width / bounds.width, height / bounds.height),
+    frame,
+  )
 }
 
 /** The part of the layout that is in view above the buttons while the graph is fitted. */
@@ -57,7 +64,7 @@ export const naturalHeight = ({ bounds }: GraphLayout, width: number): number =>
 
 export const zoomRange = (layout: GraphLayout, frame: Size): { readonly min: number; readonly max: number } => ({
   min: fitViewport(layout.bounds, frame).zoom / ZOOM_STEP,
-  max: fullResolution(layout) + 1,
+  max: (fullResolution(layout) + 1) * getTextScale(),
 })
 
 export function isInView(box: Box, { x, y, zoom }: Viewport, frame: Size): boolean {
@@ -81,4 +88,4 @@ export const reveal = (viewport: Viewport, box: Box, frame: Size): Viewport =>
 
 /** Centres a box, close enough that whole names can be read. */
 export const approach = ({ zoom }: Viewport, box: Box, frame: Size): Viewport =>
-  centreOn(box, Math.max(zoom, LEGIBLE_ZOOM), frame)
+  centreOn(box, Math.max(zoom, legibleZoom()), frame)

@@ -5,6 +5,7 @@ import type { AnyLab } from '../../../../../contract/lab.ts'
 import type { DiagramEditor } from '../../../../diagram/diagram-props.ts'
 import type { DiagramHeights } from '../../../../diagram/fit.ts'
 import { LiveDiagram } from '../../../../diagram/LiveDiagram.tsx'
+import { toRem } from '../../../../ui/text-scale.ts'
 import { useSteadyLayout } from '../layout/use-steady-layout.ts'
 import { listConcerned } from './drafts.ts'
 import { applyIntent, removeElement } from './edits.ts'
@@ -97,7 +98,7 @@ export function Canvas({ lab, text, editor, isEditable, expected }: Props) {
         aria-describedby={help}
         aria-busy={design !== undefined && !scene}
         tabIndex={-1}
-        style={{ '--legible-height': `${heights?.min ?? 0}px` } as React.CSSProperties}
+        style={{ '--legible-height': toRem(heights?.min ?? 0) } as React.CSSProperties}
         data-grip={gesture?.isDragging ? 'dragging' : hovered?.kind}
         data-direction={installed.partRegistry.diagrams[DESIGN]?.direction}
         onKeyDown={(event) => handleKey(event, editor, scene !== undefined)}
