@@ -6,7 +6,7 @@ import type { SpecFile, SpecImportOptions } from '../contract/system/spec-import
 import { joinFiles, locateInFiles, type ProjectFile } from '../formats/syntax/project.ts'
 import { type RenderedExport, renderExport } from '../scenario/config/export.ts'
 import { findImporters, importText, isOversized, loadImporters, mayBelongElsewhere } from '../scenario/config/import.ts'
-import { describeSkipped, selectFiles } from '../scenario/config/project-files.ts'
+import { areAllComplete, describeSkipped, selectFiles } from '../scenario/config/project-files.ts'
 import { applyDependentLimits } from '../scenario/dependent-limits.ts'
 import { quoteUntrusted } from '../scenario/notice.ts'
 import { toIntervention } from '../scenario/run.ts'
@@ -98,7 +98,8 @@ export async function readConfigFiles(
       const read = await readGroup(group)
       results.push(...describeOverrides(group, read, results), ...read)
     } catch (error) {
-      if (group.length === 1 || isOversized(group) || !(error instanceof SetpointError)) throw error
+      if (group.length === 1 || !(error instanceof SetpointError)) throw error
+      if (isOversized(group) && !(await areAllComplete(group, await loadImporters(request.lab)))) throw error
       // Files that are each complete remain valid, even if they contradict each other.
       const alone = await Promise.all(group.map((file) => readGroup([file]))).catch(() => undefined)
       if (!alone) throw error

@@ -1,9 +1,9 @@
 import { groupBy } from '../../base/group-by.ts'
 import type { ImportFailure } from '../../contract/tools.ts'
 import { parseNumberColumn } from '../syntax/numbers.ts'
-import { isStatistic, outcomeOf, parseCloudWatchLabel } from './quantity-name.ts'
-import { describeAmbiguity, keepEarliestStage } from './same-requests.ts'
-import { type Column, quoteNames } from './series.ts'
+import { CLOUDWATCH_REQUESTS, isStatistic, outcomeOf, parseCloudWatchLabel } from './quantity-name.ts'
+import { listPlans, ROUNDING } from './same-requests.ts'
+import type { Column } from './series.ts'
 
 // Which of a table's numeric columns add up to the load, with each request counted once.
 
@@ -16,8 +16,6 @@ interface NumericColumn extends Column {
 /** Flags, calendar fields and row numbers, which describe a row and must not be added to its load. */
 const DESCRIPTIVE =
   /^(is|has)[ _]|flag$|holiday|week(day|end)|^(hour|day)[ _]?of[ _]?\w+$|^(id|index|day|week|month|quarter|year|unnamed: \d+)$/i
-/** Dashboards round each value to three digits. */
-const ROUNDING = 0.01
 
 const sumOf = (columns: readonly NumericColumn[]): number => columns.reduce((all, { sum }) => all + sum, 0)
 
@@ -77,19 +75,17 @@ function selectOutcomes(columns: readonly NumericColumn[]): readonly NumericColu
 
 /**
  * CloudWatch counts a request under several metrics and statistics, and under each set of dimensions. Takes the largest
- * metric of the best kind, without the columns that only narrow another's dimensions. Unknown metrics are ambiguous.
+ * metric of the best kind, without the columns that only narrow another's dimensions.
  */
-function selectCloudWatch(columns: readonly NumericColumn[]): readonly NumericColumn[] | ImportFailure | undefined {
+function selectCloudWatch(columns: readonly NumericColumn[]): readonly NumericColumn[] | undefined {
   const counts = columns.flatMap((column) => {
     const label = column.quantity.kind === 'count' && parseCloudWatchLabel(column.name)
     return label ? { ...column, ...label } : []
   })
   const rank = ([first]: readonly (typeof counts)[number][]): number =>
-    2 * Number(/^(RequestCount|Requests|Invocations|Count)$/.test(first!.metric)) + Number(first!.statistic === 'Sum')
+    2 * Number(CLOUDWATCH_REQUESTS.test(first!.metric)) + Number(first!.statistic === 'Sum')
   const groups = [...groupBy(counts, ({ metric, statistic }) => `${metric} ${statistic}`).values()]
-  const [best, next] = groups.sort((a, b) => rank(b) - rank(a) || sumOf(b) - sumOf(a))
-  if (best && next && rank(best) === rank(next) && rank(best) < 2)
-    return describeAmbiguity(quoteNames(counts.map(({ name }) => name)), best[0]!.name)
+  const [best] = groups.sort((a, b) => rank(b) - rank(a) || sumOf(b) - sumOf(a))
   return best
     ?.toSorted((a, b) => a.dimensions.length - b.dimensions.length || a.period - b.period)
     .filter(
@@ -121,8 +117,8 @@ export function selectLoadColumns(numeric: readonly Column[], separator: string)
       return { ...column, perSecond, sum: values.reduce((sum, value) => sum + (value || 0), 0) }
     })
   const loads = columns.filter(({ quantity }) => quantity.kind !== 'other')
-  const earliest = new Set(keepEarliestStage(loads))
-  const distinct = columns.filter((column) => column.quantity.kind === 'other' || earliest.has(column))
-  const selected = selectCloudWatch(columns) ?? selectOutcomes(distinct) ?? selectRequests(distinct)
-  return 'failed' in selected || selected.length > 0 ? selected : describeMissing(columns)
+  const plans = new Set(listPlans(loads, ({ quantity }) => quantity.kind !== 'unknown'))
+  const measured = columns.filter((column) => !plans.has(column))
+  const selected = selectCloudWatch(columns) ?? selectOutcomes(measured) ?? selectRequests(measured)
+  return selected.length > 0 ? selected : describeMissing(columns)
 }

@@ -2,7 +2,7 @@ import { groupBy } from '../../base/group-by.ts'
 import { type Fields, isFields } from '../syntax/fields.ts'
 import { parseIsoTime } from '../syntax/iso-time.ts'
 import type { Table } from './load-table.ts'
-import { inferQuantity } from './quantity-name.ts'
+import { CLOUDWATCH_REQUESTS, inferQuantity } from './quantity-name.ts'
 
 type List = readonly unknown[]
 
@@ -75,8 +75,30 @@ function namedRows({ columns, data, rows, values }: Fields, location: string): T
 /** Returns a label in the form of the console's download. `get-metric-data` states no period, and rarely the statistic. */
 function toFullLabel(label: string, period: number): string {
   if (inferQuantity(label).kind === 'rate' || !Number.isFinite(period)) return label
-  const hasStatistic = / (?:Sum|SampleCount|Average|Minimum|Maximum|p[\d.]+)$/.test(label)
-  return `${label}${hasStatistic ? '' : ' Sum'} ${period}`
+  return `${label}${STATISTIC.test(label) ? '' : ' Sum'} ${period}`
+}
+
+const STATISTIC = / (?:Sum|SampleCount|Average|Minimum|Maximum|p[\d.]+)$/
+
+const metricOf = (label: string): string => label.replace(STATISTIC, '').split(' ').at(-1)!
+
+/**
+ * Whether labels name one of AWS's request counts, which then decides what the load is. A label of the user's own can be
+ * a rate that an expression computed, and different request counts belong to different services.
+ */
+function hasRequestCount(labels: readonly string[]): boolean {
+  const metrics = labels.map(metricOf)
+  const isCounts = labels.every(
+    (label, i) => CLOUDWATCH_REQUESTS.test(metrics[i]!) && inferQuantity(label).kind === 'count',
+  )
+  const isOfSeveralServices = isCounts && labels.length > 1 && new Set(metrics).size === labels.length
+  return metrics.some((metric) => CLOUDWATCH_REQUESTS.test(metric)) && !isOfSeveralServices
+}
+
+/** Returns the steps between a series' points, in seconds and shortest first. */
+function listSteps(times: Iterable<string>): readonly number[] {
+  const seconds = [...times].map((time) => Number(time) || parseIsoTime(time)).sort((a, b) => a - b)
+  return seconds.flatMap((time, i) => Math.ceil(time - seconds[i - 1]!) || []).sort((a, b) => a - b)
 }
 
 /** Joins the results of `aws cloudwatch get-metric-data` in one table, so that its metrics are compared with each other. */
@@ -94,14 +116,13 @@ function metricData({ MetricDataResults: results }: Fields, location: string): T
     }),
   )
   const times = [...new Set(series.flatMap(({ points }) => [...points.keys()]))]
-  if (series.length * times.length > MAX_JOINED_CELLS) return undefined
-  const periodOf = (written: Iterable<string>): number => {
-    const seconds = [...written].map((time) => Number(time) || parseIsoTime(time)).sort((a, b) => a - b)
-    return Math.ceil(seconds.reduce((least, time, i) => Math.min(least, time - seconds[i - 1]! || Infinity), Infinity))
-  }
-  // Periods without requests have no point, so the shortest step of any series is the period.
-  const period = series.reduce((least, { points }) => Math.min(least, periodOf(points.keys())), Infinity)
-  const names = series.map(({ label }) => toFullLabel(label, period))
+  if (series.length * times.length > MAX_JOINED_CELLS || !hasRequestCount(series.map(({ label }) => label)))
+    return undefined
+  const steps = series.map(({ points }) => listSteps(points.keys()))
+  // Periods without requests have no point, so only a series without gaps shows a period of its own.
+  const shortest = steps.reduce((least, [step = Infinity]) => Math.min(least, step), Infinity)
+  const periodOf = (own: readonly number[]): number => (own.length > 1 && own[0] === own.at(-1) ? own[0]! : shortest)
+  const names = series.map(({ label }, i) => toFullLabel(label, periodOf(steps[i]!)))
   return table(
     ['time', ...names],
     [times, ...series.map(({ points }) => times.map((time) => points.get(time)))],

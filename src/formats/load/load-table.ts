@@ -88,9 +88,11 @@ function columnsOf({ names, rows }: Table): readonly Column[] | ImportFailure {
   })
 }
 
+const isText = ({ cells }: Column): boolean => filled(cells).length > 0 && !cells.some(looksNumeric)
+
 /** Returns each row's series name. If timestamps repeat, the text columns distinguish the interleaved series. */
 function seriesNames(columns: readonly Column[], seconds: readonly number[]): readonly string[] {
-  const texts = columns.filter(({ cells }) => filled(cells).length > 0 && !cells.some(looksNumeric))
+  const texts = columns.filter(isText)
   const repeats = new Set(seconds).size < seconds.length
   return seconds.map((_, i) => (repeats ? filled(texts.map(({ cells }) => cells[i] ?? '')).join(' ') : ''))
 }
@@ -128,7 +130,7 @@ function seriesIn(table: Table, separator: string, wanted: string | undefined): 
   if ('failed' in columns) return columns
   const log = parseRequestTable(columns)
   if (log) return log
-  const times = findTimes(columns, separator)
+  const times = findTimes(columns, columns.filter(isText), separator)
   if ('failed' in times) return times
   const rest = columns.filter((column) => !times.columns.includes(column))
   const numeric = rest.filter(({ cells }) => mostly(cells, (cell) => looksNumeric(cell) && !DATED.test(cell)))

@@ -165,6 +165,9 @@ export function outcomeOf(name: string): 'success' | 'failure' | undefined {
   return /succe[se]|erfolg|\b(ok|passed|2xx|200)\b/i.test(text) ? 'success' : undefined
 }
 
+/** The metrics in which AWS's own services count requests. */
+export const CLOUDWATCH_REQUESTS = /^(RequestCount|Requests|Invocations|Count)$/
+
 /** CloudWatch's full label ends in the metric, the statistic and the period in seconds. The rest names the resource. */
 export function parseCloudWatchLabel(name: string) {
   const [, metric = '', statistic, period] =

@@ -1,6 +1,5 @@
 // Finds the columns or series that count the same requests as another, so that they are not added to it.
 import { groupBy } from '../../base/group-by.ts'
-import type { ImportFailure } from '../../contract/tools.ts'
 
 interface Named {
   readonly name: string
@@ -14,6 +13,11 @@ const STAGES: readonly (readonly [rank: number, words: RegExp])[] = [
   [4, /^(?:target|pred\w*|forecast\w*|expected|planned|desired|estimated?|baseline|smooth\w*|rolling|lag\d*|yhat)$/],
 ]
 const UNSTAGED = 2
+const PLANNED = 4
+/** Words for a part of the requests, which the whole includes. */
+const SUBSET = /^(?:(?:un)?cached|cache|hits?|miss(?:es)?|slow|throttled|rejected|dropped|blocked|limited|unique)$/
+/** Dashboards round each value to three digits. */
+export const ROUNDING = 0.01
 /** Words that name the load or its unit, and so do not tell two sources apart. */
 const GENERIC = /^(?:requests?|reqs?|[rq]p[smh]|load|traffic|rate|count|number|num|of|per|s|sec|second|min|minute|y)$/
 
@@ -26,47 +30,67 @@ const splitWords = (name: string): readonly string[] =>
 
 const rankOf = (word: string): number | undefined => STAGES.find(([, words]) => words.test(word))?.[0]
 
-/** Returns what a name says about whose requests it counts: “api” for “api_requests_sent”. */
-const sourceOf = ({ name }: Named): string =>
-  splitWords(name)
-    .filter((word) => rankOf(word) === undefined && !GENERIC.test(word))
-    .join(' ')
+/** A path or a label selects requests, so its words name no stage: `/orders/completed` is a page of its own. */
+const SELECTOR = /\{.*|(?:^|\s)\/[a-z].*/is
 
-function stageOf({ name }: Named): number {
-  const ranks = splitWords(name).flatMap((word) => rankOf(word) ?? [])
+const listWords = ({ name }: Named): readonly string[] => splitWords(name.replace(SELECTOR, ''))
+
+function stageOf(item: Named): number {
+  const ranks = listWords(item).flatMap((word) => rankOf(word) ?? [])
   // A predicted arrival rate is a prediction, but an actual throughput is no more than a throughput.
   return ranks.length > 0 ? Math.max(...ranks) : UNSTAGED
 }
 
+/** Returns what a name says about whose requests it counts: “api” for “api_requests_sent”. */
+const sourceOf = (item: Named): string =>
+  [
+    ...listWords(item).filter((word) => rankOf(word) === undefined && !GENERIC.test(word)),
+    ...(SELECTOR.exec(item.name) ?? []),
+  ].join(' ')
+
+/** False for a bare name such as `weather`, beside which `weather-forecast` is another service. */
+const namesLoad = (item: Named): boolean =>
+  listWords(item).some((word) => rankOf(word) !== undefined || GENERIC.test(word))
+
 /** Of the stages at which one source's requests were counted, keeps the one that is closest to their arrival. */
-export function keepEarliestStage<Item extends Named>(items: readonly Item[]): readonly Item[] {
-  const kept = [...groupBy(items, sourceOf).values()].flatMap((group) => {
+function keepEarliestStage<Item extends Named>(items: readonly Item[]): readonly Item[] {
+  const later = [...groupBy(items.filter(namesLoad), sourceOf).values()].flatMap((group) => {
     const best = group.reduce((rank, item) => Math.min(rank, stageOf(item)), Infinity)
-    return group.filter((item) => stageOf(item) === best)
+    return group.filter((item) => stageOf(item) > best)
   })
-  const chosen = new Set(kept)
-  return items.filter((item) => chosen.has(item))
+  const dropped = new Set(later)
+  return items.filter((item) => !dropped.has(item))
 }
 
-/** Refuses to add up what may be the same requests. `names` are quoted already. */
-export const describeAmbiguity = (names: string, first: string): ImportFailure => ({
-  failed:
-    `${names} may count the same requests, so they cannot be added up. ` +
-    `Select one, as in --import 'file#${first.slice(0, 200)}', or remove the others from the file.`,
-})
+/** Returns the plans and forecasts of a load that was also measured. */
+export function listPlans<Item extends Named>(
+  items: readonly Item[],
+  isLoad: (item: Item) => boolean,
+): readonly Item[] {
+  const isMeasured = (item: Item): boolean => stageOf(item) < (isLoad(item) ? PLANNED : UNSTAGED)
+  const measured = new Set(items.filter(isMeasured).map(sourceOf))
+  return items.filter((item) => stageOf(item) === PLANNED && measured.has(sourceOf(item)))
+}
 
-/**
- * Returns the items that add up to the load. One that names no source, such as “requests”, includes those that do.
- * Returns undefined if that cannot be so, or if several have different names for the whole load.
- */
+/** True for a name of the whole load, such as “requests”. */
+export const namesNoSource = (item: Named): boolean => namesLoad(item) && sourceOf(item) === ''
+
+/** Returns the items that add up to the load. The whole load replaces the parts that add up to it or are named as its subsets. */
 export function selectDistinct<Item extends Named>(
   items: readonly Item[],
   sizeOf: (item: Item) => number,
-): readonly Item[] | undefined {
+): readonly Item[] {
   const staged = keepEarliestStage(items)
-  const wholes = staged.filter((item) => item.name !== '' && sourceOf(item) === '' && stageOf(item) <= UNSTAGED)
-  const [whole] = wholes
-  if (!whole || staged.every(({ name }) => name === whole.name)) return staged
+  const [whole, second] = staged.filter(namesNoSource)
+  if (!whole || second) return staged
   const size = sizeOf(whole)
-  return wholes.length === 1 && staged.every((item) => sizeOf(item) <= size) ? wholes : undefined
+  const isSubset = (item: Item): boolean =>
+    sourceOf(item)
+      .split(' ')
+      .every((word) => SUBSET.test(word)) && sizeOf(item) <= size
+  const others = staged.filter((item) => item !== whole && !isSubset(item))
+  const rest = others.reduce((sum, item) => sum - sizeOf(item), size)
+  const isTotal = others.length > 1 && Math.abs(rest) <= ROUNDING * size
+  const kept = new Set(isTotal ? [whole] : [whole, ...others])
+  return staged.filter((item) => kept.has(item))
 }

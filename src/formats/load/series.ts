@@ -2,7 +2,7 @@ import { formatDuration, formatNumber } from '../../base/units.ts'
 import { formatList } from '../../base/word-list.ts'
 import type { ImportFailure } from '../../contract/tools.ts'
 import { type Quantity, statedInterval } from './quantity-name.ts'
-import { describeAmbiguity, selectDistinct } from './same-requests.ts'
+import { namesNoSource, selectDistinct } from './same-requests.ts'
 
 /** A raw data point and its location in the input. */
 export interface Point {
@@ -226,8 +226,8 @@ const inOrder = (points: readonly Point[]): boolean =>
 const convert = (series: Series): Converted =>
   toRates({ ...series, points: series.points.toSorted((a, b) => a.seconds - b.seconds) })
 
-/** Returns the series that add up to the load, or undefined if that is ambiguous. */
-function selectSeries(series: readonly Series[]): readonly Series[] | undefined {
+/** Returns the series that add up to the load. */
+function selectSeries(series: readonly Series[]): readonly Series[] {
   const selected = series.filter(({ isSelected }) => isSelected)
   const totals = series.filter(isTotal)
   if (selected.length > 0 || totals.length === 1) return selected.length > 0 ? selected : totals
@@ -235,22 +235,25 @@ function selectSeries(series: readonly Series[]): readonly Series[] | undefined 
   const counted = series.filter(({ name }) => !name.includes('RequestCountPerTarget'))
   if (series.length < 2) return series
   const sizeOf = (item: Series): number => convert(item).points.reduce((sum, { value }) => sum + (value || 0), 0)
-  const distinct = selectDistinct(counted.length > 0 ? counted : series, sizeOf)
-  // A proxy and its service both count each request, under metrics of their own.
-  const metrics = new Set(distinct?.flatMap(({ name, raw }) => (raw ? name.replace(/\{.*/s, '') : [])))
-  return metrics.size > 1 ? undefined : distinct
+  return selectDistinct(counted.length > 0 ? counted : series, sizeOf)
 }
 
-/** Whether most points share their time with another, so that keeping one of each would lose most of the load. */
-const repeatsTimes = ({ points }: Series): boolean =>
-  points.length > 2 && 2 * new Set(points.map(({ seconds }) => seconds)).size <= points.length
+/** Whether their names leave open that series count the same requests, as a proxy and its service do under two metrics. */
+const mayOverlap = (series: readonly Series[]): boolean =>
+  series.some(namesNoSource) || new Set(series.flatMap(({ name, raw }) => (raw ? name.split('{', 1) : []))).size > 1
+
+/** Whether most counts share their time with a different count, so that keeping one of each would lose most of the load. */
+function losesCounts({ points, quantity }: Series): boolean {
+  if (quantity.kind !== 'count') return false
+  const distinct = new Set(points.map(({ seconds, value }) => `${seconds} ${value}`)).size
+  return distinct > 2 && 2 * new Set(points.map(({ seconds }) => seconds)).size <= distinct
+}
 
 /** Combines series into one request rate. */
 export function ratesOf({ errors, notices, series }: RecordedSeries): Rates | ImportFailure {
   const all = series.filter(({ points }) => points.length > 0)
   const taken = selectSeries(all)
-  if (!taken) return describeAmbiguity(quoteNames(all.map(({ name }) => name)), all[0]!.name)
-  if (taken.some(repeatsTimes))
+  if (taken.some(losesCounts))
     return {
       failed:
         'Most rows have the same time as another. Add a column with the full time of each row, or a text column that ' +
@@ -264,6 +267,10 @@ export function ratesOf({ errors, notices, series }: RecordedSeries): Rates | Im
     messages.push(`Only ${names} was imported, as the total of the other series. Rename it to add them all up.`)
   if (taken.length < all.length) messages.push(describeLeftOut(all.filter((item) => !taken.includes(item))))
   if (taken.length > 1) messages.push(`${taken.length} series were added up${names && `: ${names}`}.`)
+  if (taken.length > 1 && mayOverlap(taken))
+    messages.push(
+      `If they count the same requests, the load is too high. Select one, as in --import 'file#${taken[0]!.name.slice(0, 200)}'.`,
+    )
   const points = rates.length === 1 ? (rates[0]?.points ?? []) : sumSeries(rates.map((item) => item.points))
   return { points, errors, notices: [...messages, ...describeReadings(taken, rates)] }
 }

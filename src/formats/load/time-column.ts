@@ -16,6 +16,7 @@ const countDistinct = (times: Times): number =>
 const isDated = ({ cells }: Column): boolean => DATE_OR_CLOCK.test(cells.find((cell) => cell !== '') ?? '')
 const isHour = ({ name }: Column): boolean => /^hour(?:[ _]?of[ _]?day)?$/i.test(name)
 const isMinute = ({ name }: Column): boolean => /^minute$/i.test(name)
+const isField = (column: Column): boolean => (isHour(column) || isMinute(column)) && !isDated(column)
 
 /** Joins a date with a time of day, or with the numbers in `hour` and `minute`. The date is optional with both numbers. */
 function joinFields(columns: readonly Column[], separator: string): readonly Times[] {
@@ -32,11 +33,29 @@ function joinFields(columns: readonly Column[], separator: string): readonly Tim
   return [{ ...parseTimeColumn(cells, separator), columns: used }]
 }
 
+const rises = (times: Times, sign = 1): boolean =>
+  'failed' in times || times.seconds.every((seconds, i) => !(sign * (seconds - times.seconds[i - 1]!) < 0))
+
+const isSorted = (times: Times): boolean => rises(times) || rises(times, -1)
+
+/** Whether times tell the rows apart, together with the names of their series. */
+function identifiesRows(times: Times, labels: readonly Column[]): boolean {
+  if ('failed' in times) return true
+  const rows = times.seconds.flatMap((seconds, i) =>
+    Number.isNaN(seconds) ? [] : `${seconds} ${labels.map(({ cells }) => cells[i])}`,
+  )
+  return new Set(rows).size === rows.length
+}
+
 /**
- * Finds and parses the times. The first column that is named as a time gives them, unless that is a calendar field beside
- * full dates, or another column of times tells more rows apart.
+ * Finds and parses the times. The first column that is named as a time gives them, if it identifies the rows. Otherwise
+ * the times that tell most rows apart do, and full dates are preferred to a calendar field.
  */
-export function findTimes(columns: readonly Column[], separator: string): Times | ImportFailure {
+export function findTimes(
+  columns: readonly Column[],
+  labels: readonly Column[],
+  separator: string,
+): Times | ImportFailure {
   const named = columns.filter(({ quantity }) => quantity.kind === 'time')
   const parse = (column: Column): Times => ({
     ...parseTimeColumn(column.cells, separator, statedTimeUnit(column.name)),
@@ -44,10 +63,25 @@ export function findTimes(columns: readonly Column[], separator: string): Times 
   })
   const isTimes = (times: Times): boolean =>
     'failed' in times || mostly(times.columns[0]!.cells, (_, i) => !Number.isNaN(times.seconds[i]))
-  const isField = (column: Column): boolean => (isHour(column) || isMinute(column)) && !isDated(column)
+  function parseFirst(candidates: readonly Column[]): Times | undefined {
+    for (const column of candidates) {
+      const times = parse(column)
+      if (isTimes(times)) return times
+    }
+    return undefined
+  }
+  const joined = joinFields(columns, separator).find(isTimes)
+  const hasClock = joined?.columns.every((column, i) => column === named[i] && !isField(column))
+  const usual = hasClock
+    ? joined
+    : parseFirst([...named, ...columns.filter(({ quantity }) => quantity.kind === 'unknown')])
+  const isNamed = usual !== undefined && (named.includes(usual.columns[0]!) || isDated(usual.columns[0]!))
   const dated = columns.filter((column) => column.quantity.kind !== 'time' && isDated(column))
+  // An hour starts again at midnight.
+  const wraps = isNamed && isField(usual.columns[0]!) && !isSorted(usual) && columns.some(isDated)
+  if (isNamed && !wraps && identifiesRows(usual, labels)) return usual
   const likely = [...named.filter((column) => !isField(column)), ...dated, ...named.filter(isField)]
-  let [best] = joinFields(columns, separator).filter(isTimes)
+  let best = joined
   for (const column of likely.slice(0, MAX_CANDIDATES)) {
     if (best && ('failed' in best || countDistinct(best) >= filled(column.cells).length)) break
     const times = parse(column)
@@ -55,12 +89,11 @@ export function findTimes(columns: readonly Column[], separator: string): Times 
     const isFiner = best && !('unitless' in times && times.unitless) && countDistinct(times) > countDistinct(best)
     if (isTimes(times) && (!best || isFiner)) best = times
   }
-  if (best) return best
-  for (const column of columns.filter(({ quantity }) => quantity.kind === 'unknown')) {
-    const times = parse(column)
-    if (isTimes(times)) return times
-  }
-  return { failed: describeMissingTimes(named), ...(named.length === 0 && { code: 'otherData' }) }
+  const isWorse = (times: Times): boolean =>
+    usual !== undefined &&
+    (countDistinct(times) < countDistinct(usual) || (rises(usual) && identifiesRows(usual, labels) && !isSorted(times)))
+  const missing = { failed: describeMissingTimes(named), ...(named.length === 0 && { code: 'otherData' as const }) }
+  return (best && !isWorse(best) ? best : usual) ?? missing
 }
 
 function describeMissingTimes([named]: readonly Column[]): string {

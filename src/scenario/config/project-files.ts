@@ -5,7 +5,7 @@ import type { SpringApplication } from '../../formats/config/spring-applications
 import { findUnincluded } from '../../formats/syntax/nginx-includes.ts'
 import { formatOf, groupFiles, joinFiles, type ProjectFile } from '../../formats/syntax/project.ts'
 import { HELM_TEMPLATE } from '../../formats/syntax/yaml.ts'
-import { importText, isOversized } from './import.ts'
+import { importText } from './import.ts'
 
 // Which of a project's files apply to a lab. The page and the CLI both use this rule.
 
@@ -88,15 +88,27 @@ async function listConfigurations<File extends ChosenFile>(
   ].sort((a, b) => files.indexOf(a.at(-1)!) - files.indexOf(b.at(-1)!))
 }
 
+/** True for a file of CustomResourceDefinitions, which make a folder large and hold no settings. */
+const hasOnlyDefinitions = ({ text }: ProjectFile): boolean =>
+  /^kind:/m.test(text) && !/^kind:(?![ \t"']*CustomResourceDefinition)/m.test(text)
+
+/** Whether each file is a configuration by itself. The smallest come first, so a whole project fails early. */
+export async function areAllComplete(
+  files: readonly ChosenFile[],
+  importers: readonly Importer<Params>[],
+): Promise<boolean> {
+  if (files.some(hasOnlyDefinitions)) return false
+  for (const { text, wanted } of files.toSorted((a, b) => a.text.length - b.text.length))
+    if ('failed' in (await importText(importers, text, wanted))) return false
+  return true
+}
+
 /** Skips the files that have nothing for these importers, if another has. Otherwise reading them gives the error. */
 export async function selectFiles<File extends ChosenFile>(
   files: readonly File[],
   importers: readonly Importer<Params>[],
 ): Promise<Selection<File>> {
   const deployed = files.length > 1 ? listDeployed(files) : files
-  // Reading this group gives its error at once, so nothing is parsed.
-  const oversized = groupFiles(deployed).find(isOversized)
-  if (oversized) return { groups: [oversized], skipped: files.filter((file) => !oversized.includes(file)) }
   const all = await listConfigurations(deployed, importers)
   if (all.length <= 1 && all.flat().length === files.length) return { groups: all, skipped: [] }
   const applying: (readonly File[])[] = []

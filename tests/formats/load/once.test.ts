@@ -46,13 +46,44 @@ test.each([
   expect(load(metricData(series))).toBe(RIGHT)
 })
 
+test('columns that may count the same requests are added, with the option that selects one', () => {
+  const text = columns('rps', 'qps')
+  expect(readLoad(text)).toMatchObject({
+    notices: expect.arrayContaining([expect.stringContaining("--import 'file#rps'")]),
+  })
+  expect(load(text, 'rps')).toBe(RIGHT)
+  expect(load(columns('web', 'api'), 'rps')).toContain('no column or series named')
+})
+
+test('the whole load replaces the parts that add up to it', () => {
+  expect(load('seconds,rps,web_rps,api_rps\n0,100,60,40\n60,200,50,150\n120,100,1,99')).toBe(RIGHT)
+})
+
+const ADDED = '0:190,60:350,120:200'
+const rows = (names: string, ...times: readonly string[]): string =>
+  [`${names},rps`, ...times.map((time, i) => `${time},${i === 1 ? 200 : 100}`)].join('\n')
+const matrix = (...names: readonly string[]): string => {
+  const values = [0, 6000, 18_000, 24_000].map((total, i) => [60 * i, `${total / names.length}`])
+  const result = names.map((name) => ({ metric: { __name__: name }, values }))
+  return JSON.stringify({ data: { resultType: 'matrix', result } })
+}
+
 test.each([
-  [columns('rps', 'qps'), 'rps'],
-  [metricData({ Orders: SUMS, Payments: [1, 2, 3] }), 'Orders Sum 60'],
-])('ambiguous columns are refused with the option that selects one (%#)', (text, name) => {
-  expect(load(text)).toContain(`--import 'file#${name}'`)
-  expect(load(text, name)).toBe(RIGHT)
-  expect(load(columns('web', 'api'), name)).toContain('no column or series named')
+  [columns('rps', 'qps'), ADDED],
+  [columns('requests', 'grpc_requests'), ADDED],
+  [columns('weather', 'weather-forecast'), ADDED],
+  [columns('/orders', '/orders/completed'), ADDED],
+  [columns('throughput', 'num'), RIGHT],
+  [matrix('cart_requests_total', 'search_requests_total'), RIGHT],
+  [metricData({ e1: [100, 200, 100] }), RIGHT],
+  [metricData({ cart: [60, 150, 60], search: [40, 50, 40] }), RIGHT],
+  [metricData({ HTTPCode_Target_2XX_Count: [4500, 9000, 4000], HTTPCode_Target_5XX_Count: [1500, 3000, 2000] }), RIGHT],
+  ['time,Orders Sum 60,Refunds Sum 60\n0,6000,1\n60,12000,2\n120,6000,1', RIGHT],
+  [rows('minute,date', '0,2026-03-01', '1,2026-03-01', '2,2026-03-01'), RIGHT],
+  [rows('t,peak_at', '0,10:32', '60,09:10', '120,11:47'), RIGHT],
+  ['seconds,rps\n0,100\n0,100\n60,200\n60,200\n120,100\n120,100', RIGHT],
+])('a file that 0.11.0 read rightly gives the same load (%#)', (text, expected) => {
+  expect(load(text)).toBe(expected)
 })
 
 test.each([
@@ -62,10 +93,10 @@ test.each([
     ...['10:58', '10:59', '11:00'].map((at, i) => `2026-03-01,2026-03-01 ${at},${i === 1 ? 200 : 100}`),
   ],
   ['date,hour,minute,rps', '2026-03-01,23,58,100', '2026-03-01,23,59,200', '2026-03-02,0,0,100'],
-])('each row under %s has its own time', (...rows) => {
-  expect(load(rows.join('\n'))).toBe(RIGHT)
+])('each row under %s has its own time', (...lines) => {
+  expect(load(lines.join('\n'))).toBe(RIGHT)
 })
 
-test('a table in which most times repeat is refused', () => {
-  expect(load('hour,rps\n1,5\n1,6\n2,7\n2,8')).toContain('Most rows have the same time')
+test('a table in which most counts share their time is refused', () => {
+  expect(load('hour,count\n1,5\n1,6\n2,7\n2,8')).toContain('Most rows have the same time')
 })
