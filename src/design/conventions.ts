@@ -58,6 +58,8 @@ export interface Conventions {
   readonly states: Readonly<Record<string, { readonly names: RegExp; readonly rule?: string }>>
   /** Returns the rules that an arrow runs as, an empty list if it has no effect, or undefined if that is unclear. */
   transition(arrow: InformalArrow): readonly string[] | undefined
+  /** Returns the rule of an arrow with unclear words, if only one event of the lab can lead between its states. */
+  implied?(arrow: InformalArrow): string | undefined
   /**
    * The conventional transitions, starting with one from the initial state. If set, a flowchart that names
    * conventional states runs as a state machine.

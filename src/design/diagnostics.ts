@@ -72,6 +72,8 @@ export interface Remedy {
   readonly swap?: { readonly line: number; readonly label: string } | undefined
   /** The text of a question, to be replaced by a condition that the user chooses. */
   readonly condition?: string
+  /** True if the design cannot do its job at all, so that no saved result depends on this reading. */
+  readonly defeats?: boolean
 }
 
 /** Maximum number of diagnostics for a design that cannot run. */
@@ -80,6 +82,8 @@ const MAX_DIAGNOSTICS = 50
 /** Collects the diagnostics for one source text. */
 export class DiagnosticCollector {
   readonly all: Diagnostic[] = []
+  /** True after a warning that `defeats` the design. */
+  isDefeated = false
   readonly source: string
   readonly #lines: readonly string[]
 
@@ -116,6 +120,7 @@ export class DiagnosticCollector {
   /** Adds a warning about a line that runs as written, but cannot be meant. */
   warn(line: number, message: string, remedy: Remedy = {}): void {
     const { completion, condition, parts, replacement, swap, words = condition ?? '' } = remedy
+    this.isDefeated ||= remedy.defeats === true
     const fix = completion ? this.#insertAfter(line, completion) : swap && this.#swap(line, swap)
     this.#note({
       ...this.#create('note', line, message, words, replacement),

@@ -5,7 +5,7 @@ import { labelLines } from '../machine/mermaid-text.ts'
 import { type Design, type DesignRule, type DesignVocabulary, NEVER } from './design.ts'
 import { type DiagnosticCollector, joinWithAnd } from './diagnostics.ts'
 import { tryFlowchart } from './flow-trial.ts'
-import type { DiagramOutline } from './outline.ts'
+import type { DiagramOutline, OutlineLabel } from './outline.ts'
 
 const assigns = ({ actions }: DesignRule): boolean => actions.some((action) => 'variable' in action)
 
@@ -39,6 +39,7 @@ class FlowCheck {
     const lost = [...this.#design.states.keys()].filter((node) => !this.#open.has(node) && this.#intervenes(node))
     const named = [...this.#open].flatMap((node) => this.#checkQuestion(node, lost))
     for (const node of lost.filter((each) => !named.includes(each))) this.#reportLost(node)
+    this.#diagnostics.isDefeated ||= lost.length > 0 && ![...this.#open].some((node) => this.#intervenes(node))
     this.#checkLoops()
     this.#runTrial()
   }
@@ -83,12 +84,17 @@ class FlowCheck {
     return [...this.#followUndecided(to!, this.#design.arrows, from)].filter((node) => this.#intervenes(node))
   }
 
-  #isLeftOut({ from, line, to, trigger }: DesignRule): boolean {
+  #findWritten({ from, line, to }: DesignRule): OutlineLabel | undefined {
     const [source, target] = [from, to!].map((node) => this.#design.states[node]!.name)
-    const written = this.#outline.labels.find(
-      (each) => each.line === line && each.from === source && each.to === target,
-    )
-    return trigger === NEVER && written?.inert !== 'no effect'
+    return this.#outline.labels.find((each) => each.line === line && each.from === source && each.to === target)
+  }
+
+  #isLeftOut(arrow: DesignRule): boolean {
+    return arrow.trigger === NEVER && this.#findWritten(arrow)?.inert !== 'no effect'
+  }
+
+  #isAnswer(arrow: DesignRule): boolean {
+    return Boolean(this.#findWritten(arrow)?.caption)
   }
 
   /** Warns about a branching node whose answer does not count. Returns the lost outcomes that the warning names. */
@@ -108,7 +114,9 @@ class FlowCheck {
     const taken = this.#leaving(node, this.#live)[0]
     if (!taken) return []
     const missed = lost.filter((each) => behind.flat().includes(each) && !this.#listInterventions(taken).includes(each))
-    const matters = new Set(behind.map(String)).size > 1 && shape === 'question' && !actsElsewhere
+    // The answer that has no arrow would lead to the default decision.
+    const outcomes = branches.length === 1 && this.#isAnswer(taken) ? [...behind, []] : behind
+    const matters = new Set(outcomes.map(String)).size > 1 && shape === 'question' && !actsElsewhere
     if (!matters && missed.length === 0) return []
     const loss =
       missed.length > 0 ? `, and ${joinWithAnd(missed.map((each) => this.#quote(each)))} can never happen` : ''
@@ -203,7 +211,7 @@ class FlowCheck {
       back.line,
       `The arrow from ${this.#quote(back.from)} to ${this.#quote(back.to!)} closes a loop in which nothing changes. ` +
         'The flowchart runs again by itself, so remove this arrow.',
-      { parts: [{ ...this.#partOf(back.from), to: states[back.to!]!.name }] },
+      { parts: [{ ...this.#partOf(back.from), to: states[back.to!]!.name }], defeats: true },
     )
   }
 

@@ -78,6 +78,21 @@ class FlowInterpreter {
     flow.start = { ...start, text: `/ ${[...splitActions(start.text), ...listed('setup')].join(', ')}` }
     flow.labels = [...before, ...[...edges, ...steps].map((label) => this.#applyCooldown(label))]
     if (!isFormal && this.#conditions.size > 0) this.#reportUnusedNumbers()
+    if (!this.#context.vocabulary.isTask) this.#reportRepeatedTests()
+  }
+
+  /** Two questions on one path ask different things, so one of them is misread if both run as the same test. */
+  #reportRepeatedTests(): void {
+    const tests = [...this.#conditions].filter(([, { cooldown }]) => !cooldown)
+    for (const [edge, { guard }] of tests) {
+      const later = this.#graph.behind(edge)
+      const [again] = tests.find(([other, own]) => own.guard === guard && later.includes(other.from)) ?? []
+      const first = this.#flow.boxes.get(edge.from)!
+      const second = again && this.#flow.boxes.get(again.from)!
+      if (!second || second.label === first.label) continue
+      const message = `“${first.label}” and “${second.label}” run as the same test. Change one of them.`
+      this.#diagnostics.warn(second.line, message, { parts: [{ from: first.name }, { from: second.name }] })
+    }
   }
 
   /** Warns about a step's setting, a comparison after a Yes or No, or a question's period, if no rule has its number. */
@@ -277,9 +292,14 @@ class FlowInterpreter {
     const amount = takesAmount ? this.#findAmount(name, decision) : undefined
     const rule = amount ? `${verbOf(decision)} ${amount}` : decision
     this.#diagnostics.addReading(line, `“${label}” is interpreted as “${rule}”.`, rule, label)
-    const { count, percent } = readWords(label)
+    const { count, percent, text } = readWords(label)
     if (takesAmount && !amount && (count ?? percent))
       this.#diagnostics.warn(line, `“${label}” runs as “${rule}”, which does not use ${count ?? percent}.`, {
+        parts: [{ from: name }],
+      })
+    const [unsupported] = this.#context.vocabulary.conventions.unsupported?.exec(text) ?? []
+    if (unsupported)
+      this.#diagnostics.warn(line, `“${label}” runs as “${rule}”, which does not cover “${unsupported}”.`, {
         parts: [{ from: name }],
       })
     return [{ line, from: name, text: `entry / ${rule}` }]

@@ -1,7 +1,8 @@
 import { AT_ONCE, type InformalArrow } from './conventions.ts'
+import type { DesignVocabulary } from './design.ts'
 import { type DiagnosticCollector, RuleError } from './diagnostics.ts'
 import type { OutlineLabel } from './outline.ts'
-import { ignoresDenial, toPlainWords } from './plain-words.ts'
+import { dropDenied, ignoresDenial, toPlainWords } from './plain-words.ts'
 import { type CompileContext, compileRule, parseAssignment, splitActions, splitRule } from './rule.ts'
 import { listQuantities, readWords, splitAlternatives } from './words.ts'
 
@@ -24,6 +25,14 @@ export interface Interpretation {
 
 type Ends = Omit<InformalArrow, 'words'>
 
+/** A task supplies no rule. Elsewhere, words that count, wait or deny may say more than the arrow's ends do. */
+function findImplied(arrow: InformalArrow, { conventions, isTask }: DesignVocabulary): readonly string[] | undefined {
+  const { isThreshold, isTimer, outcome, quantities, text } = arrow.words
+  const saysMore = isThreshold || isTimer || outcome === 'failure' || quantities.length > 0 || dropDenied(text) !== text
+  const rule = isTask || saysMore || !/[a-z]{3}/.test(text) ? undefined : conventions.implied?.(arrow)
+  return rule === undefined ? undefined : [rule]
+}
+
 /**
  * Interprets one alternative. A rule that omits one of its quantities is discarded, except for a 1 and for durations
  * in `repeated`, as in "probe fails, wait another 30 s".
@@ -35,7 +44,7 @@ function interpretAlternative(
   { isNegated = false, repeated = [] }: LabelOptions,
 ): readonly string[] | undefined {
   const words = readWords(text, isNegated)
-  const rules = vocabulary.conventions.transition({ ...ends, words })
+  const rules = vocabulary.conventions.transition({ ...ends, words }) ?? findImplied({ ...ends, words }, vocabulary)
   if (rules === undefined || rules.length === 0) return rules
   const readsAlike = (other: string): boolean =>
     other !== '' &&

@@ -23,6 +23,8 @@ export function hasLiteralGuard(edge: OutlineLabel, { boxes }: DiagramOutline, c
 export function isProseDecision(action: string, context: CompileContext): boolean {
   const argument = action.split(' ').slice(1).join(' ')
   if (argument === '' || parseAssignment(action) || !context.vocabulary.conventions.amount) return false
-  if (context.scope.get(normalizeName(argument))?.kind === 'reading') return true
+  const named = context.scope.get(normalizeName(argument))
+  // Spelled exactly as in the design language, it is a rule.
+  if (named?.kind === 'reading') return action !== `${action.split(' ')[0]!.toLowerCase()} ${named.name}`
   return !/[\w)] [-+*/] [\d(]|\d [-+*/] \w/.test(argument) && findRuleError(`entry / ${action}`, context) !== undefined
 }

@@ -1,7 +1,9 @@
-import { saysSuccessResets } from './conventions.ts'
+import { AT_ONCE, saysSuccessResets } from './conventions.ts'
 import { type DesignVocabulary, normalizeName } from './design.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 import { describeUnclear, findRuleError, interpretLabel, reportRules } from './informal-label.ts'
+import { findPlace, type Place } from './informal-places.ts'
+import { continueStreak } from './informal-streaks.ts'
 import { type DiagramOutline, findNoteLines, type OutlineLabel, type OutlineState } from './outline.ts'
 import { assignRoles, roleOf } from './roles.ts'
 import { type CompileContext, findTrigger, getRuleHead, parseAssignment, resolveAlias, splitActions } from './rule.ts'
@@ -203,7 +205,8 @@ class StateInterpreter {
     const repeated = leavingTarget.flatMap((other) => (other.to && readWords(other.text).duration) || [])
     if (this.lease) repeated.push(this.lease.duration)
     const ends = this.#ends(label)
-    const { rules, unclear } = interpretLabel(text, ends, this.#context, { repeated })
+    const { rules: read, unclear } = interpretLabel(text, ends, this.#context, { repeated })
+    const rules = this.#continueStreaks(label, read)
     if (rules.length > 0) {
       const isWhole = unclear.length === 0
       reportRules(label, rules, this.#context, this.#diagnostics, isWhole)
@@ -216,8 +219,32 @@ class StateInterpreter {
       return this.#withoutEffect(label, ends.isLoop ? `stays in ${from}` : 'never happens in this lab')
     const error = findRuleError(label.text, this.#context)
     if (label.text !== '' && (!error || error.replacement !== undefined)) return [label]
+    const place = this.#findPlace(label)
+    if (place === 'exit') return this.#withoutEffect(label, 'never happens in this lab')
+    if (place === 'setup') {
+      const message = `${from} comes before the ${this.#context.vocabulary.component} starts, so it is left at once.`
+      this.#diagnostics.addReading(label.line, message, AT_ONCE, label.text)
+      return [{ ...label, text: AT_ONCE }]
+    }
     this.#diagnostics.ask(label.line, describeUnclear(label.text, from, to), label.text)
     return [{ ...label, inert: 'ignored' }]
+  }
+
+  /** An arrow that names a result, a limit or a time belongs to the mechanism, wherever it is. */
+  #findPlace(label: OutlineLabel): Place | undefined {
+    const { conventions, isTask } = this.#context.vocabulary
+    const { isThreshold, isTimer, outcome, quantities } = readWords(label.text)
+    if (isTask || isThreshold || isTimer || outcome || quantities.length > 0) return undefined
+    return findPlace(label, this.#outline, conventions)
+  }
+
+  #continueStreaks(label: OutlineLabel, rules: readonly string[]): readonly string[] {
+    if (this.#context.vocabulary.isTask || label.from === this.#outline.start?.from) return rules
+    if (!rules.some((rule) => rule.includes('in a row'))) return rules
+    const entering = this.#outline.labels
+      .filter(({ from, to }) => to === label.from && from !== to)
+      .flatMap((other) => interpretLabel(other.text, this.#ends(other), this.#context).rules)
+    return rules.map((rule) => continueStreak(rule, label, entering))
   }
 
   /** Quotes a label that gets one of its rules only from an event that the mechanism cannot observe. */

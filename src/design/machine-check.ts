@@ -67,6 +67,7 @@ class MachineCheck {
           parts: [this.#partOf(rule)],
           words,
           replacement: `${action.answer} 1`,
+          defeats: words !== `${action.answer} ${name}`,
         })
       }
   }

@@ -36,10 +36,8 @@ function getPriority({ fix, idle, isWarning, question, runsAs, severity }: Diagn
   return severity === 'stops' ? 0 : fix || question ? 1 : 2
 }
 
-/** True for a flowchart that, as it was read, makes no decision or does something that cannot be meant. */
-const isMisread = ({ design, diagnostics }: ParsedDesign): boolean =>
-  design?.flowchart !== undefined &&
-  (design.states.every(({ answers }) => answers.length === 0) || diagnostics.some(({ isWarning }) => isWarning))
+/** `isDefeated` is true for a flowchart that, as it was read, cannot do its job. Any other warning leaves a valid result. */
+type Reading = ParsedDesign & { readonly isDefeated?: boolean }
 
 /**
  * Parses a Mermaid state diagram or flowchart with a lab's vocabulary. Never throws. A design without a version marker
@@ -58,7 +56,7 @@ export function parseDesign(source: string, usual: DesignVocabulary, scope: Valu
   const literal = listReadings(parsed)
   const interpreted = listReadings(informal)
   if (interpreted.length <= literal.length) return parsed
-  if (isMisread(parsed)) return informal
+  if (parsed.isDefeated) return informal
   const harmless = [...literal, Object.keys(vocabulary.answers)[0], 'no effect']
   const differs = parsed.design?.flowchart && interpreted.some((rule) => !harmless.includes(rule))
   if (!differs && parsed.diagnostics.length === 0) return parsed
@@ -70,7 +68,7 @@ export function parseDesign(source: string, usual: DesignVocabulary, scope: Valu
   return { ...parsed, diagnostics: [...offers, ...parsed.diagnostics] }
 }
 
-function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary, scope: ValueScope): ParsedDesign {
+function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary, scope: ValueScope): Reading {
   const diagnostics = new DiagnosticCollector(text)
   const lines = text.length > MAX_DESIGN_LENGTH ? [] : splitSourceLines(text)
   checkText(text, lines[0], vocabulary, diagnostics)
@@ -100,7 +98,10 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
     (isFlowchart
       ? listFlowchartParts(lines, design, vocabulary, isInformal)
       : listStateParts(labels, outline, design, vocabulary))
-  return { design, diagnostics: diagnostics.all, parts }
+  const isDefeated =
+    design?.flowchart !== undefined &&
+    (diagnostics.isDefeated || design.states.every(({ answers }) => answers.length === 0))
+  return { design, diagnostics: diagnostics.all, parts, isDefeated }
 }
 
 /** Rejects source that is too long, is another diagram type, or targets another design slot. */

@@ -85,9 +85,11 @@ export function createCompileContext(
   const assigned = labels.flatMap(({ line, text }) =>
     [...new Set(splitActions(text))].flatMap((action) => {
       const [name, value = ''] = parseAssignment(action) ?? []
-      return name === undefined || labScope.has(normalizeName(name))
+      // Designs that are older than this reading may have a variable of its name.
+      const key = normalizeName(name ?? '')
+      return name === undefined || (labScope.has(key) && key !== vocabulary.admissions)
         ? []
-        : [{ line, name, key: normalizeName(name), value }]
+        : [{ line, name, key, value }]
     }),
   )
   for (const { key, line, name } of assigned) {

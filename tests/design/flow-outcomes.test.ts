@@ -7,6 +7,7 @@ import { designed, play } from './running.ts'
 
 const scaler = (await loadLab('autoscaling'))!
 const limiter = (await loadLab('rate-limiting'))!
+const queue = (await loadLab('backpressure'))!
 type Lab = typeof scaler
 
 const unmarked = (...lines: readonly string[]): string => ['flowchart TD', ...lines].join('\n')
@@ -163,6 +164,27 @@ describe('a limiter’s flowchart', () => {
   })
 })
 
+describe('an unmarked flowchart that 0.11.0 read rightly', () => {
+  const steps = ['S --> Q', 'Q -->|CPU > 70%| A[add 1]', 'Q -->|CPU > 90%| B[add 3]', 'Q -->|else| N[Never scale down]']
+
+  test.each([
+    ['a warning and a remark', steps],
+    ['the rule “add instances”', thresholds('add instances', 'hold')],
+  ])('with %s runs as it does literally', (_, lines) => {
+    expect(scaling(unmarked(...lines))).toEqual(scaling(literal(...lines)))
+  })
+
+  test('keeps a variable that is named like a newer reading', () => {
+    const text = unmarked('In --> Q{admissions < 5?}', 'Q -->|Yes| A[admissions += 2]', 'Q -->|No| refuse')
+    expect(limiting(text)).toEqual([196, 3])
+  })
+
+  test('keeps a fixed window whose counter is stored with a timestamp', () => {
+    const peakOf = (step: string) => limiting(unmarked(`S --> T[${step}] --> In`, ...quota('Count < limit?')))[1]
+    expect(peakOf('Reset counter and store timestamp')).toBe(peakOf('Read the fixed window'))
+  })
+})
+
 describe('a warning', () => {
   test.each([
     [scaler, literal(...thresholds('add instances', 'remove')), 'doubles the fleet', 'Up'],
@@ -190,6 +212,9 @@ describe('a warning', () => {
       flowchart('S --> A[Limit: 9/day] --> B[Limit: 5/day] --> In', ...quota('Under limit?')),
       'No rule uses the 5',
     ],
+    [scaler, flowchart('S --> Q{Business hours?}', 'Q -->|Yes| Up[Add a pod]'), 'is not simulated'],
+    [queue, flowchart('S --> T{Threads full?}', 'T -->|Yes| Q{Queue full?}', 'Q -->|Yes| Reject'), 'the same test'],
+    [queue, flowchart('S --> Q{Queue full?}', 'Q -->|Yes| D[Drop oldest]'), 'does not cover “oldest”'],
     [limiter, flowchart(...quota('Tokens left this hour?')), 'No rule uses the 1 h'],
     [scaler, flowchart(...thresholds('add', 'remove', 'CPU > 75% in the last minute?')), 'No rule uses the 1 min'],
     [

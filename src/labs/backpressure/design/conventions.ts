@@ -1,6 +1,6 @@
 import type { Conventions, InformalArrow } from '../../../design/conventions.ts'
 import { anyOf } from '../../../design/plain-words.ts'
-import type { Words } from '../../../design/words.ts'
+import { readWords, type Words } from '../../../design/words.ts'
 
 const LEVELS = ['Accepting', 'Pressuring', 'Rejecting']
 
@@ -14,6 +14,7 @@ const LACK = anyOf(
   /\b(?:no|not|without|out of|insufficient|unavailable|exhausted|little|used up)\b/,
   /\blow\b(?! ?(?:water|mark))|\b(?:runs?|ran|running) out/,
 )
+const OTHER_SIGNALS = /cpu|memory|latency|error|\brate\b|\blag\b|priority|retr[iy]/
 const FALLING = /drain|\blow\b|empty|recover|reliev|resume|catch|caught|clear|decreas/
 const RISING = /\bhigh|full|exceed|above|\bover|reach|fill|\bmax|capacity|increas|grow/
 
@@ -28,7 +29,7 @@ function spaceGuard({ comparison, count, percent, text }: Words): string {
 /** Returns the comparison of the queue depth that a label describes. `rises` is the direction if the label has none. */
 function depthGuard(words: Words, rises: boolean | undefined): string | undefined {
   const { comparison, count, percent, text } = words
-  if (/cpu|memory|latency|error|\brate\b|\blag\b|priority|retr[iy]/.test(text)) return undefined
+  if (OTHER_SIGNALS.test(text)) return undefined
   if (SPACE.test(text) && !/size|depth|length|mark|full|drain/.test(text)) return spaceGuard(words)
   const isFalling = FALLING.test(text) || (SPACE.test(text) && !LACK.test(text))
   const isRising = RISING.test(text)
@@ -56,6 +57,12 @@ function transition({ from = '', isLoop, to = '', words }: InformalArrow): reado
   return guard === undefined ? undefined : [`[${guard}]`]
 }
 
+/** An arrow between two levels that mentions the queue, and no other signal, crosses that level's mark. */
+function implied(arrow: InformalArrow): string | undefined {
+  const isOfQueue = /queue|buffer|backlog/.test(arrow.words.text) && !OTHER_SIGNALS.test(arrow.words.text)
+  return isOfQueue ? transition({ ...arrow, words: readWords('') })?.[0] : undefined
+}
+
 /** How people draw backpressure. */
 export const conventions: Conventions = {
   states: {
@@ -70,7 +77,8 @@ export const conventions: Conventions = {
     Accepting: { names: /accept|normal|flowing|^(?:green|healthy|running|open)$/ },
   },
   transition,
-  unsupported: /\b(?:half|thirds?|quarters?|almost|nearly|mostly|partly)(?= (?:full|empty))/,
+  implied,
+  unsupported: /\b(?:half|thirds?|quarters?|almost|nearly|mostly|partly)(?= (?:full|empty))|\boldest\b/,
   graphs: [
     [
       ['Accepting', 'Pressuring'],

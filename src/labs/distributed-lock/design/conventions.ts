@@ -75,6 +75,7 @@ const states = {
 export const conventions: Conventions = {
   states,
   transition: lockTransition,
+  implied: ({ from, to }) => ((from === 'Free' || from === 'Ended') && to === 'Held' ? 'acquire' : undefined),
   // In "acquire, waiting up to 5 s", the duration is the client's timeout.
   findLease: (arrow) =>
     lockTransition(arrow)?.[0] === 'acquire' && !/time ?out|wait|retry|after|within/.test(arrow.words.text)

@@ -20,6 +20,8 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
     if (count) return outcome === 'failure' ? [`silent [silences >= ${count}]`] : [`[accusers >= ${count}]`]
     if (duration || isTimer || /^$|\bno |\bnot /.test(text)) return [`after ${duration ?? 'suspicion timeout'}`]
   }
+  // In “silent for deadAfter”, the word names a timeout, and no message.
+  if (to === 'Dead' && /\bdead (?:after|time|thresh)/.test(text)) return undefined
   if (to === 'Dead' && /confirm|declar|dead/.test(text)) return ['declared dead']
   if (to === undefined) return duration ? [`after ${duration}`] : undefined
   if (outcome !== 'failure' && !SILENCE.test(text) && text !== '') return undefined
@@ -46,6 +48,7 @@ export const conventions: Conventions = {
     Alive: { names: /\balive\b|^(?:healthy|up|active|online|live)$/ },
   },
   transition,
+  implied: ({ from, to }) => (from !== undefined && to === 'Alive' ? 'alive anew' : undefined),
   lifecycle,
   graphs: [lifecycle],
 }

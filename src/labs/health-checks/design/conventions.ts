@@ -53,6 +53,8 @@ export const conventions: Conventions = {
     Healthy: { names: /\bhealthy|^(?:up|ready|alive|online|available|passing|active|in (?:service|rotation))$/ },
   },
   transition,
+  implied: ({ from, to }) =>
+    (to === 'Healthy' && from !== undefined) || (from === 'Unhealthy' && to === 'Degraded') ? 'pass' : undefined,
   inTask: { transition: taskTransition },
   lifecycle,
   graphs: [lifecycle],

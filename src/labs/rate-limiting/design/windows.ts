@@ -2,12 +2,14 @@ import type { FlowCondition } from '../../../design/conventions.ts'
 import { anyOf } from '../../../design/plain-words.ts'
 import type { Words } from '../../../design/words.ts'
 
-/** A sliding log is named, or drawn by its steps: it stores timestamps, and removes the old ones. */
-const SLIDING = anyOf(
-  /\bslid(?:e|ing)\b|rolling|moving window|\b(?:last|past) (?:\d|n\b|sec|min|hour|hr|half|day|week|month)/,
+const SLIDING = /\bslid(?:e|ing)\b|rolling|moving window|\b(?:last|past) (?:\d|n\b|sec|min|hour|hr|half|day|week|month)/
+/** A sliding log can also be drawn by its steps: it stores timestamps, and removes the old ones. */
+const LOG_STEPS = anyOf(
   /timestamps|(?:add|record|store|append|push|log) (?:\w+ )?timestamp|\bz(?:add|card|count|rem\w+|set)\b|sorted set/,
   /(?:remove|drop|evict|prune|purge|clean|discard|filter)\w* (?:\w+ )?(?:old|expired|stale|outdated)/,
 )
+/** Beside a counter, a timestamp is the start of its window, and an expired entry is a whole counter. */
+const COUNTER_STEPS = /\b(?:incr\w*|reset) (?:\w+ )?(?:count|window)|\bincr(?:ement)?$|new window|window start/
 const WEIGHTED = /weight|(?:previous|prev) (?:window|count)/
 
 /** True for a step such as “Limit: 100 per minute”. */
@@ -54,7 +56,7 @@ export function windowOf(test: Words, others: readonly Words[], comparison: '<' 
       performs: UPKEEP,
     }
   }
-  if (says(SLIDING) && !says(/fixed window/))
+  if ((says(SLIDING) || (says(LOG_STEPS) && !says(COUNTER_STEPS))) && !says(/fixed window/))
     return { guard: `admissions within ${period} ${bound}`, takes: '', performs: UPKEEP }
   return {
     guard: `used ${bound}`,

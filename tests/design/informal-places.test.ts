@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest'
+import { withVersionMarker } from '../../src/contract/design/design-slot.ts'
+import { loadLab } from '../../src/labs/catalog.ts'
+
+/** Returns the rules that the last arrow runs as, and the warnings of the whole diagram. */
+async function readLast(id: string, ...lines: readonly string[]) {
+  const text = withVersionMarker(['stateDiagram-v2', ...lines].join('\n'))
+  const { diagnostics } = (await loadLab(id))!.designSlot!.review(text)
+  return {
+    rule: diagnostics.find(({ line, runsAs }) => line === lines.length + 2 && runsAs)?.runsAs,
+    faults: diagnostics.filter(({ isWarning, severity }) => isWarning || severity !== 'note').length,
+  }
+}
+
+const lock = ['[*] --> Free', 'Held --> Free : lease expires']
+const check = ['[*] --> Healthy', 'Healthy --> Unhealthy : probe fails']
+const cycle = ['Healthy --> Unhealthy : probe fails', 'Unhealthy --> Healthy : probe passes']
+const queue = ['[*] --> Normal', 'Throttled --> Normal : below the low mark']
+const detector = ['[*] --> Alive', 'Alive --> Suspect : no ack']
+
+test.each([
+  ['distributed-lock', lock, 'Free --> Held : row inserted', 'acquire'],
+  ['health-checks', check, 'Unhealthy --> Healthy : problem solved', 'pass'],
+  ['gossip', detector, 'Suspect --> Alive : it speaks again', 'alive anew'],
+  ['backpressure', queue, 'Normal --> Throttled : the buffer piles up', '[size >= high mark]'],
+])('in %s, unclear words get the only rule that fits their states', async (id, lines, arrow, rule) => {
+  expect(await readLast(id, ...lines, arrow)).toEqual({ rule, faults: 0 })
+})
+
+test.each([
+  ['distributed-lock', lock, 'Free --> Held : 2 rows inserted'],
+  ['health-checks', check, 'Unhealthy --> Healthy : problem not solved'],
+  ['backpressure', queue, 'Normal --> Throttled : the buffer uses much memory'],
+  ['gossip', [...detector, 'Suspect --> Alive : refuted'], 'Alive --> Dead : silent for deadAfter'],
+  ['health-checks', ['[*] --> Healthy', ...cycle], 'Unhealthy --> Restarted : too many attempts'],
+])('in %s, words that say more are still asked about (%#)', async (id, lines, arrow) => {
+  const { faults, rule } = await readLast(id, ...lines, arrow)
+  expect([rule, faults > 0]).toEqual([undefined, true])
+})
+
+test('a state before the mechanism takes no time, and an arrow that leaves it for good never fires', async () => {
+  const started = ['[*] --> Listed', 'Probing --> Healthy : probe passes', ...cycle]
+  expect(await readLast('health-checks', ...started, 'Listed --> Probing : scheduled')).toEqual({
+    rule: '[else]',
+    faults: 0,
+  })
+  expect(await readLast('health-checks', '[*] --> Healthy', ...cycle, 'Healthy --> Gone : unlisted')).toEqual({
+    rule: 'no effect',
+    faults: 0,
+  })
+})
+
+test.each([
+  ['1-3 consecutive failures', '4 consecutive failures', 3],
+  ['probe fails', '4 more consecutive failures', 4],
+  ['probe fails', '4 failures', 4],
+])('after “%s”, “%s” needs %i further failures', async (first, second, count) => {
+  const lines = ['[*] --> Healthy', `Healthy --> Degraded : ${first}`, cycle[1]!, `Degraded --> Unhealthy : ${second}`]
+  expect((await readLast('health-checks', ...lines)).rule).toContain(`fail [in a row >= ${count}]`)
+})
