@@ -3,6 +3,7 @@ import { describeGoal, serializeCondition } from '../contract/condition.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Goal } from '../contract/preset.ts'
 import { isSystem } from '../contract/system/lab.ts'
+import type { LabTools } from '../contract/tools.ts'
 import {
   type AnyRun,
   GoalTracker,
@@ -94,6 +95,7 @@ export function* findGoalGaps(
   scenarios: readonly Scenario[],
   goals: readonly Goal[],
   printedEnd: Millis,
+  { utilization }: LabTools,
   budget: Budget,
 ): Resumable<readonly (readonly GoalGap[])[]> {
   const { lab, shared } = request
@@ -154,7 +156,7 @@ export function* findGoalGaps(
   if (timer && run.now < lastAct + timer.value)
     for (const i of open.keys())
       gaps[i]!.push({ kind: 'unreached', at: run.now, value: timer.value, setting: timer.name })
-  const load = lab.overdue?.load?.(run.params as never) ?? 0
+  const load = utilization?.(run.params as never) ?? 0
   // Without any capacity, requests soon become overdue, and the goal has seen them.
   if (load > 1 && load < Infinity && run.now < until)
     for (const i of open.keys()) gaps[i]!.push({ kind: 'overloaded', at: run.now, value: load })
@@ -173,8 +175,8 @@ export function describeGoalGap({ lab, notation, shared }: RunRequest, goal: Goa
     )
   if (kind === 'overloaded')
     return (
-      `${passed}, but the load exceeds the capacity by ${formatQuantity(value! - 1, 'share')}, so a backlog can keep ` +
-      `growing. The run was followed only for ${formatDuration(at)}. Use ${until} for a longer run.`
+      `${passed}, but the load exceeds the capacity by at least ${formatQuantity(value! - 1, 'share')}, ` +
+      `and the run was followed only for ${formatDuration(at)}. Use ${until} for a longer run.`
     )
   const amount = value === null ? 'no result' : formatQuantity(value, lab.probes[omits ?? goal.probe]!.unit)
   const advice =

@@ -44,7 +44,9 @@ export async function runParameterSweep(request: RunRequest, input: SweepInput, 
   const { best } = analysis
   const scenario = best && sweep.goals.length > 0 && best.passed === best.played && getSweepRunScenario(sweep, best.run)
   const gaps = scenario
-    ? await execution.drive(findGoalGaps(request, [scenario], sweep.goals, shared.position.time, execution.budget))
+    ? await execution.drive(
+        findGoalGaps(request, [scenario], sweep.goals, shared.position.time, await lab.loadTools(), execution.budget),
+      )
     : []
   const caveats = gaps.flatMap((own, i) =>
     own.map((gap) => `With the best setting, ${describeGoalGap(request, sweep.goals[i]!, gap)}`),

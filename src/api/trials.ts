@@ -40,7 +40,9 @@ export async function checkGoals(request: RunRequest, measured: GoalTrial, execu
     (_, i) => results.length === trial.seeds && results.every(({ goals }) => goals[i]!.passed),
   )
   const gaps = passes.includes(true)
-    ? await execution.drive(findGoalGaps(request, sweep.scenarios, sweep.goals, printedEnd, execution.budget))
+    ? await execution.drive(
+        findGoalGaps(request, sweep.scenarios, sweep.goals, printedEnd, await lab.loadTools(), execution.budget),
+      )
     : []
   const lengths: (Millis | undefined)[] = []
   for (const i of sweep.goals.keys())

@@ -20,8 +20,6 @@ export interface Overdue<P extends Params, World> {
   readonly count: (world: World, params: Values<P>, now: Millis) => number
   /** Names the count in reports, if it includes more than requests. */
   readonly label?: string
-  /** The offered load divided by the capacity. Just above 1, requests become overdue only after a long time. */
-  readonly load?: (params: Values<P>) => number
   /** By probe. */
   readonly worstCases: Readonly<Record<string, WorstCase<P, World>>>
 }

@@ -13,6 +13,11 @@ export interface LabTools<P extends Params = Params> {
   readonly curves?: readonly OutcomeCurve<P>[]
   /** Randomised searches for safety violations. */
   readonly searches?: readonly Search<P>[]
+  /**
+   * The lasting load divided by the capacity, without faults and retries. Every lab with a capacity declares it, because
+   * a slight overload can take longer to show than a goal's trial lasts.
+   */
+  readonly utilization?: (params: Values<P>) => number
   /** Loads the published results that the simulation is compared with. */
   readonly loadTheory?: () => Promise<readonly Theory[]>
 }

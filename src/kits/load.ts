@@ -127,3 +127,6 @@ export function timeAfterDemand(load: Load, now: Millis, demand: number): Millis
 /** Returns the time of the next open-loop arrival, or Infinity if the rate is 0. */
 export const nextArrival = (load: Load, now: Millis, random: Random): Millis =>
   timeAfterDemand(load, now, (load.simultaneous ?? 1) * (load.arrivals === 'poisson' ? random.exponential(1) : 1))
+
+/** Returns the mean load in the long run, when a ramp has reached its peak and a spike is over. */
+export const sustainedRate = (load: Shape): number => meanRate(load, 2 * load.peakPeriod, 3 * load.peakPeriod)

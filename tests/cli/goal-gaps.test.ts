@@ -217,7 +217,10 @@ describe('a short trial', () => {
   test('says that the load exceeds the capacity', async () => {
     const queue = `${play('backpressure')} --set producers=1 --set serviceTime=10 --set capacity=100000 --seeds 1`
     const check = (offered: number) => sim(`${queue} --set offered=${offered} --goal runP99:atMost:10000`)
-    expect(await check(101)).toMatchObject({ status: 0, stderr: expect.stringContaining('exceeds the capacity by 1') })
+    expect(await check(101)).toMatchObject({
+      status: 0,
+      stderr: expect.stringContaining('exceeds the capacity by at least 1'),
+    })
     expect(await check(90)).toMatchObject({ status: 0, stderr: '' })
   })
 })

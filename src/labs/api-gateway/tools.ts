@@ -1,4 +1,5 @@
 import type { LabTools, Search } from '../../contract/tools.ts'
+import { sustainedRate } from '../../kits/load.ts'
 import { exporters } from './exporters/index.ts'
 import { importers } from './importers.ts'
 import type { params } from './params/index.ts'
@@ -25,4 +26,5 @@ export const tools: LabTools<typeof params> = {
   importers,
   searches: violationSearches,
   loadTheory: async () => (await import('./theory.ts')).theory,
+  utilization: (values) => (sustainedRate(values) * values.serviceTime) / (1000 * values.backends * values.workers),
 }

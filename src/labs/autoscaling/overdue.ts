@@ -16,9 +16,6 @@ export const overdue: Overdue<typeof params, ScalingWorld> = {
     }
     return Math.round(count)
   },
-  // The load outside of peaks, against the largest fleet. A recorded load has no such level.
-  load: ({ capacity, heavier, loadShape, maxInstances, rate }) =>
-    loadShape === 'trace' ? 0 : (rate * heavier) / (capacity * maxInstances),
   worstCases: {
     gaveUp: asFailures,
     servedShare: asSuccessRate(ended),

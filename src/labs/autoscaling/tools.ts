@@ -40,4 +40,7 @@ export const tools: LabTools<typeof params> = {
   importers,
   maps: sweepMaps,
   loadTheory: async () => (await import('./theory/index.ts')).scalingTheory,
+  // The load outside of peaks, against the largest fleet. A recorded load has no such level.
+  utilization: ({ capacity, heavier, loadShape, maxInstances, rate }) =>
+    loadShape === 'trace' ? 0 : (rate * heavier) / (capacity * maxInstances),
 }

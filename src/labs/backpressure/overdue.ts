@@ -2,7 +2,6 @@ import type { Millis } from '../../base/units.ts'
 import type { Overdue } from '../../contract/overdue.ts'
 import { arrivalTimeAt, type TimedQueue } from '../../engines/backpressure/timed-queue.ts'
 import { asFailures, asLatency, overdueAge } from '../../kits/overdue.ts'
-import { serviceRateOf, totalBaseRate } from './model/config.ts'
 import type { PressureWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 
@@ -17,11 +16,6 @@ export const overdue: Overdue<typeof params, PressureWorld> = {
   count({ chain, queue }, { serviceTime }, now) {
     const queues = [queue.fifo, queue.blocked, ...Object.values(chain.buffers).map(({ fifo }) => fifo)]
     return queues.reduce((sum, items) => sum + countArrivedBefore(items, now - overdueAge(serviceTime)), 0)
-  },
-  load(values) {
-    const { loadShape, peakFactor, peakShare } = values
-    const mean = totalBaseRate(values) * (loadShape === 'waves' ? 1 + (peakFactor - 1) * peakShare : 1)
-    return mean / serviceRateOf(values)
   },
   worstCases: {
     lost: asFailures,

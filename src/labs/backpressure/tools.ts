@@ -1,6 +1,7 @@
 import type { LabTools } from '../../contract/tools.ts'
 import { exporters } from './exporters/index.ts'
 import { importers } from './importers/index.ts'
+import { serviceRateOf, totalBaseRate } from './model/config.ts'
 import type { params } from './params/index.ts'
 
 /** The tools that load on demand. */
@@ -8,4 +9,9 @@ export const tools: LabTools<typeof params> = {
   exporters,
   importers,
   loadTheory: async () => (await import('./theory/index.ts')).backpressureTheory,
+  utilization(values) {
+    const { loadShape, peakFactor, peakShare } = values
+    const mean = totalBaseRate(values) * (loadShape === 'waves' ? 1 + (peakFactor - 1) * peakShare : 1)
+    return mean / serviceRateOf(values)
+  },
 }

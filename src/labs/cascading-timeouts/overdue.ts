@@ -1,6 +1,5 @@
 import type { Overdue } from '../../contract/overdue.ts'
 import { asFailureRate, asFailures, asLatency, countSentBefore, overdueAge } from '../../kits/overdue.ts'
-import { serviceCapacity } from './charts.ts'
 import type { ChainWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 
@@ -10,7 +9,6 @@ export const overdue: Overdue<typeof params, ChainWorld> = {
     const normal = depth * (2 * hopTime + ownWork) + (service === 'running' ? serviceTime : 0)
     return countSentBefore(requests, now - overdueAge(normal))
   },
-  load: (values) => values.arrivalRate / serviceCapacity(values),
   worstCases: {
     failed: asFailures,
     slowUsers: asFailureRate(({ requests: { served } }) => served.offered - served.waiting),

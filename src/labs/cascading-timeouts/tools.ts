@@ -1,4 +1,6 @@
 import type { LabTools } from '../../contract/tools.ts'
+import { sustainedRate } from '../../kits/load.ts'
+import { serviceCapacity } from './charts.ts'
 import { callPolicyExporters } from './exporters/index.ts'
 import { importers } from './importers.ts'
 import type { params } from './params/index.ts'
@@ -8,4 +10,5 @@ export const tools: LabTools<typeof params> = {
   exporters: callPolicyExporters,
   importers,
   loadTheory: async () => (await import('./theory.ts')).theory,
+  utilization: (values) => sustainedRate(values) / serviceCapacity(values),
 }

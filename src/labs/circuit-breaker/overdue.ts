@@ -6,7 +6,6 @@ import type { params } from './params/index.ts'
 /** Calls that hang under a long timeout. */
 export const overdue: Overdue<typeof params, BreakerWorld> = {
   count: ({ requests }, { serviceTime }, now) => countSentBefore(requests, now - overdueAge(serviceTime)),
-  load: ({ arrivalRate, serviceTime, workers }) => (arrivalRate * serviceTime) / (1000 * workers),
   worstCases: {
     failed: asFailures,
     wasted: asFailures,

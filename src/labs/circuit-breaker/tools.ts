@@ -1,4 +1,5 @@
 import type { LabTools } from '../../contract/tools.ts'
+import { sustainedRate } from '../../kits/load.ts'
 import { exporters } from './exporters.ts'
 import { importers } from './importers/index.ts'
 import type { params } from './params/index.ts'
@@ -8,4 +9,5 @@ export const tools: LabTools<typeof params> = {
   exporters,
   importers,
   loadTheory: async () => (await import('./theory.ts')).breakerTheory,
+  utilization: (values) => (sustainedRate(values) * values.serviceTime) / (1000 * values.workers),
 }

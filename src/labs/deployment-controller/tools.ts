@@ -1,8 +1,10 @@
 import type { OutcomeCurve } from '../../contract/map.ts'
 import type { LabTools } from '../../contract/tools.ts'
 import { getRolloutSteps } from '../../engines/rollout/rollout.ts'
+import { sustainedRate } from '../../kits/load.ts'
 import { exporters } from './exporters/index.ts'
 import { importers } from './importers.ts'
+import { maxAutoscaledReplicas } from './params/environment.ts'
 import { type params, toRolloutConfig } from './params/index.ts'
 import { releaseAction } from './presets.ts'
 
@@ -32,4 +34,7 @@ export const tools: LabTools<typeof params> = {
   importers,
   curves: [rollbackProbabilityCurve],
   loadTheory: async () => (await import('./theory.ts')).theory,
+  utilization: (values) =>
+    sustainedRate(values) /
+    (values.capacity * (values.autoscaler ? maxAutoscaledReplicas(values.replicas) : values.replicas)),
 }

@@ -1,7 +1,8 @@
 import type { SweepMap } from '../../contract/map.ts'
 import type { LabTools } from '../../contract/tools.ts'
+import { sustainedRate } from '../../kits/load.ts'
 import { exporters } from './exporters.ts'
-import { NOMINAL_CAPACITY } from './model/index.ts'
+import { MAX_CAPACITY, NOMINAL_CAPACITY } from './model/index.ts'
 import type { params } from './params.ts'
 
 /** Sweeps load and retry count to show whether the service recovers from a 5 s pause within a minute. */
@@ -34,4 +35,5 @@ export const tools: LabTools<typeof params> = {
   exporters,
   maps: [recoverySweepMap],
   loadTheory: async () => (await import('./theory.ts')).theory,
+  utilization: (values) => sustainedRate(values) / (values.waiting === 'added' ? MAX_CAPACITY : NOMINAL_CAPACITY),
 }

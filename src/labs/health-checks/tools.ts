@@ -8,4 +8,7 @@ export const tools: LabTools<typeof params> = {
   exporters,
   importers,
   loadTheory: async () => (await import('./theory/index.ts')).healthTheory,
+  // By Little's law, the requests in flight in the pods of all three services, without the waits for dependencies.
+  utilization: ({ arrivalRate, capacity, replicas, serviceTime }) =>
+    (arrivalRate * serviceTime) / (1000 * 3 * replicas * capacity),
 }

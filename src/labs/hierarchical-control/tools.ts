@@ -35,4 +35,5 @@ export const tools: LabTools<typeof params> = {
   exporters,
   maps: [rebalancingSweepMap],
   loadTheory: async () => (await import('./theory.ts')).theory,
+  utilization: ({ budget, crowd, rate }) => (rate * (3 + crowd)) / budget,
 }

@@ -85,4 +85,5 @@ export const tools: LabTools<typeof params> = {
   maps: sweepMaps,
   searches: violationSearches,
   loadTheory: async () => (await import('./theory/index.ts')).theory,
+  utilization: ({ diskRate, writeRate }) => (diskRate > 0 ? writeRate / diskRate : 0),
 }

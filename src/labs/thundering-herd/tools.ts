@@ -26,4 +26,7 @@ export const tools: LabTools<typeof params> = {
   importers,
   searches: violationSearches,
   loadTheory: async () => (await import('./theory.ts')).theory,
+  // The database's load if each expiry costs one query: a key waits for a reader, is recomputed, and then stays fresh.
+  utilization: ({ clients, cores, keys, readEvery, recomputeTime, ttl }) =>
+    (keys * recomputeTime) / (cores * ((keys * readEvery) / clients + recomputeTime + ttl)),
 }

@@ -31,8 +31,8 @@ import { trackEdge } from './tracking.ts'
 /** Nominal service capacity, in requests per second. */
 export const NOMINAL_CAPACITY = 300
 /** Limits on the capacity set by the feedback loop. */
-const MIN = NOMINAL_CAPACITY / 3
-const MAX = NOMINAL_CAPACITY * 3
+const MIN_CAPACITY = NOMINAL_CAPACITY / 3
+export const MAX_CAPACITY = NOMINAL_CAPACITY * 3
 /** Time for a rejection to reach the client. */
 const REJECTION_DELAY: Millis = 10
 /** Health is assessed over this many evaluations (2 s), provided that enough requests arrived. */
@@ -187,8 +187,8 @@ function onAttemptEnd(world: FeedbackWorld, row: number, outcome: Outcome, ctx: 
 
 /** Capacity set by the feedback loop for an observed backlog, in seconds of work. */
 function capacityFor(seconds: number, { strength, waiting }: FeedbackParams): number {
-  if (waiting === 'added') return Math.min(MAX, NOMINAL_CAPACITY * (1 + strength * seconds))
-  return waiting === 'taken' ? Math.max(MIN, NOMINAL_CAPACITY / (1 + strength * seconds)) : NOMINAL_CAPACITY
+  if (waiting === 'added') return Math.min(MAX_CAPACITY, NOMINAL_CAPACITY * (1 + strength * seconds))
+  return waiting === 'taken' ? Math.max(MIN_CAPACITY, NOMINAL_CAPACITY / (1 + strength * seconds)) : NOMINAL_CAPACITY
 }
 
 /** Time needed to drain the current queue, in seconds. */
