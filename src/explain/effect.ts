@@ -1,4 +1,3 @@
-import type { Millis } from '../base/units.ts'
 import { type Caption, isCalm } from '../contract/caption.ts'
 import { type Difference, listDifferences } from '../contract/display/differences.ts'
 import type { AnyLab } from '../contract/lab.ts'
@@ -19,8 +18,6 @@ const occurrences: Figure = { label: 'Occurrences', text: '', read: () => NaN }
 export interface Effect {
   /** Where the caption was read or, without one, where the part occurred. */
   readonly position: Position
-  /** When it began. Defaults to shortly before its event. */
-  readonly since?: Millis
   readonly part: number | undefined
   readonly caption: Caption | undefined
   /** The key of the figure that the caption reports, if its account names one. */

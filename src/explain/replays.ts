@@ -14,6 +14,8 @@ import { copyAt } from './transition-search.ts'
 
 /** All replays for one question share about this many events, which keeps the answer within a second. */
 const MAX_EVENTS = 200_000
+/** A replay of a whole incident covers at most this many events. */
+const MAX_MEASURED_EVENTS = 60_000
 /** A run of at most this many events is replayed whole, however many replays it needs. */
 const SHORT_RUN = 20_000
 /** Any change reshuffles chance events, so an effect is measured from this much playback before it to this much after. */
@@ -47,8 +49,6 @@ export interface Replays {
   readonly without: (removal: Removal) => ReplayResult | undefined
   /** The index of the first act that is recent enough to be replayed. */
   readonly firstAct: number
-  /** Whether the replays begin where the run does. */
-  readonly isWhole: boolean
 }
 
 const keyOf = ({ acts, held, restored }: Removal): string => JSON.stringify([acts.toSorted(), held, restored])
@@ -56,7 +56,7 @@ const keyOf = ({ acts, held, restored }: Removal): string => JSON.stringify([act
 /** Replays a run once for each removal. Acts after the effect are left out of every replay. */
 export function* replayWithout(
   inspected: Inspected,
-  { caption, part = -1, position, since }: Effect,
+  { caption, part = -1, position }: Effect,
   removals: readonly Removal[],
 ): Generator<number, Replays> {
   const { budget, history, lab, run } = inspected
@@ -70,7 +70,7 @@ export function* replayWithout(
   // Replay the unchanged run first, to find how long a period fits the budget of events.
   const pilot = yield* copyAt(run, earliest, budget)
   pilot.plan(planWithout(inspected, { acts: [] }, pilot, position))
-  const from = yield* advance(pilot, since ?? (caption?.event ?? position).time - PERIOD.before * playSpeedOf(lab))
+  const from = yield* advance(pilot, (caption?.event ?? position).time - PERIOD.before * playSpeedOf(lab))
   const until = yield* advance(pilot, position.time + PERIOD.after * playSpeedOf(lab), Math.floor(reach / 2))
 
   const measured = new Map<string, ReplayResult>()
@@ -95,8 +95,40 @@ export function* replayWithout(
   return {
     without: (removal) => measured.get(keyOf(removal)),
     firstAct: countActs(history, earliest),
-    isWhole: earliest === 0,
   }
+}
+
+/** A run's figures over a period, and their totals at its end. */
+export type PeriodAmounts = Pick<Amounts, 'recent' | 'total'>
+
+/** Whether a replay up to a position can afford to begin where the run does. */
+export const canReplayWhole = ({ event }: Position): boolean => event <= MAX_MEASURED_EVENTS
+
+/**
+ * Measures the run, or a replay with a removal, from `since` to `position`. A replay begins at the start if it can afford to.
+ * Returns undefined if it needs too many events.
+ */
+export function* measureReplay(
+  inspected: Inspected,
+  since: Millis,
+  position: Position,
+  removal?: Removal,
+): Generator<number, PeriodAmounts | undefined> {
+  const { budget, lab, run } = inspected
+  const earliest = Math.max(0, position.event - MAX_MEASURED_EVENTS)
+  const copy = removal?.held && earliest === 0 ? run.restartWith(removal.held) : yield* copyAt(run, earliest, budget)
+  const plan = planWithout(inspected, removal ?? { acts: [] }, copy, position)
+  copy.plan(plan)
+  function* readAt(time: Millis): Generator<number, Numbers> {
+    // The run itself can skip to its checkpoints.
+    const from = removal ? copy : run.replayFrom((_, event, saved) => saved <= time && event <= position.event)
+    const event = position.event + (removal ? 2 * MAX_MEASURED_EVENTS : 0)
+    while (from.advance({ time, event }, budget) === 'behind') yield 0
+    return readFigures(lab, from.world, { ...(from.params as ParamValues), ...findFinalStrategy(lab, plan) }, from.now)
+  }
+  const start = yield* readAt(Math.max(since - 1, copy.now))
+  const total = yield* readAt(position.time)
+  return removal && copy.now < position.time ? undefined : { recent: subtract(total, start), total }
 }
 
 /** A setting that was changed too early to be replayed returns to its first value where the replay begins. */

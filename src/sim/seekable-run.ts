@@ -170,6 +170,11 @@ export class SeekableRun<Params, World, Event, Stream extends string = string> {
     return simulation
   }
 
+  /** Creates an independent simulation at the start, with other values for some parameters and no acts. */
+  restartWith(changes: Partial<Params>): Simulation<Params, World, Event, Stream> {
+    return new Simulation({ ...this.#setup, params: { ...this.#setup.params, ...changes } })
+  }
+
   /** Creates an independent run at the start, which seeks with this one's checkpoints. */
   fork(): SeekableRun<Params, World, Event, Stream> {
     const fork = new SeekableRun(this.#setup, this.#acts)

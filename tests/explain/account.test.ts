@@ -115,3 +115,74 @@ test('the worst harm is told between the action behind it and its undoing', asyn
     beats.filter(({ position: { time }, role }) => role === 'harm' && time > 50_000 && time < 100_000),
   ).not.toEqual([])
 })
+
+const titlesOf = async (link: string) => (await tellLink(link)).beats.map(({ title }) => title)
+
+test('a setting that only turns the harm into another kind did not decide', async () => {
+  const { facts } = await tellLink(
+    '#/split-brain/play?writeRate=0.05&patience=120000&electionTimeout=60000&heartbeat=12000&latency=3000' +
+      '&slowDelay=60000&diskRate=0.25&acts=250560:crash;441600:loss=0.3;456000:loss=0.59;800160:restart&at=1577220',
+  )
+  expect(facts!.setting ?? {}).not.toHaveProperty('electionTimeout')
+})
+
+test('a deciding setting is tested at the user’s earlier value', async () => {
+  const { facts } = await tellLink(
+    '#/autoscaling/play?cooldownUp=9000&acts=29000:cooldownUp=600000;71000:rate=2000&at=270000',
+  )
+  expect(facts!.setting).toEqual({ cooldownUp: 9000 })
+})
+
+test('a setting that restarts the run can decide', async () => {
+  const { facts } = await tellLink('#/deployment-controller/play?strategy=recreate&acts=88967:arrivalRate=7&at=217810')
+  expect(facts!.setting).toHaveProperty('strategy')
+})
+
+test('the turning point is the refill that ended a stampede, and not a later routine one', async () => {
+  const { beats } = await tellLink('#/thundering-herd/play?early=never&acts=3668:stampede&at=11641')
+  expect(beats[0]!.text).not.toContain('before any action')
+  expect(beats.find(({ part }) => part === 'entry.stores')!.position.time).toBeLessThan(5000)
+})
+
+test('a long story keeps its gravest harm', async () => {
+  expect(await titlesOf('#/health-checks/play?acts=11509:hang;14339:dbDown;32123:heal;38854:hang&at=46081')).toContain(
+    'A service has no pod left.',
+  )
+})
+
+test('a second fault that a replay shows to be harmless is said to be', async () => {
+  const masked = await textOf('#/circuit-breaker/play?acts=4000:kill;9000:connectionErrors=0.5&at=18000')
+  const alone = await textOf('#/circuit-breaker/play?acts=4000:kill;5000:heal;9000:connectionErrors=0.9&at=18000')
+  expect(masked).toContain('“Connection errors” added little')
+  expect(alone).not.toContain('added little')
+})
+
+test('harm that comes in waves has not stopped just because an action came between two of them', async () => {
+  const acts = '72800:breakVersion;122500:newErrors=0.6;205300:fixVersion'
+  expect(await titlesOf(`#/deployment-controller/play?acts=${acts}&at=240000`)).not.toContain(
+    'The harm stopped growing.',
+  )
+})
+
+test('a story says that it leaves out an earlier incident', async () => {
+  const { beats } = await tellLink('#/circuit-breaker/play?acts=3000:kill;8000:heal;60000:kill&at=66000')
+  expect(beats[0]!.text).toContain('leaves out an earlier incident')
+})
+
+test('a button’s fault that outlasts another repair is said to last, and a repair names the slider that it resets', async () => {
+  expect(await textOf('#/hierarchical-control/play?acts=3000:cutAll;9000:loss=0.5;15000:loss=0&at=18000')).toMatch(
+    /“Stop the parent” has not been undone/,
+  )
+  expect(await textOf('#/circuit-breaker/play?acts=3000:connectionErrors=0.9;9000:heal&at=18000')).toContain(
+    'also resets “Connection errors”',
+  )
+})
+
+test('harm that returns after a lull is not told as the result of the beat before it', async () => {
+  expect(
+    await textOf(
+      '#/feedback-loops/play?arrivalRate=1.417&peakPeriod=600000&actsAfter=60000&timeout=60000' +
+        '&acts=611460:tries=3;822180:pause;1118400:errors=0.37&at=1935960',
+    ),
+  ).toContain('trouble returned')
+})

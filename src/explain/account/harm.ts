@@ -1,3 +1,4 @@
+import { sum } from '../../base/math.ts'
 import type { Millis } from '../../base/units.ts'
 import { playSpeedOf } from '../../contract/play.ts'
 import type { Position } from '../../sim/model.ts'
@@ -10,6 +11,8 @@ import { listTroubles, selectTroubles, type Trouble } from './troubles.ts'
 /** A reading at which one of the lab's figures had risen since the reading before. */
 export interface Rise {
   readonly reading: Reading
+  /** Where the reading before was taken. */
+  readonly from: Position
   readonly amount: number
 }
 
@@ -19,8 +22,12 @@ export interface HarmCourse {
   readonly figure: NamedFigure | undefined
   /** Where that figure rose fastest. */
   readonly worst: Reading | undefined
+  /** By the next reading, that figure had made nine tenths of its rise. */
+  readonly peaked: Position | undefined
   /** From here on, no figure of harm rose. Undefined while the trouble lasts. */
   readonly stopped: Position | undefined
+  /** The longest that its figure had paused before, between two rises. */
+  readonly longestLull: Millis
   /** From here on, the caption was calm. */
   readonly calm: Position | undefined
   /** The incident's periods of trouble. */
@@ -40,30 +47,49 @@ export function listRises(
     const { time } = reading.position
     const amount = (reading.values[column] ?? 0) - (all[index - 1]?.values[column] ?? 0)
     if (!(amount > 0) || time < from || time > to) return []
-    return troubles.some(({ end, start }) => start.time <= time && time <= (end?.time ?? to)) ? { reading, amount } : []
+    return troubles.some(({ end, start }) => start.time <= time && time <= (end?.time ?? to))
+      ? { reading, from: (all[index - 1] ?? reading).position, amount }
+      : []
   })
 }
 
 export const findFastest = (rises: readonly Rise[]): Reading | undefined =>
   rises.reduce<Rise | undefined>((most, each) => (each.amount > (most?.amount ?? 0) ? each : most), undefined)?.reading
 
+/** Returns the start of the rise that leaves only a tenth of the total to come. */
+function findBulk(rises: readonly Rise[]): Position | undefined {
+  let left = 0.9 * sum(rises.map(({ amount }) => amount))
+  for (const { amount, from } of rises) {
+    left -= amount
+    if (left <= 0) return from
+  }
+  return undefined
+}
+
 /** Reads the course of an incident's harm from the run's log. Returns undefined if the caption never reported trouble. */
-export function traceHarm(recorded: RecordedRun, { end, start }: IncidentSpan): HarmCourse | undefined {
+export function traceHarm(
+  recorded: RecordedRun,
+  { end, start }: Omit<IncidentSpan, 'episodes'>,
+): HarmCourse | undefined {
   const { lab, log } = recorded
   const troubles = selectTroubles(listTroubles(lab, log, end), start, end)
   const trouble = troubles.at(-1)
   if (!trouble) return undefined
   const harms = listWeighedFigures(lab).flatMap((figure) => {
     const rises = isHarm(figure[1]) ? listRises(recorded, figure, start, end) : []
-    const total = rises.reduce((sum, { amount }) => sum + amount, 0)
+    const total = sum(rises.map(({ amount }) => amount))
     return total >= (figure[1].margin ?? 1) ? { figure, rises, last: rises.at(-1)!.reading.position } : []
   })
   const [main] = prefer(harms, ({ last }) => !trouble.end && end - last.time < MIN_CALM * playSpeedOf(lab))
   const [lastRise] = harms.map(({ last }) => last).sort((a, b) => b.time - a.time)
+  const times = main?.rises.map(({ reading }) => reading.position.time) ?? []
+  const lulls = times.slice(1).map((time, index) => time - times[index]!)
   return {
     figure: main?.figure,
     worst: main && findFastest(main.rises),
+    peaked: main && findBulk(main.rises),
     stopped: trouble.end && (lastRise && lastRise.time >= trouble.start.time ? lastRise : trouble.end),
+    longestLull: Math.max(0, ...lulls),
     calm: trouble.end,
     troubles,
   }

@@ -3,11 +3,11 @@ import type { Episode } from '../../scenario/episodes.ts'
 import type { Position } from '../../sim/model.ts'
 import { type Finding, investigate, type Question } from '../investigation.ts'
 import type { RecordedRun } from '../moment-search.ts'
+import { findBystanders } from './bystanders.ts'
 import { type HarmCourse, traceHarm } from './harm.ts'
 import { type Narration, type Observations, observeIncident, type Sighting } from './observe.ts'
 import { type DecidingSetting, findDecidingSetting } from './setting.ts'
 import { findIncidentSpan, type IncidentSpan } from './span.ts'
-import { listTroubles } from './troubles.ts'
 
 /** A rule that applies more often than this in an incident tells a continuous activity, and not separate decisions. */
 const MAX_DECISIONS = 8
@@ -26,9 +26,11 @@ export interface IncidentAccount {
   /** Its period and its actions. Undefined if nothing has happened. */
   readonly span: IncidentSpan | undefined
   readonly harm: HarmCourse | undefined
-  /** Whether this is the run's first incident, and trouble preceded it, so that not all of it is the actions' doing. */
-  readonly hadTrouble: boolean
-  /** The faults that were set with a slider and still apply at the end. */
+  /** What came before it: an earlier incident, or trouble that no action caused. */
+  readonly preceded: 'incident' | 'trouble' | undefined
+  /** The actions that added no harm to it, if a narration was given. */
+  readonly bystanders: readonly Episode[]
+  /** The faults that still apply at the end. */
   readonly lasting: readonly Episode[]
   /** Undefined while the trouble lasts. `setting` or the outcome then gives the reason. */
   readonly turningPoint: TurningPoint | undefined
@@ -49,30 +51,46 @@ export interface AccountQuery {
   readonly question?: Question
 }
 
-/** Returns the latest response before the harm stopped. A recovery also counts until the caption is calm. */
-function findTurningResponse(sightings: readonly Sighting[], stopped: Position, calm: Position): Sighting | undefined {
+type Ending = Readonly<Record<'peaked' | 'stopped' | 'calm', Position>>
+
+/** Returns the recovery that followed the bulk of the harm, or else the latest response before the harm stopped. */
+function findTurningResponse(sightings: readonly Sighting[], { calm, peaked, stopped }: Ending): Sighting | undefined {
   const responses = sightings.filter(
     ({ beat, isDetail, isRecovery }) =>
       beat.role === 'response' && !isDetail && beat.position.time <= (isRecovery ? calm : stopped).time,
   )
+  const recovery = responses.find(({ beat, isRecovery }) => isRecovery && beat.position.time >= peaked.time)
   const repeats = responses.filter(({ rule }) => rule === responses.at(-1)!.rule)
-  return repeats.length > MAX_DECISIONS && !repeats[0]!.isRecovery ? repeats[0] : repeats.at(-1)
+  return recovery ?? (repeats.length > MAX_DECISIONS && !repeats[0]!.isRecovery ? repeats[0] : repeats.at(-1))
 }
 
 function findTurningPoint(
   { history }: RecordedRun,
   { episodes }: IncidentSpan,
-  { calm, stopped, troubles, worst }: HarmCourse,
+  { calm, longestLull, peaked, stopped, troubles, worst }: HarmCourse,
   sightings: readonly Sighting[] = [],
 ): TurningPoint | undefined {
   if (!stopped || !calm) return undefined
   const later = episodes.flatMap(({ acts }) => acts).filter((act) => history.acts[act]!.at > stopped.time)
-  const laterAct = later.length > 0 ? Math.min(...later) : undefined
+  // Harm that comes in waves may only have paused when the action came.
+  const first = Math.min(...later)
+  const laterAct = (history.acts[first]?.at ?? 0) - stopped.time > longestLull ? first : undefined
   // If trouble came and went several times, the response is the one that first met the action behind the worst harm.
   const actedAt = history.acts.findLast(({ at }) => at <= (worst?.position.time ?? Infinity))?.at ?? 0
   const end = troubles.find((each) => each.end!.time > actedAt)?.end ?? calm
-  const response = findTurningResponse(sightings, end.time < stopped.time ? end : stopped, end)
+  const last = end.time < stopped.time ? end : stopped
+  const response = findTurningResponse(sightings, { calm: end, peaked: peaked ?? last, stopped: last })
   return { position: stopped, response, laterAct }
+}
+
+/** Earlier trouble counts if it did harm, or still lasted when the incident began. */
+function findPrelude(recorded: RecordedRun, { episodes, start }: IncidentSpan): IncidentAccount['preceded'] {
+  function hasTroubleBefore(time: Millis): boolean {
+    const harm = traceHarm(recorded, { start: 0, end: time - 1 })
+    return harm !== undefined && (!harm.calm || harm.figure !== undefined)
+  }
+  if (episodes.length === 0 || !hasTroubleBefore(start)) return undefined
+  return hasTroubleBefore(recorded.history.acts[0]!.at) ? 'trouble' : 'incident'
 }
 
 /** Works out what happened in an incident. It replays copies of the run, and yields its progress whenever the budget expires. */
@@ -86,9 +104,8 @@ export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generat
   const end = observed?.outcomes.at(-1)?.position ?? recorded.run.simulation.position
   const setting = harm && (yield* findDecidingSetting(recorded, span, harm, harm.calm ?? end))
   const turningPoint = harm && findTurningPoint(recorded, span, harm, observed?.sightings)
-  const lasting =
-    span?.episodes.filter((each) => each.kind === 'setting' && each.isFault && each.end === undefined) ?? []
-  const firstAct = recorded.history.acts[0]?.at ?? 0
-  const hadTrouble = span?.start === firstAct && listTroubles(recorded.lab, recorded.log, firstAct - 1).length > 0
-  return { span, hadTrouble, lasting, harm, turningPoint, setting, observed, finding }
+  const lasting = span?.episodes.filter((each) => each.isFault && each.end === undefined) ?? []
+  const preceded = span && findPrelude(recorded, span)
+  const bystanders = observed && harm?.figure ? yield* findBystanders(recorded, span, end, preceded === 'trouble') : []
+  return { span, preceded, bystanders, lasting, harm, turningPoint, setting, observed, finding }
 }

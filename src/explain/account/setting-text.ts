@@ -23,6 +23,7 @@ export function tellSetting(lab: AnyLab, { difference, params, set, text }: Deci
   const opening = `In a replay ${difference ? '' : 'of the last part '}with ${nameSetting(lab, name, value)}`
   const amounts =
     difference && describeDifference(lab, { ...difference, own: difference.other, other: difference.own }, params)
-  const sentence = [text, amounts && `${opening}, ${amounts}.`].find((each) => each && fitsBeat(each))
+  const tested = amounts && `${opening}, ${amounts}.`
+  const sentence = [text && tested && `${text} ${tested}`, text, tested].find((each) => each && fitsBeat(each))
   return [`The setting ${label} decided.`, sentence ?? `${opening}, most of the harm was avoided.`]
 }

@@ -1,3 +1,4 @@
+import type { Millis } from '../../base/units.ts'
 import type { Cause } from '../../contract/account.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
 import type { Difference } from '../../contract/display/differences.ts'
@@ -6,15 +7,17 @@ import { applyDependentBounds, type ParamValues } from '../../contract/param.ts'
 import { PLAY } from '../../contract/play.ts'
 import { presetScenario } from '../../scenario/scenario.ts'
 import type { Position } from '../../sim/model.ts'
-import { compare, findRemovedShare, listWeighedFigures, MAJORITY } from '../effect.ts'
+import { compare, listWeighedFigures, MAJORITY, type NamedFigure } from '../effect.ts'
 import { readAccountAt } from '../investigation.ts'
 import type { RecordedRun } from '../moment-search.ts'
-import { replayWithout } from '../replays.ts'
+import { canReplayWhole, measureReplay, type PeriodAmounts } from '../replays.ts'
 import type { HarmCourse } from './harm.ts'
 import type { IncidentSpan } from './span.ts'
 
 /** Each candidate costs a replay. */
 const MAX_CANDIDATES = 4
+/** Any change reshuffles chance events. So a setting must save this many margins of harm, or keep a guarantee. */
+const MIN_MARGINS = 2
 
 /** Other values for settings of the mechanism. */
 interface Candidate {
@@ -31,38 +34,74 @@ export interface DecidingSetting extends Candidate {
   readonly params: ParamValues
 }
 
-/** Whether a replay can hold a setting of the mechanism at another value. */
-function canVary({ params }: AnyLab, name: string): boolean {
+/** Whether a replay can hold a setting of the mechanism at another value. One that restarts the run needs a whole replay. */
+function canVary({ params }: AnyLab, name: string, isWhole: boolean): boolean {
   const { group, kind, replays, restarts } = params[name]
-  return group === 'mechanism' && ['number', 'choice', 'switch'].includes(kind) && !restarts && !replays
+  return group === 'mechanism' && ['number', 'choice', 'switch'].includes(kind) && !replays && (isWhole || !restarts)
 }
 
 /** Lists the names of `others` that have another value in `values`. */
 export const listChanged = (values: ParamValues, others: ParamValues): readonly string[] =>
   Object.keys(others).filter((name) => values[name] !== others[name])
 
-/** Lists the settings that differ from the nearest preset, each with the preset's value. The latest change comes first. */
-function listChanges({ history, lab }: RecordedRun, params: ParamValues): readonly Candidate[] {
+/** Returns the earlier values of the settings that the user changed, the latest change first. */
+function readEarlierValues({ history, lab }: RecordedRun, params: ParamValues): ParamValues {
   const preset = [PLAY, ...lab.presets.map(({ key }) => key)]
     .map((key) => presetScenario(lab, key).params)
     .reduce((best, each) =>
       listChanged(history.params, each).length < listChanged(history.params, best).length ? each : best,
     )
+  const earlier = {
+    ...preset,
+    ...Object.fromEntries(listChanged(params, history.params).map(withValueOf(history.params))),
+  }
   const changedAt = (name: string): number => history.acts.findLastIndex(({ set }) => set?.[name] !== undefined)
-  return listChanged(params, preset)
-    .filter((name) => lab.params[name].shownWhen?.(params) !== false)
-    .toSorted((a, b) => changedAt(b) - changedAt(a))
-    .map((name) => ({ set: { [name]: preset[name]! } }))
+  const names = listChanged(params, earlier).filter((name) => lab.params[name].shownWhen?.(params) !== false)
+  return Object.fromEntries(names.toSorted((a, b) => changedAt(b) - changedAt(a)).map(withValueOf(earlier)))
 }
+
+const withValueOf = (values: ParamValues) => (name: string) => [name, values[name]!] as const
 
 function toCandidate({ blames, text }: Cause): Candidate {
   const settings = blames.flatMap((blame) => ('setting' in blame ? [[blame.setting, blame.harmless] as const] : []))
   return { set: settings.length === blames.length ? Object.fromEntries(settings) : {}, text }
 }
 
+/** Lists what to test. A setting that is blamed gets the user's earlier value before the one that makes it harmless. */
+function listCandidates(blamed: readonly Candidate[], earlier: ParamValues): readonly Candidate[] {
+  const restore = ({ set, ...rest }: Candidate): Candidate => ({
+    ...rest,
+    set: Object.fromEntries(Object.keys(set).map(withValueOf({ ...set, ...earlier }))),
+  })
+  const changes = Object.entries(earlier).map(([name, value]) => ({ set: { [name]: value } }))
+  const all = [...blamed.flatMap((each) => [restore(each), each]), ...changes]
+  const keys = all.map(({ set }) => JSON.stringify(set))
+  return all.filter((_, index) => keys.indexOf(keys[index]!) === index)
+}
+
+/** Whether a replay lacks most of the harm, and has not merely done less work or turned the harm into another kind. */
+function avoidsHarm(
+  lab: AnyLab,
+  figure: NamedFigure,
+  { text }: Candidate,
+  run: PeriodAmounts,
+  other: PeriodAmounts,
+): boolean {
+  const [saved] = compare([figure], run.recent, other.recent)
+  const [whole] = compare([figure], run.total, other.total)
+  if (!saved || !whole || saved.isBetter || whole.isBetter) return false
+  const { isPeak, isViolation, margin = 1 } = figure[1]
+  const { gap, own } = isPeak ? whole : saved
+  const isBlamed = text !== undefined
+  if (gap < MAJORITY * own || (gap < MIN_MARGINS * margin && !isViolation)) return false
+  // The lab's own sentence tells a recorded cause, which stays true although its remedy has a price.
+  const prices = listWeighedFigures(lab).filter(([, each]) => each.isBenefit || !(isBlamed || each.isInternal))
+  return !compare(prices, run.recent, other.recent).some(({ isBetter }) => isBetter)
+}
+
 /**
- * Tests the settings that the lab's recorded causes blame, the one that turns the mechanism off, and those that the user
- * changed. Returns the first without which most of the harm goes. `position` is where the harm is measured.
+ * Tests the settings that were changed during the run, those that the lab blames, and those that differ from the nearest
+ * preset. Returns the first without which most of the harm goes. `position` is where the harm is measured.
  */
 export function* findDecidingSetting(
   recorded: RecordedRun,
@@ -74,31 +113,28 @@ export function* findDecidingSetting(
   if (!figure || !worst || designOf(history.params) !== '') return undefined
   const { account, params } = yield* readAccountAt(recorded, calm ? worst.position : position)
   const off = lab.play?.off?.(params as never) as Candidate | undefined
-  const candidates = [
-    ...(account?.causes ?? []).flatMap((each) => (each ? toCandidate(each) : [])),
-    ...(off ? [off] : []),
-  ]
-    .concat(listChanges(recorded, params))
-    .filter(({ set }) => listChanged(params, set).length > 0 && Object.keys(set).every((name) => canVary(lab, name)))
+  const blamed = [...(account?.causes ?? []).flatMap((each) => (each ? toCandidate(each) : [])), ...(off ? [off] : [])]
+  const isWhole = canReplayWhole(position)
+  const changes = ({ set }: Candidate): boolean => listChanged(params, set).length > 0
+  const findLastChange = (names: readonly string[]): Millis =>
+    history.acts.findLast(({ set = {} }) => names.some((name) => name in set))?.at ?? -1
+  const isActed = ({ set }: Candidate): boolean => findLastChange(Object.keys(set)) >= 0
+  const candidates = listCandidates(blamed.filter(changes), readEarlierValues(recorded, params))
+    .filter(changes)
+    .toSorted((a, b) => Number(isActed(b)) - Number(isActed(a)))
+    .filter(({ set }) => Object.keys(set).every((name) => canVary(lab, name, isWhole)))
     .slice(0, MAX_CANDIDATES)
-  if (candidates.length === 0) return undefined
-  const removals = candidates.map(({ set }) => {
-    const bounded = applyDependentBounds(lab.params, { ...params, ...set })
-    return { acts: [], held: Object.fromEntries(listChanged(params, bounded).map((name) => [name, bounded[name]!])) }
-  })
-  const effect = { position, since: start, part: undefined, caption: undefined }
-  const { isWhole, without } = yield* replayWithout(recorded, effect, [{ acts: [] }, ...removals])
-  const actual = without({ acts: [] })
-  const measure = { key: figure[0], figure: figure[1], needed: MAJORITY, periods: ['recent'] } as const
-  const benefits = listWeighedFigures(lab).filter(([, { isBenefit }]) => isBenefit)
-  for (const [index, { set, text }] of candidates.entries()) {
-    const other = without(removals[index]!)
-    if (!actual || !other || findRemovedShare(measure, actual, other) < MAJORITY) continue
-    const [difference] = compare([figure], actual.total, other.total)
-    // A setting under which less work is done avoids the harm without being its cause.
-    const doesLess = compare(benefits, actual.total, other.total).some(({ isBetter }) => isBetter)
-    if (difference && !doesLess)
-      return { set, difference: isWhole ? difference : undefined, params, ...(text !== undefined && { text }) }
+  const run = candidates.length > 0 && (yield* measureReplay(recorded, start, position))
+  if (!run) return undefined
+  for (const candidate of candidates) {
+    const bounded = applyDependentBounds(lab.params, { ...params, ...candidate.set })
+    const held = Object.fromEntries(listChanged(params, bounded).map(withValueOf(bounded)))
+    const other = yield* measureReplay(recorded, start, position, { acts: [], held })
+    if (!other || !avoidsHarm(lab, figure, candidate, run, other)) continue
+    const difference = isWhole ? compare([figure], run.total, other.total)[0] : undefined
+    // The lab's sentence is in the present tense.
+    const isOutdated = calm && findLastChange(Object.keys(candidate.set)) > worst.position.time
+    return { ...(isOutdated ? { set: candidate.set } : candidate), difference, params }
   }
   return undefined
 }

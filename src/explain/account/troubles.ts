@@ -5,6 +5,9 @@ import { playSpeedOf } from '../../contract/play.ts'
 import type { Position } from '../../sim/model.ts'
 import { type LoggedCaption, MIN_CALM, type MomentLog } from '../moment-log.ts'
 
+/** A caution that lasts for less playback is routine, such as the wait for a cache's refill. */
+const MIN_CAUTION: Millis = 500
+
 /** A period in which the caption reported trouble. Calm moments too short to count as a recovery are part of it. */
 export interface Trouble {
   readonly start: Position
@@ -17,9 +20,19 @@ export interface Trouble {
   readonly length: Millis
 }
 
+/** Joins two calm periods that only a brief caution separates. */
+function dropBlips(logged: readonly LoggedCaption[], speed: number): readonly LoggedCaption[] {
+  function isBlip(index: number): boolean {
+    const [before, entry, after] = [logged[index - 1], logged[index], logged[index + 1]]
+    if (!before || !entry || !after || !isCalm(before.caption) || !isCalm(after.caption)) return false
+    return entry.caption.tone === 'caution' && after.position.time - entry.position.time < MIN_CAUTION * speed
+  }
+  return logged.filter((_, index) => !isBlip(index) && !isBlip(index - 1))
+}
+
 /** Lists a run's periods of trouble, as they stood at `now`. */
 export function listTroubles(lab: AnyLab, log: MomentLog | undefined, now: Millis): readonly Trouble[] {
-  const logged = log?.captions.filter(({ position }) => position.time <= now) ?? []
+  const logged = dropBlips(log?.captions.filter(({ position }) => position.time <= now) ?? [], playSpeedOf(lab))
   const troubles: { -readonly [Key in keyof Trouble]: Key extends 'captions' ? LoggedCaption[] : Trouble[Key] }[] = []
   for (const [index, entry] of logged.entries()) {
     const { caption, position } = entry

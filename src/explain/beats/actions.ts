@@ -76,14 +76,15 @@ function tellPress(source: ActionSource, { buttons, targets }: LabBeats, index: 
 function tellMove(
   { lab }: ActionSource,
   { settings }: LabBeats,
-  { from, last, setting }: Swing,
+  { extreme, from, last, setting }: Swing,
   isYours: boolean,
 ): Told {
   const param: Param = lab.params[setting]
   // “Never” can be stored as 0, so a named value is neither “raised” nor “lowered”.
   const isOrdered = param.kind === 'number' && !param.valueNames?.[Number(last)] && !param.valueNames?.[Number(from)]
   const direction = last > from ? 'up' : 'down'
-  const [moved, beganMoving, went, beganGoing] = VERBS[isOrdered ? direction : 'other']
+  // A drag that went past its end has no single direction.
+  const [moved, beganMoving, went, beganGoing] = VERBS[isOrdered && extreme === last ? direction : 'other']
   const label = `“${qualifiedLabel(param)}”`
   const to = `to ${formatParamValue(param, last)}`
   const clauses = isYours
@@ -130,7 +131,12 @@ export function listActions(source: ActionSource, declared: LabBeats, episodes: 
     const isYours = !planned.some((act) => isSameAct(act, history.acts[last]!))
     const told = swing ? tellMove(source, declared, swing, isYours) : tellPress(source, declared, last, isYours)
     if (isPress && explained.has(told.control) && changesNothing(source, last)) return []
-    const meaning = explained.has(told.control) ? undefined : told.meaning
+    const reset = episodes.findLast(
+      ({ acts, kind, values }) =>
+        isPress && kind === 'setting' && acts.at(-1) === last && values!.last === values!.from,
+    )
+    const usual = explained.has(told.control) ? undefined : told.meaning
+    const meaning = reset ? `That also resets “${qualifiedLabel(lab.params[reset.control])}”.` : usual
     explained.add(told.control)
     const kind = classify(source, episodes.findLast(({ acts }) => acts.includes(last))!, last, swing)
     const positions = uses.map((act) => ({ time: history.acts[act]!.at, event: history.events[act]! }))

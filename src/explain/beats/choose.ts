@@ -67,7 +67,7 @@ function arrange(items: readonly Item[], room: number): readonly Step[] {
 
 /** Lists what a story can tell, the most important first. The README has these rules as a table. */
 function listByPriority(
-  { actions, relief, sightings, turningPoint, worst }: StoryParts,
+  { actions, outcomes, relief, sightings, turningPoint, worst }: StoryParts,
   pause: Millis,
 ): readonly (readonly Item[])[] {
   const main = sightings.filter(({ isDetail }) => !isDetail)
@@ -85,8 +85,14 @@ function listByPriority(
     const previous = sightings.findLastIndex(({ rule }, at) => at < index && rule === sighting.rule)
     return previous < 0 ? undefined : sightings.slice(previous, index)
   }
-  const isNew = (sighting: Sighting): boolean =>
-    startOf(sighting).time - (listSinceLast(sighting)?.[0]?.beat.position.time ?? -Infinity) >= CONTINUOUS * pause
+  /** A repeat is news after a pause that is long, also beside the rule's own rhythm. */
+  function isNew(sighting: Sighting): boolean {
+    const times = sightings.filter(({ rule }) => rule === sighting.rule).map((each) => startOf(each).time)
+    const [latest, previous = -Infinity, earlier = previous] = times
+      .filter((each) => each <= startOf(sighting).time)
+      .reverse()
+    return latest! - previous >= Math.max(CONTINUOUS * pause, 2 * (previous - earlier) || 0)
+  }
   /** Returns an action's most important effect of a kind. A repeated response comes with the recovery before it. */
   function findEffect(action: Action, accepts: (sighting: Sighting) => boolean): readonly Sighting[] {
     const wanted = (each: Sighting): boolean =>
@@ -110,18 +116,29 @@ function listByPriority(
     actions.findLast(({ control }) => control === action.control) === action
   const deliberate = actions.filter(({ kind }) => kind !== 'nudge')
   const faults = deliberate.filter((action) => action.kind !== 'tuning' && isEdge(action))
-  /** The first harm stands for the worst, unless the worst followed a later action. Then that action's own harm does. */
+  /** Returns the most important harm that the action behind the worst moment led to, or else how things stood then. */
   function findWorst(): Item | undefined {
-    const action = worst && actions.findLast((each) => byPosition(each, { beat: worst }) < 0)
-    if (!worst || !action || byPosition(action, main.find(isHarm) ?? actions[0]!) <= 0) return undefined
-    return findEffect(action, isHarm).find(isHarm) ?? { beat: worst }
+    const action = worst && actions.findLast((each) => each.kind !== 'nudge' && byPosition(each, { beat: worst }) < 0)
+    const [harm] = (action && action.kind !== 'back' ? listAfter(action) : []).filter(isHarm).sort(byRule)
+    const repeatsOutcome = worst?.title === outcomes.at(-1)!.title
+    return harm && isNew(harm)
+      ? harm
+      : worst?.tone === 'failed' && !harm && !repeatsOutcome
+        ? { beat: worst }
+        : undefined
   }
+  const gravest = firsts.find((each) => isHarm(each) && !each.isDetail)
+  const isFirst = (sighting: Sighting): boolean => firsts.includes(sighting)
   // Nobody credits a new fault with a recovery.
   const couldBeCredited = relief && actions.find((action) => byPosition(action, { beat: relief }) > 0)?.kind !== 'cause'
   return [
     ...alone([actions[0], turningPoint?.response, couldBeCredited ? { beat: relief } : undefined]),
-    ...alone([main.find(isResponse) ?? main[0], ...faults, findWorst()]),
+    ...alone([firsts.find((each) => isResponse(each) && !each.isDetail) ?? main[0], ...faults, gravest, findWorst()]),
     ...alone(deliberate.filter(isEdge)),
+    ...faults
+      .slice(1)
+      .flatMap((action) => (action.kind === 'cause' ? [findEffect(action, (each) => !each.isRecovery)] : [])),
+    ...faults.map((action) => findEffect(action, (each) => isResponse(each) && isFirst(each))),
     ...alone([main.find(isHarm)]),
     ...faults.map((action) => findEffect(action, isResponse)),
     ...faults.toReversed().map((action) => findEffect(action, isHarm)),

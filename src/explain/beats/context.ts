@@ -1,12 +1,16 @@
 import { formatParamValue, qualifiedLabel } from '../../contract/display/text.ts'
 import type { AnyLab } from '../../contract/lab.ts'
+import type { Episode } from '../../scenario/episodes.ts'
 import type { IncidentAccount } from '../account/index.ts'
 import type { Trouble } from '../account/troubles.ts'
 import type { Beat } from '../types.ts'
 import { type Action, fitsBeat } from './action-beat.ts'
 
 const RETURN = 'That passed, but trouble returned.'
-const EARLIER_TROUBLE = 'The run had shown trouble even before any action.'
+const PRELUDES = {
+  trouble: 'The run had shown trouble even before any action.',
+  incident: 'This story leaves out an earlier incident, and its harm.',
+} as const
 
 /** Adds a sentence to a beat, if it fits. It takes the place of what an action's control stands for. */
 function addSentence(beats: readonly Beat[], index: number, sentence: string): readonly Beat[] | undefined {
@@ -22,26 +26,45 @@ function markReturn(beat: Beat, previous: Beat | undefined, troubles: readonly T
     ({ end }, index) =>
       end && end.time > previous.position.time && (troubles[index + 1]?.start.time ?? Infinity) <= beat.position.time,
   )
+  // A caution can also report a routine response, such as a scale-down.
+  const isTrouble = beat.role === 'harm' || beat.tone === 'failed'
   const text = `${RETURN} ${beat.text}`
-  return hasRecovered && beat.role !== 'action' && beat.tone !== 'plain' && beat.tone !== 'fine' && fitsBeat(text)
-    ? { ...beat, text }
-    : beat
+  return hasRecovered && isTrouble && fitsBeat(text) ? { ...beat, text } : beat
 }
 
-/** Adds what a story's order would otherwise hide: earlier trouble, a lull and a lasting fault. */
+const labelOf = (lab: AnyLab, { control, kind }: Episode): string =>
+  `“${kind === 'setting' ? qualifiedLabel(lab.params[control]) : lab.acts[control]!.label}”`
+
+function tellLasting(lab: AnyLab, fault: Episode): string {
+  const { control, kind, values } = fault
+  return kind === 'setting'
+    ? `${labelOf(lab, fault)} is still ${formatParamValue(lab.params[control], values!.last)}.`
+    : `${labelOf(lab, fault)} has not been undone.`
+}
+
+/** Adds what a story's order would otherwise hide: earlier trouble, a lull, a harmless action and a lasting fault. */
 export function addContext(
   lab: AnyLab,
   chosen: readonly Beat[],
   actions: readonly Action[],
-  { hadTrouble, harm, lasting }: IncidentAccount,
+  { bystanders, harm, lasting, preceded }: IncidentAccount,
 ): readonly Beat[] {
-  const beats = chosen.map((beat, index) => markReturn(beat, chosen[index - 1], harm?.troubles ?? []))
-  const opened = (hadTrouble && beats[0]?.role === 'action' && addSentence(beats, 0, EARLIER_TROUBLE)) || beats
-  // The latest action needs no reminder.
-  const fault = lasting.findLast(({ control }) => control !== actions.at(-1)?.control)?.values
-  if (!fault) return opened
-  const param = lab.params[fault.setting]
-  const reminder = `“${qualifiedLabel(param)}” is still ${formatParamValue(param, fault.last)}.`
-  const lastAction = beats.findLastIndex(({ role }) => role === 'action')
-  return addSentence(opened, beats.length - 1, reminder) ?? addSentence(opened, lastAction, reminder) ?? opened
+  let beats: readonly Beat[] = chosen.map((beat, index) => markReturn(beat, chosen[index - 1], harm?.troubles ?? []))
+  /** Adds a sentence to the first of some beats that has room. */
+  function add(sentence: string, ...indices: readonly number[]): void {
+    beats = indices.map((index) => addSentence(beats, index, sentence)).find(Boolean) ?? beats
+  }
+  for (const each of bystanders) {
+    const told = beats.findIndex(({ position, role }) => role === 'action' && position.time >= each.start)
+    add(`A replay shows that ${labelOf(lab, each)} added little to the harm.`, told)
+  }
+  if (preceded && beats[0]?.role === 'action') add(PRELUDES[preceded], 0)
+  const latest = actions.at(-1)
+  const isHealthy = beats.at(-1)?.tone === 'fine'
+  const seemsOver = ({ control, kind }: Episode): boolean =>
+    isHealthy || (control !== latest?.control && (kind === 'setting' || latest?.kind === 'back'))
+  const fault = lasting.findLast(seemsOver)
+  const lastAction = fault?.control === latest?.control ? -1 : beats.findLastIndex(({ role }) => role === 'action')
+  if (fault) add(tellLasting(lab, fault), beats.length - 1, lastAction)
+  return beats
 }

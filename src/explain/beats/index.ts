@@ -37,7 +37,7 @@ function tellRelief(
   { outcomes }: Observations,
 ): Beat | undefined {
   const actedAt = history.acts[turningPoint?.laterAct ?? -1]?.at
-  if (!turningPoint || !harm?.calm || actedAt === undefined) return undefined
+  if (!turningPoint || !harm?.calm || !harm.figure || actedAt === undefined) return undefined
   const { calm, figure } = harm
   const since = turningPoint.position.time
   // A caption reports trouble for a while after it has ended, so the action can come before the calm.
@@ -46,7 +46,7 @@ function tellRelief(
   )
   if (healthy) return { ...healthy, role: 'response' }
   const reading = log?.readings.find(({ position }) => position.time >= since)
-  if (!figure || !reading || turningPoint.response?.isRecovery) return undefined
+  if (!reading || turningPoint.response?.isRecovery) return undefined
   const counted = figure[1].failures ?? figure[1]
   const amount = describeAmount(
     lab,
@@ -59,12 +59,10 @@ function tellRelief(
   return { ...outcomes[0]!, position: reading.position, role: 'response', tone: 'fine', title, text, object: undefined }
 }
 
-/** Says how things stood when the harm rose fastest. If no action followed and the trouble lasts, the outcome says that. */
-function tellWorst({ history }: RecordedRun, { harm }: IncidentAccount, { outcomes }: Observations): Beat | undefined {
-  const time = harm?.worst?.position.time
-  if (time === undefined || (!harm?.calm && history.acts.every(({ at }) => at <= time))) return undefined
-  const outcome = outcomes.find(({ position }) => position.time >= time)
-  return outcome && outcome.tone !== 'fine' && outcome.tone !== 'idle' ? { ...outcome, role: 'harm' } : undefined
+/** Says how things stood when the harm rose fastest. */
+function tellWorst({ harm }: IncidentAccount, { outcomes }: Observations): Beat | undefined {
+  const outcome = outcomes.find(({ position }) => position.time >= (harm?.worst?.position.time ?? Infinity))
+  return outcome && { ...outcome, role: 'harm' }
 }
 
 /** Tells an incident of a run in beats. It replays a copy, and yields its progress whenever the budget expires. */
@@ -91,7 +89,7 @@ export function* tellIncident(
   const [title, text] = account.setting ? tellSetting(lab, account.setting) : []
   const setting = title && text ? { ...observed.purpose, title, text } : undefined
   const relief = tellRelief(recorded, account, observed)
-  const worst = tellWorst(recorded, account, observed)
+  const worst = tellWorst(account, observed)
   const margin = MARGIN * playSpeedOf(lab)
   const chosen = chooseBeats({ ...observed, actions, calm: harm?.calm, relief, setting, turningPoint, worst }, margin)
   const beats = addContext(lab, chosen, actions, account)

@@ -52,9 +52,10 @@ function describeFleet(run: Run): string {
   return `${formatCount(ready + warming, 'instances')} ${pluralize(ready + warming, 'is', 'are')} serving${coming}`
 }
 
-function describeLosses({ before, world }: Run): string {
-  const failed = countFailed(world) - countFailed(before)
-  return failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request failed.'
+function describeLosses(run: Run): string {
+  const failed = countFailed(run.world) - countFailed(run.before)
+  if (failed > 0) return `${formatCount(failed, 'requests')} failed along the way.`
+  return run.follows('queue') ? 'Requests had to wait, but none failed.' : 'No request failed.'
 }
 
 /** Tells a verdict, and then the fleet and the incident's losses. */
@@ -74,9 +75,11 @@ function describeShortage(run: Run): string {
   const { cooldown, state } = run.world.autoscaler.scaler
   const { ready, warming } = readService(run)
   if (ready + warming >= run.params.maxInstances) return `${describeFleet(run)}, the maximum`
-  return state === 'cooldown.waiting'
+  const needed = Math.ceil(readService(run).offered / capacityOf(1, run.params))
+  // A cooldown that is shorter than an instance's startup is not what holds the fleet back.
+  return state === 'cooldown.waiting' && cooldown > run.params.startUp
     ? `The cooldown of ${formatDuration(cooldown)} blocks scaling`
-    : describeFleet(run)
+    : `It needs ${formatCount(needed, 'instances')} and has ${ready + warming}, because scaling takes time`
 }
 
 const outcomes: Outcomes<typeof params, ScalingWorld, ScalingCondition> = {
@@ -161,6 +164,20 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
     ],
     rules: [
       onScaling(true),
+      onState(
+        { role: 'harm', object: 'failed' },
+        (run) =>
+          isFailing(run) && [
+            'Requests began to fail.',
+            'Requests **fail**, ' +
+              'because ' +
+              (run.world.traffic.refused > run.before.traffic.refused
+                ? 'the queue is full'
+                : 'they wait so long that users give up') +
+              '. ' +
+              'There are too few running instances.',
+          ],
+      ),
       onState({ key: 'queue', role: 'harm', object: 'instances' }, (run) => {
         const { isLate, isShort, ready, warming } = readService(run)
         const cause =
@@ -198,20 +215,6 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
           wanted > current && [
             'The autoscaler reached its maximum.',
             `The autoscaler wants more instances, but has reached its **maximum** of ${current}.`,
-          ],
-      ),
-      onState(
-        { role: 'harm', object: 'failed' },
-        (run) =>
-          isFailing(run) && [
-            'Requests began to fail.',
-            'Requests **fail**, ' +
-              'because ' +
-              (run.world.traffic.refused > run.before.traffic.refused
-                ? 'the queue is full'
-                : 'they wait so long that users give up') +
-              '. ' +
-              'There are too few running instances.',
           ],
       ),
       onState({ role: 'recovery', object: 'instances' }, (run) => {

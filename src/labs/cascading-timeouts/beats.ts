@@ -103,6 +103,14 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
       'Each service waits for the next only until a **timeout**. Nothing is abandoned until a call takes that long.',
     ],
     rules: [
+      onState(
+        { role: 'harm', object: 'users' },
+        ({ before, world }) =>
+          countUnserved(world) > countUnserved(before) && [
+            'The failure reached a user.',
+            'No attempt succeeded in time, so **a user’s request failed**. Every service in the chain depends on the next.',
+          ],
+      ),
       onEvent(
         [call.forsakenInLine, call.forsakenAtWork],
         { key: 'abandoned', role: 'harm', object: 'callers', row: 'signal' },
@@ -133,14 +141,6 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
             'Work was wasted.',
             `Nobody told ${nameOf(run)} that the caller had given up, ` +
               'so it **wastes** a worker’s time on a result that nobody will read.',
-          ],
-      ),
-      onState(
-        { role: 'harm', object: 'users' },
-        ({ before, world }) =>
-          countUnserved(world) > countUnserved(before) && [
-            'The failure reached a user.',
-            'No attempt succeeded in time, so **a user’s request failed**. Every service in the chain depends on the next.',
           ],
       ),
       onState(

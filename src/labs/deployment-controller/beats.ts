@@ -142,6 +142,19 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
             'Traffic returns to the old version.',
         ],
       ),
+      onEvent(
+        [machine.completes],
+        { role: 'harm', object: 'traffic' },
+        (_, run) =>
+          isFaulty(run) && [
+            'A faulty version was promoted.',
+            (run.params.strategy === 'rolling' || run.params.strategy === 'recreate'
+              ? 'This strategy never checks for errors'
+              : 'No check stopped the release') +
+              ', ' +
+              'so the **faulty version became the stable one**. All users are exposed to it.',
+          ],
+      ),
       onState(
         { role: 'harm', object: 'affected' },
         (run) =>
@@ -162,19 +175,6 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
           hasEnoughPods(run) && [
             'There are enough pods again.',
             'There are **enough ready pods** to serve the load again.',
-          ],
-      ),
-      onEvent(
-        [machine.completes],
-        { role: 'harm', object: 'traffic' },
-        (_, run) =>
-          isFaulty(run) && [
-            'A faulty version was promoted.',
-            (run.params.strategy === 'rolling' || run.params.strategy === 'recreate'
-              ? 'This strategy never checks for errors'
-              : 'No check stopped the release') +
-              ', ' +
-              'so the **faulty version became the stable one**. All users are exposed to it.',
           ],
       ),
       onCaption(staleEndpoints, { role: 'harm', object: 'traffic' }, () => [

@@ -17,7 +17,7 @@ const NOTABLE_CHANGE = 0.1
 const isPaused = ({ now, world }: Run): boolean => now < world.resumeAt
 
 function explainCollapse(run: Run): string {
-  if (isPaused(run)) return ' The service is paused, so clients time out.'
+  if (isPaused(run)) return ' The service is paused, so it sends no responses.'
   return backlogSeconds(run.world) * 1000 > run.params.timeout
     ? ' The queue is so long that clients give up before the service reaches their request.'
     : ''
@@ -43,7 +43,9 @@ function tellLoad({ excess }: Load, run: Run): Wording {
     return withLosses(
       run,
       'Demand exceeds the capacity.',
-      'Users make **more requests than the service can handle**, even without retries.',
+      backlogSeconds(run.world) * 1000 > run.params.timeout
+        ? '**Demand exceeds the capacity**, and the queue is so long that clients give up before their turn.'
+        : 'Users make **more requests than the service can handle**, even without retries.',
     )
   const work = backlogSeconds(run.world) * 1000
   return work > 0
@@ -128,11 +130,6 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
         'Recent attempts failed or were slow, so clients **throttle** themselves: ' +
           'they drop some requests unsent. That takes load off the service.',
       ]),
-      onEvent([condition.strains], { role: 'harm', row: 'signal' }, ({ work }, run) => [
-        'The queue grew.',
-        `Attempts arrive faster than they are served, so the **queue** holds ${formatRoundedDuration(work)} ` +
-          `of work. Clients wait only ${formatDuration(run.params.timeout)} for a response.`,
-      ]),
       onCaption(
         collapsed,
         { role: 'harm', object: 'attempts', row: 'response' },
@@ -164,6 +161,11 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
         'Most requests stopped succeeding.',
         `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded.` +
           explainCollapse(run),
+      ]),
+      onEvent([condition.strains], { role: 'harm', row: 'signal' }, ({ work }, run) => [
+        'The queue grew.',
+        `Attempts arrive faster than they are served, so the **queue** holds ${formatRoundedDuration(work)} ` +
+          `of work. Clients wait only ${formatDuration(run.params.timeout)} for a response.`,
       ]),
       onState(
         { role: 'response', row: 'signal' },

@@ -76,7 +76,9 @@ const outcomes: Outcomes<typeof params, HealthWorld, HealthCondition> = {
   churn: (_, run) =>
     conclude(
       run,
-      run.shows(hanging) ? 'Pods keep hanging, which restarts cannot cure.' : 'Overloaded pods keep failing.',
+      run.shows(hanging)
+        ? 'Pods keep hanging, which restarts cannot cure.'
+        : 'Overloaded pods have failed requests and probes.',
     ),
   restartStorm: (_, run) => conclude(run, 'At least half of the pods are down or stopping.'),
   empty: (_, run) => conclude(run, 'A service has no pod left.'),

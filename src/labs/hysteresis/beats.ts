@@ -25,7 +25,7 @@ const onSwitch = (turnsOn: boolean, isRight: boolean) =>
         (isNeeded === turnsOn) === isRight && [
           `The spare pool turned ${state}${isRight ? '' : ' by mistake'}.`,
           `A ${isRight ? '' : 'misleading '}reading of ` +
-            `${percent(utilization)} was ${side} threshold of ${percent(limit)}, ` +
+            `${percent(utilization)} was ${percent(utilization) === percent(limit) ? 'just ' : ''}${side} threshold of ${percent(limit)}, ` +
             `so the spare pool **turned ${state}**. ` +
             `${isRight ? 'It' : 'But it'} is ${isNeeded ? '' : 'not '}needed.`,
         ]
@@ -83,15 +83,15 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
       ]
     },
     rules: [
-      onSwitch(true, false),
-      onSwitch(false, false),
-      onSwitch(true, true),
-      onSwitch(false, true),
       onCaption(flapping, { role: 'harm', row: 'response' }, ({ recentChanges }) => [
         'The pool flapped.',
         'Readings keep crossing both thresholds, ' +
           `so the spare pool has switched ${recentChanges} times in quick succession. This is called **flapping**.`,
       ]),
+      onSwitch(true, false),
+      onSwitch(false, false),
+      onSwitch(true, true),
+      onSwitch(false, true),
       onEvent(
         [own.asksOn, own.asksOff],
         { role: 'response', object: 'readings', row: 'signal' },

@@ -1,16 +1,17 @@
 import { formatCount, pluralize } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
 import type { Numbers } from '../../contract/run-state.ts'
-import { hasRepeated, instances, type LoopCondition, swinging } from './captions.ts'
+import { hasRepeated, instances, jittering, type LoopCondition, swinging } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type LoopWorld, SETTLING_TOLERANCE } from './model/index.ts'
 import type { params } from './params.ts'
 import { requiredInstances } from './params.ts'
+import { MIN_SWING } from './view/swings.ts'
 
 type Run = Instant<typeof params, LoopWorld>
 
 const { balance, loop } = partRegistry.parts
-const { onCaption, onEvent, onState } = createBeatRules<typeof params, LoopWorld>()
+const { onEvent, onState } = createBeatRules<typeof params, LoopWorld>()
 
 const neededBy = (run: Run): number => requiredInstances(run.params, run.now)
 
@@ -78,6 +79,18 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
         'and adds or removes some to close the gap.',
     ],
     rules: [
+      onState({ role: 'harm', row: 'signal' }, (run) => {
+        // A slow swing shows only once in the caption's period, so its size has to decide.
+        const { highest = 0, lowest = 0, needed = 0 } = run.shows(swinging) ?? run.shows(jittering) ?? {}
+        return (
+          Math.min(highest - needed, needed - lowest) > MIN_SWING &&
+          hasRepeated(run) && [
+            'The count oscillated.',
+            'Each late correction goes too far and causes the next. ' +
+              'The count **oscillates**: too few instances reject requests, and too many sit idle.',
+          ]
+        )
+      }),
       onEvent([balance.overshoots, balance.undershoots], { role: 'harm', row: 'signal' }, (_, run) =>
         unlessBlind(run, [
           'The count went past its target.',
@@ -103,16 +116,6 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
           ]
         )
       }),
-      onCaption(
-        swinging,
-        { role: 'harm', row: 'signal' },
-        ({ isDelayed }) =>
-          isDelayed && [
-            'The count oscillated.',
-            'Each late correction goes too far and causes the next. ' +
-              'The count **oscillates**: too few instances reject requests, and too many sit idle.',
-          ],
-      ),
       onState({ role: 'harm', row: 'signal' }, (run) => {
         const gap = neededBy(run) - run.world.ready
         const effect =

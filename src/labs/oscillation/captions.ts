@@ -45,7 +45,7 @@ const measureSwing = ({ lowest, highest }: Range) => ({
   clause: `the count had swung between ${Math.round(lowest)} and ${instances(highest)}`,
 })
 
-const jittering = inPast(
+export const jittering = inPast(
   defineCaption(
     'jittering',
     ({ lowest, needed }) => (needed - lowest > MIN_SWING ? 'failed' : 'caution'),

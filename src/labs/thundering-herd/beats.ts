@@ -104,6 +104,14 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
     ],
     rules: [
       onState(
+        { role: 'harm', object: 'clients' },
+        (run) =>
+          countFailed(run) > 0 && [
+            'Reads began to fail.',
+            'A read **failed**, because it got no value in time from either the cache or the database.',
+          ],
+      ),
+      onState(
         { role: 'harm', object: 'database', row: 'response' },
         (run) =>
           run.world.queries.used > run.params.cores && [
@@ -139,19 +147,16 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
         'An outdated value was cached.',
         'The cache holds a value that was queried before the last write, so readers get **outdated data**.',
       ]),
-      onState(
-        { role: 'harm', object: 'clients' },
-        (run) =>
-          countFailed(run) > 0 && [
-            'Reads began to fail.',
-            'A read **failed**, because it got no value in time from either the cache or the database.',
+      onEvent(
+        [entry.stores],
+        { role: 'recovery', row: 'signal' },
+        ({ took }, run) =>
+          run.follows('missed') && [
+            'The cache was refilled.',
+            `A query finished after ${formatDuration(Math.round(took))} and **refilled the cache**. ` +
+              'New readers get the value at once, until it expires again.',
           ],
       ),
-      onEvent([entry.stores], { after: 'missed', role: 'recovery', row: 'signal' }, ({ took }) => [
-        'The cache was refilled.',
-        `A query finished after ${formatDuration(Math.round(took))} and **refilled the cache**. ` +
-          'New readers get the value at once, until it expires again.',
-      ]),
       onEvent([refresh.repeats], { role: 'harm', object: 'database', row: 'response' }, (_, run) => [
         'The same query ran twice.',
         'Another reader started **the same query**, although one is enough. ' +

@@ -128,9 +128,10 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
               'It **cannot help** packets that are lost on the way, outside its queues.',
           ],
       ),
-      onCaption(starved, { role: 'harm', row: 'signal' }, ({ starvedClass }) => [
+      onCaption(starved, { role: 'harm', row: 'signal' }, ({ starvedClass }, run) => [
         'One class was starved.',
-        `“${starvedClass}” traffic is **starved**: it gets far less than its fair share of the bandwidth.`,
+        `“${starvedClass}” traffic is **starved**: it gets far less than its fair share of the bandwidth.` +
+          (isFooled(run) ? ' Mislabelled traffic is queued as voice.' : ''),
       ]),
       onCaption(video, { role: 'harm', row: 'signal' }, ({ isShort }) => [
         'The video suffered.',

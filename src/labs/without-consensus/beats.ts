@@ -47,7 +47,11 @@ function tell(run: Run, title: string, hasErrors = false): Wording {
     rejected > 0
       ? `, and ${formatCount(rejected, 'requests')} ${pluralize(rejected, 'was', 'were')} rejected needlessly`
       : ''
-  return [title, `${title} In this incident, **${harm}**${price}.`, 'outcome']
+  const { accepted } = run.world
+  const hasStock = run.params.shared === 'tickets' && accepted[selectedStrategy(run.params)] < run.params.stock
+  const isUntested = wrong === 0 && hasStock && !needsQuorum(run) && !hasQuotas(run)
+  const risk = isUntested ? ' That can happen only once the stock runs out.' : ''
+  return [title, `${title} In this incident, **${harm}**${price}.${risk}`, 'outcome']
 }
 
 /** Words results by their worst part. */
