@@ -134,7 +134,7 @@ const appLayers = {
 }
 
 /** The folders of src/app/state, lowest first. Each may import those before it. */
-const stateLayers = ['session', 'storage', 'page', 'run', 'jobs', 'lesson', 'routing']
+const stateLayers = ['session', 'storage', 'page', 'run', 'jobs', 'lesson', 'routing', 'lecture']
 
 /** The folders of src/course, in the same order. */
 const courseLayers = ['model', 'answers', 'check', 'submissions']
@@ -175,7 +175,7 @@ const featureImports = {
     'site/catalog',
     'site/navigation',
   ],
-  'course/teachers': ['course/outline', 'site/catalog', 'site/navigation'],
+  'course/teachers': ['course/outline', 'sharing/present', 'site/catalog', 'site/navigation'],
   'play/challenges': ['course/outline', 'play/sweep'],
   'play/code': ['course/outline', 'play/design', 'play/inspect'],
   'play/compare': ['play/sweep'],
@@ -204,7 +204,17 @@ const featureImports = {
   'sharing/capture': ['play/stage'],
   'sharing/embed': ['play/parameters', 'play/playback', 'play/stage', 'play/summary'],
   'sharing/export': ['builder/system', 'play/compare', 'play/parameters', 'sharing/capture', 'sharing/share'],
-  'sharing/present': ['play/playback', 'play/stage', 'play/summary', 'site/navigation'],
+  'sharing/present': [
+    'course/learn',
+    'course/outline',
+    'play/parameters',
+    'play/playback',
+    'play/stage',
+    'play/summary',
+    'play/tracking',
+    'play/tuning',
+    'site/navigation',
+  ],
   'sharing/share': ['sharing/capture', 'sharing/embed', 'sharing/present'],
   'site/glossary': ['site/catalog', 'site/navigation'],
   'site/search': ['course/outline', 'course/practice', 'sharing/present', 'site/catalog', 'site/glossary'],

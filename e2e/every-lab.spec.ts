@@ -20,6 +20,7 @@ import {
   showSystemView,
 } from './page.ts'
 import { declared, diagrams, keysIn, type Lab, show, showView } from './pictures.ts'
+import { findSlideDefects, waitForSlide } from './slides.ts'
 import * as windows from './windows.ts'
 
 type Size = readonly [width: number, height: number]
@@ -47,14 +48,12 @@ const horizontalOverflow = (page: Page): Promise<number> =>
 const findTextBelow = (page: Page, minimum: number): Promise<string[]> =>
   page.evaluate((limit) => {
     const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
-    const slide = document.querySelector<HTMLElement>('.slide')
-    const slideScale = slide ? slide.getBoundingClientRect().height / slide.offsetHeight : 1
     const texts: string[] = []
     for (let node = walker.nextNode(); node; node = walker.nextNode()) {
       const element = node.parentElement
       if (!element?.checkVisibility({ visibilityProperty: true }) || !node.textContent?.trim()) continue
       if (element.closest('.unseen, script, style, option')) continue
-      const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : slideScale
+      const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : 1
       const size = Number((Number.parseFloat(getComputedStyle(element).fontSize) * scale).toFixed(1))
       if (size > 0 && size < limit) texts.push(`${size} px: ${node.textContent}`)
     }
@@ -98,15 +97,12 @@ const mainControls = (page: Page, lab: Lab): readonly Locator[] => [
   page.locator(`[data-param="${lab.dials[1]}"]`).getByRole('slider'),
 ]
 
-async function checkSlide(page: Page, lab: Lab, link: string): Promise<void> {
+async function checkSlide(page: Page, link: string): Promise<void> {
   await page.setViewportSize({ width: 1920, height: 1080 })
   await page.goto(`./#${encodeSequenceLink({ title: '', moments: [{ link, title: '', caption: '', speed: 1 }] })}`)
-  for (const selector of ['.scan', '.metric >> nth=-1', '.play-button', '.fault-button']) {
-    await expect(page.locator(selector)).toBeInViewport({ ratio: 0.99 })
-  }
-  await expect(page.locator('.diagram-wait')).toHaveCount(0)
-  await expectDiagramVisible(page, lab, 'on a slide')
-  await expect.poll(() => findTextBelow(page, 18), 'small text on a slide').toEqual([])
+  await waitForSlide(page)
+  expect(await findSlideDefects(page)).toEqual([])
+  await expect(page.locator('.fault-button')).toBeInViewport({ ratio: 0.99 })
 }
 
 /** Waits until the diagram has kept its position for several frames. A resize takes a few frames to settle. */
@@ -249,7 +245,7 @@ for (const lab of catalog) {
 
   test(`${lab.id}: is legible on a projector and in an embed`, index === 0 ? {} : release, async ({ page }) => {
     const link = `/${lab.id}?at=${(lab.presets[0]?.from ?? 0) + 3000}`
-    await checkSlide(page, lab, link)
+    await checkSlide(page, link)
     await page.goto(`./#/embed${link}`)
     await expect(page.getByRole('link', { name: 'Open in Setpoint' })).toBeVisible()
     await checkViewport(page, lab, [800, 450], [...mainControls(page, lab), firstChart(page)])

@@ -6,7 +6,6 @@ import {
   button,
   clockOf,
   collectErrors,
-  comparedRun,
   expandShare,
   expectAccessible,
   openTool,
@@ -40,11 +39,11 @@ async function addBookmark(page: Page, caption: string): Promise<string> {
   return digest
 }
 
-/** Decodes the enlarged QR code from a screenshot. */
+/** Decodes the QR code from a screenshot. */
 async function scan(page: Page): Promise<string> {
   const side = 300
-  await button(page, 'Enlarge QR code').click()
-  const screenshot = await page.getByRole('dialog').getByRole('img').screenshot()
+  await page.keyboard.press('q')
+  const screenshot = await page.getByRole('img', { name: 'QR code' }).screenshot()
   await page.keyboard.press('Escape')
   const pixels = await page.evaluate(
     async ([png, size]) => {
@@ -75,7 +74,7 @@ for (const [device, { width, height }] of screens) {
       await button(page, 'Move bookmark 2 up').click()
       if (device === 'phone') await expectAccessible(page)
       await button(page, 'Present the sequence').click()
-      await expect(page.locator('.slide .headline')).toHaveText('The queue is short.')
+      await expect(page.locator('.slide-title')).toHaveText('The queue is short.')
       await page.keyboard.press('PageDown')
       await expect.poll(() => clockOf(page)).toBe(9000)
       await expectAccessible(page)
@@ -96,8 +95,8 @@ for (const [device, { width, height }] of screens) {
       await runPast(page, 9000)
       await page.keyboard.press('Escape')
       await waitForLab(page)
-      await page.goBack()
-      await expect(page.getByText('Bookmark 2 of 2')).toBeVisible()
+      await expect(page).toHaveTitle(/^Backpressure/)
+      await expect.poll(() => clockOf(page)).toBe(2000)
       expect(errors).toEqual([])
     },
   )
@@ -116,11 +115,12 @@ test('a sequence skips an invalid bookmark, shows both compared runs, and offers
   ]
   await page.goto(`./#${encodeSequenceLink({ title: 'Week 3', moments })}`)
   await expect(page.getByText('Skipped “Lost” because its lab is unknown.')).toBeVisible()
-  await expect(comparedRun(page, 'B')).toBeVisible()
+  await expect(page.getByRole('figure', { name: 'Run B' })).toBeVisible()
   await page.keyboard.press('ArrowRight')
-  await expect(page.locator('.headline')).toHaveText('Long')
+  await expect(page.locator('.slide-title')).toHaveText('Long')
+  await page.keyboard.press('ArrowRight')
   await expect(button(page, 'Save as file')).toBeVisible()
-  await expect(button(page, 'Enlarge QR code')).toHaveCount(0)
+  await expect(page.getByRole('img', { name: 'QR code' })).toHaveCount(0)
 })
 
 const week = { title: 'Week 4', moments: ['One', 'Two'].map((title) => bookmark('/circuit-breaker?at=1000', title)) }
@@ -133,32 +133,31 @@ test('a sequence file is presented when it is dropped or opened in Share', async
     dataTransfer.items.add(new File([content], 'week.json'))
     dispatchEvent(new DragEvent('drop', { dataTransfer }))
   }, text)
-  await expect(page.locator('.slide .headline')).toHaveText('One')
+  await expect(page.locator('.slide-title')).toHaveText('One')
   await button(page, 'Exit presentation (Esc)').click()
   await share(page)
   const buffer = Buffer.from(text.replace('"link"', '"lost"'))
   await page.getByLabel('Scenario file').setInputFiles({ name: 'week.json', mimeType: 'application/json', buffer })
-  await expect(page.locator('.slide .headline')).toHaveText('Two')
+  await expect(page.locator('.slide-title')).toHaveText('Two')
   await expect(page.getByText('Bookmark 1 is damaged and was skipped.')).toBeVisible()
 })
 
-test('a presentation remote works after Back, after a timeline click, and on the enlarged QR code', async ({
-  page,
-}) => {
+test('a presentation remote works after Back, after a timeline click, and on the QR code', async ({ page }) => {
   await page.goto(`./#${encodeSequenceLink(week)}`)
   await expect.poll(() => clockOf(page)).toBe(1000)
   await page.keyboard.press('Escape')
   await share(page)
   await page.goBack()
-  await expect(page.locator('.slide .headline')).toHaveText('One')
+  await expect(page.locator('.slide-title')).toHaveText('One')
   await page.locator('.slide .scrubber').click()
   await expect.poll(() => clockOf(page)).toBeGreaterThan(1000)
   await page.keyboard.press('ArrowRight')
-  await expect(page.locator('.headline')).toHaveText('Two')
-  await button(page, 'Enlarge QR code').click()
-  await expect(page.getByRole('dialog')).toBeVisible()
+  await expect(page.locator('.slide-title')).toHaveText('Two')
+  await button(page, 'Show QR code (Q)').click()
+  await expect(page.getByRole('img', { name: 'QR code' })).toBeVisible()
   await page.keyboard.press('PageDown')
-  await expect(page.getByRole('dialog')).toHaveCount(0)
+  await expect(page.locator('.slide-cover')).toHaveCount(0)
+  await expect(page.locator('.slide-title')).toHaveText('Two')
 })
 
 test('a sequence survives a reload, is deleted with all other data, and is restored from its file', async ({
@@ -177,7 +176,7 @@ test('a sequence survives a reload, is deleted with all other data, and is resto
   await button(page, 'Undo').click()
   const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as file').click()])
   await button(page, 'Present this run').click()
-  await expect(page.locator(':fullscreen .scan')).toBeVisible()
+  await expect(page.locator(':fullscreen .slide')).toBeVisible()
   // Escape does this in a headed browser.
   await page.evaluate(() => document.exitFullscreen())
   await page.evaluate(() => localStorage.setItem('setpoint.progress /another-copy/', '{}'))

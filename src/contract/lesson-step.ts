@@ -94,6 +94,9 @@ export interface Prediction {
   readonly options: readonly PredictionOption[]
 }
 
+/** The one figure of a slide. `pair` is the picture of a run beside that of its baseline. */
+export type SlideFigure = 'picture' | 'pair' | 'diagram' | 'chart'
+
 /** What is on screen during a step. Everything else is in Play. */
 export interface LessonScreen<P extends Params = Params> {
   /** Key of a custom view, map or curve, or false for none. Defaults to the lab's system view. */
@@ -117,6 +120,8 @@ export interface LessonScreen<P extends Params = Params> {
   readonly chart?: string
   /** The probes of that chart to draw. Defaults to all. */
   readonly series?: readonly string[]
+  /** The figure on the slides that show its run, if the marked terms would choose one that does not make its point. */
+  readonly slide?: SlideFigure
 }
 
 /** A parameter that a step offers, optionally with a narrower slider or fewer options. */

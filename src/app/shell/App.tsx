@@ -50,7 +50,7 @@ const Reflection = lazyComponent(
   page,
 )
 const SymptomPage = lazyComponent('This page', () => import('../features/site/symptoms/SymptomPage.tsx'), page)
-const SequencePage = lazyComponent('This sequence', () => import('../features/sharing/present/SequencePage.tsx'), page)
+const LecturePage = lazyComponent('This lecture', () => import('../features/sharing/present/LecturePage.tsx'), page)
 const Embed = lazyComponent('This embed', () => import('../features/sharing/embed/Embed.tsx'))
 const About = lazyComponent('This page', () => import('./pages/About.tsx'), page)
 
@@ -126,11 +126,11 @@ function CurrentPage({ page }: { readonly page: Page }) {
     case 'home':
       return <Home />
     case 'lab':
-      return <Workbench presented={page.presented === true} />
+      return <Workbench />
     case 'task':
       return <TaskPage key={getHistoryEntryId()} id={page.lab} />
     case 'present':
-      return <SequencePage key={getHistoryEntryId()} />
+      return <LecturePage page={page} />
     case 'unknown':
       return <LabNotFound name={page.name} near={page.near} />
     case 'missing':

@@ -56,7 +56,7 @@ function bookmarkInNotes(): void {
 
 function activeBindings(): KeyBindings {
   const { page } = usePage.getState()
-  if (page.kind === 'lab') return isEmbedded || page.presented ? runKeys : labKeys
+  if (page.kind === 'lab') return isEmbedded ? runKeys : labKeys
   // On the home page, playback keys apply only while the demo has focus, so that Space, Home and End still scroll.
   if (document.querySelector('.showcase:focus-within')) return { ...runKeys, ...getPageShortcuts() }
   return page.kind === 'present' ? runKeys : getPageShortcuts()

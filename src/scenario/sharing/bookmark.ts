@@ -48,6 +48,8 @@ export interface DisplayOptions {
   readonly captionAt?: number | undefined
   /** Opens the walkthrough of an incident: `true` for the latest, or a time in it, in milliseconds. */
   readonly walkthrough?: string | undefined
+  /** Presents what the link opens, from this slide. It is counted from 1. */
+  readonly slide?: number | undefined
 }
 
 /** The value of `why` for the caption or the step. */

@@ -36,6 +36,7 @@ export const RESERVED_LINK_KEYS: readonly string[] = [
   'why',
   'captionAt',
   'walkthrough',
+  'slide',
   'end',
 ]
 

@@ -13,6 +13,9 @@ async function loadPage() {
     ...(await page((call) => void frames.push(call))),
     ...(await import('../../../src/app/features/play/inspect/recipe.ts')),
     ...(await import('../../../src/app/features/play/plan/episode-drag.ts')),
+    ...(await import('../../../src/app/features/sharing/present/present-run.ts')),
+    ...(await import('../../../src/app/state/lecture/lecture.ts')),
+    ...(await import('../../../src/app/state/lecture/store.ts')),
     ...(await import('../../../src/app/state/page/snapshot.ts')),
     ...(await import('../../../src/app/state/run/compare.ts')),
     ...(await import('../../../src/app/state/run/examples.ts')),
@@ -80,8 +83,11 @@ export async function readRun(): Promise<Pick<Snapshot, 'scenario' | 'furthest'>
 
 export const waitForBeat = (): Promise<void> => settle(() => app.useWalkthrough.getState().text)
 
-/** Each hands the run to a borrower, lets that move or change it, and returns how the user ends the loan. */
-export const borrowers: Readonly<Record<Exclude<Owner, 'user'>, () => Promise<() => unknown>>> = {
+/**
+ * Each hands the run to a borrower, lets that move or change it, and returns how the user ends the loan. A lecture
+ * replaces the page that most interruptions need, so `lecture.test.ts` has its own.
+ */
+export const borrowers: Readonly<Record<Exclude<Owner, 'user' | 'lecture'>, () => Promise<() => unknown>>> = {
   async walkthrough() {
     app.startWalkthrough({})
     await waitForBeat()

@@ -2,7 +2,8 @@ import '../../load-on-demand.ts'
 import { afterAll, vi } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { loadNarrator } from '../../../src/worker/beats-loader.ts'
-import type { ChartWindow, Command, Frame } from '../../../src/worker/protocol.ts'
+import { executeJob } from '../../../src/worker/job.ts'
+import type { ChartWindow, Command, Frame, Job } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
 
 let closePreviousPage = () => {}
@@ -43,7 +44,10 @@ export async function page(
         return session.handle({ ...command, id, ...(detail && { detail }) })
       },
       isBusy: () => false,
-      run: () => Promise.reject(new Error('no jobs here')),
+      async run(job: Job) {
+        if (job.kind !== 'demonstration') throw new Error('no jobs here')
+        return [...executeJob([(await fetchLab(job.lab))!], job)].at(-1)!
+      },
       close: () => undefined,
     }
   }

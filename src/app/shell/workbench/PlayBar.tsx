@@ -10,7 +10,7 @@ import { showResultsTab, showSideTool } from '../../state/page/panels.ts'
 import { compareSettings, stopComparing, useIsComparing } from '../../state/run/compare.ts'
 import { redo, undo } from '../../state/run/run.ts'
 import { fetchTools, useLoadedLabs } from '../../state/session/loaded-labs.ts'
-import { useSession } from '../../state/session/session.ts'
+import { selectWalkthrough, useSession } from '../../state/session/session.ts'
 import { workbenchOf } from '../../state/session/workbench.ts'
 import { pickFile } from '../../ui/file-text.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
@@ -127,8 +127,9 @@ function useHistoryItems(): readonly MenuItem[] {
   ]
 }
 
-/** Presents the current run, or offers a choice if the user has a saved sequence. */
+/** Presents the walkthrough or the run. For a run, a user who has a saved sequence gets a choice. */
 function present(): void {
-  if (selectCurrentSequence(useSequences.getState()).moments.length > 0) openDialog({ shown: 'sequence' })
+  const hasSequence = selectCurrentSequence(useSequences.getState()).moments.length > 0
+  if (hasSequence && !selectWalkthrough(useSession.getState())) openDialog({ shown: 'sequence' })
   else presentRun()
 }

@@ -2,11 +2,11 @@ import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
 import { PlaybackBar } from '../../features/play/playback/PlaybackBar.tsx'
 import { WalkthroughButton } from '../../features/play/walkthrough/WalkthroughButton.tsx'
+import { presentRun } from '../../features/sharing/present/present-run.ts'
 import { useIsCapturing } from '../../state/page/dialogs.ts'
 import { EVENING_STOPS } from '../../state/page/evening.ts'
 import { usePanels } from '../../state/page/panels.ts'
 import { continueInPlay, detachFromLesson } from '../../state/routing/lab-tabs.ts'
-import { usePage } from '../../state/routing/navigation.ts'
 import { useIsComparing } from '../../state/run/compare.ts'
 import { startPresetPlayback } from '../../state/run/preset-playback.ts'
 import { useLesson } from '../../state/session/lesson.ts'
@@ -22,12 +22,11 @@ const StepColumns = lazyComponent('The lesson', () => import('./StepColumns.tsx'
   fallback: <p className="starting">Loading…</p>,
 })
 const CourseBar = lazyComponent('The course', () => import('./CourseBar.tsx'))
-const Slide = lazyComponent('The presentation', () => import('../../features/sharing/present/Slide.tsx'))
 
-const stopPresenting = (): void => usePage.setState({ page: { kind: 'lab' } })
+const LESSON_TOOLS = [{ key: 'present', label: 'Present', onSelect: presentRun }]
 
 /** The lab page: top bar, Play or a lesson, and playback. */
-export default function Workbench({ presented }: { readonly presented: boolean }) {
+export default function Workbench() {
   const lab = useSession((state) => state.lab)
   const layout = useLayout()
   const stacked = layout !== 'laptop'
@@ -42,7 +41,6 @@ export default function Workbench({ presented }: { readonly presented: boolean }
     if (isStepScreen && comparing) detachFromLesson()
   }, [isStepScreen, comparing])
   if (!lab) return null
-  if (presented) return <Slide onLeave={stopPresenting} />
   return (
     <div
       key={lab.id}
@@ -54,7 +52,13 @@ export default function Workbench({ presented }: { readonly presented: boolean }
       data-step-screen={isStepScreen || undefined}
     >
       {isStepScreen ? (
-        <LabBar lab={lab} tab="lesson" compact={stacked} buttons={[openInPlayItem(lab, continueInPlay)]} />
+        <LabBar
+          lab={lab}
+          tab="lesson"
+          compact={stacked}
+          buttons={[openInPlayItem(lab, continueInPlay)]}
+          tools={LESSON_TOOLS}
+        />
       ) : (
         <PlayBar lab={lab} compact={stacked} />
       )}

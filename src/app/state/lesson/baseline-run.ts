@@ -5,14 +5,16 @@ import { SecondaryRun } from '../run/secondary-run.ts'
 import { useLesson } from '../session/lesson.ts'
 import { showNotice } from '../session/session.ts'
 
-/** Runs the active step's baseline alongside the current run. Returns a function that stops it. */
-export function startBaselineRun(): () => void {
+const getActiveBaseline = () => useLesson.getState().active?.step.baseline
+
+/** Runs a step's baseline alongside the current run. Returns a function that stops it. */
+export function startBaselineRun(getBaseline = getActiveBaseline): () => void {
   // A baseline that trails would still look healthy when the fault begins.
   const release = followSlowerRun()
   const run = new SecondaryRun(useBaselineRun, {
     name: 'The run for comparison',
     vary(scenario) {
-      const baseline = useLesson.getState().active?.step.baseline
+      const baseline = getBaseline()
       return baseline ? withBaseline(scenario, baseline) : scenario
     },
     ended(failure) {

@@ -8,16 +8,21 @@ import { createPictureControls } from '../page/picture-controls.ts'
 import type { ActiveStep } from '../session/lesson.ts'
 import { makeMove } from './lesson-player.ts'
 
+/** A step whose controls can be used. A move goes to the lesson, unless the step has `onMove`. */
+export interface MovableStep extends Pick<ActiveStep, 'step' | 'move' | 'scenario' | 'initial'> {
+  readonly onMove?: typeof makeMove
+}
+
 export const hasFault = ({ faults = [] }: LearnerMove, key: string): boolean => faults.includes(key)
 
-export const changeStepSetting = (move: LearnerMove, name: string, value: ParamValue): void =>
-  makeMove({ ...move, set: { ...move.set, [name]: value } })
+export const changeStepSetting = ({ move, onMove = makeMove }: MovableStep, name: string, value: ParamValue): void =>
+  onMove({ ...move, set: { ...move.set, [name]: value } })
 
 /** Adds a fault and plays the step, or removes it. */
-export function toggleStepFault(move: LearnerMove, key: string): void {
+export function toggleStepFault({ move, onMove = makeMove }: MovableStep, key: string): void {
   const others = (move.faults ?? []).filter((other) => other !== key)
   const adds = !hasFault(move, key)
-  makeMove({ ...move, faults: adds ? [...others, key] : others }, { played: adds })
+  onMove({ ...move, faults: adds ? [...others, key] : others }, { played: adds })
 }
 
 /** The number of handles or rows of buttons that the step's picture has for each setting. Its text does not repeat them. */
@@ -31,13 +36,14 @@ function registerHandle(param: string): () => void {
 }
 
 /** Offers a step's settings and faults on its picture. */
-export function createStepControls(lab: AnyLab, { step, move, scenario, initial }: ActiveStep): PictureControls {
+export function createStepControls(lab: AnyLab, active: MovableStep): PictureControls {
+  const { step, move, scenario, initial } = active
   const offered = listStepControls(step)
   const settings = createPictureControls(lab, {
     settings: offered,
     values: scenario.params,
     initial,
-    onSet: (name, value) => changeStepSetting(move, name, value),
+    onSet: (name, value) => changeStepSetting(active, name, value),
   })
   return {
     onOptions(name, values) {
@@ -52,7 +58,11 @@ export function createStepControls(lab: AnyLab, { step, move, scenario, initial 
     action(request) {
       const fault = step.turn?.faults?.find(({ on }) => on !== undefined && on.object === request.object)
       if (!fault?.on) return settings.action(request)
-      return { label: fault.on.label, pressed: hasFault(move, fault.key), run: () => toggleStepFault(move, fault.key) }
+      return {
+        label: fault.on.label,
+        pressed: hasFault(move, fault.key),
+        run: () => toggleStepFault(active, fault.key),
+      }
     },
   }
 }

@@ -41,7 +41,8 @@ export async function openClip(clip: RunClip, signal: AbortSignal): Promise<void
   const comparison = clip.display ? undefined : NO_COMPARISON
   const opened = openSharedScenario(lab, read.shared, { play: run.playing, comparison })
   if (!left) setUndoHistory()
-  setSpeed(PLAYBACK_SPEEDS.find((known) => known === speed) ?? 1)
+  // A speed of 0 keeps the preset's.
+  if (speed !== 0) setSpeed(PLAYBACK_SPEEDS.find((known) => known === speed) ?? 1)
   if (clip.display) applyDisplayOptions(clip.display)
   for (const text of read.notices) showTextNotice(text)
   if (until === undefined) return

@@ -60,9 +60,10 @@ import { type SymptomKey, symptomKeys } from './symptom-routes.ts'
 export type Page =
   | { readonly kind: 'starting' }
   | { readonly kind: 'home' }
-  | { readonly kind: 'lab'; readonly presented?: true }
+  | { readonly kind: 'lab' }
   | { readonly kind: 'task'; readonly lab: string }
-  | { readonly kind: 'present' }
+  /** Without an `origin` to return to, the address says what is presented. */
+  | { readonly kind: 'present'; readonly origin?: Page | undefined; readonly link?: string | undefined }
   | { readonly kind: 'glossary' }
   | { readonly kind: 'about' }
   | { readonly kind: 'course' }
@@ -135,6 +136,8 @@ export async function showCurrentRoute(): Promise<void> {
   setActiveHistoryEntry(undefined)
   interruptLoans('leave')
   if (name !== undefined) preloadLab(name)
+  if (!isEmbedded && /[?&]slide=/.test(link) && (name === SYSTEM || labIds.includes(name ?? '')))
+    return usePage.setState({ page: { kind: 'present' } })
   const saved = name === undefined ? undefined : getSavedRun(entryId)
   const namesLesson = saved
     ? saved.lessonStep !== undefined

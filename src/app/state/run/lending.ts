@@ -20,9 +20,10 @@ interface Terms {
    * - `shows` moves through the run, and may choose the view, the zoom and the selection.
    * - `copies` shows frames from a worker of its own.
    * - `drafts` shows edits that are not final yet.
+   * - `replaces` opens other runs, of any lab. What it survives happens to those, so an earlier borrower is not told.
    * - `changes` edits the run in undo steps, so what it shows is the user's run, and there is nothing to return.
    */
-  readonly use: 'shows' | 'copies' | 'drafts' | 'changes'
+  readonly use: 'shows' | 'copies' | 'drafts' | 'replaces' | 'changes'
   /** These end the loan, and the user continues from what is on screen. */
   readonly yieldsTo?: readonly Interruption[]
   /** These do not end the loan. One that survives `borrow` has the run again when the later loan ends. */
@@ -35,6 +36,7 @@ const TERMS: Readonly<Record<Borrower['kind'], Terms>> = {
   band: { use: 'drafts', yieldsTo: ['edit'] },
   recipe: { use: 'changes' },
   tune: { use: 'changes', survives: ['edit', 'takeover', 'failure', 'borrow'] },
+  lecture: { use: 'replaces', survives: ['edit', 'takeover', 'open', 'failure', 'borrow'] },
 }
 
 export interface BorrowedRun {
@@ -61,8 +63,9 @@ export function borrowRun(borrower: Borrower, resumes = true): BorrowedRun {
     if (signal.aborted) return
     controller.abort()
     steerPlayback(undefined)
-    if (run && isReturned) restoreRun(run, session, use === 'copies')
-    if (run && use === 'shows') restoreView(run, session)
+    if (run && isReturned) restoreRun(run, session, use)
+    if (run && use === 'replaces') useSession.setState({ sentence: session.sentence })
+    if (run && (use === 'shows' || use === 'replaces')) restoreView(run, session)
     useSession.setState({ loan: outer, ...(run && { playing: false }) })
   }
   const release = (): void => {
@@ -74,7 +77,7 @@ export function borrowRun(borrower: Borrower, resumes = true): BorrowedRun {
     if (!survives?.includes(cause)) {
       if (run && !yieldsTo?.includes(cause)) release()
       else end(false)
-    }
+    } else if (use === 'replaces') return
     outer?.interrupt(cause)
   }
   outer?.signal.addEventListener('abort', () => end(false), { signal })
@@ -93,8 +96,9 @@ function isOnScreen({ scenario, position, furthest }: Snapshot): boolean {
   return frame.position.time === position.time && frame.position.event === position.event && frame.end.time >= furthest
 }
 
-function restoreRun(run: Snapshot, lent: Session, isCopy: boolean): void {
-  if (!isCopy && isOnScreen(run)) {
+function restoreRun(run: Snapshot, lent: Session, use: Terms['use']): void {
+  const isCopy = use === 'copies'
+  if (!isCopy && use !== 'replaces' && isOnScreen(run)) {
     useSession.setState({ stop: lent.stop })
     return
   }

@@ -6,7 +6,7 @@ import { encodeRun, parseSavedRun } from '../page/history.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
 import { NO_COMPARISON } from '../session/comparison.ts'
 import { useLoadedLabs } from '../session/loaded-labs.ts'
-import { getTuning, type Session, useSession } from '../session/session.ts'
+import { getTuning, type Session, subscribeToRun, useSession } from '../session/session.ts'
 import { type BorrowedRun, borrowRun } from './lending.ts'
 import { pushUndoStep, showVariation } from './run.ts'
 import { getPendingOpenCommand } from './simulation-connection.ts'
@@ -24,7 +24,7 @@ function followComparison(session: Session, before = session): void {
 }
 
 followComparison(useSession.getState())
-useSession.subscribe(followComparison)
+subscribeToRun(followComparison)
 
 /** Whether a mechanism's setting has changed since a fault or a change of load. It is called for every frame. */
 export function canTune({ lab, frame }: Session): boolean {

@@ -52,7 +52,7 @@ export interface Walkthrough {
 }
 
 /** A feature that takes over the run. `recipe` is Make it happen, and `band` is a drag on the timeline. */
-export type Borrower = Walkthrough | { readonly kind: 'clip' | 'tune' | 'recipe' | 'band' }
+export type Borrower = Walkthrough | { readonly kind: 'clip' | 'tune' | 'recipe' | 'band' | 'lecture' }
 
 export type Owner = Borrower['kind'] | 'user'
 

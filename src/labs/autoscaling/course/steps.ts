@@ -24,6 +24,7 @@ const instanceCount: LessonScreen<P> = {
   pictureHeight: 220,
   metrics: ['actions', 'slowShare'],
   chart: 'instances',
+  slide: 'chart',
   series: ['desired'],
 }
 

@@ -39,7 +39,7 @@ export const lesson: Lesson<P> = {
       controls: [{ param: 'arrivalRate', min: 0.5, max: 5, step: 0.5 }],
       result:
         '**{answered} requests have succeeded**, and none has failed. If all workers are busy, a call waits in the ' +
-        '[queue](queue) while its caller’s timeout keeps running. The diagram counts the calls at C.',
+        '[queue](queue) while its caller’s timeout keeps running. The diagram counts the [calls](call.working) at C.',
       claims: [
         { value: 'answered', above: 1 },
         { value: 'failed', equals: 0 },
@@ -77,7 +77,7 @@ export const lesson: Lesson<P> = {
       },
       result:
         'Only {answered} early requests succeeded, and **{failed} timed out**. C is not told when a caller gives up, ' +
-        'so its [workers](workers) keep processing **[abandoned](call.orphan)** calls. The diagram’s count ' +
+        'so its [workers](workers) keep processing **[abandoned](call.orphan)** calls. Their [count](call.orphan) ' +
         'includes both the queued ones and those being processed.',
       claims: [
         { value: 'answered', below: 'failed', factor: 0.35 },
@@ -310,7 +310,7 @@ export const lesson: Lesson<P> = {
       }),
       controls: ['begins'],
       turn: {
-        goal: 'In the picture, choose a [deadline check](rules) with which C wastes less than 30% of its work at 30 s.',
+        goal: 'Choose a [deadline check](rules) with which C wastes less than 30% of its work at 30 s.',
         hint: 'A call that has not expired yet can still have less time left than the work takes.',
         solution: { set: { begins: 'canFinish' } },
         misses: [

@@ -327,6 +327,7 @@ export const lesson: Lesson<P> = {
           { label: 'Wasted on the outage', probe: 'wasted', note: 'calls' },
           'timeToRecover',
         ],
+        slide: 'chart',
         chart: 'outcomes',
         series: ['answered', 'fallback', 'failed'],
       },

@@ -316,7 +316,7 @@ export const lesson: Lesson<P> = {
       speed: 20,
       pauseAt: { at: 280_000 },
       baseline: faultyVersion,
-      screen: { ...beside('With a healthy version'), metrics: [failedChecks], chart: 'evidence' },
+      screen: { ...beside('With a healthy version'), metrics: [failedChecks], chart: 'evidence', slide: 'chart' },
       result:
         'In the chart, the healthy version’s score stayed low, so it was **promoted**. The faulty version’s score ' +
         'reached the threshold, and it was rolled back after {against.untilBack}. CUSUM rarely fails a check by ' +

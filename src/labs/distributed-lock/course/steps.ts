@@ -308,9 +308,7 @@ export const lesson: Lesson<P> = {
       screen: { diagram: 'storage', metrics: ['conflictsSoFar', 'rejected'], pictureHeight: 270 },
       controls: ['fencing'],
       turn: {
-        goal:
-          'In the picture, choose a [token check](rules) with which the [storage](storage) rejects the former ' +
-          'holder’s write.',
+        goal: 'Choose a [token check](rules) with which the [storage](storage) rejects the former ' + 'holder’s write.',
         hint: 'The storage must know the new token before the old write arrives.',
         solution: { set: { fencing: 'stamped' } },
         misses: [

@@ -268,7 +268,7 @@ export const lesson: Lesson<P> = {
       screen: { metrics: ['falseDeaths'], pictureHeight: 230, chart: 'mistakes', series: ['falseDeaths'] },
       controls: [{ param: 'indirectProbes', min: 0, max: 2 }, 'suspicion'],
       turn: {
-        goal: 'Change [how nodes probe](controls), beside the cluster, so that no live node is declared dead.',
+        goal: 'Change [how nodes probe](controls) so that no live node is declared dead.',
         hint: 'More paths make a failed probe rarer. Only time to respond lets a live node correct the mistake.',
         solution: { set: { indirectProbes: 1, suspicion: true } },
         misses: [
@@ -309,6 +309,7 @@ export const lesson: Lesson<P> = {
         pictureHeight: 134,
         metrics: ['informed', 'messagesPerNode'],
         chart: 'traffic',
+        slide: 'chart',
         series: ['rumorTraffic'],
       },
       result:

@@ -158,7 +158,7 @@ export const lesson: Lesson<P> = {
       why: { question: 'Why was the pod killed?', part: 'container.livenessKills' },
       result:
         'Readiness took the pod out of rotation, and **[liveness](container.livenessKills) killed it at ' +
-        '{last.container.livenessKills}**. Keep stepping: the restarted pod needs {startTime} to start, and gets ' +
+        '{last.container.livenessKills}**. The restarted pod needs {startTime} to start, and gets ' +
         'traffic only after it has passed a readiness probe.',
       claims: [
         { value: 'last.container.unreadies', below: 'last.container.livenessKills' },
@@ -206,7 +206,7 @@ export const lesson: Lesson<P> = {
         { param: 'readyFall', min: 1, max: 6 },
       ],
       turn: {
-        goal: 'Drag the [probe’s handles](rules) to remove the hung pod within 10 s, and never a healthy one.',
+        goal: 'Change the [probe’s settings](rules) to remove the hung pod within 10 s, and never a healthy one.',
         hint: 'Detection takes about period × threshold. Only one of the two protects against lost probes.',
         solution: { set: { readyPeriod: 2000, readyFall: 4 } },
         misses: [
@@ -307,8 +307,7 @@ export const lesson: Lesson<P> = {
       ],
       turn: {
         goal:
-          'Below the pods, choose [what each probe checks](rules) to keep serving every request that does ' +
-          'not need the database.',
+          'Choose [what each probe checks](rules) to keep serving every request that does ' + 'not need the database.',
         hint: 'A restart repairs only the pod’s own process, and removing a pod helps only if another can do better.',
         solution: { set: { liveReads: 'own', readyReads: 'own' } },
         misses: [

@@ -233,7 +233,7 @@ export const lesson: Lesson<P> = {
       controls: ['alone'],
       turn: {
         goal:
-          'In the picture, choose a [fallback](rules) that protects the [database](database) without turning away the ' +
+          'Choose a [fallback](rules) that protects the [database](database) without turning away the ' +
           'users of [cell 1](cell1).',
         hint: 'The parent must keep a reserve for the quota that the cell goes on using.',
         solution: { set: { alone: 'safe' } },

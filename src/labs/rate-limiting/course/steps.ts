@@ -155,7 +155,7 @@ export const lesson: Lesson<P> = {
       key: 'sizing',
       title: 'Size the bucket',
       text:
-        'The diagram shows how the bucket decides each call. In any interval it allows its stored ' +
+        'The diagram shows how the bucket [decides](bucket.check) each call. In any interval it allows its stored ' +
         '[tokens](tokens) plus those that are added meanwhile. The client now floods for {patternSpread}, and ' +
         'this bucket is too generous.',
       scenario: burst({ patternSpread: 5000, capacity: 20, refill: 4 }),

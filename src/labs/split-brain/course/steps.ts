@@ -130,7 +130,7 @@ export const lesson: Lesson<P> = {
       title: 'The partition heals',
       text:
         'The network heals at 10 s. The two leaders have [committed](decision.decided) different writes, but all ' +
-        'nodes must end up with one identical [log](logs). The diagram counts the writes in each state.',
+        'nodes must end up with one identical [log](logs). The diagram counts the [writes](decision.proposed) in each state.',
       scenario: { ...partition, set: singleCopy },
       from: 9000,
       speed: 0.5,

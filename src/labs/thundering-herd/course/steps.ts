@@ -362,9 +362,7 @@ export const lesson: Lesson<P> = {
         { param: 'early', options: ['never', 'age'] },
       ],
       turn: {
-        goal:
-          'Use the [buttons in the picture](rules) to serve every read immediately, without a ' +
-          'single duplicate query.',
+        goal: 'Use the [cache’s rules](rules) to serve every read immediately, without a ' + 'single duplicate query.',
         hint: 'Coalesce queries across all servers, and replace the value before it expires.',
         solution: { set: { scope: 'shared', early: 'age' } },
         misses: [

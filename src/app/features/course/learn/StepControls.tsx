@@ -4,8 +4,13 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import type { StepControl, StepFault } from '../../../../contract/lesson-step.ts'
 import { type Param, type ParamValue, type ParamValues, withDependentBounds } from '../../../../contract/param.ts'
 import { listStepControls, narrowParam } from '../../../../course/model/step-move.ts'
-import { changeStepSetting, hasFault, toggleStepFault, usePictureHandles } from '../../../state/lesson/step-controls.ts'
-import type { ActiveStep } from '../../../state/session/lesson.ts'
+import {
+  changeStepSetting,
+  hasFault,
+  type MovableStep,
+  toggleStepFault,
+  usePictureHandles,
+} from '../../../state/lesson/step-controls.ts'
 import { ChoiceControl } from '../../../ui/controls/ChoiceControl.tsx'
 import { NumberControl } from '../../../ui/controls/NumberControl.tsx'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
@@ -13,7 +18,7 @@ import { isSettingVisible } from '../../play/parameters/use-settings.ts'
 
 interface StepControlsProps {
   readonly lab: AnyLab
-  readonly active: ActiveStep
+  readonly active: MovableStep
 }
 
 /** The settings and faults that a step offers. Using one reruns the step. */
@@ -43,8 +48,8 @@ export function StepControls({ lab, active }: StepControlsProps) {
 function Setting({ lab, active, control }: StepControlsProps & { readonly control: StepControl }) {
   const name = control.param
   const param = useMemo(() => narrowParam(lab.params[name] as Param, control), [lab, name, control])
-  const { move, scenario, initial } = active
-  const onChange = (next: ParamValue): void => changeStepSetting(move, name, next)
+  const { scenario, initial } = active
+  const onChange = (next: ParamValue): void => changeStepSetting(active, name, next)
   const hasSlider = usePictureHandles((counts) => !counts[name])
   return (
     <OfferedSetting
@@ -99,15 +104,15 @@ export function OfferedSetting({ name, param, params, initial, hasSlider = true,
   )
 }
 
-function FaultToggle({ active: { move }, fault }: { readonly active: ActiveStep; readonly fault: StepFault }) {
-  const added = hasFault(move, fault.key)
+function FaultToggle({ active, fault }: { readonly active: MovableStep; readonly fault: StepFault }) {
+  const added = hasFault(active.move, fault.key)
   const Icon = added ? Check : Zap
   return (
     <button
       type="button"
       className="button step-fault"
       aria-pressed={added}
-      onClick={() => toggleStepFault(move, fault.key)}
+      onClick={() => toggleStepFault(active, fault.key)}
     >
       <Icon size={16} strokeWidth={1.75} aria-hidden />
       {fault.label}

@@ -1,12 +1,35 @@
+import { useState } from 'react'
+import { presentLink } from '../../sharing/present/present-run.ts'
+import { listLabs } from '../../site/catalog/lab-list.ts'
+
+/** Starts the lecture of any lesson. */
 export function PresentLesson() {
+  const labs = listLabs([])
+  const [lab, setLab] = useState(labs[0]?.id)
   return (
     <section aria-labelledby="present-lesson">
       <h2 id="present-lesson">Present a lesson</h2>
       <p>
-        Open a lesson from <a href="#/course">the course</a>, and go through its steps with the class. To show a step’s
-        run at projector size, press <b>Open in Play</b> and then <b>Tools › Present</b>. That shows the run with its
-        fault button and a QR code, but not the lesson’s text. Space plays or pauses, Shift+Period steps to the next
-        transition, and Escape exits.
+        Every lesson is a lecture that needs no preparation. Page Down or a clicker goes through its slides. Predictions
+        wait for the room, you can try what the room suggests, and the last slide has a QR code for the homework. To
+        present a walkthrough or a live run, choose <b>Tools › Present</b> in its lab.
+      </p>
+      <p>
+        <select
+          className="menu"
+          aria-label="Lesson to present"
+          value={lab}
+          onChange={({ target }) => setLab(target.value)}
+        >
+          {labs.map(({ id, title }) => (
+            <option key={id} value={id}>
+              {title}
+            </option>
+          ))}
+        </select>{' '}
+        <button type="button" className="button" onClick={() => presentLink(`/${lab}?lesson=1`)}>
+          Present lesson
+        </button>
       </p>
     </section>
   )

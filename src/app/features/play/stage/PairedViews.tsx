@@ -21,6 +21,7 @@ import { KeepButton } from '../tuning/TuningSwitch.tsx'
 import { arrangeFigures, COMPACT_HEIGHT, findDesignColumns, TITLE_HEIGHT } from './arrangement.ts'
 import { LabView, UNTOUCHABLE } from './LabView.tsx'
 import { DEFAULT_SYSTEM_HEIGHT, USUAL_DIAGRAM } from './Overview.tsx'
+import { usePairTitles } from './use-pair-titles.ts'
 import { TabView } from './Views.tsx'
 
 /** The height in pixels of a view other than the system's picture. */
@@ -44,9 +45,7 @@ export interface PairedViewsProps {
 
 /** The pictures of the user's run and the one beside it, what they show, and the mechanism's diagram. */
 export default function PairedViews({ pairing, lab, tab, natural, figure, caption }: PairedViewsProps) {
-  const mechanism = useSession(({ frame }) => frame && lab.play?.without?.name(frame.params as never))
-  const { isRestored, name = mechanism ?? 'it' } = useBaselineRun((state) => state.variation) ?? {}
-  const isOff = useSession(({ frame }) => frame?.outcome?.isOff)
+  const { name, own: ownTitle, other: otherTitle } = usePairTitles(lab)
   // A walkthrough has its own sentence, which is about the two pictures.
   const isInWalkthrough = useIsInWalkthrough()
   const diagram = useSession(({ frame }) =>
@@ -82,18 +81,12 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
   } as React.CSSProperties
   const isTuning = pairing === 'before'
   const isShort = !natural && stageHeight < MIN_CAPTION_HEIGHT
-  const ownTitle = isOff || isRestored ? 'Your run' : `With ${name}`
   const own = (
     <Picture lab={lab} tab={tab} usual={usual} title={isTuning ? <RunTitle lab={lab} run="After" /> : ownTitle} />
   )
   const other = (
     <DisplayedRunContext value={useBaselineRun}>
-      <Picture
-        lab={lab}
-        tab={tab}
-        usual={usual}
-        title={isTuning ? <RunTitle lab={lab} run="Before" /> : `${isRestored ? 'With' : 'Without'} ${name}`}
-      />
+      <Picture lab={lab} tab={tab} usual={usual} title={isTuning ? <RunTitle lab={lab} run="Before" /> : otherTitle} />
     </DisplayedRunContext>
   )
   return (

@@ -1,3 +1,4 @@
+import './step-stage.css'
 import { useMemo, useRef } from 'react'
 import type { Chart } from '../../../../contract/chart.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
@@ -22,22 +23,36 @@ interface StepResultsProps {
 }
 
 /** The metrics and the chart that a lesson step declares, each with its baseline. The chart takes the remaining height. */
-export function StepResults({ lab, step: { screen, baseline }, compared }: StepResultsProps) {
+export function StepResults(props: StepResultsProps) {
+  const { lab } = props
+  const { screen } = props.step
   const withMetrics = useMemo(() => ({ ...lab, metrics: listStepMetrics(lab, screen) }), [lab, screen])
   useWatchedScope(...withMetrics.metrics.map(({ probe }) => lab.probes[probe]?.scope))
+  return (
+    <>
+      <Metrics lab={withMetrics} />
+      <StepCharts {...props} heading={useStepHeading(lab, screen)} />
+    </>
+  )
+}
+
+/** The chart that a lesson step declares, with its baseline. `heading` names the step's own run. */
+export function StepCharts({
+  lab,
+  step: { screen, baseline },
+  compared,
+  heading,
+}: StepResultsProps & { readonly heading: string | undefined }) {
   const chart = useMemo(() => findStepChart(lab, screen), [lab, screen])
-  const titles = { own: useStepHeading(lab, screen) ?? 'This run', other: baseline?.title ?? '' }
+  const titles = { own: heading ?? 'This run', other: baseline?.title ?? '' }
   // The state strip belongs to the diagram, so it is left out with it.
   const props = chart && { lab, chart, hasStrip: screen.diagram !== false }
   const isOneLine = chart?.kind === 'lines' && chart.series.length === 1
   return (
-    <>
-      <Metrics lab={withMetrics} />
-      <section className="chart-area" aria-label="Charts">
-        {props && !compared && <StepChart {...props} />}
-        {props && compared && (isOneLine ? <Overlay {...props} {...titles} /> : <Pair {...props} {...titles} />)}
-      </section>
-    </>
+    <section className="chart-area" aria-label="Charts">
+      {props && !compared && <StepChart {...props} />}
+      {props && compared && (isOneLine ? <Overlay {...props} {...titles} /> : <Pair {...props} {...titles} />)}
+    </section>
   )
 }
 

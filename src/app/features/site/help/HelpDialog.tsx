@@ -31,6 +31,7 @@ export default function HelpDialog({ onClose }: { readonly onClose: () => void }
         <KeyRow keys={['Ctrl', 'Z']} description="Undo the last change" />
         <KeyRow keys={['Ctrl', 'Shift', 'Z']} description="Redo the change" />
         <KeyRow keys={['PgDn', 'PgUp']} description="Next or previous slide while presenting" />
+        <KeyRow keys={['B', 'V', 'Q']} description="On a slide: blank screen, another figure, QR code" />
         {acts.map(([name, { key, label }]) => (
           <KeyRow key={name} keys={[key.toUpperCase()]} description={label} />
         ))}

@@ -169,6 +169,10 @@ class Player {
     if (!signal.aborted) this.#loan.release()
   }
 
+  release(): void {
+    this.#loan.release()
+  }
+
   close(): void {
     this.#move.abort()
     this.#closeRunWithout()
@@ -203,6 +207,9 @@ export function startWalkthrough(request: WalkthroughRequest): void {
 /** Jumps to a beat. */
 export const showBeat = (index: number): void => void player?.show(index, false)
 
+/** Plays to a beat from the one before it. */
+export const playBeat = (index: number): void => void player?.show(index, true)
+
 export const showPreviousBeat = (): void => showBeat(useWalkthrough.getState().index - 1)
 
 /** Plays to the next beat. On the way there it skips the rest of the way, so that no sentence is missed. */
@@ -214,6 +221,9 @@ export function showNextBeat(): void {
 
 /** Returns to the run as it was. */
 export const finishWalkthrough = (): void => void player?.returnToRun()
+
+/** Like `finishWalkthrough`, but the walkthrough has ended when this returns. */
+export const leaveWalkthrough = (): void => player?.release()
 
 /** Returns the controls at this beat. The undo step, which leads back to the run as it was, ends the walkthrough. */
 export const tryFromHere = (): void => pushUndoStep('Try from here', { separate: true })

@@ -1,0 +1,116 @@
+import { expect, type Page } from '@playwright/test'
+import type { AnyLab } from '../src/contract/lab.ts'
+import { PLAY, playSpeedOf } from '../src/contract/play.ts'
+import { listPlayFaults } from '../src/scenario/play-faults.ts'
+import { presetScenario } from '../src/scenario/scenario.ts'
+import { encodeShortLink } from '../src/scenario/sharing/codec.ts'
+import { LAST_EVENT } from '../src/scenario/valid-values.ts'
+import { sampleOf } from '../tests/sample.ts'
+import { catalog } from './catalog.ts'
+import { test } from './fixtures.ts'
+import { runUntil } from './lockstep.ts'
+import { button, clockOf, collectErrors, expectAccessible, openAt, openTool, release } from './page.ts'
+import { findSlideDefects, pressThrough, waitForSlide } from './slides.ts'
+
+const WIDE = { width: 1920, height: 1080 }
+const SQUARE = { width: 1024, height: 768 }
+
+test.use({ reducedMotion: 'reduce', viewport: SQUARE })
+
+/** A link to the walkthrough of a lab's main fault, which begins after 3 s of playback and ends after 12 s. */
+function toIncidentLink(lab: AnyLab): string {
+  const scenario = presetScenario(lab, PLAY)
+  const second = 1000 * playSpeedOf(lab)
+  const { start, end } = listPlayFaults(lab, scenario.params)[0]!
+  const acts = [{ ...start, at: 3 * second }, ...(end ? [{ ...end, at: 12 * second }] : [])]
+  const position = { time: 22 * second, event: LAST_EVENT }
+  return encodeShortLink({ scenario: { ...scenario, acts }, position, breakpoints: [] }, lab).replace(
+    /end$/,
+    'walkthrough=true&slide=1&end',
+  )
+}
+
+/** Goes to the last slide on a 4:3 projector, and back to the first on a wide one in the dark theme. */
+async function expectLegibleBothWays(page: Page, link: string): Promise<void> {
+  const errors = collectErrors(page)
+  const defects: string[] = []
+  const check = async ({ number }: { number: number }): Promise<void> => {
+    for (const defect of await findSlideDefects(page))
+      defects.push(`${page.viewportSize()?.width} px, slide ${number}: ${defect}`)
+  }
+  await page.goto(`./#${link}`)
+  const forward = await pressThrough(page, 'PageDown', check)
+  await page.setViewportSize(WIDE)
+  await page.emulateMedia({ colorScheme: 'dark' })
+  const back = await pressThrough(page, 'PageUp', check)
+  const count = forward.at(-1)!.number
+  expect(count).toBeGreaterThan(3)
+  for (const slides of [forward, back]) expect(new Set(slides.map(({ number }) => number)).size).toBe(count)
+  expect(forward.map(({ text }) => text)).toEqual(expect.arrayContaining(back.map(({ text }) => text)))
+  expect([...defects, ...errors]).toEqual([])
+}
+
+const sample = sampleOf(catalog, 1)
+
+for (const lab of catalog) {
+  const suite = sample.includes(lab) ? {} : release
+  test(`${lab.id}: a remote goes through the lesson and back, and every slide is legible`, suite, ({ page }) =>
+    expectLegibleBothWays(page, `/${lab.id}?slide=1`),
+  )
+  test(`${lab.id}: a remote goes through an incident and back, and every slide is legible`, suite, ({ page }) =>
+    expectLegibleBothWays(page, toIncidentLink(lab)),
+  )
+}
+
+async function press(page: Page, key: string): Promise<void> {
+  await page.keyboard.press(key)
+  await waitForSlide(page)
+}
+
+test('a teacher takes the room’s prediction and suggestion, and returns to the lesson', async ({ page }) => {
+  const errors = collectErrors(page)
+  const title = page.locator('.slide-title')
+  await page.goto('./#/circuit-breaker?lesson=2')
+  await openTool(page, 'Present')
+  await waitForSlide(page)
+  await press(page, 'PageDown')
+  await page.emulateMedia({ reducedMotion: 'no-preference' })
+  await button(page, 'A Calls succeed as quickly as before').click()
+  await runUntil(page, async () => (await clockOf(page)) > 3000)
+  await press(page, 'PageDown')
+  await expect(title).toHaveText('A is not right')
+  await page.emulateMedia({ reducedMotion: 'reduce' })
+  await expectAccessible(page)
+  await title.click()
+  await expect(title).toHaveText('The answer is C')
+  while ((await title.textContent()) !== 'Your turn') await press(page, 'ArrowRight')
+  await button(page, 'Slow the backend from 5 s to 10 s').click()
+  await expect(title).toHaveText('Not yet')
+  await page.locator('.slide-controls').getByRole('slider').press('End')
+  await expect(title).toHaveText('Goal met')
+  await page.keyboard.press('b')
+  await expect(page.locator('.slide-blank')).toBeInViewport({ ratio: 1 })
+  await press(page, 'PageDown')
+  await expect(title).toHaveText('Goal met')
+  await page.keyboard.press('Escape')
+  await expect(page.getByRole('heading', { name: 'A short slowdown' })).toBeVisible()
+  await expect(page).toHaveURL(/lesson=2$/)
+  expect(errors).toEqual([])
+})
+
+test('a live run steps with the remote, and tells its incident without leaving Present', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play', 3000)
+  await openTool(page, 'Present')
+  await page.locator('.slide .fault-button').click()
+  await page.keyboard.press('PageDown')
+  await expect(page.getByTestId('guard')).toContainText('failed at the backend')
+  await page.keyboard.press('PageDown')
+  await expect(page.getByTestId('guard')).toContainText('Closed → Open')
+  expect(await findSlideDefects(page)).toEqual([])
+  const opened = await clockOf(page)
+  await button(page, 'Show me what happened').click()
+  await page.locator('.slide[data-kind="beat"]').waitFor()
+  await pressThrough(page, 'PageDown')
+  await button(page, 'Back to the run').click()
+  await expect.poll(() => clockOf(page)).toBe(opened)
+})

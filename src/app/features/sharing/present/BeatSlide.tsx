@@ -1,0 +1,61 @@
+import { findTabDiagram } from '../../../../contract/display/layout.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { SlideFigure } from '../../../../contract/lesson-step.ts'
+import type { Slide } from '../../../state/lecture/slide.ts'
+import { useLecture } from '../../../state/lecture/store.ts'
+import { type PhoneFigure, usePanels } from '../../../state/page/panels.ts'
+import { useBaselineRun } from '../../../state/run/baseline-store.ts'
+import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
+import { selectWalkthrough, useSession } from '../../../state/session/session.ts'
+import { FittedCharts } from '../../play/stage/ChartArea.tsx'
+import { usePairTitles } from '../../play/stage/use-pair-titles.ts'
+import { Diagram, Pair, Picture, TitledFigure } from './Figures.tsx'
+import { Sentence, useThought } from './SlideParts.tsx'
+
+/** The walkthrough has chosen the figure that has the beat's subject. */
+const FIGURES: Readonly<Record<PhoneFigure, SlideFigure>> = { picture: 'picture', diagram: 'diagram', results: 'chart' }
+
+/** A beat of an incident, or its comparison. */
+export function BeatSlide({ slide }: { readonly slide: Slide }) {
+  const lab = useSession((state) => (selectWalkthrough(state) ? state.lab : undefined))
+  const isMoving = useLecture(({ status }) => status === 'moving')
+  const title = useThought()?.title ?? slide.title
+  return (
+    <>
+      {lab ? (
+        <BeatFigure lab={lab} title={title} />
+      ) : (
+        <TitledFigure title={title} own="picture" figures={[]}>
+          {() => null}
+        </TitledFigure>
+      )}
+      <div className="slide-text">
+        <Sentence waiting={isMoving ? 'Playing…' : 'Finding what happened…'} />
+      </div>
+    </>
+  )
+}
+
+function BeatFigure({ lab, title }: { readonly lab: AnyLab; readonly title: string }) {
+  const tab = useSelectedTab(lab)
+  const isPair = useSession((session) => selectWalkthrough(session)?.showsWithout === true)
+  const row = useSession((session) => selectWalkthrough(session)?.subject?.row)
+  const diagram = useSession(({ frame }) => findTabDiagram(lab, tab, frame?.params, frame?.highlight))
+  const subject = FIGURES[usePanels((state) => state.figure) ?? 'picture']
+  const titles = usePairTitles(lab)
+  const chart = lab.charts.some(({ key }) => key === row) ? row : undefined
+  useViewData(lab, tab)
+  // The row of actions is no figure by itself.
+  const own = subject === 'chart' && row === 'actions' ? 'picture' : subject
+  const figures: readonly SlideFigure[] = [isPair ? 'pair' : 'picture', 'diagram', 'chart']
+  return (
+    <TitledFigure title={title} own={own} figures={figures}>
+      {(figure) => {
+        if (figure === 'picture') return <Picture lab={lab} tab={tab} />
+        if (figure === 'diagram') return <Diagram lab={lab} name={diagram} />
+        if (figure === 'chart') return <FittedCharts lab={lab} rows={chart ? [chart] : 'story'} />
+        return <Pair lab={lab} tab={tab} title={titles.own} other={useBaselineRun} otherTitle={titles.other} />
+      }}
+    </TitledFigure>
+  )
+}

@@ -1,0 +1,128 @@
+// The one figure of a slide.
+import { type ReactNode, useContext } from 'react'
+import type { ViewTab } from '../../../../contract/display/layout.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { SlideFigure } from '../../../../contract/lesson-step.ts'
+import type { PictureControls } from '../../../../view/touch/controls.ts'
+import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
+import { useLecture } from '../../../state/lecture/store.ts'
+import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { workbenchOf } from '../../../state/session/workbench.ts'
+import { LabView, UNTOUCHABLE } from '../../play/stage/LabView.tsx'
+import { TabView } from '../../play/stage/Views.tsx'
+import { ActorMarker } from '../../play/tracking/TrackedMarker.tsx'
+import { SlideTitle } from './SlideParts.tsx'
+
+const NAMES: Readonly<Record<SlideFigure, string>> = {
+  picture: 'picture',
+  pair: 'both runs',
+  diagram: 'diagram',
+  chart: 'chart',
+}
+
+interface FigureProps {
+  readonly title: string
+  /** The slide's own figure, and all that the presenter can choose from. */
+  readonly own: SlideFigure
+  readonly figures: readonly SlideFigure[]
+  readonly children: (figure: SlideFigure) => ReactNode
+}
+
+/** The title, the figure, and the button that brings the next figure. */
+export function TitledFigure({ title, own, figures, children }: FigureProps) {
+  const wanted = useLecture((state) => state.figure) ?? own
+  const figure = figures.includes(wanted) ? wanted : (figures[0] ?? own)
+  const next = figures[(figures.indexOf(figure) + 1) % figures.length] ?? figure
+  return (
+    <>
+      <header>
+        <SlideTitle text={title} />
+        {next !== figure && (
+          <button
+            type="button"
+            name="figure"
+            className="button plain"
+            aria-keyshortcuts="V"
+            data-hint="Show another figure (V)"
+            onClick={() => useLecture.setState({ figure: next })}
+          >
+            Show {NAMES[next]}
+          </button>
+        )}
+      </header>
+      <div id="view" className="slide-figure" data-figure={figure}>
+        {children(figure)}
+      </div>
+    </>
+  )
+}
+
+interface PictureProps {
+  readonly lab: AnyLab
+  readonly tab: ViewTab
+  /** The heading of one of two runs. */
+  readonly title?: ReactNode
+  /** Defaults to Play's controls. */
+  readonly controls?: PictureControls | undefined
+}
+
+/** The picture of the displayed run, or its view if that is no picture. */
+export function Picture({ lab, tab, title, controls }: PictureProps) {
+  const isOwn = useContext(DisplayedRunContext) === useSession
+  const isBehind = useDisplayedRun((state) => state.catchingUp)
+  const caption = useDisplayedRun(({ frame }) => (isOwn ? undefined : frame?.caption.text))
+  const offered = isOwn ? controls : UNTOUCHABLE
+  const isPicture = !workbenchOf(lab).hasGraph && (tab.kind === 'overview' || tab.kind === 'custom')
+  return (
+    <figure className="slide-picture" aria-busy={isBehind}>
+      {title && <figcaption>{title}</figcaption>}
+      {/* The second picture has no controls or landmarks of its own, so its caption describes it. */}
+      {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
+      <div className="slide-view" inert={!isOwn}>
+        {isPicture ? (
+          <div className="view-pane">
+            <LabView lab={lab} view={tab.key} maps compact paired={!!title} {...(offered && { controls: offered })} />
+          </div>
+        ) : (
+          <TabView lab={lab} tab={tab} compact />
+        )}
+        {isOwn && <ActorMarker />}
+      </div>
+    </figure>
+  )
+}
+
+interface PairProps extends PictureProps {
+  readonly other: typeof useSession
+  readonly otherTitle: ReactNode
+}
+
+/** The run beside another. */
+export function Pair({ other, otherTitle, ...own }: PairProps) {
+  const otherLab = other((state) => state.lab) ?? own.lab
+  return (
+    <>
+      <Picture {...own} />
+      <DisplayedRunContext value={other}>
+        <Picture lab={otherLab} tab={own.tab} title={otherTitle} />
+      </DisplayedRunContext>
+    </>
+  )
+}
+
+interface DiagramProps {
+  readonly lab: AnyLab
+  readonly name: string | undefined
+  readonly nested?: boolean | undefined
+}
+
+export function Diagram({ lab, name, nested = false }: DiagramProps) {
+  // A sequence diagram would scroll instead of shrinking back.
+  const isEnlarged = lab.partRegistry.diagrams[name ?? '']?.kind !== 'sequence'
+  return (
+    <div className="view-pane slide-diagram" data-kind="diagram" data-enlarged={isEnlarged}>
+      {name !== undefined && <LiveDiagram key={name} lab={lab} name={name} compact={!nested} />}
+    </div>
+  )
+}

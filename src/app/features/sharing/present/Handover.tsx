@@ -1,0 +1,100 @@
+// The QR code that the audience takes away, on the last slide and over any other.
+import { FileDown } from 'lucide-react'
+import { QRCodeSVG } from 'qrcode.react'
+import { useState } from 'react'
+import { withDisplayOptions } from '../../../../scenario/sharing/bookmark.ts'
+import { labIdInLink } from '../../../../scenario/sharing/codec.ts'
+import type { Slide, Topic } from '../../../state/lecture/slide.ts'
+import { selectSlide, useLecture } from '../../../state/lecture/store.ts'
+import { createRunLink, downloadRun, getDisplayOptions, toAbsoluteUrl } from '../../../state/page/bookmark.ts'
+import { playLink } from '../../../state/page/lab-links.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { useProgress } from '../../../state/storage/progress.ts'
+import { listOutline } from '../../course/outline/outline.ts'
+import { SlideTitle } from './SlideParts.tsx'
+
+/** A longer URL produces a QR code that is too dense to scan across a room. */
+const MAX_SCANNED_LENGTH = 300
+/** A longer URL is not displayed as text, because it is impractical to type. */
+const MAX_TYPED_LENGTH = 64
+
+/** Lists the links that would open a slide for the audience, the best first. A playing run opens at its start. */
+function listLinks(topic: Topic, slide: Slide): readonly (string | undefined)[] {
+  if (topic.kind === 'incident') return [topic.bookmark?.link]
+  if (topic.kind === 'lesson')
+    return [slide.kind === 'step' ? `/${topic.lab.id}?lesson=${slide.number}` : playLink(topic.lab.id).slice(1)]
+  const session = useSession.getState()
+  const link = createRunLink(session, session.playing ? 'start' : 'position')
+  const options = { ...getDisplayOptions(session), ...(session.playing && { speed: undefined }) }
+  return [link && withDisplayOptions(link, options), link]
+}
+
+/** The code holds still while it is shown, even if the run plays on. */
+function Code({ topic, slide }: { readonly topic: Topic; readonly slide: Slide }) {
+  const [address] = useState(() =>
+    listLinks(topic, slide)
+      .flatMap((link) => (link === undefined ? [] : toAbsoluteUrl(link)))
+      .find(({ length }) => length <= MAX_SCANNED_LENGTH),
+  )
+  if (address === undefined)
+    return (
+      <div className="slide-code">
+        <p>This run is too long for a QR code.</p>
+        <button type="button" className="button" onClick={downloadRun}>
+          <FileDown size={16} strokeWidth={1.75} aria-hidden /> Save as file
+        </button>
+      </div>
+    )
+  const typed = address.replace(/^https?:\/\//, '')
+  return (
+    <div className="slide-code">
+      <QRCodeSVG value={address} marginSize={4} role="img" aria-label="QR code" />
+      {typed.length <= MAX_TYPED_LENGTH && !typed.includes('&') && <p>{typed}</p>}
+    </div>
+  )
+}
+
+const FIRST_STEPS: Readonly<Record<Topic['kind'], string>> = {
+  lesson: 'Scan the code, and break it yourself.',
+  incident: 'Scan the code to replay this incident.',
+  run: 'Scan the code to continue this run.',
+}
+
+/** The last slide: the code, and what to do next. */
+export function Handover({ slide }: { readonly slide: Slide }) {
+  const topic = useLecture(({ topics }) => topics[slide.topic]!)
+  const isLoading = useLecture(({ status }) => status === 'loading')
+  const open = useSession(({ lab }) => lab?.id ?? '')
+  const lab = topic.kind === 'lesson' ? topic.lab.id : (labIdInLink(topic.bookmark?.link ?? '') ?? open)
+  const [, exercise] = listOutline(lab, useProgress.getState())
+  const steps = [
+    FIRST_STEPS[topic.kind],
+    ...(topic.kind === 'lesson' ? [] : ['Change a setting, and see what that does.']),
+    ...(exercise ? [`Under Practice, solve “${exercise.title}”.`] : []),
+    ...(exercise && topic.kind === 'lesson' ? ['Hand in your answer as a link.'] : []),
+  ]
+  return (
+    <>
+      <header>
+        <SlideTitle text={slide.title} />
+      </header>
+      <div className="slide-figure slide-handover">
+        <ul className="slide-sentence" aria-live="polite">
+          {!isLoading && steps.map((text) => <li key={text}>{text}</li>)}
+        </ul>
+        {!isLoading && <Code topic={topic} slide={slide} />}
+      </div>
+    </>
+  )
+}
+
+/** The code of the present slide, over it. */
+export function CodeCover() {
+  const slide = useLecture(selectSlide)
+  const topic = useLecture(({ topics }) => slide && topics[slide.topic])
+  return (
+    <section className="slide-cover" aria-label="Scan to open this slide’s run" role="status">
+      {slide && topic && <Code topic={topic} slide={slide} />}
+    </section>
+  )
+}

@@ -1,0 +1,118 @@
+import { SlidersHorizontal } from 'lucide-react'
+import { useState } from 'react'
+import { findTabDiagram, listMainSettings } from '../../../../contract/display/layout.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { SlideFigure } from '../../../../contract/lesson-step.ts'
+import type { LecturePlayer } from '../../../state/lecture/player.ts'
+import type { Slide } from '../../../state/lecture/slide.ts'
+import { useLecture } from '../../../state/lecture/store.ts'
+import { useBaselineRun } from '../../../state/run/baseline-store.ts'
+import { useIsComparing, usePairing, useRunB } from '../../../state/run/compare.ts'
+import { useRunWithout } from '../../../state/run/paired-run.ts'
+import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
+import { useShownParams } from '../../../state/session/displayed-run.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { Quantities } from '../../../ui/Emphasis.tsx'
+import { ActButtons } from '../../play/parameters/ActButtons.tsx'
+import { Controls, LoadAndFaultSliders } from '../../play/parameters/Controls.tsx'
+import { FaultButton, useFaultOffer } from '../../play/playback/FaultButton.tsx'
+import { CaptionBar } from '../../play/stage/CaptionBar.tsx'
+import { FittedCharts } from '../../play/stage/ChartArea.tsx'
+import { usePairTitles } from '../../play/stage/use-pair-titles.ts'
+import { MoreViewsMenu } from '../../play/stage/ViewMenus.tsx'
+import { Catch } from '../../play/tuning/Catch.tsx'
+import { RunTitle } from '../../play/tuning/RunTitle.tsx'
+import { Diagram, Pair, Picture, TitledFigure } from './Figures.tsx'
+
+interface RunSlideProps {
+  readonly slide: Slide
+  readonly player: LecturePlayer
+}
+
+/** A live run or a bookmark, with its caption, its fault button and its main sliders. */
+export function RunSlide(props: RunSlideProps) {
+  const isLoading = useLecture(({ status }) => status === 'loading')
+  const lab = useSession((state) => state.lab)
+  return lab && !isLoading ? <Run key={lab.id} lab={lab} {...props} /> : <p className="starting">Loading…</p>
+}
+
+function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
+  const tab = useSelectedTab(lab)
+  const isComparing = useIsComparing()
+  const pairing = usePairing()
+  const titles = usePairTitles(lab)
+  const sentence = useSession((state) => state.sentence)
+  const diagram = useSession(({ frame }) => findTabDiagram(lab, tab, frame?.params, frame?.highlight))
+  const [showsSettings, showSettings] = useState(false)
+  useViewData(lab, tab)
+  useFaultOffer(lab)
+  const own = isComparing || pairing ? 'pair' : 'picture'
+  const hasDiagram = tab.kind === 'overview' && diagram !== undefined
+  const figures: readonly SlideFigure[] = hasDiagram ? [own, 'diagram', 'chart'] : [own, 'chart']
+  const draw = (figure: SlideFigure): React.ReactNode => {
+    if (figure === 'picture') return <Picture lab={lab} tab={tab} />
+    if (figure === 'diagram') return <Diagram lab={lab} name={diagram} />
+    if (figure === 'chart') return <FittedCharts lab={lab} rows="story" />
+    if (isComparing) return <Pair lab={lab} tab={tab} title="Run A" other={useRunB} otherTitle="Run B" />
+    const [title, otherTitle] =
+      pairing === 'before'
+        ? (['After', 'Before'] as const).map((run) => <RunTitle key={run} lab={lab} run={run} />)
+        : [titles.own, titles.other]
+    return <Pair lab={lab} tab={tab} title={title} other={useBaselineRun} otherTitle={otherTitle} />
+  }
+  return (
+    <>
+      <TitledFigure title={slide.title || sentence || lab.title} own={own} figures={figures}>
+        {draw}
+      </TitledFigure>
+      <div className="slide-text">
+        {pairing === 'without' && <WithoutSentence lab={lab} />}
+        {pairing === 'before' && <Catch lab={lab} />}
+        {!pairing && <CaptionBar tab={tab} prefersStep />}
+        <div className="slide-controls">
+          <FaultButton lab={lab} />
+          <LoadAndFaultSliders lab={lab} />
+          <button
+            type="button"
+            className="icon-button"
+            aria-label="More faults and settings"
+            data-hint="More faults and settings"
+            aria-expanded={showsSettings}
+            onClick={() => showSettings(!showsSettings)}
+          >
+            <SlidersHorizontal size={16} strokeWidth={1.75} aria-hidden />
+          </button>
+          {showsSettings && <Settings lab={lab} />}
+          {lab.play && (
+            <button type="button" className="button slide-tell" onClick={() => player.tellIncident()}>
+              Show me what happened
+            </button>
+          )}
+        </div>
+      </div>
+    </>
+  )
+}
+
+function WithoutSentence({ lab }: { readonly lab: AnyLab }) {
+  const account = useRunWithout(lab)
+  const playing = useSession((state) => state.playing)
+  return (
+    <p className="slide-sentence" role="status" aria-live={playing ? 'off' : 'polite'}>
+      <Quantities text={account?.text ?? 'Comparing the two runs…'} />
+    </p>
+  )
+}
+
+/** For a suggestion from the room: the lab's other actions, its main settings and its views. */
+function Settings({ lab }: { readonly lab: AnyLab }) {
+  const params = useShownParams()
+  const acts = Object.keys(lab.acts).filter((name) => lab.acts[name]?.key && !lab.acts[name].scope)
+  return (
+    <section className="slide-settings" aria-label="More faults and settings">
+      <MoreViewsMenu lab={lab} />
+      <ActButtons lab={lab} names={acts} />
+      {params && <Controls lab={lab} names={listMainSettings(lab, params)} marksOnly />}
+    </section>
+  )
+}

@@ -1,0 +1,74 @@
+import './present.css'
+import { useRef } from 'react'
+import { useSize } from '../../../../view/use-width.ts'
+import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
+import type { Lecture } from '../../../state/lecture/lecture.ts'
+import type { LecturePlayer } from '../../../state/lecture/player.ts'
+import type { Slide } from '../../../state/lecture/slide.ts'
+import { selectSlide, useLecture } from '../../../state/lecture/store.ts'
+import { LoadError } from '../../../ui/LoadError.tsx'
+import { BeatSlide } from './BeatSlide.tsx'
+import { CodeCover, Handover } from './Handover.tsx'
+import { RunSlide } from './RunSlide.tsx'
+import { SlideBar } from './SlideBar.tsx'
+import { StepSlide } from './StepSlide.tsx'
+import { useRemote, useTaps } from './use-remote.ts'
+
+/** A slide is laid out at this height and scaled, so that a figure's smallest text of 11 px is 2.3% of the screen. */
+const HEIGHT = 476
+/** Scaling is limited so that the layout is at least this wide, which a 4:3 projector just is. */
+const MIN_WIDTH = 630
+
+/** The whole screen: the present slide, its bar, and what covers them. */
+export function Screen({ lecture }: { readonly lecture: Lecture }) {
+  const { player } = lecture
+  const screen = useRef<HTMLDivElement>(null)
+  const [width, height] = useSize(screen)
+  const scale = Math.max(1, Math.min(height / HEIGHT, width / MIN_WIDTH))
+  const slide = useLecture(selectSlide)
+  const status = useLecture((state) => state.status)
+  const cover = useLecture((state) => state.cover)
+  useRemote(lecture)
+  return (
+    <div ref={screen} className="present" {...useTaps(player)}>
+      <main
+        id="main"
+        className="slide"
+        tabIndex={-1}
+        aria-label="Presentation"
+        data-kind={slide?.kind === 'step' ? slide.role : slide?.kind}
+        data-status={status}
+        style={{ width: `${100 / scale}%`, height: `${100 / scale}%`, scale }}
+      >
+        <ReadOnlyContext value>
+          {slide ? <Content slide={slide} player={player} /> : <p className="starting">Loading…</p>}
+        </ReadOnlyContext>
+        <SlideBar lecture={lecture} />
+        {cover === 'code' && <CodeCover />}
+      </main>
+      <div className="slide-blank" role="status" data-shown={cover === 'blank'}>
+        <span className="unseen">{cover === 'blank' && 'The screen is blank. Press B to show the slide.'}</span>
+      </div>
+    </div>
+  )
+}
+
+function Content({ slide, player }: { readonly slide: Slide; readonly player: LecturePlayer }) {
+  const failure = useLecture((state) => state.failure)
+  if (failure)
+    return (
+      <div className="slide-failure">
+        <LoadError what="This slide" failure={failure} onRetry={() => player.jump(useLecture.getState().index)} />
+      </div>
+    )
+  switch (slide.kind) {
+    case 'step':
+      return <StepSlide slide={slide} player={player} />
+    case 'beat':
+      return <BeatSlide slide={slide} />
+    case 'run':
+      return <RunSlide slide={slide} player={player} />
+    case 'handover':
+      return <Handover slide={slide} />
+  }
+}

@@ -1,0 +1,96 @@
+import { ChevronLeft, ChevronRight, ListOrdered, Maximize, Pause, Play, QrCode, X } from 'lucide-react'
+import type { Lecture } from '../../../state/lecture/lecture.ts'
+import type { LecturePlayer } from '../../../state/lecture/player.ts'
+import { selectSlide, toggleCover, useLecture } from '../../../state/lecture/store.ts'
+import { openDialog } from '../../../state/page/dialogs.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { setFullScreen } from '../../../ui/full-screen.ts'
+import { IconButton } from '../../../ui/IconButton.tsx'
+import { RunProgress } from '../../play/playback/RunProgress.tsx'
+import SeekBar from '../../play/playback/SeekBar.tsx'
+import { Clock } from '../../play/playback/Transport.tsx'
+import { saveSequence } from './store.ts'
+
+/** The place in the lecture, and a button for each of the presenter's keys. */
+export function SlideBar({ lecture }: { readonly lecture: Lecture }) {
+  const { player, sequence } = lecture
+  const slide = useLecture(selectSlide)
+  const outer = useLecture(({ interrupted }) => interrupted.at(-1))
+  const lab = useSession((state) => state.lab)
+  const playing = useSession((state) => state.playing)
+  const isLive = slide?.kind === 'run' && slide.isStepped
+  const isScripted = slide?.kind === 'step' || slide?.kind === 'beat'
+  const edit = (): void => {
+    if (sequence) saveSequence(sequence)
+    openDialog({ shown: 'sequence' })
+  }
+  return (
+    <footer className="slide-bar">
+      <RunProgress />
+      {!isLive && <Progress player={player} />}
+      {slide?.kind === 'run' && lab && <SeekBar lab={lab} compact editable={false} />}
+      {slide?.kind !== 'handover' && <Clock />}
+      {outer && (
+        <button type="button" className="button plain" aria-keyshortcuts="Backspace" onClick={() => player.resume()}>
+          {selectSlide(outer)?.kind === 'run' ? 'Back to the run' : 'Back to the slides'}
+        </button>
+      )}
+      {isScripted && (
+        <button
+          type="button"
+          className="button plain"
+          aria-keyshortcuts="L"
+          data-hint="Continue this run with its faults and sliders (L)"
+          onClick={() => player.goLive()}
+        >
+          Try it live
+        </button>
+      )}
+      <IconButton label="Go back (Page Up)" icon={ChevronLeft} onClick={() => player.step(-1)} />
+      <IconButton
+        label={playing ? 'Pause (Space)' : 'Play (Space)'}
+        icon={playing ? Pause : Play}
+        onClick={() => player.togglePlayback()}
+      />
+      <IconButton label="Go on (Page Down)" icon={ChevronRight} onClick={() => player.step(1)} />
+      <IconButton label="Show QR code (Q)" icon={QrCode} onClick={() => toggleCover('code')} />
+      {sequence && <IconButton label="Save and edit this sequence" icon={ListOrdered} onClick={edit} />}
+      <IconButton label="Full screen" name="enlarge" icon={Maximize} onClick={() => void setFullScreen(true)} />
+      <IconButton label="Exit presentation (Esc)" icon={X} onClick={() => lecture.leave()} />
+    </footer>
+  )
+}
+
+/** One segment for each step, beat or bookmark. A list that lies over them jumps to one. */
+function Progress({ player }: { readonly player: LecturePlayer }) {
+  const slides = useLecture((state) => state.slides)
+  const index = useLecture((state) => state.index)
+  const section = slides[index]?.section ?? 0
+  const starts = slides.flatMap((slide, at) => (slide.section === slides[at - 1]?.section ? [] : [{ slide, at }]))
+  return (
+    <div className="slide-progress">
+      <span className="slide-sections" aria-hidden>
+        {starts.map(({ slide, at }) => (
+          <i key={at} data-reached={slide.section <= section} />
+        ))}
+      </span>
+      <span className="slide-number" aria-hidden>
+        {slides.length > 0 && `${index + 1} / ${slides.length}`}
+      </span>
+      <select
+        aria-label={`Slide ${index + 1} of ${slides.length}. Go to`}
+        value={starts[section]?.at}
+        onChange={({ target }) => {
+          player.jump(Number(target.value))
+          target.closest<HTMLElement>('.slide')?.focus()
+        }}
+      >
+        {starts.map(({ slide, at }) => (
+          <option key={at} value={at}>
+            {slide.section + 1}. {slide.title}
+          </option>
+        ))}
+      </select>
+    </div>
+  )
+}

@@ -1,0 +1,49 @@
+// The title and the sentence of a slide.
+import { Fragment } from 'react'
+import { TERM_MARK, withoutTermMarks } from '../../../../course/model/step-text.ts'
+import { type Thought, useLecture } from '../../../state/lecture/store.ts'
+import { Emphasis, Quantities } from '../../../ui/Emphasis.tsx'
+
+/** Titles with more characters use a smaller font. */
+const LONG_TITLE = 40
+
+export const useThought = (): Thought | undefined => useLecture(({ thought, thoughts }) => thoughts[thought])
+
+export function SlideTitle({ text }: { readonly text: string }) {
+  return (
+    <h1 className="slide-title" data-long={text.length > LONG_TITLE || undefined}>
+      {text}
+    </h1>
+  )
+}
+
+/** Splitting on `TERM_MARK` gives plain text, a term's words and its target in turn. */
+const markTerms = (text: string): React.ReactNode =>
+  text.split(TERM_MARK).map((piece, i) => {
+    const Tag = i % 3 === 1 ? 'mark' : Fragment
+    // biome-ignore lint/suspicious/noArrayIndexKey: text fragments are identified only by position
+    return <Tag key={i}>{i % 3 < 2 && <Quantities text={piece} />}</Tag>
+  })
+
+interface SentenceProps {
+  /** Shown until the text is known. */
+  readonly waiting?: string | undefined
+  /** What a screen reader hears after the text. */
+  readonly spoken?: string | undefined
+}
+
+/** The present thought. A screen reader hears it once, with its title. */
+export function Sentence({ waiting, spoken = '' }: SentenceProps) {
+  const thought = useThought()
+  const plain = thought && withoutTermMarks(thought.text).replaceAll('**', '')
+  return (
+    <>
+      <p className="slide-sentence">
+        {thought ? <Emphasis text={thought.text} render={markTerms} /> : <span className="slide-wait">{waiting}</span>}
+      </p>
+      <p className="unseen" role="status">
+        {thought && `${thought.title}. ${plain} ${spoken}`}
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,155 @@
+import { Check, X } from 'lucide-react'
+import { useEffect, useMemo } from 'react'
+import { findViewTab } from '../../../../contract/display/layout.ts'
+import { fillTemplate } from '../../../../contract/display/text.ts'
+import type { SlideFigure } from '../../../../contract/lesson-step.ts'
+import { formatSettings } from '../../../../course/model/claim.ts'
+import { findStepDiagram, findStepPicture } from '../../../../course/model/step-screen.ts'
+import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
+import type { LecturePlayer } from '../../../state/lecture/player.ts'
+import { optionLetter, type StepSlide as Slide } from '../../../state/lecture/slide.ts'
+import { fillSettings } from '../../../state/lecture/slides.ts'
+import { findSubjects, listStepFigures } from '../../../state/lecture/step-figures.ts'
+import { buildSlideScenario, labOfSlide } from '../../../state/lecture/step-player.ts'
+import { useLecture } from '../../../state/lecture/store.ts'
+import { createStepControls, type MovableStep } from '../../../state/lesson/step-controls.ts'
+import { useBaselineRun } from '../../../state/run/baseline-store.ts'
+import { useViewData } from '../../../state/run/use-view-tab.ts'
+import { NO_MOVE, useLesson } from '../../../state/session/lesson.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { StepControls } from '../../course/learn/StepControls.tsx'
+import { StepCharts } from '../../play/stage/StepResults.tsx'
+import { Diagram, Pair, Picture, TitledFigure } from './Figures.tsx'
+import { Sentence, useThought } from './SlideParts.tsx'
+
+interface StepSlideProps {
+  readonly slide: Slide
+  readonly player: LecturePlayer
+}
+
+/** An option with at most this many characters stays on one line. */
+const SHORT_OPTION = 12
+/** More outlines than this would point at nothing. */
+const MAX_OUTLINED = 2
+
+/** A picture's handles do not replace the controls below the sentence, which are larger and always in one place. */
+const withoutRegistration = ({ action, number }: PictureControls): PictureControls => ({
+  action,
+  number(name) {
+    const setting = number(name)
+    return setting && { ...setting, registerHandle: () => () => undefined }
+  },
+})
+
+/** A slide of a lesson: its figure, its sentence, and a prediction's options or the step's controls. */
+export function StepSlide({ slide, player }: StepSlideProps) {
+  const { hasControls, role, step } = slide
+  const { baseline, screen } = step
+  const own = useMemo(() => labOfSlide(slide), [slide])
+  const lab = useSession((state) => (state.lab?.id === own.id ? state.lab : undefined))
+  const thought = useThought()
+  const move = useLecture((state) => state.move)
+  const active = useMemo(
+    (): MovableStep => ({
+      step,
+      move,
+      scenario: buildSlideScenario(slide, move),
+      initial: buildSlideScenario(slide, NO_MOVE).params,
+      onMove: (next, options) => player.tryMove(next, options),
+    }),
+    [slide, step, move, player],
+  )
+  const controls = useMemo(
+    () => (hasControls ? withoutRegistration(createStepControls(own, active)) : NO_CONTROLS),
+    [hasControls, own, active],
+  )
+  const figures = useMemo(() => listStepFigures(slide.lab, step), [slide.lab, step])
+  const tab = findStepPicture(own, screen) ?? findViewTab(own, screen.diagram || undefined)
+  // The state strip goes with the diagram.
+  const chartAlone = useMemo(() => ({ ...screen, diagram: false as const }), [screen])
+  const { params } = active.scenario
+  const heading = screen.compare && fillTemplate(screen.compare, formatSettings(own, params))
+  const isPrediction = role === 'question' || role === 'answer'
+  const options = isPrediction ? step.prediction?.options.map(({ label }) => fillSettings(slide.lab, step, label)) : []
+  const spoken = options?.map((label, index) => `${optionLetter(index)}: ${label}.`).join(' ')
+  useViewData(own, tab)
+  const draw = (figure: SlideFigure): React.ReactNode => {
+    if (!lab) return null
+    const picture = { lab, tab, controls }
+    if (figure === 'picture') return <Picture {...picture} />
+    if (figure === 'pair')
+      return <Pair {...picture} title={heading} other={useBaselineRun} otherTitle={baseline?.title} />
+    if (figure === 'diagram')
+      return <Diagram lab={lab} name={findStepDiagram(lab, screen, params)} nested={screen.nested} />
+    return (
+      <StepCharts
+        lab={lab}
+        step={{ ...step, screen: chartAlone }}
+        compared={baseline !== undefined}
+        heading={heading}
+      />
+    )
+  }
+  return (
+    <>
+      <TitledFigure title={thought?.title ?? slide.title} own={slide.figure} figures={figures}>
+        {draw}
+      </TitledFigure>
+      <Subjects text={thought?.text ?? ''} />
+      <div className="slide-text">
+        <Sentence spoken={role === 'question' ? spoken : ''} />
+        {isPrediction && <Options labels={options ?? []} player={player} />}
+        {hasControls && (
+          <div className="slide-controls">
+            <StepControls lab={own} active={active} />
+          </div>
+        )}
+      </div>
+    </>
+  )
+}
+
+/** Outlines the objects that a sentence marks, and the first state or arrow. */
+function Subjects({ text }: { readonly text: string }) {
+  const { objects, parts } = findSubjects(text)
+  const [pointed] = parts
+  useEffect(() => {
+    useLesson.setState({ pointed })
+    return () => useLesson.setState({ pointed: undefined })
+  }, [pointed])
+  const selector = objects.map((object) => `[data-object~="${object}"]`).join()
+  const rule = `:where(.slide-picture:first-child) :is(${selector}) { outline: 2px dashed var(--accent); outline-offset: 3px }`
+  return objects.length > 0 && new Set(objects).size <= MAX_OUTLINED && <style>{rule}</style>
+}
+
+function Options({ labels, player }: { readonly labels: readonly string[]; readonly player: LecturePlayer }) {
+  const chosen = useLecture((state) => state.chosen)
+  const correct = useLecture((state) => state.correct)
+  const told = useThought()?.option
+  return (
+    <fieldset className="slide-options" aria-label="Options">
+      {labels.map((label, index) => {
+        const isRight = index === correct && told === correct
+        const isWrong = index === chosen && correct !== undefined && index !== correct
+        return (
+          <button
+            key={label}
+            type="button"
+            data-short={label.length <= SHORT_OPTION || undefined}
+            aria-pressed={index === chosen}
+            aria-keyshortcuts={String(index + 1)}
+            data-tone={isRight ? 'fine' : isWrong ? 'failed' : undefined}
+            onClick={() => player.choose(index)}
+          >
+            <b>
+              {optionLetter(index)}
+              {isRight && <Check role="img" aria-label="is right" size={16} strokeWidth={3} />}
+              {isWrong && <X role="img" aria-label="is not right" size={16} strokeWidth={3} />}
+            </b>{' '}
+            <span>{label}</span>
+          </button>
+        )
+      })}
+    </fieldset>
+  )
+}

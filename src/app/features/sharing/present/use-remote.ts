@@ -1,0 +1,101 @@
+// The keys, taps and clicks that drive a lecture.
+import { type DOMAttributes, useEffect, useRef } from 'react'
+import type { Lecture } from '../../../state/lecture/lecture.ts'
+import type { LecturePlayer } from '../../../state/lecture/player.ts'
+import { selectSlide, toggleCover, useLecture } from '../../../state/lecture/store.ts'
+import { usePage } from '../../../state/routing/navigation.ts'
+import { usePreferences } from '../../../state/storage/preferences.ts'
+import { hasUserExitedFullScreen, setFullScreen } from '../../../ui/full-screen.ts'
+
+const DIRECTIONS: Readonly<Record<string, 1 | -1>> = {
+  PageDown: 1,
+  ArrowRight: 1,
+  ArrowDown: 1,
+  PageUp: -1,
+  ArrowLeft: -1,
+  ArrowUp: -1,
+}
+
+/** These have their own use for the arrow keys, Home and End. */
+const WIDGETS = 'input, select, textarea, [role="slider"], [role="tab"], [aria-haspopup]'
+const TEXT_FIELDS = 'input:not([type="range"], [type="checkbox"], [type="radio"]), select, textarea'
+const CONTROLS = `${WIDGETS}, a, button, label, summary, [role="button"], [role="menu"], .slide-bar, .slide-controls, .slide-settings`
+
+const isIn = (target: unknown, selector: string): boolean => target instanceof Element && !!target.closest(selector)
+const isOverlayOpen = (): boolean => document.querySelector('dialog[open], [role="menu"]') !== null
+const focusSlide = (): void => document.querySelector<HTMLElement>('.slide')?.focus({ preventScroll: true })
+
+/** Returns what a character does. A remote's button for a blank screen sends B or a full stop. */
+function findCharacterAction(player: LecturePlayer, key: string): (() => void) | undefined {
+  const isLive = selectSlide(useLecture.getState())?.kind === 'run'
+  if (key === 'b' || key === '.') return () => toggleCover('blank')
+  if (key === 'q') return () => toggleCover('code')
+  if (key === 'v') return () => document.querySelector<HTMLElement>('.slide [name="figure"]')?.click()
+  if (isLive || key === '?') return undefined
+  if (key === 'l') return () => player.goLive()
+  // Play's other keys would change the run that the slide describes.
+  return () => player.choose(Number(key) - 1)
+}
+
+function findAction({ player }: Lecture, { key, target }: KeyboardEvent): (() => void) | undefined {
+  const direction = DIRECTIONS[key]
+  if (direction && (key.startsWith('Page') || !isIn(target, WIDGETS))) return () => player.step(direction)
+  if (isIn(target, TEXT_FIELDS)) return undefined
+  if (key === ' ')
+    return isIn(target, 'button, a, input:not([type="range"])') ? undefined : () => player.togglePlayback()
+  if (key === 'Backspace') return () => player.resume()
+  if ((key === 'Home' || key === 'End') && !isIn(target, WIDGETS)) return () => player.jump(key === 'Home' ? 0 : -1)
+  return key.length === 1 && usePreferences.getState().singleKeys
+    ? findCharacterAction(player, key.toLowerCase())
+    : undefined
+}
+
+/** Listens for a remote's keys. In full screen the browser consumes Escape, so leaving full screen ends the lecture too. */
+export function useRemote(lecture: Lecture): void {
+  useEffect(() => {
+    const listening = new AbortController()
+    const options = { signal: listening.signal, capture: true }
+    const leave = (): void => {
+      // Some browsers report both the key and the end of full screen.
+      listening.abort()
+      lecture.leave()
+    }
+    const onKey = (event: KeyboardEvent): void => {
+      if (event.altKey || event.ctrlKey || event.metaKey || isOverlayOpen()) return
+      const { cover } = useLecture.getState()
+      const onEscape = cover ? () => toggleCover(cover) : leave
+      const action = event.key === 'Escape' ? onEscape : findAction(lecture, event)
+      if (!action) return
+      event.preventDefault()
+      event.stopPropagation()
+      if (!event.repeat || event.key in DIRECTIONS) action()
+    }
+    addEventListener('keydown', onKey, options)
+    addEventListener('fullscreenchange', () => hasUserExitedFullScreen() && !isOverlayOpen() && leave(), options)
+    focusSlide()
+    // A slide's controls disappear with it.
+    const unsubscribe = useLecture.subscribe(() =>
+      requestAnimationFrame(() => document.activeElement === document.body && focusSlide()),
+    )
+    return () => {
+      listening.abort()
+      unsubscribe()
+      if (usePage.getState().page.kind !== 'present') void setFullScreen(false)
+    }
+  }, [lecture])
+}
+
+/** A tap beside the controls goes on. The pointer leaves no focus on a control, so that the remote keeps working. */
+export function useTaps(player: LecturePlayer): DOMAttributes<HTMLElement> {
+  const isTap = useRef(false)
+  return {
+    onPointerDownCapture({ target }) {
+      isTap.current = !isIn(target, `${CONTROLS}, .grip-track, .term, .react-flow`) && !isOverlayOpen()
+    },
+    onClick({ detail, target }) {
+      if (isTap.current) player.step(1)
+      isTap.current = false
+      if (detail > 0 && !isIn(target, `${TEXT_FIELDS}, [aria-haspopup]`) && !isOverlayOpen()) focusSlide()
+    },
+  }
+}

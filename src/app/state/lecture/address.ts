@@ -1,0 +1,112 @@
+// Reads and writes the link of a lecture.
+import { labIds } from '../../../labs/catalog.ts'
+import { quoteUntrusted } from '../../../scenario/notice.ts'
+import { type Bookmark, parseDisplayOptions, withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import { labIdInLink } from '../../../scenario/sharing/codec.ts'
+import type { Sequence } from '../../../scenario/sharing/sequence.ts'
+import { encodeSequenceLink, readSequenceLink } from '../../../scenario/sharing/sequence-codec.ts'
+import { fetchLesson } from '../lesson/lesson-player.ts'
+import { createRunLink, getDisplayOptions } from '../page/bookmark.ts'
+import { fetchLabCore } from '../session/loaded-labs.ts'
+import { useSession } from '../session/session.ts'
+import { SYSTEM } from '../session/system.ts'
+import type { Slide, Topic } from './slide.ts'
+import type { Deck } from './store.ts'
+
+/** What a link asks to present. */
+export interface Program {
+  readonly topics: readonly Topic[]
+  /** Set for a sequence, without the bookmarks that cannot be shown. */
+  readonly sequence?: Sequence
+  /** The index of the topic to open. */
+  readonly topic: number
+  /** The link's `slide`, which is counted within that topic, and its `lesson`. */
+  readonly slide?: string | undefined
+  readonly step?: number | undefined
+  readonly problems: readonly string[]
+}
+
+const readQuery = (link: string): URLSearchParams => new URLSearchParams(link.split('?')[1])
+
+const withoutSlide = (link: string): string => link.replace(/([?&])slide=[^&]*&?/, '$1').replace(/[?&]$/, '')
+
+const hasLab = ({ link }: Bookmark): boolean => [...labIds, SYSTEM].includes(labIdInLink(link) ?? '')
+
+async function readTopic(bookmark: Bookmark, isStepped: boolean): Promise<Topic> {
+  const { link } = bookmark
+  const { walkthrough: incident } = parseDisplayOptions(link)
+  if (incident) return { kind: 'incident', bookmark, incident, titles: [] }
+  if (!readQuery(link).has('lesson')) return { kind: 'run', bookmark, isStepped }
+  const id = labIdInLink(link) ?? ''
+  const [lab, lesson] = await Promise.all([fetchLabCore(id), fetchLesson(id)])
+  return lab && lesson ? { kind: 'lesson', lab, lesson } : { kind: 'run', bookmark, isStepped }
+}
+
+/** Returns the index of the nearest of `count` things to a link's number, and what to say if that is another. */
+export function findNearest(text: string, count: number, noun: string): { index: number; problem?: string } {
+  const number = Number(text)
+  const index = Math.max(1, Math.min(count, Math.round(number) || 1)) - 1
+  if (index + 1 === number) return { index }
+  return { index, problem: `There is no ${noun} ${quoteUntrusted(text)}, so the nearest one is shown.` }
+}
+
+async function readSequenceProgram(link: string): Promise<Program> {
+  const { sequence = { title: '', moments: [] }, errors = [] } = readSequenceLink(link) ?? {}
+  const moments = sequence.moments.filter(hasLab)
+  const skipped = sequence.moments.filter((bookmark) => !hasLab(bookmark))
+  const { index, problem } = findNearest(readQuery(link).get('moment') ?? '1', sequence.moments.length, 'bookmark')
+  return {
+    topics: await Promise.all(moments.map((bookmark) => readTopic(bookmark, false))),
+    sequence: { ...sequence, moments },
+    // The link's number also counts the bookmarks that are skipped.
+    topic: Math.min(moments.length - 1, sequence.moments.slice(0, index).filter(hasLab).length),
+    slide: readQuery(link).get('slide') ?? undefined,
+    problems: [
+      ...errors,
+      ...skipped.map(({ title }) => `Skipped “${title}” because its lab is unknown.`),
+      ...(problem ? [problem] : []),
+    ],
+  }
+}
+
+/** Makes a bookmark of a link, with the link's own display options. */
+export function toBookmark(link: string): Bookmark {
+  const { picture, say = '', speed = 0 } = parseDisplayOptions(link)
+  return { link, title: '', caption: say, speed, ...(picture !== undefined && { picture }) }
+}
+
+/** Reads a sequence's link, or a lab's link with `slide`. As elsewhere, a lab's bare address stands for its lesson. */
+export async function readProgram(address: string): Promise<Program> {
+  if (labIdInLink(address) === undefined) return readSequenceProgram(address)
+  const link = withoutSlide(address.replace(/^#/, '')).replace(/^(\/[^/?]+)(\?end)?$/, '$1?lesson=')
+  const query = readQuery(address)
+  const topics = [await readTopic(toBookmark(link), true)]
+  return { topics, topic: 0, slide: query.get('slide') ?? undefined, step: Number(query.get('lesson')), problems: [] }
+}
+
+/** Returns the index of the slide that a program opens at. */
+export function findOpeningSlide(slides: readonly Slide[], { slide, step = 0, topic }: Program) {
+  const own = slides.filter((each) => each.topic === topic)
+  const { index, problem } = findNearest(slide ?? '1', own.length, 'slide')
+  const ofStep = slide === undefined ? own.find((each) => each.kind === 'step' && each.number === step) : undefined
+  return { index: slides.indexOf(ofStep ?? own[index]!), problem }
+}
+
+/** Returns the link of a topic without a slide, or undefined if its run is too long. */
+export function createTopicLink(topic: Topic): string | undefined {
+  if (topic.kind === 'lesson') return `/${topic.lab.id}`
+  if (topic.kind === 'incident') return topic.bookmark?.link
+  const session = useSession.getState()
+  const link = createRunLink(session)
+  return link && withDisplayOptions(link, getDisplayOptions(session))
+}
+
+/** Returns the link that opens a deck at its present slide. */
+export function createLectureLink({ index, slides, topics }: Deck, sequence: Sequence | undefined): string | undefined {
+  const topic = slides[index]?.topic ?? 0
+  const slide = index - slides.findIndex((each) => each.topic === topic) + 1
+  if (sequence) return `${encodeSequenceLink(sequence)}&moment=${topic + 1}${slide > 1 ? `&slide=${slide}` : ''}`
+  const link = topics[topic] && createTopicLink(topics[topic])
+  if (link === undefined) return undefined
+  return link.includes('?') ? withDisplayOptions(link, { slide }) : `${link}?slide=${slide}`
+}

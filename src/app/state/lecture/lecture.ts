@@ -1,0 +1,157 @@
+// Takes the page over for a lecture, and gives it back.
+import { serializeScenarioFile } from '../../../scenario/sharing/file.ts'
+import type { Sequence } from '../../../scenario/sharing/sequence.ts'
+import { resumeStep } from '../lesson/lesson-player.ts'
+import {
+  getHistoryEntryId,
+  saveCurrentRun,
+  setActiveHistoryEntry,
+  toSharedScenario,
+  updateUrl,
+} from '../page/history.ts'
+import { type Page, resumeRun, usePage } from '../routing/navigation.ts'
+import { type BorrowedRun, borrowRun } from '../run/lending.ts'
+import { setPausePoint } from '../run/playback.ts'
+import { leaveWalkthrough, useWalkthrough } from '../run/walkthrough/player.ts'
+import { useLesson } from '../session/lesson.ts'
+import { selectWalkthrough, showNotice, showTextNotice, useSession } from '../session/session.ts'
+import { createLectureLink, findOpeningSlide, type Program, readProgram } from './address.ts'
+import { describeOpenIncident, LecturePlayer } from './player.ts'
+import type { Slide } from './slide.ts'
+import { selectSlide, useLecture } from './store.ts'
+
+/** The shortest time between two updates of the address, in milliseconds. Safari limits their number. */
+const ADDRESS_INTERVAL = 400
+
+export type LecturePage = Extract<Page, { kind: 'present' }>
+
+/** Presents what the lab page shows: its walkthrough at the present beat, or its run. */
+function describeOpenRun(): Program {
+  if (!selectWalkthrough(useSession.getState()))
+    return { topics: [{ kind: 'run', bookmark: undefined, isStepped: true }], topic: 0, problems: [] }
+  const slide = String(useWalkthrough.getState().index + 1)
+  return { topics: [describeOpenIncident()], topic: 0, slide, problems: [] }
+}
+
+/** A lecture, from its first slide until the user leaves it. */
+export class Lecture {
+  readonly player = new LecturePlayer(() => this.#borrow())
+  /** Set once a sequence has been read. */
+  sequence: Sequence | undefined
+  readonly #page: LecturePage
+  readonly #entry = getHistoryEntryId()
+  readonly #address = location.hash
+  readonly #wasTelling = selectWalkthrough(useSession.getState()) !== undefined
+  readonly #ended = new AbortController()
+  #loan: BorrowedRun | undefined
+
+  constructor(page: LecturePage) {
+    this.#page = page
+    saveCurrentRun()
+    setActiveHistoryEntry(undefined)
+    useLecture.setState(useLecture.getInitialState())
+  }
+
+  /** Loads the topics and shows the first slide. Rejects if a download fails. */
+  async open(): Promise<void> {
+    const { link = this.#address, origin } = this.#page
+    const isOpen = origin !== undefined && this.#page.link === undefined
+    if (isOpen) setPausePoint(undefined)
+    else this.#borrow()
+    const program = isOpen ? describeOpenRun() : await readProgram(link)
+    if (this.#ended.signal.aborted) return
+    this.sequence = program.sequence
+    if (program.problems.length > 0) showNotice('Part of this sequence cannot be shown.', program.problems)
+    if (program.topics.length === 0) return useLecture.setState({ status: 'ready' })
+    this.#writeAddress()
+    const topic = program.topics[program.topic]
+    let areBeatsKnown = topic?.kind !== 'incident'
+    this.player.start(program.topics, isOpen, (slides: readonly Slide[]) => {
+      const { index, problem } = findOpeningSlide(slides, program)
+      if (problem && areBeatsKnown) showTextNotice(problem)
+      areBeatsKnown = true
+      return index
+    })
+  }
+
+  /** The lesson's step is set aside with its run, so that its player neither follows the slides nor records them. */
+  #borrow(): void {
+    if (this.#loan) return
+    const lesson = useLesson.getState()
+    this.#loan = borrowRun({ kind: 'lecture' })
+    useLesson.setState({ active: undefined, pointed: undefined })
+    this.#loan.signal.addEventListener('abort', () => {
+      this.player.close()
+      useLesson.setState(lesson, true)
+    })
+  }
+
+  /** Keeps the address at the present slide. An excursion has the address of the slide that it interrupted. */
+  #writeAddress(): void {
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const write = (): void => {
+      timer = undefined
+      const state = useLecture.getState()
+      const outer = state.interrupted.find(({ slides }) => slides.length > 2 || this.sequence)
+      const link = state.status === 'loading' ? undefined : createLectureLink(outer ?? state, this.sequence)
+      if (link && getHistoryEntryId() === this.#entry) history.replaceState(history.state, '', `#${link}`)
+    }
+    const writeSoon = (): void => {
+      timer ??= setTimeout(write, ADDRESS_INTERVAL)
+    }
+    const subscriptions = [
+      useLecture.subscribe(writeSoon),
+      useSession.subscribe(({ past, playing }, before) => (!playing || past !== before.past) && writeSoon()),
+    ]
+    this.#ended.signal.addEventListener('abort', () => {
+      clearTimeout(timer)
+      for (const unsubscribe of subscriptions) unsubscribe()
+    })
+  }
+
+  /** Stops the slides, and returns the run that they replaced. */
+  close(): void {
+    if (this.#ended.signal.aborted) return
+    this.#ended.abort()
+    this.player.close()
+    if (this.#loan) this.#loan.release()
+    else if (!this.#wasTelling) leaveWalkthrough()
+  }
+
+  /** Returns to where the user was. After a link, it continues in the slide's lab, and Back returns to the slide. */
+  leave(): void {
+    const { origin } = this.#page
+    if (origin) this.#returnTo(origin)
+    else this.#continueInLab()
+  }
+
+  #returnTo(origin: Page): void {
+    this.close()
+    history.replaceState(history.state, '', this.#address || '#/')
+    usePage.setState({ page: origin })
+    if (origin.kind !== 'lab') return
+    setActiveHistoryEntry(this.#entry)
+    const { active } = useLesson.getState()
+    // A result that arrived while the step was set aside has been dropped.
+    if (active && !active.result) resumeStep()
+    updateUrl()
+  }
+
+  #continueInLab(): void {
+    const state = useLecture.getState()
+    const slide = selectSlide(state)
+    const topic = state.topics[slide?.topic ?? 0]
+    const session = useSession.getState()
+    const shared = toSharedScenario(session)
+    const link = createLectureLink(state.interrupted[0] ?? state, this.sequence)
+    if (link) history.replaceState(history.state, '', `#${link}`)
+    this.#ended.abort()
+    this.player.close()
+    if (topic?.kind === 'lesson')
+      location.assign(`#/${topic.lab.id}?lesson=${slide?.kind === 'step' ? slide.number : 1}`)
+    else if (topic?.kind === 'incident' && topic.bookmark) location.assign(`#${topic.bookmark.link}`)
+    else if (topic && shared)
+      resumeRun(shared.scenario.lab, { run: serializeScenarioFile(shared), playing: false, speed: session.speed })
+    else location.assign('#/')
+  }
+}

@@ -1,0 +1,64 @@
+// What a lecture is made from, and what it consists of.
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { Lesson, LessonStep, SlideFigure } from '../../../contract/lesson-step.ts'
+import type { Bookmark } from '../../../scenario/sharing/bookmark.ts'
+
+export interface LessonTopic {
+  readonly kind: 'lesson'
+  readonly lab: AnyLab
+  readonly lesson: Lesson
+}
+
+export interface IncidentTopic {
+  readonly kind: 'incident'
+  /** Undefined if the run is too long for a link, and can only be shown while it is open. */
+  readonly bookmark: Bookmark | undefined
+  /** A time in the incident, or `true` for the latest, as in a link. */
+  readonly incident: string
+  /** The titles of its beats. Empty until its run has been searched. */
+  readonly titles: readonly string[]
+}
+
+export interface RunTopic {
+  readonly kind: 'run'
+  /** Undefined for the run that is open. */
+  readonly bookmark: Bookmark | undefined
+  /** Going on steps to the next transition, instead of the next slide. */
+  readonly isStepped: boolean
+}
+
+/** A sequence has one topic for each bookmark, and any other lecture has a single one. */
+export type Topic = LessonTopic | IncidentTopic | RunTopic
+
+interface Placed {
+  /** The index of its topic. */
+  readonly topic: number
+  /** The index of its segment in the progress bar: a lesson's step, a beat or a bookmark. */
+  readonly section: number
+  readonly title: string
+}
+
+/** A slide that shows the run of a lesson's step. */
+export interface StepSlide extends Placed {
+  readonly kind: 'step'
+  readonly role: 'opening' | 'setup' | 'question' | 'answer' | 'transitions' | 'goal' | 'solution' | 'result'
+  readonly lab: AnyLab
+  readonly step: LessonStep
+  /** The number of the step in its lesson, from 1. */
+  readonly number: number
+  /** A result's text still has its placeholders. An answer's and a transition's come from the run. */
+  readonly text: string
+  readonly figure: SlideFigure
+  /** Whether it shows the run at its start, plays it to its pause point, or shows it there. */
+  readonly shows: 'start' | 'motion' | 'end'
+  readonly hasControls: boolean
+}
+
+export type Slide =
+  | StepSlide
+  | (Placed & { readonly kind: 'beat'; readonly beat: number })
+  | (Placed & { readonly kind: 'run'; readonly isStepped: boolean })
+  | (Placed & { readonly kind: 'handover' })
+
+/** Letters an option of a prediction. */
+export const optionLetter = (index: number): string => 'ABCD'.charAt(index)

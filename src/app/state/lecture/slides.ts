@@ -1,0 +1,103 @@
+import { specLabOf } from '../../../contract/derive.ts'
+import { fillTemplate } from '../../../contract/display/text.ts'
+import type { AnyLab } from '../../../contract/lab.ts'
+import type { LessonStep } from '../../../contract/lesson-step.ts'
+import { formatSettings } from '../../../course/model/claim.ts'
+import { buildScenario } from '../../../course/model/recipe.ts'
+import type { LessonTopic, Slide, StepSlide, Topic } from './slide.ts'
+import { chooseFigure } from './step-figures.ts'
+import { splitThoughts } from './thoughts.ts'
+
+type Draft = Pick<StepSlide, 'role' | 'text' | 'shows'> & Partial<Pick<StepSlide, 'figure' | 'hasControls' | 'title'>>
+
+/** A slide whose section is counted within its topic. */
+type Unplaced<Each = Slide> = Each extends Slide ? Omit<Each, 'topic'> : never
+
+/** Fills in the settings with which a step opens. */
+export function fillSettings(lab: AnyLab, step: LessonStep, text: string): string {
+  const { params } = buildScenario(lab, step.scenario)
+  return fillTemplate(text, formatSettings(specLabOf(lab, params), params))
+}
+
+/** The slides between a step's text and its result. A step without any plays during its text's last slide. */
+function draftActivity({ prediction, stepThrough, turn }: LessonStep): readonly Draft[] {
+  if (prediction)
+    return [
+      { role: 'question', text: prediction.question, shows: 'start' },
+      { role: 'question', text: prediction.question, shows: 'motion' },
+      { role: 'answer', text: '', shows: 'end' },
+    ]
+  if (turn)
+    return [
+      { role: 'goal', title: 'Your turn', text: turn.goal, shows: 'end', hasControls: true },
+      { role: 'solution', title: 'A solution', text: turn.hint, shows: 'motion', hasControls: true },
+    ]
+  if (stepThrough === undefined) return []
+  return [
+    { role: 'goal', text: stepThrough, shows: 'start', figure: 'diagram' },
+    { role: 'transitions', text: '', shows: 'start', figure: 'diagram' },
+  ]
+}
+
+function draftStep(step: LessonStep): readonly Draft[] {
+  const waits = step.prediction !== undefined || step.stepThrough !== undefined
+  const setup = splitThoughts(step.text).map(
+    (text, index, all): Draft => ({ role: 'setup', text, shows: waits || all[index + 1] ? 'start' : 'motion' }),
+  )
+  const offersControls = step.controls !== undefined && !step.turn
+  const result = splitThoughts(step.result).map(
+    (text, index, all): Draft => ({
+      role: 'result',
+      text,
+      shows: 'end',
+      hasControls: offersControls && !all[index + 1],
+    }),
+  )
+  return [...setup, ...draftActivity(step), ...result]
+}
+
+function listLessonSlides({ lab, lesson }: LessonTopic): readonly Unplaced[] {
+  return lesson.steps.flatMap((step, index) => {
+    const opening: Draft = { role: 'opening', title: lab.title, text: lab.question, shows: 'end' }
+    return [...(index === 0 ? [opening] : []), ...draftStep(step)].map(({ role, shows, text, ...own }) => {
+      const isResult = role === 'result' || role === 'answer'
+      const stage = shows === 'start' || role === 'opening' ? 'start' : 'run'
+      return {
+        kind: 'step',
+        section: index,
+        number: index + 1,
+        lab,
+        step,
+        role,
+        shows,
+        title: step.title,
+        text: isResult ? text : fillSettings(lab, step, text),
+        figure: chooseFigure(lab, step, stage, text),
+        hasControls: false,
+        ...own,
+      }
+    })
+  })
+}
+
+function listTopicSlides(topic: Topic): readonly Unplaced[] {
+  switch (topic.kind) {
+    case 'lesson':
+      return listLessonSlides(topic)
+    case 'incident': {
+      const titles = topic.titles.length > 0 ? topic.titles : ['What happened']
+      return titles.map((title, beat) => ({ kind: 'beat', section: beat, title, beat }))
+    }
+    case 'run':
+      return [{ kind: 'run', section: 0, title: topic.bookmark?.caption ?? '', isStepped: topic.isStepped }]
+  }
+}
+
+/** Turns a lesson, an incident, a run or a sequence of them into slides. The last one hands over to the audience. */
+export function listSlides(topics: readonly Topic[]): readonly Slide[] {
+  const slides = topics.flatMap((topic, index) =>
+    listTopicSlides(topic).map((slide) => ({ ...slide, topic: index, ...(topics.length > 1 && { section: index }) })),
+  )
+  const last = slides.at(-1)
+  return last ? [...slides, { kind: 'handover', topic: last.topic, section: last.section + 1, title: 'Your turn' }] : []
+}

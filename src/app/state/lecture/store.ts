@@ -1,0 +1,67 @@
+import { create } from 'zustand'
+import type { LearnerMove, SlideFigure } from '../../../contract/lesson-step.ts'
+import { NO_MOVE } from '../session/lesson.ts'
+import type { Slide, Topic } from './slide.ts'
+
+/** What a slide says at a time. */
+export interface Thought {
+  readonly title: string
+  /** It may have bold spans and marked terms. */
+  readonly text: string
+  /** The option of a prediction that it is about. */
+  readonly option?: number
+}
+
+/** The slides that are being shown, and the place in them. */
+export interface Deck {
+  readonly topics: readonly Topic[]
+  readonly slides: readonly Slide[]
+  readonly index: number
+}
+
+/** What is forgotten when another slide is shown. */
+export const FRESH_SLIDE = {
+  thoughts: [],
+  thought: 0,
+  figure: undefined,
+  move: NO_MOVE,
+  correct: undefined,
+  failure: undefined,
+} as const
+
+export interface LectureState extends Deck {
+  /** The decks that a live run or its incident has interrupted, outermost first. */
+  readonly interrupted: readonly Deck[]
+  /** `held` is a motion that the presenter has paused. */
+  readonly status: 'loading' | 'moving' | 'held' | 'ready'
+  /** Empty until the run has supplied the text. A long text from the run takes several presses. */
+  readonly thoughts: readonly Thought[]
+  readonly thought: number
+  /** The figure that the presenter chose instead of the slide's own. */
+  readonly figure: SlideFigure | undefined
+  /** What has been done with a step's controls. */
+  readonly move: LearnerMove
+  /** The options of a prediction that the room chose, and that the run confirmed. */
+  readonly chosen: number | undefined
+  readonly correct: number | undefined
+  /** What covers the slide. */
+  readonly cover: 'blank' | 'code' | undefined
+  readonly failure: unknown
+}
+
+export const useLecture = create<LectureState>()(() => ({
+  ...FRESH_SLIDE,
+  topics: [],
+  slides: [],
+  index: 0,
+  interrupted: [],
+  status: 'loading',
+  chosen: undefined,
+  cover: undefined,
+}))
+
+export const selectSlide = ({ slides, index }: Deck): Slide | undefined => slides[index]
+
+/** Shows or removes the blank screen or the QR code. */
+export const toggleCover = (cover: LectureState['cover']): void =>
+  useLecture.setState((state) => ({ cover: state.cover === cover ? undefined : cover }))

@@ -1,0 +1,133 @@
+// @vitest-environment happy-dom
+import { afterEach, expect, test } from 'vitest'
+import type { Lecture } from '../../../../src/app/state/lecture/lecture.ts'
+import { encodeSequenceLink } from '../../../../src/scenario/sharing/sequence-codec.ts'
+import { advance, app, borrowers, interruptions, open, owner, readRun, settle, visit } from '../borrowers.ts'
+import { follow } from '../page.ts'
+
+const BURST = '#/rate-limiting/play?acts=4000:burst&at=12000'
+const OUTAGE = '/circuit-breaker/play?acts=4000:kill;12000:heal&at=22000'
+
+await visit(BURST)
+
+let lecture: Lecture
+afterEach(() => lecture.close())
+
+const state = () => app.useLecture.getState()
+const slide = () => app.selectSlide(state())!
+const time = () => app.state().frame?.position.time
+const arrive = () => settle(() => state().status === 'ready')
+
+/** Does what the page does once it shows a lecture. */
+async function present(gesture: () => void): Promise<void> {
+  gesture()
+  await settle(() => app.kind() === 'present')
+  lecture = new app.Lecture(app.usePage.getState().page as never)
+  await lecture.open()
+  await arrive()
+}
+
+async function press(direction: 1 | -1 = 1): Promise<void> {
+  lecture.player.step(direction)
+  await settle(() => state().status !== 'loading')
+}
+
+async function leave(): Promise<void> {
+  lecture.leave()
+  await settle()
+}
+
+test.each([
+  ['Escape', leave],
+  ['Back', interruptions.Back],
+])('after another lab’s lesson, %s returns the run, its undo steps and the saved progress', async (_, end) => {
+  await open(BURST)
+  app.setParam('capacity', 20)
+  await settle()
+  const { useProgress } = await import('../../../../src/app/state/storage/progress.ts')
+  const read = async () => [await readRun(), app.state().past, useProgress.getState().labs]
+  const before = await read()
+  await present(() => app.presentLink('/circuit-breaker?lesson=3'))
+  expect([owner(), app.state().lab?.id]).toEqual(['lecture', 'circuit-breaker'])
+  lecture.player.jump(state().slides.findIndex((each) => each.kind === 'step' && each.role === 'goal'))
+  lecture.player.tryMove({ set: { arrivalRate: 70 }, faults: ['slowdown'] })
+  await arrive()
+  expect(state().thoughts[0]?.title).toBe('Goal met')
+  await end()
+  expect(owner()).toBe('user')
+  expect(await read()).toEqual(before)
+})
+
+test('Tune has the run again after a lecture', async () => {
+  await open(BURST)
+  app.setParam('capacity', 20)
+  await settle()
+  await borrowers.tune()
+  await present(() => app.presentLink('/circuit-breaker?lesson=1'))
+  await leave()
+  expect([owner(), (await readRun()).scenario.params['capacity']]).toEqual(['tune', 33])
+})
+
+test('going on during motion finishes it, and Space holds it', async () => {
+  await present(() => app.presentLink('/circuit-breaker?lesson=2'))
+  await press()
+  await press()
+  const { index } = state()
+  await settle(() => app.state().playing)
+  await advance(5, 50)
+  lecture.player.togglePlayback()
+  await settle(() => state().status === 'held')
+  expect(time()).toSatisfy((now) => now > 3000 && now < 25_000)
+  await press()
+  expect([state().index, time()]).toEqual([index, 25_000])
+  await press()
+  expect(state().thoughts.map(({ title }) => title)).toEqual(['The answer is C'])
+  await leave()
+})
+
+test('a fault that is tried in a lesson’s run is gone when the slides continue', async () => {
+  await present(() => app.presentLink('/circuit-breaker?lesson=4'))
+  const before = [state().index, await readRun()]
+  lecture.player.goLive()
+  void app.triggerAction('kill')
+  await advance(5, 50)
+  expect([slide().kind, (await readRun()).scenario.acts.some((act) => act.do === 'kill')]).toEqual(['run', true])
+  lecture.player.resume()
+  await arrive()
+  expect([state().index, await readRun()]).toEqual(before)
+  await leave()
+})
+
+test('a walkthrough is presented from its beat, and is still open afterwards', async () => {
+  await open(`#${OUTAGE}`)
+  await borrowers.walkthrough()
+  app.showBeat(1)
+  await present(app.presentRun)
+  expect([state().index, state().thoughts[0]?.text]).toEqual([1, app.useWalkthrough.getState().text])
+  await leave()
+  expect([app.kind(), owner(), app.useWalkthrough.getState().index]).toEqual(['lab', 'walkthrough', 1])
+})
+
+test.each([
+  ['#/circuit-breaker?slide=999', 'handover', 'There is no slide “999”, so the nearest one is shown.'],
+  [`#${OUTAGE}&walkthrough=true&slide=99`, 'handover', 'There is no slide “99”, so the nearest one is shown.'],
+  ['#/circuit-breaker?slide=first', 'step', 'There is no slide “first”, so the nearest one is shown.'],
+  [`#${OUTAGE}&walkthrough=true&slide=2`, 'beat', undefined],
+  [`#${OUTAGE}&slide=1`, 'run', undefined],
+])('%s opens a slide of the kind %s', async (link, kind, notice) => {
+  await present(() => follow(link))
+  expect([slide().kind, app.state().notices[0]?.title]).toEqual([kind, notice])
+})
+
+test('a sequence goes from a run into a lesson, and back into the last beat of an incident', async () => {
+  const links = [`${OUTAGE}&walkthrough=true`, '/gossip?at=1000', '/circuit-breaker?lesson=1']
+  const moments = links.map((link) => ({ link, title: '', caption: '', speed: 1 }))
+  await present(() => follow(`#${encodeSequenceLink({ title: '', moments })}&moment=2`))
+  await press()
+  expect(slide()).toMatchObject({ role: 'opening', title: 'Circuit breaker' })
+  await press(-1)
+  expect([app.state().lab?.id, time()]).toEqual(['gossip', 1000])
+  await press(-1)
+  expect([slide().kind, state().slides[state().index + 1]?.kind]).toEqual(['beat', 'run'])
+  expect(state().index).toBeGreaterThan(2)
+})

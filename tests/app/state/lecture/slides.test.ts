@@ -1,0 +1,65 @@
+import { describe, expect, test } from 'vitest'
+import type { LessonTopic, Topic } from '../../../../src/app/state/lecture/slide.ts'
+import { fillSettings, listSlides } from '../../../../src/app/state/lecture/slides.ts'
+import { splitThoughts } from '../../../../src/app/state/lecture/thoughts.ts'
+import { labIds, loadLab } from '../../../../src/labs/catalog.ts'
+import { loadLesson } from '../../../lessons/load.ts'
+
+const loadTopic = async (id: string): Promise<LessonTopic> => ({
+  kind: 'lesson',
+  lab: (await loadLab(id))!,
+  lesson: await loadLesson(id),
+})
+
+async function listStepSlides(id: string, key: string) {
+  return listSlides([await loadTopic(id)]).flatMap((slide) =>
+    slide.kind === 'step' && slide.step.key === key ? slide : [],
+  )
+}
+
+describe('a long text', () => {
+  const sentence = (length: number): string => `${'W'.repeat(length - 1)}.`
+
+  test('is divided evenly, so that no short sentence is left alone', () => {
+    const parts = splitThoughts([70, 70, 30].map(sentence).join(' '))
+    expect(parts.map(({ length }) => length)).toEqual([70, 101])
+  })
+
+  test('is not divided within a bold span or a number', () => {
+    const text = `**${sentence(100)} ${sentence(60)}** It took 1.5 s.`
+    expect(splitThoughts(text)).toEqual([text.slice(0, -15), 'It took 1.5 s.'])
+  })
+})
+
+test.each(labIds)('the slides of %s have every word of its steps’ texts and results, in order', async (id) => {
+  const { lab, lesson } = await loadTopic(id)
+  for (const step of lesson.steps) {
+    const slides = await listStepSlides(id, step.key)
+    const join = (role: string) => slides.flatMap((slide) => (slide.role === role ? slide.text : [])).join(' ')
+    expect([join('setup'), join('result')]).toEqual([fillSettings(lab, step, step.text), step.result])
+  }
+})
+
+test('a prediction waits, then runs, and then gives its answer', async () => {
+  const slides = await listStepSlides('circuit-breaker', 'no-breaker')
+  expect(slides.map(({ role, shows }) => `${role} ${shows}`)).toEqual([
+    'setup start',
+    'question start',
+    'question motion',
+    'answer end',
+    'result end',
+  ])
+})
+
+test('a sentence gets the figure that has its subject', async () => {
+  const slides = await listStepSlides('circuit-breaker', 'open')
+  expect(slides.map(({ figure }) => figure)).toEqual(['picture', 'diagram', 'pair', 'pair'])
+})
+
+test('a sequence has a section for each bookmark, and hands over once', async () => {
+  const run: Topic = { kind: 'run', bookmark: undefined, isStepped: false }
+  const incident: Topic = { kind: 'incident', bookmark: undefined, incident: 'true', titles: ['Fault', 'Recovery'] }
+  const slides = listSlides([run, incident, await loadTopic('gossip')])
+  const kinds = new Set(slides.map(({ kind, section }) => `${section} ${kind}`))
+  expect([...kinds]).toEqual(['0 run', '1 beat', '2 step', '3 handover'])
+})
