@@ -5,11 +5,10 @@ import { dist } from '../../e2e/site.ts'
 import { installedBrowser } from '../../src/tooling/browser.mjs'
 import { build, isBuilt } from '../../src/tooling/build.mjs'
 import { gzippedSize } from '../../src/tooling/size.mjs'
+import { NETWORK } from './slow-visit.ts'
 import { median, plain, printTable } from './table.ts'
 
 const ROUTES = ['', 'circuit-breaker?lesson=1', 'distributed-lock?lesson=1', 'distributed-lock/play', 'system']
-/** 1.6 Mbit/s down and 750 kbit/s up in bytes per second, with 150 ms of latency. */
-const NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 }
 
 /** Measures first visits on a slow connection, with gzip and HTTP/1.1. E2E_DIST selects another build. */
 export async function reportLoading(rounds: number, routes: readonly string[]): Promise<void> {

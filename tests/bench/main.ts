@@ -24,6 +24,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --soak [minutes]
        npm run bench -- --symptoms [symptom…]
        npm run bench -- --loading [route…]
+       npm run bench -- --shared-links checkout [--rounds number] [home or lab…]
        npm run bench -- --designs
        npm run bench -- --answers [jobs…]
        npm run bench -- --class-page [--rounds number]
@@ -47,6 +48,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --rounds  how often each system runs each workload (5); the median counts
   --page    the built page in a browser instead: start, frames, tasks, seeks, memory
   --loading files, bytes and time until the first picture on a slow connection; a route is written as gossip?lesson=2
+  --shared-links a link's first seconds and its redraws on a slow connection and CPU, in turn with another built checkout
   --graph   only the frame rate of a system with 30 services, against the breaker lab
   --sweep   400 runs of the breaker lab on the built page, also cancelled and continued
   --ends    the memory of the built page with each lab, or those named, at the ends of its sliders; with --quick one run each
@@ -119,6 +121,7 @@ const { values, positionals } = parseArgs({
     only: { type: 'string' },
     page: { type: 'boolean', default: false },
     loading: { type: 'boolean', default: false },
+    'shared-links': { type: 'string' },
     walkthrough: { type: 'boolean', default: false },
     beats: { type: 'string' },
     truth: { type: 'boolean', default: false },
@@ -214,6 +217,12 @@ else if (values.sweep) await (await import('./sweep.ts')).reportSweep()
 else if (values.code) await (await import('./code.ts')).reportCode(Number(values.rounds ?? 3), positionals)
 else if (values.page) await (await import('./page.ts')).reportPage()
 else if (values.loading) await (await import('./loading.ts')).reportLoading(Number(values.rounds ?? 3), positionals)
+else if (values['shared-links'])
+  await (await import('./shared-links.ts')).reportSharedLinks(
+    values['shared-links'],
+    Number(values.rounds ?? 2),
+    positionals,
+  )
 else if (values.graph) await (await import('./page.ts')).reportGraph()
 else {
   const { report } = await import('./report.ts')
