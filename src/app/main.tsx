@@ -10,6 +10,7 @@ import { preloadSideColumns } from './shell/workbench/lazy-columns.tsx'
 import { startRouter } from './state/routing/navigation.ts'
 import { connectSimulation } from './state/run/simulation-connection.ts'
 import { StepPace } from './state/run/step-pace.ts'
+import { letChartsLag } from './state/session/charted-run.ts'
 import { useDrag } from './state/session/dragged.ts'
 import { isEmbedded } from './state/session/embedded.ts'
 import { useSession } from './state/session/session.ts'
@@ -62,7 +63,11 @@ function paceSteps(): () => number {
   useSession.subscribe(({ frame, playing }, before) => {
     if (!playing || frame === before.frame || getStepInterval() === 0) return
     const arrived = performance.now()
-    requestAnimationFrame(() => setTimeout(() => pace.record(performance.now() - arrived)))
+    const record = (): void => {
+      pace.record(performance.now() - arrived, frame?.detail !== undefined)
+      letChartsLag(pace.hasSlowCharts)
+    }
+    requestAnimationFrame(() => setTimeout(record))
   })
   return () => pace.stretch(getStepInterval(), useDrag.getState().isHeld)
 }

@@ -1,6 +1,6 @@
 /** @typedef {{ getModuleInfo: (id: string) => import('vite').Rolldown.ModuleInfo | null }} Graph */
 
-/** @typedef {{ name: string, roots: RegExp }} Tier */
+/** @typedef {{ name: string, roots: RegExp, isBeyondPlay?: true }} Tier */
 
 /**
  * What every lab needs for its first picture. A tier takes the modules that its roots import statically, and that
@@ -18,16 +18,23 @@ const FIRST_TIERS = [
 
 const DIAGRAM_ROOT = /\/src\/app\/diagram\/Diagram\.tsx$/
 
+/** What completes Play after its first picture: the side columns, the charts and the seek bar. */
+export const COLUMN_ROOTS = /\/src\/app\/.*\/(SettingsColumn|ResultsColumn|Charts|SeekBar|OffNotice)\.tsx$/
+
 /**
  * What follows the labs, in the order in which a visit needs it.
  *
  * @type {readonly Tier[]}
  */
 const LATER_TIERS = [
-  { name: 'player', roots: /\/src\/app\/(shell\/workbench\/StepColumns\.tsx|state\/lesson\/lesson-route\.ts)$/ },
+  {
+    name: 'player',
+    roots: /\/src\/app\/(shell\/workbench\/StepColumns\.tsx|state\/lesson\/lesson-route\.ts)$/,
+    isBeyondPlay: true,
+  },
   { name: 'showcase', roots: /\/src\/app\/shell\/pages\/Showcase\.tsx$/ },
   { name: 'diagram', roots: DIAGRAM_ROOT },
-  { name: 'jobs', roots: /\/src\/(worker\/job|labs\/task-catalog)\.ts$/ },
+  { name: 'jobs', roots: /\/src\/(worker\/job|labs\/task-catalog)\.ts$/, isBeyondPlay: true },
   { name: 'interpreter', roots: /\/src\/design\/install\.ts$/ },
   { name: 'charts', roots: /\/src\/app\/charts\/Charts\.tsx$/ },
   {
@@ -80,7 +87,8 @@ export function selectPreloads(host, scripts) {
  * that a lab would need 200 files.
  *
  * A tier imports only earlier tiers, so chunks form no cycle. What the worker can import gets a chunk of its own in
- * each tier, because the page's modules need a document. So does what the builder's first picture takes from a later tier.
+ * each tier, because the page's modules need a document. So does what the builder's first picture takes from a later tier,
+ * and what Play's columns take from a tier that Play does not otherwise need.
  *
  * @returns {import('vite').Plugin}
  */
@@ -117,8 +125,11 @@ function assignChunks(graph, ids) {
   const inBuilder = reachable(graph, matching(new RegExp(`/src/(${BUILDER_ROOTS.join('|')})$`)), false)
   for (const [id, name] of groupByLabs(graph, matching(LAB_ROOT), new Set(names.keys()), inBuilder))
     assign(id, inWorker.has(id) ? name : name.replace(/^lab-/, 'View-'))
-  for (const { name, roots } of LATER_TIERS)
-    for (const id of reachable(graph, matching(roots), false)) assign(id, inBuilder.has(id) ? `${name}-base` : name)
+  const inColumns = reachable(graph, matching(COLUMN_ROOTS), false)
+  const partOf = (/** @type {Tier} */ { name, isBeyondPlay }, /** @type {string} */ id) =>
+    inBuilder.has(id) ? `${name}-base` : isBeyondPlay && inColumns.has(id) ? `${name}-play` : name
+  for (const tier of LATER_TIERS)
+    for (const id of reachable(graph, matching(tier.roots), false)) assign(id, partOf(tier, id))
   const exporters = [...inBuilder].filter((id) => EXPORTERS.test(id))
   for (const id of reachable(graph, exporters, false)) assign(id, 'exporters')
   // The entry installs the worker's message handler, so the page must never import it.

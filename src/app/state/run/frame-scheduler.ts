@@ -30,6 +30,8 @@ export interface SchedulerHost {
   readonly playTo: (elapsed: Millis) => Command | undefined
   /** The least wall-clock time between playback steps. Without it, every animation frame has a step. */
   readonly stepInterval?: (() => Millis) | undefined
+  /** Whether the device is too slow to redraw the charts as often as usual. */
+  readonly doChartsLag?: () => boolean
   /** Whether the pointer holds a slider. The scheduler needs waking when it is released. */
   readonly isDragging?: () => boolean
   /** The time window to request chart data for. */
@@ -59,8 +61,8 @@ interface QueuedCommand {
  * suspended.
  */
 export const MAX_FRAME_GAP: Millis = 100
-/** Minimum wall-clock time between requests for chart data. Charts are not redrawn more often anyway. */
-export const DETAIL_INTERVAL: Millis = 250
+/** Minimum wall-clock time between requests for chart data. Once a second still reads as live. */
+export const getDetailInterval = (doChartsLag: boolean): Millis => (doChartsLag ? 1000 : 250)
 const ANIMATION_FRAME: Millis = 16
 
 /**
@@ -157,7 +159,7 @@ export class FrameScheduler {
       this.wake()
       return
     }
-    const due = wall - this.#detailed >= DETAIL_INTERVAL
+    const due = wall - this.#detailed >= getDetailInterval(this.#host.doChartsLag?.() ?? false)
     const queued = this.#canWaitForStep() ? undefined : this.#queue.shift()
     if (queued) {
       // An act between two steps must not discard the time since the first.

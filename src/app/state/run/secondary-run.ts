@@ -4,6 +4,7 @@ import { designOf } from '../../../contract/design/design-slot.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { isSameAct, type Scenario } from '../../../scenario/scenario.ts'
 import type { Command, Frame } from '../../../worker/protocol.ts'
+import { doChartsLag } from '../session/charted-run.ts'
 import {
   initialRunState,
   type Session,
@@ -13,7 +14,7 @@ import {
   useSession,
 } from '../session/session.ts'
 import { toChartWindow } from '../session/time-range.ts'
-import { DETAIL_INTERVAL, isSameWindow } from './frame-scheduler.ts'
+import { getDetailInterval, isSameWindow } from './frame-scheduler.ts'
 import { createSecondaryClient } from './simulation-connection.ts'
 
 /** Wall-clock budget of one step of the secondary run, in milliseconds. */
@@ -170,7 +171,11 @@ export class SecondaryRun {
 
   #isDetailDue(): boolean {
     const session = useSession.getState()
-    return !session.playing || selectOwner(session) === 'clip' || performance.now() - this.#detailed >= DETAIL_INTERVAL
+    return (
+      !session.playing ||
+      selectOwner(session) === 'clip' ||
+      performance.now() - this.#detailed >= getDetailInterval(doChartsLag())
+    )
   }
 
   /** Sends commands one at a time until the runs are in sync. */

@@ -7,6 +7,7 @@ import type { Scenario } from '../../../scenario/scenario.ts'
 import type { Command, Frame, Job, JobProgress } from '../../../worker/protocol.ts'
 import { afterFirstPicture, isPicturePending } from '../../ui/first-picture.ts'
 import { createRetryActions } from '../page/history.ts'
+import { doChartsLag } from '../session/charted-run.ts'
 import { useDrag } from '../session/dragged.ts'
 import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
 import {
@@ -69,6 +70,7 @@ export function connectSimulation(
     wall: now,
     playTo,
     stepInterval,
+    doChartsLag,
     isDragging: () => useDrag.getState().isHeld,
     onFrame: (frame) => selectOwner(useSession.getState()) === 'clip' || showFrame(frame),
     onDisconnect: handleDisconnect,

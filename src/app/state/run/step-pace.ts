@@ -6,22 +6,45 @@ const BUSY_SHARE = 0.25
 const DRAG_SHARE = BUSY_SHARE / 2
 /** With longer steps, a marker would first appear halfway along its route. */
 const MAX_STEP_INTERVAL: Millis = 250
+/** The charts follow the picture less often once a step that redraws them takes longer than this. */
+const SLOW_CHARTS: Millis = 35
 /** The median of this many steps ignores a garbage collection or a hidden tab. */
 const SAMPLES = 5
 
-/** Spaces playback steps further apart on a device that is slow to show them. Virtual time keeps its speed. */
-export class StepPace {
+/** The median of the latest costs. */
+class RecentCost {
   #costs: readonly Millis[] = Array<Millis>(SAMPLES).fill(0)
 
-  /** Records the wall-clock time from a step's arrival until it was painted. */
   record(cost: Millis): void {
     this.#costs = [...this.#costs.slice(1), cost]
   }
 
+  get median(): Millis {
+    return this.#costs.toSorted((a, b) => a - b)[(SAMPLES - 1) / 2] ?? 0
+  }
+}
+
+/**
+ * Redraws less often on a device that is slow to show playback steps: first the charts, and then the picture.
+ * Virtual time keeps its speed.
+ */
+export class StepPace {
+  readonly #steps = new RecentCost()
+  readonly #charts = new RecentCost()
+
+  /** Records the wall-clock time from a step's arrival until it was painted. */
+  record(cost: Millis, hasSamples = false): void {
+    this.#steps.record(cost)
+    if (hasSamples) this.#charts.record(cost)
+  }
+
   /** Returns the time between steps for a view that asks for `least`. One that asks for 0 moves only by steps. */
   stretch(least: Millis, isDragging = false): Millis {
-    const median = this.#costs.toSorted((a, b) => a - b)[(SAMPLES - 1) / 2] ?? 0
     const share = isDragging ? DRAG_SHARE : BUSY_SHARE
-    return least === 0 ? 0 : Math.max(least, Math.min(MAX_STEP_INTERVAL, median / share))
+    return least === 0 ? 0 : Math.max(least, Math.min(MAX_STEP_INTERVAL, this.#steps.median / share))
+  }
+
+  get hasSlowCharts(): boolean {
+    return this.#charts.median > SLOW_CHARTS
   }
 }

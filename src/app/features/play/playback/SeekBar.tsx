@@ -8,6 +8,7 @@ import { getTimelineHeight, StateStrip } from '../../../charts/StateStrip.tsx'
 import { setTimeCursor } from '../../../state/run/inspection.ts'
 import { restoreBranch, seek } from '../../../state/run/playback.ts'
 import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
+import { useChartedRun } from '../../../state/session/charted-run.ts'
 import { getStepEnd, useLesson } from '../../../state/session/lesson.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { getTimelineLength } from '../../../state/session/timeline-length.ts'
@@ -40,9 +41,9 @@ export default function SeekBar(props: SeekBarProps) {
 }
 
 function Strip({ lab, compact, editable, until, width }: SeekBarProps & { readonly width: number }) {
-  const frame = useSession((state) => state.frame)
-  const detail = useSession((state) => state.detail)
-  const view = useSession((state) => state.view)
+  const frame = useChartedRun((state) => state.frame)
+  const detail = useChartedRun((state) => state.detail)
+  const view = useChartedRun((state) => state.view)
   const flags = useTimelineMarkers()
   const stopped = useSession((state) => state.stop?.by === 'breakpoint')
   const stepEnd = useLesson((state) => state.active && getStepEnd(state.active))

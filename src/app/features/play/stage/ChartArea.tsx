@@ -8,6 +8,7 @@ import { setTimeCursor } from '../../../state/run/inspection.ts'
 import { seek, zoomTo } from '../../../state/run/playback.ts'
 import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
 import { useWatchedScope } from '../../../state/run/watched-scopes.ts'
+import { useChartedRun } from '../../../state/session/charted-run.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { useRunningStep } from '../../../state/session/lesson.ts'
@@ -41,7 +42,7 @@ interface FittedChartsProps extends Pick<LiveChartsProps, 'Handles' | 'lab' | 'f
 export function FittedCharts({ room, ...props }: FittedChartsProps) {
   const area = useRef<HTMLElement>(null)
   const [width, height] = useSize(area)
-  const readings = useDisplayedRun(({ frame }) => frame?.readings)
+  const readings = useChartedRun(({ frame }) => frame?.readings)
   return (
     <section
       ref={area}
@@ -78,13 +79,13 @@ const HELD_STILL = { Handles: undefined, notes: undefined, zoomed: false, onSeek
 /** The timeline of the displayed run. The optional props replace that run's own data. */
 export function LiveCharts({ lab, width, height, firstScreen, ...rest }: LiveChartsProps) {
   const scale = useTextScale()
-  const frame = useDisplayedRun((state) => state.frame)
-  const detail = useDisplayedRun((state) => state.detail)
+  const frame = useChartedRun((state) => state.frame)
+  const detail = useChartedRun((state) => state.detail)
   const beside = useComparedRun()
   const reference = useReferenceStateHistory()
   const goals = useDisplayedRun((state) => state.study.goals)
   const flags = useTimelineMarkers()
-  const view = useDisplayedRun((state) => state.view)
+  const view = useChartedRun((state) => state.view)
   const zoomed = useDisplayedRun((state) => state.zoomed)
   const followed = useDisplayedRun((state) => state.followed)
   const cursor = useDisplayedRun((state) => state.cursor)
