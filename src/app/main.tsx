@@ -1,7 +1,6 @@
 import { scheduleTimeoutCheck } from './state/run/watchdog.ts'
 import './styles.css'
 import { createRoot } from 'react-dom/client'
-import { getStepInterval } from '../view/motion.ts'
 import { createWorkerClient } from '../worker/client.ts'
 import { App } from './shell/App.tsx'
 import { handleDroppedFiles } from './shell/file-drop.ts'
@@ -9,9 +8,7 @@ import { watchFirstPicture } from './shell/startup.ts'
 import { preloadSideColumns } from './shell/workbench/lazy-columns.tsx'
 import { startRouter } from './state/routing/navigation.ts'
 import { connectSimulation } from './state/run/simulation-connection.ts'
-import { StepPace } from './state/run/step-pace.ts'
-import { letChartsLag } from './state/session/charted-run.ts'
-import { useDrag } from './state/session/dragged.ts'
+import { paceSteps } from './state/run/step-timing.ts'
 import { isEmbedded } from './state/session/embedded.ts'
 import { useSession } from './state/session/session.ts'
 import { persistPreferences } from './state/storage/preferences.ts'
@@ -55,21 +52,6 @@ function storeForOfflineUse(): void {
     ({ downloadForOfflineUse }) => downloadForOfflineUse(),
     () => addEventListener('online', storeForOfflineUse, { once: true }),
   )
-}
-
-/** Times each playback step until it is painted, and returns the interval that the device can sustain. */
-function paceSteps(): () => number {
-  const pace = new StepPace()
-  useSession.subscribe(({ frame, playing }, before) => {
-    if (!playing || frame === before.frame || getStepInterval() === 0) return
-    const arrived = performance.now()
-    const record = (): void => {
-      pace.record(performance.now() - arrived, frame?.detail !== undefined)
-      letChartsLag(pace.hasSlowCharts)
-    }
-    requestAnimationFrame(() => setTimeout(record))
-  })
-  return () => pace.stretch(getStepInterval(), useDrag.getState().isHeld)
 }
 
 /** Logs an error caught by React. Asset load failures are skipped because the page already reports them. */

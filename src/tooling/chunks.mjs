@@ -18,8 +18,11 @@ const FIRST_TIERS = [
 
 const DIAGRAM_ROOT = /\/src\/app\/diagram\/Diagram\.tsx$/
 
-/** What completes Play after its first picture: the side columns, the charts and the seek bar. */
-export const COLUMN_ROOTS = /\/src\/app\/.*\/(SettingsColumn|ResultsColumn|Charts|SeekBar|OffNotice)\.tsx$/
+const CHARTS_ROOT = /\/src\/app\/charts\/Charts\.tsx$/
+const WORKBENCH_ROOTS =
+  /\/src\/app\/.*\/(SettingsColumn|ResultsColumn|SeekBar|PracticeTab|ComparedViews|DiagramChooser|OffNotice)\.tsx$/
+/** What completes Play after its first picture. */
+const COLUMN_ROOTS = new RegExp(`${CHARTS_ROOT.source}|${WORKBENCH_ROOTS.source}`)
 
 /**
  * What follows the labs, in the order in which a visit needs it.
@@ -36,12 +39,8 @@ const LATER_TIERS = [
   { name: 'diagram', roots: DIAGRAM_ROOT },
   { name: 'jobs', roots: /\/src\/(worker\/job|labs\/task-catalog)\.ts$/, isBeyondPlay: true },
   { name: 'interpreter', roots: /\/src\/design\/install\.ts$/ },
-  { name: 'charts', roots: /\/src\/app\/charts\/Charts\.tsx$/ },
-  {
-    name: 'workbench',
-    roots:
-      /\/src\/app\/.*\/(SettingsColumn|ResultsColumn|SeekBar|PracticeTab|ComparedViews|DiagramChooser|OffNotice)\.tsx$/,
-  },
+  { name: 'charts', roots: CHARTS_ROOT },
+  { name: 'workbench', roots: WORKBENCH_ROOTS },
   // `main.tsx` preloads these when the page is idle.
   { name: 'panels', roots: /\/(CommandPalette|HelpDialog|ShareDialog|WhyPanel|EventLog|Challenges)\.tsx$/ },
   { name: 'icons', roots: /\/lucide-react\// },

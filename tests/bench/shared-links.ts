@@ -30,7 +30,7 @@ const MEASURES: Readonly<Record<keyof Figures, string>> = {
   press: 'Press, ms',
 }
 
-/** Returns the fragment of a link that plays a lab under its main fault. It has no `semantics`, which two builds may not share. */
+/** A link that plays a lab under its main fault. It has no `semantics`, which two builds may not share. */
 export async function linkToFault(id: string): Promise<string> {
   const lab = (await loadLab(id))!
   const speed = playSpeedOf(lab)
@@ -68,7 +68,8 @@ const medianOf = (visits: readonly Figures[]): Figures =>
 
 function compare(title: string, theirs: Figures, ours: Figures): void {
   const rows = names.flatMap((name) => {
-    const [other, own] = [theirs[name], ours[name]]
+    const other = theirs[name]
+    const own = ours[name]
     if (other === undefined || own === undefined) return []
     const cells = name === 'shift' ? [other.toFixed(3), own.toFixed(3), ''] : [other, own, own / other].map(plain)
     return [[MEASURES[name], ...cells]]

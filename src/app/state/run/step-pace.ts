@@ -1,9 +1,9 @@
 import type { Millis } from '../../../base/units.ts'
 
 /** The share of the main thread's time that showing playback steps should take at most. The rest is left for input. */
-const BUSY_SHARE = 0.25
-/** A drag redraws its slider at every move of the pointer, so playback gives up half of its share. */
-const DRAG_SHARE = BUSY_SHARE / 2
+const BUSY_SHARE = 1 / 3
+/** A drag redraws its slider at every move of the pointer, so playback gives up most of its share. */
+const DRAG_SHARE = 1 / 8
 /** With longer steps, a marker would first appear halfway along its route. */
 const MAX_STEP_INTERVAL: Millis = 250
 /** The charts follow the picture less often once a step that redraws them takes longer than this. */
@@ -32,7 +32,7 @@ export class StepPace {
   readonly #steps = new RecentCost()
   readonly #charts = new RecentCost()
 
-  /** Records the wall-clock time from a step's arrival until it was painted. */
+  /** Records the wall-clock time that the page took to show a step. */
   record(cost: Millis, hasSamples = false): void {
     this.#steps.record(cost)
     if (hasSamples) this.#charts.record(cost)

@@ -82,9 +82,17 @@ export function StepButtons({ simple = false }: { readonly simple?: boolean }) {
 /** The run's virtual time. */
 export function Clock() {
   const position = useSession((state) => state.frame?.position)
+  const time = formatTimestamp(position?.time ?? 0)
   return (
-    <output className="clock" data-testid="clock" data-event={position?.event} aria-live="off" translate="no">
-      {formatTimestamp(position?.time ?? 0)}
+    <output
+      className="clock"
+      data-testid="clock"
+      data-event={position?.event}
+      data-format={time.replace(/\d/g, '0')}
+      aria-live="off"
+      translate="no"
+    >
+      <span>{time}</span>
     </output>
   )
 }

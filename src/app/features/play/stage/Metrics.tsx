@@ -1,9 +1,11 @@
 import { formatMetrics, formatProbes } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
+import type { Frame } from '../../../../worker/protocol.ts'
 import { useBaselineRun, usePeerName } from '../../../state/run/baseline-store.ts'
 import { usePairing } from '../../../state/run/compare.ts'
 import { isAtPausePoint, usePresetPlayback } from '../../../state/run/preset-playback.ts'
+import { useChartedRun } from '../../../state/session/charted-run.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { selectStepResult, useLesson } from '../../../state/session/lesson.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
@@ -11,11 +13,14 @@ import { useSession } from '../../../state/session/session.ts'
 
 type Readings = Readonly<Record<string, number>>
 
+const listReadings = ({ levels, totals, pending }: Partial<Frame['readings']> = {}): Readings => ({
+  ...levels,
+  ...totals,
+  ...pending,
+})
+
 /** Returns the probe values of the frame that a run's picture shows. */
-function useReadings(useRun: typeof useDisplayedRun): Readings {
-  const { levels, totals, pending } = useRun((state) => state.frame?.readings) ?? {}
-  return { ...levels, ...totals, ...pending }
-}
+const useReadings = (useRun: typeof useDisplayedRun): Readings => listReadings(useRun((state) => state.frame?.readings))
 
 interface BaselineReadings {
   readonly title: string
@@ -57,9 +62,11 @@ const hasValue = (reading = NaN, optional = false): boolean =>
  */
 export function Metrics({ lab }: { readonly lab: AnyLab }) {
   const params = useDisplayedRun((state) => state.frame?.params)
-  const current = useReadings(useDisplayedRun)
-  const overdue = useDisplayedRun((state) => state.detail?.overdue)
   const compared = useBaseline()
+  // Metrics show the instant of the charts beside them, unless they are compared with another run's.
+  const charted = useChartedRun((state) => state.frame?.readings)
+  const current = listReadings(useDisplayedRun((state) => compared && state.frame?.readings) ?? charted)
+  const overdue = useDisplayedRun((state) => state.detail?.overdue)
   const judged = useSession(({ frame, judged }) => (frame?.position.time === judged?.time ? undefined : judged))
   const readings = { ...current, ...judged?.readings }
   const baseline: BaselineReadings | undefined = judged ? { title: 'now', readings: current } : compared
