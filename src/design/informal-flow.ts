@@ -7,7 +7,7 @@ import { applyCooldownQuestion, withCooldown } from './informal-cooldown.ts'
 import { findRuleError } from './informal-label.ts'
 import { hasLiteralGuard, isProseDecision } from './informal-prose.ts'
 import type { DiagramOutline, OutlineLabel } from './outline.ts'
-import { dropDenied, ignoresDenial } from './plain-words.ts'
+import { dropDenied, ignoresDenial, toPlainWords } from './plain-words.ts'
 import { type CompileContext, parseAssignment, splitActions } from './rule.ts'
 import { listQuantities, readWords, type Words } from './words.ts'
 
@@ -109,9 +109,12 @@ class FlowInterpreter {
       const unused = [...(hasSetting ? quantities : []), namedPeriod].find((each) => each && !used.includes(each))
       if (unused) this.#diagnostics.warn(line, `No rule uses the ${unused} in “${label}”.`, { parts: [part] })
     }
+    // Branches such as “Above target” state their own test, which leaves out the numbers of their question.
+    const hasOwnBranches = (name: string): boolean =>
+      [...this.#conditions.keys()].some(({ caption = '', from }) => from === name && readBranch(caption) === undefined)
     for (const { label, line, name, shape } of boxes.values())
       if (shape === 'question' || this.#context.vocabulary.conventions.settings?.test(readWords(label).text))
-        check(line, label, { from: name }, shape !== 'question')
+        check(line, label, { from: name }, shape !== 'question' || hasOwnBranches(name))
     for (const { caption = '', from, line, to } of this.#conditions.keys())
       check(line, caption, { from, to: to! }, readWords(caption).comparison !== undefined)
   }
@@ -278,7 +281,7 @@ class FlowInterpreter {
 
   /** Nodes before the last condition make no decision, even if they say "Accept connection". */
   #readDecision(name: string): readonly OutlineLabel[] {
-    const { label, line, shape } = this.#flow.boxes.get(name)!
+    const { group, label, line, shape } = this.#flow.boxes.get(name)!
     const decides = this.#flow.labels.some((each) => each.from === name && listDecisions(each).length > 0)
     if (decides || shape === 'question' || shape === 'start' || this.#precedesTest(name)) return []
     const entering = this.#graph.edges.filter(({ to }) => to === name)
@@ -297,7 +300,8 @@ class FlowInterpreter {
       this.#diagnostics.warn(line, `“${label}” runs as “${rule}”, which does not use ${count ?? percent}.`, {
         parts: [{ from: name }],
       })
-    const [unsupported] = this.#context.vocabulary.conventions.unsupported?.exec(text) ?? []
+    const titled = `${text}, ${toPlainWords(group?.text ?? '')}`
+    const [unsupported] = this.#context.vocabulary.conventions.unsupported?.exec(titled) ?? []
     if (unsupported)
       this.#diagnostics.warn(line, `“${label}” runs as “${rule}”, which does not cover “${unsupported}”.`, {
         parts: [{ from: name }],

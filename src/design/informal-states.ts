@@ -1,4 +1,4 @@
-import { AT_ONCE, saysSuccessResets } from './conventions.ts'
+import { AT_ONCE, findDecision, saysSuccessResets } from './conventions.ts'
 import { type DesignVocabulary, normalizeName } from './design.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 import { describeUnclear, findRuleError, interpretLabel, reportRules } from './informal-label.ts'
@@ -7,7 +7,7 @@ import { continueStreak } from './informal-streaks.ts'
 import { type DiagramOutline, findNoteLines, type OutlineLabel, type OutlineState } from './outline.ts'
 import { assignRoles, roleOf } from './roles.ts'
 import { type CompileContext, findTrigger, getRuleHead, parseAssignment, resolveAlias, splitActions } from './rule.ts'
-import { readWords } from './words.ts'
+import { listQuantities, readWords } from './words.ts'
 
 /**
  * Moves conventional states to the top level. People wrap a whole machine in one composite state, or first mention a
@@ -263,6 +263,27 @@ class StateInterpreter {
   }
 }
 
+/** Warns if a state's own text names a stricter decision than its conventional rule, as “drops items” in Throttled. */
+function checkDescription(
+  { label, line, name }: OutlineState,
+  rule: string,
+  { labels }: DiagramOutline,
+  { answers, conventions }: DesignVocabulary,
+  diagnostics: DiagnosticCollector,
+): void {
+  const decisions = Object.keys(answers)
+  const [usual = ''] = splitActions(rule)
+  const attached = labels.flatMap(({ from, text, to }) => (from === name && to === undefined ? text : []))
+  for (const text of [...findNoteLines(diagnostics.source, name), ...attached]) {
+    const stated = findDecision(conventions, text) ?? ''
+    if (!decisions.includes(usual) || decisions.indexOf(stated) <= decisions.indexOf(usual)) continue
+    const added = `${name} : ${rule.replace(usual, stated)}`
+    const message = `${label} decides “${usual}”, but its text “${text.trim()}” suggests “${stated}”.`
+    diagnostics.warn(line, message, { parts: [{ from: name }], completion: { label: `Add ${added}`, lines: [added] } })
+    return
+  }
+}
+
 /** Gives each conventional state its conventional rule, unless the design makes a decision there. */
 export function addConventionalRules(
   outline: DiagramOutline,
@@ -284,6 +305,7 @@ export function addConventionalRules(
       return isRule && (isInside(from) || from === outer)
     })
     if (declared.some(decides)) continue
+    if (!vocabulary.isTask) checkDescription(box, rule, outline, vocabulary, diagnostics)
     outline.labels.push({ line, from: name, text: rule, isImplied: true })
     const model = box.role
       ? `but has the arrows of ${box.role}, so it behaves as that state`
@@ -304,6 +326,13 @@ export function interpretStateDiagram(
   assignRoles(outline, context)
   const interpreter = new StateInterpreter(outline, context, diagnostics)
   outline.labels = outline.labels.flatMap((label) => interpreter.interpret(label))
+  const used = outline.labels.flatMap(({ inert, text }) => (inert ? [] : listQuantities(text)))
+  for (const { from, inert, line, text, to = from } of context.vocabulary.isTask ? [] : outline.labels) {
+    const { duration, isTimer } = readWords(text)
+    const isInnerTimer = inert === 'no effect' && from !== to && isTimer && outline.boxes.get(from)?.outer
+    if (isInnerTimer && duration && !used.includes(duration))
+      diagnostics.warn(line, `No rule uses the ${duration} in “${text}”.`, { parts: [{ from, to }] })
+  }
   const { lease } = interpreter
   if (lease && !outline.labels.some(({ text }) => text.startsWith(`after ${lease.duration}`)))
     diagnostics.add('note', lease.line, `No arrow ends this lease. Add one with the label “after ${lease.duration}”.`)

@@ -101,8 +101,20 @@ class MachineCheck {
       this.#diagnostics.warn(arrow.line, `${subject} can never fire, because ${reason}.`, { parts, swap })
     if (reason || arrow.trigger === NEVER) return
     this.#live.push(arrow)
+    this.#checkAlternative(arrow)
     const condition = explainUnusualBound(arrow)
     if (condition) this.#diagnostics.warn(arrow.line, `${subject} can fire only if ${condition}.`, { parts })
+  }
+
+  /** Reports a condition that never counts, because another alternative of its label fires without one. */
+  #checkAlternative(arrow: DesignRule): void {
+    const { from, guard, line, to, trigger } = arrow
+    const isAlike = (other: DesignRule): boolean =>
+      other.line === line && other.from === from && other.to === to && other.trigger === trigger
+    const event = Object.keys(this.#vocabulary.events)[trigger]
+    if (!guard || !event || !this.#design.arrows.some((other) => isAlike(other) && !other.guard)) return
+    const message = `One alternative of this arrow fires on every “${event}”, so the condition of the other never counts.`
+    this.#diagnostics.warn(line, message, { parts: [this.#partOf(arrow)] })
   }
 
   /** Returns the other top-level states that a top-level state's arrows lead to. */

@@ -215,6 +215,12 @@ describe('a warning', () => {
     [scaler, flowchart('S --> Q{Business hours?}', 'Q -->|Yes| Up[Add a pod]'), 'is not simulated'],
     [queue, flowchart('S --> T{Threads full?}', 'T -->|Yes| Q{Queue full?}', 'Q -->|Yes| Reject'), 'the same test'],
     [queue, flowchart('S --> Q{Queue full?}', 'Q -->|Yes| D[Drop oldest]'), 'does not cover “oldest”'],
+    [
+      scaler,
+      flowchart('S --> Q{Target of 40 jobs}', 'Q -->|Above target| Up[Add a pod]', 'Q -->|else| hold'),
+      'No rule uses the 40',
+    ],
+    [scaler, flowchart('subgraph Vertical', ...thresholds('Increase capacity', 'hold'), 'end'), 'cover “vertical”'],
     [limiter, flowchart(...quota('Tokens left this hour?')), 'No rule uses the 1 h'],
     [scaler, flowchart(...thresholds('add', 'remove', 'CPU > 75% in the last minute?')), 'No rule uses the 1 min'],
     [

@@ -58,3 +58,23 @@ test.each([
   const lines = ['[*] --> Healthy', `Healthy --> Degraded : ${first}`, cycle[1]!, `Degraded --> Unhealthy : ${second}`]
   expect((await readLast('health-checks', ...lines)).rule).toContain(`fail [in a row >= ${count}]`)
 })
+
+const breaker = ['[*] --> Closed', 'HalfOpen --> Closed : success']
+const cooling = ['state Open {', '[*] --> Cooling', 'Cooling --> Ready : timer of 45 s ends', '}']
+
+test.each([
+  [
+    'circuit-breaker',
+    [...breaker, 'Open --> HalfOpen : cooldown'],
+    'Closed --> Open : 4 failed calls or any fatal error',
+  ],
+  ['circuit-breaker', [...breaker, ...cooling, 'Open --> HalfOpen : next attempt'], 'Closed --> Open : 4 failures'],
+  ['backpressure', [...queue, 'Throttled : new items are dropped'], 'Normal --> Throttled : above the high mark'],
+])('in %s, words that no rule reproduces get a warning (%#)', async (id, lines, arrow) => {
+  expect((await readLast(id, ...lines, arrow)).faults).toBe(1)
+})
+
+test('a detector’s test of a message’s age is a timeout', async () => {
+  const arrow = 'Suspect --> Dead : now - lastSeen > limit (reports a leave)'
+  expect((await readLast('gossip', ...detector, arrow)).rule).toBe('after suspicion timeout')
+})

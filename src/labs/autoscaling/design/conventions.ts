@@ -47,6 +47,7 @@ export const conventions: Conventions = {
   condition,
   prose: /cpu ?\/ ?mem|memory ?\/ ?cpu/,
   settings: /cool|stabiliz/,
+  unsupported: /vertical|resiz\w+|read replicas?/,
   decisions,
   amount,
   pause,

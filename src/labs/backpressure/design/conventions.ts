@@ -91,7 +91,7 @@ export const conventions: Conventions = {
     return guard === undefined ? undefined : { guard }
   },
   decisions: {
-    red: /reject|\bdrop|discard|block|\bshed|pause|\bstop|\b(?:429|503)|\bred\b/,
+    red: /reject|\bdrop|discard|block|\bshed|pause|\bstop|\b(?:429|503)|\bred\b|\bnot (?:enqueue|queue|accept)/,
     yellow: /slow|throttl|delay|back ?pressure|yellow/,
     green: /accept|enqueue|\badd\b|green|normal|continue|resume/,
   },

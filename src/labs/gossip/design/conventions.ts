@@ -13,6 +13,9 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
     )
     return outcome !== 'failure' && (isAlive || outcome) ? ['alive anew'] : undefined
   }
+  // A test of the time since the last message is a timeout, whatever event it then reports.
+  const testsAge = words.comparison !== undefined && /\b(?:now|last|age)\b/.test(text) && !count
+  if (from === 'Suspect' && to === 'Dead' && testsAge) return [`after ${duration ?? 'suspicion timeout'}`]
   if (to === 'Dead' && /leav|left|depart|shut ?down/.test(text)) return ['declared dead']
   if (from === 'Suspect' && to === 'Dead') {
     // A number beside a timeout is a factor or a number of rounds, and not one of accusers.
@@ -48,7 +51,7 @@ export const conventions: Conventions = {
     Alive: { names: /\balive\b|^(?:healthy|up|active|online|live)$/ },
   },
   transition,
-  implied: ({ from, to }) => (from !== undefined && to === 'Alive' ? 'alive anew' : undefined),
+  implied: ({ from, to }) => (from !== undefined && (to === 'Alive' || to === 'Joining') ? 'alive anew' : undefined),
   lifecycle,
   graphs: [lifecycle],
 }
