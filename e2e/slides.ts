@@ -82,7 +82,11 @@ export const findSlideDefects = (page: Page): Promise<string[]> =>
       }
     }
     for (const pane of slide.querySelectorAll('*'))
-      if (pane.scrollHeight > pane.clientHeight + 1 && /auto|scroll/.test(getComputedStyle(pane).overflowY))
+      if (
+        pane.checkVisibility({ visibilityProperty: true }) &&
+        pane.scrollHeight > pane.clientHeight + 1 &&
+        /auto|scroll/.test(getComputedStyle(pane).overflowY)
+      )
         defects.add(`.${pane.classList[0]} scrolls by ${pane.scrollHeight - pane.clientHeight} px`)
     return [...defects]
   })

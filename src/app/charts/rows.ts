@@ -50,8 +50,11 @@ export type TimelineRow =
   | (CommonRow & { readonly kind: 'state' })
   | (CommonRow & { readonly kind: 'track'; readonly track: Track })
 
-/** The signal, response and result; only the main row; those rows and every other chart; or the charts with these keys. */
-export type RowSelection = 'story' | 'main' | 'all' | readonly string[]
+/**
+ * The signal, response and result; only the main row; only a comparison's gain; the first three and every other chart;
+ * or the charts with these keys.
+ */
+export type RowSelection = 'story' | 'main' | 'gain' | 'all' | readonly string[]
 
 export interface RowContext {
   readonly params: ParamValues
@@ -217,7 +220,7 @@ function withGain(
   selection: RowSelection,
   { gain, other, subject }: RowContext,
 ): readonly TimelineRow[] {
-  if (gain === undefined || (selection !== 'story' && selection !== 'all')) return rows
+  if (gain === undefined || selection === 'main' || typeof selection !== 'string') return rows
   const stays = ({ isMain, role }: TimelineRow): boolean =>
     selection === 'all' || isMain || role === 'result' || (role === 'response' && subject !== 'gain')
   const kept = rows.filter(stays)
@@ -231,6 +234,7 @@ function withGain(
 function selectRows(lab: AnyLab, selection: RowSelection, context: RowContext): readonly TimelineRow[] {
   const resolve = (key: string) => resolveRow(lab, context.params, key)
   if (typeof selection !== 'string') return [STATE_ROW, ...selection].flatMap(resolve)
+  if (selection === 'gain') return []
   const story = listStoryRows(lab, context)
   if (selection === 'story') return story.filter(({ isDetail }) => !isDetail)
   if (selection === 'main') return story.filter(({ isMain }) => isMain)

@@ -188,10 +188,19 @@ export class LecturePlayer {
     if (cover || !slide || isSearching) useLecture.setState({ cover: undefined })
     else if (direction > 0 && (status === 'moving' || status === 'held')) this.#finishMotion(slide)
     else if (thoughts[thought + direction]) useLecture.setState({ thought: thought + direction })
-    else if (slide.kind === 'run' && slide.isStepped) (direction > 0 ? nextTransition : previousTransition)()
+    else if (slide.kind === 'run' && slide.isStepped) this.#stepRun(direction)
     else if (slide.kind === 'step' && slide.role === 'transitions')
       this.#stepping = this.#stepping.then(() => this.#stepTransition(slide, direction))
     else this.#leaveSlide(direction)
+  }
+
+  /** Once the run has said that no transition follows, going on tells what happened, so that a remote is never stuck. */
+  #stepRun(direction: 1 | -1): void {
+    const { frame, lab, stop } = useSession.getState()
+    if (direction < 0) previousTransition()
+    else if (!stop?.offersFault) nextTransition()
+    else if (lab?.play && frame?.scenario.acts.length) this.tellIncident()
+    else this.#leaveSlide(1)
   }
 
   async #stepTransition(slide: StepSlide, direction: 1 | -1): Promise<void> {
@@ -295,6 +304,7 @@ export class LecturePlayer {
   /** Tells the latest incident of the live run. */
   tellIncident(): void {
     const topic = describeOpenIncident()
+    dismissAllNotices()
     this.#shown = topic.bookmark
     this.#interrupt(topic)
   }

@@ -19,6 +19,10 @@ export function fillSettings(lab: AnyLab, step: LessonStep, text: string): strin
   return fillTemplate(text, formatSettings(specLabOf(lab, params), params))
 }
 
+/** Returns the options of a slide's prediction, if its step has one. */
+export const listOptions = ({ lab, step }: StepSlide): readonly string[] =>
+  step.prediction?.options.map(({ label }) => fillSettings(lab, step, label)) ?? []
+
 /** The slides between a step's text and its result. A step without any plays during its text's last slide. */
 function draftActivity({ prediction, stepThrough, turn }: LessonStep): readonly Draft[] {
   if (prediction)

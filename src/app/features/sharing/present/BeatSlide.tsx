@@ -19,7 +19,7 @@ const FIGURES: Readonly<Record<PhoneFigure, SlideFigure>> = { picture: 'picture'
 export function BeatSlide({ slide }: { readonly slide: Slide }) {
   const lab = useSession((state) => (selectWalkthrough(state) ? state.lab : undefined))
   const isMoving = useLecture(({ status }) => status === 'moving')
-  const title = useThought()?.title ?? slide.title
+  const title = (useThought()?.title ?? slide.title).replace(/\.$/, '')
   return (
     <>
       {lab ? (
@@ -43,17 +43,23 @@ function BeatFigure({ lab, title }: { readonly lab: AnyLab; readonly title: stri
   const diagram = useSession(({ frame }) => findTabDiagram(lab, tab, frame?.params, frame?.highlight))
   const subject = FIGURES[usePanels((state) => state.figure) ?? 'picture']
   const titles = usePairTitles(lab)
+  const hasGain = useBaselineRun(({ gain }) => isPair && gain !== undefined)
+  const hasArrived = useLecture(({ status }) => status === 'ready')
+  const isHealthy = useSession(({ frame }) => frame?.caption.tone === 'fine')
   const chart = lab.charts.some(({ key }) => key === row) ? row : undefined
   useViewData(lab, tab)
   // The row of actions is no figure by itself.
-  const own = subject === 'chart' && row === 'actions' ? 'picture' : subject
+  const ofBeat = subject === 'chart' && row === 'actions' ? 'picture' : subject
+  // Once the system has recovered, only the chart still shows what the runs went through.
+  const ofComparison = hasGain && hasArrived && isHealthy ? 'chart' : 'pair'
+  const own = isPair ? ofComparison : ofBeat
   const figures: readonly SlideFigure[] = [isPair ? 'pair' : 'picture', 'diagram', 'chart']
   return (
     <TitledFigure title={title} own={own} figures={figures}>
       {(figure) => {
         if (figure === 'picture') return <Picture lab={lab} tab={tab} />
         if (figure === 'diagram') return <Diagram lab={lab} name={diagram} />
-        if (figure === 'chart') return <FittedCharts lab={lab} rows={chart ? [chart] : 'story'} />
+        if (figure === 'chart') return <FittedCharts lab={lab} rows={hasGain ? 'gain' : chart ? [chart] : 'story'} />
         return <Pair lab={lab} tab={tab} title={titles.own} other={useBaselineRun} otherTitle={titles.other} />
       }}
     </TitledFigure>

@@ -7,7 +7,7 @@ import type { PictureControls } from '../../../../view/touch/controls.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { useLecture } from '../../../state/lecture/store.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { dismissAllNotices, useSession } from '../../../state/session/session.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
 import { LabView, UNTOUCHABLE } from '../../play/stage/LabView.tsx'
 import { TabView } from '../../play/stage/Views.tsx'
@@ -45,7 +45,10 @@ export function TitledFigure({ title, own, figures, children }: FigureProps) {
             className="button plain"
             aria-keyshortcuts="V"
             data-hint="Show another figure (V)"
-            onClick={() => useLecture.setState({ figure: next })}
+            onClick={() => {
+              dismissAllNotices()
+              useLecture.setState({ figure: next })
+            }}
           >
             Show {NAMES[next]}
           </button>

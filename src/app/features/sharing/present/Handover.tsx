@@ -79,8 +79,10 @@ export function Handover({ slide }: { readonly slide: Slide }) {
         <SlideTitle text={slide.title} />
       </header>
       <div className="slide-figure slide-handover">
-        <ul className="slide-sentence" aria-live="polite">
-          {!isLoading && steps.map((text) => <li key={text}>{text}</li>)}
+        <ul className="slide-sentence">
+          {steps.map((text) => (
+            <li key={text}>{text}</li>
+          ))}
         </ul>
         {!isLoading && <Code topic={topic} slide={slide} />}
       </div>
@@ -93,7 +95,7 @@ export function CodeCover() {
   const slide = useLecture(selectSlide)
   const topic = useLecture(({ topics }) => slide && topics[slide.topic])
   return (
-    <section className="slide-cover" aria-label="Scan to open this slide’s run" role="status">
+    <section className="slide-cover" aria-label="Scan to open this slide’s run">
       {slide && topic && <Code topic={topic} slide={slide} />}
     </section>
   )

@@ -19,7 +19,6 @@ import { FaultButton, useFaultOffer } from '../../play/playback/FaultButton.tsx'
 import { CaptionBar } from '../../play/stage/CaptionBar.tsx'
 import { FittedCharts } from '../../play/stage/ChartArea.tsx'
 import { usePairTitles } from '../../play/stage/use-pair-titles.ts'
-import { MoreViewsMenu } from '../../play/stage/ViewMenus.tsx'
 import { Catch } from '../../play/tuning/Catch.tsx'
 import { RunTitle } from '../../play/tuning/RunTitle.tsx'
 import { Diagram, Pair, Picture, TitledFigure } from './Figures.tsx'
@@ -82,7 +81,7 @@ function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
           >
             <SlidersHorizontal size={16} strokeWidth={1.75} aria-hidden />
           </button>
-          {showsSettings && <Settings lab={lab} />}
+          {showsSettings && <Settings lab={lab} onAct={() => showSettings(false)} />}
           {lab.play && (
             <button type="button" className="button slide-tell" onClick={() => player.tellIncident()}>
               Show me what happened
@@ -104,14 +103,15 @@ function WithoutSentence({ lab }: { readonly lab: AnyLab }) {
   )
 }
 
-/** For a suggestion from the room: the lab's other actions, its main settings and its views. */
-function Settings({ lab }: { readonly lab: AnyLab }) {
+/** For a suggestion from the room: the lab's other actions and its main settings. It covers part of the figure. */
+function Settings({ lab, onAct }: { readonly lab: AnyLab; readonly onAct: () => void }) {
   const params = useShownParams()
   const acts = Object.keys(lab.acts).filter((name) => lab.acts[name]?.key && !lab.acts[name].scope)
   return (
     <section className="slide-settings" aria-label="More faults and settings">
-      <MoreViewsMenu lab={lab} />
-      <ActButtons lab={lab} names={acts} />
+      <div onClickCapture={() => setTimeout(onAct)}>
+        <ActButtons lab={lab} names={acts} />
+      </div>
       {params && <Controls lab={lab} names={listMainSettings(lab, params)} marksOnly />}
     </section>
   )

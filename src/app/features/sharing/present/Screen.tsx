@@ -2,10 +2,12 @@ import './present.css'
 import { useRef } from 'react'
 import { useSize } from '../../../../view/use-width.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
+import { describeScreen } from '../../../state/lecture/announcement.ts'
 import type { Lecture } from '../../../state/lecture/lecture.ts'
 import type { LecturePlayer } from '../../../state/lecture/player.ts'
 import type { Slide } from '../../../state/lecture/slide.ts'
 import { selectSlide, useLecture } from '../../../state/lecture/store.ts'
+import { setNoticeDock } from '../../../state/page/notice-dock.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
 import { BeatSlide } from './BeatSlide.tsx'
 import { CodeCover, Handover } from './Handover.tsx'
@@ -28,6 +30,7 @@ export function Screen({ lecture }: { readonly lecture: Lecture }) {
   const slide = useLecture(selectSlide)
   const status = useLecture((state) => state.status)
   const cover = useLecture((state) => state.cover)
+  const announcement = useLecture(describeScreen)
   useRemote(lecture)
   return (
     <div ref={screen} className="present" {...useTaps(player)}>
@@ -44,11 +47,13 @@ export function Screen({ lecture }: { readonly lecture: Lecture }) {
           {slide ? <Content slide={slide} player={player} /> : <p className="starting">Loading…</p>}
         </ReadOnlyContext>
         <SlideBar lecture={lecture} />
+        <div ref={setNoticeDock} className="slide-notices" />
         {cover === 'code' && <CodeCover />}
+        <p className="unseen" role="status">
+          {announcement}
+        </p>
       </main>
-      <div className="slide-blank" role="status" data-shown={cover === 'blank'}>
-        <span className="unseen">{cover === 'blank' && 'The screen is blank. Press B to show the slide.'}</span>
-      </div>
+      {cover === 'blank' && <div className="slide-blank" />}
     </div>
   )
 }

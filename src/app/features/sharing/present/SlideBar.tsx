@@ -9,6 +9,7 @@ import { IconButton } from '../../../ui/IconButton.tsx'
 import { RunProgress } from '../../play/playback/RunProgress.tsx'
 import SeekBar from '../../play/playback/SeekBar.tsx'
 import { Clock } from '../../play/playback/Transport.tsx'
+import { MoreViewsMenu } from '../../play/stage/ViewMenus.tsx'
 import { saveSequence } from './store.ts'
 
 /** The place in the lecture, and a button for each of the presenter's keys. */
@@ -28,8 +29,13 @@ export function SlideBar({ lecture }: { readonly lecture: Lecture }) {
     <footer className="slide-bar">
       <RunProgress />
       {!isLive && <Progress player={player} />}
-      {slide?.kind === 'run' && lab && <SeekBar lab={lab} compact editable={false} />}
-      {slide?.kind !== 'handover' && <Clock />}
+      {slide?.kind === 'run' && lab && (
+        <div className="slide-seek">
+          <SeekBar lab={lab} compact editable={false} />
+        </div>
+      )}
+      <Clock />
+      {slide?.kind === 'run' && lab && <MoreViewsMenu lab={lab} />}
       {outer && (
         <button type="button" className="button plain" aria-keyshortcuts="Backspace" onClick={() => player.resume()}>
           {selectSlide(outer)?.kind === 'run' ? 'Back to the run' : 'Back to the slides'}

@@ -1,6 +1,6 @@
 // The title and the sentence of a slide.
 import { Fragment } from 'react'
-import { TERM_MARK, withoutTermMarks } from '../../../../course/model/step-text.ts'
+import { TERM_MARK } from '../../../../course/model/step-text.ts'
 import { type Thought, useLecture } from '../../../state/lecture/store.ts'
 import { Emphasis, Quantities } from '../../../ui/Emphasis.tsx'
 
@@ -25,25 +25,12 @@ const markTerms = (text: string): React.ReactNode =>
     return <Tag key={i}>{i % 3 < 2 && <Quantities text={piece} />}</Tag>
   })
 
-interface SentenceProps {
-  /** Shown until the text is known. */
-  readonly waiting?: string | undefined
-  /** What a screen reader hears after the text. */
-  readonly spoken?: string | undefined
-}
-
-/** The present thought. A screen reader hears it once, with its title. */
-export function Sentence({ waiting, spoken = '' }: SentenceProps) {
+/** The present thought. `waiting` is shown until it is known. */
+export function Sentence({ waiting }: { readonly waiting?: string }) {
   const thought = useThought()
-  const plain = thought && withoutTermMarks(thought.text).replaceAll('**', '')
   return (
-    <>
-      <p className="slide-sentence">
-        {thought ? <Emphasis text={thought.text} render={markTerms} /> : <span className="slide-wait">{waiting}</span>}
-      </p>
-      <p className="unseen" role="status">
-        {thought && `${thought.title}. ${plain} ${spoken}`}
-      </p>
-    </>
+    <p className="slide-sentence">
+      {thought ? <Emphasis text={thought.text} render={markTerms} /> : <span className="slide-wait">{waiting}</span>}
+    </p>
   )
 }

@@ -8,7 +8,7 @@ import { findStepDiagram, findStepPicture } from '../../../../course/model/step-
 import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
 import type { LecturePlayer } from '../../../state/lecture/player.ts'
 import { optionLetter, type StepSlide as Slide } from '../../../state/lecture/slide.ts'
-import { fillSettings } from '../../../state/lecture/slides.ts'
+import { listOptions } from '../../../state/lecture/slides.ts'
 import { findSubjects, listStepFigures } from '../../../state/lecture/step-figures.ts'
 import { buildSlideScenario, labOfSlide } from '../../../state/lecture/step-player.ts'
 import { useLecture } from '../../../state/lecture/store.ts'
@@ -70,8 +70,7 @@ export function StepSlide({ slide, player }: StepSlideProps) {
   const { params } = active.scenario
   const heading = screen.compare && fillTemplate(screen.compare, formatSettings(own, params))
   const isPrediction = role === 'question' || role === 'answer'
-  const options = isPrediction ? step.prediction?.options.map(({ label }) => fillSettings(slide.lab, step, label)) : []
-  const spoken = options?.map((label, index) => `${optionLetter(index)}: ${label}.`).join(' ')
+  const options = useMemo(() => listOptions(slide), [slide])
   useViewData(own, tab)
   const draw = (figure: SlideFigure): React.ReactNode => {
     if (!lab) return null
@@ -97,8 +96,8 @@ export function StepSlide({ slide, player }: StepSlideProps) {
       </TitledFigure>
       <Subjects text={thought?.text ?? ''} />
       <div className="slide-text">
-        <Sentence spoken={role === 'question' ? spoken : ''} />
-        {isPrediction && <Options labels={options ?? []} player={player} />}
+        <Sentence />
+        {isPrediction && <Options labels={options} player={player} />}
         {hasControls && (
           <div className="slide-controls">
             <StepControls lab={own} active={active} />

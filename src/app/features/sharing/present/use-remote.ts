@@ -19,7 +19,7 @@ const DIRECTIONS: Readonly<Record<string, 1 | -1>> = {
 /** These have their own use for the arrow keys, Home and End. */
 const WIDGETS = 'input, select, textarea, [role="slider"], [role="tab"], [aria-haspopup]'
 const TEXT_FIELDS = 'input:not([type="range"], [type="checkbox"], [type="radio"]), select, textarea'
-const CONTROLS = `${WIDGETS}, a, button, label, summary, [role="button"], [role="menu"], .slide-bar, .slide-controls, .slide-settings`
+const CONTROLS = `${WIDGETS}, a, button, label, summary, [role="button"], [role="menu"], .slide-bar, .slide-controls, .slide-settings, .notice`
 
 const isIn = (target: unknown, selector: string): boolean => target instanceof Element && !!target.closest(selector)
 const isOverlayOpen = (): boolean => document.querySelector('dialog[open], [role="menu"]') !== null

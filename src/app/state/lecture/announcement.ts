@@ -1,0 +1,22 @@
+import { withoutTermMarks } from '../../../course/model/step-text.ts'
+import { optionLetter } from './slide.ts'
+import { listOptions } from './slides.ts'
+import { type LectureState, selectSlide } from './store.ts'
+
+const asSentence = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`)
+
+/** Returns what a screen reader hears of the screen. It is empty until a press has arrived, so each is announced once. */
+export function describeScreen(state: LectureState): string {
+  const { cover, thought, thoughts } = state
+  const slide = selectSlide(state)
+  if (cover) return cover === 'blank' ? 'The screen is blank.' : 'The QR code is shown.'
+  if (slide?.kind === 'handover') return `${slide.title}. This is the last slide, with a QR code.`
+  // A run's caption announces itself.
+  if (slide?.kind === 'run') return slide.title || 'Live run.'
+  const { title, text } = thoughts[thought] ?? {}
+  if (!slide || title === undefined || text === undefined) return ''
+  const isQuestion = slide.kind === 'step' && slide.role === 'question'
+  if (isQuestion && slide.shows === 'motion') return 'The run shows the answer. Go on to hear it.'
+  const options = isQuestion ? listOptions(slide).map((label, index) => `${optionLetter(index)}: ${label}`) : []
+  return [title, withoutTermMarks(text).replaceAll('**', ''), ...options].map(asSentence).join(' ')
+}
