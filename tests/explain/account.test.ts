@@ -169,7 +169,7 @@ test('a story says that it leaves out an earlier incident', async () => {
   expect(beats[0]!.text).toContain('leaves out an earlier incident')
 })
 
-test('a button’s fault that outlasts another repair is said to last, and a repair names the slider that it resets', async () => {
+test('a button’s fault is said to outlast another repair, and a repair names the slider that it resets', async () => {
   expect(await textOf('#/hierarchical-control/play?acts=3000:cutAll;9000:loss=0.5;15000:loss=0&at=18000')).toMatch(
     /“Stop the parent” has not been undone/,
   )
@@ -185,4 +185,24 @@ test('harm that returns after a lull is not told as the result of the beat befor
         '&acts=611460:tries=3;822180:pause;1118400:errors=0.37&at=1935960',
     ),
   ).toContain('trouble returned')
+})
+
+test('the action behind most of the harm gets its response and its own end, although a fault follows', async () => {
+  const acts = '12400:arrivalRate=60;24200:arrivalRate=2;29900:stop;36100:start'
+  const { beats } = await tellLink(`#/cascading-timeouts/play?acts=${acts}&at=45000`)
+  expect(beats.find(({ title }) => title.includes('hopeless call'))!.position.time).toBeLessThan(24_200)
+  expect(beats.filter(({ role }) => role === 'action').map(({ position }) => position.time)).toContain(24_200)
+})
+
+test('a slider that rested in trouble is raised a second time', async () => {
+  const text = await textOf(
+    '#/health-checks/play?acts=9000:arrivalRate=30;9200:arrivalRate=60;24000:arrivalRate=150&at=32000',
+  )
+  expect(text).toMatch(/to 60\/s.*to 150\/s/)
+})
+
+test('a cluster in which no side can elect a leader is said to be stuck', async () => {
+  expect(await textOf('#/split-brain/play?acts=6800:part;8300:crash&at=23500')).toContain(
+    'No side has the 3 running nodes',
+  )
 })

@@ -42,7 +42,10 @@ function tell(moments: string, setting?: Beat): string {
   const response = sightings.find(({ beat }) => beat.position.time === turn)
   const turningPoint = response && { position: response.beat.position, response, laterAct: undefined }
   const observed = { sightings, outcomes: [toBeat('end', 100)], purpose: toBeat('purpose', 100) }
-  return chooseBeats({ ...observed, actions, calm: undefined, relief: undefined, setting, turningPoint }, 1)
+  return chooseBeats(
+    { ...observed, actions, bystanders: [], calm: undefined, relief: undefined, setting, turningPoint },
+    1,
+  )
     .map(({ title }) => title)
     .join(' ')
 }
@@ -78,7 +81,7 @@ test.each([
   [
     'a long story keeps its turning point, although that is a repeat of the least important rule',
     'kill fails sheds queues opens probes burst sheds! heal',
-    'Kill. fails sheds Burst. Again: sheds Heal. end',
+    'Kill. fails opens Burst. sheds Heal. end',
   ],
 ])('%s', (_, moments, titles) => expect(tell(moments)).toBe(titles))
 

@@ -20,6 +20,7 @@ export interface Rise {
 export interface HarmCourse {
   /** The figure that measures it: the lab's first that rose, or that still rises if the trouble lasts. */
   readonly figure: NamedFigure | undefined
+  readonly rises: readonly Rise[]
   /** Where that figure rose fastest. */
   readonly worst: Reading | undefined
   /** By the next reading, that figure had made nine tenths of its rise. */
@@ -86,6 +87,7 @@ export function traceHarm(
   const lulls = times.slice(1).map((time, index) => time - times[index]!)
   return {
     figure: main?.figure,
+    rises: main?.rises ?? [],
     worst: main && findFastest(main.rises),
     peaked: main && findBulk(main.rises),
     stopped: trouble.end && (lastRise && lastRise.time >= trouble.start.time ? lastRise : trouble.end),

@@ -1,9 +1,10 @@
 import type { Millis } from '../../base/units.ts'
-import type { Episode } from '../../scenario/episodes.ts'
+import { type Episode, isInForce } from '../../scenario/episodes.ts'
 import type { Position } from '../../sim/model.ts'
 import { type Finding, investigate, type Question } from '../investigation.ts'
 import type { RecordedRun } from '../moment-search.ts'
 import { findBystanders } from './bystanders.ts'
+import { type Culprit, findCulprit } from './culprit.ts'
 import { type HarmCourse, traceHarm } from './harm.ts'
 import { type Narration, type Observations, observeIncident, type Sighting } from './observe.ts'
 import { type DecidingSetting, findDecidingSetting } from './setting.ts'
@@ -30,6 +31,7 @@ export interface IncidentAccount {
   readonly preceded: 'incident' | 'trouble' | undefined
   /** The actions that added no harm to it, if a narration was given. */
   readonly bystanders: readonly Episode[]
+  readonly culprit: Culprit | undefined
   /** The faults that still apply at the end. */
   readonly lasting: readonly Episode[]
   /** Undefined while the trouble lasts. `setting` or the outcome then gives the reason. */
@@ -53,13 +55,17 @@ export interface AccountQuery {
 
 type Ending = Readonly<Record<'peaked' | 'stopped' | 'calm', Position>>
 
-/** Returns the recovery that followed the bulk of the harm, or else the latest response before the harm stopped. */
+/** Returns the recovery that followed the bulk of the harm, or else the latest response that came in time to stop it. */
 function findTurningResponse(sightings: readonly Sighting[], { calm, peaked, stopped }: Ending): Sighting | undefined {
-  const responses = sightings.filter(
-    ({ beat, isDetail, isRecovery }) =>
-      beat.role === 'response' && !isDetail && beat.position.time <= (isRecovery ? calm : stopped).time,
-  )
-  const recovery = responses.find(({ beat, isRecovery }) => isRecovery && beat.position.time >= peaked.time)
+  const isBefore =
+    ({ time }: Position) =>
+    (each: Sighting) =>
+      each.beat.position.time <= time
+  const all = sightings.filter(({ beat, isDetail }) => beat.role === 'response' && !isDetail)
+  const recovery = all
+    .filter(isBefore(calm))
+    .find(({ beat, isRecovery }) => isRecovery && beat.position.time >= peaked.time)
+  const responses = all.filter(isBefore(stopped))
   const repeats = responses.filter(({ rule }) => rule === responses.at(-1)!.rule)
   return recovery ?? (repeats.length > MAX_DECISIONS && !repeats[0]!.isRecovery ? repeats[0] : repeats.at(-1))
 }
@@ -103,9 +109,19 @@ export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generat
   const harm = span && traceHarm(recorded, span)
   const end = observed?.outcomes.at(-1)?.position ?? recorded.run.simulation.position
   const setting = harm && (yield* findDecidingSetting(recorded, span, harm, harm.calm ?? end))
-  const turningPoint = harm && findTurningPoint(recorded, span, harm, observed?.sightings)
   const lasting = span?.episodes.filter((each) => each.isFault && each.end === undefined) ?? []
   const preceded = span && findPrelude(recorded, span)
   const bystanders = observed && harm?.figure ? yield* findBystanders(recorded, span, end, preceded === 'trouble') : []
-  return { span, preceded, bystanders, lasting, harm, turningPoint, setting, observed, finding }
+  const suspects = span?.episodes.filter(({ control }) => !bystanders.some((each) => each.control === control)) ?? []
+  const isAside = ({ beat }: Sighting): boolean => bystanders.some((each) => isInForce(each, beat.position.time))
+  const turningPoint =
+    harm &&
+    findTurningPoint(
+      recorded,
+      span,
+      harm,
+      observed?.sightings.filter((each) => each.isRecovery || !isAside(each)),
+    )
+  const culprit = harm && findCulprit(suspects, harm.rises)
+  return { span, preceded, culprit, bystanders, lasting, harm, turningPoint, setting, observed, finding }
 }

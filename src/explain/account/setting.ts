@@ -28,7 +28,7 @@ interface Candidate {
 
 /** A setting without which a replay loses most of an incident's harm. */
 export interface DecidingSetting extends Candidate {
-  /** The totals of the run and, as `other`, of the replay. Undefined if the run is too long to replay whole. */
+  /** The incident's harm in the run and, as `other`, in the replay. Undefined if the run is too long to replay whole. */
   readonly difference: Difference | undefined
   /** The settings under which the harm was done. */
   readonly params: ParamValues
@@ -126,12 +126,13 @@ export function* findDecidingSetting(
     .slice(0, MAX_CANDIDATES)
   const run = candidates.length > 0 && (yield* measureReplay(recorded, start, position))
   if (!run) return undefined
+  const period = figure[1].isPeak ? 'total' : 'recent'
   for (const candidate of candidates) {
     const bounded = applyDependentBounds(lab.params, { ...params, ...candidate.set })
     const held = Object.fromEntries(listChanged(params, bounded).map(withValueOf(bounded)))
     const other = yield* measureReplay(recorded, start, position, { acts: [], held })
     if (!other || !avoidsHarm(lab, figure, candidate, run, other)) continue
-    const difference = isWhole ? compare([figure], run.total, other.total)[0] : undefined
+    const difference = isWhole ? compare([figure], run[period], other[period])[0] : undefined
     // The lab's sentence is in the present tense.
     const isOutdated = calm && findLastChange(Object.keys(candidate.set)) > worst.position.time
     return { ...(isOutdated ? { set: candidate.set } : candidate), difference, params }

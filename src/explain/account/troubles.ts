@@ -23,7 +23,7 @@ export interface Trouble {
 /** Joins two calm periods that only a brief caution separates. */
 function dropBlips(logged: readonly LoggedCaption[], speed: number): readonly LoggedCaption[] {
   function isBlip(index: number): boolean {
-    const [before, entry, after] = [logged[index - 1], logged[index], logged[index + 1]]
+    const [before, entry, after] = index > 0 ? logged.slice(index - 1, index + 2) : []
     if (!before || !entry || !after || !isCalm(before.caption) || !isCalm(after.caption)) return false
     return entry.caption.tone === 'caution' && after.position.time - entry.position.time < MIN_CAUTION * speed
   }

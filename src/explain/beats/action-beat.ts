@@ -1,4 +1,4 @@
-import { capitalize } from '../../base/units.ts'
+import { capitalize, type Millis } from '../../base/units.ts'
 import type { Position } from '../../sim/model.ts'
 import { comparePositions } from '../moments.ts'
 import type { Beat } from '../types.ts'
@@ -12,6 +12,8 @@ export interface Action {
   readonly control: string
   /** Where each of its acts was applied. */
   readonly positions: readonly Position[]
+  /** When what it did was undone. */
+  readonly endedAt?: Millis | undefined
   /** Whether its clauses need "you" before them. */
   readonly isYours: boolean
   /** What was done: in full, while a drag is still under way, and directly after a use of the same control. */

@@ -6,11 +6,15 @@ import { listSwings, readSettingsBefore, type Swing } from '../../scenario/episo
 import { type Episode, TURN } from '../../scenario/episodes.ts'
 import { pressButton } from '../../scenario/play-faults.ts'
 import { isSameAct } from '../../scenario/scenario.ts'
+import { selectTroubles, type Trouble } from '../account/troubles.ts'
 import { type ControlUses, isSameDrag } from '../act-history.ts'
 import { type ActionSource, describeHits, listPlanned, nameButton } from '../action-text.ts'
 import type { Action } from './action-beat.ts'
 
 type Told = Pick<Action, 'clauses' | 'control' | 'meaning' | 'object'>
+
+/** A slow drag rests between all its steps. A rest that is this many times as long as a step ends it. */
+const LONG_REST = 4
 
 const VERBS = {
   up: ['raised', 'began raising', 'rose', 'began rising'],
@@ -19,16 +23,27 @@ const VERBS = {
 } as const
 
 /**
- * Splits acts into presses and drags. A slider that goes on in the same direction after a rest is still one drag. One that
+ * Splits acts into presses and drags. A slider that goes on after a rest without trouble is still one drag. One that
  * turned back is two: to its extreme, and from there to where it rested.
  */
-function listGestures({ history, lab }: ActionSource, episodes: readonly Episode[]): readonly ControlUses[] {
+function listGestures(
+  { history, lab }: ActionSource,
+  episodes: readonly Episode[],
+  troubles: readonly Trouble[],
+): readonly ControlUses[] {
   const controls = new Map(episodes.flatMap(({ acts, control }) => acts.map((act) => [act, control] as const)))
   const ways = episodes.flatMap(({ back, out }) => [out, back])
+  const timeOf = (act: number): number => history.acts[act]?.at ?? NaN
+  /** Whether the slider rested in trouble, and for much longer than between its neighbouring steps. */
+  function followsPause(act: number, previous: number): boolean {
+    const steps = [timeOf(previous) - timeOf(previous - 1), timeOf(act + 1) - timeOf(act)].filter((step) => step >= 0)
+    const isLong = steps.some((step) => timeOf(act) - timeOf(previous) > LONG_REST * step)
+    return isLong && selectTroubles(troubles, timeOf(previous), timeOf(act)).length > 0
+  }
   const drags: number[][] = []
   for (const act of [...controls.keys()].sort((a, b) => a - b)) {
     const previous = drags.at(-1)?.at(-1) ?? -1
-    const goesOn = ways.some((way) => way.includes(previous) && way.includes(act))
+    const goesOn = !followsPause(act, previous) && ways.some((way) => way.includes(previous) && way.includes(act))
     const isSame =
       controls.get(previous) === controls.get(act) &&
       isSameDrag(lab, history.acts[previous]!, {
@@ -38,12 +53,16 @@ function listGestures({ history, lab }: ActionSource, episodes: readonly Episode
     if (isSame) drags.at(-1)!.push(act)
     else drags.push([act])
   }
-  return drags.flatMap((uses) => {
+  function splitAtTurn(uses: ControlUses): readonly ControlUses[] {
     const [swing] = listSwings(lab, history, uses)
     if (!swing || swing.extreme === swing.last) return [uses]
     const turn = uses.findLastIndex((act) => history.acts[act]!.set?.[swing.setting] === swing.extreme) + 1
-    return [uses.slice(0, turn), uses.slice(turn)]
-  })
+    const back = uses.slice(turn)
+    // In trouble, the value that did the harm can be that of a later turn.
+    const isTroubled = selectTroubles(troubles, timeOf(back[0]!), timeOf(back.at(-1)!)).length > 0
+    return [uses.slice(0, turn), ...(isTroubled ? splitAtTurn(back) : [back])]
+  }
+  return drags.flatMap(splitAtTurn)
 }
 
 function tellPress(source: ActionSource, { buttons, targets }: LabBeats, index: number, isYours: boolean): Told {
@@ -119,11 +138,16 @@ function changesNothing({ history, lab }: ActionSource, index: number): boolean 
 }
 
 /** Lists what was done in some episodes, in order. What a control stands for is said at its first use. */
-export function listActions(source: ActionSource, declared: LabBeats, episodes: readonly Episode[]): readonly Action[] {
+export function listActions(
+  source: ActionSource,
+  declared: LabBeats,
+  episodes: readonly Episode[],
+  troubles: readonly Trouble[],
+): readonly Action[] {
   const { history, lab, scheduled = [] } = source
   const planned = scheduled === 'unknown' ? history.acts : [...scheduled, ...listPlanned(source)]
   const explained = new Set<string>()
-  return listGestures(source, episodes).flatMap((uses) => {
+  return listGestures(source, episodes, troubles).flatMap((uses) => {
     const last = uses.at(-1)!
     const isPress = history.acts[last]!.do !== undefined
     const [swing] = isPress ? [] : listSwings(lab, history, uses)
@@ -138,8 +162,9 @@ export function listActions(source: ActionSource, declared: LabBeats, episodes: 
     const usual = explained.has(told.control) ? undefined : told.meaning
     const meaning = reset ? `That also resets “${qualifiedLabel(lab.params[reset.control])}”.` : usual
     explained.add(told.control)
-    const kind = classify(source, episodes.findLast(({ acts }) => acts.includes(last))!, last, swing)
+    const episode = episodes.findLast(({ acts }) => acts.includes(last))!
+    const kind = classify(source, episode, last, swing)
     const positions = uses.map((act) => ({ time: history.acts[act]!.at, event: history.events[act]! }))
-    return { ...told, meaning, kind, isYours, positions }
+    return { ...told, meaning, kind, isYours, positions, endedAt: episode.end }
   })
 }

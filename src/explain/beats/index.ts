@@ -59,9 +59,9 @@ function tellRelief(
   return { ...outcomes[0]!, position: reading.position, role: 'response', tone: 'fine', title, text, object: undefined }
 }
 
-/** Says how things stood when the harm rose fastest. */
-function tellWorst({ harm }: IncidentAccount, { outcomes }: Observations): Beat | undefined {
-  const outcome = outcomes.find(({ position }) => position.time >= (harm?.worst?.position.time ?? Infinity))
+/** Says how things stood when the culprit's harm rose fastest. */
+function tellWorst({ culprit }: IncidentAccount, { outcomes }: Observations): Beat | undefined {
+  const outcome = outcomes.find(({ position }) => position.time >= (culprit?.worst.position.time ?? Infinity))
   return outcome && { ...outcome, role: 'harm' }
 }
 
@@ -82,7 +82,7 @@ export function* tellIncident(
   const { harm, observed, span, turningPoint } = account
   if (!span) return { beats: [], start: 0, from: 0, to: now }
   const { end, episodes, start } = span
-  const actions = listActions(toActionSource(recorded, scheduled), declared, episodes)
+  const actions = listActions(toActionSource(recorded, scheduled), declared, episodes, harm?.troubles ?? [])
   // A system has no walkthrough, but its clips tell the actions.
   if (!observed)
     return { beats: actions.map((action) => tellActions([action], undefined)), start, from: start, to: end }
@@ -91,7 +91,7 @@ export function* tellIncident(
   const relief = tellRelief(recorded, account, observed)
   const worst = tellWorst(account, observed)
   const margin = MARGIN * playSpeedOf(lab)
-  const chosen = chooseBeats({ ...observed, actions, calm: harm?.calm, relief, setting, turningPoint, worst }, margin)
+  const chosen = chooseBeats({ ...account, ...observed, actions, calm: harm?.calm, relief, setting, worst }, margin)
   const beats = addContext(lab, chosen, actions, account)
   const to = Math.min(now, (beats.at(-1)?.position.time ?? now) + margin)
   const facts = {

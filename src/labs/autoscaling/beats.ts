@@ -55,7 +55,7 @@ function describeFleet(run: Run): string {
 function describeLosses(run: Run): string {
   const failed = countFailed(run.world) - countFailed(run.before)
   if (failed > 0) return `${formatCount(failed, 'requests')} failed along the way.`
-  return run.follows('queue') ? 'Requests had to wait, but none failed.' : 'No request failed.'
+  return run.follows('queue') ? 'Requests waited, but none was dropped.' : 'No request failed.'
 }
 
 /** Tells a verdict, and then the fleet and the incident's losses. */

@@ -61,7 +61,8 @@ const outcomes: Outcomes<typeof params, ChainWorld, ChainCondition> = {
       return withLosses(
         run,
         'C wastes its work.',
-        'C spends its time on **abandoned calls**, whose callers have given up.',
+        `${isOverloaded ? 'More requests arrive than C can serve. It' : 'C'} spends its time on **abandoned calls**` +
+          `${isOverloaded ? '' : ', whose callers have given up'}.`,
       )
     if (isSlowed)
       return withLosses(run, 'C is still slow.', 'C is still **slow**, so every service before it waits longer.')

@@ -139,7 +139,9 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
         (_, run) => [
           'The controller rolled the release back.',
           `The new version is **rolled back**, because ${describeRollbackCause(readRollbackCause(run))}. ` +
-            'Traffic returns to the old version.',
+            (findOverloadedVersion(run) && !isFaulty(run)
+              ? 'It is only overloaded, and a rollback adds no capacity.'
+              : 'Traffic returns to the old version.'),
         ],
       ),
       onEvent(

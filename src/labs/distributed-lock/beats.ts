@@ -98,8 +98,9 @@ const outcomes: Outcomes<typeof params, LockWorld, LockCondition> = {
     tell(
       run,
       'Locks expire while in use.',
-      `${run.params.pauseRate > 0 ? 'Random pauses continue' : 'The work outlasts the TTL'}, ` +
-        'so locks can **expire while in use**.',
+      run.params.pauseRate > 0
+        ? 'Random pauses continue, and one that outlasts the TTL lets a lock **expire while in use**.'
+        : 'The work outlasts the TTL, so locks can **expire while in use**.',
     ),
   twoLeaders: (_, run) => tell(run, 'Two clients act as leader.', '**Two clients** act as leader.', 'clients'),
   stopped: tellVacancy,

@@ -51,12 +51,14 @@ const onRemoval = (isDependency: boolean) =>
     )
   })
 
-/** Follows a title with the pods in rotation and the incident's failures. A broken dependency comes first. */
+/** Follows a title with the pods in rotation and the failures. Hanging pods or a broken dependency replace the title. */
 function conclude(run: Run, title: string): Wording {
   const { available, pods } = countAvailable(run.world)
   const failed = countFailed(run.world) - countFailed(run.before)
   const losses = failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request has failed.'
-  const lead = describeDependency(run)?.text ?? title
+  const lead = run.shows(hanging)
+    ? 'Pods keep hanging, which restarts cannot cure.'
+    : (describeDependency(run)?.text ?? title)
   return [
     lead,
     `${lead} **${available} of ${formatCount(pods, 'pods')}** ${pluralize(available, 'is', 'are')} in rotation. ${losses}`,
@@ -73,13 +75,7 @@ const outcomes: Outcomes<typeof params, HealthWorld, HealthCondition> = {
   hanging: (_, run) => conclude(run, 'Pods keep hanging, which restarts cannot cure.'),
   overloaded: (_, run) => conclude(run, 'Pods have just been overloaded.'),
   slowProbes: (_, run) => conclude(run, 'Probes time out on a slow query.'),
-  churn: (_, run) =>
-    conclude(
-      run,
-      run.shows(hanging)
-        ? 'Pods keep hanging, which restarts cannot cure.'
-        : 'Overloaded pods have failed requests and probes.',
-    ),
+  churn: (_, run) => conclude(run, 'Overloaded pods have failed requests and probes.'),
   restartStorm: (_, run) => conclude(run, 'At least half of the pods are down or stopping.'),
   empty: (_, run) => conclude(run, 'A service has no pod left.'),
   panic: (_, run) => conclude(run, 'In panic mode, even unhealthy pods get traffic.'),

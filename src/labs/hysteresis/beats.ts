@@ -25,7 +25,8 @@ const onSwitch = (turnsOn: boolean, isRight: boolean) =>
         (isNeeded === turnsOn) === isRight && [
           `The spare pool turned ${state}${isRight ? '' : ' by mistake'}.`,
           `A ${isRight ? '' : 'misleading '}reading of ` +
-            `${percent(utilization)} was ${percent(utilization) === percent(limit) ? 'just ' : ''}${side} threshold of ${percent(limit)}, ` +
+            `${percent(utilization)} was ${percent(utilization) === percent(limit) ? 'just ' : ''}` +
+            `${side} threshold of ${percent(limit)}, ` +
             `so the spare pool **turned ${state}**. ` +
             `${isRight ? 'It' : 'But it'} is ${isNeeded ? '' : 'not '}needed.`,
         ]
@@ -38,6 +39,15 @@ function compareChanges({ before, world }: Run): string {
   return `The switch made ${formatCount(count('own'), 'changes')}, and one without hysteresis made ${count('single')}.`
 }
 
+/** Says what keeps the pool in the wrong state. */
+function explainDelay(run: Run): string {
+  const { high, low } = userSwitchRules(run.params)
+  if (isCoolingDown(run)) return `Its cooldown of ${formatDuration(run.params.hold)} blocks any change.`
+  return low < run.params.level && run.params.level < high
+    ? 'The utilization lies between the thresholds, where hysteresis keeps even a wrong state.'
+    : compareChanges(run)
+}
+
 const outcomes: Outcomes<typeof params, SwitchingWorld, SwitchingCondition> = {
   flapping: (_, run) => [
     'The pool has been flapping.',
@@ -47,10 +57,7 @@ const outcomes: Outcomes<typeof params, SwitchingWorld, SwitchingCondition> = {
     const state = figures.isOn ? 'on' : 'off'
     const isRight = figures.isOn === figures.isNeeded
     const verdict = isRight ? 'as it should be' : `although it is ${figures.isOn ? 'not ' : ''}needed`
-    const detail =
-      !isRight && isCoolingDown(run)
-        ? `Its cooldown of ${formatDuration(run.params.hold)} blocks any change.`
-        : compareChanges(run)
+    const detail = isRight ? compareChanges(run) : explainDelay(run)
     return [`The spare pool is ${state}.`, `The spare pool is **${state}**, ${verdict}. ${detail}`]
   },
 }

@@ -73,11 +73,14 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
   },
   mechanism: {
     object: 'actual',
-    purpose: () => [
-      'The controller watches the gap.',
-      'The **controller** compares the instances that it sees with those that the load needs, ' +
-        'and adds or removes some to close the gap.',
-    ],
+    purpose: ({ params: { rule } }) =>
+      rule === 'hand'
+        ? ['Scaling is manual.', 'No controller acts, because scaling is **manual**. The count changes only by hand.']
+        : [
+            'The controller watches the gap.',
+            'The **controller** compares the instances that it sees with those that the load needs, ' +
+              'and adds or removes some to close the gap.',
+          ],
     rules: [
       onState({ role: 'harm', row: 'signal' }, (run) => {
         // A slow swing shows only once in the caption's period, so its size has to decide.

@@ -162,11 +162,16 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
             'The controller can be reached again. An agent **reconnected**, and is sent whatever it missed.',
           ],
       ),
-      onEvent([controller.unheard], { key: 'behind', role: 'harm', object: 'controller' }, () => [
-        'A change went undelivered.',
-        'The desired number of workers changed while the controller was down. ' +
-          '**No agent hears of it**, so all keep their old number.',
-      ]),
+      onEvent(
+        [controller.unheard],
+        { key: 'behind', role: 'harm', object: 'controller' },
+        (_, run) =>
+          fleetOf(run).outOfSync > 0 && [
+            'A change went undelivered.',
+            'The desired number of workers changed while the controller was down. ' +
+              '**No agent hears of it**, so all keep their old number.',
+          ],
+      ),
       onEvent(
         [watch.breaks],
         { key: 'broken', role: 'harm', object: 'delivery' },

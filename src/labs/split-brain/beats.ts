@@ -28,9 +28,26 @@ function tell({ before, world }: Run, title: string, text: string): Wording {
 
 const nameLeader = (leader: string | undefined): string => (leader ? `${leader} leads for now` : 'There is no leader')
 
+const canElect = ({ params: { votesNeeded }, world }: Run): boolean =>
+  world.nodes.some((node) => countReachable(world, node) >= votesNeeded)
+
+/** Tells why nothing can be written, or else the graver fact that no election can end that. */
+const tellStandstill = (run: Run, title: string, text: string): Wording =>
+  tell(
+    run,
+    title,
+    canElect(run)
+      ? text
+      : `No side has the ${run.params.votesNeeded} running nodes for a **quorum**, so none can elect a leader.`,
+  )
+
 const outcomes: Outcomes<typeof params, ClusterWorld, ClusterCondition> = {
   noLeader: (_, run) =>
-    tell(run, 'There is no leader.', 'There is **no leader**, so nothing can be written until an election succeeds.'),
+    tellStandstill(
+      run,
+      'There is no leader.',
+      'There is **no leader**, so nothing can be written until an election succeeds.',
+    ),
   stalled: ({ stalled: name }, run) =>
     tell(run, 'A leader is silent.', `${name}’s **disk is stalled**, so it sends no heartbeats.`),
   rivals: ({ isSafe, leader, rival }, run) =>
@@ -46,7 +63,11 @@ const outcomes: Outcomes<typeof params, ClusterWorld, ClusterCondition> = {
         ],
   noQuorum: ({ copiesNeeded, leader, reached }, run) =>
     reached < copiesNeeded
-      ? tell(run, 'The leader cannot commit.', `${leader} leads, but reaches **too few nodes** to commit a write.`)
+      ? tellStandstill(
+          run,
+          'The leader cannot commit.',
+          `${leader} leads, but reaches **too few nodes** to commit a write.`,
+        )
       : tell(run, 'The leader is isolated.', `${leader} leads, but has **lost contact** with the majority.`),
   partitioned: ({ leader }, run) =>
     tell(run, 'The network is split.', `The network is **split**. ${leader} leads, and serves only its own side.`),
@@ -190,7 +211,7 @@ export const beats: LabBeats<typeof params, ClusterWorld> = {
       ]),
       onCaption(
         stalled,
-        { role: 'harm' },
+        { role: 'harm', isDetail: true },
         ({ stalled: name }, run) =>
           !run.follows('saturated') && [
             'A leader fell silent.',

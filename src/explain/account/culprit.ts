@@ -1,0 +1,27 @@
+import { groupBy } from '../../base/group-by.ts'
+import { sum } from '../../base/math.ts'
+import { type Episode, isInForce } from '../../scenario/episodes.ts'
+import { prefer } from '../effect.ts'
+import type { Reading } from '../moment-log.ts'
+import { findFastest, type Rise } from './harm.ts'
+
+/** The action during which most of an incident's harm was counted. A story gives it the most room, but does not blame it. */
+export interface Culprit {
+  readonly episode: Episode
+  /** Where that part of the harm rose fastest. */
+  readonly worst: Reading
+}
+
+/** Assigns each rise to the latest fault or change of load in force, or else to the latest that had begun. */
+export function findCulprit(episodes: readonly Episode[], rises: readonly Rise[]): Culprit | undefined {
+  const causes = prefer(episodes, ({ group }) => group !== 'mechanism')
+  function findOwner({ reading: { position } }: Rise): Episode | undefined {
+    const begun = causes.filter(({ start }) => start <= position.time)
+    // A press without a length, such as a burst, counts until the next action begins.
+    const isLatestPress = (each: Episode): boolean => each.end === each.start && each === begun.at(-1)
+    return prefer(begun, (each) => isInForce(each, position.time) || isLatestPress(each)).at(-1)
+  }
+  const amountOf = ([, own]: [unknown, readonly Rise[]]): number => sum(own.map(({ amount }) => amount))
+  const [[episode, own] = []] = [...groupBy(rises, findOwner)].sort((a, b) => amountOf(b) - amountOf(a))
+  return episode && own && { episode, worst: findFastest(own)! }
+}
