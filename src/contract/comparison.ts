@@ -34,11 +34,16 @@ export interface Removable<P extends Params = Params> {
 
 /** What a lab adds to its `without` to conclude an incident. A lab's `comparison.ts` exports it as `comparison`. */
 export interface LabComparison<P extends Params = Params> {
+  /** What the selected mechanism is for, in at most 11 words. It follows a gain or a reason. */
+  purpose?(params: Values<P>): string
   readonly removables?: readonly Removable<P>[]
   /**
-   * Why the built-in mechanism did harm, if the figures record that, in at most 16 words. The amount is told after it.
+   * The key of a figure or cause that counts the mechanism's interventions, if the runs would otherwise meet different
+   * faults. The second run then keeps the mechanism until just before the first.
    */
+  keepUntil?(situation: Situation<P>): string | false
+  /** What the built-in mechanism is for and why it did harm, if the figures record that. It leaves room for the amount. */
   explainHarm?(evidence: Evidence<P>): string | false
-  /** Why it could not help and when it does, if the figures and the situation show that, in at most 25 words. */
+  /** Why it could not help, if the figures and the situation show that, in at most 14 words. */
   explainNoGain?(evidence: Evidence<P>): string | false
 }

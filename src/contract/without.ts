@@ -182,6 +182,7 @@ export function successFigures<P extends Params, World>({
       read: (world) => offered(world) - served(world),
       isShortfall: true,
       shortfallText: `${counted} failed or {was|were} still waiting`,
+      briefText: `${counted} {was|were} not served`,
       pendingText: `${counted} {was|were} in flight`,
       failures: { ...failures, label: `${noun} failed` },
     },
@@ -201,14 +202,19 @@ export function figuresOf<P extends Params, World>({
   )
 }
 
-/** The figures that Without can chart, by their names in the samples. A price is a gain where it turns out lower. */
+/**
+ * The figures that Without can chart, by their names in the samples. A price is a gain where it turns out lower, and
+ * a restored setting can improve an effect that callers experience.
+ */
 export function listChartedFigures({
+  effects = {},
   furtherGains,
   gains,
   gauge,
   prices,
 }: Without): Readonly<Record<string, NonNullable<Without['gauge']>>> {
   const figures = Object.entries({ ...gains, ...prices, ...furtherGains, ...(gauge && { gauge }) })
+  figures.push(...Object.entries(effects).filter(([, { isInternal }]) => !isInternal))
   return Object.fromEntries(figures.map(([key, figure]) => [`without.${key}`, figure]))
 }
 

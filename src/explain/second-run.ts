@@ -25,15 +25,14 @@ export const redeclare = (lab: AnyLab, changes: Partial<Without>): AnyLab =>
   ({ ...lab, play: { ...lab.play, without: { ...lab.play!.without, ...changes } } }) as AnyLab
 
 /**
- * Keeps the mechanism until the first action after `from`, so that this action meets the same state in both runs. A
- * design, or a setting that restarts the run, cannot change on the way, and is taken away from time 0.
+ * Keeps the mechanism until `at`, so that what happens then meets the same state in both runs. A design, or a setting
+ * that restarts the run, cannot change on the way, and is taken away from time 0.
  */
-export function removeMechanism(lab: AnyLab, scenario: Scenario, from: Millis, to: Millis): SecondRun {
+export function removeMechanism(lab: AnyLab, scenario: Scenario, at: Millis, to: Millis): SecondRun {
   const { act, name } = lab.play!.without
   const whole = withoutMechanism(scenario, lab, to)
   const run = { scenario: whole, name: name(paramsAt(lab, scenario, to) as never), isRestored: false }
-  const at = scenario.acts.find((each) => from <= each.at && each.at <= to)?.at
-  if (!at || designOf(whole.params) !== designOf(scenario.params)) return run
+  if (at === 0 || designOf(whole.params) !== designOf(scenario.params)) return run
   const isEarlier = (each: { readonly at: Millis }): boolean => each.at < at
   const [own, off] = [scenario, whole].map((each) => paramsAt(lab, { ...each, acts: each.acts.filter(isEarlier) }, at))
   const changed = listChanged(own!, off!)
@@ -68,7 +67,7 @@ function hold(lab: AnyLab, scenario: Scenario, params: ParamValues, set: ParamVa
   return withSettings(scenario, { ...set, ...Object.fromEntries(pushed) })
 }
 
-/** Turns the mechanism back on for the whole run. */
+/** Turns the mechanism back on for the whole run, with the values that the run began with if the user changed them. */
 export function restoreMechanism(lab: AnyLab, scenario: Scenario, to: Millis): SecondRun {
   const { name, omittedActs = [], set } = lab.play!.without
   const params = paramsAt(lab, scenario, to)
@@ -76,7 +75,10 @@ export function restoreMechanism(lab: AnyLab, scenario: Scenario, to: Millis): S
   const offered = (lab.play!.off?.(params as never) as { readonly set?: ParamValues } | undefined)?.set
   const on = offered ?? Object.fromEntries(Object.keys(set(params as never)).map((key) => [key, usual[key]!]))
   const acts = scenario.acts.filter((act) => !omittedActs.includes(act.do ?? ''))
-  const restored = hold(lab, { ...scenario, acts }, params, on)
+  const earlier = Object.keys(on).flatMap((key) =>
+    scenario.params[key] === params[key] ? [] : [[key, scenario.params[key]!]],
+  )
+  const restored = hold(lab, { ...scenario, acts }, params, { ...on, ...Object.fromEntries(earlier) })
   return { scenario: restored, name: name(paramsAt(lab, restored, to) as never), isRestored: true }
 }
 

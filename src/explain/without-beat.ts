@@ -5,7 +5,7 @@ import { designOf } from '../contract/design/design-slot.ts'
 import { findChartedGain, summarizeWithout, type WithoutSummary } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
-import { listChartedFigures, type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
+import { figuresOf, type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
 import { startRun } from '../experiment/condition.ts'
 import { findReason, readSituation } from '../scenario/comparison.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -16,8 +16,12 @@ import { focusOn, redeclare, removeMechanism, restoreMechanism, restoreSetting, 
 
 /** Progress is reported after this many events. */
 const SLICE = { events: 50_000 }
-/** A missing gain was chance if this many other seeds all have one. Each costs two replays. */
+/** This many other seeds must all agree on a gain that is small, or that the user's seed lacks. Each costs two replays. */
 const OTHER_SEEDS = 2
+/** A gain that several seeds repeat counts from this part of the figure on, even if one seed could owe it to chance. */
+const SMALL_GAIN = 0.1
+/** The mechanism's first intervention is found to within this part of the incident. */
+const SEARCH_STEP = 1 / 500
 
 /** An incident of a run. */
 export interface ComparedPeriod {
@@ -65,21 +69,45 @@ function* replay(lab: AnyLab, scenario: Scenario, to: Millis, without: Without):
   return readOutcome(without, run as never, active.interceptions?.(run.world))
 }
 
+/** Returns a time just before a figure first changes in the incident, or else the incident's end. */
+function* findFirstChange(lab: AnyLab, { from, scenario, to }: ComparedPeriod, key: string): Replays<Millis> {
+  const without = lab.play!.without as Without
+  const { read } = { ...figuresOf(without), ...without.causes }[key]!
+  const run = startRun(lab, scenario)
+  const step = Math.max(1, Math.round((to - from) * SEARCH_STEP))
+  let before: number | undefined
+  for (let time = from; time < to + step; time += step) {
+    while (run.advance({ time: Math.min(time, to), event: Infinity }, SLICE) === 'behind') yield run.now / (to + 1)
+    const value = read(run.world, run.params as never, run.now)
+    before ??= value
+    if (value !== before) return time - step
+  }
+  return to
+}
+
 function summarize({ lab, second, withIt, withoutIt }: Pair, isOver: boolean): WithoutSummary {
-  const period = second.isRestored ? 'In the replay' : isOver ? 'Overall' : 'So far'
-  const [full, brief] = [false, true].map((isBrief) => summarizeWithout(lab, withIt, withoutIt, period, isBrief))
-  const shortest = second.isRestored ? { ...brief!, text: brief!.lead } : brief!
-  return [full!, brief!].find(({ text }) => fitsBeat(text)) ?? shortest
+  const opening = second.isRestored ? 'Replayed' : isOver ? 'Overall,' : 'So far,'
+  const tell = (other: RunOutcome, isBrief: boolean): WithoutSummary => {
+    const summary = summarizeWithout(lab, withIt, other, opening, isBrief)
+    // A restored setting has a long name, which leaves no room for a price.
+    return second.isRestored ? { ...summary, text: summary.lead } : summary
+  }
+  // A gain stands even if the latest fault has yet to harm the run without the mechanism.
+  const { awaits, ...reached } = withoutIt
+  const other = awaits && tell(reached, true).hasGain ? reached : withoutIt
+  const full = tell(other, false)
+  return fitsBeat(full.text) ? full : tell(other, true)
 }
 
 const hasGain = (pair: Pair): boolean => summarize(pair, true).hasGain
 
 /** Chooses the second run: the mechanism or setting that the user took away, or else the mechanism that the incident tested. */
-function* choosePair(named: AnyLab, { removables }: LabComparison, period: ComparedPeriod): Replays<Pair> {
+function* choosePair(named: AnyLab, { keepUntil, removables }: LabComparison, period: ComparedPeriod): Replays<Pair> {
   const { from, scenario, setting, to } = period
   const main = labOf(named, scenario.params)
   const situation = readSituation(named, scenario, from, to)
-  const removable = designOf(scenario.params) === '' && removables?.find(({ applies }) => applies(situation))
+  const isBuiltIn = designOf(scenario.params) === ''
+  const removable = isBuiltIn && removables?.find(({ applies }) => applies(situation))
   const lab = removable ? focusOn(main, removable) : main
   const without = lab.play!.without as Without
   const own = yield* replay(named, scenario, to, without)
@@ -93,11 +121,26 @@ function* choosePair(named: AnyLab, { removables }: LabComparison, period: Compa
   if (restored) {
     const pair = yield* pairWith(restored)
     // A setting can also do harm that the mechanism is not meant to prevent.
-    const wider = { ...pair, lab: redeclare(lab, { gains: { ...without.gains, ...without.effects } }) }
-    const helped = [pair, wider].find(hasGain)
-    if (helped) return helped
+    const effects = Object.entries(without.effects ?? {}).filter(([, { isInternal }]) => !isInternal)
+    const wider = { ...pair, lab: redeclare(lab, { gains: { ...without.gains, ...Object.fromEntries(effects) } }) }
+    if (hasGain(pair)) return pair
+    if (hasGain(wider) && (yield* gainsOnOtherSeeds(named, wider, period))) return wider
   }
-  return yield* pairWith(removeMechanism(lab, scenario, from, to))
+  const interventions = isBuiltIn && keepUntil?.(situation)
+  const firstAction = scenario.acts.find(({ at }) => from <= at && at <= to)?.at ?? 0
+  const at = interventions ? yield* findFirstChange(main, period, interventions) : firstAction
+  return yield* pairWith(removeMechanism(lab, scenario, at, to))
+}
+
+/** Returns the pair weighed by the first gain in which the mechanism is ahead, but by less than the margin for chance. */
+function findSmallGain(pair: Pair): Pair | undefined {
+  const { lab, withoutIt } = pair
+  return Object.entries((lab.play!.without as Without).gains)
+    .map(([key, { isNoisy: _, ...figure }]) => {
+      const margin = Math.max(figure.margin ?? 1, SMALL_GAIN * withoutIt.figures[key]!)
+      return { ...pair, lab: redeclare(lab, { gains: { [key]: { ...figure, margin } } }) }
+    })
+    .find(hasGain)
 }
 
 function* gainsOnOtherSeeds(named: AnyLab, pair: Pair, { scenario, to }: ComparedPeriod): Replays<boolean> {
@@ -118,30 +161,41 @@ const extend = (first: string, ...further: readonly string[]): string =>
 
 function* conclude(named: AnyLab, comparison: LabComparison, period: ComparedPeriod): Replays<WithoutBeat> {
   const { from, isOver, scenario, to } = period
-  const pair = yield* choosePair(named, comparison, period)
+  const chosen = yield* choosePair(named, comparison, period)
+  const small = ['same', 'costs'].includes(summarize(chosen, isOver).kind) && findSmallGain(chosen)
+  const pair = small && (yield* gainsOnOtherSeeds(named, small, period)) ? small : chosen
   const { lab, second, withIt, withoutIt } = pair
   const summary = summarize(pair, isOver)
-  const { gains } = named.play!.without
-  const told = findChartedGain(lab, summary, withIt, withoutIt)
+  const isCharted = summary.hasGain || summary.kind === 'worse'
   const beat = {
     position: { time: to, event: LAST_EVENT },
     title: `${second.isRestored ? 'With' : 'Without'} ${second.name}`,
-    gain: `without.${told}` in listChartedFigures(named.play!.without as Without) ? told : Object.keys(gains)[0]!,
+    gain: (isCharted && summary.charted?.key) || findChartedGain(lab, { ...summary, figures: [] }, withIt, withoutIt),
     second,
   }
-  if (summary.hasGain) return { ...beat, kind: 'gain', text: summary.text }
-  if (summary.kind === 'off' || summary.kind === 'pending') return { ...beat, kind: 'open', text: summary.text }
-  if (yield* gainsOnOtherSeeds(named, pair, period)) {
-    const text = `This time, ${second.name} brought no clear gain. That was chance: replays with other random seeds show one.`
-    return { ...beat, kind: 'chance', text }
-  }
   const situation = readSituation(named, second.isRestored ? second.scenario : scenario, from, to)
-  // The lab's reasons are about its main mechanism.
-  const isMain = lab.play!.without.gains === gains
-  const reason = isMain ? findReason(comparison, situation, summary, withIt, withoutIt) : undefined
-  if (!reason) return { ...beat, kind: 'open', text: extend(summary.text, withIt.hint) }
-  const amount = reason.kind === 'harm' && summary.price ? `${capitalize(summary.price)}.` : ''
-  return { ...beat, kind: reason.kind, text: extend(reason.text, amount) }
+  // The lab's sentences are about its built-in main mechanism, and a restored setting can serve another purpose.
+  const { gains, name } = named.play!.without
+  const isBuiltIn = designOf(scenario.params) === ''
+  const isMain = isBuiltIn && second.name === name(situation.params as never)
+  const servesPurpose = isMain || (isBuiltIn && second.isRestored && beat.gain in gains)
+  const purpose = (servesPurpose && comparison.purpose?.(situation.params)) || ''
+  if (summary.hasGain) return { ...beat, kind: 'gain', text: extend(summary.text, purpose) }
+  const reason = isMain ? findReason(lab, comparison, situation, summary, [withIt, withoutIt]) : undefined
+  const loss = summary.kind === 'worse' && summary.charted?.text
+  if (reason?.kind === 'harm')
+    return {
+      ...beat,
+      kind: 'harm',
+      text: extend(reason.text, loss ? `${capitalize(loss)}.` : 'That left no clear gain.'),
+    }
+  if (reason)
+    return { ...beat, kind: 'noGain', text: extend(reason.text, loss ? `With ${second.name}, ${loss}.` : '', purpose) }
+  if (summary.kind !== 'off' && (yield* gainsOnOtherSeeds(named, pair, period))) {
+    const text = `This time, ${second.name} brought no clear gain, but other random seeds show one.`
+    return { ...beat, kind: 'chance', text: extend(text, purpose) }
+  }
+  return { ...beat, kind: 'open', text: extend(loss ? summary.text : summary.lead, purpose || withIt.hint) }
 }
 
 /** Compares an incident with a second run, and yields the completed share. Throws if a run stops early. */

@@ -4,6 +4,7 @@ const loaders: Readonly<Record<string, () => Promise<{ readonly comparison: unkn
   'api-gateway': () => import('./api-gateway/comparison.ts'),
   autoscaling: () => import('./autoscaling/comparison.ts'),
   backpressure: () => import('./backpressure/comparison.ts'),
+  'cascading-timeouts': () => import('./cascading-timeouts/comparison.ts'),
   'circuit-breaker': () => import('./circuit-breaker/comparison.ts'),
   'deployment-controller': () => import('./deployment-controller/comparison.ts'),
   'distributed-lock': () => import('./distributed-lock/comparison.ts'),

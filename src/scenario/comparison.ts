@@ -1,9 +1,10 @@
 import type { Millis } from '../base/units.ts'
 import type { LabComparison, Situation } from '../contract/comparison.ts'
 import { designOf } from '../contract/design/design-slot.ts'
-import { describeWithout, type WithoutAccount } from '../contract/display/without-text.ts'
+import { listDifferences } from '../contract/display/differences.ts'
+import { describeAmount, describeWithout, type WithoutAccount } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { RunOutcome } from '../contract/without.ts'
+import { isHarm, type RunOutcome, type Without } from '../contract/without.ts'
 import { paramsAt } from './run.ts'
 import type { Scenario } from './scenario.ts'
 
@@ -24,19 +25,46 @@ export interface Reason {
   readonly text: string
 }
 
-/** Returns the lab's reason for an account without a gain. A user's design has none, because it may work differently. */
+/** Whether the mechanism clearly raised a recorded cause of harm, which may have cancelled its gain. */
+function raisedCause({ causes = {}, gains }: Without, withIt: RunOutcome, withoutIt: RunOutcome): boolean {
+  const isCause = (key: string): boolean => Object.values(gains).some((gain) => gain.causes?.includes(key))
+  return listDifferences(causes, [withIt], [withoutIt]).some(({ isBetter, key }) => !isBetter && isCause(key))
+}
+
+/** Tells how little harm there was to prevent, if callers came to hardly any without the mechanism. */
+function tellLittleHarm(
+  lab: AnyLab,
+  { params }: Situation,
+  { name }: RunOutcome,
+  { figures }: RunOutcome,
+): string | false {
+  const gains = Object.entries((lab.play!.without as Without).gains)
+    .filter(([, { isBenefit, isInternal }]) => !isBenefit && !isInternal)
+    .map(([key, figure]) => ({ figure, value: figures[key]! }))
+  if (gains.some(({ figure, value }) => (figure.isViolation ? value > 0 : isHarm(figure, value)))) return false
+  const [first] = gains
+  return (
+    first !== undefined && `Even without ${name}, ${describeAmount(lab, first.figure, first.value, params as never)}.`
+  )
+}
+
+/** Returns the reason for an account without a gain. A user's design has none, because it may work differently. */
 export function findReason(
+  lab: AnyLab,
   { explainHarm, explainNoGain }: LabComparison,
   situation: Situation,
   { kind }: WithoutAccount,
-  withIt: RunOutcome,
-  withoutIt: RunOutcome,
+  [withIt, withoutIt]: readonly [RunOutcome, RunOutcome],
 ): Reason | undefined {
-  if (!['same', 'costs', 'worse'].includes(kind) || designOf(situation.params as never) !== '') return undefined
+  if (kind === 'helps' || kind === 'off' || designOf(situation.params as never) !== '') return undefined
   const evidence = { ...situation, own: withIt.figures, other: withoutIt.figures }
-  const harm = kind === 'worse' && explainHarm?.(evidence)
+  const isHarmful = kind === 'worse' || raisedCause(lab.play!.without as Without, withIt, withoutIt)
+  const harm = isHarmful && explainHarm?.(evidence)
   if (harm) return { kind: 'harm', text: harm }
-  const noGain = explainNoGain?.(evidence)
+  const noGain =
+    kind === 'pending'
+      ? `The run ${withIt.awaits ? 'with' : 'without'} ${withIt.name} ${withIt.awaits ?? withoutIt.awaits}.`
+      : explainNoGain?.(evidence) || tellLittleHarm(lab, situation, withIt, withoutIt)
   return noGain ? { kind: 'noGain', text: noGain } : undefined
 }
 
@@ -55,9 +83,11 @@ export function explainWithout(
   previous?: WithoutAccount,
 ): WithoutAccount {
   const account = describeWithout(lab, outcome, withoutIt, previous)
-  if (!scenario.acts.some(({ at }) => at <= position.time)) return account
-  const reason = findReason(comparison, readSituation(lab, scenario, 0, position.time), account, outcome, withoutIt)
+  if (account.kind === 'pending' || !scenario.acts.some(({ at }) => at <= position.time)) return account
+  const situation = readSituation(lab, scenario, 0, position.time)
+  const reason = findReason(lab, comparison, situation, account, [outcome, withoutIt])
   if (!reason) return account
   const { text } = describeWithout(lab, { ...outcome, hint: '' }, withoutIt, previous)
-  return { ...account, text: `${text} ${reason.text}` }
+  const purpose = (account.kind !== 'worse' && reason.kind === 'noGain' && comparison.purpose?.(situation.params)) || ''
+  return { ...account, text: `${text} ${reason.text} ${purpose}`.trim() }
 }

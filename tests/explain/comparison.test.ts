@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { formatFigure } from '../../src/contract/display/differences.ts'
 import { listGainCharts } from '../../src/contract/display/layout.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { listChartedFigures, readOutcome } from '../../src/contract/without.ts'
@@ -12,8 +13,10 @@ import { listPlayFaults } from '../../src/scenario/play-faults.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
 import { withoutMechanism } from '../../src/scenario/without.ts'
 import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
+import type { AnyRun } from '../contract/running.ts'
 import { sampleOf } from '../sample.ts'
-import { askBeats, askLastBeat, openLink, playForBeats } from './ask-beats.ts'
+import { askBeats, askLastBeat, compareRuns, openLink, playForBeats } from './ask-beats.ts'
+import { SITUATIONS } from './situations.ts'
 
 const labs = (await loadLabs()).filter(({ play }) => play)
 
@@ -31,32 +34,28 @@ function runUntil(lab: AnyLab, scenario: Scenario, time: number) {
   return run
 }
 
+/** Matches a sentence that gives the values at which the beat's chart ends. */
+function quoteChart(lab: AnyLab, { gain, second }: WithoutBeat, own: AnyRun, other: AnyRun): RegExp {
+  const figure = listChartedFigures(lab.play!.without as never)[`without.${gain}`]!
+  const [withIt, withoutIt] = (second.isRestored ? [other, own] : [own, other]).map(({ now, params, world }) =>
+    formatFigure(figure, figure.read(world, params as never, now)).replace(/\s/g, '\\s'),
+  )
+  return new RegExp(`\\s${withIt}\\s.*instead of ${withoutIt}\\.`)
+}
+
 /** Press times in seconds of playback, each with Play's seed and with another. */
 const PRESSES = [3, 4.6, 6.3].flatMap((second) => [undefined, 17].map((seed) => ({ second, seed })))
-
-/** Faults whose effect really depends on chance or on the instant, so that runs differ in whether the mechanism helps. */
-const VARYING: Readonly<Record<string, string>> = {
-  'distributed-lock pause': 'The holder may have sent its write already.',
-  'distributed-lock pauseRate': 'A random pause may miss the holder.',
-  'gossip partition': 'A rumor may still be spreading when the network heals.',
-  'thundering-herd recomputeTime': 'The difference is close to its margin.',
-  'split-brain crash': 'Two followers may time out together.',
-  'split-brain loss': 'The losses may not cause an election.',
-  'api-gateway flaky': 'The breakers may or may not be open all at once.',
-  'push-or-pull away': 'The next change may come soon after the restart.',
-  'push-or-pull loss': 'The difference is close to its margin.',
-  'hierarchical-control loss': 'The losses may not outlast a lease.',
-}
 
 const faults = labs.flatMap((lab) =>
   listPlayFaults(lab, playParams(lab)).map((fault) => ({ lab, fault, name: `${lab.id} ${fault.key}` })),
 )
 
 test.each(faults)(
-  '$name ends with a charted gain or a reason, of the same kind each time',
+  '$name ends with a charted gain or a reason, and the same situation always gets the same answer',
   async ({ fault, lab, name }) => {
     const kinds = new Set<WithoutBeat['kind']>()
-    for (const { second, seed } of sampleOf(PRESSES, 2)) {
+    const judge = SITUATIONS[name]
+    for (const { second, seed } of judge ? PRESSES : sampleOf(PRESSES, 2)) {
       const played = playScenario(
         lab,
         {},
@@ -66,19 +65,18 @@ test.each(faults)(
       const scenario = { ...played, seed: seed ?? played.seed }
       const beat = await conclude(lab, scenario, virtualTime(lab, second + 19))
       const context = `at ${second} s with seed ${scenario.seed}: ${beat.text}`
-      expect(beat.kind, context).not.toBe('open')
+      expect(['gain', 'harm', 'noGain'], context).toContain(beat.kind)
       expect(fitsBeat(beat.text), context).toBe(true)
       expect(listGainCharts(lab, beat.gain)[0]?.key, context).toBe('gain')
-      kinds.add(beat.kind === 'chance' ? 'gain' : beat.kind)
-      if (beat.kind !== 'gain') continue
-      const { read } = listChartedFigures(lab.play!.without as never)[`without.${beat.gain}`]!
-      const [own, other] = [scenario, beat.second.scenario].map((each) => {
-        const { now, params, world } = runUntil(lab, each, beat.position.time)
-        return read(world, params as never, now)
-      })
-      expect(Math.abs(own! - other!), context).toBeGreaterThan(0)
+      kinds.add(beat.kind)
+      const [own, other] = [scenario, beat.second.scenario].map((each) => runUntil(lab, each, beat.position.time))
+      if (beat.kind !== 'noGain') expect(beat.text, context).toMatch(quoteChart(lab, beat, own!, other!))
+      if (!judge) continue
+      const [kind, reason] = judge({ own: own!, other: other!, scenario, at: (time) => runUntil(lab, scenario, time) })
+      expect(beat.kind, context).toBe(kind)
+      if (reason) expect(beat.text, context).toContain(reason)
     }
-    if (!VARYING[name]) expect([...kinds]).toHaveLength(1)
+    expect([...kinds]).toHaveLength(judge ? 2 : 1)
   },
 )
 
@@ -103,7 +101,7 @@ test.each([
 
 test('a mechanism that did harm is told with its reason and the amount, and the Without switch has that reason', async () => {
   const { lab, scenario, time } = await openLink('#/health-checks/play?acts=7800:dbDown;31000:heal&at=52000')
-  expect((await conclude(lab, scenario, time)).text).toMatch(/same database.* \d+ fewer requests were served\.$/)
+  expect((await conclude(lab, scenario, time)).text).toMatch(/same database.* \d+ requests failed .* instead of \d+\.$/)
   const [outcome, other] = [scenario, withoutMechanism(scenario, lab)].map((each) =>
     readOutcome(lab.play!.without, runUntil(lab, each, time) as never),
   )
@@ -111,8 +109,37 @@ test('a mechanism that did harm is told with its reason and the amount, and the 
   expect(explainWithout(lab, await loadComparison(lab.id), own, other!).text).toContain('same database')
 })
 
-test('a gain that only this seed lacks is called chance', async () => {
-  const lab = labs.find(({ id }) => id === 'split-brain')!
-  const scenario = { ...playScenario(lab), seed: 17, acts: [{ at: 4600, do: 'crash' }] }
-  expect((await conclude(lab, scenario, 15_600)).kind).toBe('chance')
+test.each([
+  [
+    'feedback-loops/play?acts=9000:tries=1&at=14000',
+    /^Even without retries, \d requests? failed.* Retries hide brief faults/,
+  ],
+  ['health-checks/play?acts=16000:hang&at=17500', /have not removed the faulty pod yet.* Health checks route/],
+])('%s ends with the reason and the mechanism’s purpose', async (link, told) => {
+  expect(await concludeLink(`#/${link}`)).toMatchObject({ kind: 'noGain', text: expect.stringMatching(told) })
+})
+
+test('a fault that has not reached the second run is told with the mechanism’s purpose', async () => {
+  const { lab, scenario, time } = await openLink(
+    '#/thundering-herd/play?acts=2600:ttl=90000;10000:recomputeTime=5000&at=17000',
+  )
+  const { text } = await compareRuns(lab, { scenario, from: 2000, to: time, isOver: false })
+  expect(text).toMatch(/has not refreshed its key.* Protection spares/)
+})
+
+test('a restored setting that improves only a further effect charts that effect', async () => {
+  const { lab, scenario, time } = await openLink('#/distributed-lock/play?acts=2000:ttl=20000;4600:crash&at=30000')
+  const beat = await compareRuns(lab, { scenario, from: 1000, to: time, isOver: true, setting: { ttl: 1500 } })
+  expect(beat).toMatchObject({ kind: 'gain', gain: 'crashWait' })
+  expect(listGainCharts(lab, beat.gain)[0]?.key).toBe('gain')
+  expect(beat.text).toMatch(
+    quoteChart(lab, beat, runUntil(lab, scenario, time), runUntil(lab, beat.second.scenario, time)),
+  )
+})
+
+test('a mechanism that the user turned off returns with the value that the run began with', async () => {
+  const { second } = await concludeLink(
+    '#/distributed-lock/play?fencing=maxSeen&acts=2700:fencing=none;6400:pause&at=15000',
+  )
+  expect(second.scenario.params['fencing']).toBe('maxSeen')
 })

@@ -94,7 +94,7 @@ test.each(labs)('$id: each gain fits in a beat with each price', (lab) => {
         isOff: false,
         figures: { [gain]: amountOf(gain, hasIt), [price]: amountOf(price, !hasIt) },
       })
-      return summarizeWithout(lab, outcome(true), outcome(false), 'This time', true).text
+      return summarizeWithout(lab, outcome(true), outcome(false), 'So far,', true).text
     }),
   )
   expect(texts.filter((text) => !fitsBeat(text) || !text.includes('In return'))).toEqual([])

@@ -183,49 +183,59 @@ export function findChartedGain(lab: AnyLab, account: WithoutAccount, own: RunOu
 const formatAsOneNumber: typeof formatFigure = (figure, value) =>
   figure.unit === 'ms' && value > 60_000 ? `${formatNumber(Math.round(value / 1000))} s` : formatFigure(figure, value)
 
-/** Tells a gain with both values, and a price with one number. */
+/** Tells a price with one number. */
 function tellBriefly(difference: Difference): string {
-  const { figure, gap, isBetter, other } = difference
+  const { figure, gap, other } = difference
   const brief = { ...difference, figure: { ...figure, text: figure.briefText ?? figure.text } }
-  if (isToldAsGap(figure)) return tellGap(brief)
-  if (isBetter || other === 0) return tellValues(brief, !isBetter, formatAsOneNumber)
+  if (isToldAsGap(figure)) return tellGap(difference)
+  if (other === 0) return tellValues(brief, true, formatAsOneNumber)
   return figure.unit ? fillClause(brief, gap, `${formatAsOneNumber(figure, gap)} longer`) : tellGap(brief)
+}
+
+/** Tells both values of a figure, as its chart shows them. */
+function tellCharted(difference: Difference, isBrief: boolean): string {
+  const { figure } = difference
+  const text = (isBrief ? figure.briefText : undefined) ?? figure.shortfallText ?? figure.text
+  return tellValues({ ...difference, figure: { ...figure, text } }, false, isBrief ? formatAsOneNumber : formatFigure)
 }
 
 /** An account with at most one gain and one price. */
 export interface WithoutSummary extends WithoutAccount {
-  /** Whether it reports one of the lab's gains, or a lower price while no gain differs. */
+  /** Whether it reports one of the lab's gains or, while no gain differs, less of a price that shows trouble. */
   readonly hasGain: boolean
   /** Its first sentence. */
   readonly lead: string
-  /** The price, as a clause. */
-  readonly price?: string
+  /** The figure to chart, which is the gain or else the price, and a clause with both of its values. */
+  readonly charted?: { readonly key: string; readonly text: string }
 }
 
-/** Shortens the account of two runs to one gain and one price. `period` opens its sentence: "So far". */
+/** Shortens the account of two runs to one gain and one price. `opening` begins its sentence: "So far,". */
 export function summarizeWithout(
   lab: AnyLab,
   own: RunOutcome,
   other: RunOutcome,
-  period: string,
+  opening: string,
   isBrief: boolean,
 ): WithoutSummary {
   const account = describeWithout(lab, own, other)
   if (account.kind === 'off' || account.kind === 'pending') return { ...account, hasGain: false, lead: account.text }
   const reported = listReported(lab, account, own, other)
-  const gain = reported.find(({ isBetter }) => isBetter)
+  const isGain = ({ figure, isBetter, key }: Difference): boolean =>
+    isBetter &&
+    (key in withoutOf(lab).gains || (account.kind !== 'worse' && (!figure.isInternal || !!figure.isSymptom)))
+  const gain = reported.find(isGain)
   const price = reported.find(({ isBetter }) => !isBetter)
-  const tellFully = (each: Difference): string =>
-    isToldAsGap(each.figure) ? tellGap(each) : tellValues(each, each === price)
-  const tell = isBrief ? tellBriefly : tellFully
-  const first = gain ? `with ${own.name}, ${tell(gain)}` : `${own.name} brought no clear gain`
-  const second = price ? ` ${gain ? 'In return,' : 'The price:'} ${tell(price)}.` : ''
+  const charted = gain ?? price
+  const tellPrice = (each: Difference): string =>
+    isBrief ? tellBriefly(each) : isToldAsGap(each.figure) ? tellGap(each) : tellValues(each, true)
+  const first = gain ? `with ${own.name}, ${tellCharted(gain, isBrief)}` : `with ${own.name}, there was no clear gain`
+  const second = price ? ` ${gain ? 'In return,' : 'The price:'} ${tellPrice(price)}.` : ''
   const figures = [gain, price].flatMap((each) => each?.key ?? [])
   return {
-    ...complete({ kind: account.kind, text: `${period}, ${first}.${second}`, figures }, own, other),
-    hasGain: gain !== undefined && (account.kind !== 'worse' || gain.key in withoutOf(lab).gains),
-    lead: fillTerms(`${period}, ${first}.`, own.terms),
-    ...(price && { price: fillTerms(tell(price), own.terms) }),
+    ...complete({ kind: account.kind, text: `${opening} ${first}.${second}`, figures }, own, other),
+    hasGain: gain !== undefined,
+    lead: fillTerms(`${opening} ${first}.`, own.terms),
+    ...(charted && { charted: { key: charted.key, text: fillTerms(tellCharted(charted, false), own.terms) } }),
   }
 }
 

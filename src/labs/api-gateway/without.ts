@@ -51,6 +51,11 @@ export const without = defineWithout<typeof params, GatewayWorld>({
     },
   },
   causes: {
+    failedAtBackend: {
+      label: 'Requests failed at a backend',
+      text: '{n} {request|requests} failed at a backend',
+      read: ({ counts }) => counts.failedAt.backend,
+    },
     noBackend: {
       label: 'Requests with no backend',
       text: '{n} {request|requests} found every backend ejected',

@@ -2,9 +2,12 @@ import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params/index.ts'
 
 export const comparison: LabComparison<typeof params> = {
-  explainNoGain: ({ other, own }) =>
-    own['rejected'] === 0 &&
-    other['timedOut']! + other['failed']! > 0 &&
-    'The breaker rejected no call, so it spared nobody a failure. ' +
-      'It makes calls fail fast only after enough failures have opened it.',
+  purpose: () => 'Once enough failures open it, the breaker makes calls fail fast.',
+  explainNoGain({ other, own }) {
+    const hasFailures = other['timedOut']! + other['failed']! > 0
+    if (own['rejected']! > 0) return !hasFailures && 'The breaker rejected calls although the backend was healthy.'
+    return hasFailures
+      ? 'The breaker rejected no call, so it spared nobody a failure.'
+      : 'No call has failed, so the breaker had nothing to do.'
+  },
 }

@@ -2,17 +2,22 @@ import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params/index.ts'
 
 export const comparison: LabComparison<typeof params> = {
-  explainNoGain({ did, other, params }) {
-    if (other['stale']! > 0 || params.guard !== 'none') return false
-    if (did('crash') && other['lostLocks'] === 0)
+  purpose: () => 'Fencing rejects late writes from a client whose lock expired.',
+  // Fencing delays each grant, so random faults would otherwise meet different work in the two runs.
+  keepUntil: ({ had }) => had(({ crashRate, pauseRate }) => crashRate + pauseRate > 0) && 'fenced',
+  explainNoGain({ did, had, other, own }) {
+    if (other['stale']! > 0)
       return (
-        'Fencing is not needed after a crash, because a dead client writes nothing. ' +
-        'It rejects late writes from a paused client whose lock expired.'
+        own['stale']! > 0 &&
+        !had(({ fencing }) => fencing === 'none') &&
+        'The storage had seen no higher token yet, so it accepted the stale write.'
       )
-    return other['lostLocks'] === 0
-      ? 'No client lost its lock while working, so fencing had no stale write to reject. ' +
-          'It helps when a holder pauses beyond its TTL.'
-      : 'No former holder wrote after its successor, so fencing had no stale write to reject. ' +
-          'It protects the storage from such late writes.'
+    if (other['lostLocks']! > 0)
+      return other['pausesAfterWrite']! >= other['lostLocks']!
+        ? 'The holder had already sent its write when it paused, so nothing was stale.'
+        : 'No former holder has written after its successor, so no write was stale.'
+    return did('crash')
+      ? 'A crashed client writes nothing, so fencing was not needed.'
+      : 'No client has lost its lock while working, so no write was stale.'
   },
 }

@@ -79,4 +79,16 @@ export const without = defineWithout<typeof params, LockWorld>({
       isInternal: true,
     },
   },
+  causes: {
+    fenced: {
+      label: 'Rejected writes',
+      text: '{n} {write was|writes were} rejected',
+      read: ({ totals }) => totals.rejected,
+    },
+    pausesAfterWrite: {
+      label: 'Pauses after the last write',
+      text: '{n} {holder|holders} paused after the last write',
+      read: ({ totals }) => totals.pausesAfterWrite,
+    },
+  },
 })

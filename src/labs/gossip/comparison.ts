@@ -2,6 +2,10 @@ import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params/index.ts'
 
 export const comparison: LabComparison<typeof params> = {
+  purpose: ({ rumors }) =>
+    rumors
+      ? 'Gossip’s repeated messages make up for random message loss.'
+      : 'A failure detector declares a silent node dead.',
   removables: [
     {
       name: 'the failure detector',
@@ -12,18 +16,21 @@ export const comparison: LabComparison<typeof params> = {
         params.rumors && did('crash') && !did('partition') && !had(({ loss }) => loss > 0),
     },
   ],
+  explainHarm: ({ other, own }) =>
+    own['overtaken']! > other['overtaken']! &&
+    'Gossip survives message loss, but takes several rounds, and newer rumors overtook older ones.',
   explainNoGain({ did, had, other, own, params }) {
     if (!params.rumors) return false
+    if (own['unspread']! > own['missed']! / 2) return 'Rumors never left their source, so no peer could pass them on.'
     if (did('partition') && own['missed']! > 0)
-      return (
-        'No message crosses a partition, so rumors missed nodes with gossip too. ' +
-        'Its repeated messages make up for random loss, not for a split network.'
-      )
+      return did('heal')
+        ? 'The partition lasted so long that rumors died out without reaching the other side.'
+        : 'No message crosses a partition, so rumors missed nodes with gossip too.'
     return (
       other['missed'] === 0 &&
+      !did('partition') &&
       !had(({ loss }) => loss > 0) &&
-      'One direct message per node delivered every rumor, so gossip only added traffic. ' +
-        'Its repeated messages pay off when the network loses some.'
+      'One direct message per node delivered every rumor, so gossip only added traffic.'
     )
   },
 }

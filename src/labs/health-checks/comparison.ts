@@ -2,16 +2,21 @@ import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params/index.ts'
 
 export const comparison: LabComparison<typeof params> = {
+  purpose: () => 'Health checks route requests around a hung or crashed pod.',
   explainHarm({ did, other, own, params }) {
     if (own['noPod']! <= other['noPod']!) return false
     if (did('dbDown', 'slowDb') && params.readyReads === 'critical' && params.dbCritical)
-      return 'Every pod’s health check tests the same database, so all pods left the rotation at once.'
-    return own['falseRemovals']! > 0 && 'Healthy pods failed their health checks, until no pod was left in rotation.'
+      return 'Checks should remove single broken pods, but all tested the same database and failed together.'
+    if (own['falseRemovals']! > 0)
+      return 'Checks should remove broken pods, but healthy ones failed them too, until none was left.'
+    return own['hung']! > 0 && 'Checks route requests around a broken pod, but here no healthy pod was left.'
   },
-  explainNoGain: ({ did, other, own }) =>
-    other['hung'] === 0 &&
-    own['hung'] === 0 &&
-    !did('kill') &&
-    'No pod hung or crashed, so health checks had no broken pod to route around. ' +
-      'They add no capacity, and cannot repair a dependency.',
+  explainNoGain({ did, other, own }) {
+    if (other['hung'] === 0 && own['hung'] === 0)
+      return !did('kill') && 'No pod hung or crashed, and checks neither add capacity nor repair a dependency.'
+    return (
+      own['detection'] === other['detection'] &&
+      'The checks have not removed the faulty pod yet, so it still gets requests.'
+    )
+  },
 }

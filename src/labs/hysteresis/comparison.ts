@@ -5,25 +5,13 @@ import type { params } from './params.ts'
 const FEW_CHANGES = 4
 
 export const comparison: LabComparison<typeof params> = {
+  purpose: ({ band }) =>
+    `${band > 0 ? 'Hysteresis' : 'Filtering'} stops flapping when noisy readings stay near the threshold.`,
   explainNoGain({ did, had, other, own, params }) {
-    if (params.band === 0) return false
     const isSteady = !had(({ level, noise }) => level !== params.level || noise !== params.noise)
-    if (
-      did('wild') &&
-      isSteady &&
-      params.level < params.threshold &&
-      own['changes']! > 0 &&
-      params.inARow === 1 &&
-      params.averaged === 1
-    )
-      return (
-        'The outlier jumped across the whole band, so the switch flipped anyway. ' +
-        'Hysteresis stops flapping from small noise, while debouncing ignores a single outlier.'
-      )
-    return (
-      other['changes']! <= FEW_CHANGES &&
-      'Even with a single threshold, the switch hardly changed state. ' +
-        'Hysteresis stops flapping when noisy readings stay near the threshold, but delays real changes.'
-    )
+    const hasOnlyBand = params.band > 0 && params.inARow === 1 && params.averaged === 1
+    if (did('wild') && isSteady && hasOnlyBand && params.level < params.threshold && own['changes']! > 0)
+      return 'The outlier jumped across the whole band, and only debouncing would have ignored it.'
+    return other['changes']! <= FEW_CHANGES && 'Even with a single threshold, the switch hardly changed state.'
   },
 }

@@ -2,12 +2,11 @@ import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params.ts'
 
 export const comparison: LabComparison<typeof params> = {
+  purpose: ({ cure }) =>
+    cure === 'none'
+      ? 'The controller adds capacity when the load rises.'
+      : 'This mitigation keeps a controller from overcorrecting on old metrics.',
   explainHarm: ({ other, own }) =>
-    own['swings']! - other['swings']! >= (own['rejected']! - other['rejected']!) / 2 &&
+    own['swings']! - other['swings']! >= Math.max(1, own['rejected']! - other['rejected']!) / 2 &&
     'The controller should match capacity to load, but it acted on old metrics and overcorrected.',
-  explainNoGain: ({ other, params }) =>
-    params.cure === 'none' &&
-    other['rejected']! < 1 &&
-    'A fixed number of instances served every request, so the controller was not needed. ' +
-      'It adds capacity when the load rises.',
 }

@@ -2,18 +2,23 @@ import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params.ts'
 
 export const comparison: LabComparison<typeof params> = {
-  explainNoGain({ did, had, params }) {
-    if (params.way !== 'watch' && params.way !== 'pull') return false
-    if (params.changes === 0 || had(({ lifetime }) => lifetime > 0)) return false
-    if (did('away', 'cut'))
-      return (
-        'No method delivers changes while the controller is unreachable. ' +
-        'Reconciliation repairs agents afterwards, but with frequent changes, the next push does that too.'
-      )
-    return had(({ loss }) => loss > 0)
-      ? 'Each later push also repairs a lost one, so reconciliation gained little. ' +
-          'It helps when an agent would otherwise stay out of sync.'
-      : 'Every push arrived and no worker died, so reconciliation had nothing to repair. ' +
-          'It corrects agents that missed a change or drifted.'
+  purpose: ({ way }) =>
+    way === 'ack'
+      ? 'Acknowledgements let the controller resend a lost push.'
+      : 'Reconciliation repairs agents that would stay out of sync between pushes.',
+  explainHarm: ({ params }) =>
+    params.way === 'pull' && 'Polling repairs drift, but each change waits for the next poll.',
+  explainNoGain({ did, had, other, own, params }) {
+    if (other['unreachable']! > 0) return 'No method delivers changes while the controller is unreachable.'
+    const hasLosses = did('away', 'cut') || had(({ loss }) => loss > 0)
+    const hasDeaths = did('kill') || had(({ lifetime }) => lifetime > 0)
+    if (params.way === 'ack')
+      return !hasLosses && 'No push was lost, and acknowledgements cannot replace a dead worker.'
+    if (!hasLosses && !hasDeaths) return 'Every push arrived and no worker died, so there was nothing to repair.'
+    if (other['setBack']! > 0)
+      return own['setBack']! > 0 && 'Agents lag in both runs, and are still waiting for their next update.'
+    return own['outOfSync'] === other['outOfSync']
+      ? 'The fault left no agent out of sync, so nothing needed repair.'
+      : 'The next change came soon, and its push repaired the agents just as well.'
   },
 }

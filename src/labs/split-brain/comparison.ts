@@ -2,12 +2,13 @@ import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params.ts'
 
 export const comparison: LabComparison<typeof params> = {
+  purpose: () => 'Quorums stop two simultaneous leaders from committing conflicting writes.',
   explainNoGain({ did, other }) {
     if (other['lost']! > 0 || other['conflicts']! > 0) return false
-    return did('crash') && !did('part')
-      ? 'A crashed node commits nothing, so no writes conflicted in either run. ' +
-          'Majority quorums prevent lost writes when a partition leaves two leaders running.'
-      : 'Even without majority quorums, no two leaders committed conflicting writes. ' +
-          'Quorums prevent lost writes when a partition leaves two leaders running.'
+    if (other['rivals']! > 0)
+      return 'Without quorums there were two leaders, but they have committed no conflicting writes.'
+    return did('crash')
+      ? 'A crashed node commits nothing, and even without quorums, there were never two leaders.'
+      : 'Even without quorums, no second leader was elected, so no writes conflicted.'
   },
 }

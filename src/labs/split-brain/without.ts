@@ -68,4 +68,11 @@ export const without = defineWithout<typeof params, ClusterWorld>({
       isInternal: true,
     },
   },
+  causes: {
+    rivals: {
+      label: 'Elections of a second leader',
+      text: 'a second leader was elected {n} {time|times}',
+      read: ({ counts }) => counts.rivals,
+    },
+  },
 })

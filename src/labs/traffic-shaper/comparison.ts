@@ -2,22 +2,15 @@ import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params.ts'
 
 export const comparison: LabComparison<typeof params> = {
+  purpose: ({ scheduler }) =>
+    scheduler === 'priority' || scheduler === 'fifo'
+      ? 'Priorities let calls skip the queue when uploads fill the link.'
+      : 'Separate queues keep calls clear when uploads fill the link.',
   explainNoGain({ had, other, own, params }) {
-    if (params.scheduler !== 'priority') return false
-    if (own['degraded']! > 0 && had(({ mislabelled }) => mislabelled === 'uploads'))
-      return (
-        'Priorities trust each packet’s mark, so the mislabelled uploads shared the calls’ queue. ' +
-        'Priorities protect calls only from traffic that is marked lower.'
-      )
-    if (own['degraded']! > 0 && had(({ lostOnWay }) => lostOnWay > 0))
-      return (
-        'Packets were lost outside the router, where priorities cannot help. ' +
-        'Priorities let calls skip the queue when other traffic fills the link.'
-      )
-    return (
-      other['degraded'] === 0 &&
-      'The calls were clear even in one shared queue, so priorities were not needed. ' +
-        'They let calls skip the queue when uploads fill the link.'
-    )
+    if (other['degraded'] === 0) return 'The calls were clear even in one shared queue.'
+    if (own['degraded'] === 0) return false
+    if (params.scheduler === 'priority' && had(({ mislabelled }) => mislabelled === 'uploads'))
+      return 'The router trusts each packet’s mark, so mislabelled uploads shared the calls’ queue.'
+    return had(({ lostOnWay }) => lostOnWay > 0) && 'Packets were lost outside the router, where no scheduler can help.'
   },
 }

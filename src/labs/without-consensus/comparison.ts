@@ -2,11 +2,11 @@ import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params.ts'
 
 export const comparison: LabComparison<typeof params> = {
-  explainNoGain: ({ other, params }) =>
-    params.shared === 'tickets' &&
-    params.way === 'merge' &&
-    other['oversold'] === 0 &&
-    other['forgotten'] === 0 &&
-    'No sale was overwritten even without CRDT merge. ' +
-      'Merging keeps every sale when shops sell while they cannot hear from each other.',
+  purpose({ shared, way }) {
+    if (shared === 'price') return 'Overlapping quorums let each read see the latest write.'
+    if (way === 'rights') return 'Quotas let each shop sell only its own share of tickets.'
+    return way === 'majority'
+      ? 'Majority approval keeps two shops from selling the same ticket.'
+      : 'Merging keeps the updates that shops make while out of contact.'
+  },
 }

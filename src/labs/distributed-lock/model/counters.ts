@@ -24,6 +24,8 @@ export interface LockTotals {
   /** Stale writes that the storage accepted. */
   conflicts: number
   pauses: number
+  /** Pauses of a holder that had already sent its last write. */
+  pausesAfterWrite: number
   crashes: number
   /** Locks freed by a client that did not hold them. */
   releasedByNonOwner: number
@@ -106,6 +108,7 @@ export const createTotals = (): LockTotals => ({
   harmlessRejections: 0,
   conflicts: 0,
   pauses: 0,
+  pausesAfterWrite: 0,
   crashes: 0,
   releasedByNonOwner: 0,
 })

@@ -39,6 +39,7 @@ function pause(world: LockWorld, ctx: LockContext, actor: ClientActor, duration:
   if (pausedUntil <= ctx.now) {
     openSpans[PAUSED] = openSpan(world.spans, PAUSED, lock.number, lock.resource, lock.token, ctx.now)
     actor.obstacles.pausedAt = ctx.now
+    if (isHolding(lock) && actor.writing && actor.writesLeft === 1) world.totals.pausesAfterWrite += 1
   }
   actor.pausedUntil = until
   actor.obstacles.until.pause = until

@@ -49,6 +49,7 @@ export class ClusterEffects implements StepContext, LedgerObserver {
     const { count: before, since, without } = world.leaders
     const leaders = findLeaders(world)
     const count = leaders.length
+    if (edge === 'wins' && count > 1) world.counts.rivals += 1
     if (edge === 'outdated' && count === 0 && Number.isNaN(world.faultAt) && !world.replicas.partitioned)
       world.disruptedBy = ctx.number
     if (count === before) return

@@ -105,7 +105,7 @@ export function createWorld({ params, random }: ClusterContext) {
     })),
     writes: { asked: 0, ...createOutcomeCounts() },
     reads: { asked: 0, ...createOutcomeCounts() },
-    counts: { minority: 0, changed: 0, staleConfirmed: 0, needless: 0 },
+    counts: { minority: 0, changed: 0, staleConfirmed: 0, needless: 0, rivals: 0 },
     writeTimes: withWholeRun(createLatencies()),
     readTimes: createLatencies(),
     passing: createActivityLog(),

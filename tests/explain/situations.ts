@@ -1,0 +1,73 @@
+import type { Millis } from '../../src/base/units.ts'
+import type { WithoutBeat } from '../../src/explain/without-beat.ts'
+import type { GatewayWorld } from '../../src/labs/api-gateway/model/world.ts'
+import type { LockWorld } from '../../src/labs/distributed-lock/model/world.ts'
+import type { GossipWorld, RumorSpread } from '../../src/labs/gossip/model/world.ts'
+import type { BudgetWorld } from '../../src/labs/hierarchical-control/model/index.ts'
+import type { FleetWorld } from '../../src/labs/push-or-pull/model/world.ts'
+import { partRegistry } from '../../src/labs/split-brain/diagrams/parts.ts'
+import type { Scenario } from '../../src/scenario/scenario.ts'
+import type { AnyRun } from '../contract/running.ts'
+
+interface Runs {
+  readonly scenario: Scenario
+  /** The user's run and the second one, at the last beat. */
+  readonly own: AnyRun
+  readonly other: AnyRun
+  /** Replays the user's run up to a time. */
+  readonly at: (time: Millis) => AnyRun
+}
+
+/** Reads from the runs' records, and not from the figures that are compared, which answer the last beat must give. */
+type Judge = (runs: Runs) => readonly [kind: WithoutBeat['kind'], reason?: string]
+
+/** Fencing helps if a former holder's write reached the storage after its successor's. */
+const judgeLock: Judge = ({ own }) => {
+  const { checkers, totals } = own.world as LockWorld
+  if (checkers.unfenced.counts.staleWrite > 0) return ['gain']
+  return ['noGain', totals.falseExpiries > 0 ? 'had already sent its write' : 'No client has lost its lock']
+}
+
+/** Quorums help if a second node makes itself leader without them. */
+const judgeQuorums =
+  (reason: string): Judge =>
+  ({ other }) =>
+    other.tally.counts[partRegistry.parts.leaders.rival]! > 0 ? ['gain'] : ['noGain', reason]
+
+/** Watchers take up to this long to reconnect and catch up, so a push within that time is as good. */
+const RECONNECTION: Millis = 3000
+
+/** The faults that meet different situations from one press to the next. */
+export const SITUATIONS: Readonly<Record<string, Judge>> = {
+  'distributed-lock pause': judgeLock,
+  'distributed-lock pauseRate': judgeLock,
+  'split-brain crash': judgeQuorums('there were never two leaders'),
+  'split-brain loss': judgeQuorums('no second leader was elected'),
+  'gossip partition'({ at, own, scenario }) {
+    const { at: healed } = scenario.acts.at(-1)!
+    const run = at(healed)
+    const world = run.world as GossipWorld
+    const crosses = ({ began, complete }: RumorSpread): boolean =>
+      began < healed && healed < complete && complete <= run.now
+    while (run.now < own.now) {
+      run.advance({ time: run.now + 100, event: Infinity })
+      if ([world, ...world.concurrent].some(crosses)) return ['gain']
+    }
+    return ['noGain', 'died out without reaching the other side']
+  },
+  'api-gateway flaky': ({ own }) =>
+    (own.world as GatewayWorld).counts.failedAt.balancer > 0 ? ['harm', 'ejected every backend'] : ['gain'],
+  'hierarchical-control loss': ({ own }) =>
+    (own.world as BudgetWorld).cutOff.handed > 0 ? ['harm', 'expire'] : ['noGain', 'No request met an expired lease'],
+  'push-or-pull away'({ at, scenario }) {
+    const { at: crash } = scenario.acts[0]!
+    const run = at(crash)
+    const world = (): FleetWorld => run.world as FleetWorld
+    const { workers } = world().desired
+    while (world().controllerDown) run.advance({ time: run.now + 10, event: Infinity })
+    const { now: restart } = run
+    if (world().desired.workers === workers) return ['noGain', 'left no agent out of sync']
+    run.advance({ time: restart + RECONNECTION, event: Infinity })
+    return world().changedAt < restart ? ['gain'] : ['noGain', 'The next change came soon']
+  },
+}
