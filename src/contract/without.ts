@@ -204,7 +204,7 @@ export function figuresOf<P extends Params, World>({
 
 /**
  * The figures that Without can chart, by their names in the samples. A price is a gain where it turns out lower, and
- * a restored setting can improve an effect that callers experience.
+ * a restored setting can improve an effect that callers experience. One with a topic has another figure for it.
  */
 export function listChartedFigures({
   effects = {},
@@ -214,7 +214,7 @@ export function listChartedFigures({
   prices,
 }: Without): Readonly<Record<string, NonNullable<Without['gauge']>>> {
   const figures = Object.entries({ ...gains, ...prices, ...furtherGains, ...(gauge && { gauge }) })
-  figures.push(...Object.entries(effects).filter(([, { isInternal }]) => !isInternal))
+  figures.push(...Object.entries(effects).filter(([, { isInternal, topic }]) => !isInternal && !topic))
   return Object.fromEntries(figures.map(([key, figure]) => [`without.${key}`, figure]))
 }
 

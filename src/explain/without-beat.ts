@@ -5,7 +5,7 @@ import { designOf } from '../contract/design/design-slot.ts'
 import { findChartedGain, summarizeWithout, type WithoutSummary } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
-import { figuresOf, type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
+import { figuresOf, listChartedFigures, type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
 import { startRun } from '../experiment/condition.ts'
 import { findReason, readSituation } from '../scenario/comparison.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -121,7 +121,8 @@ function* choosePair(named: AnyLab, { keepUntil, removables }: LabComparison, pe
   if (restored) {
     const pair = yield* pairWith(restored)
     // A setting can also do harm that the mechanism is not meant to prevent.
-    const effects = Object.entries(without.effects ?? {}).filter(([, { isInternal }]) => !isInternal)
+    const charted = listChartedFigures(without)
+    const effects = Object.entries(without.effects ?? {}).filter(([key]) => `without.${key}` in charted)
     const wider = { ...pair, lab: redeclare(lab, { gains: { ...without.gains, ...Object.fromEntries(effects) } }) }
     if (hasGain(pair)) return pair
     if (hasGain(wider) && (yield* gainsOnOtherSeeds(named, wider, period))) return wider
