@@ -15,8 +15,10 @@ export const comparison: LabComparison<typeof params> = {
     if (params.way === 'ack')
       return !hasLosses && 'No push was lost, and acknowledgements cannot replace a dead worker.'
     if (!hasLosses && !hasDeaths) return 'Every push arrived and no worker died, so there was nothing to repair.'
+    if (other['setBack']! > 0 && own['setBack']! > 0)
+      return 'Agents lag in both runs, and are still waiting for their next update.'
     if (other['setBack']! > 0)
-      return own['setBack']! > 0 && 'Agents lag in both runs, and are still waiting for their next update.'
+      return params.changes > 0 && 'Each new push also repairs the agents, so reconciliation has gained little.'
     return own['outOfSync'] === other['outOfSync']
       ? 'The fault left no agent out of sync, so nothing needed repair.'
       : 'The next change came soon, and its push repaired the agents just as well.'
