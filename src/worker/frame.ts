@@ -6,8 +6,10 @@ import { findSelector } from '../contract/timeline.ts'
 import { readOutcome } from '../contract/without.ts'
 import { countOverdue } from '../experiment/condition.ts'
 import { runDigest } from '../experiment/run-digest.ts'
+import { outlineIncident } from '../explain/account/outline.ts'
 import { readCaption } from '../explain/caption.ts'
 import { readProgress } from '../explain/hint/progress.ts'
+import type { RecordedRun } from '../explain/moment-search.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { SeekableRun } from '../sim/seekable-run.ts'
 import { listActionMarkers } from './action-markers.ts'
@@ -49,13 +51,14 @@ export interface CommandOutcome
 /** Builds the response to a request from the run's current state. */
 export function buildFrame(
   running: ActiveRun,
-  acts: readonly PlannedAct[],
+  recorded: RecordedRun,
   request: Request,
   done: CommandOutcome,
   underway: CommandProgress | undefined,
 ): Frame {
   const { lab, recorder, scenario, run } = running
   const { simulation } = run
+  const { acts } = recorded.history
   const { tally, position } = simulation
   const isShown: ScopeFilter = ({ scope }) => scope === undefined || (request.scopes?.includes(scope) ?? true)
   const hasScopes = Object.values<Scoped>(lab.probes).some(({ scope }) => scope !== undefined)
@@ -84,7 +87,9 @@ export function buildFrame(
     ...(without
       ? { outcome: readOutcome(without, simulation as never, lab.interceptions?.(simulation.world), caption) }
       : {}),
-    ...(recorder.experiment && { experiment: readProgress(recorder.experiment) }),
+    ...(recorder.experiment && {
+      experiment: readProgress(recorder.experiment, (time) => outlineIncident(recorded, time)),
+    }),
     behind: done.behind ?? false,
     ...(tracked.length > 0 ? { tracked: [...tracked] } : {}),
     ...(underway ? { underway } : {}),

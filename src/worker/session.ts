@@ -110,7 +110,7 @@ export class Session {
     const span = isShareable && findIncidentSpan(this.#recorded, this.#current.run.simulation.now)
     const frame = buildFrame(
       this.#current,
-      this.#acts,
+      this.#recorded,
       request,
       { ...done, ...(step && { step }), ...(moment && { moment }), ...(span && { incidentStart: span.start }) },
       this.#underway,

@@ -4,11 +4,12 @@ import type { Position } from '../../sim/model.ts'
 import { type Finding, investigate, type Question } from '../investigation.ts'
 import type { RecordedRun } from '../moment-search.ts'
 import { findBystanders } from './bystanders.ts'
-import { type Culprit, findCulprit } from './culprit.ts'
+import { findCulprit } from './culprit.ts'
 import { type HarmCourse, traceHarm } from './harm.ts'
 import { type Narration, type Observations, observeIncident, type Sighting } from './observe.ts'
+import { type IncidentOutline, outlineIncident } from './outline.ts'
 import { type DecidingSetting, findDecidingSetting } from './setting.ts'
-import { findIncidentSpan, type IncidentSpan } from './span.ts'
+import type { IncidentSpan } from './span.ts'
 
 /** A rule that applies more often than this in an incident tells a continuous activity, and not separate decisions. */
 const MAX_DECISIONS = 8
@@ -23,15 +24,11 @@ export interface TurningPoint {
 }
 
 /** What happened in an incident, as data. Every text about the incident selects from it and words it. */
-export interface IncidentAccount {
-  /** Its period and its actions. Undefined if nothing has happened. */
-  readonly span: IncidentSpan | undefined
-  readonly harm: HarmCourse | undefined
+export interface IncidentAccount extends IncidentOutline {
   /** What came before it: an earlier incident, or trouble that no action caused. */
   readonly preceded: 'incident' | 'trouble' | undefined
   /** The actions that added no harm to it, if a narration was given. */
   readonly bystanders: readonly Episode[]
-  readonly culprit: Culprit | undefined
   /** The faults that still apply at the end. */
   readonly lasting: readonly Episode[]
   /** Undefined while the trouble lasts. `setting` or the outcome then gives the reason. */
@@ -104,24 +101,19 @@ export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generat
   const { at, narrate, now, question } = query
   const finding = question && (yield* investigate(recorded, question))
   // A question about one step or arrow is not about the incident.
-  const span = question && !question.caption ? undefined : findIncidentSpan(recorded, now, at)
+  const outline = question && !question.caption ? undefined : outlineIncident(recorded, now, at)
+  const { harm, span } = outline ?? {}
   const observed = span && narrate && recorded.log && (yield* observeIncident(recorded, narrate(span), span))
-  const harm = span && traceHarm(recorded, span)
   const end = observed?.outcomes.at(-1)?.position ?? recorded.run.simulation.position
-  const setting = harm && (yield* findDecidingSetting(recorded, span, harm, harm.calm ?? end))
+  const setting = span && harm && (yield* findDecidingSetting(recorded, span, harm, harm.calm ?? end))
   const lasting = span?.episodes.filter((each) => each.isFault && each.end === undefined) ?? []
   const preceded = span && findPrelude(recorded, span)
-  const bystanders = observed && harm?.figure ? yield* findBystanders(recorded, span, end, preceded === 'trouble') : []
+  const bystanders =
+    span && observed && harm?.figure ? yield* findBystanders(recorded, span, end, preceded === 'trouble') : []
   const suspects = span?.episodes.filter(({ control }) => !bystanders.some((each) => each.control === control)) ?? []
   const isAside = ({ beat }: Sighting): boolean => bystanders.some((each) => isInForce(each, beat.position.time))
-  const turningPoint =
-    harm &&
-    findTurningPoint(
-      recorded,
-      span,
-      harm,
-      observed?.sightings.filter((each) => each.isRecovery || !isAside(each)),
-    )
-  const culprit = harm && findCulprit(suspects, harm.rises)
+  const responses = observed?.sightings.filter((each) => each.isRecovery || !isAside(each))
+  const turningPoint = span && harm && findTurningPoint(recorded, span, harm, responses)
+  const culprit = bystanders.length > 0 ? findCulprit(suspects, harm?.rises ?? []) : outline?.culprit
   return { span, preceded, culprit, bystanders, lasting, harm, turningPoint, setting, observed, finding }
 }

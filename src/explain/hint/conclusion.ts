@@ -1,6 +1,7 @@
 import { formatParamValue } from '../../contract/display/text.ts'
 import type { ExperimentProgress, Observation } from '../../contract/experiment.ts'
 import type { ParamValue, ParamValues } from '../../contract/param.ts'
+import type { IncidentOutline } from '../account/outline.ts'
 import type { ExperimentLog } from './log.ts'
 
 /** A slider that moves by this factor between two compared steps could explain their difference by itself. */
@@ -38,21 +39,32 @@ function describeConfounder(log: ExperimentLog, seen: readonly Observation[]): s
   return undefined
 }
 
-/** Lists the settings that no step uses and that differed from Play's opening, such as "Failures to open at 6 calls". */
-function listDifferences(log: ExperimentLog, seen: readonly Observation[]): readonly string[] {
+/**
+ * Lists the settings that no step uses and that differed from Play's opening, such as "Failures to open at 6 calls". The
+ * control under which most of the harm was done comes first, also if it is a button.
+ */
+function listDifferences(
+  log: ExperimentLog,
+  seen: readonly Observation[],
+  culprit: string | undefined,
+): readonly string[] {
   const { controls, experiment, lab } = log
   const measured = experiment.steps.flatMap<ParamValues>(({ isCleanup }, index) =>
     isCleanup ? [] : [seen[index]!.params],
   )
-  return Object.keys(lab.params).flatMap((name) => {
+  const isAskedFor = (name: string): boolean => experiment.steps.some((_, index) => belongsTo(log, seen, index, name))
+  const pressed = culprit && !isAskedFor(culprit) && lab.acts[culprit]
+  const names = Object.keys(lab.params).toSorted((a, b) => Number(b === culprit) - Number(a === culprit))
+  const settings = names.flatMap((name) => {
     const param = lab.params[name]
     const values = new Set(measured.map((params) => params[name]!))
     const isUnchanged = values.size === 1 && values.has(controls.opening[name]!)
     const isHidden = measured.every((params) => param.shownWhen?.(params) === false)
-    if (isUnchanged || isHidden || experiment.steps.some((_, index) => belongsTo(log, seen, index, name))) return []
+    if (isUnchanged || isHidden || isAskedFor(name)) return []
     if (values.size > 1) return `${param.label} changed midway`
     return `${param.label} ${param.kind === 'switch' ? '' : 'at '}${formatParamValue(param, measured[0]![name]!)}`
   })
+  return pressed ? [`“${pressed.label}” as well`, ...settings] : settings
 }
 
 /** Opens a sentence with the differences. If they do not fit, they follow it, so that the lesson needs no scrolling. */
@@ -64,10 +76,14 @@ function withDifferences(sentence: string, differences: readonly string[]): stri
 }
 
 /** Gives the lab's lesson if this run shows it, and otherwise says what did not happen. Both name the settings that differ. */
-export function drawConclusion(log: ExperimentLog, seen: readonly Observation[]): Conclusion {
+export function drawConclusion(
+  log: ExperimentLog,
+  seen: readonly Observation[],
+  { culprit }: IncidentOutline,
+): Conclusion {
   const confounder = describeConfounder(log, seen)
   if (confounder) return { conclusion: confounder, isMissed: true }
-  const differences = listDifferences(log, seen)
+  const differences = listDifferences(log, seen, culprit?.episode.control)
   const miss = log.experiment.explainMiss?.(...seen)
   if (miss) return { conclusion: withDifferences(miss, differences), isMissed: true }
   return { conclusion: withDifferences(log.experiment.conclude(...seen), differences) }

@@ -20,7 +20,7 @@ function play(acts: string, own: Partial<Experiment> = {}, time = 30_000, set = 
   run.advance({ time, event: Infinity })
   return {
     controls: log.controls,
-    progress: readProgress(log),
+    progress: readProgress(log, () => ({})),
   }
 }
 
