@@ -213,6 +213,6 @@ test('the hint’s conclusion names a button that no step asked for, if most of 
     const session = await playForBeats(lab, scenario, time)
     return session.handle({ id: 1, kind: 'go', to: { time, event: Infinity }, budget: Infinity }).experiment!.conclusion
   }
-  expect(await conclude('3000:kill;3200:burst;14000:heal')).toMatch(/“Send a burst.*” as well/)
+  expect(await conclude('3000:kill;3200:burst;14000:heal')).toMatch(/“Burst of calls” as well/)
   expect(await conclude('3000:kill;14000:heal')).not.toContain('as well')
 })
