@@ -120,7 +120,16 @@ const layers = {
     systemSearches,
     'system/drills/(index|create-exercise|exercise|link).ts',
   ],
-  tooling: ['sim', 'machine/mermaid.ts', 'contract', 'scenario', 'labs/catalog.ts', 'app/diagram', 'api/worker.ts'],
+  tooling: [
+    'sim',
+    'machine/mermaid.ts',
+    'contract',
+    'scenario',
+    'labs/catalog.ts',
+    'app/diagram',
+    'app/shell/poster/prerender',
+    'api/worker.ts',
+  ],
 }
 
 /** What each folder of src/app may import from the rest of src/app. */
@@ -423,7 +432,7 @@ const rules = [
   {
     name: 'no-product-in-tooling',
     comment: 'In tooling, only the generators of derived files and the worker’s loader may import product code',
-    from: { path: '^src/tooling/', pathNot: '^src/tooling/(diagram|gallery|regenerate|source-worker)' },
+    from: { path: '^src/tooling/', pathNot: '^src/tooling/(diagram|gallery|posters|regenerate|source-worker)' },
     to: { path: '^src/', pathNot: '^src/tooling/' },
   },
   {

@@ -10,6 +10,7 @@ import { lessonGoal } from './src/tooling/lesson-goal.mjs'
 import { licences } from './src/tooling/licences.mjs'
 import { markdown } from './src/tooling/markdown.mjs'
 import { offline } from './src/tooling/offline.mjs'
+import { pages } from './src/tooling/pages.mjs'
 import { quickJs } from './src/tooling/quickjs.mjs'
 import { site } from './src/tooling/site.mjs'
 import { unitTestConfig } from './src/tooling/unit-test-config.mjs'
@@ -93,6 +94,7 @@ export default defineConfig({
     contentSecurityPolicy(),
     licences(),
     site(process.env),
+    pages(process.env),
     offline(STORAGE_VERSION),
     testPreview(),
   ],

@@ -112,7 +112,9 @@ test('a teacher checks a class, opens a failing answer and saves the gradebook, 
   await page.getByRole('link', { name: 'For teachers' }).click()
   await page.getByLabel('Task to assign').selectOption('distributed-lock/3.2')
   await button(page, 'Add task').click()
-  await expect(page.getByLabel(/^Link to Task 3\.2/)).toHaveValue(/\/#\/distributed-lock\?task=3\.2$/)
+  await expect(page.getByLabel(/^Link to Task 3\.2/)).toHaveValue(
+    /\/distributed-lock\.html#\/distributed-lock\?task=3\.2$/,
+  )
   await expect(page.getByLabel('Evening’s link')).toHaveValue(/\/#\/evening$/)
   // The preferences note which of a lab's diagrams was last shown.
   const readStorage = () =>

@@ -1,7 +1,8 @@
 import type { Page } from '@playwright/test'
 
 /** A lab's picture, a drawn diagram or a node of the builder's graph. */
-const PICTURE = '.view-pane :is(svg, canvas, [data-object], .view-frame):not(.diagram *), .d-drawing, .graph-node'
+const PICTURE =
+  '.view-pane :is(svg, canvas, [data-object], .view-frame):not(.diagram *), .diagram .d-drawing, .graph-node'
 const MESSAGE = 'first picture at '
 
 interface FirstPicture {

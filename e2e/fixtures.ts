@@ -29,7 +29,22 @@ async function overlayPhoneScrollbars(context: BrowserContext): Promise<void> {
   })
 }
 
+/**
+ * The page names its lab's file in the address, so `goto('./#…')` would load the site again. Tests use it to follow a link
+ * within the page, which changes only the fragment.
+ */
+function keepFileOnGoto(context: BrowserContext): void {
+  context.on('page', (page) => {
+    const goto = page.goto.bind(page)
+    page.goto = (address, options) => {
+      const isWithinPage = address.startsWith('./#') && page.url().includes('.html')
+      return goto(isWithinPage ? page.url().replace(/#.*/, '') + address.slice(2) : address, options)
+    }
+  })
+}
+
 async function openSharedPage(context: BrowserContext): Promise<SharedPage> {
+  keepFileOnGoto(context)
   await installClock(context)
   await overlayPhoneScrollbars(context)
   const page = await context.newPage()
@@ -75,6 +90,7 @@ export const testInRealTime = base.extend<object, { pool: Map<string, SharedPage
 /** Playwright's `test`, with playback in lockstep. It is for tests of loading, which need an empty cache. */
 export const testUncached = testInRealTime.extend({
   async context({ context }, use) {
+    keepFileOnGoto(context)
     await installClock(context)
     await overlayPhoneScrollbars(context)
     await use(context)

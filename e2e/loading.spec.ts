@@ -1,4 +1,4 @@
-import { expect } from '@playwright/test'
+import { expect, type Page } from '@playwright/test'
 import { testUncached as test } from './fixtures.ts'
 import { openWithinBudget } from './loading-budget.ts'
 import { button, collectErrors } from './page.ts'
@@ -29,4 +29,52 @@ test('the frame appears in the user’s theme before the scripts, and reports if
   await held[0]?.()
   await expect(page.getByRole('alert')).toContainText('This page could not be loaded.')
   await expect(button(page, 'Reload')).toBeVisible()
+})
+
+/** Opens an address without the application's script, and returns the function that lets it load. */
+async function openPoster(page: Page, address: string): Promise<() => void> {
+  let release = (): void => undefined
+  const released = new Promise<void>((resolve) => {
+    release = resolve
+  })
+  await page.route('**/assets/index-*.js', (route) => released.then(() => route.continue()))
+  await page.goto(address, { waitUntil: 'commit' })
+  await expect(page.locator('.poster')).toBeVisible()
+  return release
+}
+
+for (const [address, place] of [
+  ['./', '.showcase-diagram'],
+  ['./circuit-breaker.html#/circuit-breaker/play?failuresToOpen=7&at=1000', '.overview-diagram'],
+] as const) {
+  test(`${address} shows its diagram in its final place before the application, and keeps a press`, async ({
+    page,
+  }) => {
+    const errors = collectErrors(page)
+    const release = await openPoster(page, address)
+    const drawing = page.locator('.poster .d-drawing')
+    await expect(drawing).toContainText('Half-open')
+    await expect(drawing.locator('.d-current, .d-lit')).toHaveCount(0)
+    const before = (await drawing.boundingBox())!
+    const isHome = address === './'
+    if (!isHome) await expect(drawing, 'a label that the link changes').not.toContainText('5 of 10')
+    await button(page, isHome ? 'Help' : 'Share').click()
+    release()
+    await expect(page.getByRole('dialog')).toBeVisible()
+    const live = page.locator(`${place} .diagram .d-drawing`)
+    await expect(live).toBeVisible()
+    await expect(page.locator('.poster, .poster-diagram')).toHaveCount(0)
+    const after = (await live.boundingBox())!
+    for (const key of ['x', 'y', 'width'] as const) expect(Math.abs(after[key] - before[key]), key).toBeLessThan(3)
+    expect(errors).toEqual([])
+  })
+}
+
+test('a lab’s file opens that lab, and the address follows the fragment to other files', async ({ page }) => {
+  await page.goto('./gossip.html')
+  await expect(page).toHaveURL(/\/gossip\.html#\/gossip\/play/)
+  await page.getByRole('link', { name: 'Setpoint, home' }).click()
+  await expect(page).toHaveURL(/\/index\.html#\/$/)
+  await page.getByRole('link', { name: 'Open the playground' }).click()
+  await expect(page).toHaveURL(/\/circuit-breaker\.html#\/circuit-breaker\/play/)
 })

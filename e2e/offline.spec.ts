@@ -12,10 +12,16 @@ test('with the server stopped, the page reloads and an unvisited lab plays, draw
   test.setTimeout(180_000)
   const host = await startPrivateServer()
   const address = host.resolvedUrls?.local[0] ?? ''
+  // The first visit saves data, so the download waits for its button. After the reload it continues by itself.
+  const saveData = await page.addInitScript(() =>
+    Object.defineProperty(navigator, 'connection', { value: { saveData: true } }),
+  )
   await page.goto(`${address}#/circuit-breaker`)
   await waitForLab(page)
   await page.goto(`${address}#/about`)
+  await page.getByRole('button', { name: 'Download the whole site' }).click()
   await expect(page.getByTestId('offline')).toHaveText(/^Storing the site for offline use: \d+ of/, { timeout: 60_000 })
+  await saveData.dispose()
   // A reload interrupts the download.
   await page.reload()
   // The pauses between batches add up to half a minute. The longer timers stay as they are.
@@ -34,6 +40,7 @@ test('with the server stopped, the page reloads and an unvisited lab plays, draw
 
   const errors = collectErrors(page)
   await page.goto(`${address}#/autoscaling`)
+  await expect(page).toHaveURL(/autoscaling\.html/)
   await page.reload()
   await page.getByRole('button', { name: 'Open in Play' }).click()
   await expect(page.getByRole('button', { name: '5 · Autoscaling' })).toBeVisible()

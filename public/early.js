@@ -14,7 +14,10 @@ const requested = new Set()
 
 /** Requests everything that the address needs for its first picture at once. The build writes the list. */
 function requestFirstFiles(extension = '') {
-  const [, lab, rest] = /^#?\/?([^/?]*)(.*)/.exec(location.hash)
+  // A lab's file without a fragment opens its Play.
+  const file = /([^/]*?)(\.html)?$/.exec(location.pathname)[1]
+  const opening = [`${file}/play`, file].find((page) => Object.hasOwn(pages, page)) ?? ''
+  const [, lab, rest] = /^#?\/?([^/?]*)(.*)/.exec(location.hash || opening)
   const isLesson = rest === '' || /[?&]lesson=/.test(rest)
   const isPlay = /^\/play(\?|$)/.test(rest) && !isLesson
   const page = isPlay ? `${lab}/play` : lab

@@ -59,8 +59,9 @@ function logCaughtError(error: unknown): void {
   if (!isAssetLoadError(error)) console.error(error)
 }
 
-/** Dialogs and panels that are preloaded when the browser is idle, so that they open without delay. */
+/** The home page, dialogs and panels, which are preloaded when the browser is idle, so that they open without delay. */
 const idlePreloads = [
+  () => import('./shell/pages/Home.tsx'),
   () => import('./features/site/search/CommandPalette.tsx'),
   () => import('./features/site/help/HelpDialog.tsx'),
   () => import('./features/sharing/share/ShareDialog.tsx'),

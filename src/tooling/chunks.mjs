@@ -36,6 +36,7 @@ const LATER_TIERS = [
     isBeyondPlay: true,
   },
   { name: 'showcase', roots: /\/src\/app\/shell\/pages\/Showcase\.tsx$/ },
+  { name: 'home', roots: /\/src\/app\/shell\/pages\/Home\.tsx$/ },
   { name: 'diagram', roots: DIAGRAM_ROOT },
   { name: 'jobs', roots: /\/src\/(worker\/job|labs\/task-catalog)\.ts$/, isBeyondPlay: true },
   { name: 'interpreter', roots: /\/src\/design\/install\.ts$/ },
@@ -65,7 +66,7 @@ const UNGROUPED = /node_modules[\\/]recharts[\\/]/
 const WORKER_ENTRY = /\/src\/worker\/entry\.ts$/
 
 /** The chunks that a first picture can include. */
-const FIRST_CHUNK = /\/(shell|stage|kits?|player|showcase|diagram|lab|View|lesson)-/
+const FIRST_CHUNK = /\/(shell|stage|kits?|player|showcase|home|diagram|lab|View|lesson)-/
 const LATER_CHUNK = new RegExp(`/(stage|kits|${LATER_TIERS.map(({ name }) => name).join('|')})-`)
 
 /**

@@ -10,6 +10,7 @@ const STAGE_ROOTS = ['app/shell/workbench/Workbench.tsx', 'worker/entry.ts']
 const LESSON_ROOTS = [...STAGE_ROOTS, 'app/shell/workbench/StepColumns.tsx', 'app/state/lesson/lesson-route.ts']
 const PLAY_ROOTS = [...STAGE_ROOTS, 'app/diagram/Diagram.tsx']
 const HOME_ROOTS = [
+  'app/shell/pages/Home.tsx',
   'app/shell/pages/Showcase.tsx',
   'worker/entry.ts',
   'labs/circuit-breaker/lab.ts',

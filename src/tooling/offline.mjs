@@ -35,7 +35,8 @@ export function offline(storageVersion) {
         const tags = String(page.source).match(/<(script|link)\b[^>]*>/g) ?? []
         const shell = files.filter((name) => STATIC_FILES.includes(name) || tags.some((tag) => tag.includes(name)))
         const hash = createHash('sha256').update(JSON.stringify(files)).update(page.source)
-        const build = { version: hash.digest('hex').slice(0, 16), storageVersion, files, shell }
+        const pages = Object.keys(bundle).flatMap((name) => /^[\w-]+(?=\.html$)/.exec(name) ?? [])
+        const build = { version: hash.digest('hex').slice(0, 16), storageVersion, files, shell, pages }
         worker.code = `const BUILD=${JSON.stringify(build)};${worker.code}`
       },
     },

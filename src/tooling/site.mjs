@@ -31,7 +31,7 @@ export function site(env) {
  * @param {Readonly<Record<string, string | undefined>>} env
  * @param {string} name
  */
-function readUrl(env, name) {
+export function readUrl(env, name) {
   const text = env[name]
   if (!text) return undefined
   if (/^https?:\/\//.test(text) && URL.canParse(text)) return new URL(text).href

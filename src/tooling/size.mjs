@@ -19,12 +19,17 @@ export function measureFirstPictures(dist) {
   const linked = [...html.matchAll(/<(?:script|link)\b[^>]*?\b(?:src|href)="\.\/([^"]+)"/g)].map(
     ([, file = '']) => file,
   )
-  const shell = ['index.html', ...linked]
+  const shell = ['index.html', ...new Set(linked)]
   const first = readFirstFiles(html)
   const sizes = new Map([...shell, ...first.files].map((file) => [file, gzippedSize(dist, file)]))
   return Object.entries(first.pages).map(([lab, indexes]) => {
     const files = [...shell, ...first.files.filter((_, index) => indexes.includes(index))]
-    return { route: `#/${lab}`, files, bytes: files.reduce((sum, file) => sum + (sizes.get(file) ?? 0), 0) }
+    // A lab opens from `index.html` or from its own file. The larger one counts.
+    const extra = Math.max(
+      0,
+      gzippedSize(dist, `${lab.split('/')[0] || 'index'}.html`) - gzippedSize(dist, 'index.html'),
+    )
+    return { route: `#/${lab}`, files, bytes: files.reduce((sum, file) => sum + (sizes.get(file) ?? 0), extra) }
   })
 }
 

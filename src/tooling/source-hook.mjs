@@ -39,7 +39,8 @@ function moduleSource(url) {
   if (url.endsWith('?raw')) return `export default ${JSON.stringify(readFileSync(path, 'utf8'))}`
   // Playwright compiles its test files, and maps their errors with its own source maps.
   if (path.endsWith('.spec.ts')) return undefined
-  if (path.endsWith('.ts')) return compileOnce(path)
+  if (/\.tsx?$/.test(path)) return compileOnce(path)
+  if (path.endsWith('.css')) return ''
   if (path.endsWith('.md')) return markdownModule(readFileSync(path, 'utf8'))
   return path.endsWith('.wasm') ? quickJsModule(path) : undefined
 }
@@ -70,7 +71,9 @@ function compileOnce(filePath) {
  */
 function compile(source, filePath) {
   try {
-    const options = { filePath, disableESTransforms: true, keepUnusedImports: true, transforms: ['typescript'] }
+    const transforms = filePath.endsWith('.tsx') ? ['typescript', 'jsx'] : ['typescript']
+    const jsx = { jsxRuntime: 'automatic', production: true }
+    const options = { filePath, disableESTransforms: true, keepUnusedImports: true, transforms, ...jsx }
     return require('sucrase').transform(source, options).code
   } catch {
     // Sucrase cannot parse `(yield)`. SWC can, but moves lines. It also reports real syntax errors.

@@ -14,8 +14,11 @@ const PRESS_PAUSE_MS = 400
 
 /** What is on screen at each milestone. A diagram may come with the HTML, but only a run marks it and has a picture. */
 const MILESTONES = {
-  diagram: ['.d-drawing'],
-  run: ['.d-drawing', '.view-pane :is(svg, canvas, [data-object], .view-frame):not(.diagram *)'],
+  diagram: [':is(.poster:not([hidden]), #root) .d-drawing'],
+  run: [
+    'body:not(:has(> .poster)) .diagram .d-drawing',
+    '.view-pane :is(svg, canvas, [data-object], .view-frame):not(.diagram *)',
+  ],
   charts: ['.chart-row svg path'],
 }
 

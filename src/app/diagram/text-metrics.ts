@@ -11,7 +11,7 @@ export function measureText(text: string, weight = 400): number {
   context ??= document.createElement('canvas').getContext('2d')
   if (!context) return text.length * 9
   // Naming the web font would start its download.
-  context.font = `${weight} ${isPicturePending() ? `${FONT_SIZE}px system-ui, sans-serif` : DIAGRAM_FONT}`
+  context.font = `${weight} ${isPicturePending() ? `${FONT_SIZE}px "Inter Fallback", system-ui, sans-serif` : DIAGRAM_FONT}`
   context.textRendering = 'geometricPrecision'
   return context.measureText(text).width
 }

@@ -15,7 +15,6 @@ import { LoadError } from '../ui/LoadError.tsx'
 import { lazyComponent } from '../ui/lazy.tsx'
 import { listenForKeys } from './keyboard.ts'
 import { Notices } from './Notices.tsx'
-import { Home } from './pages/Home.tsx'
 import { LabNotFound } from './pages/LabNotFound.tsx'
 import { LoadingPage } from './pages/LoadingPage.tsx'
 import { preloadSideColumns } from './workbench/lazy-columns.tsx'
@@ -37,6 +36,7 @@ async function loadWorkbench() {
 }
 
 const page = { fallback: <LoadingPage />, frame: errorPage }
+const Home = lazyComponent('This page', () => import('./pages/Home.tsx'), page)
 const Workbench = lazyComponent('This lab', loadWorkbench, page)
 const TaskPage = lazyComponent('This task', () => import('./workbench/TaskPage.tsx'), page)
 const DrillPage = lazyComponent('This drill', () => import('./workbench/DrillPage.tsx'), page)
@@ -122,7 +122,7 @@ function CurrentPage({ page }: { readonly page: Page }) {
   if (isEmbedded) return <Embed page={page} />
   switch (page.kind) {
     case 'starting':
-      return location.hash.length > 2 ? <LoadingPage /> : <Home />
+      return <LoadingPage />
     case 'home':
       return <Home />
     case 'lab':
@@ -195,7 +195,7 @@ function skip(): void {
 }
 
 const titles: Readonly<Record<Page['kind'], string>> = {
-  starting: 'Setpoint',
+  starting: document.title,
   home: 'Setpoint: a playground for distributed control and coordination',
   lab: 'Setpoint',
   task: 'Task · Setpoint',

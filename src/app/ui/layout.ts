@@ -8,6 +8,7 @@ export type Layout = 'laptop' | 'tablet' | 'phone'
 
 /** Windows that are too small for three columns. */
 export const STACKED_LAYOUT_QUERY = '(width < 64rem), (height < 30rem)'
+export const NARROW_QUERY = '(width < 43.75rem)'
 export const PHONE_LAYOUT_QUERY = '(width < 43.75rem), (height < 30rem)'
 
 /** The layout that fits the window. Stylesheets read it from the workbench's `data-layout`. */
@@ -19,4 +20,4 @@ export function useLayout(): Layout {
 }
 
 /** Whether the window has a phone's width, whatever its height. */
-export const useIsNarrow = (): boolean => useMediaQuery('(width < 43.75rem)')
+export const useIsNarrow = (): boolean => useMediaQuery(NARROW_QUERY)

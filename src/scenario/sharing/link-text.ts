@@ -3,6 +3,7 @@ import type { RawScenario } from '../migration.ts'
 import { quoteUntrusted } from '../notice.ts'
 import { collectErrors, type ErrorReporter, IGNORED, type ScenarioErrors } from '../valid-values.ts'
 import { parseRecord, parseValue } from '../value-text.ts'
+import { labOfFile, openingLink } from './lab-file.ts'
 import { decompressText, withUnpackedText } from './packing.ts'
 import { repairLink } from './repair.ts'
 
@@ -49,7 +50,7 @@ export interface ParsedLink extends ScenarioErrors {
   readonly raw: RawScenario
 }
 
-/** Parses a link's fragment and ignores everything before the `#`. Never throws. */
+/** Parses a link's fragment. What precedes the `#` counts only if there is none, and it names a lab's file. Never throws. */
 export function parseLink(text: string): ParsedLink {
   const { errors, problems, report } = collectErrors()
   const fragment = fragmentOf(repairLink(text))
@@ -63,8 +64,9 @@ export function parseLink(text: string): ParsedLink {
 
 function fragmentOf(text: string): string {
   const mark = text.indexOf('#')
-  if (mark >= 0) return text.slice(mark + 1)
-  return /^[a-z]+:\/\//i.test(text) ? '' : text
+  const fragment = mark < 0 && /^[a-z]+:\/\//i.test(text) ? '' : text.slice(mark + 1)
+  const lab = fragment === '' ? labOfFile(text) : undefined
+  return lab ? openingLink(lab) : fragment
 }
 
 /** Percent-decodes text. Returns undefined if the encoding is malformed. */

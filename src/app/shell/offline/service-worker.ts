@@ -4,6 +4,8 @@ declare const BUILD: {
   readonly storageVersion: number
   readonly files: readonly string[]
   readonly shell: readonly string[]
+  /** The names of its HTML files, without their extension. */
+  readonly pages: readonly string[]
 }
 
 interface LifecycleEvent extends Event {
@@ -16,6 +18,7 @@ interface RequestEvent extends Event {
   /** The page that a navigation creates. */
   readonly resultingClientId: string
   readonly preloadResponse: Promise<Response | undefined>
+  waitUntil(work: Promise<unknown>): void
   respondWith(response: Promise<Response>): void
 }
 
@@ -24,9 +27,12 @@ interface Progress {
   readonly total: number
 }
 
-/** A request to continue the download, with the address of one of the page's scripts, or another worker's response to one. */
+/**
+ * A request to continue the download, with the address of one of the page's scripts, or another worker's response to one.
+ * `usedOnly` asks to store what the browser has already downloaded.
+ */
 interface DownloadEvent extends LifecycleEvent {
-  readonly data: string | Progress
+  readonly data: string | Progress | { readonly usedOnly: true }
   readonly source: { postMessage(progress: Progress): void } | null
 }
 
@@ -68,6 +74,7 @@ let onEarlierProgress: ((progress: Progress) => void) | undefined
 scope.addEventListener('install', (event) => event.waitUntil(install()))
 scope.addEventListener('message', (event) => {
   if (typeof event.data === 'string') event.waitUntil(continueDownload(event))
+  else if ('usedOnly' in event.data) event.waitUntil(storeUsedFiles(event))
   else onEarlierProgress?.(event.data)
 })
 scope.addEventListener('activate', (event) => event.waitUntil(activate()))
@@ -132,11 +139,27 @@ async function activate(): Promise<void> {
   await scope.clients.claim()
 }
 
+async function listMissing(cache: Cache): Promise<readonly string[]> {
+  const stored = new Set((await cache.keys()).map(({ url }) => url))
+  return BUILD.files.filter((name) => !stored.has(toUrl(name).href))
+}
+
+/** Stores the files that the page loaded before this worker took over. They are in the HTTP cache, so it requests nothing. */
+async function storeUsedFiles({ source }: DownloadEvent): Promise<void> {
+  const cache = await caches.open(CACHE)
+  for (const name of (await listMissing(cache)).filter((missing) => HASHED_FILE.test(missing))) {
+    const request = new Request(toUrl(name), { cache: 'only-if-cached', mode: 'same-origin' })
+    const known = (await fromCache(name)) ?? (await fetch(request).catch(() => undefined))
+    if (known?.ok) await cache.put(toUrl(name), known)
+  }
+  const total = BUILD.files.length
+  source?.postMessage({ stored: total - (await listMissing(cache)).length, total })
+}
+
 /** Stores missing files until the time is up or one fails, and reports the progress to the page that asked. */
 async function continueDownload({ data, source }: DownloadEvent): Promise<void> {
   const cache = await caches.open(CACHE)
-  const stored = new Set((await cache.keys()).map(({ url }) => url))
-  const missing = BUILD.files.filter((name) => !stored.has(toUrl(name).href))
+  const missing = await listMissing(cache)
   const total = BUILD.files.length
   let left = missing.length
   const deadline = Date.now() + SLICE_MS
@@ -168,11 +191,15 @@ function route(event: RequestEvent): Promise<Response> | undefined {
   const { origin, pathname } = new URL(event.request.url)
   if (origin !== BASE_URL.origin || !pathname.startsWith(BASE_URL.pathname)) return undefined
   const name = pathname.slice(BASE_URL.pathname.length)
-  if (name === '' || name === 'index.html') return servePage(event)
+  // Some hosts serve a page without its extension.
+  if (name === '' || BUILD.pages.includes(name.replace(/\.html$/, ''))) return servePage(event)
   return HASHED_FILE.test(name) || BUILD.files.includes(name) ? serveAsset(event, name) : undefined
 }
 
-/** Network first, so that a new release is picked up. After an interrupted update, the earlier build still has every lab. */
+/**
+ * Network first, so that a new release is picked up. After an interrupted update, the earlier build still has every lab.
+ * Every HTML file starts the same application, so offline `index.html` stands in for all.
+ */
 async function servePage({ request, preloadResponse, resultingClientId }: RequestEvent): Promise<Response> {
   const fresh = await fromNetwork(preloadResponse.then((response) => response ?? fetch(request)))
   if (fresh) return fresh
@@ -181,9 +208,20 @@ async function servePage({ request, preloadResponse, resultingClientId }: Reques
   return (await fromCache('./', build)) ?? fetch(request)
 }
 
-/** Cache first, because a build's files are immutable. */
-const serveAsset = async ({ request, clientId }: RequestEvent, name: string): Promise<Response> =>
-  (await fromCache(name, earlierPages.get(clientId))) ?? fetch(request)
+/** Cache first, because a build's files are immutable. A file that the page uses before its turn is stored at once. */
+async function serveAsset(event: RequestEvent, name: string): Promise<Response> {
+  const known = await fromCache(name, earlierPages.get(event.clientId))
+  if (known) return known
+  const response = await fetch(event.request)
+  // Some hosts respond to a missing file with their home page.
+  const isFile = response.status === 200 && !response.headers.get('Content-Type')?.includes('html')
+  if (isFile && HASHED_FILE.test(name) && BUILD.files.includes(name)) {
+    const copy = response.clone()
+    const stored = caches.open(CACHE).then((cache) => cache.put(toUrl(name), copy))
+    event.waitUntil(stored.catch(() => undefined))
+  }
+  return response
+}
 
 /** Returns the network response, or undefined on an error or timeout. */
 async function fromNetwork(response: Promise<Response>): Promise<Response | undefined> {

@@ -11,7 +11,17 @@ import { usePreferences } from '../../state/storage/preferences.ts'
 import { useProgress } from '../../state/storage/progress.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 
-const waiting = <p className="starting">Loading…</p>
+/** The frame of `Showcase`, in which the poster's diagram waits for the live one. */
+const waiting = (
+  <>
+    <header />
+    <div className="showcase-picture">
+      <p className="starting">Loading…</p>
+    </div>
+    <div className="showcase-diagram" />
+    <div className="caption" />
+  </>
+)
 const Showcase = lazyComponent('This run', () => import('./Showcase.tsx'), { fallback: waiting })
 const CONTINUE = 'Continue the course'
 const EveningLabel = lazyComponent('Your place', () => import('../../features/course/outline/EveningLabel.tsx'), {

@@ -13,8 +13,8 @@ const loadSearchBox = () => afterFirstPicture(() => import('../../features/site/
 const SearchBox = lazyComponent('The search', loadSearchBox, { fallback: <div className="filter">Loading…</div> })
 
 /** The home page: a running lab, search, the lab catalog and the symptom list. */
-export function Home() {
-  const labs = useAllLabs()
+export default function Home() {
+  const labs = useAllLabs(false)
   const listed = useMemo(() => listLabs(labs), [labs])
   useEffect(() => {
     if (location.hash === LABS_LINK) showLabs()

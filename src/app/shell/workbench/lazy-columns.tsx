@@ -1,18 +1,17 @@
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
-
-const side = { fallback: <p className="panel-section note">Loading…</p> }
+import { LabQuestion } from './LabQuestion.tsx'
 
 /** Play's side columns follow its picture and diagram. */
 export const SettingsColumn = lazyComponent(
   'The settings',
   () => afterFirstPicture(() => import('./SettingsColumn.tsx')),
-  side,
+  { fallback: <LabQuestion /> },
 )
 export const ResultsColumn = lazyComponent(
   'The results',
   () => afterFirstPicture(() => import('./ResultsColumn.tsx')),
-  side,
+  { fallback: <p className="panel-section note">Loading…</p> },
 )
 
 export const preloadSideColumns = (): Promise<unknown> =>

@@ -8,9 +8,6 @@ import { getViewEdits } from '../session/view-edits.ts'
 import { usePreferences } from '../storage/preferences.ts'
 import { encodeLinkIfShort, toSharedScenario } from './history.ts'
 
-/** Converts a link fragment to an absolute URL. */
-export const toAbsoluteUrl = (link: string): string => `${location.href.split('#')[0]}#${link}`
-
 /** Returns a link to the run's current position or start, without breakpoints. Undefined if it is too long. */
 export function createRunLink(session: Session, where: 'position' | 'start' = 'position'): string | undefined {
   const shared = toSharedScenario({ ...session, breakpoints: [] })

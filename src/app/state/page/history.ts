@@ -21,6 +21,7 @@ import { useViewEdits } from '../session/view-edits.ts'
 import { usePreferences } from '../storage/preferences.ts'
 import { recordLastRun } from '../storage/progress.ts'
 import { readStoredText, storeText, toScopedKey } from '../storage/storage.ts'
+import { toAbsoluteUrl } from './address.ts'
 import { openDialog } from './dialogs.ts'
 import { usePanels } from './panels.ts'
 import { takeSnapshot } from './snapshot.ts'
@@ -262,7 +263,7 @@ export function updateUrl(): void {
     active && isStepUnchanged(active)
       ? `#/${shared.scenario.lab}?lesson=${lesson}`
       : `#${withDisplayOptions(link ?? `/${shared.scenario.lab}`, options)}`
-  if (address !== location.hash) history.replaceState(history.state, '', address)
+  if (address !== location.hash) history.replaceState(history.state, '', toAbsoluteUrl(address.slice(1)))
   if (link === undefined && !wasTooLong) {
     const share: NoticeAction = { label: 'Save as a file', run: () => openDialog({ shown: 'share' }) }
     showNotice('This run has become too long for a link.', ['It stays in this tab, even after a reload.'], [share])

@@ -12,6 +12,7 @@ import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import { readFileText } from '../../ui/file-text.ts'
 import { loadModule } from '../../ui/module-loading.ts'
 import type { LessonOpener } from '../lesson/lesson-route.ts'
+import { completeAddress } from '../page/address.ts'
 import { closeDialog, useDialogs } from '../page/dialogs.ts'
 import {
   createRetryActions,
@@ -130,6 +131,7 @@ export async function showCurrentRoute(): Promise<void> {
   const navigationId = navigationCount
   const entryId = getHistoryEntryId()
   repairAddress()
+  if (!isEmbedded) completeAddress()
   if (!getSavedRun(entryId)) redirectToPlay()
   const link = isEmbedded ? location.hash.slice(EMBED_PREFIX.length) : location.hash
   const name = labIdInLink(link)

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest'
 
-type Host = (address: string) => Response | Promise<Response>
+type Host = (address: string, cache?: RequestCache) => Response | Promise<Response>
 
 /** Fake cache storage, shared by all service workers of an origin. */
 function browser() {
@@ -9,7 +9,7 @@ function browser() {
     const store = stores.get(name) ?? new Map<string, Response>()
     stores.set(name, store)
     return Promise.resolve({
-      add: async ({ url }: Request) => void store.set(url, await fetch(url)),
+      add: async (request: Request) => void store.set(request.url, await fetch(request)),
       put: async (url: URL, response: Response) => void store.set(url.href, response),
       keys: async () => [...store.keys()].map((url) => ({ url })),
       match: (url: URL) => Promise.resolve(store.get(url.href)?.clone()),
@@ -70,11 +70,11 @@ async function installed(copy: Copy) {
     BUILD: {
       version,
       storageVersion,
+      pages: ['index', 'gossip'],
       files: ['./', ...files],
       shell: ['./', ...files.filter((name) => name === 'early.js')],
     },
-    fetch: (asked: string | { readonly url: string }) =>
-      Promise.resolve().then(() => host(typeof asked === 'string' ? asked : asked.url)),
+    fetch: ({ url, cache }: Request) => Promise.resolve().then(() => host(url, cache)),
     // Timers fire as soon as the event loop is idle.
     setTimeout: (call: () => void) => setImmediate(call),
   }
@@ -84,10 +84,10 @@ async function installed(copy: Copy) {
   for (const kind of ['install', 'activate']) {
     await new Promise((done) => heard.get(kind)?.({ waitUntil: (work: Promise<unknown>) => void work.then(done) }))
   }
-  const download = (now: Host) =>
+  const download = (now: Host, data: unknown = `https://host.test${folder}${files[0]}`) =>
     new Promise((postMessage) => {
       host = now
-      heard.get('message')?.({ data: `https://host.test${folder}${files[0]}`, source: { postMessage }, waitUntil() {} })
+      heard.get('message')?.({ data, source: { postMessage }, waitUntil() {} })
     })
   if (!isPartial) await download(host)
   const ask = async (path: string, now: Host, page = 'page'): Promise<string | undefined> => {
@@ -99,6 +99,7 @@ async function installed(copy: Copy) {
       clientId: page,
       resultingClientId: page,
       preloadResponse: Promise.resolve(undefined),
+      waitUntil() {},
       respondWith: (given: Promise<Response>) => {
         answer = given
       },
@@ -123,6 +124,28 @@ test('serves the page from the network, or from the cache if the server is down,
     expect(await ask('/lab/index.html?from=mail', host)).toBe('one')
     expect(await ask('/lab/assets/page.js', host)).toBe('one')
   }
+})
+
+test('serves a lab’s file from the network, and offline as the stored page, but no other HTML file', async () => {
+  const ask = await installed({ origin: browser(), folder: '/lab/', version: 'one' })
+  expect(await ask('/lab/gossip.html', newer)).toBe('newer')
+  for (const path of ['/lab/gossip.html', '/lab/gossip']) expect(await ask(path, down)).toBe('one')
+  expect(await ask('/lab/syllabus.html', down)).toBeUndefined()
+})
+
+test('asked for used files only, it downloads nothing, and keeps what the page has loaded or loads later', async () => {
+  const files = ['assets/before.js', 'assets/later.js', 'assets/unused.js']
+  const ask = await installed({ origin: browser(), folder: '/', version: 'one', files, isPartial: true })
+  const downloaded: string[] = []
+  const host: Host = (address, cache) => {
+    if (cache !== 'only-if-cached') downloaded.push(address)
+    return address.endsWith('before.js') ? new Response('before') : down(address)
+  }
+  expect(await ask.download(host, { usedOnly: true })).toEqual({ stored: 2, total: 4 })
+  expect(downloaded).toEqual([])
+  await ask('/assets/later.js', newer)
+  expect(await ask('/assets/before.js', down)).toBe('before')
+  expect(await ask('/assets/later.js', down)).toBe('newer')
 })
 
 test('falls back to the network if the cache is unreadable', async () => {

@@ -1,7 +1,7 @@
 import { MAX_LINK_LENGTH } from '../../../../scenario/sharing/link-text.ts'
 import type { DrillAnswer, Exercise } from '../../../../system/drills/exercise.ts'
 import { drillId, encodeDrill } from '../../../../system/drills/link.ts'
-import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
+import { toAbsoluteUrl } from '../../../state/page/address.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { LocalLinkNote } from '../../../ui/LocalLinkNote.tsx'

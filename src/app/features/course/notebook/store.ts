@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 import { formatNumber, type Millis, pluralize } from '../../../../base/units.ts'
 import type { Bookmark } from '../../../../scenario/sharing/bookmark.ts'
+import { toAbsoluteUrl } from '../../../state/page/address.ts'
 import { createBookmark } from '../../../state/page/bookmark.ts'
 import { type Session, showNotice } from '../../../state/session/session.ts'
 import { isUserDataCleared, readStoredText, storeText, toScopedKey } from '../../../state/storage/storage.ts'
@@ -161,7 +162,7 @@ export function importNotes(notes: readonly Note[]): boolean {
 
 /** The notebook as Markdown, with links to this site. */
 export const getNotesMarkdown = (): string =>
-  notebookToMarkdown(useNotes.getState().notebook, location.href.replace(/#.*/, ''), Date.now())
+  notebookToMarkdown(useNotes.getState().notebook, toAbsoluteUrl('').slice(0, -1), Date.now())
 
 /** Downloads the notebook as a Markdown file. */
 export function exportNotes(): void {

@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
 import { useRef } from 'react'
 import { groupBy } from '../../../../base/group-by.ts'
-import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
+import { toAbsoluteUrl } from '../../../state/page/address.ts'
 import { EVENING_LINK } from '../../../state/page/evening.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'

@@ -11,20 +11,14 @@ import { useIsInWalkthrough, useSession } from '../../../state/session/session.t
 import { toRem, useScaledSize } from '../../../ui/text-scale.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
-import { arrangeFigures, COMPACT_HEIGHT, findDesignColumns } from './arrangement.ts'
+import {
+  arrangeFigures,
+  DEFAULT_SYSTEM_HEIGHT,
+  findDesignColumns,
+  fitsBothFigures,
+  sizePicture,
+} from './arrangement.ts'
 import { LabView } from './LabView.tsx'
-
-export const DEFAULT_SYSTEM_HEIGHT = 200
-
-/** On a wider stage, in pixels, the system view is enlarged instead of stretched. */
-const PICTURE_WIDTH = 840
-const MAX_PICTURE_SCALE = 1.5
-const SCENE_SHARE = 0.54
-/** In a phone's width, a lower picture would be crowded. */
-const MIN_LEADING_HEIGHT = 160
-const NATURAL_SCENE_HEIGHT = 220
-/** How far the label of a tracked request extends below the picture. */
-const TRACKED_LABEL_HEIGHT = 22
 
 /** A diagram is assumed to need this height until it has loaded, so that a phone's picture does not come and go. */
 export const USUAL_DIAGRAM: DiagramHeights = { min: 190, preferred: 220 }
@@ -56,24 +50,13 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
   // A phone shows both figures if the picture can shrink enough.
   const isLeading = useLeadsWithPicture() && figure === 'picture'
   const isTelling = useIsInWalkthrough() && figure !== undefined
-  const fitsBoth = (isLeading || isTelling) && height >= MIN_LEADING_HEIGHT + needed.min
+  const fitsBoth = (isLeading || isTelling) && fitsBothFigures(height, needed)
   const arrangement = natural || !hasSystemView || fitsBoth ? 'column' : arrangeFigures(space)
-  const isColumn = arrangement === 'column'
-  const room = natural ? Math.max(usual, NATURAL_SCENE_HEIGHT) : height - (isColumn ? needed.min : 0)
+  const picture = sizePicture(lab.layout, { arrangement, width, height, needed, natural, isExpanded: override })
   // The effect of a user's design shows only in the picture, so that one stays. So does a picture that is being used.
-  const open = hasSystemView && (!isColumn || (override ?? (room >= COMPACT_HEIGHT || diagram === DESIGN || isUsed)))
-  const systemHeight = override ? usual : Math.max(COMPACT_HEIGHT, Math.min(usual, room))
-  const isCompact = systemHeight < usual
-  const spare = natural ? 0 : Math.max(0, height - systemHeight - (isColumn ? needed.preferred : 0))
-  const share = isColumn
-    ? Math.round(height * SCENE_SHARE)
-    : Math.min(height - TRACKED_LABEL_HEIGHT, MAX_PICTURE_SCALE * usual)
-  const sceneHeight = natural ? room : Math.max(systemHeight, Math.min(share, room))
-  const { pictureHeight, pictureStyle } = lab.layout.isScene
-    ? { pictureHeight: sceneHeight, pictureStyle: { height: sceneHeight } }
-    : fitPicture(systemHeight, arrangement === 'row' ? width / 2 : width, spare)
-  const slack = Math.max(0, room - pictureHeight)
-  const marginBottom = lab.play?.sendOne && !natural ? toRem(Math.min(TRACKED_LABEL_HEIGHT, slack)) : undefined
+  const open =
+    hasSystemView && (arrangement !== 'column' || (override ?? (picture.fits || diagram === DESIGN || isUsed)))
+  const marginBottom = lab.play?.sendOne && !natural ? toRem(picture.labelRoom) : undefined
   const Chevron = open ? ChevronUp : ChevronRight
   const heights = { '--diagram-height': toRem(needed.min), '--row-columns': findDesignColumns(space) }
   return (
@@ -87,8 +70,8 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
       {hasSystemView && arrangement !== 'diagram' && (
         <div
           className="overview-system"
-          data-compact={isCompact}
-          style={open ? { height: toRem(pictureHeight), marginBottom } : undefined}
+          data-compact={picture.isCompact}
+          style={open ? { height: toRem(picture.height), marginBottom } : undefined}
         >
           {(!open || override) && (
             <button
@@ -104,8 +87,8 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
           )}
           {open && (
             // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard
-            <div className="view-pane scaled" tabIndex={0} style={pictureStyle} onFocusCapture={() => setUsed(true)}>
-              <LabView lab={lab} view={tab.key} maps={maps} compact={isCompact} />
+            <div className="view-pane scaled" tabIndex={0} style={picture.style} onFocusCapture={() => setUsed(true)}>
+              <LabView lab={lab} view={tab.key} maps={maps} compact={picture.isCompact} />
             </div>
           )}
           <ActorMarker />
@@ -131,22 +114,4 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
       </div>
     </div>
   )
-}
-
-function fitPicture(
-  systemHeight: number,
-  width: number,
-  spare: number,
-): { pictureHeight: number; pictureStyle: React.CSSProperties } {
-  const scale = Math.max(1, Math.min(width / PICTURE_WIDTH, 1 + spare / 2 / systemHeight, MAX_PICTURE_SCALE))
-  // The system view takes half of the spare height. Its content grows by at most a quarter, and the rest surrounds it.
-  const content = Math.min(systemHeight + spare / 2, 1.25 * scale * systemHeight)
-  const margin = Math.floor((systemHeight + spare / 2 - content) / 3)
-  const pictureHeight = Math.floor(content) + 2 * margin
-  const pictureStyle = {
-    top: margin,
-    height: Math.floor(content / scale),
-    ...(scale > 1 && { width: width / scale, scale: String(scale) }),
-  }
-  return { pictureHeight, pictureStyle }
 }

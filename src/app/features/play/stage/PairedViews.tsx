@@ -18,9 +18,15 @@ import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { Catch } from '../tuning/Catch.tsx'
 import { RunTitle } from '../tuning/RunTitle.tsx'
 import { KeepButton } from '../tuning/TuningSwitch.tsx'
-import { arrangeFigures, COMPACT_HEIGHT, findDesignColumns, TITLE_HEIGHT } from './arrangement.ts'
+import {
+  arrangeFigures,
+  COMPACT_HEIGHT,
+  DEFAULT_SYSTEM_HEIGHT,
+  findDesignColumns,
+  TITLE_HEIGHT,
+} from './arrangement.ts'
 import { LabView, UNTOUCHABLE } from './LabView.tsx'
-import { DEFAULT_SYSTEM_HEIGHT, USUAL_DIAGRAM } from './Overview.tsx'
+import { USUAL_DIAGRAM } from './Overview.tsx'
 import { usePairTitles } from './use-pair-titles.ts'
 import { TabView } from './Views.tsx'
 

@@ -1,3 +1,4 @@
+import type { AnyLab } from '../../../../contract/lab.ts'
 import type { DiagramHeights } from '../../../diagram/fit.ts'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
 import { toRem } from '../../../ui/text-scale.ts'
@@ -50,4 +51,72 @@ export function arrangeFigures(space: Space): Arrangement {
   if (figure) return height >= needed + WRAPPED_LABELS_HEIGHT ? 'column' : 'diagram'
   if (findDesignColumns(space)) return 'row'
   return width >= MIN_ROW_WIDTH && height < MIN_COLUMN_HEIGHT ? 'row' : 'column'
+}
+
+export const DEFAULT_SYSTEM_HEIGHT = 200
+
+/** On a wider stage, in pixels, the system view is enlarged instead of stretched. */
+const PICTURE_WIDTH = 840
+const MAX_PICTURE_SCALE = 1.5
+const SCENE_SHARE = 0.54
+/** In a phone's width, a lower picture would be crowded. */
+const MIN_LEADING_HEIGHT = 160
+const NATURAL_SCENE_HEIGHT = 220
+/** How far the label of a tracked request extends below the picture. */
+const TRACKED_LABEL_HEIGHT = 22
+
+/** Whether a phone can show the picture above the diagram, if the picture shrinks. */
+export const fitsBothFigures = (height: number, needed: DiagramHeights): boolean =>
+  height >= MIN_LEADING_HEIGHT + needed.min
+
+interface PictureSpace extends Pick<Space, 'width' | 'height'> {
+  readonly arrangement: Arrangement
+  readonly needed: DiagramHeights
+  /** The Overview sets its own height. */
+  readonly natural?: boolean
+  /** The user has expanded a picture that had collapsed. */
+  readonly isExpanded?: boolean | undefined
+}
+
+/** Sizes the Overview's picture. It shrinks, and then no longer `fits`, before the diagram becomes illegible. */
+export function sizePicture(
+  { isScene, systemHeight: usual = DEFAULT_SYSTEM_HEIGHT }: Pick<AnyLab['layout'], 'isScene' | 'systemHeight'>,
+  { arrangement, width, height, needed, natural, isExpanded }: PictureSpace,
+) {
+  const isColumn = arrangement === 'column'
+  const room = natural ? Math.max(usual, NATURAL_SCENE_HEIGHT) : height - (isColumn ? needed.min : 0)
+  const systemHeight = isExpanded ? usual : Math.max(COMPACT_HEIGHT, Math.min(usual, room))
+  const spare = natural ? 0 : Math.max(0, height - systemHeight - (isColumn ? needed.preferred : 0))
+  const share = isColumn
+    ? Math.round(height * SCENE_SHARE)
+    : Math.min(height - TRACKED_LABEL_HEIGHT, MAX_PICTURE_SCALE * usual)
+  const sceneHeight = natural ? room : Math.max(systemHeight, Math.min(share, room))
+  const { pictureHeight, pictureStyle } = isScene
+    ? { pictureHeight: sceneHeight, pictureStyle: { height: sceneHeight } }
+    : fitPicture(systemHeight, arrangement === 'row' ? width / 2 : width, spare)
+  return {
+    height: pictureHeight,
+    style: pictureStyle,
+    fits: room >= COMPACT_HEIGHT,
+    isCompact: systemHeight < usual,
+    labelRoom: Math.min(TRACKED_LABEL_HEIGHT, Math.max(0, room - pictureHeight)),
+  }
+}
+
+function fitPicture(
+  systemHeight: number,
+  width: number,
+  spare: number,
+): { pictureHeight: number; pictureStyle: React.CSSProperties } {
+  const scale = Math.max(1, Math.min(width / PICTURE_WIDTH, 1 + spare / 2 / systemHeight, MAX_PICTURE_SCALE))
+  // The system view takes half of the spare height. Its content grows by at most a quarter, and the rest surrounds it.
+  const content = Math.min(systemHeight + spare / 2, 1.25 * scale * systemHeight)
+  const margin = Math.floor((systemHeight + spare / 2 - content) / 3)
+  const pictureHeight = Math.floor(content) + 2 * margin
+  const pictureStyle = {
+    top: margin,
+    height: Math.floor(content / scale),
+    ...(scale > 1 && { width: width / scale, scale: String(scale) }),
+  }
+  return { pictureHeight, pictureStyle }
 }

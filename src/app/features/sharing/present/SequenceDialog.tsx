@@ -10,7 +10,7 @@ import {
   readSequenceFile,
   serializeSequenceFile,
 } from '../../../../scenario/sharing/sequence-codec.ts'
-import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
+import { toAbsoluteUrl } from '../../../state/page/address.ts'
 import { usePage } from '../../../state/routing/navigation.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
 import { downloadText } from '../../../ui/clipboard.ts'

@@ -1,6 +1,6 @@
 import { formatEventTime } from '../../../../base/units.ts'
 import { withDisplayOptions } from '../../../../scenario/sharing/bookmark.ts'
-import { toAbsoluteUrl } from '../../../state/page/bookmark.ts'
+import { toAbsoluteUrl } from '../../../state/page/address.ts'
 import { encodeLinkIfShort, toOpening, toSharedScenario } from '../../../state/page/history.ts'
 import { describeLeadIn } from '../../../state/page/view-link.ts'
 import { useSession } from '../../../state/session/session.ts'

@@ -30,7 +30,7 @@ function choose({ lab, setting, target }: SearchEntry): void {
 const INDEX_DEBOUNCE: Millis = 150
 
 function useSearchResults(typed: string, palette: boolean): SearchResults {
-  useAllLabs()
+  useAllLabs(palette || typed !== '')
   const loaded = useLoadedLabs()
   const [{ labs, tools }, setLabs] = useState(loaded)
   useEffect(() => {

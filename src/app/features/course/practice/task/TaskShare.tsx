@@ -1,6 +1,6 @@
 import { encodeAnswerLink } from '../../../../../course/answers/task-link.ts'
 import { MAX_LINK_LENGTH } from '../../../../../scenario/sharing/link-text.ts'
-import { toAbsoluteUrl } from '../../../../state/page/bookmark.ts'
+import { toAbsoluteUrl } from '../../../../state/page/address.ts'
 import { CopyField } from '../../../../ui/CopyField.tsx'
 import { Dialog } from '../../../../ui/Dialog.tsx'
 import { LocalLinkNote } from '../../../../ui/LocalLinkNote.tsx'

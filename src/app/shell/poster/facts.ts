@@ -1,0 +1,20 @@
+import type { AnyLab } from '../../../contract/lab.ts'
+
+/** What a lab's HTML file says about its diagram, so that a link can be compared with it before the lab has loaded. */
+export interface DiagramFacts {
+  /** The key of the Overview. */
+  readonly view: string
+  /** The value of every setting in Play, as a link writes it. The diagram was drawn for these. */
+  readonly values: Readonly<Record<string, string>>
+  /** The settings that can select another diagram, or remove one of its arrows. */
+  readonly shaping: readonly string[]
+  /** For each preset that opens the Overview, the settings that it changes in the diagram. A link without one has the key ''. */
+  readonly presets: Readonly<Record<string, readonly string[]>>
+  /** The same for each action that changes any. */
+  readonly acts: Readonly<Record<string, readonly string[]>>
+  /** Whether an incident can bring another diagram into the Overview. */
+  readonly followsIncidents: boolean
+  readonly layout: Pick<AnyLab['layout'], 'isScene' | 'systemHeight'>
+  /** Whether the picture keeps room for the label of a tracked request. */
+  readonly isTracked: boolean
+}

@@ -1,0 +1,149 @@
+import { execFile } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { build, minify } from 'vite'
+import { readUrl } from './site.mjs'
+
+const SCRIPT = 'src/app/shell/poster/main.ts'
+
+/**
+ * @typedef {object} LabPage
+ * @property {string} id
+ * @property {string} title
+ * @property {string} question
+ * @property {string} poster the markup that shows the lab before the application has loaded
+ */
+
+/**
+ * Writes an HTML file for each lab beside `index.html`, with the lab's title, description, preview image and poster, and gives
+ * `index.html` the home page's poster. With `SITE_URL`, it also writes canonical links and a sitemap.
+ *
+ * @param {Readonly<Record<string, string | undefined>>} env
+ * @returns {import('vite').Plugin}
+ */
+export function pages(env) {
+  const site = readUrl(env, 'SITE_URL')?.replace(/\/?$/, '/')
+  /** @type {Promise<[{ home: string, labs: LabPage[] }, string]>} */
+  let parts
+  return {
+    name: 'setpoint:pages',
+    apply: 'build',
+    enforce: 'post',
+    buildStart() {
+      parts = Promise.all([renderPosters(), bundleScript()])
+      // It is reported when the bundle needs it.
+      parts.catch(() => undefined)
+    },
+    generateBundle: {
+      order: 'post',
+      async handler(_, bundle) {
+        const index = bundle['index.html']
+        if (index?.type !== 'asset') throw new Error('index.html was not built')
+        const [{ home, labs }, code] = await parts
+        const script = this.getFileName(this.emitFile({ type: 'asset', name: 'poster.js', source: code }))
+        // The script is requested before `early.js` fills the connections with the application's files.
+        const template = String(index.source)
+          .replace(/<!--.*?-->|(?<=\n) +/g, '')
+          .replace('<script', `<link rel="preload" as="script" fetchpriority="high" href="./${script}"><script`)
+          .replace('</body>', `<script src="./${script}"></script></body>`)
+        index.source = withCanonical(withPoster(template, '', home), site)
+        for (const lab of labs) {
+          const picture = Object.keys(bundle).find((name) => name.startsWith(`assets/${lab.id}.light-`))
+          const source = writeLabPage(template, lab, picture, site)
+          this.emitFile({ type: 'asset', fileName: `${lab.id}.html`, source })
+        }
+        if (site) this.emitFile({ type: 'asset', fileName: 'sitemap.xml', source: writeSitemap(site, labs) })
+      },
+    },
+    // Every page waits for `early.js`, which the public folder supplies with its comments.
+    writeBundle: {
+      sequential: true,
+      async handler({ dir = '' }) {
+        const file = join(dir, 'early.js')
+        writeFileSync(file, (await minify(file, readFileSync(file, 'utf8'))).code)
+      },
+    },
+  }
+}
+
+async function renderPosters() {
+  const args = ['--import', './src/tooling/source-hook.mjs', 'src/tooling/posters.ts']
+  return JSON.parse((await promisify(execFile)(process.execPath, args, { maxBuffer: Infinity })).stdout)
+}
+
+/** The poster's script runs before the application's, so it shares no chunk with them. */
+async function bundleScript() {
+  const result = await build({
+    configFile: false,
+    publicDir: false,
+    logLevel: 'warn',
+    build: {
+      write: false,
+      target: 'es2023',
+      rolldownOptions: { input: SCRIPT, treeshake: { moduleSideEffects: false }, output: { format: 'iife' } },
+    },
+  })
+  return /** @type {import('vite').Rolldown.RolldownOutput} */ (result).output[0].code
+}
+
+/** @param {string} text */
+const escapeHtml = (text) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`)
+
+/**
+ * @param {string} html
+ * @param {string} lab empty for the home page
+ * @param {string} poster
+ */
+const withPoster = (html, lab, poster) =>
+  html.replace('<div id="root">', (root) => `<div class="poster" data-lab="${lab}" hidden>${poster}</div>${root}`)
+
+/**
+ * @param {string} html
+ * @param {string | undefined} url
+ */
+const withCanonical = (html, url) =>
+  url ? html.replace('</head>', (end) => `<link rel="canonical" href="${escapeHtml(url)}">${end}`) : html
+
+/**
+ * Turns the built `index.html` into a lab's file.
+ *
+ * @param {string} template
+ * @param {LabPage} lab
+ * @param {string | undefined} picture its file in the build. Without one, the lab has the site's preview image.
+ * @param {string | undefined} site the public URL, with a final slash
+ */
+export function writeLabPage(template, { id, title, question, poster }, picture, site) {
+  /** @type {Record<string, string>} */
+  const contents = {
+    description: question,
+    'og:title': `${title} · Setpoint`,
+    'og:description': question,
+    ...(picture && {
+      'og:image': `${site ?? './'}${picture}`,
+      'og:image:alt': `${title}: the simulated system under a fault.`,
+      'og:image:width': '',
+      'og:image:height': '',
+    }),
+  }
+  const html = template
+    .replace(/(?<=<title>)[^<]*/, () => escapeHtml(`${title} · Setpoint`))
+    .replace(/<meta (\w+="([^"]+)") content="[^"]*" \/>/g, (tag, key, name) =>
+      contents[name] === undefined ? tag : contents[name] && `<meta ${key} content="${escapeHtml(contents[name])}" />`,
+    )
+  return withCanonical(withPoster(html, id, poster), site && `${site}${id}.html`)
+}
+
+/**
+ * @param {string} site
+ * @param {readonly Pick<LabPage, 'id'>[]} labs
+ */
+export function writeSitemap(site, labs) {
+  const urls = [site, ...labs.map(({ id }) => `${site}${id}.html`)]
+  return [
+    '<?xml version="1.0" encoding="UTF-8"?>',
+    '<urlset xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">',
+    ...urls.map((url) => `  <url><loc>${escapeHtml(url)}</loc></url>`),
+    '</urlset>\n',
+  ].join('\n')
+}

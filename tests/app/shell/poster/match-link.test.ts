@@ -1,0 +1,84 @@
+import { describe, expect, test } from 'vitest'
+import { formatEdgeLabels } from '../../../../src/app/diagram/source.ts'
+import { findChangedSettings } from '../../../../src/app/shell/poster/match-link.ts'
+import {
+  findOverviewDiagram,
+  listDiagramFacts,
+  listLabelSettings,
+  listUnusedEdges,
+} from '../../../../src/app/shell/poster/prerender/diagram-facts.ts'
+import { PLAY } from '../../../../src/contract/play.ts'
+import { loadLabs } from '../../../../src/labs/catalog.ts'
+import { listPlayFaults } from '../../../../src/scenario/play-faults.ts'
+import { paramsAt, simulationSetup } from '../../../../src/scenario/run.ts'
+import { presetScenario } from '../../../../src/scenario/scenario.ts'
+import { encodeLink, encodeShortLink } from '../../../../src/scenario/sharing/codec.ts'
+import { Simulation } from '../../../../src/sim/simulation.ts'
+
+const labs = await loadLabs()
+
+function factsOf(id: string) {
+  const lab = labs.find((each) => each.id === id)!
+  return listDiagramFacts(lab, new Simulation(simulationSetup(lab, presetScenario(lab, PLAY))).world)
+}
+
+describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
+  const facts = factsOf(id)
+  const play = presetScenario(lab, PLAY)
+
+  test('the poster shows its diagram for Play’s links', () => {
+    const shared = { scenario: play, breakpoints: [] }
+    for (const link of [`/${id}/play`, encodeShortLink(shared, lab), encodeLink(shared)])
+      expect(findChangedSettings(facts, link.slice(id.length + 1), {}), link).toBeDefined()
+  })
+
+  test('the poster shows no arrow or label that the run of a preset or a fault lacks', () => {
+    const diagram = findOverviewDiagram(lab, play.params)
+    const unused = listUnusedEdges(diagram, play.params)
+    const labels = formatEdgeLabels(lab, diagram, play.params)
+    const labelSettings = listLabelSettings(lab, play.params)
+    const scenarios = [
+      ...lab.presets.map(({ key }) => presetScenario(lab, key)),
+      ...listPlayFaults(lab, play.params).map(({ start }) => ({ ...play, acts: [{ at: 1000, ...start }] })),
+    ]
+    for (const scenario of scenarios) {
+      const shared = { scenario, breakpoints: [] }
+      for (const link of [encodeShortLink(shared, lab), encodeLink(shared)]) {
+        const changed = findChangedSettings(facts, link.slice(id.length + 1), {})
+        if (!changed) continue
+        for (const params of [scenario.params, paramsAt(lab, scenario, Infinity)]) {
+          expect(findOverviewDiagram(lab, params).key, link).toBe(diagram.key)
+          expect(unused, link).toEqual(expect.arrayContaining([...listUnusedEdges(diagram, params)]))
+          for (const [key, label] of Object.entries(formatEdgeLabels(lab, diagram, params)))
+            if (!unused.includes(key) && !labelSettings[key]?.some((name) => changed.includes(name)))
+              expect(label, `${key} of ${link}`).toBe(labels[key])
+        }
+      }
+    }
+  })
+})
+
+test.each([
+  '',
+  '?lesson=2',
+  '?task=own',
+  '/play?picture=flow',
+  '/play?without=true',
+  '/play?design=stateDiagram-v2',
+  '/play?packed=abc',
+  '/no-such-preset',
+])('the poster has no diagram for “%s”, which opens something else', (path) => {
+  expect(findChangedSettings(factsOf('circuit-breaker'), path, {})).toBeUndefined()
+})
+
+test('a view that the user left open counts unless the link names its own', () => {
+  const facts = factsOf('circuit-breaker')
+  expect(findChangedSettings(facts, '/play?at=1000', { view: 'flow' })).toBeUndefined()
+  expect(findChangedSettings(facts, `/play?picture=${facts.view}`, { view: 'flow' })).toBeDefined()
+  expect(findChangedSettings(facts, '/play', { view: 'flow' })).toBeDefined()
+})
+
+test('gossip’s poster has no diagram once an incident may have replaced it', () => {
+  expect(findChangedSettings(factsOf('gossip'), '/play?acts=3000:crash&at=1000', {})).toBeDefined()
+  expect(findChangedSettings(factsOf('gossip'), '/play?acts=3000:crash&at=5000', {})).toBeUndefined()
+})
