@@ -12,7 +12,7 @@ function writeSite(sizes: readonly number[], page = 'gossip'): string {
   const list = { files: sizes.map((_, index) => `${index}.js`), pages: { '': [], [page]: [...sizes.keys()] } }
   const html = `<script type="application/json" id="first-files">${JSON.stringify(list)}</script>
     <script type="module" src="./shell.js"></script><link rel="stylesheet" href="./shell.css">`
-  writeFileSync(join(dist, 'index.html'), html)
+  for (const name of ['index', page]) writeFileSync(join(dist, `${name}.html`), html)
   for (const name of ['shell.js', 'shell.css']) writeFileSync(join(dist, name), randomBytes(50_000))
   for (const [index, size] of sizes.entries()) writeFileSync(join(dist, `${index}.js`), randomBytes(size))
   return dist

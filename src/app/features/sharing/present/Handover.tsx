@@ -46,7 +46,8 @@ function Code({ topic, slide }: { readonly topic: Topic; readonly slide: Slide }
         </button>
       </div>
     )
-  const typed = address.replace(/^https?:\/\//, '')
+  // The fragment names the lab, so its file need not be typed.
+  const typed = address.replace(/^https?:\/\/|[\w-]+\.html(?=#)/g, '')
   return (
     <div className="slide-code">
       <QRCodeSVG value={address} marginSize={4} role="img" aria-label="QR code" />
