@@ -15,7 +15,6 @@ import { LoadError } from '../ui/LoadError.tsx'
 import { lazyComponent } from '../ui/lazy.tsx'
 import { listenForKeys } from './keyboard.ts'
 import { Notices } from './Notices.tsx'
-import { LabNotFound } from './pages/LabNotFound.tsx'
 import { LoadingPage } from './pages/LoadingPage.tsx'
 import { preloadSideColumns } from './workbench/lazy-columns.tsx'
 
@@ -37,6 +36,7 @@ async function loadWorkbench() {
 
 const page = { fallback: <LoadingPage />, frame: errorPage }
 const Home = lazyComponent('This page', () => import('./pages/Home.tsx'), page)
+const LabNotFound = lazyComponent('This page', () => import('./pages/LabNotFound.tsx'), page)
 const Workbench = lazyComponent('This lab', loadWorkbench, page)
 const TaskPage = lazyComponent('This task', () => import('./workbench/TaskPage.tsx'), page)
 const DrillPage = lazyComponent('This drill', () => import('./workbench/DrillPage.tsx'), page)

@@ -10,7 +10,7 @@ interface LabNotFoundProps {
 }
 
 /** The page for an unknown lab, with suggestions. */
-export function LabNotFound({ name, near }: LabNotFoundProps) {
+export default function LabNotFound({ name, near }: LabNotFoundProps) {
   const labs = useAllLabs()
   const listed = listLabs(labs)
   const found = near.flatMap((id) => listed.filter((entry) => entry.id === id))

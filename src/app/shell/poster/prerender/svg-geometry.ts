@@ -45,8 +45,10 @@ function getPointAtLength(this: Element, length: number): Point {
 function getBBox(this: Element): Pick<DOMRect, 'x' | 'y' | 'width' | 'height'> {
   if (this.localName === 'polygon') {
     const points = readPoints(this.getAttribute('points'))
-    const [xs, ys] = [points.map(({ x }) => x), points.map(({ y }) => y)]
-    const [x, y] = [Math.min(...xs), Math.min(...ys)]
+    const xs = points.map(({ x }) => x)
+    const ys = points.map(({ y }) => y)
+    const x = Math.min(...xs)
+    const y = Math.min(...ys)
     return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y }
   }
   if (this.localName === 'path') {
