@@ -5,7 +5,7 @@ import { useSession } from '../../state/session/session.ts'
 export function LabQuestion({ lab }: { readonly lab?: AnyLab }) {
   const question = useSession((session) => (lab ?? session.lab)?.question)
   return (
-    <div className="scenario-summary hint-box" data-guided={false}>
+    <div className="scenario-summary hint-box lab-question" data-guided={false}>
       <div className="play-hint">
         <p className="headline">{question}</p>
         <p>Loading…</p>

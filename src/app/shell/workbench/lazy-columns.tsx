@@ -11,7 +11,13 @@ export const SettingsColumn = lazyComponent(
 export const ResultsColumn = lazyComponent(
   'The results',
   () => afterFirstPicture(() => import('./ResultsColumn.tsx')),
-  { fallback: <p className="panel-section note">Loading…</p> },
+  {
+    fallback: (
+      <p className="panel-section note" style={{ gridArea: 'results' }}>
+        Loading…
+      </p>
+    ),
+  },
 )
 
 export const preloadSideColumns = (): Promise<unknown> =>

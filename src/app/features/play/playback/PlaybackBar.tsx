@@ -14,7 +14,9 @@ import { FaultButton, useFaultOffer } from './FaultButton.tsx'
 import { RunProgress } from './RunProgress.tsx'
 import { Clock, PlayButton, SpeedSelect, StepButtons, TransportButton } from './Transport.tsx'
 
-const SeekBar = lazyComponent('The timeline', () => afterFirstPicture(() => import('./SeekBar.tsx')))
+const SeekBar = lazyComponent('The timeline', () => afterFirstPicture(() => import('./SeekBar.tsx')), {
+  fallback: <div style={{ flex: 1 }} />,
+})
 
 interface PlaybackBarProps {
   readonly lab: AnyLab
