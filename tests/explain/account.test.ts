@@ -216,3 +216,15 @@ test('the hint’s conclusion names a button that no step asked for, if most of 
   expect(await conclude('3000:kill;3200:burst;14000:heal')).toMatch(/“Burst of calls” as well/)
   expect(await conclude('3000:kill;14000:heal')).not.toContain('as well')
 })
+
+test('trouble that lasts until the first action is named', async () => {
+  const { beats } = await tellLink('#/backpressure/play?slowdown=4&acts=9000:stop&at=14000')
+  expect(beats[0]!.text).toMatch(/Even before any action: The consumer/)
+})
+
+test('sightings of one event keep their order', async () => {
+  const titles = await titlesOf('#/split-brain/play?votesNeeded=1&acts=4000:crash&at=12000')
+  const find = (words: string) => titles.findIndex((title) => title.includes(words))
+  expect(find('called for an election')).toBeGreaterThan(0)
+  expect(find('was elected')).toBeGreaterThan(find('called for an election'))
+})

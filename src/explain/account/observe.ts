@@ -49,6 +49,8 @@ export interface Observations {
   readonly sightings: readonly Sighting[]
   /** How things stood at each reading. The last is at the incident's end. */
   readonly outcomes: readonly Beat[]
+  /** How things stood just before the incident. */
+  readonly opening?: Beat
   /** What the mechanism is waiting for at the end. */
   readonly purpose: Beat
 }
@@ -68,6 +70,7 @@ class Witness {
   readonly #keys = new Map<string, Sighting>()
   #pending: (readonly [rule: Rule, part: number, numbers: readonly number[]])[] = []
   #nextReading: Millis
+  readonly #opening: Beat
   readonly sightings: Sighting[] = []
   readonly outcomes: Beat[] = []
 
@@ -82,6 +85,7 @@ class Witness {
     this.#rulesByPart = lab.partRegistry.names.map((_, part) =>
       mechanism.rules.filter(({ parts }) => parts?.includes(part)),
     )
+    this.#opening = this.#readOutcome(this.#look(copy.now))
   }
 
   onPart(part: number, a: number, b: number, c: number, d: number): void {
@@ -109,17 +113,18 @@ class Witness {
       if (this.#isDue(rule)) this.#sight(rule, run, wording)
     }
     this.#applied = holding
-    this.#readOutcome(run)
+    this.outcomes.push(this.#readOutcome(run))
   }
 
   /** Takes the last reading, and returns all that was seen. */
   finish(): Observations {
     const run = this.#look(this.#copy.now)
-    this.#readOutcome(run)
+    this.outcomes.push(this.#readOutcome(run))
     const purpose = this.#place(run, this.#mechanism.purpose(run), { row: 'signal' })
     return {
       sightings: this.sightings,
       outcomes: this.outcomes,
+      opening: this.#opening,
       purpose: { ...purpose, role: 'response', tone: 'plain' },
     }
   }
@@ -147,9 +152,9 @@ class Witness {
     if (rule.key && !this.#keys.has(rule.key)) this.#keys.set(rule.key, this.sightings.at(-1)!)
   }
 
-  #readOutcome(run: Look): void {
+  #readOutcome(run: Look): Beat {
     const [tone, ...wording] = this.#mechanism.tellOutcome(run, run.condition)
-    this.outcomes.push({ ...this.#place(run, wording, {}), role: 'outcome', tone })
+    return { ...this.#place(run, wording, {}), role: 'outcome', tone }
   }
 
   #place(run: AnyInstant, [title, text, object]: Wording, subject: Subject): Omit<Beat, 'role' | 'tone'> {

@@ -73,9 +73,11 @@ export function chooseBeats(parts: StoryParts, pause: Millis): readonly Beat[] {
   const reason = setting ?? (hasResponse && actions.length + sightings.length > 1 ? undefined : purpose)
   const room = MAX_STEPS - Number(reason !== undefined)
   const decisive = listDecisive(parts)
+  const orderOf = (item: Item): number => sightings.indexOf(item as Sighting)
   let told: readonly Item[] = []
   for (const items of listByPriority(parts, pause)) {
-    const longer = [...new Set([...told, ...items.flatMap(withPremises)])]
+    // One event can have several sightings, whose order is then that in which they were seen.
+    const longer = [...new Set([...told, ...items.flatMap(withPremises)])].sort((a, b) => orderOf(a) - orderOf(b))
     if (longer.length > told.length && arrange(longer, room, decisive).length <= room) told = longer
   }
   const beats = arrange(told, room, decisive).map((step, index, steps) => {

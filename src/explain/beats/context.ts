@@ -47,7 +47,7 @@ export function addContext(
   lab: AnyLab,
   chosen: readonly Beat[],
   actions: readonly Action[],
-  { bystanders, harm, lasting, preceded }: IncidentAccount,
+  { bystanders, harm, lasting, observed, preceded }: IncidentAccount,
 ): readonly Beat[] {
   let beats: readonly Beat[] = chosen.map((beat, index) => markReturn(beat, chosen[index - 1], harm?.troubles ?? []))
   /** Adds a sentence to the first of some beats that has room. */
@@ -58,7 +58,9 @@ export function addContext(
     const told = beats.findIndex(({ position, role }) => role === 'action' && position.time >= each.start)
     add(`A replay shows that ${labelOf(lab, each)} added little to the harm.`, told)
   }
-  if (preceded && beats[0]?.role === 'action') add(PRELUDES[preceded], 0)
+  const { title, tone = 'fine' } = observed?.opening ?? {}
+  const isNamed = preceded === 'trouble' && tone !== 'fine' && tone !== 'idle'
+  if (preceded && beats[0]?.role === 'action') add(isNamed ? `Even before any action: ${title}` : PRELUDES[preceded], 0)
   const latest = actions.at(-1)
   const isHealthy = beats.at(-1)?.tone === 'fine'
   const seemsOver = ({ control, kind }: Episode): boolean =>

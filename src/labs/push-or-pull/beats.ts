@@ -127,7 +127,8 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
         [reconcile.pollDiffers],
         { after: 'behind', role: 'response' },
         (_, run) =>
-          run.params.way === 'pull' && [
+          run.params.way === 'pull' &&
+          !run.world.controllerDown && [
             'A poll corrected an agent.',
             'An agent **polled** the controller for the desired number of workers, and corrected the difference. ' +
               'That works whatever it had missed.',
