@@ -2,6 +2,7 @@ import { formatNumber } from '../base/units.ts'
 import type { Axis, Point, XYPlot } from '../contract/chart.ts'
 import { Legend } from './Legend.tsx'
 import { Plot } from './Plot.tsx'
+import { describePlane } from './spoken/plane.ts'
 
 const LEFT = 44
 const RIGHT = 20
@@ -18,7 +19,9 @@ export default function PlanePlot({ plane }: { readonly plane: XYPlot }) {
   )
   return (
     <div className="plane-plot">
-      <Plot height={160}>{(width, height) => <Drawing {...plane} width={width} height={height} />}</Plot>
+      <Plot height={160} describe={() => describePlane(plane)}>
+        {(width, height) => <Drawing {...plane} width={width} height={height} />}
+      </Plot>
       <Legend items={plane.curves.map(({ name }, index) => [renderSwatch(index), name])} note={plane.note} />
     </div>
   )

@@ -1,5 +1,6 @@
 import { type ReactNode, useRef } from 'react'
 import { useFrequentFrames } from './motion.ts'
+import { SpokenList } from './spoken/SpokenList.tsx'
 import { useSize } from './use-width.ts'
 import './plot.css'
 
@@ -11,18 +12,21 @@ interface PlotProps {
   readonly height: number
   /** Set if the plot changes in steps, or so slowly that the usual playback steps show it smoothly. */
   readonly isSteady?: boolean
+  /** Tells screen readers what is drawn. Build it with the functions in `spoken/`. */
+  readonly describe: () => readonly string[]
   readonly children: PlotRenderer
   /** Content layered over the SVG, such as drag handles. */
   readonly overlay?: PlotRenderer | undefined
 }
 
-/** An SVG that fills its container. It is hidden from screen readers, so callers must provide a text alternative. */
-export function Plot({ children, height: min, isSteady = false, overlay }: PlotProps) {
+/** An SVG that fills its container. Screen readers get its description instead. */
+export function Plot({ children, describe, height: min, isSteady = false, overlay }: PlotProps) {
   useFrequentFrames(!isSteady)
   const container = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(container)
   return (
     <div className="plot" ref={container} style={{ minHeight: min }}>
+      <SpokenList write={describe} />
       {width > 0 && (
         <svg width={width} height={height} aria-hidden>
           {children(width, height)}

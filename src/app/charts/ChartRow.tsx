@@ -34,6 +34,8 @@ interface ChartRowProps extends RowThresholds {
   readonly row: QuantityRow
   readonly shown: ShownSeries
   readonly layout: RowLayout
+  /** What it shows over the whole time range, for screen readers. */
+  readonly summary: string
   readonly left: number
   readonly width: number
   /** The data that it reads at its next scheduled redraw. */
@@ -78,7 +80,12 @@ export const ChartRow = memoByValue(function ChartRow(props: ChartRowProps) {
       <RowHeader layout={layout}>
         <Legend {...props} values={readout.values} totals={data.samples?.here.totals} factor={factor} />
       </RowHeader>
-      <div className="chart-plot" role="img" aria-label={description} style={{ left, width, height }}>
+      <div
+        className="chart-plot"
+        role="img"
+        aria-label={props.summary ? `${description}. ${props.summary}` : description}
+        style={{ left, width, height }}
+      >
         <ValueAxis
           range={data.range}
           factor={factor}

@@ -1,7 +1,7 @@
 import './charts.css'
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { formatTimestamp } from '../../base/units.ts'
 import { useSameValue } from '../../view/memo-by-value.ts'
+import { useSpokenLines } from '../../view/spoken/use-spoken-lines.ts'
 import { ActionRow } from './ActionRow.tsx'
 import { ChartRow } from './ChartRow.tsx'
 import { ChartTools } from './ChartTools.tsx'
@@ -9,17 +9,19 @@ import { ConclusionNotes } from './ConclusionNotes.tsx'
 import { Cursor } from './Cursor.tsx'
 import type { ChartsProps } from './chart-props.ts'
 import { AXIS_HEIGHT, LANE_HEIGHT, type RowLayout } from './column-layout.ts'
-import { describeCursor, stateHistoryOf } from './describe-cursor.ts'
+import { stateHistoryOf } from './describe-cursor.ts'
 import { listOvershoots } from './overshoot.ts'
 import { RedrawScheduler } from './redraw-scheduler.ts'
 import { listRestartMarkers } from './restart-markers.ts'
 import { trackDataOf } from './row-needs.ts'
+import { summarizeRow } from './row-summary.ts'
 import { type QuantityRow, showsTotals } from './rows.ts'
 import { StateRow } from './StateRow.tsx'
 import { SubjectRing } from './SubjectRing.tsx'
 import { TimeAxis } from './TimeAxis.tsx'
 import { TimeRangeContext } from './TimeShift.tsx'
 import { TrackRow } from './TrackRow.tsx'
+import { useCursorSpeech } from './use-cursor-speech.ts'
 import { useChartPointer } from './use-pointer.ts'
 import { useRedraw } from './use-redraw.ts'
 import { type Timeline, useTimeline } from './use-timeline.ts'
@@ -43,10 +45,11 @@ export default function Charts(props: ChartsProps) {
   const ends = useMemo(() => ({ own: props.end, other: props.reference?.end ?? 0 }), [detail, props.reference?.spans])
   const at = cursor ?? (playing ? undefined : position)
   const hasTimedRow = layout.rows.some(({ isApart }) => !isApart)
+  const summaryOf = useSummaries(props, timeline)
   const renderRow = (placed: RowLayout) => {
     const { row } = placed
     const { id, source } = row
-    const place = { layout: placed, left: layout.left, width: layout.width }
+    const place = { layout: placed, left: layout.left, width: layout.width, summary: summaryOf(id) }
     if (row.kind === 'state')
       return (
         <StateRow
@@ -127,6 +130,14 @@ export default function Charts(props: ChartsProps) {
   )
 }
 
+/** Returns a function that gives the spoken summary of a row. */
+function useSummaries(props: ChartsProps, timeline: Timeline): (id: string) => string {
+  const lines = useSpokenLines(() =>
+    timeline.layout.rows.map(({ row }) => `${row.id} ${summarizeRow(props, timeline, row).text}`),
+  )
+  return (id) => lines.find((line) => line.startsWith(`${id} `))?.slice(id.length + 1) ?? ''
+}
+
 function useMarkers({ flags, lab, playPreset, scenario }: ChartsProps) {
   const actions = useSameValue(flags)
   const opening = scenario?.params
@@ -171,25 +182,29 @@ function useHidden(): readonly [Hidden, (chart: string, probe: string) => void] 
 
 /** The input layer over the plots, exposed as a slider that moves the cursor. It leaves the actions free. */
 function Pointer(props: ChartsProps & { readonly timeline: Timeline }) {
-  const { lab, view, position, end, cursor, playing, timeline } = props
+  const { lab, view, position, end, cursor, timeline } = props
   const { actions, axis, left, width } = timeline.layout
   const top = actions.top + actions.lanes * LANE_HEIGHT
   const at = cursor ?? position
   const { drag, handlers } = useChartPointer({ ...props, width, every: lab.sampleInterval, cursor: at })
+  const slider = useRef<HTMLDivElement>(null)
+  const speech = useCursorSpeech(props, timeline, slider)
   return (
     <div
+      ref={slider}
       className="chart-pointer"
       data-picture={position < end ? undefined : 'out'}
       role="slider"
       tabIndex={0}
       aria-label="Chart cursor"
       aria-valuemin={0}
-      aria-valuemax={Math.round(end)}
-      aria-valuenow={Math.round(at)}
-      // The values at a moving position would change faster than they can be spoken.
-      aria-valuetext={playing && cursor === undefined ? formatTimestamp(at) : describeCursor(props, timeline, at)}
+      aria-valuemax={speech.max}
+      aria-valuenow={speech.now}
+      aria-valuetext={speech.text}
+      aria-description="J and K jump to the next and the previous change. Enter moves the run there."
       style={{ left, top, width, height: axis + AXIS_HEIGHT - top }}
       {...handlers}
+      onKeyDown={(event) => speech.jump(event) || handlers.onKeyDown(event)}
     >
       <Cursor width={width} height={axis - top} view={view} position={position} end={end} cursor={cursor} drag={drag} />
     </div>

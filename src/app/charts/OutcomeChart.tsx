@@ -3,6 +3,7 @@ import { formatQuantity } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import type { NumberParam } from '../../contract/param.ts'
 import type { AnyOutcomeCurve } from '../../scenario/sweep/outcomes.ts'
+import { summarizeSeries } from '../../view/spoken/series.ts'
 import { axisLabel, resultChartStyle } from './result-style.ts'
 
 interface OutcomeChartProps {
@@ -18,12 +19,17 @@ const share = (value: unknown): string => formatQuantity(Number(value), 'share')
 export function OutcomeChart({ curve: { outcomes, param, title }, lab, rows }: OutcomeChartProps) {
   const { label, unit }: NumberParam = lab.params[param]
   const across = (value: unknown): string => formatQuantity(Number(value), unit)
+  const describe = (probe: string): string => {
+    const points = rows.map((row) => [Number(row[param]), Number(row[probe])] as const)
+    return summarizeSeries(lab.probes[probe]?.label ?? probe, points, { x: across, y: share }).text
+  }
   return (
     <LineChart
       {...resultChartStyle.chart}
       style={{ width: '100%', height: '100%' }}
       data={rows}
       aria-label={`${title} by ${label}`}
+      desc={outcomes.map(describe).join(' ')}
     >
       <CartesianGrid {...resultChartStyle.grid} />
       <XAxis

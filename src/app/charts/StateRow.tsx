@@ -12,6 +12,8 @@ import { stateLabel, stateTone } from './tones.ts'
 interface StateRowProps extends StateHistory {
   readonly layout: RowLayout
   readonly view: TimeRange
+  /** What it shows over the whole time range, for screen readers. */
+  readonly summary: string
   readonly left: number
   readonly width: number
 }
@@ -26,6 +28,7 @@ export const StateRow = memo(function StateRow({
   left,
   width,
   layout,
+  summary,
 }: StateRowProps) {
   const { top, height } = layout
   const toneOf = (state: string) => stateTone(machine, state)
@@ -45,7 +48,7 @@ export const StateRow = memo(function StateRow({
           </p>
         ))}
       </RowHeader>
-      <div className="chart-plot" style={{ left, width, height }}>
+      <div className="chart-plot" role="img" aria-label={summary || title} style={{ left, width, height }}>
         <svg className="chart-strip" width={width} height={height} aria-hidden="true" focusable="false">
           <StateSegments machine={machine} segments={segments} y={0} height={height} named={named} />
           <StateSegments machine={machine} segments={transient} y={0} height={height} />

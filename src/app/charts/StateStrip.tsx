@@ -7,6 +7,7 @@ import { getPointerPosition } from '../../view/use-width.ts'
 import type { StateSpan, TimelineMarker } from '../../worker/protocol.ts'
 import { stateAt } from '../state/page/spans.ts'
 import type { TimeRange } from '../state/session/time-range.ts'
+import { useSteadyValue } from '../ui/use-steady-value.ts'
 import { describeMarker, hasLength, MARK_RADIUS, toPixels } from './bands.ts'
 import { StateSegments } from './StateSegments.tsx'
 import { layoutStateSegments, transientSegments } from './segments.ts'
@@ -30,6 +31,7 @@ interface StateStripProps {
   readonly notes?: readonly string[]
   readonly width: number
   readonly phone?: boolean
+  readonly playing?: boolean
   readonly onSeek: (time: Millis) => void
   /** Reports the time under the pointer, or undefined when the pointer leaves. */
   readonly onCursor?: (time: Millis | undefined) => void
@@ -46,7 +48,7 @@ export const getTimelineHeight = (phone: boolean): number => (phone ? PHONE : DE
 
 /** The timeline: a slider over simulated time from 0 to `total`. */
 export function StateStrip(props: StateStripProps) {
-  const { lab, spans, position, end, total, width, phone = false, onSeek, onCursor } = props
+  const { lab, spans, position, end, total, width, phone = false, playing = false, onSeek, onCursor } = props
   const layout = phone ? PHONE : DESKTOP
   const bar = Math.max(1, width - 2 * layout.pad)
   const held = useRef(false)
@@ -56,18 +58,23 @@ export function StateStrip(props: StateStripProps) {
   }
   const state = stateAt(spans, position)
   const machine = getMainStateMachine(lab)
+  const root = useRef<HTMLDivElement>(null)
+  const spoken = useSteadyValue(root, playing, {
+    max: Math.round(total),
+    now: Math.round(position),
+    text: `${formatTimestamp(position)}${machine && state ? `, ${stateLabel(machine, state)}` : ''}`,
+  })
   return (
     <div
+      ref={root}
       className="state-strip"
       role="slider"
       tabIndex={0}
       aria-label="Position in the run"
       aria-valuemin={0}
-      aria-valuemax={Math.round(total)}
-      aria-valuenow={Math.round(position)}
-      aria-valuetext={
-        machine && state ? `${formatTimestamp(position)}, ${stateLabel(machine, state)}` : formatTimestamp(position)
-      }
+      aria-valuemax={spoken.max}
+      aria-valuenow={spoken.now}
+      aria-valuetext={spoken.text}
       style={{ width, height: layout.total }}
       onPointerDown={(event) => {
         if (event.button !== 0) return

@@ -11,13 +11,15 @@ import { TrackPlot } from './tracks/TrackPlot.tsx'
 
 interface TrackRowProps extends Omit<TrackPlotProps<Track>, 'height'> {
   readonly layout: RowLayout
+  /** What it shows over the whole time range, for screen readers. */
+  readonly summary: string
   readonly left: number
   /** The time that a screen reader is told about. */
   readonly at: Millis
 }
 
 /** A row of lanes, dots or curves with its legend. */
-export const TrackRow = memo(function TrackRow({ layout, left, at, ...plot }: TrackRowProps) {
+export const TrackRow = memo(function TrackRow({ layout, left, at, summary, ...plot }: TrackRowProps) {
   const { data, track, width } = plot
   const { top, height } = layout
   return (
@@ -34,7 +36,7 @@ export const TrackRow = memo(function TrackRow({ layout, left, at, ...plot }: Tr
       <div
         className="chart-plot"
         role="img"
-        aria-label={describeTrack(track, data, at)}
+        aria-label={`${describeTrack(track, data, at)}. ${summary}`}
         style={{ left, width, height }}
       >
         <TrackPlot {...plot} height={height} />

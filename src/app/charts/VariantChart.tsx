@@ -1,6 +1,7 @@
 import { Area, AreaChart, CartesianGrid, ReferenceArea, Tooltip, XAxis, YAxis } from 'recharts'
 import { formatQuantity, formatTimestamp, type Millis, type Unit } from '../../base/units.ts'
 import type { Tone } from '../../machine/part.ts'
+import { summarizeSeries } from '../../view/spoken/series.ts'
 import { axisLabel, resultChartStyle } from './result-style.ts'
 
 interface VariantChartProps {
@@ -24,6 +25,7 @@ export default function VariantChart({ name, tone, curve, until, max, unit, shad
   const step = steps.find((item) => until / item <= MAX_TICKS) ?? until
   const ticks = Array.from({ length: Math.floor(until / step) + 1 }, (_, i) => i * step)
   const format = (value: unknown): string => formatQuantity(Number(value), unit)
+  const points = rows.map(({ time, value }) => [time, value] as const)
   const colour = `var(--${tone === 'caution' ? 'caution-edge' : tone})`
   return (
     <AreaChart
@@ -33,6 +35,7 @@ export default function VariantChart({ name, tone, curve, until, max, unit, shad
       data={rows}
       syncId="variants"
       aria-label={name}
+      desc={summarizeSeries(name, points, { y: format }).text}
     >
       <CartesianGrid {...resultChartStyle.grid} />
       <XAxis

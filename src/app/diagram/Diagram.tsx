@@ -11,7 +11,8 @@ import type { DiagramTarget } from './interaction.ts'
 import { toDrawn } from './live.ts'
 import { type MountedDiagram, mountDiagram } from './mount.ts'
 import { formatEdgeLabels, getDiagramDefinition } from './source.ts'
-import { findAdjacentTransition, findLastEntryTransition, getEdgeEndpoints, nodeInfo } from './topology.ts'
+import { nameArrow, nameNode } from './spoken-names.ts'
+import { findAdjacentTransition, findLastEntryTransition, getEdgeEndpoints } from './topology.ts'
 import { type LoadedLayout, useDiagramLayout } from './use-layout.ts'
 import { useScrollToActiveState } from './use-scroll-to-state.ts'
 import { useSettingLinks } from './use-setting-links.ts'
@@ -68,6 +69,7 @@ function DiagramOfLab(props: DiagramProps) {
           toDrawn={(state) => toDrawn(mounted.graphics, state)}
           offset={offsetOf(props)}
           frame={mounted.live.frame}
+          playing={props.playing}
         />
       )}
     </div>
@@ -230,12 +232,9 @@ function interactionOf(
     },
     nameOf({ kind, key, from = '' }: DiagramTarget, labelOf: (part: string, from: string) => string) {
       const definition = getDiagramDefinition(lab, diagram)
-      const label = (node: string) =>
-        nodeInfo(definition, node in nodes ? node : topLevelState(node)).label.replace(/<br\s*\/?>/g, ' ')
-      if (kind === 'state') return label(key)
-      const { to } = getEdgeEndpoints(definition, key)
-      const edgeLabel = labelOf(key, from).replace(/<br\s*\/?>/g, ' ')
-      return `${label(from)} to ${label(to)}${edgeLabel && `: ${edgeLabel}`}`
+      const drawn = (node: string) => (node in nodes ? node : topLevelState(node))
+      if (kind === 'state') return nameNode(definition, drawn(key))
+      return nameArrow(definition, key, drawn(from), drawn(getEdgeEndpoints(definition, key).to), labelOf(key, from))
     },
   }
 }

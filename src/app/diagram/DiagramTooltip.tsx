@@ -14,6 +14,7 @@ export interface DiagramTooltipProps {
   /** Returns the state itself, or its parent in a drawing without nested states. */
   readonly toDrawn: (state: string) => string
   readonly offset: number
+  readonly playing: boolean
   readonly frame: () => DiagramFrame | undefined
 }
 
@@ -21,7 +22,7 @@ export interface DiagramTooltipProps {
 const refresh = 250
 
 /** Describes the hovered or focused element, with how often and when a transition was last taken. */
-export function DiagramTooltip({ id, target, definition, toDrawn, offset, frame }: DiagramTooltipProps) {
+export function DiagramTooltip({ id, target, definition, toDrawn, offset, frame, playing }: DiagramTooltipProps) {
   const tip = useRef<HTMLDivElement>(null)
   const [, setTick] = useState(0)
   useEffect(() => {
@@ -47,7 +48,9 @@ export function DiagramTooltip({ id, target, definition, toDrawn, offset, frame 
       </div>
       {description !== '' && <p>{description}</p>}
       {!part && <TermsOf name={nodeInfo(definition, target.key).label} />}
-      {part && <TransitionCount index={offset + definition.partKeys.indexOf(target.key)} frame={frame()} />}
+      {part && (
+        <TransitionCount index={offset + definition.partKeys.indexOf(target.key)} frame={frame()} playing={playing} />
+      )}
       <div className="diagram-tip-keys">
         <span>
           <kbd>Enter</kbd> why
@@ -66,11 +69,23 @@ const Badge = ({ node }: { readonly node: NodeInfo }) => (
   <span className={`diagram-badge d-tone-${node.tone}`}>{node.label.replace(/<br\s*\/?>/g, ' ')}</span>
 )
 
-function TransitionCount({ index, frame }: { readonly index: number; readonly frame: DiagramFrame | undefined }) {
+interface CountProps {
+  readonly index: number
+  readonly frame: DiagramFrame | undefined
+  readonly playing: boolean
+}
+
+/** The tooltip is the focused arrow's description, so a count that keeps changing is left out of that. */
+function TransitionCount({ index, frame, playing }: CountProps) {
   const count = frame?.counts[index] ?? 0
-  if (count === 0) return <p className="diagram-tip-taken">not taken yet</p>
+  if (count === 0)
+    return (
+      <p className="diagram-tip-taken" aria-hidden={playing}>
+        not taken yet
+      </p>
+    )
   return (
-    <p className="diagram-tip-taken">
+    <p className="diagram-tip-taken" aria-hidden={playing}>
       <span>{count === 1 ? 'taken once' : `taken ${formatNumber(count)} times`}</span>
       <span>last {formatTimestamp(frame?.lastTime[index] ?? 0)}</span>
     </p>

@@ -18,16 +18,19 @@ export interface DiagramHandlers {
   readonly inspect: (target: DiagramTarget | undefined, by: 'pointer' | 'focus') => void
 }
 
-/** Sets the accessible name of every state and transition. */
+/** Sets the accessible name of every state and transition. A new name of the focused one is spoken at once. */
 export function nameTargets(
   graphics: DiagramGraphics,
   { nameOf }: DiagramHandlers,
   labelOf: (part: string, from: string) => string,
+  keepsFocused: boolean,
 ): void {
-  for (const target of targetsOf(graphics)) target.element.setAttribute('aria-label', nameOf(target, labelOf))
+  for (const target of targetsOf(graphics))
+    if (!keepsFocused || target.element !== document.activeElement)
+      target.element.setAttribute('aria-label', nameOf(target, labelOf))
 }
 
-/** Adds pointer and keyboard handling: one tab stop, arrow keys to move, Enter to select, B to toggle a breakpoint. */
+/** Adds pointer and keyboard handling: one tab stop at the current state, arrow keys to move, Enter to select, B for a breakpoint. */
 export function attachInteraction(
   graphics: DiagramGraphics,
   { pick, toggleBreakpoint, inspect }: DiagramHandlers,
@@ -39,7 +42,19 @@ export function attachInteraction(
     target.element.setAttribute('role', 'button')
     target.element.setAttribute('tabindex', '-1')
   }
-  targets[0]?.element.setAttribute('tabindex', '0')
+  // The messages' names have their branches, whose labels would otherwise all be read before the first message.
+  for (const block of svg.querySelectorAll('[data-et="control-structure"]')) block.setAttribute('aria-hidden', 'true')
+  const setTabStop = (stop: Element | undefined): void => {
+    for (const { element } of targets) element.setAttribute('tabindex', element === stop ? '0' : '-1')
+  }
+  const enterAtCurrentState = (): void => {
+    if (svg.contains(document.activeElement)) return
+    const current = targets.filter(({ element }) => element.hasAttribute('aria-current'))
+    setTabStop((current.find(({ key }) => key.includes('.')) ?? current[0] ?? targets[0])?.element)
+  }
+  enterAtCurrentState()
+  const observer = new MutationObserver(enterAtCurrentState)
+  observer.observe(svg, { attributeFilter: ['aria-current'], subtree: true })
   // Listen on the parent, because some browsers make an SVG with focus listeners a tab stop.
   const frame = svg.parentElement
   const listen = <K extends keyof HTMLElementEventMap>(type: K, act: (event: HTMLElementEventMap[K]) => void) =>
@@ -76,10 +91,13 @@ export function attachInteraction(
   })
   listen('focusin', (event) => {
     const target = targetOf(event)
-    for (const { element } of targets) element.setAttribute('tabindex', element === target?.element ? '0' : '-1')
+    setTabStop(target?.element)
     inspect(target?.element.matches(':focus-visible') ? target : undefined, 'focus')
   })
-  listen('focusout', () => inspect(undefined, 'focus'))
+  listen('focusout', () => {
+    inspect(undefined, 'focus')
+    enterAtCurrentState()
+  })
   listen('keydown', (event) => {
     const target = targetOf(event)
     if (!target || event.ctrlKey || event.metaKey || event.altKey) return
@@ -91,7 +109,10 @@ export function attachInteraction(
     event.preventDefault()
     event.stopPropagation()
   })
-  return () => control.abort()
+  return () => {
+    control.abort()
+    observer.disconnect()
+  }
 }
 
 const steps: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }

@@ -34,6 +34,10 @@ export function createLiveStates(graphics: DiagramGraphics, definition: DiagramD
     for (const key of current.keys)
       if (nodes.get(key)?.fill !== 'solid') graphics.nodes.get(key)?.time?.replaceChildren()
     current.set(listWith('solid'))
+    for (const [key, { group }] of graphics.nodes) {
+      const isCurrent = current.keys.includes(key)
+      if (isCurrent !== group.hasAttribute('aria-current')) group.ariaCurrent = isCurrent ? 'true' : null
+    }
     occupied.set(listWith('tint'))
     passed.set(listWith('passed'))
     for (const [key, { group }] of graphics.nodes) setNodeTone(group, toneOf(key))

@@ -17,6 +17,7 @@ import { createLiveGuards } from './live-guards.ts'
 import { createLiveStates, formatTimeInState } from './live-states.ts'
 import { setSelfTransition } from './self-transition.ts'
 import { createShareLabels, formatShare } from './share-labels.ts'
+import { describeNotes, nameNode } from './spoken-names.ts'
 import { getEdgeEndpoints, nodeInfo } from './topology.ts'
 
 /** Wall-clock time between updates of widths, shares and counts during playback. Faster ones cannot be read. */
@@ -37,7 +38,7 @@ export function createLiveDrawing(
   graphics: DiagramGraphics,
   options: LiveDiagramOptions,
   first: LiveDiagramSettings,
-  onLabelsChange: (labelOf: (part: string, from: string) => string) => void,
+  onLabelsChange: (labelOf: (part: string, from: string) => string, keepsFocused?: boolean) => void,
 ): LiveDrawing {
   const { definition, offset } = options
   const emphasize = createEmphasis(first.diagram, definition, offset, graphics.lines)
@@ -89,9 +90,11 @@ export function createLiveDrawing(
       group.classList.toggle('d-lost', highlight.lost?.some((key) => keys.includes(key)) ?? false)
     if (!settings.playing || now - summarizedAt > 1000) {
       summarizedAt = now
-      if (highlight.guards) onLabelsChange(labelWithValue)
+      if (highlight.guards) onLabelsChange(labelWithValue, settings.playing)
       const state = describeState(graphics, definition, highlight, next.position.time, edges.latest())
-      const text = `${state} ${describeShares(definition, emphasis)}`.trim()
+      const text = [state, describeShares(definition, emphasis), describeNotes(graphics, definition, highlight)]
+        .filter(Boolean)
+        .join(' ')
       if (options.summary.textContent !== text) options.summary.textContent = text
     }
   }
@@ -227,10 +230,9 @@ function describeState(
   time: number,
   latest?: string,
 ) {
-  const nameOf = (state: string): string => nodeInfo(definition, toDrawn(graphics, state)).label
+  const nameOf = (state: string): string => nameNode(definition, toDrawn(graphics, state))
   const counts =
-    population &&
-    Object.entries(population).map(([key, count]) => `${count} in state ${nodeInfo(definition, key).label}`)
+    population && Object.entries(population).map(([key, count]) => `${count} in state ${nameNode(definition, key)}`)
   const names = (counts ?? [...new Set(current.map(nameOf))]).join(', ')
   const duration = since === undefined ? '' : ` for ${formatTimeInState(Math.max(0, time - since))}`
   const route = latest === undefined ? undefined : getEdgeEndpoints(definition, latest)

@@ -25,8 +25,8 @@ export function mountDiagram(frame: HTMLElement, layout: DiagramLayout, options:
   svg.dataset['layout'] = layout.layout
   const graphics = decorateDiagram(svg, options.definition, layout)
   const { interaction, definition } = options
-  const rename = (labelOf: (part: string, from: string) => string): void =>
-    interaction && nameTargets(graphics, interaction, labelOf)
+  const rename = (labelOf: (part: string, from: string) => string, keepsFocused = false): void =>
+    interaction && nameTargets(graphics, interaction, labelOf, keepsFocused)
   rename((part) => definition.partText(part).label ?? '')
   const live = createLiveDrawing(graphics, options, options.settings, rename)
   const view = createPanZoom(frame, svg, graphics, options.definition.kind === 'sequence')

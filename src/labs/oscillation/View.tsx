@@ -1,8 +1,9 @@
-import { formatCount, formatDuration, formatNumber } from '../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, formatRounded } from '../../base/units.ts'
 import { Card } from '../../view/Card.tsx'
 import { Legend, Swatch } from '../../view/Legend.tsx'
 import type { LabViewProps } from '../../view/lab-view.ts'
 import { Plot } from '../../view/Plot.tsx'
+import { summarizeSeries } from '../../view/spoken/series.ts'
 import type { LoopParams } from './params.ts'
 import { Controller } from './view/Controller.tsx'
 import type { RunPlotData } from './view/data.ts'
@@ -21,6 +22,11 @@ const legend = [
   [<Swatch key="many" className="loop-idle" object="idle" />, 'too many'],
   [<Swatch key="unseen" className="loop-unseen" />, 'unobserved'],
 ] as const
+
+function describeCounts(run: RunPlotData, series: 'ready' | 'needed'): string {
+  const points = run[series].map((count, index) => [run.from + index * run.every, count] as const)
+  return summarizeSeries(`Instances ${series}`, points, { y: formatRounded }).text
+}
 
 /** Shows the current run, with the manual controls beside it or the stability map below it. */
 export default function View({ compact, compared, data, map, onAct, params, view }: LabViewProps) {
@@ -42,6 +48,7 @@ export default function View({ compact, compared, data, map, onAct, params, view
         <div className="loop-run">
           <Plot
             isSteady
+            describe={() => [describeCounts(run, 'ready'), describeCounts(run, 'needed')]}
             height={70}
             overlay={(width, height) => !blind && <DelayGrip {...drawing} width={width} height={height} />}
           >

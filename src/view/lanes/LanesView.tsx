@@ -1,7 +1,9 @@
 import { useRef } from 'react'
-import { formatEventTime, formatRoundedDuration } from '../../base/units.ts'
-import type { Lane, Lanes } from '../../contract/lanes.ts'
+import { formatEventTime } from '../../base/units.ts'
+import type { Lanes } from '../../contract/lanes.ts'
 import { Legend } from '../Legend.tsx'
+import { describeLane } from '../spoken/lanes.ts'
+import { SpokenList } from '../spoken/SpokenList.tsx'
 import { TimeAxis } from '../TimeAxis.tsx'
 import { AXIS_RIGHT_MARGIN, AXIS_TOP_MARGIN, createTimeScale, type TimeScale } from '../time-scale.ts'
 import { useSize } from '../use-width.ts'
@@ -17,11 +19,14 @@ const GROUP_GAP = 8
 const FLAG_HEIGHT = 18
 const FLAG_SPACING = 46
 const NAME_CHAR_WIDTH = 6.6
-/** A screen reader gets this many of a lane's latest periods. */
-const MAX_DESCRIBED = 8
 
 const widthOf = (texts: readonly (string | undefined)[]): number =>
   NAME_CHAR_WIDTH * Math.max(0, ...texts.map((text) => text?.length ?? 0))
+
+const describeLanes = (data: Lanes): readonly string[] => [
+  ...data.lanes.map((lane) => describeLane(lane, data)),
+  ...(data.flags ?? []).map(({ at, text }) => `${text} at ${formatEventTime(at)}.`),
+]
 
 /** Draws a view whose data are lanes, with their axis, legend and text alternative. */
 export default function LanesView({ data, title }: { readonly data: Lanes; readonly title: string }) {
@@ -30,13 +35,9 @@ export default function LanesView({ data, title }: { readonly data: Lanes; reado
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be reachable by keyboard
     <section className="lanes-view" ref={container} tabIndex={0} aria-label={title}>
+      <SpokenList write={() => describeLanes(data)} />
       {width > 0 && <Drawing {...data} width={width} height={height} />}
       <Legend items={listSigns(data)} {...(data.note !== undefined && { note: data.note })} />
-      <ul className="unseen">
-        {data.lanes.map((lane) => (
-          <li key={lane.name}>{describeLane(lane, data)}</li>
-        ))}
-      </ul>
     </section>
   )
 }
@@ -101,17 +102,4 @@ function Flags({ bottom, flags, top, x }: FlagsProps) {
       </g>
     )
   })
-}
-
-function describeLane({ marks = [], name, periods }: Lane, { looks, markLooks }: Lanes): string {
-  const facts = [
-    ...periods
-      .slice(-MAX_DESCRIBED)
-      .map(
-        ({ from, state, to }) =>
-          `${looks[state]?.label ?? state} from ${formatEventTime(from)} for ${formatRoundedDuration(to - from)}`,
-      ),
-    ...marks.map(({ at, kind }) => `${markLooks?.[kind]?.label} at ${formatEventTime(at)}`),
-  ]
-  return `${name}: ${facts.join(', ') || 'no activity'}`
 }

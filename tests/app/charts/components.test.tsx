@@ -25,9 +25,9 @@ const slider = () => page.querySelector('[role=slider]') as HTMLElement
 const press = (element: Element, key: string, more = {}) =>
   act(() => void element.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...more })))
 
-function strip(position: number, sought: number[] = []) {
+function strip(position: number, sought: number[] = [], playing = false) {
   const props = { lab: toy, spans: shown.spans, flags: shown.flags, position, end: 900, total: 60_000, width: 600 }
-  act(() => root.render(<StateStrip {...props} onSeek={(time) => sought.push(time)} />))
+  act(() => root.render(<StateStrip {...props} playing={playing} onSeek={(time) => sought.push(time)} />))
   return sought
 }
 
@@ -80,7 +80,47 @@ function charts(more: Partial<ChartsProps> = {}): RecordedCalls {
   return calls
 }
 
-const summaries = () => [...page.querySelectorAll('[role=img]')].map((plot) => plot.getAttribute('aria-label'))
+const labels = () =>
+  [...page.querySelectorAll('[data-chart] [role=img]')].map((plot) => plot.getAttribute('aria-label')!)
+/** The first sentence of each chart's label, which is about one instant. */
+const summaries = () => labels().map((label) => label.split('. ')[0])
+
+test('each chart tells its course, with extremes and threshold crossings', () => {
+  charts()
+  expect(labels()[1]).toContain(
+    'load: 0 at 00:00.1, rose above 0 at 00:00.2, rose to threshold 5 at 00:00.6, ' +
+      'highest 8 at 00:00.9, ends with 8 at 00:00.9.',
+  )
+  expect(page.querySelector('.chart-states [role=img]')?.getAttribute('aria-label')).toBe(
+    'State: Closed from 00:00.0 for 400 ms, Open from 00:00.4 for 500 ms.',
+  )
+})
+
+test('J and K jump between changes, and the cursor says what changed', () => {
+  const { cursors } = charts({ cursor: 450 })
+  press(slider(), 'k')
+  expect(cursors).toEqual([400])
+  charts({ cursor: 400 })
+  expect(slider().getAttribute('aria-valuetext')).toBe('00:00.400. backend down. State: changed to Open')
+  charts({ cursor: 900 })
+  press(slider(), 'j')
+  expect(slider().getAttribute('aria-valuetext')).toBe('00:00.900. No later change in view')
+})
+
+test.each([
+  ['chart cursor', (position: number, playing: boolean) => charts({ position, playing })],
+  ['timeline', (position: number, playing: boolean) => strip(position, [], playing)],
+])('the focused %s holds its value during playback', (_, show) => {
+  show(450, true)
+  act(() => slider().focus())
+  show(650, true)
+  expect([slider().getAttribute('aria-valuenow'), slider().getAttribute('aria-valuetext')?.slice(0, 9)]).toEqual([
+    '450',
+    '00:00.450',
+  ])
+  show(650, false)
+  expect(slider().getAttribute('aria-valuenow')).toBe('650')
+})
 
 test('each chart describes its values at the cursor for screen readers', () => {
   charts()
@@ -176,7 +216,7 @@ test('a compared chart’s y-axis follows the other run’s data, whatever it sh
     params: { limit: 5 },
     samples: { ...samples, values: { ...samples.values, load: samples.time.map(() => load) } },
   })
-  const axis = () => page.querySelectorAll('.chart-plot[role=img]')[1]?.textContent
+  const axis = () => page.querySelectorAll('[data-chart] .chart-plot')[1]?.textContent
   charts({ beside: beside(120) })
   expect(axis()).toContain('120')
   charts({ beside: beside(40) })

@@ -35,6 +35,8 @@ export interface Preferences {
   readonly counts: boolean
   /** Whether single-key shortcuts are enabled. */
   readonly singleKeys: boolean
+  /** Whether a screen reader is told the captions of a playing run. By default it is. */
+  readonly announcesCaptions?: boolean
   /** The last selected view, by lab ID. */
   readonly diagram: Readonly<Record<string, string>>
 }
@@ -66,6 +68,7 @@ const stored = optionalFields<Preferences>({
   sideBySide: v.boolean(),
   counts: v.boolean(),
   singleKeys: v.boolean(),
+  announcesCaptions: v.boolean(),
   diagram: dictionary(v.string()),
 })
 

@@ -1,5 +1,7 @@
+import { formatEventTime, formatNumber, formatPercent } from '../../../base/units.ts'
 import { Card } from '../../../view/Card.tsx'
 import { Plot } from '../../../view/Plot.tsx'
+import { summarizeSeries } from '../../../view/spoken/series.ts'
 import { TimeAxis } from '../../../view/TimeAxis.tsx'
 import { ToneShape } from '../../../view/ToneShape.tsx'
 import { AXIS_TOP_MARGIN, createTimeScale } from '../../../view/time-scale.ts'
@@ -14,6 +16,21 @@ const MAX_ROWS = 100
 const peakPods = (seconds: HistoryData['seconds']): number =>
   Math.max(1, ...seconds.flatMap((second) => [second[1].pods, second[2].pods]))
 
+function describeHistory({ checks, flags, now, seconds }: HistoryData): readonly string[] {
+  const summarize = (name: string, read: (second: PerSecondStats) => number, y = formatNumber): string => {
+    const points = seconds.map((second) => [second.at, read(second)] as const)
+    return summarizeSeries(name, points, { y }).text
+  }
+  return [
+    ...Object.entries(flags).flatMap(([name, at]) => (at > 0 && at <= now ? `${name} at ${formatEventTime(at)}.` : [])),
+    summarize('Available pods of version 1', (second) => second[1].available),
+    summarize('Available pods of version 2', (second) => second[2].available),
+    summarize('Traffic to version 2', ({ share }) => share, formatPercent),
+    summarize('Affected users so far', ({ hurt }) => hurt),
+    ...checks.map(({ at, hint }) => `${formatEventTime(at)}: ${hint}`),
+  ]
+}
+
 /** Plots the pods and traffic of both versions over time, with the check results. */
 export function History(past: HistoryData) {
   const each = Math.ceil(peakPods(past.seconds) / MAX_ROWS)
@@ -23,7 +40,9 @@ export function History(past: HistoryData) {
   return (
     <div className="release-history">
       <Card title="Pods and traffic by version" note={note}>
-        <Plot height={150}>{(width, height) => <Drawing {...past} each={each} width={width} height={height} />}</Plot>
+        <Plot height={150} describe={() => describeHistory(past)}>
+          {(width, height) => <Drawing {...past} each={each} width={width} height={height} />}
+        </Plot>
       </Card>
     </div>
   )

@@ -2,6 +2,7 @@ import { Plot } from '../../../view/Plot.tsx'
 import { arrangeRows, Chart, ChartLegend, findLeastHeight } from './Chart.tsx'
 import type { FencingTimeline } from './data/fencing.ts'
 import type { LockTimeline } from './data/timeline.ts'
+import { describeTimeline } from './describe-timeline.ts'
 
 const introductions: Readonly<Record<FencingTimeline['incident'], string>> = {
   none: 'Compares the same writes with and without fencing. Pause the holder for longer than the TTL to see the difference.',
@@ -39,7 +40,7 @@ function Lane({ timeline, title }: { readonly timeline: LockTimeline; readonly t
           <b data-tone={accepted ? 'failed' : 'caution'}>stale write {accepted ? 'accepted' : 'rejected'}</b>
         )}
       </h2>
-      <Plot height={findLeastHeight(timeline)}>
+      <Plot describe={() => describeTimeline(timeline)} height={findLeastHeight(timeline)}>
         {(width, height) => <Chart timeline={timeline} layout={arrangeRows(timeline, width, height)} />}
       </Plot>
     </>

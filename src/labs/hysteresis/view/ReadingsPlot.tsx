@@ -7,7 +7,7 @@ import { usePictureControls } from '../../../view/touch/controls.ts'
 import { Grip } from '../../../view/touch/Grip.tsx'
 import { type SwitchingParams, userSwitchRules } from '../params.ts'
 import type { SwitchPlotData, SwitchReading } from './data.ts'
-import { STRIP_HEIGHT, Strip, StripLegend, type Which } from './Strip.tsx'
+import { describeReadings, describeStrip, STRIP_HEIGHT, Strip, StripLegend, type Which } from './Strip.tsx'
 import type { Scale } from './SwitchPlot.tsx'
 
 const LEFT = 88
@@ -45,6 +45,10 @@ export function ReadingsPlot(props: Omit<ReadingsProps, 'width' | 'height'>) {
     <div className="switch-readings">
       <Plot
         isSteady
+        describe={() => [
+          describeReadings(reads, userSwitchRules(values)),
+          ...switches.map((which) => describeStrip(switchNames[which], reads, which)),
+        ]}
         height={90}
         overlay={(width, height) => <Handles {...props} width={width} height={height - extra} />}
       >

@@ -1,4 +1,10 @@
+import { formatPercent, type Millis } from '../../../base/units.ts'
+import { toPeriods } from '../../../contract/lanes.ts'
+import type { SwitchRules } from '../../../engines/switching.ts'
+import { CONTROL_PERIOD } from '../../../kits/control/loop.ts'
 import { Legend, Swatch } from '../../../view/Legend.tsx'
+import { describeLane } from '../../../view/spoken/lanes.ts'
+import { summarizeSeries } from '../../../view/spoken/series.ts'
 import type { SwitchReading } from './data.ts'
 
 export const STRIP_HEIGHT = 16
@@ -10,6 +16,27 @@ const stateLabels = { on: 'on', needless: 'on, not needed', missed: 'off, but ne
 /** What the spare pool does during a reading, and whether that is right. */
 const stateOf = ({ needed, ...isOn }: SwitchReading, which: Which): keyof typeof stateLabels | 'off' =>
   isOn[which] ? (needed ? 'on' : 'needless') : needed ? 'missed' : 'off'
+
+const timeOf = ({ number }: SwitchReading): Millis => number * CONTROL_PERIOD
+
+/** Tells a strip's periods. */
+export function describeStrip(name: string, reads: readonly SwitchReading[], which: Which): string {
+  const changes = reads
+    .map((read) => ({ from: timeOf(read), state: { ...stateLabels, off: 'off' }[stateOf(read, which)] }))
+    .filter(({ state }, index, all) => state !== all[index - 1]?.state)
+  const end = reads.length > 0 ? timeOf(reads.at(-1)!) + CONTROL_PERIOD : 0
+  return describeLane({ name, periods: toPeriods(changes, end) }, { looks: {} })
+}
+
+/** Tells how the readings moved against a switch's thresholds. */
+export function describeReadings(
+  reads: readonly SwitchReading[],
+  { high, low }: Pick<SwitchRules, 'high' | 'low'>,
+): string {
+  const points = reads.map((read) => [timeOf(read), read.value] as const)
+  const levels = [...new Set([high, low])].map((level) => ({ name: formatPercent(level), valueAt: () => level }))
+  return summarizeSeries('Readings', points, { levels, y: formatPercent }).text
+}
 
 interface StripProps {
   readonly reads: readonly SwitchReading[]

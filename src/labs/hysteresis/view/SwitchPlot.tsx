@@ -6,7 +6,7 @@ import { Total } from '../../../view/Total.tsx'
 import { Grip } from '../../../view/touch/Grip.tsx'
 import { type SwitchingParams, singleThresholdRules, userSwitchRules } from '../params.ts'
 import type { SwitchPlotData, SwitchReading } from './data.ts'
-import { STRIP_HEIGHT, Strip, StripLegend, type Which } from './Strip.tsx'
+import { describeReadings, describeStrip, STRIP_HEIGHT, Strip, StripLegend, type Which } from './Strip.tsx'
 
 /** Pixel offsets: the On line from the top, and the Off line and the axis from the bottom. */
 const ON = 12
@@ -63,7 +63,7 @@ export function SwitchPlot({ planes, values, which }: SwitchPlotProps) {
           <strong>{formatNumber(planes[which])}</strong> {planes[which] === 1 ? 'change' : 'changes'}
         </Total>
       </p>
-      <Plot isSteady height={96} overlay={handle}>
+      <Plot isSteady describe={() => [describeReadings(planes.reads.slice(-TRAIL), rule)]} height={96} overlay={handle}>
         {(width, height) => (
           <>
             <Rails rule={rule} x={across(width)} height={height} on={last?.[which] ?? false} />
@@ -77,7 +77,7 @@ export function SwitchPlot({ planes, values, which }: SwitchPlotProps) {
         )}
       </Plot>
       <div className="switch-strip">
-        <Plot isSteady height={STRIP_HEIGHT + 2}>
+        <Plot isSteady describe={() => [describeStrip('Spare pool', planes.reads, which)]} height={STRIP_HEIGHT + 2}>
           {(width) => <Strip reads={planes.reads} which={which} x={(n) => (n * width) / READINGS_PER_MINUTE} />}
         </Plot>
         <StripLegend reads={planes.reads} switches={[which]} note="Spare pool in the last minute" />

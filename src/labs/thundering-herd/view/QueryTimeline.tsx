@@ -2,6 +2,7 @@ import { formatDuration } from '../../../base/units.ts'
 import { toPeriods } from '../../../contract/lanes.ts'
 import { LaneRow } from '../../../view/lanes/LaneRow.tsx'
 import { Plot } from '../../../view/Plot.tsx'
+import { describeLane } from '../../../view/spoken/lanes.ts'
 import { SystemLayout } from '../../../view/system/Boxes.tsx'
 import { TimeAxis } from '../../../view/TimeAxis.tsx'
 import { AXIS_TOP_MARGIN, createTimeScale } from '../../../view/time-scale.ts'
@@ -62,9 +63,19 @@ export function QueryTimeline({ herd, history, now }: ReturnType<typeof readQuer
       </>
     )
   }
+  const describe = () => [
+    ...(['used', 'duplicate', 'lost'] as const).flatMap((end) => {
+      const ended = bars.filter((bar) => bar.end === end && bar.to <= now)
+      const periods = ended.map((bar) => ({ state: end, from: bar.from, to: bar.to }))
+      return periods.length > 0 ? describeLane({ name: `Bars of ${end} queries`, periods }, { looks: {} }, 2) : []
+    }),
+    describeLane({ name: 'Cache entry', periods: toPeriods(entry, now) }, { looks: entryLooks }),
+  ]
   return (
     <SystemLayout className="herd-sheet" summary="The queries of the last refill, in order of start.">
-      <Plot height={120}>{draw}</Plot>
+      <Plot height={120} describe={describe}>
+        {draw}
+      </Plot>
       <p>
         <b>{size > 0 ? `${formatQueries(size)}, ${filled}.` : 'No query yet.'}</b> Solid: used. Hatched: duplicate. ×:
         lost.

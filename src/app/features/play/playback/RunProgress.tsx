@@ -14,7 +14,7 @@ export function RunProgress() {
   return (
     <div className="underway">
       <div>
-        <span role="status">{what}</span>
+        <span>{what}</span>
         {share !== undefined && ': '}
         {share !== undefined && (
           <span className="underway-share">

@@ -44,6 +44,7 @@ function Strip({ lab, compact, editable, until, width }: SeekBarProps & { readon
   const frame = useChartedRun((state) => state.frame)
   const detail = useChartedRun((state) => state.detail)
   const view = useChartedRun((state) => state.view)
+  const playing = useSession((state) => state.playing)
   const flags = useTimelineMarkers()
   const stopped = useSession((state) => state.stop?.by === 'breakpoint')
   const stepEnd = useLesson((state) => state.active && getStepEnd(state.active))
@@ -72,6 +73,7 @@ function Strip({ lab, compact, editable, until, width }: SeekBarProps & { readon
         !stopped && { notes: ['already played: a change replaces this part', 'already played'] })}
       width={width}
       phone={compact}
+      playing={playing}
       onSeek={seek}
       onCursor={setTimeCursor}
     />

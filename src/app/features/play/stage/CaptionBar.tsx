@@ -1,19 +1,18 @@
 import { Pause } from 'lucide-react'
-import { useContext, useEffect, useRef, useState } from 'react'
-import { readingTime } from '../../../../base/reading-time.ts'
+import { useContext, useRef } from 'react'
 import { formatEventTime } from '../../../../base/units.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
-import { formatStepTitle } from '../../../../contract/step.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { afterFirstPicture } from '../../../ui/first-picture.ts'
+import { lazyComponent } from '../../../ui/lazy.tsx'
 import { Explained, useHeld } from '../../../ui/terms/Explained.tsx'
 import { describeBreakpoint } from '../inspect/part-labels.ts'
 import { StepLine } from '../inspect/StepLine.tsx'
 import { useScenarioSummary } from '../summary/Headline.tsx'
 
-/** How often the announcer looks for a new caption, in milliseconds. */
-const POLL_INTERVAL = 2000
+const Announcer = lazyComponent('The announcer', () => afterFirstPicture(() => import('./Announcer.tsx')))
 
 /** Captions with more characters use a smaller font. */
 const LONG = 170
@@ -62,7 +61,7 @@ export function CaptionBar({ tab, withSummary = false, prefersStep = false, chil
       </div>
       {first && <StopNote />}
       {children}
-      {first && <CaptionAnnouncer />}
+      {first && <Announcer />}
     </div>
   )
 }
@@ -85,29 +84,5 @@ export function StopNote() {
     <span className="stop-note" data-tone="failed" role="status">
       <ToneShape tone="failed" /> The invariant “{label}” does not hold
     </span>
-  )
-}
-
-/** Announces a step at once, and a caption when its kind or tone changes, so that live figures do not interrupt the reader. */
-function CaptionAnnouncer() {
-  const [text, setText] = useState('')
-  const step = useSession(({ frame }) => frame?.step && `${formatStepTitle(frame.step)}. ${frame.step.reason}`)
-  useEffect(() => {
-    let spoken: string | undefined
-    let timer = setTimeout(announce, POLL_INTERVAL)
-    function announce(): void {
-      const { frame, playing } = useSession.getState()
-      const condition = `${frame?.caption.kind} ${frame?.caption.tone}`
-      const news = playing && condition === spoken ? undefined : (frame?.caption.unqualified ?? frame?.caption.text)
-      spoken = condition
-      if (news) setText(news.replaceAll('**', ''))
-      timer = setTimeout(announce, news && playing ? readingTime(news) : POLL_INTERVAL)
-    }
-    return () => clearTimeout(timer)
-  }, [])
-  return (
-    <p className="unseen" role="status" aria-live="polite">
-      {step ?? text}
-    </p>
   )
 }

@@ -12,6 +12,7 @@ import { useRunWithout } from '../../../state/run/paired-run.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
+import { useNarratedNote } from '../../../ui/narrated-notes.ts'
 import { toRem, useScaledSize } from '../../../ui/text-scale.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
@@ -189,8 +190,9 @@ function Account({ lab, waiting }: { readonly lab: AnyLab; readonly waiting: str
   const account = useRunWithout(lab)
   const share = useBaselineRun(({ frame }) => frame?.underway?.share)
   const playing = useSession((state) => state.playing)
+  useNarratedNote('comparison', playing ? undefined : account?.text)
   return (
-    <p className="without-account" data-kind={account?.kind} role="status" aria-live={playing ? 'off' : 'polite'}>
+    <p className="without-account" data-kind={account?.kind}>
       <span>
         <Quantities text={account?.text ?? `${waiting}…`} />
       </span>

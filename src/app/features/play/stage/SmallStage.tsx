@@ -1,5 +1,5 @@
 import './small-stage.css'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { formatTimestamp, type Millis } from '../../../../base/units.ts'
 import { findViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
@@ -10,6 +10,7 @@ import { seek, suspendPlayback } from '../../../state/run/playback.ts'
 import { useViewData } from '../../../state/run/use-view-tab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
+import { useSteadyValue } from '../../../ui/use-steady-value.ts'
 import { RunProgress } from '../playback/RunProgress.tsx'
 import { Clock, PlayButton } from '../playback/Transport.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
@@ -106,11 +107,16 @@ function Run({ lab, view, charts, showMetrics, captionFirst }: RunProps) {
 /** Seeks within the clip, including parts that have not been played yet. */
 function Position({ from, to }: { readonly from: Millis; readonly to: Millis }) {
   const time = useSession((state) => state.frame?.position.time ?? from)
+  const playing = useSession((state) => state.playing)
+  const input = useRef<HTMLInputElement>(null)
+  const spoken = useSteadyValue(input, playing, time)
   return (
     <input
+      ref={input}
       type="range"
       aria-label="Position"
-      aria-valuetext={formatTimestamp(time)}
+      aria-valuenow={spoken}
+      aria-valuetext={formatTimestamp(spoken)}
       min={from}
       max={to}
       step={(to - from) / 100}

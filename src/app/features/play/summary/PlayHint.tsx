@@ -11,6 +11,7 @@ import { openWalkthrough } from '../../../state/run/walkthrough/open.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { useSession, useSessionItems } from '../../../state/session/session.ts'
 import { useLayout } from '../../../ui/layout.ts'
+import { useNarratedNote } from '../../../ui/narrated-notes.ts'
 import { Explained, useHeld } from '../../../ui/terms/Explained.tsx'
 import { describeDesignHint } from './design-hint.ts'
 import { describeHint, STEP_LABELS, type StepAction, type Suggestion, selectStepAction, suggestNext } from './hint.ts'
@@ -89,6 +90,8 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
     hasPeriod: useSession((session) => selectExperiment(session)?.period !== undefined),
   }
   const { action, hasPeriod, isOpening, next, text } = useHeld(live, root)
+  // That the run is paused is no news to whoever paused it.
+  useNarratedNote('hint', action === 'resume' ? undefined : text)
   const purpose = isOpening && lab.play?.experiment?.purpose
   const asksForControl = action === 'gesture' || action === 'restore'
   // A laptop shows no button for a control that is in view. These buttons and their longer texts take the heading's room.
@@ -102,7 +105,7 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
           <Explained text={purpose || lab.question} /> {purpose && <a href={lessonLink(lab.id)}>Lesson</a>}
         </h3>
       )}
-      <p id="play-hint-text" className={next && 'play-conclusion'} aria-live="polite">
+      <p id="play-hint-text" className={next && 'play-conclusion'}>
         <Explained text={text ?? fallback ?? ''} />
         {next && hasPeriod && (
           <button

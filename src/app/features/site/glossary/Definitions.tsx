@@ -21,7 +21,8 @@ export default function Definitions() {
       updateTerms({ reading: asked?.element })
     })
   }, [lab])
-  return <div aria-live="polite">{question && <Note {...question} />}</div>
+  // A focused term has its definition as its description, so the note would say it again.
+  return <div aria-live={question?.by === 'focus' ? 'off' : 'polite'}>{question && <Note {...question} />}</div>
 }
 
 function Note({ action, actionLabel, box, by, control, element, term, text }: Question) {

@@ -10,6 +10,7 @@ import { shortcuts } from './shortcuts.ts'
 /** Usage help, keyboard shortcuts and storage controls. */
 export default function HelpDialog({ onClose }: { readonly onClose: () => void }) {
   const singleKeys = usePreferences((state) => state.singleKeys)
+  const announcesCaptions = usePreferences((state) => state.announcesCaptions ?? true)
   const lab = useSession((state) => state.lab)
   const acts = lab ? listButtonActs(lab) : []
   return (
@@ -30,6 +31,7 @@ export default function HelpDialog({ onClose }: { readonly onClose: () => void }
         <KeyRow keys={['Ctrl', 'K']} description="Search, or run a command" />
         <KeyRow keys={['Ctrl', 'Z']} description="Undo the last change" />
         <KeyRow keys={['Ctrl', 'Shift', 'Z']} description="Redo the change" />
+        <KeyRow keys={['J', 'K']} description="In the charts: next or previous change, extreme or threshold crossing" />
         <KeyRow keys={['PgDn', 'PgUp']} description="Next or previous slide while presenting" />
         <KeyRow keys={['B', 'V', 'Q']} description="On a slide: blank screen, another figure, QR code" />
         {acts.map(([name, { key, label }]) => (
@@ -41,6 +43,12 @@ export default function HelpDialog({ onClose }: { readonly onClose: () => void }
         help="Turn these off when speech input or a screen reader uses the same keys."
         on={singleKeys}
         onChange={(on) => setPreferences({ singleKeys: on })}
+      />
+      <SwitchControl
+        label="Announce captions during playback"
+        help="With this off, a screen reader is told only the hint, each step, and the caption when you pause."
+        on={announcesCaptions}
+        onChange={(on) => setPreferences({ announcesCaptions: on })}
       />
       <ClearStorage />
     </Dialog>

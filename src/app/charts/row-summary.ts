@@ -1,0 +1,94 @@
+import type { Point } from '../../contract/chart.ts'
+import { toPeriods } from '../../contract/lanes.ts'
+import { describeLane } from '../../view/spoken/lanes.ts'
+import { type Landmark, type Level, type Summary, summarizeSeries } from '../../view/spoken/series.ts'
+import type { ChartsProps } from './chart-props.ts'
+import { stateHistoryOf } from './describe-cursor.ts'
+import { prepareRowData } from './row-data.ts'
+import { formatRowTitle, trackDataOf } from './row-needs.ts'
+import type { QuantityRow, TimelineRow } from './rows.ts'
+import type { ChartPoint } from './samples.ts'
+import { listThresholdPieces } from './thresholds.ts'
+import { stateLabel } from './tones.ts'
+import { summarizeTrack } from './tracks/summary.ts'
+import type { Timeline } from './use-timeline.ts'
+import { formatChartValue, getChartUnitMultiplier } from './value-format.ts'
+
+const NONE: ReadonlySet<string> = new Set()
+
+function summarizeChart({ end, lab, view }: ChartsProps, timeline: Timeline, row: QuantityRow): Summary {
+  const { chart, id, peer, source } = row
+  const { other, own } = timeline.shown[id]!
+  const samples = { samples: timeline.samples[source], beside: peer && timeline.samples[peer] }
+  const data = prepareRowData(
+    { ...samples, chart, hidden: NONE, levels: [], overlaid: other?.probe, view },
+    undefined,
+    0,
+  )
+  if (data.empty) return { text: '', landmarks: [] }
+  const factor = getChartUnitMultiplier(chart, lab.probes)
+  const levels = timeline.thresholds[id]!.marks.map((mark): Level => {
+    const pieces = listThresholdPieces(mark, view)
+    return {
+      name: mark.steps ? `the changing threshold (${mark.text})` : `threshold ${formatChartValue(mark.value, factor)}`,
+      valueAt: (time) => pieces.findLast(({ from, to }) => from <= time && time <= to)?.value,
+    }
+  })
+  const summarize = (name: string, rows: readonly ChartPoint[], probes: readonly string[], compared = levels) => {
+    const points = rows
+      .filter(({ time }) => time >= view.from)
+      .map((point): Point => {
+        const values = probes.flatMap((probe) => point[probe] ?? [])
+        // An unfinished bar has its middle in the future.
+        return [Math.min(point.time, end, view.to), values.length > 0 ? values.reduce((a, b) => a + b) : Number.NaN]
+      })
+    return summarizeSeries(name, points, { levels: compared, y: (value) => formatChartValue(value, factor) })
+  }
+  // The eye compares a threshold with the top of a stack.
+  const stacked = chart.kind === 'bars' ? own : own.filter(({ isStacked }, index) => isStacked || index === 0)
+  const stack = stacked.length > 1 && levels.length > 0 ? stacked : []
+  const stackProbes = stack.map(({ probe }) => probe)
+  const parts = [
+    ...own.map((each) => summarize(each.label, data.rows, [each.probe], stack.includes(each) ? [] : levels)),
+    ...(stack.length > 0 ? [summarize('together', data.rows, stackProbes)] : []),
+    ...(other ? [summarize(other.label, data.beside.rows, [other.probe], [])] : []),
+  ]
+  return { text: parts.map(({ text }) => text).join(' '), landmarks: parts.flatMap(({ landmarks }) => landmarks) }
+}
+
+function summarizeStates(props: ChartsProps, row: TimelineRow): Summary {
+  const { end, machine, spans, title } = stateHistoryOf(props, row)
+  const changes = spans.map(({ from, state }) => ({ from, state, labels: [stateLabel(machine, state)] }))
+  const periods = toPeriods(changes, end).filter(({ from, to }) => to >= props.view.from && from <= props.view.to)
+  return {
+    text: describeLane({ name: title, periods }, { looks: {} }),
+    landmarks: periods.slice(1).map(({ from, labels }) => ({ at: from, text: `changed to ${labels?.[0]}` })),
+  }
+}
+
+/** Tells what a row shows over the time range in view, from its declaration and its samples. */
+export function summarizeRow(props: ChartsProps, timeline: Timeline, row: TimelineRow): Summary {
+  if (row.kind === 'chart') return summarizeChart(props, timeline, row)
+  if (row.kind === 'state') return summarizeStates(props, row)
+  return summarizeTrack(row.track, trackDataOf(props, row) ?? {}, props.view)
+}
+
+/** Lists the actions and the landmarks of all rows in order of time, with one entry for each instant. */
+export function listLandmarks(props: ChartsProps, timeline: Timeline): readonly Landmark[] {
+  const ofRows = timeline.layout.rows.flatMap(({ row }) =>
+    summarizeRow(props, timeline, row).landmarks.map(({ at, text }) => ({
+      at,
+      text: `${formatRowTitle(row).name}: ${text}`,
+    })),
+  )
+  const ofActions = props.flags.flatMap(({ at, end = at, text }) => [
+    { at, text },
+    ...(end > at && end < props.end ? [{ at: end, text: `End of ${text}` }] : []),
+  ])
+  const inView = [...ofActions, ...ofRows].filter(
+    ({ at }) => at >= props.view.from && at <= Math.min(props.end, props.view.to),
+  )
+  return [...new Set(inView.map(({ at }) => at))]
+    .sort((a, b) => a - b)
+    .map((at) => ({ at, text: inView.flatMap((each) => (each.at === at ? each.text : [])).join('. ') }))
+}

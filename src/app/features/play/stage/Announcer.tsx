@@ -1,0 +1,32 @@
+import { useEffect, useState } from 'react'
+import { useSession } from '../../../state/session/session.ts'
+import { usePreferences } from '../../../state/storage/preferences.ts'
+import { narratedNotes } from '../../../ui/narrated-notes.ts'
+import { Narrator } from './narrator.ts'
+
+/** How often it looks at the run, in milliseconds. */
+const POLL_INTERVAL = 200
+
+/** It outlives the component, so that a change of layout repeats nothing. */
+const narrator = new Narrator()
+
+/** The run's one live region. */
+export default function Announcer() {
+  const [message, setMessage] = useState({ at: 0, text: '' })
+  useEffect(() => {
+    const timer = setInterval(() => {
+      const { frame, opened, playing } = useSession.getState()
+      const isQuiet = usePreferences.getState().announcesCaptions === false
+      const at = performance.now()
+      const text = frame && narrator.look({ frame, isQuiet, notes: narratedNotes, opened, playing }, at)
+      if (text) setMessage({ at, text })
+    }, POLL_INTERVAL)
+    return () => clearInterval(timer)
+  }, [])
+  return (
+    <p className="unseen announcer" role="status" aria-live="polite">
+      {/* A new element is announced even if its text is that of the previous one. */}
+      <span key={message.at}>{message.text}</span>
+    </p>
+  )
+}

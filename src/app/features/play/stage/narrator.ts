@@ -1,0 +1,154 @@
+import { readingTime } from '../../../../base/reading-time.ts'
+import type { Millis } from '../../../../base/units.ts'
+import { formatStepTitle } from '../../../../contract/step.ts'
+import type { Frame } from '../../../../worker/protocol.ts'
+
+const MINUTE: Millis = 60_000
+/** Ordinary speech has about 150 words a minute. Any more would queue up, and be outdated when it is heard. */
+const MAX_WORDS_PER_MINUTE = 140
+/** A condition that stays this long has ended a cycle. */
+const LASTING: Millis = 15_000
+/** A shorter seek announces only where it arrives. */
+const SLOW_SEEK: Millis = 2000
+
+const REPEATS = 'The run now repeats these conditions. Only a new one will be announced.'
+
+/** What the page shows at one instant. */
+export interface Situation {
+  readonly frame: Pick<Frame, 'caption' | 'moment' | 'position' | 'scenario' | 'step' | 'underway'>
+  readonly playing: boolean
+  /** Changes when another run opens. */
+  readonly opened: unknown
+  /** Other sentences to announce, such as the hint, by name. */
+  readonly notes: ReadonlyMap<string, string>
+  /** The user wants no captions during playback. */
+  readonly isQuiet: boolean
+}
+
+const countWords = (text: string): number => text.split(/\s+/).length
+const captionOf = ({ caption }: Situation['frame']): string => caption.unqualified ?? caption.text
+
+/** Tells the step or the moment at which a run is paused. */
+function describeArrival({ moment, step }: Situation['frame']): string | undefined {
+  return step ? `${formatStepTitle(step)}. ${step.reason}` : moment && (moment.firstText ?? moment.text)
+}
+
+/** Decides what a screen reader says about a run. Times are wall-clock times. */
+export class Narrator {
+  /** Identifies the run and its actions so far. Each action begins a new story. */
+  #story: { readonly opened: unknown; readonly action: number } = { opened: undefined, action: -1 }
+  /** The kind of the current caption, and since when the run has had it. */
+  #condition = { key: '', since: 0 }
+  #announcedCondition = ''
+  #heardConditions = new Set<string>()
+  /** How often the story has returned to a condition that was heard. */
+  #returns = 0
+  #heardNotes = new Map<string, Set<string>>()
+  #spoken: { readonly at: Millis; readonly words: number }[] = []
+  #busyUntil: Millis = 0
+  /** What a paused run showed at the previous look, and what was last announced of one. */
+  #resting = ''
+  #announcedRest = ''
+  #seekingSince: Millis | undefined
+
+  /** Returns what to announce now, if anything. Call it several times a second. */
+  look(situation: Situation, now: Millis): string | undefined {
+    this.#follow(situation, now)
+    const { frame, playing } = situation
+    const seek = frame.underway?.isQuery ? undefined : frame.underway
+    if (seek || playing) this.#resting = ''
+    if (!seek) this.#seekingSince = undefined
+    const text = seek
+      ? this.#whileSeeking(seek.what, now)
+      : playing
+        ? this.#whilePlaying(situation, now)
+        : this.#atRest(situation)
+    if (text) this.#busyUntil = now + readingTime(text)
+    return text?.replaceAll('**', '')
+  }
+
+  #follow({ frame: { caption, position, scenario }, notes, opened }: Situation, now: Millis): void {
+    const action = scenario.acts.findLastIndex(({ at }) => at <= position.time)
+    if (opened !== this.#story.opened || action !== this.#story.action) {
+      this.#story = { opened, action }
+      this.#heardConditions.clear()
+      this.#returns = 0
+      this.#spoken = []
+    }
+    const key = `${scenario.lab} ${caption.kind} ${caption.variant} ${caption.tone}`
+    if (key !== this.#condition.key) this.#condition = { key, since: now }
+    for (const name of this.#heardNotes.keys()) if (!notes.has(name)) this.#heardNotes.delete(name)
+  }
+
+  #whileSeeking(what: string, now: Millis): string | undefined {
+    this.#seekingSince ??= now
+    if (now - this.#seekingSince < SLOW_SEEK) return undefined
+    this.#seekingSince = Infinity
+    return `${what}.`
+  }
+
+  /** Announces where the run has arrived, once it has held still from one look to the next. */
+  #atRest({ frame, notes }: Situation): string | undefined {
+    const arrival = describeArrival(frame)
+    const place = arrival ? `${frame.position.event} ${arrival}` : captionOf(frame)
+    const hasSettled = this.#resting === `${frame.position.event} ${place}`
+    this.#resting = `${frame.position.event} ${place}`
+    if (!hasSettled) return undefined
+    const isNew = place !== this.#announcedRest
+    this.#announcedRest = place
+    if (isNew && !arrival) this.#hearCondition()
+    // Stepping changes the notes too. Beside a step, only one that the user has just brought up is news.
+    const news = this.#listUnheard(notes).filter(([name]) => !arrival || (!isNew && !this.#heardNotes.has(name)))
+    for (const note of news) this.#hearNote(note)
+    if (arrival && isNew) for (const [name, text] of notes) if (text) this.#heardNotes.set(name, this.#heardOf(name))
+    return [...(isNew ? [arrival ?? place] : []), ...news.map(([, text]) => text)].join(' ') || undefined
+  }
+
+  /** Announces a caption when its kind changes, so that live figures do not interrupt, and the notes in the pauses. */
+  #whilePlaying({ frame, isQuiet, notes }: Situation, now: Millis): string | undefined {
+    this.#announcedRest = ''
+    if (now < this.#busyUntil) return undefined
+    const { key, since } = this.#condition
+    const isReturn = this.#heardConditions.has(key) && now - since < LASTING
+    // One return is news, as a recovery is. The second makes a cycle, which is named once.
+    if (!isQuiet && key !== this.#announcedCondition && !(isReturn && this.#returns > 1)) {
+      const isCycle = isReturn && this.#returns === 1
+      const text = isCycle ? REPEATS : captionOf(frame)
+      if (!this.#spend(text, now)) return undefined
+      if (isReturn) this.#returns += 1
+      if (isCycle) this.#announcedCondition = ''
+      else this.#hearCondition()
+      return text
+    }
+    const [note] = this.#listUnheard(notes)
+    if (!note || !this.#spend(note[1], now)) return undefined
+    this.#hearNote(note)
+    return note[1]
+  }
+
+  /** Counts a text against the words of the last minute, unless there is no room for it. */
+  #spend(text: string, now: Millis): boolean {
+    const words = countWords(text)
+    this.#spoken = this.#spoken.filter(({ at }) => now - at <= MINUTE)
+    if (this.#spoken.reduce((sum, each) => sum + each.words, words) > MAX_WORDS_PER_MINUTE) return false
+    this.#spoken.push({ at: now, words })
+    return true
+  }
+
+  #hearCondition(): void {
+    this.#announcedCondition = this.#condition.key
+    this.#heardConditions.add(this.#condition.key)
+  }
+
+  #heardOf(name: string): Set<string> {
+    return this.#heardNotes.get(name) ?? new Set()
+  }
+
+  #hearNote([name, text]: readonly [string, string]): void {
+    this.#heardNotes.set(name, this.#heardOf(name).add(text))
+  }
+
+  #listUnheard(notes: Situation['notes']): readonly (readonly [string, string])[] {
+    return [...notes].filter(([name, text]) => text !== '' && !this.#heardOf(name).has(text))
+  }
+}

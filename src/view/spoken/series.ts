@@ -1,0 +1,80 @@
+import { formatEventTime, formatNumber } from '../../base/units.ts'
+import type { Point } from '../../contract/chart.ts'
+
+/** A place in a chart that is worth hearing about. `at` is on the x axis. */
+export interface Landmark {
+  readonly at: number
+  readonly text: string
+}
+
+/** What a drawing shows, in words, and the places that those name. */
+export interface Summary {
+  readonly text: string
+  readonly landmarks: readonly Landmark[]
+}
+
+/** A line with which a series is compared. It has no value where it is not drawn. */
+export interface Level {
+  readonly name: string
+  readonly valueAt: (x: number) => number | undefined
+}
+
+export interface SeriesFormat {
+  /** Defaults to a time of the run. */
+  readonly x?: (value: number) => string
+  readonly y?: (value: number) => string
+  readonly levels?: readonly Level[]
+}
+
+/** Of more crossings of one level, the first two and the last two are told. */
+const MAX_CROSSINGS = 4
+
+const ZERO: Level = { name: '0', valueAt: () => 0 }
+
+/** Lists where a series reaches or passes a level, or leaves it. */
+function listCrossings(points: readonly Point[], { name, valueAt }: Level): readonly Landmark[] {
+  const sides = points.map(([x, y]) => Math.sign(y - (valueAt(x) ?? Number.NaN)))
+  return points.flatMap(([at], index) => {
+    const side = sides[index]!
+    const change = side - (sides[index - 1] ?? Number.NaN)
+    // Reaching a level and going on at once is one crossing.
+    if (!change || (sides[index - 1] === 0 && sides[index - 2] === -side)) return []
+    const movement = change > 0 ? 'rose' : 'fell'
+    return { at, text: `${movement} ${['below', 'to', 'above'][side + 1]} ${name}` }
+  })
+}
+
+/** Tells a series' first and latest values, its extremes, and where it crossed each level and zero. NaN is a gap. */
+export function summarizeSeries(name: string, all: readonly Point[], format: SeriesFormat = {}): Summary {
+  const { levels = [], x = formatEventTime, y = formatNumber } = format
+  const points = all.filter(([, value]) => Number.isFinite(value))
+  const [first] = points
+  const last = points.at(-1)
+  if (!first || !last) return { text: `${name}: no value.`, landmarks: [] }
+  const low = points.reduce((least, point) => (point[1] < least[1] ? point : least))
+  const high = points.reduce((most, point) => (point[1] > most[1] ? point : most))
+  if (y(low[1]) === y(high[1]))
+    return { text: `${name}: ${y(last[1])} from ${x(first[0])} to ${x(last[0])}.`, landmarks: [] }
+  const hasZero = levels.some(({ valueAt }) => valueAt(last[0]) === 0)
+  const crossings = (hasZero ? levels : [...levels, ZERO]).map((level) => ({
+    level,
+    all: listCrossings(points, level),
+  }))
+  const landmarks = [
+    ...crossings.flatMap(({ all }) => all.toSpliced(MAX_CROSSINGS / 2, all.length - MAX_CROSSINGS)),
+    ...(low === first || low[1] === 0 ? [] : [{ at: low[0], text: `lowest ${y(low[1])}` }]),
+    ...(high === first ? [] : [{ at: high[0], text: `highest ${y(high[1])}` }]),
+  ].sort((a, b) => a.at - b.at)
+  const facts = [
+    `${y(first[1])} at ${x(first[0])}`,
+    ...landmarks.map(({ at, text }, index) => (landmarks[index + 1]?.at === at ? text : `${text} at ${x(at)}`)),
+    `ends with ${y(last[1])} at ${x(last[0])}`,
+    ...crossings.flatMap(({ all, level }) =>
+      all.length > MAX_CROSSINGS ? `${all.length} crossings of ${level.name} in all` : [],
+    ),
+  ]
+  return {
+    text: `${name}: ${facts.join(', ')}.`,
+    landmarks: landmarks.map(({ at, text }) => ({ at, text: `${name} ${text}` })),
+  }
+}
