@@ -160,3 +160,23 @@ test('the selected theme is saved and applied before the first paint', async ({ 
   await page.reload({ waitUntil: 'commit' })
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
 })
+
+test('Tab enters the diagram at its current state, and a step announces only where it arrived', async ({ page }) => {
+  await page.goto('./#/circuit-breaker/play?acts=3000:kill;14000:heal&at=8000')
+  const entry = page.locator('.overview-diagram svg [tabindex="0"]')
+  await expect(entry).toHaveAccessibleName('Open')
+  await expect(entry).toHaveAttribute('aria-current', 'true')
+  const announcer = page.locator('.announcer')
+  await expect(announcer).toContainText('the breaker opened')
+  const heard = await announcer.evaluateHandle((region) => {
+    const texts: string[] = []
+    new MutationObserver(() => texts.push(region.textContent)).observe(region, { childList: true })
+    return texts
+  })
+  await button(page, 'Next transition').press('Enter')
+  await expect(announcer).toContainText('Open → Half-open')
+  await expect(entry).toHaveAccessibleName('Half-open')
+  expect(await heard.jsonValue()).toHaveLength(1)
+  await button(page, 'Why?').press('Enter')
+  await expect(announcer).toContainText((await page.getByTestId('account').textContent())!)
+})

@@ -3,6 +3,7 @@ import type { Millis } from '../../base/units.ts'
 import type { Track } from '../../contract/track.ts'
 import { APART_GAP, type RowLayout } from './column-layout.ts'
 import { RowHeader } from './RowHeader.tsx'
+import { formatRowTitle } from './row-needs.ts'
 import { TimeAxis } from './TimeAxis.tsx'
 import { describeTrack } from './tracks/describe.ts'
 import type { TrackPlotProps } from './tracks/parts.tsx'
@@ -36,7 +37,7 @@ export const TrackRow = memo(function TrackRow({ layout, left, at, summary, ...p
       <div
         className="chart-plot"
         role="img"
-        aria-label={`${describeTrack(track, data, at)}. ${summary}`}
+        aria-label={`${describeTrack({ ...track, title: formatRowTitle(layout.row).name }, data, at)}. ${summary}`}
         style={{ left, width, height }}
       >
         <TrackPlot {...plot} height={height} />

@@ -57,7 +57,10 @@ export function describeCursor(props: ChartsProps, timeline: Timeline, at: Milli
     .map(({ text }) => text)
   const rows = timeline.layout.rows.flatMap(({ isApart, row }) => {
     if (row.kind === 'chart') return describeValues(props, timeline, row, at)
-    if (row.kind === 'track') return isApart ? [] : describeTrack(row.track, trackDataOf(props, row), at)
+    if (row.kind === 'track')
+      return isApart
+        ? []
+        : describeTrack({ ...row.track, title: formatRowTitle(row).name }, trackDataOf(props, row), at)
     const { machine, spans, title } = stateHistoryOf(props, row)
     const state = stateAt(spans, at)
     return state === undefined ? [] : `${title}: ${stateLabel(machine, state)}`

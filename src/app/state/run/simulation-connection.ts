@@ -112,8 +112,21 @@ export function createSecondaryClient(): SimulationClient {
 /** Queues a command and resolves with its frame. Throws if called before `connectSimulation`. */
 export function sendCommand(command: Command): Promise<Frame> {
   if (!scheduler) throw new Error('the simulation is not connected yet')
-  return scheduler.enqueue(command)
+  const response = scheduler.enqueue(command)
+  if (!MOVES.includes(command.kind)) return response
+  pendingMove = response
+  void response.then(() => {
+    if (pendingMove === response) pendingMove = undefined
+  })
+  return response
 }
+
+/** The commands that decide where a paused run stands, and what is said about that. */
+const MOVES: readonly Command['kind'][] = ['act', 'go', 'moment', 'open', 'step', 'transition']
+let pendingMove: Promise<Frame> | undefined
+
+/** Whether the frame on screen is about to be replaced by the response to such a command. */
+export const isMovePending = (): boolean => pendingMove !== undefined
 
 /** Returns the latest step or seek, until it has arrived. */
 export const getPendingSeek = (): FrameScheduler['pendingSeek'] => scheduler?.pendingSeek

@@ -18,6 +18,7 @@ import { isSeeking, useIsInWalkthrough, useSession } from '../../../state/sessio
 import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { Quantities } from '../../../ui/Emphasis.tsx'
+import { useNarratedNote } from '../../../ui/narrated-notes.ts'
 import { Explained } from '../../../ui/terms/Explained.tsx'
 import { LatestBeats } from '../walkthrough/LatestBeats.tsx'
 import { CausalChain, FailurePath } from './CausalChain.tsx'
@@ -56,6 +57,10 @@ export default function WhyPanel({ lab, offersRecipe = false, isInPlay = false }
   const isTracing = useSession(({ frame }) => frame?.underway?.isQuery === true)
   // A system or a design has no account, so its details are the answer.
   const [hasDetails, setHasDetails] = useState(isSystem(lab) || lab.main === DESIGN)
+  const isAnswered = useSession(
+    ({ frame, playing }) => !playing && pinned === undefined && why?.subject?.time === frame?.position.time,
+  )
+  useNarratedNote('why', isAnswered ? why?.account?.join(' ') : undefined)
   useExplanationRefresh()
   if (pinned === undefined || !labels)
     return (

@@ -6,8 +6,9 @@ import type { BandHandlesProps } from '../../../charts/chart-props.ts'
 import { useBeforeDrag } from '../../../charts/use-before-drag.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { useBandDrag } from '../../../state/run/band-drag.ts'
-import { showTextNotice } from '../../../state/session/session.ts'
+import { showTextNotice, useSession } from '../../../state/session/session.ts'
 import type { TimeRange } from '../../../state/session/time-range.ts'
+import { useSteadyValue } from '../../../ui/use-steady-value.ts'
 import { removeAction } from './actions.ts'
 import { moveByKey } from './band-keys.ts'
 import { type Handle, listHandles } from './band-parts.ts'
@@ -74,6 +75,10 @@ function BandHandle({ handle, view }: { readonly handle: Handle; readonly view: 
     if (!event.altKey && moveByKey(episode, part, event.key, view)) event.preventDefault()
   }
   const shared = { onKeyDown, style: { left: (left + right) / 2, top: y, width: right - left } }
+  const time = part === 'start' ? at : end
+  const slider = useRef<HTMLDivElement>(null)
+  const playing = useSession((state) => state.playing)
+  const spoken = useSteadyValue(slider, playing, { max: view.to, now: Math.min(time, view.to) }, time)
   if (part === 'whole')
     return (
       <button
@@ -87,18 +92,18 @@ function BandHandle({ handle, view }: { readonly handle: Handle; readonly view: 
         onClick={({ detail }) => detail === 0 && openDialog({ shown: 'plan', episode })}
       />
     )
-  const time = part === 'start' ? at : end
   return (
     <div
       {...shared}
+      ref={slider}
       className="band-end"
       data-low={isUnderName(band) || undefined}
       role="slider"
       tabIndex={0}
       aria-label={`${part === 'start' ? 'Start' : 'End'} of ${text}`}
       aria-valuemin={0}
-      aria-valuemax={view.to}
-      aria-valuenow={Math.min(time, view.to)}
+      aria-valuemax={spoken.max}
+      aria-valuenow={spoken.now}
       aria-valuetext={time === Infinity ? 'still on' : formatEventTime(time)}
     />
   )

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { isMovePending } from '../../../state/run/simulation-connection.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { usePreferences } from '../../../state/storage/preferences.ts'
 import { narratedNotes } from '../../../ui/narrated-notes.ts'
@@ -18,7 +19,8 @@ export default function Announcer() {
       const { frame, opened, playing } = useSession.getState()
       const isQuiet = usePreferences.getState().announcesCaptions === false
       const at = performance.now()
-      const text = frame && narrator.look({ frame, isQuiet, notes: narratedNotes, opened, playing }, at)
+      const situation = { isMoving: isMovePending(), isQuiet, notes: narratedNotes, opened, playing }
+      const text = frame && narrator.look({ ...situation, frame }, at)
       if (text) setMessage({ at, text })
     }, POLL_INTERVAL)
     return () => clearInterval(timer)

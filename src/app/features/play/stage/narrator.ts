@@ -17,6 +17,8 @@ const REPEATS = 'The run now repeats these conditions. Only a new one will be an
 export interface Situation {
   readonly frame: Pick<Frame, 'caption' | 'moment' | 'position' | 'scenario' | 'step' | 'underway'>
   readonly playing: boolean
+  /** The frame is about to be replaced, although no seek has reported progress yet. */
+  readonly isMoving?: boolean
   /** Changes when another run opens. */
   readonly opened: unknown
   /** Other sentences to announce, such as the hint, by name. */
@@ -74,6 +76,7 @@ export class Narrator {
       this.#heardConditions.clear()
       this.#returns = 0
       this.#spoken = []
+      this.#busyUntil = now
     }
     const key = `${scenario.lab} ${caption.kind} ${caption.variant} ${caption.tone}`
     if (key !== this.#condition.key) this.#condition = { key, since: now }
@@ -88,19 +91,19 @@ export class Narrator {
   }
 
   /** Announces where the run has arrived, once it has held still from one look to the next. */
-  #atRest({ frame, notes }: Situation): string | undefined {
+  #atRest({ frame, isMoving, notes }: Situation): string | undefined {
     const arrival = describeArrival(frame)
     const place = arrival ? `${frame.position.event} ${arrival}` : captionOf(frame)
     const hasSettled = this.#resting === `${frame.position.event} ${place}`
     this.#resting = `${frame.position.event} ${place}`
-    if (!hasSettled) return undefined
+    if (isMoving) this.#resting = ''
+    if (!hasSettled || isMoving) return undefined
     const isNew = place !== this.#announcedRest
     this.#announcedRest = place
     if (isNew && !arrival) this.#hearCondition()
     // Stepping changes the notes too. Beside a step, only one that the user has just brought up is news.
-    const news = this.#listUnheard(notes).filter(([name]) => !arrival || (!isNew && !this.#heardNotes.has(name)))
+    const news = this.#listUnheard(notes).filter(([name]) => !arrival || !this.#heardNotes.has(name))
     for (const note of news) this.#hearNote(note)
-    if (arrival && isNew) for (const [name, text] of notes) if (text) this.#heardNotes.set(name, this.#heardOf(name))
     return [...(isNew ? [arrival ?? place] : []), ...news.map(([, text]) => text)].join(' ') || undefined
   }
 

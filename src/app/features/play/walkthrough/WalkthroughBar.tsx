@@ -1,5 +1,5 @@
 import './walkthrough.css'
-import { useEffect, useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { getPresetSpeed } from '../../../state/run/playback-rate.ts'
 import {
   finishWalkthrough,
@@ -79,6 +79,8 @@ export default function WalkthroughBar() {
   const { index, text, titles } = useWalkthrough()
   const next = useRef<HTMLButtonElement>(null)
   const isAtEnd = index >= titles.length - 1 && text !== undefined
+  // A live region does not announce the text with which it appears, so the focused button does.
+  const [openingText] = useState(text)
   useKeyboard(next)
   return (
     <section className="walkthrough" aria-label="Walkthrough">
@@ -95,6 +97,7 @@ export default function WalkthroughBar() {
           type="button"
           className={isAtEnd ? 'button' : 'button primary'}
           aria-disabled={isAtEnd}
+          aria-description={text === openingText ? text?.replaceAll('**', '') : undefined}
           onClick={showNextBeat}
         >
           Next

@@ -42,8 +42,10 @@ const paused = (notes: Record<string, string> = {}) => ({ playing: false, notes:
 test('a step announces only where it arrived, even if that reads like the step before', () => {
   const hear = listen()
   hear(3, 'open', {}, paused({ hint: '1 of 2.', comparison: 'It helps a little.' }))
-  expect(hear(1, 'closed', { underway: { what: 'Looking for a transition' } }, paused())).toEqual([])
-  expect(hear(0.2, 'half-open', { position: { time: 5, event: 5 } }, paused())).toEqual([])
+  const waiting = paused({ hint: '', comparison: '' })
+  expect(hear(1, 'probing', {}, { ...waiting, isMoving: true })).toEqual([])
+  expect(hear(1, 'closed', { underway: { what: 'Looking for a transition' } }, waiting)).toEqual([])
+  expect(hear(0.2, 'half-open', { position: { time: 5, event: 5 } }, waiting)).toEqual([])
   expect(hear(3, 'half-open', stepAt(5), paused({ hint: '2 of 2.', comparison: 'It helps.' }))).toEqual([STEP])
   expect(hear(3, 'half-open', stepAt(9), paused({ hint: '1 of 2.', comparison: 'It helps more.' }))).toEqual([STEP])
 })
