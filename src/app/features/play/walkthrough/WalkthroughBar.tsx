@@ -74,20 +74,38 @@ function Progress() {
   )
 }
 
+/** Milliseconds that a screen reader needs to notice a new live region. */
+const ANNOUNCE_DELAY = 200
+
+/** Announces a beat as plain text. From the visible sentence, Orca would read each marked term a second time. */
+function BeatAnnouncer({ text = '' }: { readonly text: string | undefined }) {
+  const [announced, setAnnounced] = useState('')
+  useEffect(() => {
+    const timer = setTimeout(() => setAnnounced(text.replaceAll('**', '')), ANNOUNCE_DELAY)
+    return () => clearTimeout(timer)
+  }, [text])
+  return (
+    <p className="unseen" aria-live="polite" aria-atomic>
+      <span key={announced}>{announced}</span>
+    </p>
+  )
+}
+
 /** The beat's sentence and the walkthrough's buttons, in place of the caption and playback. */
 export default function WalkthroughBar() {
   const { index, text, titles } = useWalkthrough()
   const next = useRef<HTMLButtonElement>(null)
   const isAtEnd = index >= titles.length - 1 && text !== undefined
-  // A live region does not announce the text with which it appears, so the focused button does.
-  const [openingText] = useState(text)
   useKeyboard(next)
   return (
     <section className="walkthrough" aria-label="Walkthrough">
       <div className="walkthrough-text">
-        <p role="status">{text && <Explained text={text} />}</p>
+        <p role="status" aria-live="off">
+          {text && <Explained text={text} />}
+        </p>
         {text === undefined && <Progress />}
       </div>
+      <BeatAnnouncer text={text} />
       <div className="walkthrough-buttons">
         <button type="button" className="button" aria-disabled={index === 0} onClick={showPreviousBeat}>
           Back
@@ -97,7 +115,6 @@ export default function WalkthroughBar() {
           type="button"
           className={isAtEnd ? 'button' : 'button primary'}
           aria-disabled={isAtEnd}
-          aria-description={text === openingText ? text?.replaceAll('**', '') : undefined}
           onClick={showNextBeat}
         >
           Next
