@@ -94,8 +94,8 @@ export type Chart<P extends Params = Params> =
 export interface Axis {
   readonly label: string
   readonly ticks: readonly number[]
-  /** Tick labels, when they differ from the tick positions, as on a logarithmic axis. */
-  readonly tickLabels?: readonly number[]
+  /** The value at a position of a logarithmic axis. A view's `read` cannot return it, since the worker sends no functions. */
+  readonly valueAt?: (position: number) => number
 }
 
 /** A point in axis units. */

@@ -41,17 +41,17 @@ function Drawing({ x, y, curves, here, width, height }: XYPlot & { readonly widt
   const line = (points: readonly Point[]): string => points.map(([a, b]) => `${left(a)},${top(b)}`).join(' ')
   return (
     <>
-      {y.ticks.map((tick, index) => (
+      {y.ticks.map((tick) => (
         <g key={tick}>
           <path className="plot-grid" d={`M${LEFT} ${top(tick)}H${width - RIGHT}`} />
           <text x={LEFT - 8} y={top(tick)} textAnchor="end">
-            {formatNumber(y.tickLabels?.[index] ?? tick)}
+            {formatNumber(y.valueAt?.(tick) ?? tick)}
           </text>
         </g>
       ))}
-      {x.ticks.map((tick, index) => (
+      {x.ticks.map((tick) => (
         <text key={tick} x={left(tick)} y={height - BOTTOM + 14} textAnchor="middle">
-          {formatNumber(x.tickLabels?.[index] ?? tick)}
+          {formatNumber(x.valueAt?.(tick) ?? tick)}
         </text>
       ))}
       <text className="plot-main" x={LEFT} y={10}>

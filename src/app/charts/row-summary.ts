@@ -1,5 +1,4 @@
 import type { Point } from '../../contract/chart.ts'
-import { toPeriods } from '../../contract/lanes.ts'
 import { describeLane } from '../../view/spoken/lanes.ts'
 import { type Landmark, type Level, type Summary, summarizeSeries } from '../../view/spoken/series.ts'
 import type { ChartsProps } from './chart-props.ts'
@@ -58,11 +57,12 @@ function summarizeChart({ end, lab, view }: ChartsProps, timeline: Timeline, row
 
 function summarizeStates(props: ChartsProps, row: TimelineRow): Summary {
   const { end, machine, spans, title } = stateHistoryOf(props, row)
-  const changes = spans.map(({ from, state }) => ({ from, state, labels: [stateLabel(machine, state)] }))
-  const periods = toPeriods(changes, end).filter(({ from, to }) => to >= props.view.from && from <= props.view.to)
+  const periods = spans
+    .map(({ from, state }, index) => ({ from, to: spans[index + 1]?.from ?? end, state: stateLabel(machine, state) }))
+    .filter(({ from, to }) => to >= props.view.from && from <= props.view.to)
   return {
     text: describeLane({ name: title, periods }, { looks: {} }),
-    landmarks: periods.slice(1).map(({ from, labels }) => ({ at: from, text: `changed to ${labels?.[0]}` })),
+    landmarks: periods.slice(1).map(({ from, state }) => ({ at: from, text: `changed to ${state}` })),
   }
 }
 

@@ -30,7 +30,10 @@ export function nameTargets(
       target.element.setAttribute('aria-label', nameOf(target, labelOf))
 }
 
-/** Adds pointer and keyboard handling: one tab stop at the current state, arrow keys to move, Enter to select, B for a breakpoint. */
+/**
+ * Adds pointer and keyboard handling: one tab stop at the current state, arrow keys to move, Enter to select, and B to
+ * toggle a breakpoint.
+ */
 export function attachInteraction(
   graphics: DiagramGraphics,
   { pick, toggleBreakpoint, inspect }: DiagramHandlers,

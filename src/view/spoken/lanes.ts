@@ -1,5 +1,5 @@
 import { formatCount, formatEventTime, formatRoundedDuration } from '../../base/units.ts'
-import type { Lane, LaneLooks, Period } from '../../contract/lanes.ts'
+import type { Lane, LaneLooks, LaneMark, Period } from '../../contract/lanes.ts'
 
 /** A view tells this many of a lane's latest periods and marks. */
 const MAX_FACTS = 8
@@ -15,17 +15,13 @@ export function namePeriod({ labels = [], state }: Period, { looks }: LaneLooks)
 /** Tells a lane's latest periods and marks in order of time. */
 export function describeLane(lane: Lane, style: LaneLooks, limit = MAX_FACTS): string {
   const { endText, marks = [], name, periods } = lane
-  const facts = [
-    ...periods.map((period) => ({ at: period.from, period })),
-    ...marks.map(({ at, kind }) => ({ at, kind })),
-  ].sort((a, b) => a.at - b.at)
-  const told = facts
-    .slice(-limit)
-    .map((fact) =>
-      'period' in fact
-        ? `${namePeriod(fact.period, style)} from ${formatEventTime(fact.at)} for ${formatRoundedDuration(fact.period.to - fact.at)}`
-        : `${style.markLooks?.[fact.kind]?.label ?? fact.kind} at ${formatEventTime(fact.at)}`,
-    )
+  const describePeriod = (period: Period): string =>
+    `${namePeriod(period, style)} from ${formatEventTime(period.from)} for ${formatRoundedDuration(period.to - period.from)}`
+  const describeMark = ({ at, kind }: LaneMark): string =>
+    `${style.markLooks?.[kind]?.label ?? kind} at ${formatEventTime(at)}`
+  const timeOf = (fact: Period | LaneMark): number => ('state' in fact ? fact.from : fact.at)
+  const facts = [...periods, ...marks].sort((a, b) => timeOf(a) - timeOf(b))
+  const told = facts.slice(-limit).map((fact) => ('state' in fact ? describePeriod(fact) : describeMark(fact)))
   const earlier = facts.length > limit ? [`after ${formatCount(facts.length - limit, 'earlier changes')}`] : []
   const text = [...earlier, ...told, ...(endText ? [endText] : [])].join(', ') || 'no activity'
   return name ? `${name}: ${text}.` : `${text}.`

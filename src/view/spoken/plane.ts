@@ -1,12 +1,8 @@
 import { formatSignificant } from '../../base/units.ts'
 import type { Axis, Point, XYPlot } from '../../contract/chart.ts'
 
-/** Writes a position as the axis labels it. Labels that differ from their ticks are those of a logarithmic axis. */
-function formatPosition({ tickLabels, ticks }: Axis, position: number): string {
-  if (!tickLabels) return formatSignificant(position)
-  const share = (position - ticks[0]!) / (ticks.at(-1)! - ticks[0]!)
-  return formatSignificant(tickLabels[0]! * (tickLabels.at(-1)! / tickLabels[0]!) ** share)
-}
+const formatPosition = ({ valueAt }: Axis, position: number): string =>
+  formatSignificant(valueAt?.(position) ?? position)
 
 /** Tells an XY plot's axes, the ends and the extent of each curve, and the operating point. */
 export function describePlane({ curves, here, x, y }: XYPlot): readonly string[] {
@@ -16,7 +12,8 @@ export function describePlane({ curves, here, x, y }: XYPlot): readonly string[]
   const lines = curves.map((curve) => {
     const points = curve.points.filter((point) => !point.some(Number.isNaN))
     if (points.length === 0) return `${curve.name}: no value.`
-    const [xs, ys] = [points.map(([across]) => across), points.map(([, up]) => up)]
+    const xs = points.map(([across]) => across)
+    const ys = points.map(([, up]) => up)
     const ends = `starts at ${name(points[0]!)} and ends at ${name(points.at(-1)!)}`
     return `${curve.name}: ${ends}; x spans ${extent(x, xs)}, and y ${extent(y, ys)}.`
   })

@@ -17,7 +17,7 @@ const x: Axis = { label: 'mean detection delay, in readings', ticks: [1, 3, 6, 9
 const y: Axis = {
   label: 'state changes per minute at the threshold',
   ticks: [-2, -1, 0, 1, 2],
-  tickLabels: [0.01, 0.1, 1, 10, 100],
+  valueAt: (position) => power(10, position),
 }
 
 /**
