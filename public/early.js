@@ -9,8 +9,20 @@ try {
 const dark = theme === 'dark' || (theme !== 'light' && matchMedia('(prefers-color-scheme: dark)').matches)
 document.documentElement.dataset.theme = dark ? 'dark' : 'light'
 
-const { files = [], pages = {} } = JSON.parse(document.getElementById('first-files')?.textContent ?? '{}')
+const { files = [], pages = {}, columns = [] } = JSON.parse(document.getElementById('first-files')?.textContent ?? '{}')
 const requested = new Set()
+
+/** Requests a file once. Resolves when it has arrived, and never if it fails. */
+function preload(href) {
+  if (requested.has(href)) return undefined
+  requested.add(href)
+  const kind = href.endsWith('.js')
+    ? { rel: 'modulepreload' }
+    : { rel: 'preload', as: href.endsWith('.css') ? 'style' : 'fetch' }
+  return new Promise((onload) => {
+    document.head.append(Object.assign(document.createElement('link'), kind, { href, crossOrigin: '', onload }))
+  })
+}
 
 /** Requests everything that the address needs for its first picture at once. The build writes the list. */
 function requestFirstFiles(extension = '') {
@@ -23,13 +35,9 @@ function requestFirstFiles(extension = '') {
   const page = isPlay ? `${lab}/play` : lab
   if (!Object.hasOwn(pages, page)) return undefined
   const needed = pages[page].map((index) => files[index])
-  for (const href of needed.filter((file) => file.endsWith(extension) && !requested.has(file))) {
-    requested.add(href)
-    const kind = href.endsWith('.js')
-      ? { rel: 'modulepreload' }
-      : { rel: 'preload', as: href.endsWith('.css') ? 'style' : 'fetch' }
-    document.head.append(Object.assign(document.createElement('link'), kind, { href, crossOrigin: '' }))
-  }
+  const arrival = Promise.all(needed.filter((file) => file.endsWith(extension)).map(preload))
+  // The connection would be idle while the first picture is drawn.
+  if (isPlay) void arrival.then(() => columns.map((index) => files[index]).filter((file) => file.endsWith(extension)).forEach(preload))
   return { lab, needed, hasPicture: isPlay || isLesson }
 }
 

@@ -9,6 +9,12 @@ const LAB_CHUNK = /\/(lab|View)-/
 const STAGE_ROOTS = ['app/shell/workbench/Workbench.tsx', 'worker/entry.ts']
 const LESSON_ROOTS = [...STAGE_ROOTS, 'app/shell/workbench/StepColumns.tsx', 'app/state/lesson/lesson-route.ts']
 const PLAY_ROOTS = [...STAGE_ROOTS, 'app/diagram/Diagram.tsx']
+const COLUMN_ROOTS = [
+  'app/shell/workbench/SettingsColumn.tsx',
+  'app/shell/workbench/ResultsColumn.tsx',
+  'app/charts/Charts.tsx',
+  'app/diagram/drawing-urls.ts',
+]
 const HOME_ROOTS = [
   'app/shell/pages/Home.tsx',
   'app/shell/pages/Showcase.tsx',
@@ -21,6 +27,7 @@ const HOME_ROOTS = [
  * @typedef {object} FirstFiles
  * @property {string[]} files
  * @property {Record<string, number[]>} pages Indexes into `files` by route, such as `gossip/play`. The home page's is empty.
+ * @property {number[]} columns Indexes of Play's side columns and charts, which are requested once its own files have arrived.
  */
 
 /**
@@ -49,9 +56,22 @@ export function firstFiles() {
     },
     transformIndexHtml: {
       order: 'post',
-      handler: (html, { bundle = {} }) => html.replace(ELEMENT, () => JSON.stringify(listFirstFiles(bundle, html))),
+      handler: (html, { bundle = {} }) => requestShellFirst(html).replace(ELEMENT, () => JSON.stringify(listFirstFiles(bundle, html))),
     },
   }
+}
+
+/**
+ * Requests the shell's files ahead of `early.js`. Chromium does not look beyond a pending script in a page that has its
+ * Content Security Policy in a `meta` element. The stylesheet stays behind, because the script would wait for it.
+ *
+ * @param {string} html
+ */
+function requestShellFirst(html) {
+  const scripts = /<script type="module"[^>]*><\/script>|<link rel="modulepreload"[^>]*>/g
+  const styles = html.match(/<link rel="stylesheet"[^>]*>/g) ?? []
+  const tags = [...styles.map((tag) => tag.replace('"stylesheet"', '"preload" as="style"')), ...(html.match(scripts) ?? [])]
+  return html.replace(scripts, '').replace(/<script[^>]*early\.js/, (early) => tags.join('') + early)
 }
 
 /**
@@ -87,14 +107,22 @@ function listFirstFiles(bundle, html) {
     const drawing = Object.keys(bundle).filter((name) => name.startsWith(`assets/${lab}.first-`))
     roots.set(`${lab}/play`, [...(roots.get(`${lab}/play`) ?? [...PLAY_ROOTS.flatMap(chunksOf), ...drawing]), fileName])
   }
-  const needs = [...roots].map(([page, names]) => ({
-    page,
-    names: withImports(bundle, names).filter((name) => !html.includes(name)),
-  }))
-  const files = [...new Set(needs.flatMap(({ names }) => names))]
+  const listNeeded = (/** @type {readonly string[]} */ names) =>
+    withImports(bundle, names).filter((name) => !html.includes(name))
+  const lengthOf = (/** @type {string} */ name) => {
+    const file = bundle[name]
+    return (file?.type === 'chunk' ? file.code : (file?.source ?? '')).length
+  }
+  // Six connections share the bandwidth. The small files go first, so that the shell arrives early and runs meanwhile.
+  const needs = [...roots].map(([page, names]) => ({ page, names: listNeeded(names).sort((a, b) => lengthOf(a) - lengthOf(b)) }))
+  const stage = listNeeded(PLAY_ROOTS.flatMap(chunksOf))
+  const columns = listNeeded(COLUMN_ROOTS.flatMap(chunksOf)).filter((name) => !stage.includes(name)).sort((a, b) => lengthOf(b) - lengthOf(a))
+  const files = [...new Set([...needs.flatMap(({ names }) => names), ...columns])]
+  const toIndexes = (/** @type {readonly string[]} */ names) => names.map((name) => files.indexOf(name))
   return {
     files,
-    pages: Object.fromEntries(needs.map(({ page, names }) => [page, names.map((name) => files.indexOf(name))])),
+    pages: Object.fromEntries(needs.map(({ page, names }) => [page, toIndexes(names)])),
+    columns: toIndexes(columns),
   }
 }
 

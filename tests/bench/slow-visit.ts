@@ -12,14 +12,18 @@ const REDRAW_SAMPLE_MS = 2500
 const PRESSES = 3
 const PRESS_PAUSE_MS = 400
 
-/** What is on screen at each milestone. A diagram may come with the HTML, but only a run marks it and has a picture. */
+/** The page lays itself out unseen until it replaces the poster that came with the HTML. */
+const UNCOVERED = 'body:not(:has(> .poster))'
+
+/** What is on screen at each milestone. */
 const MILESTONES = {
-  diagram: [':is(.poster:not([hidden]), #root) .d-drawing'],
+  diagram: ['.d-drawing:not([hidden] *, .poster + #root *)'],
   run: [
-    'body:not(:has(> .poster)) .diagram .d-drawing',
-    '.view-pane :is(svg, canvas, [data-object], .view-frame):not(.diagram *)',
+    UNCOVERED,
+    '.diagram-window .d-drawing',
+    '.view-pane :is(svg, canvas, [data-object], .view-frame):not(.diagram *, .poster-diagram *)',
   ],
-  charts: ['.chart-row svg path'],
+  charts: [UNCOVERED, '.chart-row svg path'],
 }
 
 type Milestone = keyof typeof MILESTONES
@@ -57,7 +61,7 @@ function installProbe(milestones: Partial<typeof MILESTONES>): void {
       afterPaint(() => Object.assign(own.load, { [name]: performance.now() }))
     }
     if (waiting.size === 0) observer.disconnect()
-  }).observe(document, { subtree: true, childList: true })
+  }).observe(document, { subtree: true, childList: true, attributeFilter: ['hidden'] })
   new PerformanceObserver((list) => {
     for (const entry of list.getEntries()) own.load.shift += entry.toJSON().value
   }).observe({ type: 'layout-shift' })
