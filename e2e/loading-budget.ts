@@ -5,10 +5,15 @@ import { dist } from './site.ts'
 
 let budgeted: ReturnType<typeof measureFirstPictures> | undefined
 
+export function findBudget(route: string): ReturnType<typeof measureFirstPictures>[number] {
+  budgeted ??= measureFirstPictures(dist)
+  return budgeted.find((entry) => entry.route === route)!
+}
+
 /** Opens a route in a new page, and checks that it requests only the files of its budget before its first picture. */
 export async function openWithinBudget(page: Page, route: string): Promise<void> {
-  budgeted ??= measureFirstPictures(dist)
-  const allowed = budgeted.find((entry) => entry.route === route)?.files ?? []
+  const budget = findBudget(route)
+  const allowed = [...budget.files, ...budget.following]
   const { files } = await openFirstPicture(page, `./${route}`)
   expect
     .soft(

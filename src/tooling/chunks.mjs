@@ -42,6 +42,7 @@ const LATER_TIERS = [
   { name: 'interpreter', roots: /\/src\/design\/install\.ts$/ },
   { name: 'charts', roots: CHARTS_ROOT },
   { name: 'workbench', roots: WORKBENCH_ROOTS },
+  { name: 'terms', roots: /\/glossary\/Definitions\.tsx$/ },
   // `main.tsx` preloads these when the page is idle.
   { name: 'panels', roots: /\/(CommandPalette|HelpDialog|ShareDialog|WhyPanel|EventLog|Challenges)\.tsx$/ },
   { name: 'icons', roots: /\/lucide-react\// },
