@@ -12,14 +12,20 @@ for (const route of ['#/', '#/system']) {
   })
 }
 
-test('Play draws its diagram from the first download, before the fonts, and requests its columns only after that download', async ({ page }) => {
+test('Play draws its diagram from the first download, before the fonts, and requests its columns only after that download', async ({
+  page,
+}) => {
   const play = '#/circuit-breaker/play'
   const { following } = findBudget(play)
   expect(following.join(), 'the columns need no chunk of jobs or panels').not.toMatch(/\/(jobs-shared|panels)-/)
   const columns: string[] = []
   page.on('request', (request) => following.some((file) => request.url().endsWith(file)) && columns.push(request.url()))
   await page.route(/\.woff2$|\.machine-.*\.json$/, () => undefined)
-  const started = page.locator('#root .skip-link').first().waitFor({ state: 'attached' }).then(() => [...columns])
+  const started = page
+    .locator('#root .skip-link')
+    .first()
+    .waitFor({ state: 'attached' })
+    .then(() => [...columns])
   await page.route('**/lab-circuit-breaker-*.js', (route) => started.then(() => route.continue()))
   await openWithinBudget(page, play)
   expect(await started, 'columns that were requested while the lab was still loading').toEqual([])

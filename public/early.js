@@ -37,7 +37,13 @@ function requestFirstFiles(extension = '') {
   const needed = pages[page].map((index) => files[index])
   const arrival = Promise.all(needed.filter((file) => file.endsWith(extension)).map(preload))
   // The connection would be idle while the first picture is drawn.
-  if (isPlay) void arrival.then(() => columns.map((index) => files[index]).filter((file) => file.endsWith(extension)).forEach(preload))
+  if (isPlay)
+    void arrival.then(() =>
+      columns
+        .map((index) => files[index])
+        .filter((file) => file.endsWith(extension))
+        .forEach(preload),
+    )
   return { lab, needed, hasPicture: isPlay || isLesson }
 }
 

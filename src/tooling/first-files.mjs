@@ -56,7 +56,8 @@ export function firstFiles() {
     },
     transformIndexHtml: {
       order: 'post',
-      handler: (html, { bundle = {} }) => requestShellFirst(html).replace(ELEMENT, () => JSON.stringify(listFirstFiles(bundle, html))),
+      handler: (html, { bundle = {} }) =>
+        requestShellFirst(html).replace(ELEMENT, () => JSON.stringify(listFirstFiles(bundle, html))),
     },
   }
 }
@@ -70,7 +71,10 @@ export function firstFiles() {
 function requestShellFirst(html) {
   const scripts = /<script type="module"[^>]*><\/script>|<link rel="modulepreload"[^>]*>/g
   const styles = html.match(/<link rel="stylesheet"[^>]*>/g) ?? []
-  const tags = [...styles.map((tag) => tag.replace('"stylesheet"', '"preload" as="style"')), ...(html.match(scripts) ?? [])]
+  const tags = [
+    ...styles.map((tag) => tag.replace('"stylesheet"', '"preload" as="style"')),
+    ...(html.match(scripts) ?? []),
+  ]
   return html.replace(scripts, '').replace(/<script[^>]*early\.js/, (early) => tags.join('') + early)
 }
 
@@ -114,9 +118,14 @@ function listFirstFiles(bundle, html) {
     return (file?.type === 'chunk' ? file.code : (file?.source ?? '')).length
   }
   // Six connections share the bandwidth. The small files go first, so that the shell arrives early and runs meanwhile.
-  const needs = [...roots].map(([page, names]) => ({ page, names: listNeeded(names).sort((a, b) => lengthOf(a) - lengthOf(b)) }))
+  const needs = [...roots].map(([page, names]) => ({
+    page,
+    names: listNeeded(names).sort((a, b) => lengthOf(a) - lengthOf(b)),
+  }))
   const stage = listNeeded(PLAY_ROOTS.flatMap(chunksOf))
-  const columns = listNeeded(COLUMN_ROOTS.flatMap(chunksOf)).filter((name) => !stage.includes(name)).sort((a, b) => lengthOf(b) - lengthOf(a))
+  const columns = listNeeded(COLUMN_ROOTS.flatMap(chunksOf))
+    .filter((name) => !stage.includes(name))
+    .sort((a, b) => lengthOf(b) - lengthOf(a))
   const files = [...new Set([...needs.flatMap(({ names }) => names), ...columns])]
   const toIndexes = (/** @type {readonly string[]} */ names) => names.map((name) => files.indexOf(name))
   return {
