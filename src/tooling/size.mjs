@@ -10,7 +10,8 @@ const BUILDER = { route: '#/system', files: 80, bytes: 640_000 }
 
 /**
  * Lists what the home page, the builder and each lab's Play and lesson request before their first picture, with its gzipped size.
- * The `following` files are requested once those have arrived. `e2e/loading.spec.ts` checks that a browser requests nothing else.
+ * The `following` files are requested once those have arrived.
+ * `e2e/loading.spec.ts` checks that a browser requests nothing else.
  *
  * @param {string} dist the folder of the built site
  */
@@ -30,7 +31,8 @@ export function measureFirstPictures(dist) {
       gzippedSize(dist, `${lab.split('/')[0] || 'index'}.html`) - gzippedSize(dist, 'index.html'),
     )
     const bytes = files.reduce((sum, file) => sum + (sizes.get(file) ?? 0), extra)
-    const following = lab.endsWith('/play') ? first.files.filter((_, index) => first.columns.includes(index)) : []
+    const isFollowing = (/** @type {number} */ index) => first.columns.includes(index) && !indexes.includes(index)
+    const following = lab.endsWith('/play') ? first.files.filter((_, index) => isFollowing(index)) : []
     return { route: `#/${lab}`, files, bytes, following }
   })
 }
