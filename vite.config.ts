@@ -102,7 +102,8 @@ export default defineConfig({
   preview: { headers: { 'Content-Security-Policy': scriptPolicy } },
   build: {
     target: 'es2023',
-    sourcemap: true,
+    // A comment with the map's hashed name in every chunk would add 1 kB to a first picture.
+    sourcemap: 'hidden',
     // An inlined font would be downloaded with the first stylesheet, also where no text needs it.
     assetsInlineLimit: (file) => (file.endsWith('.woff2') ? false : undefined),
     // Mermaid is large and lazy-loaded; `src/tooling/size.mjs` enforces the budget of the first picture.

@@ -12,9 +12,7 @@ for (const route of ['#/', '#/system']) {
   })
 }
 
-test('Play draws its diagram from the first download, before the fonts, and requests its columns only after that download', async ({
-  page,
-}) => {
+test('Play draws its diagram from the first download, which precedes the columns and the fonts', async ({ page }) => {
   const play = '#/circuit-breaker/play'
   const { following } = findBudget(play)
   expect(following.join(), 'the columns need no chunk of jobs or panels').not.toMatch(/\/(jobs-shared|panels)-/)
