@@ -79,6 +79,19 @@ describe('a step', () => {
     expect(user.wait(10).progress).toMatchObject({ done: 0, gesture: { press: 'part' }, isRepeat: true })
   })
 
+  test('is not asked for again if the user ends it after seeing its outcome', () => {
+    const slowFor = (seconds: number) =>
+      open('backpressure').make({ set: 'slowdown', to: 6 }).wait(seconds).make({ set: 'slowdown', to: 1 }).wait(10)
+    expectConclusion(slowFor(7))
+    expect(slowFor(1).progress).toMatchObject({ done: 0, isRepeat: true })
+  })
+
+  test('accepts any rise in the load that the instances have followed', () => {
+    expect(open('autoscaling').make({ set: 'rate', to: 900 }).wait(15).progress.done).toBe(1)
+    expect(open('autoscaling').make({ press: 'surge' }).wait(15).progress.done).toBe(1)
+    expect(open('autoscaling').make({ set: 'rate', to: 500 }).wait(15).progress.done).toBe(0)
+  })
+
   test('is not asked for if the user has already made its gesture', () => {
     const user = open('hysteresis').make({ set: 'level', to: 0.7 }).make({ set: 'noise', to: 0.08 })
     expectConclusion(user.wait(40))

@@ -17,6 +17,9 @@ type Reader = Observation['value']
 /** With the opening settings, most steps end within this much playback at Play's speed. */
 export const USUAL_STEP_TIME: Millis = 15_000
 
+/** A user who ends a gesture after this share of its step's time, having seen its outcome, is not asked for it again. */
+const WATCHED_SHARE = 0.5
+
 /** A run's values at one sample. */
 interface Reading {
   readonly time: Millis
@@ -30,6 +33,8 @@ interface Attempt extends Pick<StepStanding, 'cause' | 'pressedAt'> {
   readonly from: Reading
   /** The values before its gesture, which can have an effect before the next sample. */
   readonly before: Reading
+  /** The entry that follows if the user ends the gesture now, having seen its outcome. */
+  readonly ifEnded?: Entry | undefined
 }
 
 /** The experiment's state from one sample on. */
@@ -178,6 +183,7 @@ export class ExperimentLog {
     const { attempt, substituted } = entry
     const step = this.experiment.steps[substituted.length]!
     const { cause, pressedAt } = this.#judge(entry, time)
+    if (!cause && attempt?.ifEnded) return attempt.ifEnded
     if (!cause) return attempt ? { ...entry, attempt: undefined } : entry
     if (!attempt || cause !== attempt.cause || pressedAt !== attempt.pressedAt)
       return this.#startAttempt(entry, { cause, pressedAt }, time)
@@ -190,7 +196,17 @@ export class ExperimentLog {
     // After another change, measure a setting's step again. A button's outcome, such as a burst, may not recur.
     if ('set' in step && attempt.cause === 'gesture' && this.controls.hasOtherChange(step, from.time))
       return this.#observeAgain(entry, time)
-    return step.until(this.#observe(entry, start, from, now)) ? this.#finishStep(entry, attempt, time) : entry
+    const seen = this.#observe(entry, start, from, now)
+    if (step.until(seen)) return this.#finishStep(entry, attempt, time)
+    const isWatched =
+      !attempt.ifEnded && this.#canEndEarly(entry) && step.until({ ...seen, lasted: seen.lasted / WATCHED_SHARE })
+    return isWatched ? { ...entry, attempt: { ...attempt, ifEnded: this.#finishStep(entry, attempt, time) } } : entry
+  }
+
+  /** The conclusion needs the whole time of the last step, and of two steps that it compares. */
+  #canEndEarly({ substituted: { length: index } }: Entry): boolean {
+    const [step, next] = this.experiment.steps.slice(index)
+    return next !== undefined && !step!.isComparison && !next.isComparison
   }
 
   #startAttempt(entry: Entry, standing: Pick<Attempt, 'cause' | 'pressedAt'>, time: Millis): Entry {

@@ -11,10 +11,12 @@ export const experiment: Experiment<typeof params> = {
       set: 'rate',
       to: 1500,
       within: [1000, 2000],
+      or: ['rate', 'surge'],
       effect: 'send 1,500 requests/s',
       watch: 'the instances follow',
       steady: 'actions',
-      until: ({ lasted, value }) => lasted >= 40_000 && value('capacity') > value('offered'),
+      until: ({ lasted, substitute, value }) =>
+        lasted >= 40_000 && value('capacity') > value('offered') && (!substitute || value('machine.exceeds') > 0),
     },
     {
       set: 'lower',
