@@ -5,6 +5,9 @@ import type { Theory } from '../../contract/theory.ts'
 import type { JobResult } from '../../worker/protocol.ts'
 import { axisLabel, logScaleTicks, resultChartStyle } from './result-style.ts'
 
+/** The letters with which the formulas write these inputs. */
+const GREEK: Readonly<Record<string, string>> = { beta: 'β', rho: 'ρ', tau: 'τ' }
+
 /** A simulation measurement to compare with a theoretical result. */
 export type TheoryPoint = Extract<JobResult, { readonly kind: 'theory' }>['points'][number]
 
@@ -30,7 +33,7 @@ interface Row {
 /** Formats the inputs of a formula, such as "load 0.5, servers 2". */
 export const formatFormulaInputs = (at: Readonly<Record<string, number>>): string =>
   Object.entries(at)
-    .map(([name, value]) => `${name} ${formatSignificant(value)}`)
+    .map(([name, value]) => `${GREEK[name] ?? name} ${formatSignificant(value)}`)
     .join(', ')
 
 /** Theoretical curves, with measured points and error bars once they are available. */

@@ -50,7 +50,7 @@ const points = (length: number, mean: number, random: Random) => Array.from({ le
 const exposure = defineTheory({
   key: 'exposure',
   title: 'Probability of observing a bug',
-  law: '1 − (1 − p)ⁿ',
+  law: '1 − (1 − p)ⁿ, for n requests that each fail with probability p',
   source: 'The binomial distribution',
   pitfall: 'Zero errors in n requests shows only that p ≤ 3 ÷ n, with 95% confidence.',
   x: { name: 'n', label: 'Requests', min: 10, max: 3000, log: true, whole: true },

@@ -72,7 +72,7 @@ export const theory: readonly Theory[] = [
   defineTheory({
     key: 'lead',
     title: 'XFetch: how early it refreshes',
-    law: 'lead = βδ (ln(λβδ) + 0.577) at δ = 100 ms',
+    law: 'lead = βδ (ln(λβδ) + 0.577), for the early refresh factor β and a recomputation of δ = 100 ms',
     source: XFETCH,
     pitfall: 'Values are replaced before their TTL ends, and hotter keys are replaced earlier.',
     x: { name: 'rate', label: 'Reads per second, λ', min: 100, max: 1000, log: true },
@@ -86,7 +86,7 @@ export const theory: readonly Theory[] = [
   defineTheory({
     key: 'missed',
     title: 'XFetch: probability of no early refresh',
-    law: 'no refresh begins before the expiry with probability e^(−λβδ), at δ = 100 ms',
+    law: 'no refresh begins before the expiry with probability e^(−λβδ), for the early refresh factor β and a recomputation of δ = 100 ms',
     source: XFETCH,
     pitfall: 'A key that is seldom read expires as if there were no XFetch.',
     x: { name: 'rate', label: 'Reads per second, λ', min: 1, max: 50, log: true },

@@ -83,7 +83,7 @@ const amplitude: Theory = {
 const period: Theory = {
   key: 'relayPeriod',
   title: 'Oscillation period with thresholds',
-  law: 'period = 4 (d + h ÷ r)',
+  law: 'period = 4 (d + h ÷ r), for thresholds at ±h and a metric that moves at rate r',
   pitfall: 'A wider band makes scaling less frequent, but does not reduce the amplitude.',
   ...shared,
   y: { label: 'Period' },

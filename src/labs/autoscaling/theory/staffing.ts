@@ -50,7 +50,7 @@ const source = 'A. K. Erlang 1917: M/M/c'
 const waiting: Theory = {
   key: 'erlangC',
   title: 'Probability of queueing (Erlang C)',
-  law: 'P(wait) = B ÷ (1 − ρ + ρB), where B is the Erlang B blocking probability for c instances and load cρ',
+  law: 'P(wait) = B ÷ (1 − ρ + ρB), where B is the Erlang B blocking probability for c instances at utilization ρ',
   source,
   pitfall:
     'At equal utilization, two instances queue far more than fifty. ' +
@@ -74,7 +74,7 @@ const waiting: Theory = {
 const pooled: Theory = {
   key: 'pooledWait',
   title: 'A shared queue reduces waiting',
-  law: 'Wq = P(wait) ÷ (c (1 − ρ)) service times, versus ρ ÷ (1 − ρ) with separate queues',
+  law: 'Wq = P(wait) ÷ (c (1 − ρ)) service times at utilization ρ, versus ρ ÷ (1 − ρ) with separate queues',
   source,
   pitfall:
     'This requires idle instances to pull from one queue. ' +

@@ -154,7 +154,7 @@ export function serviceTimeSampler(variation: number): (random: Random) => numbe
 const variation: Theory = {
   key: 'mg1Wait',
   title: 'Wait time grows with service time variance',
-  law: 'Wq = ρ (1 + c²) ÷ (2 (1 − ρ)), c² the squared coefficient of variation',
+  law: 'Wq = ρ (1 + c²) ÷ (2 (1 − ρ)), with utilization ρ and c² the squared coefficient of variation',
   source: 'Pollaczek 1930, Khinchine 1932',
   pitfall: 'A few very slow items delay all the others, even when the mean service time is unchanged.',
   x: { name: 'c2', label: 'Squared coefficient of variation c²', min: 0, max: 5 },

@@ -66,7 +66,9 @@ const ethernetRows: readonly TheoryRow[] = packets.flatMap(([P, printed]) =>
 const ethernet: Theory = {
   key: 'ethernet',
   title: 'Ethernet efficiency under contention',
-  law: 'E = (P ÷ C) ÷ (P ÷ C + W T), W = (1 − A) ÷ A, A = (1 − 1 ÷ Q)^(Q − 1); C = 3 Mb/s, slot T = 16 µs',
+  law:
+    'E = (P ÷ C) ÷ (P ÷ C + W T), W = (1 − A) ÷ A, A = (1 − 1 ÷ Q)^(Q − 1); ' +
+    'packets of P bits, capacity C = 3 Mb/s, slot T = 16 µs',
   source: 'Metcalfe and Boggs, Ethernet: Distributed Packet Switching for Local Computer Networks, CACM 1976, table 1',
   pitfall:
     'The formula assumes that every contender knows Q, which real backoff only estimates. For a lock, P ÷ C is ' +

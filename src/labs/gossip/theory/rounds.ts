@@ -143,7 +143,7 @@ function endGame(exchange: 'push' | 'pull'): Theory {
   return {
     key: pulls ? 'pullEndGame' : 'pushEndGame',
     title: `Anti-entropy near convergence: one cycle of ${exchange}`,
-    law: pulls ? "p' = p²" : "p' = p · (1 − 1 ÷ n)^(n (1 − p)), about p ÷ e",
+    law: `p' = ${pulls ? 'p²' : 'p · (1 − 1 ÷ n)^(n (1 − p)), about p ÷ e'}, for the uninformed fraction p of n nodes`,
     source: 'Demers et al. 1987, section 1.3',
     pitfall: 'Push and pull perform similarly at first. Pull is much faster only once most nodes are informed.',
     x: { name: 'p0', label: 'Uninformed fraction before the cycle', min: 0.01, max: 0.2, log: true },
@@ -176,7 +176,7 @@ const planned = (n: number, f: number, t: number): number => 1 / (1 + (n + 1) * 
 export const serfConvergenceTheory: Theory = {
   key: 'serfPlanning',
   title: 'Serf’s convergence estimate versus simulation',
-  law: 'informed fraction after t rounds = 1 ÷ (1 + (n + 1) · exp(−f ÷ 2 · t)), with no loss or failures',
+  law: 'informed fraction after t rounds = 1 ÷ (1 + (n + 1) · exp(−f ÷ 2 · t)), for n nodes and fan-out f, with no loss or failures',
   source: 'HashiCorp Serf, convergence simulator',
   pitfall:
     'The formula is conservative because it halves the contact rate and starts from n + 1. Simulated points ' +

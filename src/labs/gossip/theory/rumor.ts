@@ -10,6 +10,8 @@ import {
 import { exp } from '../../../sim/exact.ts'
 import type { Random } from '../../../sim/random.ts'
 
+const SYMBOLS = 'Of n nodes, the fraction s has not heard the rumor and I spreads it, and m is the messages per node.'
+
 type At = Readonly<Record<string, number>>
 
 /** The measurements in the tables of Demers et al. */
@@ -56,7 +58,7 @@ function lawsOf(table: TableDeclaration): readonly Theory[] {
   return (Object.entries(table.rows) as [Column, readonly TheoryRow[]][]).map(([column, rows]) => ({
     key: `${table.key}.${column}`,
     title: `${table.title}: ${columns[column].title}`,
-    law: column === 'last' ? `${table.law}; this predicts the last arrival to within about two cycles` : table.law,
+    law: `${table.law}${column === 'last' ? '; this predicts the last arrival to within about two cycles' : ''}. ${SYMBOLS}`,
     source: `Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987, table ${table.table}`,
     pitfall: table.pitfall,
     x: { name: 'k', label: 'Stop parameter k', min: 1, max: 5, whole: true },
@@ -242,7 +244,7 @@ function residueOf(k: number): number {
 const fixedPoint: Theory = {
   key: 'rumorFixedPoint',
   title: 'Push that stops at random after a duplicate, which it detects at once',
-  law: 's = exp(−(k + 1) · (1 − s)); k = 1 is the constant 0.203188 of Daley and Kendall',
+  law: 's = exp(−(k + 1) · (1 − s)), for the fraction s of n nodes that never hears the rumor; k = 1 gives the constant 0.203188 of Daley and Kendall',
   source: 'Demers et al. 1987, section 1.4; Daley and Kendall, Stochastic Rumours, 1965',
   pitfall:
     'If duplicates are determined at the start of the cycle, as in Table 1, the residue is lower: 0.174 at k = 1.',

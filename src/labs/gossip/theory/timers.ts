@@ -56,7 +56,7 @@ const suspicion: Theory = {
 const lifeguard: Theory = {
   key: 'shrinkingSuspicion',
   title: 'Suspicion timeout by number of confirmations',
-  law: 'max(min, max − (max − min) · ln(C + 1) ÷ ln(K + 1))',
+  law: 'max(min, max − (max − min) · ln(C + 1) ÷ ln(K + 1)), after C of the K expected confirmations',
   source: 'HashiCorp memberlist, suspicion.go; Dadgar, Phillips, Currey, Lifeguard, 2017',
   pitfall: 'The original suspicion and repeated reports from the same node do not count as confirmations.',
   x: { name: 'C', label: 'Confirmations C', min: 0, max: 3, whole: true },

@@ -62,7 +62,9 @@ const detection: Theory = {
 const detectionRange: Theory = {
   key: 'detectionRange',
   title: 'Time to detect a crash, by crash timing',
-  law: '(k − phase) · T + τ: from k · T + τ right after a probe down to (k − 1) · T + τ right before one',
+  law:
+    '(k − phase) · T + τ, with failure threshold k, period T, timeout τ and the crash time as the phase: ' +
+    'from k · T + τ right after a probe down to (k − 1) · T + τ right before one',
   source,
   pitfall: 'Plan for the worst case. A crash just after a probe goes unnoticed for a full period.',
   x: { name: 'phase', label: 'Crash time (fraction of the probe period)', min: 0, max: 1 },

@@ -123,7 +123,7 @@ const rejections: readonly Theory[] = [
   {
     key: 'fixedWindow',
     title: 'Fixed window rejections follow Poisson overflow',
-    law: 'rejection rate = 1 − E min(X, N) ÷ A, where X is Poisson with mean A = ρN requests per window',
+    law: 'rejection rate = 1 − E min(X, N) ÷ A, where X is Poisson with mean A = ρN requests per window, and N is the limit',
     source: 'Poisson distribution; derived for N requests per window',
     pitfall: 'Unused quota does not carry over to the next window.',
     ...rejection({
@@ -162,7 +162,7 @@ const rejections: readonly Theory[] = [
   {
     key: 'gcra',
     title: 'GCRA is equivalent to a token bucket',
-    law: 'rejection rate = M/D/1/N blocking probability, with a tolerance of N − 1 intervals',
+    law: 'rejection rate = M/D/1/N blocking probability, with a burst of N, which is a tolerance of N − 1 intervals',
     source: 'ATM Forum, equivalence of virtual scheduling and leaky bucket',
     pitfall: 'GCRA’s burst parameter excludes the first request, so a burst of N needs the value N − 1.',
     ...rejection({

@@ -1,7 +1,7 @@
 import { useLabTools } from '../../../state/session/lab-tools.ts'
 import './theory.css'
 import { useId } from 'react'
-import { formatNumber, formatSignificant } from '../../../../base/units.ts'
+import { formatCount, formatNumber, formatSignificant } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Theory, TheoryRow, TheoryVerdict } from '../../../../contract/theory.ts'
 import { formatFormulaInputs, TheoryChart, type TheoryPoint } from '../../../charts/TheoryChart.tsx'
@@ -71,7 +71,7 @@ function TheoryDetails({ lab, theory }: { readonly lab: AnyLab; readonly theory:
         )}
         <span className="card-note" role="status">
           {job.running && formatJobProgress(job)}
-          {!job.running && `${formatNumber(theory.replications)} replications per point, seed ${seed}`}
+          {!job.running && `${formatCount(theory.replications, 'replications')} per point, seed ${seed}`}
         </span>
       </div>
       {job.failure !== undefined && <LoadError what="Measuring" failure={job.failure} onRetry={job.retry} />}
