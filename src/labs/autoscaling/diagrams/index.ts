@@ -159,7 +159,8 @@ export const diagrams: readonly Diagram<typeof params, ScalingWorld>[] = [
     omits: decisionOmits,
     // These happen between evaluations, so only captions and Why use them.
     unselected: () => ['crashes', 'backlogs'],
-    isUnlogged: () => false,
+    // The state machine logs the same scaling, with its direction.
+    isUnlogged: (_, part) => part === 'applies',
     describeMove: describeEvaluation,
   },
   {

@@ -5,12 +5,14 @@ import { formatTimestamp } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { asSystem } from '../../../../contract/system/lab.ts'
 import type { Tone } from '../../../../machine/part.ts'
+import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { LogEntry } from '../../../../worker/protocol.ts'
 import { openTrace } from '../../../state/page/traces.ts'
 import { explainTransition } from '../../../state/run/inspection.ts'
-import { seekEvent } from '../../../state/run/playback.ts'
+import { seek, seekEvent } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { withActions } from './log-actions.ts'
 
 /** Maximum number of log rows shown. The filter also searches older entries. */
 const MAX_ROWS = 200
@@ -26,7 +28,7 @@ const tones: readonly { readonly tone: Tone; readonly label: string }[] = [
 
 const kind = (tone: Tone): Tone => (tone === 'refused' ? 'failed' : tone)
 
-/** The filterable event log, oldest first. Clicking a row seeks to its event. */
+/** The filterable log of events and the user's actions, oldest first. Clicking a row seeks to its event. */
 export default function EventLog({ lab }: { readonly lab: AnyLab }) {
   const log = useLog()
   const [typed, setTyped] = useState('')
@@ -64,15 +66,18 @@ export default function EventLog({ lab }: { readonly lab: AnyLab }) {
   )
 }
 
-const nothing: readonly LogEntry[] = []
+function readLog(): readonly LogEntry[] {
+  const { detail, frame } = useSession.getState()
+  return detail && frame ? withActions(detail.log, detail.flags, frame.position.time) : []
+}
 
 function useLog(): readonly LogEntry[] {
-  const [log, setLog] = useState(() => useSession.getState().detail?.log ?? nothing)
+  const [log, setLog] = useState(readLog)
   useEffect(() => {
     let waiting: ReturnType<typeof setTimeout> | undefined
     const take = (): void => {
       waiting = undefined
-      setLog(useSession.getState().detail?.log ?? nothing)
+      setLog(readLog())
     }
     const stop = useSession.subscribe((state, before) => {
       if (state.detail !== before.detail) waiting ??= setTimeout(take, state.playing ? UPDATE_INTERVAL : 0)
@@ -147,7 +152,8 @@ function Row({ entry: { time, event, part, tone, text }, current, pinned }: RowP
       data-current={current || undefined}
       data-pinned={pinned || undefined}
       onClick={() => {
-        seekEvent(event)
+        if (event === LAST_EVENT) seek(time)
+        else seekEvent(event)
         if (part !== '') explainTransition(part, event)
       }}
     >
