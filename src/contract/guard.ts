@@ -10,6 +10,8 @@ export interface Guard {
   readonly timeLeft?: Millis
   /** The present value, in about 14 characters: "3 so far". */
   readonly text: string
+  /** Set if `text` gives a level, which other transitions may compare with thresholds of their own. */
+  readonly isLevel?: boolean
   /** What else the transition needs: "needs 10 calls". It replaces `text` while the guard is full. */
   readonly blockedBy?: string | undefined
   /** In a population, the state of the nearest member, if the transition has several sources. */
@@ -40,7 +42,7 @@ export const levelGuard = (
   [empty, threshold]: readonly [empty: number, threshold: number],
   isReached: boolean,
   blockedBy?: string,
-): Guard => ({ progress: toProgress((value - empty) / (threshold - empty), isReached), text, blockedBy })
+): Guard => ({ progress: toProgress((value - empty) / (threshold - empty), isReached), text, isLevel: true, blockedBy })
 
 /** Formats a countdown in one unit. It rounds up, so that it shows 0 only at the end, but never above `length`. */
 export function formatCountdown(left: Millis, length: Millis = Infinity): string {
@@ -54,6 +56,7 @@ export function formatCountdown(left: Millis, length: Millis = Infinity): string
 /** A timer that runs from `start` until `due`. All three times are on the same clock. */
 export const timerGuard = (start: Millis, due: Millis, now: Millis, blockedBy?: string): Guard => ({
   ...levelGuard(`${formatCountdown(due - now, due - start)} left`, now, [start, due], now >= due, blockedBy),
+  isLevel: false,
   timeLeft: due - now,
 })
 

@@ -48,7 +48,8 @@ export class GuardMeter {
     if (x !== 0) this.#value.style.textAnchor = x > 0 ? 'start' : 'end'
   }
 
-  show(guard: Guard | undefined): void {
+  /** A value that another arrow already shows `isRepeated`, and is left out. */
+  show(guard: Guard | undefined, isRepeated: boolean): void {
     // The label's size follows its text.
     const [width = 0, height = 0, corner = 0] = ['width', 'height', 'rx'].map((name) =>
       Number(this.#pill?.getAttribute(name)),
@@ -59,9 +60,10 @@ export class GuardMeter {
     const down = x === 0 && y === 0 ? -(height + PROGRESS_SIZE.height) / 2 : y
     update(this.#value, 'transform', `translate(${across} ${down < 0 ? down - LIFT : down})`)
     const text = guard ? describeGuard(guard) : ''
+    const words = isRepeated ? '' : text
+    if (words !== this.#words.data) this.#words.data = words
     if (text === this.text) return
     this.text = text
-    this.#words.data = text
     this.#label.classList.toggle('d-guarded', guard !== undefined)
   }
 }

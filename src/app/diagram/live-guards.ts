@@ -1,6 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import { leavesState, listActiveStates } from '../../contract/display/next-transitions.ts'
-import type { Guard } from '../../contract/guard.ts'
+import { describeGuard, type Guard } from '../../contract/guard.ts'
 import type { Highlight } from '../../contract/lab.ts'
 import type { DiagramGraphics } from './decorate.ts'
 import { type EdgeGraphics, setEdgeLabel } from './edge-graphics.ts'
@@ -22,11 +22,13 @@ export function createLiveGuards({ lines }: DiagramGraphics, labelOf: (key: stri
   const meters = new Map<EdgeGraphics, GuardMeter>()
   let shownAt = Number.NEGATIVE_INFINITY
   let shownStates = ''
-  const showGuard = (line: EdgeGraphics, highlight: Highlight | undefined): void => {
+  const showGuard = (line: EdgeGraphics, highlight: Highlight | undefined, levels: Set<string>): void => {
     const { key, guard } = chooseGuard(line, highlight)
     if (key !== line.labelKey) setEdgeLabel(line, key, labelOf(key))
     if (guard && line.label && !meters.has(line)) meters.set(line, new GuardMeter(line.label.group))
-    meters.get(line)?.show(guard)
+    const level = guard?.isLevel && line.label ? `${line.from} ${describeGuard(guard)}` : undefined
+    meters.get(line)?.show(guard, level !== undefined && levels.has(level))
+    if (level) levels.add(level)
   }
   return {
     textOf: (key, from) => [...meters].find(([line]) => line.labelKey === key && line.from === from)?.[1].text ?? '',
@@ -35,7 +37,9 @@ export function createLiveGuards({ lines }: DiagramGraphics, labelOf: (key: stri
       if (isPlaying && current === shownStates && now - shownAt < UPDATE_INTERVAL) return
       shownAt = now
       shownStates = current
-      for (const line of lines) showGuard(line, next.includes(line) ? highlight : undefined)
+      // Of the arrows that leave a state, only the first shows a level that several of them compare.
+      const levels = new Set<string>()
+      for (const line of lines) showGuard(line, next.includes(line) ? highlight : undefined, levels)
     },
   }
 }

@@ -36,6 +36,13 @@ test('a flooded limiter fills Rejected, and colours each path after the last bra
   })
 })
 
+test('a thread that loses an update also leaves the section, so the two get no shares', async () => {
+  const race = { lock: false, sectionTime: 100, simultaneous: 3 }
+  const { nodes, shares } = (await open('circuit-breaker', 'threads', [], race)).shownAt(8000)
+  expect(nodes.has('wiped')).toBe(true)
+  expect(shares.has('wiped')).toBe(false)
+})
+
 test('playing, rewinding, branching and opening a link give the same emphasis', async () => {
   const linked = (await open('rate-limiting', 'bucket', flood)).shownAt(5020)
   const { at, session, shownAt } = await open('rate-limiting', 'bucket')

@@ -36,7 +36,7 @@ function threadsHighlight(
       lock: lock ? 'acquire lock' : 'no lock',
       release: lock ? 'release lock' : 'no lock',
       line: formatCount(threads.queue.size, 'calls'),
-      wiped: formatNumber(threads.lost),
+      wiped: `${formatNumber(threads.lost)} so far`,
       stampede: `+${formatCount(totals.extraProbes, 'probes')}`,
     },
   }

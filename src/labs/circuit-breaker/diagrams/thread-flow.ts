@@ -27,6 +27,8 @@ export const threadFlow = defineFlow({
   },
   direction: 'LR',
   subject: 'Call',
+  // A thread that loses an update or takes a permit twice also leaves the section, so those ends have no share.
+  outcomes: ['release', 'turnedAway'],
   groups: { section: { label: 'Critical section' } },
   nodes: {
     first: { label: 'Thread 1', description: 'A thread that runs calls.', shape: 'start' },
@@ -76,7 +78,8 @@ export const threadFlow = defineFlow({
     },
     wiped: {
       label: 'Lost update',
-      description: 'A write based on a stale read overwrites another thread’s update.',
+      description:
+        'A write based on a stale read overwrites another thread’s update. This can happen both before and after a call.',
       shape: 'end',
       tone: 'failed',
     },

@@ -1,10 +1,10 @@
-import { formatCount, formatQuantity } from '../../../base/units.ts'
+import { formatCount, formatQuantity, type Millis } from '../../../base/units.ts'
 import { countByState } from '../../../contract/declare.ts'
-import type { Diagram } from '../../../contract/lab.ts'
+import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
 import type { BudgetWorld } from '../model/index.ts'
-import type { params, QuotaStrategy } from '../params.ts'
-import { unallocatedBudget } from '../view/data.ts'
+import type { BudgetParams, params, QuotaStrategy } from '../params.ts'
+import { listCells, unallocatedBudget } from '../view/data.ts'
 
 const edgesByStrategy: Readonly<Record<QuotaStrategy, readonly string[]>> = {
   handed: ['asksLimit', 'limitYes', 'limitNo', 'exceeds'],
@@ -32,6 +32,19 @@ function describeRequest(move: BudgetMove): MoveDetails {
   }
 }
 
+function reportHighlight(world: BudgetWorld, values: BudgetParams, now: Millis): Highlight {
+  const rejecting = listCells(world, values, now).filter(({ isRejecting }) => isRejecting).length
+  return {
+    current: [],
+    troubled: rejecting > 0 ? { cell: 'refused' } : {},
+    notes: {
+      ...(rejecting > 0 && { cell: `${rejecting} rejecting` }),
+      free: `${formatQuantity(unallocatedBudget(world, values), '/s')} unallocated`,
+      lost: world.cut === 0 && values.loss > 0 ? formatQuantity(values.loss, 'share') : formatCount(world.cut, 'cells'),
+    },
+  }
+}
+
 export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
   {
     key: 'report',
@@ -39,14 +52,7 @@ export const diagrams: readonly Diagram<typeof params, BudgetWorld>[] = [
     tab: 'Lease renewal',
     isUnlogged: ({ way }) => way !== 'handed',
     describeMove: markCell,
-    highlight: (world, values) => ({
-      current: [],
-      notes: {
-        free: `${formatQuantity(unallocatedBudget(world, values), '/s')} unallocated`,
-        lost:
-          world.cut === 0 && values.loss > 0 ? formatQuantity(values.loss, 'share') : formatCount(world.cut, 'cells'),
-      },
-    }),
+    highlight: reportHighlight,
   },
   {
     key: 'lease',

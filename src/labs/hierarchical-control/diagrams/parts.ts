@@ -123,7 +123,7 @@ const report = defineFlow({
   nodes: {
     cell: {
       label: 'Cell reports demand',
-      description: 'The cell reports its demand in requests per second.',
+      description: 'The cell reports its demand in requests per second, and rejects the requests above its limit.',
       shape: 'start',
     },
     free: {

@@ -11,7 +11,6 @@ import { partRegistry } from '../diagrams/parts.ts'
 import type { ShaperEvent } from '../model/index.ts'
 import {
   CALLS,
-  connections,
   drainSpeed,
   FULL_PACKET_BYTES,
   getClassifierField,
@@ -21,18 +20,11 @@ import {
   rootRate,
   type ShaperWorld,
   totalGuaranteedRate,
-  trafficNames,
   VIDEO,
 } from '../model/world.ts'
 import { type params, type ShaperParams, trafficTypes } from '../params.ts'
-import {
-  getVideoLag,
-  getVideoShortfall,
-  modemDelay,
-  routerDelay,
-  throughputByType,
-  totalThroughput,
-} from '../probes.ts'
+import { getVideoLag, getVideoShortfall, modemDelay, routerDelay, totalThroughput } from '../probes.ts'
+import { findStarvedClass } from '../starvation.ts'
 
 export type ShaperRunState = RunState<typeof params, ShaperWorld>
 
@@ -200,12 +192,6 @@ function isWindowLimited(world: ShaperWorld, values: ShaperParams): boolean {
   return isAtMaximum && maxRate < drainSpeed(values) && routerDelay(world, values) < values.roundTrip / 10
 }
 
-/** Whether a type's uploads all began less than `rampUp` ago. */
-function isStarting({ transfers }: ShaperWorld, type: number, now: Millis, rampUp: Millis): boolean {
-  const uploads = transfers.filter((each, index) => each?.remaining === Infinity && connections[index]!.type === type)
-  return uploads.length > 0 && uploads.every((each) => now - each!.began < rampUp)
-}
-
 /** Describes the link, and how the scheduler treats traffic that competes with the calls. */
 export function condition(run: ShaperRunState): ShaperCondition {
   const link = describeQueues(run) ?? describeTraffic(run)
@@ -250,12 +236,8 @@ function describeTraffic(run: ShaperRunState): ShaperCondition {
   const areCallsGood = state === 'good'
   const sent = latest(packet.chosen)
   const capacity = drainSpeed(values)
-  // Throughput is measured over a second, and slow start takes several round trips.
-  const rampUp = Math.max(1000, 8 * values.roundTrip)
-  const type = throughputByType(world, values, now, capacity).findIndex(
-    ({ fair, gets }, each) => now >= 1000 && fair > 1 && gets < fair / 20 && !isStarting(world, each, now, rampUp),
-  )
-  if (type >= 0) return starved({ areCallsGood, starvedClass: trafficNames[type]! }, sent)
+  const starvedClass = findStarvedClass(world, values, now)
+  if (starvedClass) return starved({ areCallsGood, starvedClass }, sent)
   const isByLoss = callP99 < 50 && rateOf(world.flows.dropped, CALLS, areCallsGood ? 3000 : 1000, now) > 0
   if (!areCallsGood || (isByLoss && findRecent(run, RECOVERY_WINDOW, quality.recovers)))
     return degraded(

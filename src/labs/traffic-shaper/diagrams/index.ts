@@ -9,6 +9,7 @@ import { rateOf } from '../../../kits/flows/counter.ts'
 import { getSchedulerClasses, MBIT, type ShaperWorld, toRouterConfig, totalDropped } from '../model/world.ts'
 import { classLabels, type params, type ShaperParams, usesFqCodel } from '../params.ts'
 import { drainTime, modemDelay } from '../probes.ts'
+import { findStarvedClass } from '../starvation.ts'
 import { describeClass, describeCodel, describeFlow, describePacket, describeScheduling } from './moves.ts'
 import { partRegistry } from './parts.ts'
 import { listOtherBranches, selectedBranch } from './scheduler-flow.ts'
@@ -42,10 +43,12 @@ function schedulerHighlight(world: ShaperWorld, values: ShaperParams, now: Milli
   const { arrival = '', drop = '', line = '', queue = '' } = packetHighlight(world, values, now).notes ?? {}
   const branch = selectedBranch(values) ?? 'fifo'
   const { tone } = partRegistry.diagrams.calls.states[world.calls.state]!
+  const starved = findStarvedClass(world, values, now)
+  const wait = `${branch}Wait`
   return {
     current: [],
-    troubled: tone === 'failed' ? { [branch]: tone } : {},
-    notes: { arrival, drop, line, [branch]: queue },
+    troubled: { ...(tone === 'failed' && { [branch]: tone }), ...(starved && { [wait]: 'failed' }) },
+    notes: { arrival, drop, line, [branch]: queue, ...(starved && { [wait]: `${starved} starved` }) },
     totals: ['drop'],
   }
 }
