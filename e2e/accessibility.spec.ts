@@ -1,5 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { findCutParts } from './in-view.ts'
 import {
   button,
   eventOf,
@@ -15,7 +16,7 @@ import {
   waitForLab,
 } from './page.ts'
 import { kinds, show } from './pictures.ts'
-import { PHONE } from './windows.ts'
+import { DESKTOP, LAPTOP, PHONE } from './windows.ts'
 
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in ${colorScheme} colours`, colorScheme === 'dark' ? {} : release, () => {
@@ -138,6 +139,94 @@ test('a keyboard user can find a lab, pause, step, change speed, act and read Wh
   await expect(page.getByText(/^Occurred/).first()).toBeVisible()
   await page.keyboard.press('b')
   await expect(page.getByRole('switch', { name: /Pause before this/ })).toBeChecked()
+})
+
+test('a new page focuses its heading, and the main parts of a lab are five keys away', async ({ page }) => {
+  const heading = page.getByRole('heading', { level: 1 })
+  await page.goto('./')
+  await page.getByRole('link', { name: 'Glossary', exact: true }).press('Enter')
+  await expect(heading.filter({ hasText: 'Glossary' })).toBeFocused()
+  await page.goBack()
+  await page.getByRole('link', { name: /^2 Rate limiting/ }).press('Enter')
+  await expect(heading.filter({ hasText: 'Rate limiting' })).toBeFocused()
+  await page.locator('.play-settings').waitFor()
+  await button(page, 'Skip to controls').waitFor()
+  await page.keyboard.press('Tab')
+  await expect(button(page, 'Skip to controls')).toBeInViewport({ ratio: 1 })
+  await expect(page.locator(':focus')).toHaveAccessibleDescription(/shortcuts/)
+  // This collapses the controls.
+  await page.keyboard.press('v')
+  for (const size of [LAPTOP, PHONE]) {
+    await page.setViewportSize(size)
+    await page
+      .locator(`[data-layout="${size === PHONE ? 'phone' : 'laptop'}"] .d-drawing`)
+      .waitFor({ state: 'attached' })
+    for (const [tabs, part] of ['#learning-column', '.diagram', '.playback', '.walkthrough-button'].entries()) {
+      for (const key of ['0', ...Array.from({ length: tabs }, () => 'Tab'), 'Enter']) await page.keyboard.press(key)
+      await expect(page.locator(`${part}:focus-within`), part).toBeInViewport()
+    }
+  }
+  await button(page, 'Skip to diagram').press('Enter')
+  const layout = (await page.locator('.d-drawing').getAttribute('data-layout'))!
+  await page.setViewportSize({ width: 699, height: 480 })
+  await expect(page.locator('.d-drawing')).not.toHaveAttribute('data-layout', layout)
+  await expect(page.locator('.diagram:focus-within')).toBeVisible()
+})
+
+test('text and figures follow the browser’s font size, and a chart still follows the pointer', async ({ page }) => {
+  const measureText = () =>
+    Promise.all(
+      ['.caption strong', '.chart-axis text', '.overview-system h2', '.d-current text'].map(
+        async (text) => (await page.locator(`${text}:visible`).first().boundingBox())?.height ?? Number.NaN,
+      ),
+    )
+  await openAt(page, '/circuit-breaker/play?acts=3000:kill', 8000)
+  await page.evaluate(() => document.fonts.ready)
+  // The first drawing is replaced when the font arrives.
+  let usual: number[] = []
+  await expect(async () => {
+    usual = await measureText()
+    expect(Math.min(...usual)).toBeGreaterThan(0)
+  }).toPass()
+  const session = await page.context().newCDPSession(page)
+  await session.send('Page.setFontSizes', { fontSizes: { standard: 24 } })
+  await page.setViewportSize({ width: 1.5 * LAPTOP.width, height: 1.5 * LAPTOP.height })
+  const measureLeastGrowth = async () =>
+    Math.min(...(await measureText()).map((height, index) => height / usual[index]!))
+  await expect.poll(measureLeastGrowth).toBeGreaterThan(1.4)
+  expect(await findCutParts(page, ['.d-drawing', '.caption-text', '.play-hint', '.charts', '.comparison-row'])).toEqual(
+    [],
+  )
+  const cursor = page.getByRole('slider', { name: 'Chart cursor' })
+  const { x, y, width, height } = (await cursor.boundingBox())!
+  await page.mouse.move(x + width / 2, y + height - 60)
+  await expect.poll(async () => Math.round(Number(await cursor.getAttribute('aria-valuenow')) / 500)).toBe(8)
+})
+
+test('a lesson uses a large window, and a very low one gives the figure its height', async ({ page }) => {
+  await page.setViewportSize(DESKTOP)
+  await page.goto('./#/circuit-breaker?lesson=1')
+  const fontSize = await page.locator('.step-body').evaluate((text) => getComputedStyle(text).fontSize)
+  expect(Number.parseFloat(fontSize)).toBeGreaterThan(18)
+  expect((await page.locator('.step-plot .charts').boundingBox())!.height).toBeGreaterThan(DESKTOP.height / 2)
+  await page.setViewportSize({ width: 320, height: 180 })
+  await openAt(page, '/circuit-breaker/play', 3000)
+  await expect(page.locator('#view')).toBeInViewport()
+  await expect(page.locator('.playback')).not.toBeInViewport()
+})
+
+test('a level that several arrows compare is shown once, and a message covers no legend', async ({ page }) => {
+  await openAt(page, '/backpressure/play?acts=1000:stop', 6000)
+  await expect(page.locator('.overview-diagram .d-guarded')).toHaveCount(2)
+  await expect(page.locator('.overview-diagram .d-value', { hasText: 'depth' })).toHaveCount(1)
+  await page.setViewportSize(PHONE)
+  await openAt(page, '/gossip/play', 7600)
+  await page.locator('.scene-message').first().waitFor()
+  const legend = (await page.locator('.gossip-deliveries').boundingBox())!
+  for (const message of await page.locator('.scene-message').all()) {
+    const { x, y } = (await message.boundingBox())!
+    expect(x >= legend.x + legend.width || y >= legend.y + legend.height).toBe(true)
+  }
 })
 
 test('single-key shortcuts can be turned off and stay off after a reload', async ({ page }) => {

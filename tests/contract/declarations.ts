@@ -9,7 +9,7 @@ import type { ContractRule } from './rule.ts'
 /** Keys appear in links and lessons, so they start with a letter and contain only letters, digits and dashes. */
 const NAME = /^[a-z][a-zA-Z0-9-]*$/
 /** The app's reserved keyboard shortcuts, case-insensitive. */
-const RESERVED = [' ', '.', ',', '>', ':', '[', ']', 'r', 'b', 'n', '?', '/']
+const RESERVED = [' ', '.', ',', '>', ':', '[', ']', 'r', 'b', 'n', '0', '?', '/']
 
 const paramsOf = (lab: AnyLab): readonly (readonly [string, Param])[] => Object.entries(lab.params as Params)
 const actsOf = (lab: AnyLab): readonly (readonly [string, Act<Params, unknown>])[] => Object.entries(lab.acts)

@@ -7,6 +7,10 @@ export function HatchPatterns() {
           <rect width="6" height="6" fill="var(--failed)" />
           <rect x="2" width="2.2" height="6" fill="var(--failed-ink)" fillOpacity="0.55" />
         </pattern>
+        <pattern id="hatch-failed" width="7" height="7" patternUnits="userSpaceOnUse">
+          <rect width="7" height="7" fill="var(--failed)" />
+          <path d="M0 0l7 7M7 0l-7 7" stroke="var(--failed-ink)" strokeOpacity="0.55" strokeWidth="0.8" />
+        </pattern>
         <pattern id="hatch-caution" width="4" height="4" patternUnits="userSpaceOnUse" patternTransform="rotate(-45)">
           <rect width="4" height="4" fill="var(--caution)" />
           <rect x="1" width="1" height="4" fill="var(--caution-ink)" fillOpacity="0.6" />

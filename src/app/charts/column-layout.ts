@@ -49,6 +49,9 @@ const LINE_HEIGHT = 16
 /** The gaps above and below a header leave room for half of a tick label. */
 const ROW_GAP = 6
 const HEADER_GAP = 5
+/** A higher column spends up to a tenth of its spare height on wider gaps between its rows. */
+const TIGHT_HEIGHT = 500
+const MAX_EXTRA_GAP = 8
 const TOP_MARGIN = 4
 /** Separates a row with its own axis from the time axis above it. */
 export const APART_GAP = 6
@@ -176,9 +179,12 @@ export function layoutChartColumn(
   const filling = shown.filter(
     ({ row }) => height !== undefined || (firstScreen !== undefined && row.role !== undefined),
   )
+  const spare = room - leastHeightOf(filling)
+  const gaps = filling.filter(({ isApart }) => !isApart).slice(1)
+  const gap = visible > TIGHT_HEIGHT && spare > 0 ? Math.min(MAX_EXTRA_GAP, Math.floor(spare / 10 / gaps.length)) : 0
   const fillingShare = Math.max(
     height === undefined ? MIN_SCROLLING_SHARE : -Infinity,
-    shareOf(room - leastHeightOf(filling), filling),
+    shareOf(spare - gap * gaps.length, filling),
   )
   const timed = shown.filter(({ isApart }) => !isApart)
   const lastOfStory = timed.findLastIndex(({ row }) => row.role !== undefined)
@@ -198,7 +204,7 @@ export function layoutChartColumn(
     const index = timed.indexOf(row)
     const hasAxis = !row.isApart && (below.includes(row) || index === timed.length - 1 || repeatsAxis(index))
     const share = filling.includes(row) ? fillingShare : SCROLLING_SHARE
-    const top = bottom + (row.isApart ? APART_GAP : 0) + row.header
+    const top = bottom + (row.isApart ? APART_GAP : gaps.includes(row) ? gap : 0) + row.header
     const plot = Math.floor(Math.max(LINE_HEIGHT, Math.min(row.max, row.min + share * weightOf(row))))
     bottom = top + plot + (row.isApart ? 0 : hasAxis ? AXIS_HEIGHT : ROW_GAP)
     if (hasAxis) axis = top + plot

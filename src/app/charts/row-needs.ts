@@ -13,7 +13,7 @@ import { formatLegendValue, getChartUnitMultiplier } from './value-format.ts'
 
 type RunData = Pick<ChartsProps, 'beside' | 'detail'>
 
-const CHART_HEIGHT = { min: 28, max: 420 }
+const CHART_HEIGHT = { min: 28, max: 560 }
 /** A system has more charts than fit, and a few that can be read are of more use than many flat ones. */
 const MIN_SYSTEM_HEIGHT = 42
 /** Thresholds need room for their labels. */

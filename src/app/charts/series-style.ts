@@ -25,6 +25,9 @@ export const toneColour = (tone: Tone): string =>
 /** Returns the SVG fill for a status: its hatch pattern or its colour. */
 export const toneFill = (tone: Tone): string => (HATCHED.has(tone) ? `url(#hatch-${tone})` : toneColour(tone))
 
+/** Without a pattern, failed and succeeded bars look alike to a reader who cannot tell red from green. */
+const barFill = (tone: Tone): string => (tone === 'failed' ? 'url(#hatch-failed)' : toneFill(tone))
+
 /** The line of another run is wide, so that it shows on both sides of a line of this run that has the same value. */
 export const otherRunStyle = ({ kind }: Chart): SeriesStyle => ({
   stroke: 'var(--idle)',
@@ -59,7 +62,7 @@ export function seriesStyles(chart: Chart): readonly SeriesStyle[] {
       dash: DASHES[pattern],
       round: pattern === 'dotted',
       ...(pattern === 'wide' && { opacity: WIDE_OPACITY }),
-      fill: tone ? toneFill(tone) : own,
+      fill: tone ? barFill(tone) : own,
     }
   })
 }

@@ -28,9 +28,9 @@ export function formatTick(value: number, factor: number): string {
   return size < 1e6 ? `${formatChartValue(value / 1000, factor)}k` : `${formatChartValue(value / 1e6, factor)}M`
 }
 
-/** Formats a value in the few characters that a legend has for it. */
+/** Formats a value in the few characters that a legend has for it. A series without a value shows only its name. */
 export function formatLegendValue(value: number, factor: number): string {
-  if (Number.isNaN(value)) return 'n/a'
+  if (Number.isNaN(value)) return ''
   return Math.abs(value * factor) < 100_000 ? formatChartValue(value, factor) : formatTick(value, factor)
 }
 

@@ -155,6 +155,7 @@ function useDrawing(
   const latest = useRef(props)
   latest.current = props
   const pickable = props.onPick !== undefined
+  const hadFocus = useRef(false)
   useLayoutEffect(() => {
     if (!layout || !frame.current || !summary.current) return undefined
     const { lab, diagram } = layout
@@ -172,7 +173,12 @@ function useDrawing(
     mountedRef.current = result
     setMounted(result)
     latest.current.editor?.onDrawn(lab)
+    // Another layout replaces the focused element. An editor restores its own focus.
+    const element = frame.current
+    if (hadFocus.current && !latest.current.editor)
+      element.querySelector<SVGElement>('[tabindex="0"]')?.focus({ preventScroll: true })
     return () => {
+      hadFocus.current = element.contains(document.activeElement)
       unsubscribe()
       result.dispose()
       setTarget(undefined)

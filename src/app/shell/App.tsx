@@ -15,6 +15,7 @@ import { LoadError } from '../ui/LoadError.tsx'
 import { lazyComponent } from '../ui/lazy.tsx'
 import { listenForKeys } from './keyboard.ts'
 import { Notices } from './Notices.tsx'
+import { usePageFocus } from './page-focus.ts'
 import { LoadingPage } from './pages/LoadingPage.tsx'
 import { preloadSideColumns } from './workbench/lazy-columns.tsx'
 
@@ -99,10 +100,12 @@ export function App() {
   const lab = useSession((state) => state.lab?.id)
   useEffect(listenForKeys, [])
   useTitle(page)
+  usePageFocus(page, lab)
   return (
     <>
       <HatchPatterns />
-      {!isEmbedded && (
+      {/* A lab has its own skip links. */}
+      {!isEmbedded && page.kind !== 'lab' && (
         <button type="button" className="skip-link" onClick={skip}>
           Skip to content
         </button>

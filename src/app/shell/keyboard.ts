@@ -38,7 +38,7 @@ const runKeys: KeyBindings = {
 const labKeys: KeyBindings = {
   ...runKeys,
   v: togglePanels,
-
+  '0': () => document.querySelector<HTMLElement>('.skip-link')?.focus(),
   b: breakOnPinned,
   n: bookmarkInNotes,
 }

@@ -29,7 +29,7 @@ export default function View({ compact = false, compared, data, params, playing,
   const isRing = flags.length <= MAX_CIRCLE_NODES
   return (
     <ViewFrame className="gossip-picture">
-      <div className="gossip-side">
+      <div className="gossip-side scene-legend">
         <NodeLegend frame={frame} asSquares={!isRing && layout.radius < MIN_SHAPED_RADIUS} />
         {frame.rumor > 0 ? (
           <Deliveries frame={frame} compared={compared as PropagationFrame | undefined} />

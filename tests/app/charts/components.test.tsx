@@ -207,7 +207,7 @@ test('during playback a legend shows the current gauge values, unless the user p
   charts({ playing: true, readings: { levels: { load: 8 }, totals: {} }, cursor: 450 })
   expect(legend()).toBe('3')
   charts({ playing: true, readings: { levels: { load: NaN }, totals: {} } })
-  expect(legend()).toBe('n/a')
+  expect(legend()).toBe('')
 })
 
 test('a compared chart’s y-axis follows the other run’s data, whatever it showed before', () => {

@@ -103,6 +103,15 @@ const needs = [
   needsOf('calls', 'result'),
 ]
 
+test('a high column widens the gaps between its rows, and still fits', () => {
+  const measureGap = (height: number): number => {
+    const { rows, total } = layoutChartColumn(needs, 350, height)
+    expect(total).toBeLessThanOrEqual(height)
+    return rows[1]!.top - rows[1]!.header - rows[0]!.top - rows[0]!.height
+  }
+  expect(measureGap(640)).toBeGreaterThan(measureGap(470))
+})
+
 test('rows fill the height above one axis, and the main row gets the most', () => {
   const { rows, total } = layoutChartColumn(needs, 350, 500)
   expect(rows.map(({ hasAxis }) => hasAxis)).toEqual([false, false, false, true])

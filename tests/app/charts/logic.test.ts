@@ -115,7 +115,7 @@ test('rejected and failed series share a colour and differ in pattern', () => {
   const [refused, , failed] = seriesStyles(calls)
   expect(refused?.stroke).toBe(failed?.stroke)
   expect(refused?.fill).toBe('url(#hatch-refused)')
-  expect(failed?.fill).toBe('var(--failed)')
+  expect(failed?.fill).toBe('url(#hatch-failed)')
 })
 
 test('a theoretical curve is cited only while it has data', () => {

@@ -60,7 +60,8 @@ export function arrangeOverview(
       ? 'column'
       : arrangeFigures({ width, height, needed: usual + needed.min, figure })
   const picture = sizePicture(layout, { arrangement, width, height, needed })
-  const above = arrangement === 'column' && picture.fits ? picture.height + (isTracked ? picture.labelRoom : 0) : 0
+  const margins = picture.gapAbove + (isTracked ? picture.labelRoom : 0)
+  const above = arrangement === 'column' && picture.fits ? picture.height + margins : 0
   overview.dataset['arrangement'] = arrangement === 'row' ? 'row' : 'column'
   overview.querySelector<HTMLElement>('.poster-picture')!.style.height = toRem(above)
 }

@@ -28,6 +28,10 @@ const PracticeTab = lazyComponent(
   },
 )
 
+const SkipLinks = lazyComponent('The skip links', () => afterFirstPicture(() => import('./SkipLinks.tsx')), {
+  frame: () => null,
+})
+
 interface LabBarProps {
   readonly lab: AnyLab
   readonly tab: LabTab
@@ -83,6 +87,13 @@ export function LabBar({
   ]
   return (
     <header className="top-bar lab-bar">
+      {/* The heading gets the focus when a lab opens, so the skip links follow it. A task's own heading does there. */}
+      {tab !== 'practice' && (
+        <>
+          <h1 className="unseen">{lab.title}</h1>
+          <SkipLinks lab={lab} />
+        </>
+      )}
       <div className="lab-bar-start">
         <Brand />
         {stop !== undefined && <EveningLink stop={stop} />}
@@ -178,7 +189,7 @@ function RunTab({ lab, tab, current, href, children }: RunTabProps) {
   const link = useRef<HTMLAnchorElement>(null)
   // Each tab has its own bar, so the control that switched tabs is gone.
   useEffect(() => {
-    if (tab === current && previousTab && previousTab !== tab && document.activeElement === document.body)
+    if (tab === current && previousTab && previousTab !== tab && document.activeElement?.matches('body, h1'))
       link.current?.focus()
     return () => {
       previousTab = current

@@ -63,7 +63,6 @@ export default function Workbench() {
         <PlayBar lab={lab} compact={stacked} />
       )}
       <main aria-label={lab.title}>
-        <h1 className="unseen">{lab.title}</h1>
         {isStepScreen ? <StepColumns lab={lab} layout={layout} /> : <PlayColumns lab={lab} layout={layout} />}
       </main>
       <div className="workbench-footer" hidden={isInWalkthrough}>

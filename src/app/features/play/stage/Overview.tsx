@@ -71,7 +71,7 @@ export function Overview({ lab, tab, natural, figure, maps }: OverviewProps) {
         <div
           className="overview-system"
           data-compact={picture.isCompact}
-          style={open ? { height: toRem(picture.height), marginBottom } : undefined}
+          style={open ? { height: toRem(picture.height), marginTop: toRem(picture.gapAbove), marginBottom } : undefined}
         >
           {(!open || override) && (
             <button

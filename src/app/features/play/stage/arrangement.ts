@@ -64,6 +64,9 @@ const MIN_LEADING_HEIGHT = 160
 const NATURAL_SCENE_HEIGHT = 220
 /** How far the label of a tracked request extends below the picture. */
 const TRACKED_LABEL_HEIGHT = 22
+/** A higher Overview gives a tenth of the difference to a gap below the tabs. */
+const TIGHT_HEIGHT = 460
+const MAX_TOP_GAP = 12
 
 /** Whether a phone can show the picture above the diagram, if the picture shrinks. */
 export const fitsBothFigures = (height: number, needed: DiagramHeights): boolean =>
@@ -94,7 +97,9 @@ export function sizePicture(
   const { pictureHeight, pictureStyle } = isScene
     ? { pictureHeight: sceneHeight, pictureStyle: { height: sceneHeight } }
     : fitPicture(systemHeight, arrangement === 'row' ? width / 2 : width, spare)
+  const gap = Math.min(MAX_TOP_GAP, (height - TIGHT_HEIGHT) / 10, room - pictureHeight - TRACKED_LABEL_HEIGHT)
   return {
+    gapAbove: isColumn && !natural ? Math.max(0, Math.floor(gap)) : 0,
     height: pictureHeight,
     style: pictureStyle,
     fits: room >= COMPACT_HEIGHT,

@@ -18,5 +18,6 @@ export const shortcuts: readonly Shortcut[] = [
   { keys: ['V'], description: 'Collapse or expand the side columns' },
   { keys: ['B'], description: 'Toggle a breakpoint on the focused or pinned transition' },
   { keys: ['N'], description: 'Add a bookmark to your notes' },
+  { keys: ['0'], description: 'Go to the skip links' },
   { keys: ['?'], description: 'Open Help' },
 ]
