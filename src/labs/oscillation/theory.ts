@@ -78,7 +78,9 @@ function grows(set: Partial<LoopParams>, random: Random): boolean {
 const averaging = defineTheory({
   key: 'averaging',
   title: 'Averaging lowers the critical gain',
-  law: 'stable while k < 2w sin²(a) ÷ sin(wa), with a = π ÷ (2 (2d + w)), for gain k, a delay of d evaluations and a mean of w readings',
+  law:
+    'stable while k < 2w sin²(a) ÷ sin(wa), with a = π ÷ (2 (2d + w)), ' +
+    'for gain k, a delay of d evaluations and a mean of w readings',
   source: 'Nyquist criterion: a moving average adds (w − 1) ÷ 2 evaluations to the delay d',
   pitfall: 'Averaging reduces noise, but worsens oscillation that is caused by delay.',
   x: { name: 'w', label: 'Readings averaged, w', min: 1, max: 12, whole: true },

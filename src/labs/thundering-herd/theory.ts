@@ -86,7 +86,9 @@ export const theory: readonly Theory[] = [
   defineTheory({
     key: 'missed',
     title: 'XFetch: probability of no early refresh',
-    law: 'no refresh begins before the expiry with probability e^(−λβδ), for the early refresh factor β and a recomputation of δ = 100 ms',
+    law:
+      'no refresh begins before the expiry with probability e^(−λβδ), ' +
+      'for the early refresh factor β and a recomputation of δ = 100 ms',
     source: XFETCH,
     pitfall: 'A key that is seldom read expires as if there were no XFetch.',
     x: { name: 'rate', label: 'Reads per second, λ', min: 1, max: 50, log: true },

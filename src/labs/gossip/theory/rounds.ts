@@ -176,7 +176,9 @@ const planned = (n: number, f: number, t: number): number => 1 / (1 + (n + 1) * 
 export const serfConvergenceTheory: Theory = {
   key: 'serfPlanning',
   title: 'Serf’s convergence estimate versus simulation',
-  law: 'informed fraction after t rounds = 1 ÷ (1 + (n + 1) · exp(−f ÷ 2 · t)), for n nodes and fan-out f, with no loss or failures',
+  law:
+    'informed fraction after t rounds = 1 ÷ (1 + (n + 1) · exp(−f ÷ 2 · t)), ' +
+    'for n nodes and fan-out f, with no loss or failures',
   source: 'HashiCorp Serf, convergence simulator',
   pitfall:
     'The formula is conservative because it halves the contact rate and starts from n + 1. Simulated points ' +

@@ -244,7 +244,9 @@ function residueOf(k: number): number {
 const fixedPoint: Theory = {
   key: 'rumorFixedPoint',
   title: 'Push that stops at random after a duplicate, which it detects at once',
-  law: 's = exp(−(k + 1) · (1 − s)), for the fraction s of n nodes that never hears the rumor; k = 1 gives the constant 0.203188 of Daley and Kendall',
+  law:
+    's = exp(−(k + 1) · (1 − s)), for the fraction s of n nodes that never hears the rumor; ' +
+    'k = 1 gives the constant 0.203188 of Daley and Kendall',
   source: 'Demers et al. 1987, section 1.4; Daley and Kendall, Stochastic Rumours, 1965',
   pitfall:
     'If duplicates are determined at the start of the cycle, as in Table 1, the residue is lower: 0.174 at k = 1.',
