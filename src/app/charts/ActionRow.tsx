@@ -35,7 +35,7 @@ export const ActionRow = memo(function ActionRow({ markers, layout, view, onView
         view={view}
       />
       <div className="chart-actions" style={{ top, height }}>
-        {hasTitle && <p className="chart-title">Actions</p>}
+        {hasTitle && (Handles || markers.length > 0) && <p className="chart-title">Actions</p>}
         <svg
           className="chart-bands"
           style={{ left }}

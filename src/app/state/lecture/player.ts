@@ -46,6 +46,8 @@ export class LecturePlayer {
   #shown: Bookmark | undefined
   /** Chooses the beat to show, while an incident's beats are still unknown. */
   #chooseBeat: ((slides: readonly Slide[]) => number) | undefined
+  /** How many acts the live run had when its incident was last told. */
+  #toldActs: number | undefined
   /** The presses that wait for a transition to be found. */
   #stepping: Promise<void> = Promise.resolve()
 
@@ -199,7 +201,8 @@ export class LecturePlayer {
     const { frame, lab, stop } = useSession.getState()
     if (direction < 0) previousTransition()
     else if (!stop?.offersFault) nextTransition()
-    else if (lab?.play && frame?.scenario.acts.length) this.tellIncident()
+    else if (lab?.play && frame?.scenario.acts.length && frame.scenario.acts.length !== this.#toldActs)
+      this.tellIncident()
     else this.#leaveSlide(1)
   }
 
@@ -304,6 +307,7 @@ export class LecturePlayer {
   /** Tells the latest incident of the live run. */
   tellIncident(): void {
     const topic = describeOpenIncident()
+    this.#toldActs = useSession.getState().frame?.scenario.acts.length
     dismissAllNotices()
     this.#shown = topic.bookmark
     this.#interrupt(topic)

@@ -1,19 +1,17 @@
 import { useMemo } from 'react'
 import type { TimelineMarker } from '../../../worker/protocol.ts'
 import { useDisplayedRun } from '../session/displayed-run.ts'
-import { useRunningStep } from '../session/lesson.ts'
 import { selectDesignReport, useReferenceRun } from '../session/reference.ts'
 import { useSession } from '../session/session.ts'
 import { selectPausePointTime, usePresetPlayback } from './preset-playback.ts'
 
 const none: readonly TimelineMarker[] = []
 
-/** Returns timeline markers for the run's actions, plus a verdict's failure, the pause point or a design's first difference. */
+/** Returns timeline markers for the run's actions, plus a verdict's failure, a preset's pause point or a design's first difference. */
 export function useTimelineMarkers(): readonly TimelineMarker[] {
   const flags = useDisplayedRun((state) => state.detail?.flags ?? none)
   const playback = usePresetPlayback()
-  const presetTime = useSession((session) => selectPausePointTime(session, playback))
-  const pauseTime = useRunningStep()?.result?.position.time ?? presetTime
+  const pauseTime = useSession((session) => selectPausePointTime(session, playback))
   // Comparisons mark their own first difference.
   const designing = useReferenceRun((state) => state.lab !== undefined)
   const differs = useSession((session) => (designing ? selectDesignReport(session)?.difference?.time : undefined))

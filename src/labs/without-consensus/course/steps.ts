@@ -182,7 +182,7 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 11_900 },
       speed: 2,
       baseline: { title: 'with CRDT merge', set: { way: 'merge' } },
-      screen: { ...bothRuns('With majority approval', 'bad'), diagram: 'line' },
+      screen: { ...bothRuns('With majority approval', 'bad'), diagram: false },
       result:
         'Nothing was oversold, but D and E could not reach a majority and **[rejected {refused} ' +
         'buyers](rejected)** while tickets remained. Consensus costs **availability**: the smaller side of a ' +
@@ -257,7 +257,7 @@ export const lesson: Lesson<P> = {
       pauseAt: { at: 6000 },
       speed: 2,
       baseline: { title: 'with equal quotas', set: { firstShare: 'equal', asksBelow: 0 } },
-      screen: { ...bothRuns('With your quotas', 'refused'), pictureHeight: 185, diagram: 'line' },
+      screen: { ...bothRuns('With your quotas', 'refused'), pictureHeight: 185, diagram: false },
       controls: ['firstShare', { param: 'asksBelow', min: 0, max: 6 }],
       turn: {
         goal: 'Choose the initial quotas so that the [shops](shops) reject at most 5 buyers in the first 6 s.',

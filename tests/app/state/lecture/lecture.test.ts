@@ -68,6 +68,16 @@ test('Tune has the run again after a lecture', async () => {
   expect([owner(), (await readRun()).scenario.params['capacity']]).toEqual(['tune', 33])
 })
 
+test('a screen reader hears a question with its lettered options, and then that it runs', async () => {
+  const { describeScreen } = await import('../../../../src/app/state/lecture/announcement.ts')
+  await present(() => app.presentLink('/circuit-breaker?lesson=2'))
+  await press()
+  expect(describeScreen(state())).toMatch(/^A short slowdown\. .+ at 25 s\? A: .+\. B: .+\. C: Calls still time out\.$/)
+  await press()
+  expect(describeScreen(state())).toBe('The run shows the answer. Go on to hear it.')
+  await leave()
+})
+
 test('going on during motion finishes it, and Space holds it', async () => {
   await present(() => app.presentLink('/circuit-breaker?lesson=2'))
   await press()
@@ -96,6 +106,19 @@ test('a fault that is tried in a lesson’s run is gone when the slides continue
   await arrive()
   expect([state().index, await readRun()]).toEqual(before)
   await leave()
+})
+
+test('a live run without a further transition goes on to its incident, and one without a fault to the last slide', async () => {
+  for (const [acts, kind] of [
+    ['acts=2000:part&', 'beat'],
+    ['', 'handover'],
+  ]) {
+    await open(`#/split-brain/play?${acts}at=9000`)
+    await present(app.presentRun)
+    for (let presses = 0; presses < 5 && slide().kind === 'run'; presses += 1) await press()
+    expect(slide().kind).toBe(kind)
+    await leave()
+  }
 })
 
 test('a walkthrough is presented from its beat, and is still open afterwards', async () => {

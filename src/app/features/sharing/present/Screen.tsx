@@ -41,7 +41,7 @@ export function Screen({ lecture }: { readonly lecture: Lecture }) {
         aria-label="Presentation"
         data-kind={slide?.kind === 'step' ? slide.role : slide?.kind}
         data-status={status}
-        style={{ width: `${100 / scale}%`, height: `${100 / scale}%`, scale }}
+        style={{ '--scale': scale } as React.CSSProperties}
       >
         <ReadOnlyContext value>
           {slide ? <Content slide={slide} player={player} /> : <p className="starting">Loading…</p>}

@@ -19,7 +19,7 @@ const DIRECTIONS: Readonly<Record<string, 1 | -1>> = {
 /** These have their own use for the arrow keys, Home and End. */
 const WIDGETS = 'input, select, textarea, [role="slider"], [role="tab"], [aria-haspopup]'
 const TEXT_FIELDS = 'input:not([type="range"], [type="checkbox"], [type="radio"]), select, textarea'
-const CONTROLS = `${WIDGETS}, a, button, label, summary, [role="button"], [role="menu"], .slide-bar, .slide-controls, .slide-settings, .notice`
+const CONTROLS = `${WIDGETS}, a, button, label, summary, [role="button"], [role="menu"], .slide-bar, .slide-controls, .slide-settings, .notice, .scene-card`
 
 const isIn = (target: unknown, selector: string): boolean => target instanceof Element && !!target.closest(selector)
 const isOverlayOpen = (): boolean => document.querySelector('dialog[open], [role="menu"]') !== null
@@ -62,6 +62,8 @@ export function useRemote(lecture: Lecture): void {
     }
     const onKey = (event: KeyboardEvent): void => {
       if (event.altKey || event.ctrlKey || event.metaKey || isOverlayOpen()) return
+      // A message's card closes itself.
+      if (event.key === 'Escape' && isIn(event.target, '.scene-card')) return
       const { cover } = useLecture.getState()
       const onEscape = cover ? () => toggleCover(cover) : leave
       const action = event.key === 'Escape' ? onEscape : findAction(lecture, event)
@@ -95,7 +97,8 @@ export function useTaps(player: LecturePlayer): DOMAttributes<HTMLElement> {
     onClick({ detail, target }) {
       if (isTap.current) player.step(1)
       isTap.current = false
-      if (detail > 0 && !isIn(target, `${TEXT_FIELDS}, [aria-haspopup]`) && !isOverlayOpen()) focusSlide()
+      const needsFocus = isIn(target, `${TEXT_FIELDS}, [aria-haspopup]`) || document.querySelector('.scene-card')
+      if (detail > 0 && !needsFocus && !isOverlayOpen()) focusSlide()
     },
   }
 }

@@ -144,7 +144,7 @@ function Verdict({ attempt: { task, verdict, source, show } }: AttemptProps) {
   const { passed, text, evidence, readings, run, shown = -1 } = verdict
   const requirements = 'requirements' in task ? task.requirements : []
   const missed = describeMissedGoal(task, verdict)
-  const tested = requirements.length > 1 ? requirements[shown] : undefined
+  const tested = !passed && requirements.length > 1 ? requirements[shown] : undefined
   const tone = passed ? 'fine' : 'failed'
   const showFailure = (): void => {
     if (run) void show(run)
