@@ -18,6 +18,9 @@ import { PacketQueue, PacketShape } from './PacketQueue.tsx'
 import { Router } from './Router.tsx'
 import { listSenders, type Sender } from './senders.ts'
 
+/** In a narrower place, in pixels, a heap of dropped packets would grow out of the picture. */
+const HEAP_WIDTH = 60
+
 /** Markers that represent a full link. */
 const MARKERS_AT_LINK_RATE = 8
 
@@ -220,7 +223,10 @@ function Drops({ count, edges: [left, right], from, layout, place, site, viewDat
         points={down(from, heap - 2, x)}
         markers={place([0, 600], { ...viewData.drops[site], tone: 'failed' })}
       />
-      <Place box={[left, heap, right - left]} className={layout.isLow || layout.isNarrow ? 'scene-count' : ''}>
+      <Place
+        box={[left, heap, right - left]}
+        className={layout.isLow || layout.isNarrow || right - left < HEAP_WIDTH ? 'scene-count' : ''}
+      >
         <DroppedWork count={count} label={site === 'link' ? 'lost' : 'dropped'} />
       </Place>
     </>
