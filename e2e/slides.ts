@@ -50,7 +50,8 @@ export const findSlideDefects = (page: Page): Promise<string[]> =>
     }
     const isInside = (inner: DOMRect, outer: DOMRect): boolean => {
       // A line's box is higher than its letters.
-      const [across, down] = [2, inner.height / 4]
+      const down = inner.height / 4
+      const across = 2
       const { left, right, top, bottom } = outer
       return (
         inner.left > left - across &&

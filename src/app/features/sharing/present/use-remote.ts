@@ -19,7 +19,9 @@ const DIRECTIONS: Readonly<Record<string, 1 | -1>> = {
 /** These have their own use for the arrow keys, Home and End. */
 const WIDGETS = 'input, select, textarea, [role="slider"], [role="tab"], [aria-haspopup]'
 const TEXT_FIELDS = 'input:not([type="range"], [type="checkbox"], [type="radio"]), select, textarea'
-const CONTROLS = `${WIDGETS}, a, button, label, summary, [role="button"], [role="menu"], .slide-bar, .slide-controls, .slide-settings, .notice, .scene-card`
+const CONTROLS = `${WIDGETS}, a, button, label, summary, [role="button"], [role="menu"]`
+/** A tap on these is not meant for the slide, even beside their controls. */
+const PANELS = '.slide-bar, .slide-controls, .notice, .scene-card, .grip-track, .term, .react-flow'
 
 const isIn = (target: unknown, selector: string): boolean => target instanceof Element && !!target.closest(selector)
 const isOverlayOpen = (): boolean => document.querySelector('dialog[open], [role="menu"]') !== null
@@ -92,7 +94,7 @@ export function useTaps(player: LecturePlayer): DOMAttributes<HTMLElement> {
   const isTap = useRef(false)
   return {
     onPointerDownCapture({ target }) {
-      isTap.current = !isIn(target, `${CONTROLS}, .grip-track, .term, .react-flow`) && !isOverlayOpen()
+      isTap.current = !isIn(target, `${CONTROLS}, ${PANELS}`) && !isOverlayOpen()
     },
     onClick({ detail, target }) {
       if (isTap.current) player.step(1)
