@@ -1,4 +1,4 @@
-import { toPlainWords } from './plain-words.ts'
+import { ignoresDenial, toPlainWords } from './plain-words.ts'
 import type { Words } from './words.ts'
 
 /** An informally labeled transition. `from` and `to` are keys of `Conventions.states`, if the names are conventional. */
@@ -77,8 +77,10 @@ export interface Conventions {
   condition?(words: Words, question: Words, steps: readonly Words[]): FlowCondition | undefined
   /** Flowchart conditions that parse, but do not mean what they would literally. */
   readonly prose?: RegExp
-  /** Words of a flowchart's step that states a setting, such as a limit. Its numbers must appear in a rule. */
-  readonly settings?: RegExp
+  /** The readings that grow with the load, and the decisions in order from the least load to the most. */
+  readonly load?: { readonly readings: readonly string[]; readonly decisions: readonly string[] }
+  /** For a diagram that starts in the state `during`: the states in which a round ends, and the event that begins one. */
+  readonly round?: { readonly during: string; readonly between: readonly string[]; readonly begins: string }
   /** Returns the argument that a flowchart node states for a decision, such as “2” for “Add 2 pods”. */
   amount?(label: string, decision: string): string | undefined
   /** Interprets a flowchart's step that makes further decisions wait. */
@@ -107,9 +109,18 @@ export function findConventionalState({ states }: Conventions, ...names: readonl
   return undefined
 }
 
-/** Returns the decision that a flowchart node's words make. */
-export const findDecision = ({ decisions = {} }: Conventions, label: string): string | undefined =>
-  Object.keys(decisions).find((decision) => decisions[decision]!.test(toPlainWords(label)))
+/** Returns the decision that a flowchart node's words make. “Do not drop” does not drop. */
+export function findDecision({ decisions = {} }: Conventions, label: string): string | undefined {
+  const text = toPlainWords(label)
+  return Object.keys(decisions).find((decision) => {
+    const matches = (words: string): boolean => decisions[decision]!.test(words)
+    return matches(text) && !ignoresDenial(text, matches)
+  })
+}
+
+/** True for a step that only tells someone about an event, such as “Log limit exceeded”. */
+export const isReport = (label: string): boolean =>
+  /^(?:log|record|emit|alert|notify|warn|report|update metrics?)\b(?!.*(?:\band\b|&|\+))/.test(toPlainWords(label))
 
 /** True if any of the labels says that a success resets a counter. */
 export const saysSuccessResets = (labels: readonly string[]): boolean =>

@@ -47,6 +47,8 @@ export interface DesignReading<World = unknown, Values = unknown> {
   readonly within?: ((events: readonly number[]) => number) | undefined
   /** Set if a result leaves a window at the instant when its age equals the window's length. */
   readonly expiresAtLength?: boolean
+  /** Set for a reading that is newer than some saved designs, whose variable of that name replaces it. */
+  readonly yieldsToVariable?: boolean
   /** Set if the value stays between 0 and a number, or between 0 and a setting with the default `usually`. */
   readonly atMost?: number | { readonly name: string; readonly usually: number }
 }
@@ -118,7 +120,9 @@ export interface CompiledValue {
 }
 
 /** A value that a design can refer to by name: a lab metric, a parameter or one of its own variables. */
-export interface NamedValue extends CompiledValue, Pick<DesignReading, 'within' | 'atMost' | 'expiresAtLength'> {
+export interface NamedValue
+  extends CompiledValue,
+    Pick<DesignReading, 'within' | 'atMost' | 'expiresAtLength' | 'yieldsToVariable'> {
   readonly name: string
   readonly kind: 'reading' | 'slider' | 'variable'
   readonly description: string

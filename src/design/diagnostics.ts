@@ -79,6 +79,8 @@ export interface Remedy {
 /** Maximum number of diagnostics for a design that cannot run. */
 const MAX_DIAGNOSTICS = 50
 
+const LINE_BREAK = / ?(<br ?\/?>|\\n) ?/g
+
 /** Collects the diagnostics for one source text. */
 export class DiagnosticCollector {
   readonly all: Diagnostic[] = []
@@ -94,6 +96,14 @@ export class DiagnosticCollector {
 
   get hasFatalError(): boolean {
     return this.all.some(({ severity }) => severity === 'stops')
+  }
+
+  /** True if a line already has an error or a warning, or if one quotes the text. */
+  hasFault(line: number, text: string): boolean {
+    const quoted = `“${text.replace(LINE_BREAK, ' ')}”`
+    return this.all.some(
+      (each) => (each.isWarning || each.severity !== 'note') && (each.line === line || each.message.includes(quoted)),
+    )
   }
 
   /** Adds a diagnostic for `words` in a line, or for the whole line. A `replacement` adds a quick fix. */
@@ -180,7 +190,7 @@ export class DiagnosticCollector {
       column,
       length,
       severity,
-      message: message.replace(/ ?(<br ?\/?>|\\n) ?/g, ' '),
+      message: message.replace(LINE_BREAK, ' '),
       ...(fixable && { fix: { label: `Change to ${replacement}`, lines } }),
     }
   }

@@ -1,4 +1,3 @@
-import type { DrawnPart } from '../contract/design/design-slot.ts'
 import { type FlowCondition, findDecision } from './conventions.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 import { FlowGraph } from './flow-graph.ts'
@@ -77,7 +76,6 @@ class FlowInterpreter {
       this.#diagnostics.add('note', line, `Each decision starts with “${text.slice(7)}”.`)
     flow.start = { ...start, text: `/ ${[...splitActions(start.text), ...listed('setup')].join(', ')}` }
     flow.labels = [...before, ...[...edges, ...steps].map((label) => this.#applyCooldown(label))]
-    if (!isFormal && this.#conditions.size > 0) this.#reportUnusedNumbers()
     if (!this.#context.vocabulary.isTask) this.#reportRepeatedTests()
   }
 
@@ -93,30 +91,6 @@ class FlowInterpreter {
       const message = `“${first.label}” and “${second.label}” run as the same test. Change one of them.`
       this.#diagnostics.warn(second.line, message, { parts: [{ from: first.name }, { from: second.name }] })
     }
-  }
-
-  /** Warns about a step's setting, a comparison after a Yes or No, or a question's period, if no rule has its number. */
-  #reportUnusedNumbers(): void {
-    const { boxes, labels, start } = this.#flow
-    const used = [
-      '0',
-      '1',
-      '1 s',
-      ...[start!, ...labels].flatMap(({ inert, text }) => (inert ? [] : listQuantities(text))),
-    ]
-    const check = (line: number, label: string, part: DrawnPart, hasSetting: boolean): void => {
-      const { namedPeriod, quantities } = readWords(label)
-      const unused = [...(hasSetting ? quantities : []), namedPeriod].find((each) => each && !used.includes(each))
-      if (unused) this.#diagnostics.warn(line, `No rule uses the ${unused} in “${label}”.`, { parts: [part] })
-    }
-    // Branches such as “Above target” state their own test, which leaves out the numbers of their question.
-    const hasOwnBranches = (name: string): boolean =>
-      [...this.#conditions.keys()].some(({ caption = '', from }) => from === name && readBranch(caption) === undefined)
-    for (const { label, line, name, shape } of boxes.values())
-      if (shape === 'question' || this.#context.vocabulary.conventions.settings?.test(readWords(label).text))
-        check(line, label, { from: name }, shape !== 'question' || hasOwnBranches(name))
-    for (const { caption = '', from, line, to } of this.#conditions.keys())
-      check(line, caption, { from, to: to! }, readWords(caption).comparison !== undefined)
   }
 
   /** A lab has one quota. The first question with a rejecting branch tests it, and any other is not simulated. */

@@ -101,7 +101,10 @@ export function reportRules(
   const { namedPeriod } = readWords(text)
   if (namedPeriod && !['1 s', ...listQuantities(rules.join(' '))].includes(namedPeriod))
     diagnostics.warn(line, `No rule uses the ${namedPeriod} in “${text}”.`, { parts: [to ? { from, to } : { from }] })
-  if (unsupported) diagnostics.add('note', line, `The rule for this arrow does not cover “${unsupported}”.`, text)
+  if (!unsupported) return
+  const omission = `The rule for this arrow does not cover “${unsupported}”.`
+  if (vocabulary.isTask) diagnostics.add('note', line, omission, text)
+  else diagnostics.warn(line, omission, { parts: [to ? { from, to } : { from }], words: text })
 }
 
 /** Returns the message that asks for the rule of an unclear label. */

@@ -3,11 +3,12 @@ import { type DesignVocabulary, normalizeName } from './design.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 import { describeUnclear, findRuleError, interpretLabel, reportRules } from './informal-label.ts'
 import { findPlace, type Place } from './informal-places.ts'
+import { repeatRound } from './informal-rounds.ts'
 import { continueStreak } from './informal-streaks.ts'
 import { type DiagramOutline, findNoteLines, type OutlineLabel, type OutlineState } from './outline.ts'
 import { assignRoles, roleOf } from './roles.ts'
 import { type CompileContext, findTrigger, getRuleHead, parseAssignment, resolveAlias, splitActions } from './rule.ts'
-import { listQuantities, readWords } from './words.ts'
+import { readWords } from './words.ts'
 
 /**
  * Moves conventional states to the top level. People wrap a whole machine in one composite state, or first mention a
@@ -41,7 +42,7 @@ class StateInterpreter {
   readonly #context: CompileContext
   readonly #diagnostics: DiagnosticCollector
   /** True if every transition is a rule, so that self-transitions mean what the language says. */
-  readonly #isFormal: boolean
+  readonly isFormal: boolean
   /** The arrow that grants a lease, and the lease's duration. */
   readonly lease: { readonly line: number; readonly duration: string } | undefined
 
@@ -49,7 +50,7 @@ class StateInterpreter {
     this.#outline = outline
     this.#context = context
     this.#diagnostics = diagnostics
-    this.#isFormal = outline.labels.every((label) => label.to === undefined || this.#isRule(label.text))
+    this.isFormal = outline.labels.every((label) => label.to === undefined || this.#isRule(label.text))
     this.lease = outline.labels.flatMap((label) => {
       const duration =
         label.to && context.vocabulary.conventions.findLease?.({ ...this.#ends(label), words: readWords(label.text) })
@@ -61,7 +62,7 @@ class StateInterpreter {
     const text = label.text.replace(/ ?<br ?\/?> ?/g, ' ')
     if (label.to === undefined) return this.#isDescription(text) ? [] : [label]
     const isLoop = label.from === label.to
-    if (this.#isRule(text)) return isLoop && !this.#isFormal ? this.#keepState(label) : [label]
+    if (this.#isRule(text)) return isLoop && !this.isFormal ? this.#keepState(label) : [label]
     if (this.#hasTypo(text) || this.#box(label.from).choice) return [label]
     const respelled = this.#respell(text, isLoop)
     if (respelled !== undefined) {
@@ -77,6 +78,19 @@ class StateInterpreter {
     const isAlias = resolveAlias(getRuleHead(text), this.#context.vocabulary) !== undefined
     if (isAlias && !isLoop && !this.lease && completed === label.text && !this.#resetsOnSuccess(label)) return [label]
     return this.#readByWords(label, completed)
+  }
+
+  /** An arrow to `[*]` never fires. That matters if its label is an event of the lab that its state otherwise ignores. */
+  reportExit({ from, line, text }: OutlineLabel): void {
+    const { conventions, isTask } = this.#context.vocabulary
+    const box = this.#outline.boxes.get(from)
+    const arrow = { words: readWords(text), from: box && this.#role(box), to: undefined }
+    const [rule] = conventions.transition({ ...arrow, isLoop: false, resetsOnSuccess: false }) ?? []
+    const own = this.#outline.labels.filter((label) => label.from === from && label.to && !label.inert)
+    const isLost = rule && text !== '' && own.length > 0 && !own.some((label) => label.text === rule)
+    const message = 'A controller never terminates, so an arrow to [*] changes nothing.'
+    if (isTask || !isLost || box?.outer) this.#diagnostics.addReading(line, message, 'no effect')
+    else this.#diagnostics.warn(line, `${message} Lead “${text}” to a state.`, { parts: [{ from }] })
   }
 
   #box(name: string): OutlineState {
@@ -211,6 +225,7 @@ class StateInterpreter {
       const isWhole = unclear.length === 0
       reportRules(label, rules, this.#context, this.#diagnostics, isWhole)
       this.#quoteUnobservable(label, rules, (rest) => interpretLabel(rest, ends, this.#context, { repeated }).rules)
+      this.#reportUnreadClause(label, (part) => interpretLabel(part, ends, this.#context, { repeated }).rules)
       const added = `${label.from} --> ${label.to} : `
       for (const part of unclear) this.#diagnostics.askForLine(label.line, describeUnclear(part, from, to), part, added)
       return rules.map((rule) => ({ ...label, text: rule }))
@@ -245,6 +260,23 @@ class StateInterpreter {
       .filter(({ from, to }) => to === label.from && from !== to)
       .flatMap((other) => interpretLabel(other.text, this.#ends(other), this.#context).rules)
     return rules.map((rule) => continueStreak(rule, label, entering))
+  }
+
+  /** Warns about a limit or a time after “and” if the label runs the same without it, and it means something else alone. */
+  #reportUnreadClause(
+    { from, line, text, to = from }: OutlineLabel,
+    interpret: (text: string) => readonly string[],
+  ): void {
+    const clauses = text.split(/(?:\s|<br ?\/?>)+(?:and|&&?)(?:\s|<br ?\/?>)+/i)
+    if (clauses.length < 2 || this.#context.vocabulary.isTask) return
+    const whole = `${interpret(text)}`
+    const unread = clauses.find((clause) => {
+      const { isThreshold, isTimer, text: plain } = readWords(clause)
+      const isCondition = (isThreshold || isTimer) && !/reset|start|clear|increment|\bset\b/.test(plain)
+      const rest = clauses.filter((other) => other !== clause).join(' and ')
+      return isCondition && `${interpret(rest)}` === whole && `${interpret(clause)}` !== whole
+    })
+    if (unread) this.#diagnostics.warn(line, `No rule tests “${unread}” in “${text}”.`, { parts: [{ from, to }] })
   }
 
   /** Quotes a label that gets one of its rules only from an event that the mechanism cannot observe. */
@@ -326,16 +358,10 @@ export function interpretStateDiagram(
   assignRoles(outline, context)
   const interpreter = new StateInterpreter(outline, context, diagnostics)
   outline.labels = outline.labels.flatMap((label) => interpreter.interpret(label))
-  const used = outline.labels.flatMap(({ inert, text }) => (inert ? [] : listQuantities(text)))
-  for (const { from, inert, line, text, to = from } of context.vocabulary.isTask ? [] : outline.labels) {
-    const { duration, isTimer } = readWords(text)
-    const isInnerTimer = inert === 'no effect' && from !== to && isTimer && outline.boxes.get(from)?.outer
-    if (isInnerTimer && duration && !used.includes(duration))
-      diagnostics.warn(line, `No rule uses the ${duration} in “${text}”.`, { parts: [{ from, to }] })
-  }
+  if (!context.vocabulary.isTask && !interpreter.isFormal)
+    repeatRound(outline, context.vocabulary.conventions, diagnostics)
   const { lease } = interpreter
   if (lease && !outline.labels.some(({ text }) => text.startsWith(`after ${lease.duration}`)))
     diagnostics.add('note', lease.line, `No arrow ends this lease. Add one with the label “after ${lease.duration}”.`)
-  for (const { line } of outline.exits)
-    diagnostics.addReading(line, 'A controller never terminates, so an arrow to [*] changes nothing.', 'no effect')
+  for (const exit of outline.exits) interpreter.reportExit(exit)
 }

@@ -63,17 +63,21 @@ function findDownstreamNodes({ initial, states }: Design, from: readonly DesignS
 const quote = ({ label }: DesignState): string => `“${label.replaceAll('<br/>', ' ')}”`
 
 /** Reports flowchart paths whose decision is probably not the intended one. */
-export function lintFlowchart(design: Design, { answers }: DesignVocabulary, diagnostics: DiagnosticCollector): void {
+export function lintFlowchart(
+  design: Design,
+  { answers, isTask }: DesignVocabulary,
+  diagnostics: DiagnosticCollector,
+): void {
   const { arrows, initial, states } = design
   const names = Object.keys(answers)
   const defaultDecision = `“${names[0]}”. The valid decisions are ${joinWithAnd(names)}.`
   const answering = states.filter((node) => node.answers.length > 0)
   if (answering.length === 0) {
-    diagnostics.add(
-      'note',
-      states[initial]!.line,
-      `No node makes a decision, so the result is always ${defaultDecision}`,
-    )
+    const { line, name } = states[initial]!
+    const message = `No node makes a decision, so the result is always ${defaultDecision}`
+    // Without a question, the flowchart is probably still being drawn.
+    if (isTask || !states.some(({ shape }) => shape === 'question')) diagnostics.add('note', line, message)
+    else diagnostics.warn(line, message, { parts: [{ from: name }] })
     return
   }
   const reached = findReachableStates(design)

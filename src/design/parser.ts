@@ -3,8 +3,10 @@ import { type Diagnostic, declaredVersionOf, VERSION_MARKER } from '../contract/
 import { withoutTaskMarker } from '../contract/design/task-marker.ts'
 import { MAX_DESIGN_LENGTH } from '../contract/param.ts'
 import { compileOutline, truncateLabel } from './compiler.ts'
+import { isReport } from './conventions.ts'
 import { DESIGN_LIMITS, type Design, type DesignState, type DesignVocabulary } from './design.ts'
 import { DiagnosticCollector } from './diagnostics.ts'
+import { listDrawnTexts } from './drawn-text.ts'
 import type { ValueScope } from './expression.ts'
 import { labelNode, parseFlowchart } from './flowchart.ts'
 import { reportIdleParts } from './idle-parts.ts'
@@ -19,6 +21,8 @@ import {
   splitSourceLines,
 } from './outline.ts'
 import { listFlowchartParts, listStateParts } from './parts.ts'
+import { reportUnmeantOutcomes } from './unmeant-outcomes.ts'
+import { reportUnreadWords } from './unread-words.ts'
 import { lintVariables } from './variables.ts'
 
 /** The result of parsing a design. `design` is undefined after a fatal error. */
@@ -53,11 +57,15 @@ export function parseDesign(source: string, usual: DesignVocabulary, scope: Valu
   const informal = parseAs(true, text, vocabulary, scope)
   if (parsed.diagnostics.some(({ severity }) => severity !== 'note')) return informal
   const listReadings = ({ diagnostics }: ParsedDesign) => diagnostics.flatMap(({ runsAs }) => runsAs ?? [])
+  const [usualDecision] = Object.keys(vocabulary.answers)
   const literal = listReadings(parsed)
   const interpreted = listReadings(informal)
   if (interpreted.length <= literal.length) return parsed
-  if (parsed.isDefeated) return informal
-  const harmless = [...literal, Object.keys(vocabulary.answers)[0], 'no effect']
+  // A flowchart that only logs what it would reject is meant to reject nothing.
+  const acting = informal.design?.states.filter(({ answers }) => answers.some((each) => each !== usualDecision)) ?? []
+  const onlyReports = acting.length > 0 && acting.every(({ label }) => isReport(label))
+  if (parsed.isDefeated && !onlyReports) return informal
+  const harmless = [...literal, usualDecision, 'no effect']
   const differs = parsed.design?.flowchart && interpreted.some((rule) => !harmless.includes(rule))
   if (!differs && parsed.diagnostics.length === 0) return parsed
   const offer = new DiagnosticCollector(text)
@@ -82,6 +90,7 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
       'transitions and rules',
     )
   const { labels } = written
+  const texts = isInformal && !diagnostics.hasFatalError ? listDrawnTexts(written, text) : []
   const outline =
     isInformal && !diagnostics.hasFatalError ? interpretOutline(written, vocabulary, scope, diagnostics) : written
   checkOutline(outline, diagnostics)
@@ -92,6 +101,11 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
   if (design) checkMachine(design, outline, vocabulary, diagnostics)
   if (design) lintVariables(design, vocabulary.wording, diagnostics)
   if (design && vocabulary.isTask) reportIdleParts(outline, diagnostics)
+  const isInterpreted = isInformal && diagnostics.all.some(({ runsAs = 'no effect' }) => runsAs !== 'no effect')
+  if (design && isInterpreted && !vocabulary.isTask) {
+    if (!outline.isDerived) reportUnmeantOutcomes(design, outline, texts, vocabulary, diagnostics)
+    reportUnreadWords(texts, outline, diagnostics)
+  }
   diagnostics.all.sort((a, b) => getPriority(a) - getPriority(b) || a.line - b.line)
   const parts =
     design &&

@@ -72,7 +72,7 @@ export function assignRoles(outline: DiagramOutline, context: CompileContext): v
   const links = listLinks(outline)
   const read = ({ from, to, words }: Link) => toArrow(words, roleOf(from, conventions), roleOf(to, conventions))
   for (const box of outline.boxes.values()) {
-    if (roleOf(box, conventions)) continue
+    if (box.role || (roleOf(box, conventions) && (isTask || box.name === outline.start!.from))) continue
     const entering = links.filter(({ to }) => to === box).map(read)
     const leaving = links.filter(({ from }) => from === box).map(read)
     box.role = conventions.findRole?.(entering, leaving)

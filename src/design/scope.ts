@@ -35,6 +35,7 @@ function commonReadings({ admissions, answers, events }: DesignVocabulary): Reco
       read: ({ instance }) => instance.counts[Object.keys(events).length]!,
       within: (recent) => recent.filter((event) => event === DECISION_EVENT).length,
       expiresAtLength: true,
+      yieldsToVariable: true,
     }
   return {
     ...readings,
@@ -85,9 +86,8 @@ export function createCompileContext(
   const assigned = labels.flatMap(({ line, text }) =>
     [...new Set(splitActions(text))].flatMap((action) => {
       const [name, value = ''] = parseAssignment(action) ?? []
-      // Designs that are older than this reading may have a variable of its name.
       const key = normalizeName(name ?? '')
-      return name === undefined || (labScope.has(key) && key !== vocabulary.admissions)
+      return name === undefined || (labScope.has(key) && !labScope.get(key)!.yieldsToVariable)
         ? []
         : [{ line, name, key, value }]
     }),

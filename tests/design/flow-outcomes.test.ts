@@ -66,7 +66,7 @@ describe('an autoscaler’s flowchart', () => {
     ['Scale down<br/>Remove 50 percent', 'remove 50% * instances'],
     ['Spin up new workers', 'add addStep'],
   ])('reads “%s” as “%s”', (label, rule) => {
-    const text = flowchart(...thresholds(label, 'remove'))
+    const text = flowchart(...(rule.startsWith('add') ? thresholds(label, 'remove') : thresholds('add', label)))
     expect([rulesOf(scaler, text)[0], faultsOf(scaler, text)]).toEqual([rule, []])
   })
 

@@ -1,6 +1,6 @@
 import { AT_ONCE, type Conventions, type InformalArrow } from '../../../design/conventions.ts'
 import { amount, condition, DOWN, decisions, pause, UP } from './flow-conventions.ts'
-import { loadGuard } from './load-guard.ts'
+import { backlogGuard, loadGuard } from './load-guard.ts'
 
 function transition({ from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {
   const { count, duration, isManual, isTimer, outcome, text } = words
@@ -10,7 +10,7 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
     return duration ? [`after ${duration}`] : ['ready']
   }
   const rises = to === 'ScalingUp' ? true : to === 'ScalingDown' ? false : undefined
-  const guard = loadGuard(words, rises)
+  const guard = backlogGuard(words) ?? loadGuard(words, rises)
   if (rises !== undefined) {
     const step = /\b(?:add|remove) \d/.test(text) ? count : undefined
     const action = rises ? `add ${step ?? 'addStep'}` : `remove ${step ?? 'removeStep'}`
@@ -46,7 +46,10 @@ export const conventions: Conventions = {
   inTask: { transition: taskTransition, pause: () => undefined },
   condition,
   prose: /cpu ?\/ ?mem|memory ?\/ ?cpu/,
-  settings: /cool|stabiliz/,
+  load: {
+    readings: ['CPU', 'memory', 'requests', 'queued requests', 'expected latency'],
+    decisions: ['remove', 'hold', 'add'],
+  },
   unsupported: /vertical|resiz\w+|read replicas?/,
   decisions,
   amount,

@@ -9,6 +9,7 @@ import { countByPhase } from '../../../engines/autoscaling/fleet.ts'
 import { createProposal } from '../../../engines/autoscaling/reading.ts'
 import { applyProposal, completeScalingAction, defaultScalerConfig } from '../../../engines/autoscaling/scaler.ts'
 import { instanceLimits } from '../model/config.ts'
+import { expectedLatency } from '../model/service.ts'
 import type { ScalingContext, ScalingWorld } from '../model/world.ts'
 import { params, type ScalingParams } from '../params/index.ts'
 import { listCauses } from './causes.ts'
@@ -51,6 +52,18 @@ export const designDriver = new DesignDriver<ScalingWorld, ScalingParams>(params
       read: ({ world }) => world.observed.memory,
     },
     requests: { description: 'Requests per second across all instances.', read: ({ world }) => world.observed.rps },
+    'queued requests': {
+      description: 'Number of requests that are waiting for an instance.',
+      read: ({ world }) => world.traffic.queue.waiting,
+      atMost: { name: 'queueRoom', usually: params.queueRoom.default },
+      yieldsToVariable: true,
+    },
+    'expected latency': {
+      description: 'Queueing delay plus service time for a request that arrives now.',
+      unit: 'ms',
+      read: ({ params, world }) => expectedLatency(world, params),
+      yieldsToVariable: true,
+    },
     instances: {
       description: 'Desired instance count, including instances that are not ready.',
       read: ({ world }) => world.fleet.desired,

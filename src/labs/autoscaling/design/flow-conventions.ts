@@ -2,7 +2,7 @@
 import type { Cooldown, FlowCondition } from '../../../design/conventions.ts'
 import { anyOf, toPlainWords } from '../../../design/plain-words.ts'
 import { readWords, type Words } from '../../../design/words.ts'
-import { loadGuard } from './load-guard.ts'
+import { backlogGuard, loadGuard } from './load-guard.ts'
 
 export const UP = /scal(?:e|ing) ?(?:up|out)\b/
 export const DOWN = /scal(?:e|ing) ?(?:down|in)\b/
@@ -96,18 +96,21 @@ function testMetrics(text: string): string | undefined {
   const shared = /^cpu ?(?:\/| or | and ) ?mem\w*(.*)/.exec(text)?.[1]
   const parts = shared ? [`cpu${shared}`, `memory${shared}`] : text.split(/,? (?:or|and),? /)
   if (/ or\b/.test(text) && / and\b/.test(text)) return undefined
-  const guards = parts.map((part) => readWords(part)).map((each) => testRate(each) ?? testSize(each) ?? testLoad(each))
+  const guards = parts
+    .map((part) => readWords(part))
+    .map((each) => testRate(each) ?? backlogGuard(each) ?? testSize(each) ?? testLoad(each))
   return guards.includes(undefined) ? undefined : guards.join(joint || ' or ')
 }
 
 /** Interprets a question or a branch's label. “CPU < 30% for 10 min” must hold at every evaluation of that time. */
 export function condition(words: Words, _: Words, steps: readonly Words[]): FlowCondition | undefined {
-  const { comparison, duration, text } = words
+  const { comparison, text } = words
   if (/cool/.test(text) && !comparison && !/cpu|mem|\bnow\b/.test(text)) return testCooldown(words, steps)
-  const [, test = text, lasting] = /^(.*?)[ ,(]+for (.*)/.exec(text) ?? []
+  const [, test = text, lasting = ''] = /^(.*?)[ ,(]+for (.*)/.exec(text) ?? []
+  const { duration } = readWords(lasting)
   const guard = testMetrics(duration ? test : text)
   if (guard === undefined) return undefined
-  if (!duration || lasting === undefined) return { guard, isEnforced: guard.startsWith('instances') }
+  if (!duration) return { guard, isEnforced: guard.startsWith('instances') }
   const since = `${guard.replace(/>=?/g, 'Above').replace(/<=?/g, 'Below').replace(/\W/g, '')}Since`
   return { guard: `now - ${since} >= ${duration}`, before: `${since} = max(${since}, (not (${guard})) * now)` }
 }

@@ -7,6 +7,18 @@ const OTHER = anyOf(
   /error|response|disk|network|connection|gpu|\bcost|budget/,
 )
 
+/** Returns the comparison of the queue's length or of the latency that a label describes. It must state the threshold. */
+export function backlogGuard({ comparison, count, duration, text }: Words): string | undefined {
+  if (/cpu|mem|error|\b(?:per|for|and|or)\b|\//.test(text)) return undefined
+  const sign =
+    comparison ?? (/\b(?:greater|higher|longer) than|\b(?:over|above|exceeds)\b/.test(text) ? '>' : undefined)
+  if (/latency|response time|wait time|\bp9\d\b/.test(text))
+    return sign && duration ? `expected latency ${sign} ${duration}` : undefined
+  if (!/queue|backlog|\blag\b|pending (?:req|job|task|mess)/.test(text) || duration) return undefined
+  if (/\bempty\b/.test(text) && !count) return `queued requests ${/\bno[tn]\b/.test(text) ? '>' : '<='} 0`
+  return sign && count ? `queued requests ${sign} ${count}` : undefined
+}
+
 /** Returns the comparison of CPU or memory that a label describes. `rises` is the direction if the label has none. */
 export function loadGuard({ comparison, isThreshold, percent, text }: Words, rises?: boolean): string | undefined {
   if (OTHER.test(text)) return undefined

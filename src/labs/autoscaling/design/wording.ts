@@ -12,6 +12,8 @@ export const wording: DesignWording = {
     'CPU > {80%}': 'CPU is {}',
     'memory > {80%}': 'memory use is {}',
     'requests > {1000}': 'the load is {} requests per second',
+    'queued requests > {100}': '{} [request is|requests are] queued',
+    'expected latency > {500 ms}': 'the expected latency is {}',
     'instances > {1}': 'there [is|are] {} [instance|instances]',
     'starting > {0}': '{} [instance is|instances are] starting',
     'now < cooldownEnd': 'a cooldown is running',

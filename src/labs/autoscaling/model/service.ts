@@ -20,6 +20,13 @@ export function offeredLoad(world: ScalingWorld, params: ScalingParams, now: Mil
   return rateAt(params, world.trace, now) * (now < surge.until ? surge.factor : 1)
 }
 
+/** Latency of a request that arrives now. It waits no longer than the client's timeout. */
+export function expectedLatency({ traffic }: ScalingWorld, params: ScalingParams): Millis {
+  const { waiting } = traffic.queue
+  const wait = waiting === 0 ? 0 : waiting / (traffic.capacity * params.burstCpu)
+  return params.serviceTime + Math.min(wait, params.patience)
+}
+
 /** Processes timeouts, arrivals and service since the last call. Request counts are always integers. */
 export function processTraffic(world: ScalingWorld, ctx: ScalingContext): void {
   const { traffic } = world

@@ -78,6 +78,7 @@ export const conventions: Conventions = {
   },
   transition,
   implied,
+  load: { readings: ['size'], decisions: ['green', 'yellow', 'red'] },
   unsupported: /\b(?:half|thirds?|quarters?|almost|nearly|mostly|partly)(?= (?:full|empty))|\boldest\b/,
   graphs: [
     [

@@ -13,7 +13,10 @@ function lockTransition({ from, isLoop, lease, to, words }: InformalArrow): read
     return outcome === 'failure' || EXPIRY.test(text) || /held|busy|exists|denied/.test(text) ? [] : [AT_ONCE]
   if (from === 'Free' || from === 'Ended')
     return isLoop || outcome === 'failure' ? [] : acquires || text === '' ? ['acquire'] : undefined
+  // In “heartbeat timeout”, the heartbeat is what did not come.
+  const isMissed = (to === 'Free' || to === 'Ended') && EXPIRY.test(text)
   if (
+    !isMissed &&
     /renew|exten|heartbeat|refresh|keep ?alive/.test(text) &&
     outcome !== 'failure' &&
     !/\bno |\bnot |without|stop|expire[sd]/.test(text)
@@ -55,7 +58,9 @@ function taskTransition(arrow: InformalArrow): readonly string[] | undefined {
 
 /** A state that a heartbeat enters, and that leads only back unless the heartbeat fails, is a step of the renewal. */
 function findRole(entering: readonly InformalArrow[], leaving: readonly InformalArrow[]): string | undefined {
-  const isRenewal = entering.length > 0 && entering.every((arrow) => lockTransition(arrow)?.[0] === 'extend [valid]')
+  const renews = (arrow: InformalArrow): boolean =>
+    (arrow.to ?? 'Held') === 'Held' && lockTransition(arrow)?.[0] === 'extend [valid]'
+  const isRenewal = entering.length > 0 && entering.every(renews)
   const returns = ({ to, words }: InformalArrow): boolean => to === 'Held' && !EXPIRY.test(words.text)
   const onlyReturns =
     leaving.some(returns) && leaving.every((arrow) => returns(arrow) || arrow.words.outcome === 'failure')
@@ -82,6 +87,7 @@ export const conventions: Conventions = {
       ? arrow.words.duration
       : undefined,
   lifecycle: [['Free', 'Held']],
+  round: { during: 'Held', between: ['Free', 'Ended'], begins: 'acquire' },
   findRole,
   inTask: {
     states: {

@@ -1,14 +1,28 @@
 import type { Conventions, InformalArrow, StateGraph } from '../../../design/conventions.ts'
 import { anyOf } from '../../../design/plain-words.ts'
 
+/** The number of probes over which a rate is taken if its label names no window. */
+const RATE_SAMPLE = '10'
+
+/** A rate counts once its window is full. Otherwise the first result in a state would be a rate of 0% or 100%. */
+function rateRules({ words }: InformalArrow): readonly string[] | undefined {
+  const { comparison, measured, minimum, percent, period, sample = RATE_SAMPLE } = words
+  if (!comparison || !percent || !measured) return undefined
+  const rate = `${measured === 'success' ? '1 - ' : ''}failed share within ${period ?? sample}`
+  const isFull = period && !minimum ? `in state >= ${period}` : `passes + fails + timeouts >= ${minimum ?? sample}`
+  return [`[${rate} ${comparison} ${percent} and ${isFull}]`]
+}
+
 /** A probe that times out has failed too, so a failure runs as two rules. */
-function transition({ drawn = [], from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {
+function transition(arrow: InformalArrow): readonly string[] | undefined {
+  const { drawn = [], from, isLoop, to, words } = arrow
   const { comparison = '>=', count, duration, isConsecutive, isManual, isThreshold, text } = words
   if (isLoop || isManual || to === 'Removed' || from === 'Removed') return []
   // An endpoint returns 200 while only non-critical checks fail, so the probe passes.
   if (to === 'Degraded' && /non ?critical/.test(text)) return ['pass [degraded]']
   if (to === 'Healthy' && /critical/.test(text) && drawn.includes('Degraded')) return ['pass [not degraded]']
-  if (words.isRate || (words.isBelow && !words.outcome)) return undefined
+  if (words.isRate) return rateRules(arrow)
+  if (words.isBelow && !words.outcome) return undefined
   if (/slow|latency|response time/.test(text) && (duration || !words.outcome))
     return duration ? [`pass [took ${comparison} ${duration}]`] : undefined
   const isTimeout = /\btime(?:s|d)? ?outs?\b|no response/.test(text) && from !== 'Unhealthy'

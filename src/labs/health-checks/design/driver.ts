@@ -7,6 +7,10 @@ import { code } from './code.ts'
 import { conventions } from './conventions.ts'
 import { wording } from './wording.ts'
 
+/** The index of the event `pass`, which `fail` and `timeout` follow. */
+const PASS = 1
+const failedShare = (passes: number, failures: number): number => (failures === 0 ? 0 : failures / (passes + failures))
+
 /** Events, decisions and readings available to a user-designed health check. One instance runs per replica. */
 export const designDriver = new DesignDriver<HealthWorld, HealthParams>(params, {
   component: 'check',
@@ -27,6 +31,16 @@ export const designDriver = new DesignDriver<HealthWorld, HealthParams>(params, 
     'in a row': {
       description: 'Consecutive probes with the same result as the last one. Timeouts count as failures.',
       read: ({ world, member }) => world.replicas[member]!.balancer.consecutive,
+    },
+    'failed share': {
+      description: 'The share of probes in this state that failed or timed out.',
+      unit: 'share',
+      read: ({ instance: { counts } }) => failedShare(counts[PASS]!, counts[PASS + 1]! + counts[PASS + 2]!),
+      within: (results) => {
+        const passes = results.filter((event) => event === PASS).length
+        return failedShare(passes, results.length - passes)
+      },
+      yieldsToVariable: true,
     },
     took: {
       description: 'How long the last probe took.',

@@ -168,7 +168,8 @@ export const conventions: Conventions = {
   // The question maintains the bucket, unless a formula shows that the steps do.
   step: (label, steps, written) =>
     steps.some(({ text }) => /(?:^|, )tokens ?[-+]?= /.test(text)) ? step(label, steps, written) : undefined,
-  settings: /\blimit\b|capacity|\bmax|burst|window|refill|\breq\w* +in /,
+  // A request is allowed or rejected at once. It cannot be held back.
+  unsupported: /^(?:queue|enqueue|delay|sleep)\b|^wait(?= for (?:a |next )?token)|(?<=^throttle\/)queue/,
   // In a flowchart, “requests” is never reset and “rate” is a setting.
   prose: /^(?:requests|rate) ?[<>]=? ?limit$/,
   inTask: {

@@ -1,0 +1,27 @@
+// A lock is often drawn as the life of one lease, from `[*]` to `[*]`. The lab's lock serves one client after another.
+import type { Conventions } from './conventions.ts'
+import type { DiagnosticCollector } from './diagnostics.ts'
+import type { DiagramOutline } from './outline.ts'
+import { roleOf } from './roles.ts'
+
+/** Starts a diagram of one round in a state between two rounds, and leads each final state into the next round. */
+export function repeatRound(outline: DiagramOutline, conventions: Conventions, diagnostics: DiagnosticCollector): void {
+  const { round } = conventions
+  if (!round) return
+  const { boxes, labels, start } = outline
+  const role = (name: string): string => roleOf(boxes.get(name)!, conventions) ?? ''
+  const first = start!.from
+  if (role(first) !== round.during) return
+  const finals = [...boxes.keys()].filter(
+    (name) =>
+      round.between.includes(role(name)) &&
+      !labels.some(({ from, to = from }) => from === name && to !== name) &&
+      labels.some(({ inert, to }) => to === name && !inert),
+  )
+  const [idle] = finals
+  if (idle === undefined) return
+  outline.start = { ...start!, from: idle }
+  for (const from of finals) labels.push({ line: start!.line, from, to: first, text: round.begins })
+  const message = `The diagram shows one round, so it starts in ${idle}, and “${round.begins}” leads from ${finals.join(' or ')} to ${first}.`
+  diagnostics.addReading(start!.line, message, round.begins)
+}
