@@ -60,6 +60,8 @@ export interface Conventions {
   transition(arrow: InformalArrow): readonly string[] | undefined
   /** Returns the rule of an arrow with unclear words, if only one event of the lab can lead between its states. */
   implied?(arrow: InformalArrow): string | undefined
+  /** Set if that event can also be counted or timed, so that an implied rule is a guess. It ends the warning. */
+  readonly impliedCaveat?: string
   /**
    * The conventional transitions, starting with one from the initial state. If set, a flowchart that names
    * conventional states runs as a state machine.

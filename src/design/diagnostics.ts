@@ -98,11 +98,11 @@ export class DiagnosticCollector {
     return this.all.some(({ severity }) => severity === 'stops')
   }
 
-  /** True if a line already has an error or a warning, or if one quotes the text. */
+  /** True if a line is ignored, or if a warning already quotes the text. */
   hasFault(line: number, text: string): boolean {
     const quoted = `“${text.replace(LINE_BREAK, ' ')}”`
-    return this.all.some(
-      (each) => (each.isWarning || each.severity !== 'note') && (each.line === line || each.message.includes(quoted)),
+    return this.all.some(({ isWarning, message, severity, ...each }) =>
+      severity === 'note' ? isWarning && message.includes(quoted) : each.line === line || message.includes(quoted),
     )
   }
 

@@ -8,7 +8,7 @@ import { continueStreak } from './informal-streaks.ts'
 import { type DiagramOutline, findNoteLines, type OutlineLabel, type OutlineState } from './outline.ts'
 import { assignRoles, roleOf } from './roles.ts'
 import { type CompileContext, findTrigger, getRuleHead, parseAssignment, resolveAlias, splitActions } from './rule.ts'
-import { readWords } from './words.ts'
+import { readWords, splitAlternatives } from './words.ts'
 
 /**
  * Moves conventional states to the top level. People wrap a whole machine in one composite state, or first mention a
@@ -35,6 +35,8 @@ function liftConventionalStates(outline: DiagramOutline, { conventions }: Design
       }
   }
 }
+
+const SIDE_EFFECT = /^(?:reset|(?:re)?start|clear|increment|set|log|notify|emit|record|send|alert)s?\b|\breset$/
 
 /** Rewrites the informal labels of a state diagram as rules. */
 class StateInterpreter {
@@ -226,6 +228,7 @@ class StateInterpreter {
       reportRules(label, rules, this.#context, this.#diagnostics, isWhole)
       this.#quoteUnobservable(label, rules, (rest) => interpretLabel(rest, ends, this.#context, { repeated }).rules)
       this.#reportUnreadClause(label, (part) => interpretLabel(part, ends, this.#context, { repeated }).rules)
+      this.#reportGuess(label, rules)
       const added = `${label.from} --> ${label.to} : `
       for (const part of unclear) this.#diagnostics.askForLine(label.line, describeUnclear(part, from, to), part, added)
       return rules.map((rule) => ({ ...label, text: rule }))
@@ -262,7 +265,17 @@ class StateInterpreter {
     return rules.map((rule) => continueStreak(rule, label, entering))
   }
 
-  /** Warns about a limit or a time after “and” if the label runs the same without it, and it means something else alone. */
+  /** Warns if an arrow's rule comes from its states alone, where the lab has other rules that fit them. */
+  #reportGuess(label: OutlineLabel, rules: readonly string[]): void {
+    const { impliedCaveat, transition } = this.#context.vocabulary.conventions
+    const { from, line, text, to = from } = label
+    const isRead = (part: string) => transition({ ...this.#ends(label), words: readWords(part) }) !== undefined
+    if (!impliedCaveat || splitAlternatives(text).some(isRead)) return
+    const message = `“${text}” names no event of this lab, so it runs as “${rules[0]}”. ${impliedCaveat}`
+    this.#diagnostics.warn(line, message, { parts: [{ from, to }], words: text })
+  }
+
+  /** Warns about a clause beside “and” if the label runs the same without it, and it means something else alone. */
   #reportUnreadClause(
     { from, line, text, to = from }: OutlineLabel,
     interpret: (text: string) => readonly string[],
@@ -271,8 +284,8 @@ class StateInterpreter {
     if (clauses.length < 2 || this.#context.vocabulary.isTask) return
     const whole = `${interpret(text)}`
     const unread = clauses.find((clause) => {
-      const { isThreshold, isTimer, text: plain } = readWords(clause)
-      const isCondition = (isThreshold || isTimer) && !/reset|start|clear|increment|\bset\b/.test(plain)
+      // A single word shares the other clause's verb, as in “direct and indirect probes fail”.
+      const isCondition = /\S \S/.test(clause) && !SIDE_EFFECT.test(readWords(clause).text)
       const rest = clauses.filter((other) => other !== clause).join(' and ')
       return isCondition && `${interpret(rest)}` === whole && `${interpret(clause)}` !== whole
     })

@@ -10,6 +10,8 @@ const QUALIFIERS: readonly (readonly [words: RegExp, rule: RegExp])[] = [
   [/(?<!\b1 )(?:consecutive|in a row)/, /in a row|successes|silences|Since/],
   [/sustained|continuously|for a while/, /Since|in a row|recent|within|rate|after/],
   [/\b(?:multiple|several|repeated|too many|[nk](?= (?:\w+ )?(?:miss|fail|succe|probe|heartbeat)))\b/, /\[|after/],
+  [/thresh\w* (?:fail|miss|err|succe)\w*|(?:fail|miss|err|succe)\w* (?:\S+ )?thresh\w*/, /\[|after/],
+  [/quorum|majority/, /accusers/],
   [/\b(?:error|failure|success) (?:rate|ratio)\b/, /rate|share/],
   [/exponential|jitter|adaptive|weighted/, /\*/],
 ]
@@ -19,8 +21,8 @@ const SIGNALS: readonly (readonly [words: RegExp, rule: RegExp])[] = [
   [/\bcpu\b/, /cpu/i],
   [/\b(?:mem|memory|heap)\b/, /memory/i],
   [/latency|response time|\bp9\d\b/, /latency|took/],
-  [/\b(?:queue|backlog|lag)\b/, /size|queued|in line/],
-  [/\b(?:disk|gpu|bandwidth|connections|invocations|credits?|phi|quorum|majority|predict\w*|forecast\w*)\b/, /$^/],
+  [/\b(?:queue|backlog|lag|depth)\b/, /size|queued|in line/],
+  [/\b(?:disk|gpu|bandwidth|connections|invocations|credits?|phi|predict\w*|forecast\w*)\b/, /$^/],
 ]
 
 const SETTING = /limit|capacity|\bmax|\bmin|burst|thresh|size|target|retries|quota|window|refill|rate\b/
@@ -85,7 +87,8 @@ export function reportUnreadWords(
       .flatMap((rule) => (kind === 'condition' && !/\[(?:else)?\]$/.test(rule.text) ? rule.text.trim() : []))
     // An arrow gets no rule that omits one of its numbers, but the rule may hold it in another form.
     const number = own.length > 0 && !isDerived ? undefined : findUnusedNumber(words, used)
-    const isInterpreted = own.length > 0 && diagnostics.all.some((each) => each.line === line && each.runsAs)
+    const isInterpreted =
+      own.length > 0 && !own.includes(text) && diagnostics.all.some((each) => each.line === line && each.runsAs)
     const dropped = isInterpreted ? findDropped(words, own.join(' ')) : undefined
     const formula = kind === 'box' && !computes ? FORMULA.exec(text)?.[0] : undefined
     if (!number && !dropped && !formula) continue

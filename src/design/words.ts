@@ -40,7 +40,7 @@ export interface Words {
 const NUMBER_WORDS = 'zero one two three four five six seven eight nine ten'.split(' ')
 const FAILURE = anyOf(
   /\b(?:fail(?!over|back)|err(?:or|s?\b)|exception|fault|unsuccessful|unhealthy|unavailable)/,
-  /\b(?:unreachable|miss(?:ed|es)|bad\b|broken|ko\b|still down)/,
+  /\b(?:unreachable|miss(?:ed|es| (?=\d|an? ))|bad\b|broken|ko\b|still down)/,
 )
 const SUCCESS = anyOf(
   /\b(?:succe|ok(?:s|ay)?\b|pass(?:e[sd]|ing)?\b|work(?:s|ed|ing)\b|healthy|recover(?:ed|s)\b)/,

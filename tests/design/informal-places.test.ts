@@ -20,7 +20,6 @@ const detector = ['[*] --> Alive', 'Alive --> Suspect : no ack']
 
 test.each([
   ['distributed-lock', lock, 'Free --> Held : row inserted', 'acquire'],
-  ['health-checks', check, 'Unhealthy --> Healthy : problem solved', 'pass'],
   ['gossip', detector, 'Suspect --> Alive : it speaks again', 'alive anew'],
   ['backpressure', queue, 'Normal --> Throttled : the buffer piles up', '[size >= high mark]'],
 ])('in %s, unclear words get the only rule that fits their states', async (id, lines, arrow, rule) => {
@@ -36,6 +35,11 @@ test.each([
 ])('in %s, words that say more are still asked about (%#)', async (id, lines, arrow) => {
   const { faults, rule } = await readLast(id, ...lines, arrow)
   expect([rule, faults > 0]).toEqual([undefined, true])
+})
+
+test('a health check says that the rule of unclear words is a guess', async () => {
+  const read = await readLast('health-checks', ...check, 'Unhealthy --> Healthy : problem solved')
+  expect(read).toEqual({ rule: 'pass', faults: 1 })
 })
 
 test('a state before the mechanism takes no time, and an arrow that leaves it for good never fires', async () => {

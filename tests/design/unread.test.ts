@@ -37,6 +37,8 @@ const check = (out: string, back: string, ...more: readonly string[]): string =>
 const lock = (...lines: readonly string[]): string => states('[*] --> Free', 'Free --> Held : take the lock', ...lines)
 const ask = (question: string, yes: string, no: string, first = 'Start'): string =>
   flow(`In[${first}] --> Q{${question}}`, `Q -->|Yes| A[${yes}]`, `Q -->|No| B[${no}]`)
+const detector = (suspects: string, buries: string): string =>
+  states('[*] --> Alive', `Alive --> Suspect : ${suspects}`, `Suspect --> Dead : ${buries}`, 'Dead --> Alive : joins')
 const queue = (pauses: string, resumes: string): string =>
   states('[*] --> Flowing', `Flowing --> Paused : ${pauses}`, `Paused --> Flowing : ${resumes}`)
 
@@ -59,6 +61,16 @@ test.each([
   ['names a failure', 'backpressure', ask('Queue full?', 'Raise an exception', 'Enqueue')],
   ['only reports something', 'rate-limiting', ask('Tokens left?', 'Forward', 'Log limit exceeded')],
   ['does not cover “delay”', 'rate-limiting', ask('Tokens left?', 'Forward', 'Delay the request')],
+  ['does not cover “majority”', 'gossip', detector('no ack', 'majority agrees after 4 s')],
+  ['does not cover “threshold failures”', 'gossip', detector('threshold failures', 'timeout')],
+  ['“7 rounds” does not match', 'gossip', detector('no ack', '7 rounds')],
+  [
+    '“depth is low” does not match',
+    'autoscaling',
+    flow('A --> B[Scaler]', 'B -->|High CPU| C[Scale out]', 'B -->|depth is low| D[Scale in]'),
+  ],
+  ['“age > grace period” does not match', 'health-checks', check('age > grace period', 'probe ok')],
+  ['No rule tests “holder is gone”', 'distributed-lock', lock('Held --> Free : holder is gone and 9 s have passed')],
   ['No node makes a decision', 'gossip', flow('A[Ping] --> Q{Busy}', 'Q --> B[Sleep]')],
 ])('“%s” is reported in %s', async (finding, id, text) => {
   expect((await review(id, text)).faults.join('\n')).toContain(finding)
@@ -76,8 +88,13 @@ test.each([
   expect((await review(id, text)).faults).toEqual([])
 })
 
-test('a missed heartbeat ends a lease, and does not extend it', async () => {
-  expect((await review('distributed-lock', lock('Held --> Free : heartbeat timeout'))).rules).toContain('after ttl')
+test.each([
+  ['after ttl', 'distributed-lock', lock('Held --> Free : heartbeat timeout')],
+  ['after ttl', 'distributed-lock', lock('Held --> Free : holder stops renewing')],
+  ['silent [silences >= 2]', 'gossip', detector('miss 2 pings', 'timeout')],
+  ['red', 'backpressure', ask('Queue full?', 'Wait until there is room', 'Enqueue')],
+])('“%s” is read in %s (%#)', async (rule, id, text) => {
+  expect((await review(id, text)).rules).toContain(rule)
 })
 
 test('an unmarked flowchart that only logs its limit rejects nothing', async () => {

@@ -3,7 +3,7 @@ import type { Words } from '../../../design/words.ts'
 
 /** Words for what the autoscaler cannot measure, or for something other than the load. */
 const OTHER = anyOf(
-  /queue|\blag\b|latency|\b[rq]ps\b|\breq\w* +in 1 |replica|instance|cool/,
+  /queue|backlog|depth|\blag\b|latency|\b[rq]ps\b|\breq\w* +in 1 |replica|instance|cool/,
   /error|response|disk|network|connection|gpu|\bcost|budget/,
 )
 

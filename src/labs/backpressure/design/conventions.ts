@@ -92,7 +92,10 @@ export const conventions: Conventions = {
     return guard === undefined ? undefined : { guard }
   },
   decisions: {
-    red: /reject|\bdrop|discard|block|\bshed|pause|\bstop|\b(?:429|503)|\bred\b|\bnot (?:enqueue|queue|accept)/,
+    red: anyOf(
+      /reject|\bdrop|discard|block|\bshed|pause|\bstop|\b(?:429|503)|\bred\b|\bnot (?:enqueue|queue|accept)/,
+      /\bwait\w* (?:for|on|until) .*(?:space|room|slot|capacity|not full)/,
+    ),
     yellow: /slow|throttl|delay|back ?pressure|yellow/,
     green: /accept|enqueue|\badd\b|green|normal|continue|resume/,
   },

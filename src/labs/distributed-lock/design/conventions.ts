@@ -1,7 +1,7 @@
 import { AT_ONCE, type Conventions, type InformalArrow } from '../../../design/conventions.ts'
 import { anyOf, dropDenied } from '../../../design/plain-words.ts'
 
-const EXPIRY = /expir|time(?:s|d)? ?out|\bttl\b|elapse|crash|stale|\bdies\b|no (?:heartbeat|renew)/
+const EXPIRY = /expir|time(?:s|d)? ?out|\bttl\b|elapse|crash|stale|\bdies\b|(?:no|stops) (?:heartbeat|renew)/
 
 function lockTransition({ from, isLoop, lease, to, words }: InformalArrow): readonly string[] | undefined {
   const { duration, isManual, outcome, text } = words

@@ -23,6 +23,15 @@ function transition(arrow: InformalArrow): readonly string[] | undefined {
   if (to === 'Healthy' && /critical/.test(text) && drawn.includes('Degraded')) return ['pass [not degraded]']
   if (words.isRate) return rateRules(arrow)
   if (words.isBelow && !words.outcome) return undefined
+  // “down > grace period” compares a time, and not a number of probes.
+  if (
+    words.comparison &&
+    words.isTimer &&
+    !words.outcome &&
+    !words.quantities.length &&
+    !/time ?outs|retr|count/.test(text)
+  )
+    return undefined
   if (/slow|latency|response time/.test(text) && (duration || !words.outcome))
     return duration ? [`pass [took ${comparison} ${duration}]`] : undefined
   const isTimeout = /\btime(?:s|d)? ?outs?\b|no response/.test(text) && from !== 'Unhealthy'
@@ -69,6 +78,7 @@ export const conventions: Conventions = {
   transition,
   implied: ({ from, to }) =>
     (to === 'Healthy' && from !== undefined) || (from === 'Unhealthy' && to === 'Degraded') ? 'pass' : undefined,
+  impliedCaveat: 'If it takes several passes or a fast one, write that.',
   inTask: { transition: taskTransition },
   lifecycle,
   graphs: [lifecycle],
