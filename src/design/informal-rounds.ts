@@ -22,6 +22,8 @@ export function repeatRound(outline: DiagramOutline, conventions: Conventions, d
   if (idle === undefined) return
   outline.start = { ...start!, from: idle }
   for (const from of finals) labels.push({ line: start!.line, from, to: first, text: round.begins })
-  const message = `The diagram shows one round, so it starts in ${idle}, and “${round.begins}” leads from ${finals.join(' or ')} to ${first}.`
+  const message =
+    `The diagram shows one round, so it starts in ${idle}, ` +
+    `and “${round.begins}” leads from ${finals.join(' or ')} to ${first}.`
   diagnostics.addReading(start!.line, message, round.begins)
 }

@@ -67,7 +67,8 @@ class OutcomeCheck {
   }
 
   #wordsOf({ from, to }: DesignRule): Words {
-    const [source, target] = [from, to!].map((index) => this.#design.states[index]!.name)
+    const source = this.#design.states[from]!.name
+    const target = this.#design.states[to!]!.name
     return readWords(this.#texts.find(({ part }) => part.from === source && part.to === target)?.text ?? '')
   }
 
@@ -122,11 +123,12 @@ class OutcomeCheck {
 
   /** Reports an arrow that never fires, although it names a result, a limit or a time, as the mechanism's arrows do. */
   #checkIdleArrow({ from, line, text, to }: OutlineLabel): void {
-    const [source, target] = [from, to!].map((name) => this.#design.states[this.#indexOf(name)]!)
+    const source = this.#design.states[this.#indexOf(from)]!
+    const target = this.#design.states[this.#indexOf(to!)]!
     const { isManual, isThreshold, isTimer, outcome } = readWords(text)
-    if (source!.outer === target!.outer || isManual || !(isThreshold || isTimer || outcome)) return
+    if (source.outer === target.outer || isManual || !(isThreshold || isTimer || outcome)) return
     if (this.#takesNoTime(this.#indexOf(from)) || this.#diagnostics.hasFault(line, text)) return
-    const message = `“${text}” never happens in this lab, so this arrow never leads to ${target!.label}.`
+    const message = `“${text}” never happens in this lab, so this arrow never leads to ${target.label}.`
     this.#diagnostics.warn(line, message, { parts: [{ from, to: to! }] })
   }
 
@@ -136,16 +138,20 @@ class OutcomeCheck {
     const [, negation, reading = '', sign] = COMPARISON.exec(text) ?? []
     if (!readings.includes(reading)) return
     const { flowchart, states } = this.#design
-    const [source, target] = [this.#indexOf(from), this.#indexOf(to!)]
+    const source = this.#indexOf(from)
+    const target = this.#indexOf(to!)
     const decisionAt = (index: number): string | undefined =>
       this.#interventionAt(index) ?? (flowchart ? states[index]!.answers[0] : this.#usual)
     const [other, ...more] = flowchart ? this.#next(source).filter((each) => each !== target) : [source]
     const alternative = other === undefined || more.length > 0 ? undefined : decisionAt(other)
-    const [decision, otherwise = negation ? undefined : this.#usual] = [decisionAt(target), alternative]
+    const decision = decisionAt(target)
+    const otherwise = alternative ?? (negation ? undefined : this.#usual)
     if (!decision || !otherwise) return
     const rises = (sign === '>') === !negation
     if ((decisions.indexOf(decision) - decisions.indexOf(otherwise)) * (rises ? 1 : -1) >= 0) return
-    const message = `This arrow decides “${decision}” instead of “${otherwise}” when “${reading}” is ${rises ? 'high' : 'low'}. Check the direction of its condition.`
+    const message =
+      `This arrow decides “${decision}” instead of “${otherwise}” ` +
+      `when “${reading}” is ${rises ? 'high' : 'low'}. Check the direction of its condition.`
     this.#diagnostics.warn(line, message, { parts: [{ from, to: to! }] })
   }
 }

@@ -78,7 +78,7 @@ test.each([
 
 test.each([
   ['circuit-breaker', breaker('4 failures in a row', 'note right of Open : lasts 1 min, returns code 17')],
-  ['health-checks', check('probe fails', 'probe passes and reset the count')],
+  ['health-checks', check('probe fails', 'probe passes and log the result')],
   ['autoscaling', ask('High CPU?', 'Scale out', 'Do not scale down', 'Step 2, CPU: 85%')],
   [
     'distributed-lock',

@@ -14,7 +14,8 @@ function readArrow({ designSlot }: AnyLab, arrow: string): string | undefined {
   const { diagnostics } = designSlot!.review(
     `stateDiagram-v2\n%% setpoint: 2\n[*] --> ${arrow.split(' ')[0]}\n${arrow}`,
   )
-  return diagnostics.some(({ question }) => question) ? 'unclear' : diagnostics.find(({ runsAs }) => runsAs)?.runsAs
+  if (diagnostics.some(({ question }) => question)) return 'unclear'
+  return diagnostics.find(({ line, runsAs }) => line === 4 && runsAs)?.runsAs
 }
 
 test.each([
