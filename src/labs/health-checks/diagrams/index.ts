@@ -1,5 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { formatCount, formatDuration, formatNumber, pluralize } from '../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
 import { nearestGuards } from '../../../contract/guard.ts'
 import type { Diagram, Highlight } from '../../../contract/lab.ts'
 import type { Move, MoveDetails } from '../../../contract/step.ts'
@@ -152,8 +152,7 @@ function checkLabels(params: HealthParams): Readonly<Record<string, string>> {
 /** Hides late responses, aborts and resets until they occur. */
 const checkOmits = (): readonly string[] => ['exceeds', 'ignores', 'breaksOff', 'forgets']
 
-const labelFailures = (probe: string, count: number): string =>
-  `${probe}<br/>if ${count} ${pluralize(count, 'fails', 'fail')}`
+const labelFailures = (probe: string, count: number): string => `${probe}<br/>fails ${count}×`
 
 /** Narrow labels, with which the diagram fits below the picture in a lesson. */
 const containerLabels = (values: HealthParams): Readonly<Record<string, string>> => ({
