@@ -11,7 +11,7 @@ export interface Situation<P extends Params = Params> {
   readonly had: (test: (params: Values<P>) => boolean) => boolean
 }
 
-/** Two runs of which the one with the mechanism gained nothing. */
+/** The runs with and without the mechanism. */
 export interface Evidence<P extends Params = Params> extends Situation<P> {
   /** The figures and causes of the lab's `without`, in the run with the mechanism. */
   readonly own: Numbers
@@ -44,6 +44,8 @@ export interface LabComparison<P extends Params = Params> {
   keepUntil?(situation: Situation<P>): string | false
   /** What the built-in mechanism is for and why it did harm, if the figures record that. It leaves room for the amount. */
   explainHarm?(evidence: Evidence<P>): string | false
-  /** Why it could not help, if the figures and the situation show that, in at most 14 words. */
+  /** Like `explainHarm`, but for a price that dwarfs any gain, which is then told as harm. */
+  explainPrice?(evidence: Evidence<P>): string | false
+  /** Why it could not help, if the figures and the situation show that, in at most 14 words. It never explains a loss. */
   explainNoGain?(evidence: Evidence<P>): string | false
 }

@@ -2,7 +2,7 @@ import { capitalize, type Millis } from '../base/units.ts'
 import type { LabComparison } from '../contract/comparison.ts'
 import { labOf } from '../contract/derive.ts'
 import { designOf } from '../contract/design/design-slot.ts'
-import { findChartedGain, summarizeWithout, type WithoutSummary } from '../contract/display/without-text.ts'
+import { findChartedGain, summarizeWithout, tellLoss, type WithoutSummary } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import { figuresOf, listChartedFigures, type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
@@ -176,22 +176,24 @@ function* conclude(named: AnyLab, comparison: LabComparison, period: ComparedPer
   }
   const situation = readSituation(named, second.isRestored ? second.scenario : scenario, from, to)
   // The lab's sentences are about its built-in main mechanism, and a restored setting can serve another purpose.
-  const { gains, name } = named.play!.without
+  const { gains, name, prices } = named.play!.without
   const isBuiltIn = designOf(scenario.params) === ''
   const isMain = isBuiltIn && second.name === name(situation.params as never)
   const servesPurpose = isMain || (isBuiltIn && second.isRestored && beat.gain in gains)
   const purpose = (servesPurpose && comparison.purpose?.(situation.params)) || ''
-  if (summary.hasGain) return { ...beat, kind: 'gain', text: extend(summary.text, purpose) }
   const reason = isMain ? findReason(lab, comparison, situation, summary, [withIt, withoutIt]) : undefined
-  const loss = summary.kind === 'worse' && summary.charted?.text
-  if (reason?.kind === 'harm')
-    return {
-      ...beat,
-      kind: 'harm',
-      text: extend(reason.text, loss ? `${capitalize(loss)}.` : 'That left no clear gain.'),
-    }
-  if (reason)
-    return { ...beat, kind: 'noGain', text: extend(reason.text, loss ? `With ${second.name}, ${loss}.` : '', purpose) }
+  const loss = summary.kind === 'worse' && summary.charted
+  if (reason?.kind === 'harm' && (reason.isPrice || !summary.hasGain)) {
+    const [full, brief] = [false, true].map((isBrief) =>
+      tellLoss(reason.isPrice ? prices : gains, withIt, withoutIt, isBrief),
+    )
+    const lost =
+      [!reason.isPrice && loss, full].find((each) => each && fitsBeat(`${reason.text} ${each.text}`)) || brief
+    const amount = lost ? `${capitalize(lost.text)}.` : 'That left no clear gain.'
+    return { ...beat, kind: 'harm', gain: lost?.key ?? beat.gain, text: extend(reason.text, amount) }
+  }
+  if (summary.hasGain) return { ...beat, kind: 'gain', text: extend(summary.text, purpose) }
+  if (reason) return { ...beat, kind: 'noGain', text: extend(reason.text, purpose) }
   if (summary.kind !== 'off' && (yield* gainsOnOtherSeeds(named, pair, period))) {
     const text = `This time, ${second.name} brought no clear gain, but other random seeds show one.`
     return { ...beat, kind: 'chance', text: extend(text, purpose) }

@@ -19,10 +19,12 @@ export function readSituation(lab: AnyLab, scenario: Scenario, from: Millis, to:
   }
 }
 
-/** Why a mechanism gained nothing. */
+/** Why a mechanism gained nothing, or too little for its price. */
 export interface Reason {
   readonly kind: 'harm' | 'noGain'
   readonly text: string
+  /** Set if the harm is one of the lab's prices. */
+  readonly isPrice?: true
 }
 
 /** Whether the mechanism clearly raised a recorded cause of harm, which may have cancelled its gain. */
@@ -43,24 +45,29 @@ function tellLittleHarm(
     .map(([key, figure]) => ({ figure, value: figures[key]! }))
   if (gains.some(({ figure, value }) => (figure.isViolation ? value > 0 : isHarm(figure, value)))) return false
   const [first] = gains
-  return (
-    first !== undefined && `Even without ${name}, ${describeAmount(lab, first.figure, first.value, params as never)}.`
-  )
+  if (!first) return false
+  const { figure, value } = first
+  const clause = (figure.shortfallText ?? figure.text).replace('{n}', Math.round(value) > 0 ? 'only {n}' : '{n}')
+  return `Even without ${name}, ${describeAmount(lab, { ...figure, shortfallText: clause }, value, params as never)}.`
 }
 
-/** Returns the reason for an account without a gain. A user's design has none, because it may work differently. */
+/** Returns the reason for an account without a gain, or with a far larger price. A user's design has none, because it may work differently. */
 export function findReason(
   lab: AnyLab,
-  { explainHarm, explainNoGain }: LabComparison,
+  { explainHarm, explainNoGain, explainPrice }: LabComparison,
   situation: Situation,
   { kind }: WithoutAccount,
   [withIt, withoutIt]: readonly [RunOutcome, RunOutcome],
 ): Reason | undefined {
-  if (kind === 'helps' || kind === 'off' || designOf(situation.params as never) !== '') return undefined
+  if (kind === 'off' || designOf(situation.params as never) !== '') return undefined
   const evidence = { ...situation, own: withIt.figures, other: withoutIt.figures }
+  const price = kind !== 'same' && kind !== 'pending' && explainPrice?.(evidence)
+  if (price) return { kind: 'harm', text: price, isPrice: true }
+  if (kind === 'helps') return undefined
   const isHarmful = kind === 'worse' || raisedCause(lab.play!.without as Without, withIt, withoutIt)
   const harm = isHarmful && explainHarm?.(evidence)
   if (harm) return { kind: 'harm', text: harm }
+  if (kind === 'worse') return undefined
   const noGain =
     kind === 'pending'
       ? `The run ${withIt.awaits ? 'with' : 'without'} ${withIt.name} ${withIt.awaits ?? withoutIt.awaits}.`
@@ -88,6 +95,6 @@ export function explainWithout(
   const reason = findReason(lab, comparison, situation, account, [outcome, withoutIt])
   if (!reason) return account
   const { text } = describeWithout(lab, { ...outcome, hint: '' }, withoutIt, previous)
-  const purpose = (account.kind !== 'worse' && reason.kind === 'noGain' && comparison.purpose?.(situation.params)) || ''
+  const purpose = (reason.kind === 'noGain' && comparison.purpose?.(situation.params)) || ''
   return { ...account, text: `${text} ${reason.text} ${purpose}`.trim() }
 }

@@ -199,6 +199,18 @@ function tellCharted(difference: Difference, isBrief: boolean): string {
   return tellValues({ ...difference, figure: { ...figure, text } }, false, isBrief ? formatAsOneNumber : formatFigure)
 }
 
+/** Tells both values of the first of these figures that is worse in the run with the mechanism, even within the margin for chance. */
+export function tellLoss(
+  figures: Without['gains'],
+  withIt: RunOutcome,
+  withoutIt: RunOutcome,
+  isBrief: boolean,
+): WithoutSummary['charted'] {
+  const exact = Object.entries(figures).map(([key, { isNoisy: _, ...figure }]) => [key, figure])
+  const loss = listDifferences(Object.fromEntries(exact), [withIt], [withoutIt]).find(({ isBetter }) => !isBetter)
+  return loss && { key: loss.key, text: fillTerms(tellCharted(loss, isBrief), withIt.terms) }
+}
+
 /** An account with at most one gain and one price. */
 export interface WithoutSummary extends WithoutAccount {
   /** Whether it reports one of the lab's gains or, while no gain differs, less of a price that shows trouble. */

@@ -1,12 +1,23 @@
 import type { LabComparison } from '../../contract/comparison.ts'
+import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import type { params } from './params.ts'
 
 /** Up to this many state changes are no flapping. */
 const FEW_CHANGES = 4
+/** A wrong state that lasts this many times as long outweighs so few changes. */
+const FAR_LONGER = 5
 
 export const comparison: LabComparison<typeof params> = {
   purpose: ({ band }) =>
     `${band > 0 ? 'Hysteresis' : 'Filtering'} stops flapping when noisy readings stay near the threshold.`,
+  explainPrice({ did, had, other, own, params }) {
+    const isDwarfed =
+      other['changes']! <= FEW_CHANGES && own['wrong']! > FAR_LONGER * Math.max(CONTROL_PERIOD, other['wrong']!)
+    if (!isDwarfed || params.band === 0 || params.hold > 0 || params.inARow > 1 || params.averaged > 1) return false
+    return did('wild') && !had(({ level, noise }) => level !== params.level || noise !== params.noise)
+      ? 'Hysteresis stops flapping, but its band also preserves an outlier’s mistake.'
+      : 'Hysteresis stops flapping, but its band also preserves a wrong state.'
+  },
   explainNoGain({ did, had, other, own, params }) {
     const isSteady = !had(({ level, noise }) => level !== params.level || noise !== params.noise)
     const hasOnlyBand = params.band > 0 && params.inARow === 1 && params.averaged === 1

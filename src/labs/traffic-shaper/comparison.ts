@@ -1,11 +1,20 @@
 import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params.ts'
 
+/** The video is starved if it delivers less than this part of what it does in one shared queue. */
+const STARVED = 0.75
+
 export const comparison: LabComparison<typeof params> = {
   purpose: ({ scheduler }) =>
     scheduler === 'priority' || scheduler === 'fifo'
       ? 'Priorities let calls skip the queue when uploads fill the link.'
       : 'Separate queues keep calls clear when uploads fill the link.',
+  explainPrice: ({ had, other, own, params }) =>
+    params.scheduler === 'priority' &&
+    had(({ mislabelled }) => mislabelled === 'uploads') &&
+    own['video']! < STARVED * other['video']! &&
+    own['degraded']! > other['degraded']! / 2 &&
+    'Priorities protect calls but trust each packet’s mark, so mislabelled uploads starved the video.',
   explainNoGain({ had, other, own, params }) {
     if (other['degraded'] === 0) return 'The calls were clear even in one shared queue.'
     if (own['degraded'] === 0) return false
