@@ -15,7 +15,12 @@ import {
 import { loadFixtures, missingLeaves } from './fixtures.ts'
 import { sampleDisplay, sampleSequence, sampleViews } from './samples.ts'
 
-const storyViews = [{ walkthrough: 'true' }, { walkthrough: '4000' }, { captionAt: 8200 }]
+const storyViews = [
+  { walkthrough: 'true' },
+  { walkthrough: '4000' },
+  { captionAt: 8200 },
+  { walkthrough: '4000', since: '0' },
+]
 
 const current = {
   routes: ['/glossary', '/about', '/reflection', '/present', '/course', '/evening', '/drill'].filter(

@@ -48,6 +48,8 @@ export interface DisplayOptions {
   readonly captionAt?: number | undefined
   /** Opens the walkthrough of an incident: `true` for the latest, or a time in it, in milliseconds. */
   readonly walkthrough?: string | undefined
+  /** The time, in milliseconds, from which the walkthrough compares, if that is before its incident. */
+  readonly since?: string | undefined
   /** Presents what the link opens, from this slide. It is counted from 1. */
   readonly slide?: number | undefined
 }
@@ -79,5 +81,6 @@ export function parseDisplayOptions(link: string): DisplayOptions {
     why: query.get('why') || undefined,
     captionAt: Number(query.get('captionAt')) || undefined,
     walkthrough: query.get('walkthrough') || undefined,
+    since: query.get('since') || undefined,
   }
 }

@@ -37,6 +37,7 @@ export const RESERVED_LINK_KEYS: readonly string[] = [
   'why',
   'captionAt',
   'walkthrough',
+  'since',
   'slide',
   'end',
 ]

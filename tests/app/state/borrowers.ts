@@ -13,6 +13,7 @@ async function loadPage() {
     ...(await page((call) => void frames.push(call))),
     ...(await import('../../../src/app/features/play/inspect/recipe.ts')),
     ...(await import('../../../src/app/features/play/plan/episode-drag.ts')),
+    ...(await import('../../../src/app/features/sharing/capture/clip-ending.ts')),
     ...(await import('../../../src/app/features/sharing/present/present-run.ts')),
     ...(await import('../../../src/app/state/lecture/lecture.ts')),
     ...(await import('../../../src/app/state/lecture/store.ts')),
@@ -21,6 +22,7 @@ async function loadPage() {
     ...(await import('../../../src/app/state/run/examples.ts')),
     ...(await import('../../../src/app/state/run/replay.ts')),
     ...(await import('../../../src/app/state/run/tuning.ts')),
+    ...(await import('../../../src/app/state/run/walkthrough/link.ts')),
     ...(await import('../../../src/app/state/run/walkthrough/player.ts')),
     ...(await import('../../../src/app/state/session/session.ts')),
   }

@@ -151,6 +151,42 @@ test('Play returns to the run of a shared walkthrough', async () => {
   expect(await readRun()).toMatchObject({ scenario: { acts: [{ do: 'kill' }, { do: 'heal' }] }, time: 22_000 })
 })
 
+async function readLastBeat(): Promise<string | undefined> {
+  await waitForBeat()
+  app.showBeat(app.useWalkthrough.getState().titles.length - 1)
+  await waitForBeat()
+  return app.useWalkthrough.getState().text
+}
+
+test.each([
+  ['3000:kill;8000:heal', /^Overall, with the breaker/],
+  ['3000:kill', /^So far, with the breaker/],
+])('a clip of %s ends with the last beat of its walkthrough', async (acts, told) => {
+  await visit(`#/circuit-breaker/play?acts=${acts}&at=20000`)
+  let text: string | undefined
+  void app.requestClipEnding({ from: 1000, to: 19_000 }, new AbortController().signal).then((beat) => {
+    text = beat?.text ?? 'none'
+  })
+  await settle(() => text)
+  expect(text).toMatch(told)
+  app.startWalkthrough({})
+  expect(await readLastBeat()).toBe(text)
+})
+
+test('the link of a walkthrough that compares from an earlier time ends with the sender’s sentence', async () => {
+  await visit('#/circuit-breaker/play?acts=3000:kill;8000:heal;20000:kill;25000:heal&at=35000')
+  app.startWalkthrough({ incident: '26000', since: '0' })
+  const sent = await readLastBeat()
+  const link = `#${app.createWalkthroughLink(app.state())}`
+  await visit(link)
+  expect(await readLastBeat()).toBe(sent)
+  await visit(link.replace('&since=0', ''))
+  expect(await readLastBeat()).not.toBe(sent)
+  await visit(link.replace('since=0', 'since=soon'))
+  await settle(() => app.state().notices.length > 0)
+  expect(app.state().notices[0]?.title).toMatch(/since is .soon.\. It must be a time/)
+})
+
 test('after Try from here and a reload, the walkthrough has the same beats', async () => {
   await open(OUTAGE)
   await borrowers.walkthrough()

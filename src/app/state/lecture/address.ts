@@ -34,8 +34,8 @@ const hasLab = ({ link }: Bookmark): boolean => [...labIds, SYSTEM].includes(lab
 
 async function readTopic(bookmark: Bookmark, isStepped: boolean): Promise<Topic> {
   const { link } = bookmark
-  const { walkthrough: incident } = parseDisplayOptions(link)
-  if (incident) return { kind: 'incident', bookmark, incident, titles: [] }
+  const { since, walkthrough: incident } = parseDisplayOptions(link)
+  if (incident) return { kind: 'incident', bookmark, incident, since, titles: [] }
   if (!readQuery(link).has('lesson')) return { kind: 'run', bookmark, isStepped }
   const id = labIdInLink(link) ?? ''
   const [lab, lesson] = await Promise.all([fetchLabCore(id), fetchLesson(id)])

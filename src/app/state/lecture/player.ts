@@ -32,8 +32,9 @@ const currentSlide = (): Slide | undefined => selectSlide(useLecture.getState())
 export function describeOpenIncident(): IncidentTopic {
   const session = useSession.getState()
   const link = createWalkthroughLink(session)
-  const incident = selectWalkthrough(session)?.incident ?? 'true'
-  return { kind: 'incident', bookmark: link === undefined ? undefined : toBookmark(link), incident, titles: [] }
+  const { incident = 'true', since } = selectWalkthrough(session) ?? {}
+  const bookmark = link === undefined ? undefined : toBookmark(link)
+  return { kind: 'incident', bookmark, incident, since, titles: [] }
 }
 
 /** Moves through the slides of a lecture, and brings the run to what each of them shows. */
@@ -157,7 +158,7 @@ export class LecturePlayer {
       await this.#open(topic.bookmark, signal)
       if (signal.aborted) return
       this.#chooseBeat = choose
-      if (!isTelling()) startWalkthrough({ incident: topic.incident, isShared: true })
+      if (!isTelling()) startWalkthrough({ incident: topic.incident, since: topic.since, isShared: true })
       if (!isTelling()) throw new Error('This run has no walkthrough.')
       this.#followWalkthrough()
       await new Promise((resolve) => signal.addEventListener('abort', resolve))

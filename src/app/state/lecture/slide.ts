@@ -15,6 +15,8 @@ export interface IncidentTopic {
   readonly bookmark: Bookmark | undefined
   /** A time in the incident, or `true` for the latest, as in a link. */
   readonly incident: string
+  /** An earlier start for its comparison, as in a link. */
+  readonly since?: string | undefined
   /** The titles of its beats. Empty until its run has been searched. */
   readonly titles: readonly string[]
 }

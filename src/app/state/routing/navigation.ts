@@ -196,7 +196,7 @@ export async function showCurrentRoute(): Promise<void> {
       if (navigationId === navigationCount && options.walkthrough) {
         // The walkthrough's link stays in the address, but the user can leave before it has loaded.
         if (!isEmbedded) saveRunAs(entryId)
-        await openWalkthrough({ incident: options.walkthrough, isShared: true })
+        await openWalkthrough({ incident: options.walkthrough, since: options.since, isShared: true })
       }
       activate()
     })

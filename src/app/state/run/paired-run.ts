@@ -8,7 +8,7 @@ import { loadComparison } from '../../../labs/comparison-catalog.ts'
 import { explainWithout } from '../../../scenario/comparison.ts'
 import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
 import { withoutMechanism } from '../../../scenario/without.ts'
-import type { Frame } from '../../../worker/protocol.ts'
+import type { Frame, WithoutBeat } from '../../../worker/protocol.ts'
 import { getTuning, showNotice, useSession } from '../session/session.ts'
 import { useBaselineRun } from './baseline-store.ts'
 import { stopComparing } from './compare.ts'
@@ -42,9 +42,12 @@ export function startBeforeRun(): () => void {
   return () => run.close()
 }
 
-/** Runs the scenario that a walkthrough compares an incident with, which ends at `until`. */
-export const startSecondRun = (scenario: Scenario, until: Millis): SecondaryRun =>
-  startPairedRun('The second run', () => scenario, until)
+/** Runs the scenario that a last beat compares an incident with, and charts the figure that it quotes. */
+export function startSecondRun({ gain, position, second }: WithoutBeat): SecondaryRun {
+  const run = startPairedRun('The second run', () => second.scenario, position.time)
+  useBaselineRun.setState({ gain, variation: second })
+  return run
+}
 
 /** Runs the scenario without the mechanism that is selected at the position. */
 const startRunWithout = (lab: AnyLab): SecondaryRun =>
@@ -57,7 +60,9 @@ const isMeasured = (frame: Frame | undefined): frame is Frame & Measured => fram
 /** Runs the user's scenario without the mechanism, and tells how the two runs differ at one and the same time. */
 export function useRunWithout(lab: AnyLab): WithoutAccount | undefined {
   const [account, setAccount] = useState<WithoutAccount>()
+  const isReplaced = useSession(({ loan }) => loan?.borrower.kind === 'clip' && loan.borrower.hasSecondRun === true)
   useEffect(() => {
+    if (isReplaced) return
     let recent: readonly Measured[] = []
     let latest: WithoutAccount | undefined
     let comparison: LabComparison = {}
@@ -93,6 +98,6 @@ export function useRunWithout(lab: AnyLab): WithoutAccount | undefined {
       run.close()
       setAccount(undefined)
     }
-  }, [lab])
+  }, [lab, isReplaced])
   return account
 }

@@ -1,13 +1,15 @@
+import { flushSync } from 'react-dom'
 import type { Millis } from '../../../base/units.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
-import type { Command } from '../../../worker/protocol.ts'
+import type { Command, WithoutBeat } from '../../../worker/protocol.ts'
 import { releaseDisplayClock, stepDisplayClock } from '../../ui/display-clock.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
 import { type Session, useSession } from '../session/session.ts'
 import type { TimeRange } from '../session/time-range.ts'
 import { useBaselineRun } from './baseline-store.ts'
 import { useRunB } from './compare.ts'
-import { borrowRun } from './lending.ts'
+import { borrowRun, updateBorrower } from './lending.ts'
+import { startSecondRun } from './paired-run.ts'
 import { divertCommands, refreshFrameDetail, sendCommand } from './simulation-connection.ts'
 
 /** Wall-clock time that the worker may simulate before it reports back. */
@@ -16,7 +18,10 @@ const BUDGET: Millis = 50
 const SETTLING_TIME: Millis = 2000
 
 /** Shows the run at a time, and resolves once every run on screen is there. Showing a time again lets diagrams settle. */
-type ShowAt = (time: Millis) => Promise<void>
+type ShowAt = (time: Millis, charted?: TimeRange) => Promise<void>
+
+/** Shows the second run of a last beat until the replay ends, in place of the Without switch's. */
+type CompareWith = (beat: WithoutBeat) => void
 
 /**
  * Shows a copy of the current run, which looks as if it played at `speed` but moves only when `work` says so.
@@ -26,7 +31,7 @@ type ShowAt = (time: Millis) => Promise<void>
 export async function replayRun(
   { speed, range }: { readonly speed: number; readonly range?: TimeRange },
   signal: AbortSignal,
-  work: (showAt: ShowAt) => Promise<void>,
+  work: (showAt: ShowAt, compareWith: CompareWith) => Promise<void>,
 ): Promise<void> {
   signal.throwIfAborted()
   const scenario = takeSnapshot()?.scenario
@@ -51,23 +56,31 @@ export async function replayRun(
     })
   })
   let shown: Millis | undefined
-  const showAt: ShowAt = async (time) => {
+  const showAt: ShowAt = async (time, charted) => {
     loan.signal.throwIfAborted()
+    if (charted) useSession.setState({ view: charted })
     const position = { time, event: LAST_EVENT }
     const command: Command =
       shown === undefined
         ? { kind: 'open', scenario, position }
         : { kind: 'go', to: position, jump: true, budget: BUDGET }
-    stepDisplayClock(shown === undefined || shown === time ? SETTLING_TIME : (time - shown) / speed)
+    stepDisplayClock(shown === undefined || shown >= time ? SETTLING_TIME : (time - shown) / speed)
     shown = time
     const frame = await Promise.race([sendCommand(command), ended])
     if (frame.error !== undefined) throw new Error(frame.error)
     await Promise.race([waitForFollowers(frame.position.time, loan.signal), ended])
   }
+  const compareWith: CompareWith = (beat) => {
+    loan.signal.throwIfAborted()
+    // The switch's run has the same store, and its effect must have closed it first.
+    flushSync(() => updateBorrower({ kind: 'clip', hasSecondRun: true }))
+    const run = startSecondRun(beat)
+    loan.signal.addEventListener('abort', () => run.close())
+  }
   useSession.setState({ playing: true, speed, stop: undefined, cursor: undefined })
   if (range) useSession.setState({ view: range, zoomed: true })
   try {
-    await Promise.race([work(showAt), ended])
+    await Promise.race([work(showAt, compareWith), ended])
   } finally {
     loan.release()
   }

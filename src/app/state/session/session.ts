@@ -46,13 +46,19 @@ export interface Walkthrough {
   readonly kind: 'walkthrough'
   /** The link's value of `walkthrough` for this incident. */
   readonly incident: string
+  /** The link's value of `since`. */
+  readonly since?: string | undefined
   /** What the present beat points at. */
   readonly subject?: Pick<Beat, 'object' | 'part' | 'row'> | undefined
   readonly showsWithout?: boolean
 }
 
 /** A feature that takes over the run. `recipe` is Make it happen, and `band` is a drag on the timeline. */
-export type Borrower = Walkthrough | { readonly kind: 'clip' | 'tune' | 'recipe' | 'band' | 'lecture' }
+export type Borrower =
+  | Walkthrough
+  /** A clip's second run takes the place of the Without switch's. */
+  | { readonly kind: 'clip'; readonly hasSecondRun?: boolean }
+  | { readonly kind: 'tune' | 'recipe' | 'band' | 'lecture' }
 
 export type Owner = Borrower['kind'] | 'user'
 

@@ -10,7 +10,9 @@ import { useSession } from '../../../state/session/session.ts'
 /** Returns the other run of a comparison, if there is one. */
 export function useComparedRun(): ComparedRun | undefined {
   const on = useIsComparing()
-  const name = usePeerName(usePairing())
+  // A clip's timeline ends with a second run, even if its view shows one run.
+  const hasSecondRun = useBaselineRun((state) => state.variation !== undefined)
+  const name = usePeerName(usePairing() ?? (hasSecondRun ? 'without' : undefined))
   const second = name ? useBaselineRun : useRunB
   const useOther = useContext(DisplayedRunContext) === useSession ? second : useSession
   const params = useOther((state) => state.frame?.params)

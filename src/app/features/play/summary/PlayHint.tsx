@@ -49,7 +49,7 @@ function pointAtBands(): void {
 function showIncident(beat: number | 'without'): void {
   const period = selectExperiment(useSession.getState())?.period
   useHintStage.setState('tune', true)
-  void openWalkthrough({ beat, ...(period && { incident: String(period.end), since: period.start }) })
+  void openWalkthrough({ beat, ...(period && { incident: String(period.end), since: String(period.start) }) })
 }
 
 function follow(suggestion: Suggestion): void {

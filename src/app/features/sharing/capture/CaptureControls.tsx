@@ -27,8 +27,8 @@ export function CaptureControls({ frame: { position, end }, incident, disabled }
   // What a lesson has not played yet may be the answer to its question.
   const limit = useLesson(({ active }) => (active ? end.time : MAX_RUN_DURATION))
   const [speed] = useState(() => useSession.getState().speed)
-  const isComparison = usePairing() !== undefined
-  const [range, setRange] = useState<TimeRange>(() => findClipRange(incident, position.time, speed, isComparison))
+  const isTuning = usePairing() === 'before'
+  const [range, setRange] = useState<TimeRange>(() => findClipRange(incident, position.time, speed, isTuning))
   const { clipStatus, imageStatus, saveClip, saveImage, cancel } = useCapture()
   const isRecording = clipStatus.kind === 'recording'
   const hasLength = range.to > range.from

@@ -12,12 +12,13 @@ const FINAL_PAUSE: Millis = 2000
 export const CLIP_LENGTH: Millis = 10_000
 /** How long a clip goes on after its last beat. */
 const TAIL: Millis = 2000
-/** A comparison runs on towards the present for this long, because its sentence may still change. */
+/** Tune's comparison runs on towards the present for this long, because its sentence may still change. */
 const COMPARISON_LENGTH: Millis = 30_000
 
-/** A sentence of a clip, which appears in a frame and stays until the next one. */
+/** What appears in a frame of a clip. Its sentence stays until the next beat, and is empty if only the title is shown. */
 export interface ClipCaption extends Pick<Beat, 'text' | 'tone'> {
   readonly frame: number
+  readonly role?: Beat['role']
   /** A beat's line in the list, which stays to the end. The closing sentence has none. */
   readonly title?: string
 }
@@ -37,7 +38,7 @@ export function findClipRange(
   incident: Incident | undefined,
   now: Millis,
   speed: number,
-  isComparison: boolean,
+  isTuning: boolean,
 ): TimeRange {
   // How an unfinished incident stands can be told at any time, so the clip does not wait for that beat.
   const last = incident?.beats.findLast(
@@ -46,7 +47,7 @@ export function findClipRange(
   )
   if (!incident || !last) return { from: toLeadInStart(now, speed, CLIP_LENGTH), to: now }
   const from = toLeadInStart(incident.start, speed)
-  const shortest = (isComparison ? COMPARISON_LENGTH : CLIP_LENGTH) * speed
+  const shortest = (isTuning ? COMPARISON_LENGTH : CLIP_LENGTH) * speed
   return { from, to: Math.min(now, Math.max(from + shortest, toLeadInStart(last.position.time, speed, -TAIL))) }
 }
 
@@ -68,8 +69,9 @@ export function planClip({ from, to }: TimeRange, speed: number, beats: readonly
   )
   // The end is not rounded, because a run that was stepped is paused at an event, between two milliseconds.
   const times = [...between, ...instants, to].sort((a, b) => a - b)
-  const captions = told.map(({ text, title, tone }, index) => ({
+  const captions = told.map(({ role, text, title, tone }, index) => ({
     frame: index + between.filter((time) => time < instants[index]!).length,
+    role,
     text,
     title,
     tone,
@@ -78,14 +80,21 @@ export function planClip({ from, to }: TimeRange, speed: number, beats: readonly
   return { speed: fitted, times, captions, hasEnding }
 }
 
+/** Leaves three sentences: the first, the mechanism's response or else the harm, and the last. Other beats keep their titles. */
+export function keepThreeSentences(captions: readonly ClipCaption[]): readonly ClipCaption[] {
+  const inner = captions.slice(1, -1)
+  const middle = inner.find(({ role }) => role === 'response') ?? inner.find(({ role }) => role === 'harm') ?? inner[0]
+  return captions.map((caption) => (caption !== middle && inner.includes(caption) ? { ...caption, text: '' } : caption))
+}
+
 /** Returns how long each frame is shown. The one in which a caption appears is held, until there has been time to read it. */
 export function listDelays(frameCount: number, captions: readonly ClipCaption[]): readonly Millis[] {
   const delays = Array.from({ length: frameCount }, (_, frame) =>
     frame < frameCount - 1 ? FRAME_INTERVAL : FINAL_PAUSE,
   )
-  for (const [index, { frame, text }] of captions.entries()) {
+  for (const [index, { frame, text, title = '' }] of captions.entries()) {
     const untilNext = ((captions[index + 1]?.frame ?? frameCount) - frame) * FRAME_INTERVAL
-    delays[frame]! += Math.max(0, readingTime(text) - untilNext)
+    delays[frame]! += Math.max(0, readingTime(text || title) - untilNext)
   }
   return delays
 }

@@ -1,9 +1,11 @@
+import type { WithoutBeat } from '../../../../worker/protocol.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { replayRun } from '../../../state/run/replay.ts'
 import { requestIncident } from '../../../state/run/walkthrough/incident.ts'
 import { useSession } from '../../../state/session/session.ts'
 import type { TimeRange } from '../../../state/session/time-range.ts'
-import { CLIP_LENGTH, type ClipCaption, type ClipPlan, listDelays, planClip } from './clip-plan.ts'
+import { requestClipEnding } from './clip-ending.ts'
+import { CLIP_LENGTH, type ClipCaption, type ClipPlan, keepThreeSentences, listDelays, planClip } from './clip-plan.ts'
 import { encodeGif, type Film } from './gif.ts'
 import { createSheet, type Sheet } from './sheet.tsx'
 import { createViewCamera, findView, nextPaint, waitForLayout } from './view-camera.ts'
@@ -15,40 +17,66 @@ const MAX_PIXELS = 900_000
 const CHART_SPAN = 1.25 * CLIP_LENGTH
 
 /** A comparison ends on its sentence. Another clip ends on its outcome, or else on the caption of its last frame. */
-function listCaptions({ captions, hasEnding, times }: ClipPlan, view: HTMLElement): readonly ClipCaption[] {
+function listCaptions(
+  { captions, hasEnding, times }: ClipPlan,
+  view: HTMLElement,
+  ending: WithoutBeat | undefined,
+): readonly ClipCaption[] {
   const frame = times.length - 1
-  const sentence = view.querySelector(
-    '.without-account, .tuning-catch[aria-busy="false"] > [role="status"]',
-  )?.textContent
-  if (hasEnding && !sentence) return captions
+  const sentence =
+    ending?.text ??
+    view.querySelector('.without-account, .tuning-catch[aria-busy="false"] > [role="status"]')?.textContent
+  if (hasEnding && !sentence) return keepThreeSentences(captions)
   const last = sentence ? ({ text: sentence, tone: 'plain' } as const) : useSession.getState().frame?.caption
-  return last ? [...captions, { frame, text: last.text, tone: last.tone }] : captions
+  return keepThreeSentences(last ? [...captions, { frame, text: last.text, tone: last.tone }] : captions)
 }
 
-/** Replays the run in the visible view, and takes a picture at each time of the plan. */
-async function film(plan: ClipPlan, onProgress: (share: number) => void, signal: AbortSignal): Promise<Film> {
+/** Replays the run in the visible view, and takes a picture at each time of the plan. An ending has the last one. */
+async function film(
+  plan: ClipPlan,
+  ending: WithoutBeat | undefined,
+  onProgress: (share: number) => void,
+  signal: AbortSignal,
+): Promise<Film> {
   const { speed, times } = plan
   const view = findView()
   const frames: ImageData[] = []
   // Until the last frame, the present closing sentence keeps the room for the one that the clip will have.
-  let captions = listCaptions(plan, view)
+  let captions = listCaptions(plan, view, ending)
   const samples = [useSession.getState().detail?.samples, useBaselineRun.getState().detail?.samples] as const
   let sheet: Sheet | undefined
   view.toggleAttribute('data-recording', true)
   try {
     const to = times.at(-1)!
     const range = { from: Math.max(0, to - CHART_SPAN * speed), to }
-    await replayRun({ speed, range }, signal, async (showAt) => {
+    await replayRun({ speed, range }, signal, async (showAt, compareWith) => {
       await showAt(times[0]!)
+      // A view of two runs shows the ending's second run all along. Otherwise, it joins the timeline in the last frame.
+      const isPaired = useSession.getState().comparison.kind === 'without'
+      if (ending && isPaired) {
+        compareWith(ending)
+        await showAt(times[0]!)
+      }
+      const showEnding = async (beat: WithoutBeat, { element }: Sheet): Promise<void> => {
+        const { time } = beat.position
+        await showAt(
+          time,
+          time === to ? range : { from: Math.min(range.from, Math.max(0, time - CHART_SPAN * speed)), to: time },
+        )
+        if (!isPaired) compareWith(beat)
+        await showAt(time)
+        await waitForLayout([view, element], signal)
+      }
       sheet = createSheet(view, samples)
       sheet.show(captions, 0)
       await waitForLayout([view, sheet.element], signal)
       const camera = await createViewCamera(sheet)
       const enlargement = Math.min(CLIP_WIDTH / camera.width, Math.sqrt(MAX_PIXELS / (camera.width * camera.height)))
       for (const [frame, time] of times.entries()) {
-        await showAt(time)
+        const isLast = frame === times.length - 1
+        await (ending && isLast ? showEnding(ending, sheet) : showAt(time))
         await nextPaint()
-        if (frame === times.length - 1) captions = listCaptions(plan, view)
+        if (isLast) captions = listCaptions(plan, view, ending)
         sheet.show(captions, frame)
         const picture = await camera.take(Math.max(1, enlargement))
         frames.push(picture.getImageData(0, 0, picture.canvas.width, picture.canvas.height))
@@ -71,6 +99,7 @@ export async function recordClip(
 ): Promise<Blob> {
   const incident = await requestIncident({ until: range.to }, true)
   const plan = planClip(range, useSession.getState().speed, incident?.beats ?? [])
-  const gif = await encodeGif(await film(plan, onProgress, signal), signal)
+  const ending = await requestClipEnding(range, signal)
+  const gif = await encodeGif(await film(plan, ending, onProgress, signal), signal)
   return new Blob([gif], { type: 'image/gif' })
 }

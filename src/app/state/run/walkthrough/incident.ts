@@ -1,8 +1,8 @@
-import type { Command, Incident } from '../../../../worker/protocol.ts'
+import type { Command, Frame, Incident, WithoutBeat } from '../../../../worker/protocol.ts'
 import { findPreset } from '../../session/scenario-edits.ts'
 import { useSession } from '../../session/session.ts'
 import { listScheduledActs } from '../inspection.ts'
-import { sendCommand } from '../simulation-connection.ts'
+import { runBackgroundJob, sendCommand } from '../simulation-connection.ts'
 
 /** Asks for the beats of the incident at a time, or of the latest. Resolves with nothing if the query fails or is cancelled. */
 export async function requestIncident(
@@ -19,4 +19,17 @@ export async function requestIncident(
   await sendCommand({ kind: 'beats', scheduled, ...period })
   unsubscribe()
   return incident
+}
+
+/** Compares an incident with a second run. `onProgress` receives the completed share. Rejects if either run stops early. */
+export async function requestLastBeat(
+  { facts, from, isOver = false, to }: Incident,
+  { end, scenario }: Frame,
+  signal: AbortSignal,
+  onProgress?: (share: number) => void,
+): Promise<WithoutBeat> {
+  const period = { scenario, from, to: Math.min(to, end.time), isOver, setting: facts?.setting }
+  const job = { kind: 'without', lab: scenario.lab, ...period } as const
+  const { result } = await runBackgroundJob(job, ({ done, total }) => onProgress?.(done / total), signal)
+  return (result as Extract<typeof result, { kind: 'without' }>).beat
 }

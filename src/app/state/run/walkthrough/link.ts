@@ -8,7 +8,7 @@ import { type Session, selectWalkthrough } from '../../session/session.ts'
  */
 export function createWalkthroughLink(session: Session): string | undefined {
   const { frame, sentence, speed } = session
-  const walkthrough = selectWalkthrough(session)
+  const { incident = 'true', since } = selectWalkthrough(session) ?? {}
   const link = frame && encodeLinkIfShort({ scenario: frame.scenario, position: frame.end, breakpoints: [] })
-  return link && withDisplayOptions(link, { say: sentence, speed, walkthrough: walkthrough?.incident ?? 'true' })
+  return link && withDisplayOptions(link, { say: sentence, speed, walkthrough: incident, since })
 }

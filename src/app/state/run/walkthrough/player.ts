@@ -1,5 +1,4 @@
 import { create } from 'zustand'
-import type { Millis } from '../../../../base/units.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { quoteUntrusted } from '../../../../scenario/notice.ts'
 import { paramsAt } from '../../../../scenario/run.ts'
@@ -9,7 +8,6 @@ import { takeSnapshot } from '../../page/snapshot.ts'
 import { showTextNotice, useSession } from '../../session/session.ts'
 import { rangeBetween } from '../../session/time-range.ts'
 import { useVisibleDiagram } from '../../session/visible-diagram.ts'
-import { useBaselineRun } from '../baseline-store.ts'
 import { requestStep } from '../inspection.ts'
 import { type BorrowedRun, borrowRun } from '../lending.ts'
 import { startSecondRun } from '../paired-run.ts'
@@ -17,9 +15,9 @@ import { suspendPlayback, zoomTo } from '../playback.ts'
 import { getPresetSpeed } from '../playback-rate.ts'
 import { pushUndoStep } from '../run.ts'
 import type { SecondaryRun } from '../secondary-run.ts'
-import { getPendingOpenCommand, refreshFrameDetail, runBackgroundJob, sendCommand } from '../simulation-connection.ts'
+import { getPendingOpenCommand, refreshFrameDetail, sendCommand } from '../simulation-connection.ts'
 import { jumpTo } from '../travel.ts'
-import { requestIncident } from './incident.ts'
+import { requestIncident, requestLastBeat } from './incident.ts'
 import { arrangeStage, pointAt } from './stage.ts'
 import { playToBeat } from './travel.ts'
 
@@ -28,8 +26,8 @@ export interface WalkthroughRequest {
   readonly incident?: string
   /** The index of the beat to open. `without` plays to the last. */
   readonly beat?: number | 'without'
-  /** An earlier start for the comparison, because an experiment can have several incidents. */
-  readonly since?: Millis
+  /** An earlier start for the comparison, as in a link. An experiment can have several incidents. */
+  readonly since?: string | undefined
   /** The reader did not perform the actions. */
   readonly isShared?: boolean
 }
@@ -69,7 +67,7 @@ class Player {
     this.#loan = loan
   }
 
-  async open({ incident: time, beat = 0, isShared, since = Infinity }: WalkthroughRequest): Promise<void> {
+  async open({ incident: time, beat = 0, isShared, since }: WalkthroughRequest): Promise<void> {
     const signal = this.#beginMove()
     // The beats depend on how far the run was played, so one that is still opening must get there first.
     if (getPendingOpenCommand()) await sendCommand({ kind: 'resume' })
@@ -77,7 +75,7 @@ class Player {
     const { frame } = useSession.getState()
     if (signal.aborted || !frame) return
     if (!found?.beats.length) return useWalkthrough.setState({ text: found ? NOTHING : STOPPED })
-    const incident = { ...found, from: Math.min(found.from, since) }
+    const incident = { ...found, from: Math.min(found.from, Number(since ?? Infinity)) }
     this.#incident = incident
     const last = this.#lab.play!.without.label(paramsAt(this.#lab, frame.scenario, incident.to) as never)
     useWalkthrough.setState({ titles: [...incident.beats.map(({ title }) => title), last] })
@@ -94,19 +92,11 @@ class Player {
     return this.#move.signal
   }
 
-  #compare(
-    { beats, facts, from, isOver = false, to }: Incident,
-    { end, scenario }: Frame,
-  ): Promise<WithoutBeat | string> {
-    const period = { scenario, from, to: Math.min(to, end.time), isOver, setting: facts?.setting }
-    this.#comparison ??= runBackgroundJob(
-      { kind: 'without', lab: scenario.lab, ...period },
-      ({ done, total }) => useWalkthrough.setState({ compared: done / total }),
-      this.#loan.signal,
-    ).then(
-      ({ result }) => {
-        const { beat } = result as Extract<typeof result, { kind: 'without' }>
-        useWalkthrough.setState(({ titles }) => ({ titles: titles.with(beats.length, beat.title) }))
+  #compare(incident: Incident, frame: Frame): Promise<WithoutBeat | string> {
+    const report = (compared: number): void => useWalkthrough.setState({ compared })
+    this.#comparison ??= requestLastBeat(incident, frame, this.#loan.signal, report).then(
+      (beat) => {
+        useWalkthrough.setState(({ titles }) => ({ titles: titles.with(incident.beats.length, beat.title) }))
         return beat
       },
       (failure: Error) => {
@@ -150,8 +140,7 @@ class Player {
     const beat = await this.#compare(incident, useSession.getState().frame!)
     if (typeof beat === 'string') return beat
     if (signal.aborted) return beat.text
-    this.#runWithout ??= startSecondRun(beat.second.scenario, beat.position.time)
-    useBaselineRun.setState({ gain: beat.gain, variation: beat.second })
+    this.#runWithout ??= startSecondRun(beat)
     pointAt({ row: 'gain' }, true)
     await this.#travel(start && { ...start, position: { time: incident.from, event: Infinity } }, beat.position, signal)
     return beat.text
@@ -184,17 +173,21 @@ let player: Player | undefined
 
 /** Opens the walkthrough of an incident in the current run. */
 export function startWalkthrough(request: WalkthroughRequest): void {
-  const { incident = 'true', isShared } = request
+  const { incident = 'true', isShared, since } = request
   const { lab } = useSession.getState()
   if (!lab?.play || !takeSnapshot() || player) return
   if (incident !== 'true' && !(Number(incident) >= 0)) {
     showTextNotice(`The link's walkthrough is ${quoteUntrusted(incident)}. It must be true or a time in milliseconds.`)
     return
   }
+  if (since !== undefined && !(Number(since) >= 0)) {
+    showTextNotice(`The link's since is ${quoteUntrusted(since)}. It must be a time in milliseconds.`)
+    return
+  }
   // The address does not change during a loan.
   if (!isShared) updateUrl()
   useWalkthrough.setState(SEARCHING)
-  const loan = borrowRun({ kind: 'walkthrough', incident })
+  const loan = borrowRun({ kind: 'walkthrough', incident, since })
   arrangeStage(lab, loan.signal)
   player = new Player(lab, loan)
   loan.signal.addEventListener('abort', () => {

@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { findClipRange, listDelays, planClip } from '../../../../../src/app/features/sharing/capture/clip-plan.ts'
+import {
+  findClipRange,
+  keepThreeSentences,
+  listDelays,
+  planClip,
+} from '../../../../../src/app/features/sharing/capture/clip-plan.ts'
 import { atIncidentStart, describeLeadIn } from '../../../../../src/app/state/page/view-link.ts'
 import { useSession } from '../../../../../src/app/state/session/session.ts'
 import { playSpeedOf } from '../../../../../src/contract/play.ts'
@@ -64,7 +69,7 @@ describe('a clip and a playing link', () => {
     expect(to).toBeLessThan(40_000)
   })
 
-  test('of a comparison run on to the present, so that the clip ends on the sentence that the sender sees', async () => {
+  test('of Tune run on to the present, so that the clip ends on the sentence that the sender sees', async () => {
     const { from, incident, to } = await share('circuit-breaker', '3000:kill', 25_000)
     expect(to).toBeLessThan(25_000)
     expect(findClipRange(incident, 25_000, 1, true)).toMatchObject({ from, to: 25_000 })
@@ -103,6 +108,15 @@ test('a range of the user’s own has its own captions, after the action that ex
   expect(captions[0]).toMatchObject({ frame: 0, title: 'The backend went down.' })
   expect(captions.slice(1).map(({ frame }) => times[frame]! > 8000 && times[frame]! < 14_000)).toContain(true)
   expect(captions.some(({ title }) => title === 'The breaker opened.')).toBe(false)
+})
+
+test('a clip has three sentences, and lists every beat', async () => {
+  const { beats, plan } = await share('circuit-breaker', '3000:kill;10000:heal', 25_000)
+  const ending = { frame: plan.times.length - 1, text: 'The comparison.', tone: 'plain' } as const
+  const captions = keepThreeSentences([...plan.captions, ending])
+  const opening = beats.find(({ part }) => part === 'machine.opens')!
+  expect(captions.flatMap(({ text }) => text || [])).toEqual([beats[0]!.text, opening.text, ending.text])
+  expect(captions.flatMap(({ title }) => title ?? [])).toEqual(beats.map(({ title }) => title))
 })
 
 test('a clip has ten frames per second, and a long range plays faster instead of longer', () => {
