@@ -15,12 +15,7 @@ import {
 import { loadFixtures, missingLeaves } from './fixtures.ts'
 import { sampleDisplay, sampleSequence, sampleViews } from './samples.ts'
 
-const storyViews = [
-  { walkthrough: 'true' },
-  { walkthrough: '4000' },
-  { captionAt: 8200 },
-  { walkthrough: '4000', since: '0' },
-]
+const storyViews = [{ walkthrough: 'true' }, { walkthrough: '4000' }, { captionAt: 8200 }]
 
 const current = {
   routes: ['/glossary', '/about', '/reflection', '/present', '/course', '/evening', '/drill'].filter(

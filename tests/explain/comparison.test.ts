@@ -16,6 +16,7 @@ import { playParams, playScenario, virtualTime } from '../contract/play-session.
 import type { AnyRun } from '../contract/running.ts'
 import { sampleOf } from '../sample.ts'
 import { askBeats, askLastBeat, compareRuns, openLink, playForBeats } from './ask-beats.ts'
+import { drawRun, RUN_KINDS } from './beat-runs.ts'
 import { SITUATIONS } from './situations.ts'
 
 const labs = (await loadLabs()).filter(({ play }) => play)
@@ -143,6 +144,19 @@ test.each([
   expect(beat).toMatchObject({ kind: 'harm', text: expect.stringMatching(told) })
   const [own, other] = [scenario, beat.second.scenario].map((each) => runUntil(lab, each, beat.position.time))
   expect(beat.text).toMatch(quoteChart(lab, beat, own!, other!))
+})
+
+test.each([
+  ['health-checks', 313, 'harm', 'restarted healthy ones'],
+  ['push-or-pull', 308, 'harm', 'each retransmission'],
+  ['hierarchical-control', 302, 'harm', 'some leases expired'],
+  ['hierarchical-control', 311, 'noGain', 'No lease has relieved'],
+  ['feedback-loops', 316, 'noGain', 'No attempt timed out'],
+  ['api-gateway', 317, 'noGain', 'stopped the flood'],
+])('%s: the generated run %d ends with a reason of the kind %s', async (id, seed, kind, reason) => {
+  const lab = labs.find((each) => each.id === id)!
+  const { scenario, time } = drawRun(lab, seed, RUN_KINDS[seed % RUN_KINDS.length]!)
+  expect(await conclude(lab, scenario, time)).toMatchObject({ kind, text: expect.stringContaining(reason) })
 })
 
 test('a fault that has not reached the second run is told with the mechanism’s purpose', async () => {

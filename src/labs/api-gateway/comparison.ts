@@ -1,6 +1,9 @@
 import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params/index.ts'
 
+/** Backends that fail fewer requests than this part of the served ones have coped. */
+const FEW = 0.1
+
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Breakers avoid broken backends, and limits stop abuse.',
   explainHarm({ other, own }) {
@@ -10,7 +13,13 @@ export const comparison: LabComparison<typeof params> = {
       return 'Breakers route around a broken backend, but here they ejected every backend.'
     return limited > 0 && 'Rate limits are meant for abusive clients, but they also rejected legitimate users.'
   },
-  explainNoGain: ({ own }) =>
-    own['failedAtBackend']! > own['served']! &&
-    'Most requests failed at the backends, so retries found no better backend to use.',
+  explainNoGain({ other, own }) {
+    if (own['failedAtBackend']! > own['served']!)
+      return 'Most requests failed at the backends, so retries found no better backend to use.'
+    return (
+      other['abusive']! > 2 * own['abusive']! &&
+      other['failedAtBackend']! < FEW * other['served']! &&
+      'The limit stopped the flood, but even without it, the backends failed few requests.'
+    )
+  },
 }

@@ -4,7 +4,7 @@ import { isThrottled } from './params.ts'
 
 /** At this error rate, a few retries rescue hardly any request. */
 const NEARLY_ALL = 0.9
-/** Throttling fewer requests than this part of the failed ones changes nothing. */
+/** A count below this part of another is negligible beside it. */
 const FEW = 0.01
 
 export const comparison: LabComparison<typeof params> = {
@@ -26,6 +26,9 @@ export const comparison: LabComparison<typeof params> = {
   explainNoGain({ had, other, own, params }) {
     if (isThrottled(params) && own['throttled']! < FEW * own['succeeded']!)
       return 'The clients throttled hardly any request, so the load stayed the same.'
+    const isUnchanged = own['succeeded'] === other['succeeded'] && own['retries'] === 0 && own['timeouts'] === 0
+    if (isUnchanged && own['succeeded']! > FEW * own['served']!)
+      return 'No attempt timed out or was retried, so both runs did the same.'
     if (own['retries']! <= other['retries']!) return false
     if (other['timeouts']! > other['succeeded']! / 3)
       return 'Requests timed out in the service’s queue, and retries add no capacity.'

@@ -4,11 +4,11 @@ import type { params } from './params/index.ts'
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Health checks route requests around a hung or crashed pod.',
   explainHarm({ did, other, own, params }) {
-    if (own['noPod']! <= other['noPod']!)
-      return (
-        own['falseRemovals']! > 0 &&
-        'Checks should remove broken pods, but they also took healthy ones out of rotation.'
-      )
+    if (own['noPod']! <= other['noPod']!) {
+      if (own['falseRemovals']! > 0)
+        return 'Checks should remove broken pods, but they also took healthy ones out of rotation.'
+      return own['falseRestarts']! > 0 && 'Checks should restart hung pods, but they also restarted healthy ones.'
+    }
     if (did('dbDown', 'slowDb') && params.readyReads === 'critical' && params.dbCritical)
       return 'Checks should remove single broken pods, but all tested the same database and failed together.'
     if (own['falseRemovals']! > 0)

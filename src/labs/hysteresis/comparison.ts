@@ -11,12 +11,14 @@ export const comparison: LabComparison<typeof params> = {
   purpose: ({ band }) =>
     `${band > 0 ? 'Hysteresis' : 'Filtering'} stops flapping when noisy readings stay near the threshold.`,
   explainPrice({ did, had, other, own, params }) {
-    const isDwarfed =
-      other['changes']! <= FEW_CHANGES && own['wrong']! > FAR_LONGER * Math.max(CONTROL_PERIOD, other['wrong']!)
-    if (!isDwarfed || params.band === 0 || params.hold > 0 || params.inARow > 1 || params.averaged > 1) return false
-    return did('wild') && !had(({ level, noise }) => level !== params.level || noise !== params.noise)
-      ? 'Hysteresis stops flapping, but its band also preserves an outlier’s mistake.'
-      : 'Hysteresis stops flapping, but its band also preserves a wrong state.'
+    const hasOnlyBand = params.band > 0 && params.hold === 0 && params.inARow === 1 && params.averaged === 1
+    if (!hasOnlyBand || other['changes']! > FEW_CHANGES) return false
+    const isSteady = !had(({ level, noise }) => level !== params.level || noise !== params.noise)
+    const usual = Math.max(CONTROL_PERIOD, other['wrong']!)
+    // Some delay is the usual price of following a real change, but after an outlier there was none to follow.
+    if (did('wild') && isSteady && own['wrong']! > 2 * usual)
+      return 'Hysteresis stops flapping, but its band also preserves an outlier’s mistake.'
+    return own['wrong']! > FAR_LONGER * usual && 'Hysteresis stops flapping, but its band also preserves a wrong state.'
   },
   explainNoGain({ did, had, other, own, params }) {
     const isSteady = !had(({ level, noise }) => level !== params.level || noise !== params.noise)

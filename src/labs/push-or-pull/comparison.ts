@@ -6,8 +6,15 @@ export const comparison: LabComparison<typeof params> = {
     way === 'ack'
       ? 'Acknowledgements let the controller resend a lost push.'
       : 'Reconciliation repairs agents that would stay out of sync between pushes.',
-  explainHarm: ({ params }) =>
-    params.way === 'pull' && 'Polling repairs drift, but each change waits for the next poll.',
+  explainHarm({ had, other, own, params }) {
+    if (params.way === 'pull') return 'Polling repairs drift, but each change waits for the next poll.'
+    return (
+      params.way === 'watch' &&
+      had(({ loss }) => loss > 0) &&
+      own['setBack']! <= other['setBack']! &&
+      'A watch survives message loss, but waits longer for each retransmission.'
+    )
+  },
   explainNoGain({ did, had, other, own, params }) {
     if (other['unreachable']! > 0) return 'No method delivers changes while the controller is unreachable.'
     const hasLosses = did('away', 'cut') || had(({ loss }) => loss > 0)
