@@ -51,7 +51,10 @@ function tellLittleHarm(
   return `Even without ${name}, ${describeAmount(lab, { ...figure, shortfallText: clause }, value, params as never)}.`
 }
 
-/** Returns the reason for an account without a gain, or with a far larger price. A user's design has none, because it may work differently. */
+/**
+ * Returns the reason for an account without a gain, or with a far larger price. A user's design has none, because it may
+ * work differently.
+ */
 export function findReason(
   lab: AnyLab,
   { explainHarm, explainNoGain, explainPrice }: LabComparison,

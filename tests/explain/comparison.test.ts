@@ -121,25 +121,14 @@ test.each([
 })
 
 test.each([
-  [
-    'health-checks/play?arrivalRate=0.067&patience=240000&serviceTime=18000&readyPeriod=120000&readyTimeout=60000&livePeriod=120000&liveTimeout=60000&startupPeriod=600000&startupTimeout=60000&grace=120000&backOffFirst=120000&backOffLongest=480000&lbInterval=300000&lbTimeout=60000&outlierEjection=1800000&outlierInterval=600000&dbTimeout=300000&dbInterval=120000&apiTimeout=300000&apiInterval=600000&cacheTimeout=300000&cacheInterval=600000&queueTimeout=300000&queueInterval=600000&slowLatency=360000&startTime=180000&latency=1200&checkCost=300&watchPeriod=300000&acts=725580:arrivalRate=0.1;752700:arrivalRate=0.15;781620:arrivalRate=0.5;813600:arrivalRate=1.333;840000:arrivalRate=2;879600:arrivalRate=3.333;1411680:arrivalRate=2;1452360:arrivalRate=1;1486740:arrivalRate=0.2;1517460:arrivalRate=0.1;1546860:arrivalRate=0.067&at=2956500',
-    /took healthy ones out of rotation\. \d+ requests were served instead of/,
-  ],
-  [
-    'api-gateway/play?acts=10196:flaky=0.13;10534:flaky=0.39;10826:flaky=0.52;16555:noisy;21186:calm;23274:break&at=40966',
-    /ejected every backend\. .* instead of \d+\.$/,
-  ],
-  [
-    'oscillation/play?acts=52163:more;62581:delay=500;63788:delay=1000;65509:delay=2000;67076:delay=2500;68673:delay=3000;116714:delay=2500;118042:delay=1500;119320:delay=500;120970:delay=0;142753:usual&at=218592',
-    /overcorrected\. .* instead of [\d,]+\.$/,
-  ],
-  [
-    'traffic-shaper/play?roundTrip=200&target=50&interval=1000&acts=22290:mislabel;42880:lostOnWay=0.048;44120:lostOnWay=0.136;45550:lostOnWay=0.184;80620:lostOnWay=0.164;81660:lostOnWay=0.12;82970:lostOnWay=0.064;83990:lostOnWay=0.02;85670:lostOnWay=0;118540:repair&at=145140',
-    /mislabelled uploads starved the video\. The video delivered \d+ megabits instead of/,
-  ],
-  ['hysteresis/play?acts=18825:wild;25113:wild&at=67019', /outlier’s mistake\. .* wrong state for .* instead of/],
-])('incident %# ends with the harm, its reason and the charted amount', async (link, told) => {
-  const { lab, scenario, time } = await openLink(`#/${link}`)
+  ['health-checks', 12_025, 'long timers', /healthy ones out of rotation\. \d+ requests were served instead of/],
+  ['api-gateway', 12_029, 'plain gestures', /ejected every backend\. .* instead of \d+\.$/],
+  ['oscillation', 12_032, 'two faults', /overcorrected\. .* instead of [\d,]+\.$/],
+  ['traffic-shaper', 12_031, 'long timers', /mislabelled uploads starved the video\. The video delivered/],
+  ['hysteresis', 12_036, 'another algorithm', /outlier’s mistake\. .* wrong state for .* instead of/],
+] as const)('%s: the generated run %d ends with the harm, its reason and the amount', async (id, seed, kind, told) => {
+  const lab = labs.find((each) => each.id === id)!
+  const { scenario, time } = drawRun(lab, seed, kind)
   const beat = await conclude(lab, scenario, time)
   expect(beat).toMatchObject({ kind: 'harm', text: expect.stringMatching(told) })
   const [own, other] = [scenario, beat.second.scenario].map((each) => runUntil(lab, each, beat.position.time))

@@ -199,7 +199,7 @@ function tellCharted(difference: Difference, isBrief: boolean): string {
   return tellValues({ ...difference, figure: { ...figure, text } }, false, isBrief ? formatAsOneNumber : formatFigure)
 }
 
-/** Tells both values of the first of these figures that is worse in the run with the mechanism, even within the margin for chance. */
+/** Tells both values of the first figure that is worse with the mechanism, even within the margin for chance. */
 export function tellLoss(
   figures: Without['gains'],
   withIt: RunOutcome,

@@ -184,7 +184,7 @@ test('the link of a walkthrough that compares from an earlier time ends with the
   expect(await readLastBeat()).not.toBe(sent)
   await visit(link.replace('since=0', 'since=soon'))
   await settle(() => app.state().notices.length > 0)
-  expect(app.state().notices[0]?.title).toMatch(/since is .soon.\. It must be a time/)
+  expect(app.state().notices[0]?.title).toBe("The link's since is “soon”.")
 })
 
 test('after Try from here and a reload, the walkthrough has the same beats', async () => {

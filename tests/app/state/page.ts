@@ -2,8 +2,8 @@ import '../../load-on-demand.ts'
 import { afterAll, vi } from 'vitest'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import { loadNarrator } from '../../../src/worker/beats-loader.ts'
-import { executeJob } from '../../../src/worker/job.ts'
-import type { ChartWindow, Command, Frame, Job } from '../../../src/worker/protocol.ts'
+import { executeJob, executeWithout } from '../../../src/worker/job.ts'
+import type { ChartWindow, Command, Frame, Job, JobProgress } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
 
 let closePreviousPage = () => {}
@@ -45,6 +45,11 @@ export async function page(
       },
       isBusy: () => false,
       async run(job: Job) {
+        if (job.kind === 'without') {
+          const reports: JobProgress[] = []
+          await executeWithout([(await fetchLab(job.lab))!], job, (report) => reports.push(report))
+          return reports.at(-1)!
+        }
         if (job.kind !== 'demonstration') throw new Error('no jobs here')
         return [...executeJob([(await fetchLab(job.lab))!], job)].at(-1)!
       },
