@@ -1,9 +1,11 @@
 import type { Millis } from '../../src/base/units.ts'
 import type { WithoutBeat } from '../../src/explain/without-beat.ts'
+import { CONTROL_PERIOD } from '../../src/kits/control/loop.ts'
 import type { GatewayWorld } from '../../src/labs/api-gateway/model/world.ts'
 import type { LockWorld } from '../../src/labs/distributed-lock/model/world.ts'
 import type { GossipWorld, RumorSpread } from '../../src/labs/gossip/model/world.ts'
 import type { BudgetWorld } from '../../src/labs/hierarchical-control/model/index.ts'
+import type { SwitchingWorld } from '../../src/labs/hysteresis/model/index.ts'
 import type { FleetWorld } from '../../src/labs/push-or-pull/model/world.ts'
 import { partRegistry } from '../../src/labs/split-brain/diagrams/parts.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
@@ -54,6 +56,13 @@ export const SITUATIONS: Readonly<Record<string, Judge>> = {
       if ([world, ...world.concurrent].some(crosses)) return ['gain']
     }
     return ['noGain', 'died out without reaching the other side']
+  },
+  'hysteresis wild'({ at, scenario }) {
+    const { at: injected } = scenario.acts[0]!
+    const countChanges = (time: Millis): number => (at(time).world as SwitchingWorld).own.switch.changeCount
+    // The switch returns at once if the reading after the outlier happens to be below the band.
+    const hasReturned = countChanges(injected + 2 * CONTROL_PERIOD) - countChanges(injected - 1) === 2
+    return hasReturned ? ['noGain', 'only debouncing'] : ['harm', 'preserves an outlier’s mistake']
   },
   'api-gateway flaky': ({ own }) =>
     (own.world as GatewayWorld).counts.failedAt.balancer > 0 ? ['harm', 'ejected every backend'] : ['gain'],
