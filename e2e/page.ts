@@ -41,7 +41,8 @@ export async function openView(page: Page, name: string): Promise<void> {
 
 /** Clicks a tool such as Export, in the top bar or its Tools menu. */
 export async function openTool(page: Page, name: string): Promise<void> {
-  const bar = page.locator('.workbench > .top-bar')
+  // While a link opens, its poster has a bar too.
+  const bar = page.locator('.workbench:not(.poster *) > .top-bar')
   const tool = bar.getByText(name, { exact: true })
   await bar.waitFor()
   if (!(await tool.isVisible())) await button(page, 'Tools').click()
