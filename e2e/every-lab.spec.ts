@@ -197,7 +197,7 @@ for (const lab of catalog) {
     const errors = collectErrors(page)
     const requests: string[] = []
     // Strip the content hash, which could match a library name by chance.
-    page.on('request', (request) => requests.push(request.url().replace(/-[\w-]{8}\.\w+$/, '')))
+    page.on('request', (request) => requests.push(request.url().replace(/-[\w-]{7}\.\w+$/, '')))
     const time = await openAtResult(page, lab, LAPTOP)
     await checkViewport(page, lab, LAPTOP, [...mainControls(page, lab), firstChart(page)])
     await checkGeometry(page, 'Overview', LAPTOP)

@@ -2,6 +2,13 @@
 
 /** @typedef {{ name: string, roots: RegExp, isBeyondPlay?: true }} Tier */
 
+/** A first picture lists hundreds of file names, whose hashes do not compress. Seven characters is the least for this many. */
+const FILE_NAMES = {
+  entryFileNames: 'assets/[name]-[hash:7].js',
+  chunkFileNames: 'assets/[name]-[hash:7].js',
+  assetFileNames: 'assets/[name]-[hash:7][extname]',
+}
+
 /**
  * What every lab needs for its first picture. A tier takes the modules that its roots import statically, and that
  * no earlier tier has taken.
@@ -101,7 +108,7 @@ export function chunks() {
   return {
     name: 'setpoint:chunks',
     apply: 'build',
-    config: () => ({ build: { rolldownOptions: { output: { codeSplitting: { groups } } } } }),
+    config: () => ({ build: { rolldownOptions: { output: { ...FILE_NAMES, codeSplitting: { groups } } } } }),
     buildEnd() {
       names = assignChunks(this, [...this.getModuleIds()])
     },

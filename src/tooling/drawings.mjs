@@ -22,7 +22,7 @@ export function drawings(publicDir = 'public') {
     const all = omitRepeatedSvgs(JSON.parse(readFileSync(join(folder, `${name}.json`), 'utf8')))
     // Only `npm run regenerate` reads the hash of a drawing's inputs.
     const source = JSON.stringify(all, (key, value) => (key === 'inputHash' ? undefined : value))
-    const hash = createHash('sha256').update(source).digest('hex').slice(0, 8)
+    const hash = createHash('sha256').update(source).digest('hex').slice(0, 7)
     return { fileName: `assets/${name}-${hash}.json`, source }
   }
 

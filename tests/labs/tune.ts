@@ -4,9 +4,9 @@ import { parseActs } from '../../src/scenario/act-text.ts'
 import { presetScenario, type Scenario, withSettings } from '../../src/scenario/scenario.ts'
 import { listRunIndexes, type SweepRunResult } from '../../src/scenario/sweep/sweep.ts'
 import { listIncidents } from '../../src/scenario/tune/incidents.ts'
+import { planTuning } from '../../src/scenario/tune/plan.ts'
 import type { Judge } from '../../src/scenario/tune/prices.ts'
 import { chartTradeOff, type TradeOffChart } from '../../src/scenario/tune/trade-off.ts'
-import { planTuning } from '../../src/scenario/tune/tuning.ts'
 import { findVerdict } from '../../src/scenario/tune/verdict.ts'
 
 const results = new Map<string, readonly SweepRunResult[]>()

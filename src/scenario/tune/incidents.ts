@@ -7,7 +7,8 @@ import { type Episode, listEpisodes } from '../episodes.ts'
 import { endOf, type Gesture, listPlayFaults } from '../play-faults.ts'
 import { isTunable, presetScenario, type Scenario, sortActs, type TrialConfig } from '../scenario.ts'
 import { MAX_RUN_DURATION } from '../valid-values.ts'
-import { differingFrom, findTrouble } from './tuning.ts'
+import { findTrouble } from './plan.ts'
+import { differingFrom } from './tuning.ts'
 
 /** A fault, its end and the recovery. */
 export interface Incident {

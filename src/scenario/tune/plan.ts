@@ -1,0 +1,52 @@
+import type { Millis } from '../../base/units.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import { applyDependentBounds, type ParamValues } from '../../contract/param.ts'
+import type { PlannedAct } from '../../contract/preset.ts'
+import { isTunable, type Scenario, withSettings } from '../scenario.ts'
+import { differingFrom, listOwnChanges, pick, type TunedRun } from './tuning.ts'
+
+/** Returns the index of the first fault or change of load, or −1. */
+export const findTrouble = (lab: AnyLab, acts: readonly PlannedAct[]): number =>
+  acts.findIndex(({ do: act, set = {} }) =>
+    act === undefined
+      ? Object.keys(set).some((name) => lab.params[name]?.group !== 'mechanism' && !lab.params[name]?.replays)
+      : lab.acts[act]?.group !== 'mechanism' && act !== lab.play?.sendOne?.act,
+  )
+
+/** Rewrites the press of a button that only changes the mechanism's settings as that change. */
+function asChange(lab: AnyLab, act: PlannedAct): PlannedAct {
+  const { sets, event } = lab.acts[act.do ?? ''] ?? {}
+  const isChange = sets && !event && Object.keys(sets).every((name) => isTunable(lab, name))
+  return isChange ? { at: act.at, set: { ...(sets as ParamValues), ...act.set } } : act
+}
+
+/** Returns the mechanism's settings after these acts. */
+function settingsAfter(lab: AnyLab, initial: ParamValues, acts: readonly PlannedAct[]): ParamValues {
+  let values = initial
+  for (const { set } of acts) if (set) values = applyDependentBounds(lab.params, { ...values, ...set })
+  return pick(values, (name) => isTunable(lab, name))
+}
+
+/**
+ * Returns the After run, which has the settings of `time` from the start, and its comparison with the settings that
+ * applied when the trouble began. Undefined unless they differ.
+ */
+export function planTuning(lab: AnyLab, scenario: Scenario, time: Millis): TunedRun | undefined {
+  const acts = scenario.acts.map((act) => asChange(lab, act))
+  const past = acts.filter(({ at }) => at <= time)
+  const trouble = findTrouble(lab, past)
+  if (trouble < 0 || !lab.play) return undefined
+  const current = settingsAfter(lab, scenario.params, past)
+  const before = differingFrom(settingsAfter(lab, scenario.params, past.slice(0, trouble)), current)
+  const changed = past.toReversed().flatMap(({ set = {} }) => Object.keys(set))
+  const params = { ...scenario.params, ...current }
+  const moved = listOwnChanges(lab, params, { ...params, ...before })
+  const setting = changed.find((name) => moved.includes(name)) ?? moved[0]
+  if (setting === undefined) return undefined
+  const changes = acts.flatMap(({ at, set = {} }) => {
+    const own = pick(set, (name) => name in current)
+    return Object.keys(own).length > 0 ? { at, set: own } : []
+  })
+  const replaced = { params: pick(scenario.params, (name) => name in current), acts: changes }
+  return { after: withSettings({ ...scenario, acts }, current), tuning: { before, setting, replaced } }
+}
