@@ -52,7 +52,7 @@ export async function runParameterSweep(request: RunRequest, input: SweepInput, 
     own.map((gap) => `With the best setting, ${describeGoalGap(request, sweep.goals[i]!, gap)}`),
   )
   for (const [i, goal] of sweep.goals.entries()) {
-    // One setting is replayed: the first that only unfinished times made miss.
+    // Only one setting is replayed: the first that missed its goals only because the run ended too early.
     const runs = groupByCell(sweep, results).find(
       (cell) =>
         cell.some(({ goals }) => goals[i]?.unfinished) &&

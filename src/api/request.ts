@@ -200,7 +200,7 @@ function resolveVersus(
 
 function describeFix({ label, lines, swapsWith }: NonNullable<Diagnostic['fix']>, line: number): string {
   if (swapsWith !== undefined) return ` To fix it, swap lines ${swapsWith} and ${line}.`
-  // A completion keeps its line, and adds others below it.
+  // A quick fix that completes a design repeats the line first, and then lists the lines to add.
   const [, ...added] = lines.split('\n')
   if (added.length === 0) return ` ${label}.`
   return ` To complete it, add ${added.map((each) => `“${each.trim()}”`).join(', ')}.`

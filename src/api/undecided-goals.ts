@@ -1,4 +1,4 @@
-// A goal on a time counts as missed while that time is still running. If it is within its bound, a longer run may pass.
+// A goal on a duration, such as the time to recover, is missed if the run ends first. A longer run may still pass it.
 import { formatDuration, type Millis } from '../base/units.ts'
 import { describeGoal } from '../contract/condition.ts'
 import type { AnyLab } from '../contract/lab.ts'

@@ -15,7 +15,7 @@ export interface Situation<P extends Params = Params> {
 export interface Evidence<P extends Params = Params> extends Situation<P> {
   /** The figures and causes of the lab's `without`, in the run with the mechanism. */
   readonly own: Numbers
-  /** The same in the run without it. */
+  /** The figures and causes of the lab's `without`, in the run without the mechanism. */
   readonly other: Numbers
 }
 
@@ -27,7 +27,7 @@ export interface Removable<P extends Params = Params> {
   readonly set: Partial<Values<P>>
   /** The key of the figure that it improves, among the `furtherGains` of the lab's `without`. */
   readonly gain: string
-  /** What it needs in order to help, as a sentence that follows a missing gain. */
+  /** What the mechanism needs in order to help. This sentence is shown if it gained nothing. */
   readonly hint: string
   applies(situation: Situation<P>): boolean
 }
@@ -46,6 +46,6 @@ export interface LabComparison<P extends Params = Params> {
   explainHarm?(evidence: Evidence<P>): string | false
   /** Like `explainHarm`, but for a price that dwarfs any gain, which is then told as harm. */
   explainPrice?(evidence: Evidence<P>): string | false
-  /** Why it could not help, if the figures and the situation show that, in at most 14 words. It never explains a loss. */
+  /** Why the mechanism could not help, if the evidence shows that, in at most 14 words. It never explains a loss. */
   explainNoGain?(evidence: Evidence<P>): string | false
 }

@@ -4,10 +4,10 @@ import { DECISION_EVENT, type Design } from './design.ts'
 import { createInstance, dispatchDesignEvent, type Execution, startInstance } from './interpreter.ts'
 
 /** Bursts start at 0 ms, 1 ms, 3 ms and so on, so that both a short and a long window fill up. */
-const BURSTS = 20
+const BURST_COUNT = 20
 const BURST_SIZE = 250
-/** Longer than any window or refill that a lab can play. */
-const REST: Millis = 31 * 24 * 3_600_000
+/** The pause before the trial's last event. It is longer than any window or refill that a lab can play. */
+const FINAL_IDLE_TIME: Millis = 31 * 24 * 3_600_000
 
 interface TrialResult {
   readonly events: number
@@ -46,7 +46,7 @@ export function tryFlowchart(design: Design, usual: string, params: unknown): Tr
   const firstIn = intervene(0)
   let events = 1
   let interventions = Number(firstIn !== undefined)
-  for (; events < BURSTS * BURST_SIZE && (interventions === 0 || interventions === events); events += 1)
+  for (; events < BURST_COUNT * BURST_SIZE && (interventions === 0 || interventions === events); events += 1)
     if (intervene((1 << Math.floor(events / BURST_SIZE)) - 1) !== undefined) interventions += 1
-  return { events, interventions, firstIn, lastIn: intervene(REST) }
+  return { events, interventions, firstIn, lastIn: intervene(FINAL_IDLE_TIME) }
 }

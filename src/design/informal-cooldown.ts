@@ -7,7 +7,7 @@ import { splitActions } from './rule.ts'
 export interface CooldownBranch {
   readonly edge: OutlineLabel
   readonly condition: FlowCondition
-  /** True if it leads to a step that skips the action. */
+  /** True if the cooldown's question leads to a step that skips the action. */
   readonly skips: boolean
 }
 

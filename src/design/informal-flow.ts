@@ -61,8 +61,8 @@ class FlowInterpreter {
     const edges = flow.labels.map((label) => (label.to === undefined ? label : this.#readEdge(label, isFormal)))
     this.#markCoveredBoxes()
     if (this.#context.vocabulary.isTask) this.#markUsedSteps()
-    // The decision of a branch that is never taken is read so that its loss can be reported, unless it is only upkeep,
-    // as in “Bucket full? Drop the extra token”. A task reports such a branch as idle.
+    // A decision on a branch that never runs is still read, so that a warning can name it. The exceptions are bookkeeping,
+    // as in “Bucket full? Drop the extra token”, and tasks, which have their own warning for such a branch.
     const isSkipped = ({ from, inert }: OutlineLabel): boolean =>
       inert === 'no effect' && Boolean(this.#context.vocabulary.isTask || flow.boxes.get(from)!.actsElsewhere)
     const isEntered = (name: string): boolean => edges.some((edge) => edge.to === name && !isSkipped(edge))

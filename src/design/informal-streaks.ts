@@ -2,17 +2,17 @@
 import type { OutlineLabel } from './outline.ts'
 import { readWords } from './words.ts'
 
-const STREAK = /^([a-z]+)(?: \[in a row >= (\d+)\])?$/
+const STREAK_RULE = /^([a-z]+)(?: \[in a row >= (\d+)\])?$/
 
 /** Returns a streak's rule without the results that every arrow into its state has counted. `entering` are their rules. */
 export function continueStreak(rule: string, { text }: OutlineLabel, entering: readonly string[]): string {
-  const [, event, total] = STREAK.exec(rule) ?? []
+  const [, event, total] = STREAK_RULE.exec(rule) ?? []
   const words = readWords(text)
   const isOwnCount = !words.isConsecutive || /\b(?:more|further|another|additional)\b/.test(words.text)
   if (total === undefined || isOwnCount) return rule
   const counted = new Set(
     entering.flatMap((other) => {
-      const [, head, count = '1'] = STREAK.exec(other) ?? []
+      const [, head, count = '1'] = STREAK_RULE.exec(other) ?? []
       return head === event ? Number(count) : []
     }),
   )

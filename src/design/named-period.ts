@@ -1,7 +1,7 @@
 import { anyOf } from './plain-words.ts'
 
 /** A month counts as 30 days. */
-const PERIODS: readonly (readonly [words: RegExp, duration: string])[] = [
+const NAMED_PERIODS: readonly (readonly [words: RegExp, duration: string])[] = [
   [/\bhalf (?:an? )?minute\b/, '30 s'],
   [/\bhalf (?:an? )?hour\b/, '30 min'],
   [/\bquarter (?:of an )?hour\b/, '15 min'],
@@ -23,5 +23,5 @@ const PERIODS: readonly (readonly [words: RegExp, duration: string])[] = [
 /** Returns the period that plain words name without a number, such as "1 min" for “this minute”. */
 export function findNamedPeriod(text: string): string | undefined {
   const unnumbered = text.replace(/\d ?(?:second|minute|hour|day|week|month)\b/g, '')
-  return PERIODS.find(([words]) => words.test(unnumbered))?.[1]
+  return NAMED_PERIODS.find(([words]) => words.test(unnumbered))?.[1]
 }

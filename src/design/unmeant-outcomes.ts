@@ -9,7 +9,7 @@ import { roleOf } from './roles.ts'
 import { readWords, type Words } from './words.ts'
 
 /** A guard that is one comparison, or its negation. */
-const COMPARISON = /^[^[]*\[(not \()?([a-z ]+?) ?([<>])[^<>]*\]/i
+const SINGLE_COMPARISON_GUARD = /^[^[]*\[(not \()?([a-z ]+?) ?([<>])[^<>]*\]/i
 
 class OutcomeCheck {
   readonly #design: Design
@@ -135,7 +135,7 @@ class OutcomeCheck {
   /** Reports an arrow on which more load leads to the decision for less load, or the reverse. */
   #checkDirection({ from, line, text, to }: OutlineLabel): void {
     const { decisions = [], readings = [] } = this.#vocabulary.conventions.load ?? {}
-    const [, negation, reading = '', sign] = COMPARISON.exec(text) ?? []
+    const [, negation, reading = '', sign] = SINGLE_COMPARISON_GUARD.exec(text) ?? []
     if (!readings.includes(reading)) return
     const { flowchart, states } = this.#design
     const source = this.#indexOf(from)

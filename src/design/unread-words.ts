@@ -6,7 +6,7 @@ import { anyOf } from './plain-words.ts'
 import { listQuantities, readWords, type Words } from './words.ts'
 
 /** Words that narrow a condition, each with what a rule must contain to do the same. */
-const QUALIFIERS: readonly (readonly [words: RegExp, rule: RegExp])[] = [
+const QUALIFIER_WORDS: readonly (readonly [words: RegExp, rule: RegExp])[] = [
   [/(?<!\b1 )(?:consecutive|in a row)/, /in a row|successes|silences|Since/],
   [/sustained|continuously|for a while/, /Since|in a row|recent|within|rate|after/],
   [/\b(?:multiple|several|repeated|too many|[nk](?= (?:\w+ )?(?:miss|fail|succe|probe|heartbeat)))\b/, /\[|after/],
@@ -17,7 +17,7 @@ const QUALIFIERS: readonly (readonly [words: RegExp, rule: RegExp])[] = [
 ]
 
 /** What a threshold can be set on, each with the readings that measure it. No lab lets a design read the last group. */
-const SIGNALS: readonly (readonly [words: RegExp, rule: RegExp])[] = [
+const SIGNAL_WORDS: readonly (readonly [words: RegExp, rule: RegExp])[] = [
   [/\bcpu\b/, /cpu/i],
   [/\b(?:mem|memory|heap)\b/, /memory/i],
   [/latency|response time|\bp9\d\b/, /latency|took/],
@@ -25,18 +25,18 @@ const SIGNALS: readonly (readonly [words: RegExp, rule: RegExp])[] = [
   [/\b(?:disk|gpu|bandwidth|connections|invocations|credits?|phi|predict\w*|forecast\w*)\b/, /$^/],
 ]
 
-const SETTING = /limit|capacity|\bmax|\bmin|burst|thresh|size|target|retries|quota|window|refill|rate\b/
-const COUNTED = anyOf(
+const SETTING_WORDS = /limit|capacity|\bmax|\bmin|burst|thresh|size|target|retries|quota|window|refill|rate\b/
+const COUNTED_NOUNS = anyOf(
   /req|token|fail|error|succe|pass|probe|check|miss|time|attempt|retr|consec|call|item|message|round/,
   /instance|pod|replica/,
 )
-const FORMULA = /\bceil\b|=.*[\w)] ?[*×] ?[\w(]/
-const MILLISECONDS: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000 }
+const FORMULA_PATTERN = /\bceil\b|=.*[\w)] ?[*×] ?[\w(]/
+const MILLIS_PER_UNIT: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000 }
 
 /** Gives “300 s” and “5 min” the same spelling. */
 function normalize(quantity: string): string {
   const [value, unit] = quantity.split(' ')
-  return unit ? `${Number(value) * MILLISECONDS[unit]!} ms` : quantity
+  return unit ? `${Number(value) * MILLIS_PER_UNIT[unit]!} ms` : quantity
 }
 
 /**
@@ -46,8 +46,8 @@ function normalize(quantity: string): string {
 function isSetting(quantity: string, text: string): boolean {
   if (quantity.includes(' ')) return true
   if (/\d(?: +to +|\/)\d|^200 succe/.test(text)) return false
-  const before = String.raw`(?:[<>]=?|\b(?:above|below|over|under|than|by)|(?:${SETTING.source})\w*(?: \w+)?)[ =(]*`
-  const after = String.raw` (?:\w+ )?(?:${COUNTED.source})`
+  const before = String.raw`(?:[<>]=?|\b(?:above|below|over|under|than|by)|(?:${SETTING_WORDS.source})\w*(?: \w+)?)[ =(]*`
+  const after = String.raw` (?:\w+ )?(?:${COUNTED_NOUNS.source})`
   return new RegExp(String.raw`${before}${quantity}(?!\d)|\b${quantity}${after}`).test(text)
 }
 
@@ -60,7 +60,7 @@ function findUnusedNumber({ namedPeriod, quantities, text }: Words, used: Readon
 /** Returns the words of a condition that its rules leave out. */
 function findDropped({ isThreshold, percent, text }: Words, rules: string): string | undefined {
   const isMeasured = isThreshold || percent !== undefined || /\b(?:high|low|above|below)\b/.test(text)
-  const dropped = [...QUALIFIERS, ...(isMeasured ? SIGNALS : [])].find(
+  const dropped = [...QUALIFIER_WORDS, ...(isMeasured ? SIGNAL_WORDS : [])].find(
     ([words, rule]) => words.test(text) && !rule.test(rules),
   )
   if (dropped) return dropped[0].exec(text)![0]
@@ -90,7 +90,7 @@ export function reportUnreadWords(
     const isInterpreted =
       own.length > 0 && !own.includes(text) && diagnostics.all.some((each) => each.line === line && each.runsAs)
     const dropped = isInterpreted ? findDropped(words, own.join(' ')) : undefined
-    const formula = kind === 'box' && !computes ? FORMULA.exec(text)?.[0] : undefined
+    const formula = kind === 'box' && !computes ? FORMULA_PATTERN.exec(text)?.[0] : undefined
     if (!number && !dropped && !formula) continue
     reported.add(text)
     const message = !dropped

@@ -16,7 +16,7 @@ export interface SecondRun {
   readonly scenario: Scenario
   /** What only one of the runs has, as it reads after "with": "fencing". */
   readonly name: string
-  /** True if this run has it, and the user's does not. */
+  /** True if the second run has the mechanism or setting, and the user's run does not. */
   readonly isRestored: boolean
 }
 

@@ -175,7 +175,7 @@ function* conclude(named: AnyLab, comparison: LabComparison, period: ComparedPer
     second,
   }
   const situation = readSituation(named, second.isRestored ? second.scenario : scenario, from, to)
-  // The lab's sentences are about its built-in main mechanism, and a restored setting can serve another purpose.
+  // The lab's explanations apply only to its built-in main mechanism. A restored setting can serve another purpose.
   const { gains, name, prices } = named.play!.without
   const isBuiltIn = designOf(scenario.params) === ''
   const isMain = isBuiltIn && second.name === name(situation.params as never)

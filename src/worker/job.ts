@@ -29,7 +29,7 @@ function findLab(labs: readonly AnyLab[], id: string): AnyLab {
   return lab
 }
 
-/** Unlike most jobs, a check can load further code. */
+/** Checks an answer to a task. It is asynchronous, unlike most jobs, because it may have to load the task's code. */
 export async function executeCheck(labs: readonly AnyLab[], job: CheckJob): Promise<JobProgress> {
   const lab = findLab(labs, job.lab)
   const task = (await findChallengeTask(lab, job.task)) ?? findByKey(lab, 'task', await loadCourseTasks(lab), job.task)

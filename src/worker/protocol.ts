@@ -402,7 +402,7 @@ export interface ClassJob extends Pick<CheckOptions, 'tasks' | 'challenges' | 'l
 export interface ReviewedAnswer extends CheckedAnswer {
   /** The answer to a task that the verdict is about. */
   readonly answer?: ParamValues
-  /** Opens that answer, or a drill's. It is a URL fragment without the `#`. */
+  /** The link that opens the judged answer to a task or a drill, as a URL fragment without the `#`. */
   readonly link?: string
 }
 

@@ -34,7 +34,7 @@ interface ChartRowProps extends RowThresholds {
   readonly row: QuantityRow
   readonly shown: ShownSeries
   readonly layout: RowLayout
-  /** What it shows over the whole time range, for screen readers. */
+  /** What the chart shows over the whole time range, for screen readers. */
   readonly summary: string
   readonly left: number
   readonly width: number

@@ -12,7 +12,7 @@ import { stateLabel, stateTone } from './tones.ts'
 interface StateRowProps extends StateHistory {
   readonly layout: RowLayout
   readonly view: TimeRange
-  /** What it shows over the whole time range, for screen readers. */
+  /** The states over the whole time range, in words for screen readers. */
   readonly summary: string
   readonly left: number
   readonly width: number

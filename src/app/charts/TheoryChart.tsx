@@ -6,7 +6,7 @@ import type { JobResult } from '../../worker/protocol.ts'
 import { axisLabel, logScaleTicks, resultChartStyle } from './result-style.ts'
 
 /** The letters with which the formulas write these inputs. */
-const GREEK: Readonly<Record<string, string>> = { beta: 'β', rho: 'ρ', tau: 'τ' }
+const GREEK_LETTERS: Readonly<Record<string, string>> = { beta: 'β', rho: 'ρ', tau: 'τ' }
 
 /** A simulation measurement to compare with a theoretical result. */
 export type TheoryPoint = Extract<JobResult, { readonly kind: 'theory' }>['points'][number]
@@ -33,7 +33,7 @@ interface Row {
 /** Formats the inputs of a formula, such as "load 0.5, servers 2". */
 export const formatFormulaInputs = (at: Readonly<Record<string, number>>): string =>
   Object.entries(at)
-    .map(([name, value]) => `${GREEK[name] ?? name} ${formatSignificant(value)}`)
+    .map(([name, value]) => `${GREEK_LETTERS[name] ?? name} ${formatSignificant(value)}`)
     .join(', ')
 
 /** Theoretical curves, with measured points and error bars once they are available. */

@@ -12,7 +12,7 @@ import { TrackPlot } from './tracks/TrackPlot.tsx'
 
 interface TrackRowProps extends Omit<TrackPlotProps<Track>, 'height'> {
   readonly layout: RowLayout
-  /** What it shows over the whole time range, for screen readers. */
+  /** What the track shows over the whole time range, for screen readers. */
   readonly summary: string
   readonly left: number
   /** The time that a screen reader is told about. */

@@ -43,7 +43,7 @@ function summarizeChart({ end, lab, view }: ChartsProps, timeline: Timeline, row
       })
     return summarizeSeries(name, points, { levels: compared, y: (value) => formatChartValue(value, factor) })
   }
-  // The eye compares a threshold with the top of a stack.
+  // A threshold applies to the sum of stacked series, so crossings are found on that sum.
   const stacked = chart.kind === 'bars' ? own : own.filter(({ isStacked }, index) => isStacked || index === 0)
   const stack = stacked.length > 1 && levels.length > 0 ? stacked : []
   const stackProbes = stack.map(({ probe }) => probe)

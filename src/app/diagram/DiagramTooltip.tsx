@@ -75,7 +75,7 @@ interface CountProps {
   readonly playing: boolean
 }
 
-/** The tooltip is the focused arrow's description, so a count that keeps changing is left out of that. */
+/** How often an arrow was taken. Screen readers skip the count during playback, because it keeps changing. */
 function TransitionCount({ index, frame, playing }: CountProps) {
   const count = frame?.counts[index] ?? 0
   if (count === 0)

@@ -14,7 +14,7 @@ export function nameNode(definition: DiagramDefinition, key: string): string {
   return isNested ? `${label(key)} in ${label(topLevelState(key))}` : label(key)
 }
 
-const BRANCH_WORDS = { alt: 'if', opt: 'only if', loop: 'in the loop', par: 'in parallel' } as const
+const SPOKEN_BRANCH_PREFIXES = { alt: 'if', opt: 'only if', loop: 'in the loop', par: 'in parallel' } as const
 
 /** Returns the branches around a message from the outermost, or undefined if the statements do not have it. */
 function findBranches(statements: readonly SequenceStatement<string>[], key: string): readonly string[] | undefined {
@@ -23,7 +23,7 @@ function findBranches(statements: readonly SequenceStatement<string>[], key: str
     if (typeof statement === 'string') continue
     for (const { label, pieces } of statement.branches) {
       const inner = findBranches(pieces, key)
-      if (inner) return [`${BRANCH_WORDS[statement.frame]} ${withoutBreaks(label)}`, ...inner]
+      if (inner) return [`${SPOKEN_BRANCH_PREFIXES[statement.frame]} ${withoutBreaks(label)}`, ...inner]
     }
   }
   return undefined

@@ -10,7 +10,7 @@ export interface ZipEntry {
   read(): Uint8Array
 }
 
-const END = 0x06054b50
+const END_RECORD_SIGNATURE = 0x06054b50
 const ZIP64_LOCATOR = 0x07064b50
 const DIRECTORY_ENTRY = 0x02014b50
 /** A size or offset with this value is in the Zip64 extra field instead. */
@@ -25,7 +25,7 @@ const CODE_PAGE_437 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐' +
   '└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00A0'
 
-/** These readers throw beyond the end of `bytes`. */
+/** A view whose methods throw on a read beyond the end of `bytes`. */
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
 const readUInt16 = (bytes: Uint8Array, at: number): number => viewOf(bytes).getUint16(at, true)
 const readUInt32 = (bytes: Uint8Array, at: number): number => viewOf(bytes).getUint32(at, true)
@@ -49,7 +49,7 @@ function findExtraField(extra: Uint8Array, id: number): Uint8Array | undefined {
 function findDirectory(archive: Uint8Array): { readonly start: number; readonly count: number } {
   const view = viewOf(archive)
   let end = archive.length - 4
-  while (end >= 0 && view.getUint32(end, true) !== END) end -= 1
+  while (end >= 0 && view.getUint32(end, true) !== END_RECORD_SIGNATURE) end -= 1
   if (end < 0) throw new Error('The archive has no directory.')
   const isZip64 = end >= 20 && readUInt32(archive, end - 20) === ZIP64_LOCATOR
   if (!isZip64) return { start: readUInt32(archive, end + 16), count: readUInt16(archive, end + 10) }

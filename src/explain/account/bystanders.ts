@@ -7,7 +7,7 @@ import type { RecordedRun } from '../moment-search.ts'
 import { canReplayWhole, measureReplay } from '../replays.ts'
 import type { IncidentSpan } from './span.ts'
 
-/** Each control costs a replay. */
+/** At most this many sliders or buttons are tested, because each costs a replay. */
 const MAX_CONTROLS = 2
 /** An action that adds less than this share to every figure is a bystander. */
 const MIN_SHARE = 0.1

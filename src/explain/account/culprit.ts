@@ -8,7 +8,7 @@ import { findFastest, type Rise } from './harm.ts'
 /** The action during which most of an incident's harm was counted. A story gives it the most room, but does not blame it. */
 export interface Culprit {
   readonly episode: Episode
-  /** Where that part of the harm rose fastest. */
+  /** The reading at which the harm during this action rose fastest. */
   readonly worst: Reading
 }
 

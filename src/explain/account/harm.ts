@@ -18,16 +18,16 @@ export interface Rise {
 
 /** How an incident's harm went. */
 export interface HarmCourse {
-  /** The figure that measures it: the lab's first that rose, or that still rises if the trouble lasts. */
+  /** The figure that measures the harm: the lab's first that rose, or that still rises if the trouble lasts. */
   readonly figure: NamedFigure | undefined
   readonly rises: readonly Rise[]
-  /** Where that figure rose fastest. */
+  /** The reading at which the harm rose fastest. */
   readonly worst: Reading | undefined
-  /** By the next reading, that figure had made nine tenths of its rise. */
+  /** By the reading after this position, nine tenths of the harm had been done. */
   readonly peaked: Position | undefined
   /** From here on, no figure of harm rose. Undefined while the trouble lasts. */
   readonly stopped: Position | undefined
-  /** The longest that its figure had paused before, between two rises. */
+  /** The longest pause between two rises of the harm. */
   readonly longestLull: Millis
   /** From here on, the caption was calm. */
   readonly calm: Position | undefined

@@ -17,17 +17,17 @@ const MAX_DECISIONS = 8
 /** Where an incident's harm stopped for good. */
 export interface TurningPoint {
   readonly position: Position
-  /** The mechanism's latest response before it. */
+  /** The mechanism's latest response before the harm stopped. */
   readonly response: Sighting | undefined
-  /** The index of the first action after it, which therefore did not stop the harm. */
+  /** The index of the first action after the harm stopped, which therefore did not stop it. */
   readonly laterAct: number | undefined
 }
 
 /** What happened in an incident, as data. Every text about the incident selects from it and words it. */
 export interface IncidentAccount extends IncidentOutline {
-  /** What came before it: an earlier incident, or trouble that no action caused. */
+  /** What came before the incident: an earlier one, or trouble that no action caused. */
   readonly preceded: 'incident' | 'trouble' | undefined
-  /** The actions that added no harm to it, if a narration was given. */
+  /** The actions that added no harm to the incident. They are tested only if the query has a `narration`. */
   readonly bystanders: readonly Episode[]
   /** The faults that still apply at the end. */
   readonly lasting: readonly Episode[]
@@ -87,7 +87,7 @@ function findTurningPoint(
 }
 
 /** Earlier trouble counts if it did harm, or still lasted when the incident began. */
-function findPrelude(recorded: RecordedRun, { episodes, start }: IncidentSpan): IncidentAccount['preceded'] {
+function findEarlierTrouble(recorded: RecordedRun, { episodes, start }: IncidentSpan): IncidentAccount['preceded'] {
   function hasTroubleBefore(time: Millis): boolean {
     const harm = traceHarm(recorded, { start: 0, end: time - 1 })
     return harm !== undefined && (!harm.calm || harm.figure !== undefined)
@@ -107,7 +107,7 @@ export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generat
   const end = observed?.outcomes.at(-1)?.position ?? recorded.run.simulation.position
   const setting = span && harm && (yield* findDecidingSetting(recorded, span, harm, harm.calm ?? end))
   const lasting = span?.episodes.filter((each) => each.isFault && each.end === undefined) ?? []
-  const preceded = span && findPrelude(recorded, span)
+  const preceded = span && findEarlierTrouble(recorded, span)
   const bystanders =
     span && observed && harm?.figure ? yield* findBystanders(recorded, span, end, preceded === 'trouble') : []
   const suspects = span?.episodes.filter(({ control }) => !bystanders.some((each) => each.control === control)) ?? []

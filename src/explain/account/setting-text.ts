@@ -7,12 +7,12 @@ import { fitsBeat } from '../beats/action-beat.ts'
 import type { DecidingSetting } from './setting.ts'
 
 /** What stands between a setting's label and its value. */
-const LINKS: Partial<Record<Param['kind'], string>> = { number: 'at ', choice: 'set to ' }
+const WORDS_BEFORE_VALUE: Partial<Record<Param['kind'], string>> = { number: 'at ', choice: 'set to ' }
 
 /** Names a setting with a value, as it reads after "with". */
 export function nameSetting(lab: AnyLab, name: string, value: ParamValue): string {
   const param: Param = lab.params[name]
-  return `“${qualifiedLabel(param)}” ${LINKS[param.kind] ?? ''}${formatParamValue(param, value)}`
+  return `“${qualifiedLabel(param)}” ${WORDS_BEFORE_VALUE[param.kind] ?? ''}${formatParamValue(param, value)}`
 }
 
 /** Names the setting that decided, in the lab's words or else with the result of its replay. */

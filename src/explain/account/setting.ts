@@ -14,15 +14,15 @@ import { canReplayWhole, measureReplay, type PeriodAmounts } from '../replays.ts
 import type { HarmCourse } from './harm.ts'
 import type { IncidentSpan } from './span.ts'
 
-/** Each candidate costs a replay. */
+/** At most this many settings are tested, because each costs a replay. */
 const MAX_CANDIDATES = 4
-/** Any change reshuffles chance events. So a setting must save this many margins of harm, or keep a guarantee. */
+/** Any change alters random events too. To count, a setting must keep a guarantee or save this multiple of the figure's `margin`. */
 const MIN_MARGINS = 2
 
 /** Other values for settings of the mechanism. */
 interface Candidate {
   readonly set: ParamValues
-  /** The lab's sentence about them, if it has one. */
+  /** The lab's sentence about these settings, if it has one. */
   readonly text?: string
 }
 

@@ -11,7 +11,7 @@ const REACTION: Millis = 8000
 /** A changed setting that has caused no trouble shares an incident with the actions of this long after it. */
 const MEMORY: Millis = 20_000
 /** An incident is followed for this long after its faults and its trouble have ended, for late responses. */
-const AFTERMATH: Millis = 60_000
+const FOLLOW_UP_TIME: Millis = 60_000
 
 /** When an incident began, and how far it is followed. */
 export interface IncidentSpan {
@@ -47,7 +47,7 @@ export function findIncidentSpan(
   function findEnd(episodes: readonly Episode[], from: Millis, limit: Millis): Millis {
     if (log && hasLastingFault(episodes, limit)) return limit
     const trouble = selectTroubles(troubles, from, limit).at(-1)
-    return Math.min(limit, Math.max(from, trouble ? (trouble.end?.time ?? limit) : 0) + AFTERMATH * speed)
+    return Math.min(limit, Math.max(from, trouble ? (trouble.end?.time ?? limit) : 0) + FOLLOW_UP_TIME * speed)
   }
   const groups: Episode[][] = []
   const applied = history.events.filter((_, act) => history.acts[act]!.at <= now).length

@@ -15,7 +15,7 @@ export interface Trouble {
   readonly end: Position | undefined
   /** Whether the calm has lasted long enough to count as a recovery. */
   readonly hasRecovered: boolean
-  /** The captions that reported it, and for how long in all. */
+  /** The captions that reported the trouble, and for how long in all. */
   readonly captions: readonly LoggedCaption[]
   readonly length: Millis
 }

@@ -12,7 +12,7 @@ export interface Action {
   readonly control: string
   /** Where each of its acts was applied. */
   readonly positions: readonly Position[]
-  /** When what it did was undone. */
+  /** When the action was undone. */
   readonly endedAt?: Millis | undefined
   /** Whether its clauses need "you" before them. */
   readonly isYours: boolean

@@ -6,8 +6,8 @@ import type { Trouble } from '../account/troubles.ts'
 import type { Beat } from '../types.ts'
 import { type Action, fitsBeat } from './action-beat.ts'
 
-const RETURN = 'That passed, but trouble returned.'
-const PRELUDES = {
+const RELAPSE_SENTENCE = 'That passed, but trouble returned.'
+const EARLIER_TROUBLE_SENTENCES = {
   trouble: 'The run had shown trouble even before any action.',
   incident: 'This story leaves out an earlier incident, and its harm.',
 } as const
@@ -28,7 +28,7 @@ function markReturn(beat: Beat, previous: Beat | undefined, troubles: readonly T
   )
   // A caution can also report a routine response, such as a scale-down.
   const isTrouble = beat.role === 'harm' || beat.tone === 'failed'
-  const text = `${RETURN} ${beat.text}`
+  const text = `${RELAPSE_SENTENCE} ${beat.text}`
   return hasRecovered && isTrouble && fitsBeat(text) ? { ...beat, text } : beat
 }
 
@@ -60,7 +60,7 @@ export function addContext(
   }
   const { title, tone = 'fine' } = observed?.opening ?? {}
   const isNamed = preceded === 'trouble' && tone !== 'fine' && tone !== 'idle'
-  if (preceded && beats[0]?.role === 'action') add(isNamed ? `Even before any action: ${title}` : PRELUDES[preceded], 0)
+  if (preceded && beats[0]?.role === 'action') add(isNamed ? `Even before any action: ${title}` : EARLIER_TROUBLE_SENTENCES[preceded], 0)
   const latest = actions.at(-1)
   const isHealthy = beats.at(-1)?.tone === 'fine'
   const seemsOver = ({ control, kind }: Episode): boolean =>

@@ -6,8 +6,8 @@ import { comparePositions } from '../moments.ts'
 import type { Beat } from '../types.ts'
 import type { Action } from './action-beat.ts'
 
-/** A rule that applies again within this many pauses has never stopped applying. */
-const CONTINUOUS = 3
+/** A beat rule that applies again within this multiple of `pause` continues its earlier occurrence. */
+const MIN_PAUSES_BEFORE_REPEAT = 3
 
 /** Something that a story can tell. */
 export type Item = Pick<Sighting, 'beat' | 'premise'> | Action
@@ -50,11 +50,11 @@ export function listDecisive({ actions, culprit }: StoryParts): readonly Action[
 const isResponse = ({ beat, isRecovery }: Sighting): boolean => beat.role === 'response' && !isRecovery
 const isHarm = ({ beat }: Sighting): boolean => beat.role === 'harm'
 
-/** The sightings of a story, and how they relate to its actions. */
+/** The times at which a lab's beat rules applied in an incident, and how they relate to the user's actions. */
 interface SightingIndex {
-  /** Those that are no details. */
+  /** The sightings that are not marked `isDetail`. */
   readonly main: readonly Sighting[]
-  /** Each rule's first, the most important first. */
+  /** The first sighting of each beat rule, ordered from the most important rule. */
   readonly firsts: readonly Sighting[]
   findOwn(action: Action | undefined, accepts: (sighting: Sighting) => boolean): Sighting | undefined
   findEffect(action: Action, accepts: (sighting: Sighting) => boolean): readonly Sighting[]
@@ -69,19 +69,19 @@ function indexSightings({ actions, bystanders, sightings }: StoryParts, pause: M
     const next = actions.find((action) => action.kind !== 'nudge' && byPosition(action, item) > 0)
     return main.filter((each) => byPosition(each, item) >= 0 && (!next || byPosition(each, next) < 0))
   }
-  /** Lists the sightings between one and the previous of its rule. Undefined for a first. */
+  /** Lists the sightings since the same rule last applied. Undefined if it applies for the first time. */
   function listSinceLast(sighting: Sighting): readonly Sighting[] | undefined {
     const index = sightings.indexOf(sighting)
     const previous = sightings.findLastIndex(({ rule }, at) => at < index && rule === sighting.rule)
     return previous < 0 ? undefined : sightings.slice(previous, index)
   }
-  /** A repeat is news after a pause that is long, also beside the rule's own rhythm. */
+  /** Whether a rule applies after a gap that is long in itself, and at least twice its previous gap. */
   function isNew(sighting: Sighting): boolean {
     const times = sightings.filter(({ rule }) => rule === sighting.rule).map((each) => startOf(each).time)
     const [latest, previous = -Infinity, earlier = previous] = times
       .filter((each) => each <= startOf(sighting).time)
       .reverse()
-    return latest! - previous >= Math.max(CONTINUOUS * pause, 2 * (previous - earlier) || 0)
+    return latest! - previous >= Math.max(MIN_PAUSES_BEFORE_REPEAT * pause, 2 * (previous - earlier) || 0)
   }
   /** Returns an action's most important new effect of a kind. */
   const findOwn = (action: Action | undefined, accepts: (sighting: Sighting) => boolean): Sighting | undefined =>
@@ -135,7 +135,7 @@ export function listByPriority(parts: StoryParts, pause: Millis): readonly (read
     worst?.title !== outcomes.at(-1)!.title
   const gravest = firsts.find((each) => isHarm(each) && !each.isDetail)
   const isFirst = (sighting: Sighting): boolean => firsts.includes(sighting)
-  // Nobody credits a new fault with a recovery.
+  // A reader would not take a new fault for the cause of a recovery.
   const couldBeCredited = relief && actions.find((action) => byPosition(action, { beat: relief }) > 0)?.kind !== 'cause'
   return [
     ...alone([actions[0], turningPoint?.response, couldBeCredited ? { beat: relief } : undefined]),

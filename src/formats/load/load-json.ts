@@ -75,12 +75,12 @@ function namedRows({ columns, data, rows, values }: Fields, location: string): T
 /** Returns a label in the form of the console's download. `get-metric-data` states no period, and rarely the statistic. */
 function toFullLabel(label: string, period: number): string {
   if (inferQuantity(label).kind === 'rate' || !Number.isFinite(period)) return label
-  return `${label}${STATISTIC.test(label) ? '' : ' Sum'} ${period}`
+  return `${label}${STATISTIC_SUFFIX.test(label) ? '' : ' Sum'} ${period}`
 }
 
-const STATISTIC = / (?:Sum|SampleCount|Average|Minimum|Maximum|p[\d.]+)$/
+const STATISTIC_SUFFIX = / (?:Sum|SampleCount|Average|Minimum|Maximum|p[\d.]+)$/
 
-const metricOf = (label: string): string => label.replace(STATISTIC, '').split(' ').at(-1)!
+const metricOf = (label: string): string => label.replace(STATISTIC_SUFFIX, '').split(' ').at(-1)!
 
 /**
  * Whether labels name one of AWS's request counts, which then decides what the load is. A label of the user's own can be

@@ -6,20 +6,20 @@ interface Named {
 }
 
 /** The load is what arrived. A name without a stage ranks next, then what was completed, and last what was planned. */
-const STAGES: readonly (readonly [rank: number, words: RegExp])[] = [
+const STAGE_WORDS_BY_RANK: readonly (readonly [rank: number, words: RegExp])[] = [
   [0, /^(?:sent|offered|incoming|arriv\w+|received|issued|started|submitted|attempted|generated)$/],
   [1, /^(?:actual|observed|measured|real|true|achieved|raw)$/],
   [3, /^(?:complete[d]?|finished|processed|served|handled|answered|delivered|responses?|goodput|throughput)$/],
   [4, /^(?:target|pred\w*|forecast\w*|expected|planned|desired|estimated?|baseline|smooth\w*|rolling|lag\d*|yhat)$/],
 ]
-const UNSTAGED = 2
-const PLANNED = 4
+const NO_STAGE_RANK = 2
+const PLANNED_RANK = 4
 /** Words for a part of the requests, which the whole includes. */
-const SUBSET = /^(?:(?:un)?cached|cache|hits?|miss(?:es)?|slow|throttled|rejected|dropped|blocked|limited|unique)$/
+const SUBSET_WORDS = /^(?:(?:un)?cached|cache|hits?|miss(?:es)?|slow|throttled|rejected|dropped|blocked|limited|unique)$/
 /** Dashboards round each value to three digits. */
 export const ROUNDING = 0.01
 /** Words that name the load or its unit, and so do not tell two sources apart. */
-const GENERIC = /^(?:requests?|reqs?|[rq]p[smh]|load|traffic|rate|count|number|num|of|per|s|sec|second|min|minute|y)$/
+const GENERIC_LOAD_WORDS = /^(?:requests?|reqs?|[rq]p[smh]|load|traffic|rate|count|number|num|of|per|s|sec|second|min|minute|y)$/
 
 const splitWords = (name: string): readonly string[] =>
   name
@@ -28,29 +28,29 @@ const splitWords = (name: string): readonly string[] =>
     .toLowerCase()
     .match(/[\p{L}\d]+/gu) ?? []
 
-const rankOf = (word: string): number | undefined => STAGES.find(([, words]) => words.test(word))?.[0]
+const rankOf = (word: string): number | undefined => STAGE_WORDS_BY_RANK.find(([, words]) => words.test(word))?.[0]
 
 /** A path or a label selects requests, so its words name no stage: `/orders/completed` is a page of its own. */
-const SELECTOR = /\{.*|(?:^|\s)\/[a-z].*/is
+const PATH_OR_LABEL_SELECTOR = /\{.*|(?:^|\s)\/[a-z].*/is
 
-const listWords = ({ name }: Named): readonly string[] => splitWords(name.replace(SELECTOR, ''))
+const listWords = ({ name }: Named): readonly string[] => splitWords(name.replace(PATH_OR_LABEL_SELECTOR, ''))
 
 function stageOf(item: Named): number {
   const ranks = listWords(item).flatMap((word) => rankOf(word) ?? [])
   // A predicted arrival rate is a prediction, but an actual throughput is no more than a throughput.
-  return ranks.length > 0 ? Math.max(...ranks) : UNSTAGED
+  return ranks.length > 0 ? Math.max(...ranks) : NO_STAGE_RANK
 }
 
 /** Returns what a name says about whose requests it counts: “api” for “api_requests_sent”. */
 const sourceOf = (item: Named): string =>
   [
-    ...listWords(item).filter((word) => rankOf(word) === undefined && !GENERIC.test(word)),
-    ...(SELECTOR.exec(item.name) ?? []),
+    ...listWords(item).filter((word) => rankOf(word) === undefined && !GENERIC_LOAD_WORDS.test(word)),
+    ...(PATH_OR_LABEL_SELECTOR.exec(item.name) ?? []),
   ].join(' ')
 
 /** False for a bare name such as `weather`, beside which `weather-forecast` is another service. */
 const namesLoad = (item: Named): boolean =>
-  listWords(item).some((word) => rankOf(word) !== undefined || GENERIC.test(word))
+  listWords(item).some((word) => rankOf(word) !== undefined || GENERIC_LOAD_WORDS.test(word))
 
 /** Of the stages at which one source's requests were counted, keeps the one that is closest to their arrival. */
 function keepEarliestStage<Item extends Named>(items: readonly Item[]): readonly Item[] {
@@ -67,9 +67,9 @@ export function listPlans<Item extends Named>(
   items: readonly Item[],
   isLoad: (item: Item) => boolean,
 ): readonly Item[] {
-  const isMeasured = (item: Item): boolean => stageOf(item) < (isLoad(item) ? PLANNED : UNSTAGED)
+  const isMeasured = (item: Item): boolean => stageOf(item) < (isLoad(item) ? PLANNED_RANK : NO_STAGE_RANK)
   const measured = new Set(items.filter(isMeasured).map(sourceOf))
-  return items.filter((item) => stageOf(item) === PLANNED && measured.has(sourceOf(item)))
+  return items.filter((item) => stageOf(item) === PLANNED_RANK && measured.has(sourceOf(item)))
 }
 
 /** True for a name of the whole load, such as “requests”. */
@@ -87,7 +87,7 @@ export function selectDistinct<Item extends Named>(
   const isSubset = (item: Item): boolean =>
     sourceOf(item)
       .split(' ')
-      .every((word) => SUBSET.test(word)) && sizeOf(item) <= size
+      .every((word) => SUBSET_WORDS.test(word)) && sizeOf(item) <= size
   const others = staged.filter((item) => item !== whole && !isSubset(item))
   const rest = others.reduce((sum, item) => sum - sizeOf(item), size)
   const isTotal = others.length > 1 && Math.abs(rest) <= ROUNDING * size

@@ -1,8 +1,8 @@
 import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params/index.ts'
 
-/** Backends that fail fewer requests than this part of the served ones have coped. */
-const FEW = 0.1
+/** Failures are negligible below this share of the served requests. */
+const NEGLIGIBLE_SHARE = 0.1
 
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Breakers avoid broken backends, and limits stop abuse.',
@@ -18,7 +18,7 @@ export const comparison: LabComparison<typeof params> = {
       return 'Most requests failed at the backends, so retries found no better backend to use.'
     return (
       other['abusive']! > 2 * own['abusive']! &&
-      other['failedAtBackend']! < FEW * other['served']! &&
+      other['failedAtBackend']! < NEGLIGIBLE_SHARE * other['served']! &&
       'The limit stopped the flood, but even without it, the backends failed few requests.'
     )
   },

@@ -4,8 +4,8 @@ import { isThrottled } from './params.ts'
 
 /** At this error rate, a few retries rescue hardly any request. */
 const NEARLY_ALL = 0.9
-/** A count below this part of another is negligible beside it. */
-const FEW = 0.01
+/** A count is negligible below this share of the one that it is compared with. */
+const NEGLIGIBLE_SHARE = 0.01
 
 export const comparison: LabComparison<typeof params> = {
   purpose({ late, waiting }) {
@@ -24,10 +24,10 @@ export const comparison: LabComparison<typeof params> = {
     )
   },
   explainNoGain({ had, other, own, params }) {
-    if (isThrottled(params) && own['throttled']! < FEW * own['succeeded']!)
+    if (isThrottled(params) && own['throttled']! < NEGLIGIBLE_SHARE * own['succeeded']!)
       return 'The clients throttled hardly any request, so the load stayed the same.'
     const isUnchanged = own['succeeded'] === other['succeeded'] && own['retries'] === 0 && own['timeouts'] === 0
-    if (isUnchanged && own['succeeded']! > FEW * own['served']!)
+    if (isUnchanged && own['succeeded']! > NEGLIGIBLE_SHARE * own['served']!)
       return 'No attempt timed out or was retried, so both runs did the same.'
     if (own['retries']! <= other['retries']!) return false
     if (other['timeouts']! > other['succeeded']! / 3)

@@ -34,7 +34,7 @@ const onVerdict = (isRight: boolean) =>
       ],
   )
 
-const SPLIT: Wording = [
+const SPLIT_WORDING: Wording = [
   'The network is split.',
   'The network is **split**, so news stays on its own side.',
   'partition',
@@ -65,7 +65,7 @@ const outcomes: Outcomes<typeof params, GossipWorld, GossipCondition> = {
       `The newest rumor has reached **${informedNodes} of ` +
       `${formatCount(up, 'nodes')}**${phase === 'spreading' ? ' so far' : ''}.`
     if (phase !== 'complete' && obstacle !== 'none')
-      return [obstacle === 'partition' ? SPLIT[0] : 'Rumors are hindered.', reach + obstacles[obstacle]]
+      return [obstacle === 'partition' ? SPLIT_WORDING[0] : 'Rumors are hindered.', reach + obstacles[obstacle]]
     const loss = run.params.loss > 0 ? ' The network still loses messages.' : ''
     return [
       informedNodes < up ? 'Gossip goes on.' : 'The newest rumor reached every node.',
@@ -95,7 +95,7 @@ const outcomes: Outcomes<typeof params, GossipWorld, GossipCondition> = {
         ]
   },
   unwatched: () => ['No node watches the others.', '**No failure detector** runs, so no node learns of a crash.'],
-  partitioned: () => SPLIT,
+  partitioned: () => SPLIT_WORDING,
   falseDeath: (_, { world }) => [
     'A running node was declared dead.',
     `Node n${world.stats.falseDeath.member} was just **declared dead** by a peer, although it was running.`,

@@ -35,7 +35,7 @@ function withLosses(run: Run, [title, text, object]: Wording): Wording {
   return [title, `${text} ${losses}`, object ?? 'cells']
 }
 
-const SERVING: Wording = [
+const SERVING_WORDING: Wording = [
   'Every cell serves its requests.',
   '**Every cell serves its requests**, within the database’s budget.',
 ]
@@ -73,10 +73,10 @@ const tellLeases = (
 
 const outcomes: Outcomes<typeof params, BudgetWorld, BudgetCondition> = {
   leased: ({ hotspot, isShort }, run) =>
-    isShort ? tellRejections(run, `the quota of cell ${hotspot} is **below its demand**`) : withLosses(run, SERVING),
+    isShort ? tellRejections(run, `the quota of cell ${hotspot} is **below its demand**`) : withLosses(run, SERVING_WORDING),
   staticQuota: ({ fits }, run) =>
-    fits ? withLosses(run, SERVING) : tellRejections(run, 'the hotspot **exceeds its static quota**'),
-  central: (_, run) => withLosses(run, SERVING),
+    fits ? withLosses(run, SERVING_WORDING) : tellRejections(run, 'the hotspot **exceeds its static quota**'),
+  central: (_, run) => withLosses(run, SERVING_WORDING),
   rejecting: ({ cell }, run) => tellRejections(run, `cell ${cell} **rejected requests** moments ago`),
   rejectedCentrally: ({ reached }, run) =>
     tellRejections(

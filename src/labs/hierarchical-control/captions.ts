@@ -47,7 +47,7 @@ const unchecked = defineCaption(
   (load: Load) => `${describeLoad(load)} Cells reject every request whose check does not reach the parent.`,
 )
 
-/** Before a rejection it gives no quota, because the parent changes that while the sentence is read. */
+/** Until a request is rejected, this caption omits the quota, which the parent changes faster than it can be read. */
 const leased = inPast(
   defineCaption(
     'leased',

@@ -135,7 +135,7 @@ function blameController({ world: { acted } }: LoopRunState): Cause<typeof param
   }
 }
 
-/** It includes the delay, because the two cause swings together that neither causes alone. */
+/** Blames the integral gain together with the delay, because they cause swings that neither causes alone. */
 function blameIntegral({
   params: { delay, integralTime },
   world: { acted },

@@ -2,7 +2,7 @@ import type { LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params.ts'
 
 /** The video is starved if it delivers less than this part of what it does in one shared queue. */
-const STARVED = 0.75
+const STARVED_SHARE = 0.75
 
 export const comparison: LabComparison<typeof params> = {
   purpose: ({ scheduler }) =>
@@ -12,7 +12,7 @@ export const comparison: LabComparison<typeof params> = {
   explainPrice: ({ had, other, own, params }) =>
     params.scheduler === 'priority' &&
     had(({ mislabelled }) => mislabelled === 'uploads') &&
-    own['video']! < STARVED * other['video']! &&
+    own['video']! < STARVED_SHARE * other['video']! &&
     own['degraded']! > other['degraded']! / 2 &&
     'Priorities protect calls but trust each packet’s mark, so mislabelled uploads starved the video.',
   explainNoGain({ had, other, own, params }) {

@@ -20,7 +20,7 @@ const NEAR_RECEIVER = 0.6
 /** What a message's button must not cover. */
 const OBSTACLES = '.scene-node, .scene-label, .scene-badge, button:not(.scene-message, .scene-card *), .press > span'
 /** A legend stands beside the scene, but a button at the scene's edge can reach it. */
-const LEGENDS = '.scene-legend > *'
+const LEGEND_SELECTOR = '.scene-legend > *'
 
 const STATUSES: Readonly<Record<MessageReading['status'], string>> = {
   inFlight: 'in flight',
@@ -48,7 +48,7 @@ export interface PressableMessagesProps {
 function measureObstacles(scene: Element): readonly Area[] {
   const origin = scene.getBoundingClientRect()
   const scale = getElementScale(scene)
-  const legends = scene.closest('.view-frame')?.querySelectorAll(LEGENDS) ?? []
+  const legends = scene.closest('.view-frame')?.querySelectorAll(LEGEND_SELECTOR) ?? []
   return [...scene.querySelectorAll(OBSTACLES), ...legends].flatMap((element): Area[] => {
     const { left, top, right, bottom, width } = element.getBoundingClientRect()
     const x = (edge: number): number => Math.round((edge - origin.left) / scale)

@@ -26,10 +26,10 @@ export interface SeriesFormat {
   readonly levels?: readonly Level[]
 }
 
-/** Of more crossings of one level, the first two and the last two are told. */
+/** If a series crosses a level more often than this, only the first two and the last two crossings are named. */
 const MAX_CROSSINGS = 4
 
-const ZERO: Level = { name: '0', valueAt: () => 0 }
+const ZERO_LEVEL: Level = { name: '0', valueAt: () => 0 }
 
 /** Lists where a series reaches or passes a level, or leaves it. */
 function listCrossings(points: readonly Point[], { name, valueAt }: Level): readonly Landmark[] {
@@ -56,7 +56,7 @@ export function summarizeSeries(name: string, all: readonly Point[], format: Ser
   if (y(low[1]) === y(high[1]))
     return { text: `${name}: ${y(last[1])} from ${x(first[0])} to ${x(last[0])}.`, landmarks: [] }
   const hasZero = levels.some(({ valueAt }) => valueAt(last[0]) === 0)
-  const crossings = (hasZero ? levels : [...levels, ZERO]).map((level) => ({
+  const crossings = (hasZero ? levels : [...levels, ZERO_LEVEL]).map((level) => ({
     level,
     all: listCrossings(points, level),
   }))

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 
 /** Milliseconds between updates. Nobody can listen to a text that changes with every frame. */
-const INTERVAL = 1000
+const UPDATE_INTERVAL = 1000
 
 /** Returns the lines that `write` gave at most a second ago. Rendering does not call it, except for the first time. */
 export function useSpokenLines(write: () => readonly string[]): readonly string[] {
@@ -14,7 +14,7 @@ export function useSpokenLines(write: () => readonly string[]): readonly string[
     timer.current ??= setTimeout(() => {
       timer.current = undefined
       setText(latest.current().join('\n'))
-    }, INTERVAL)
+    }, UPDATE_INTERVAL)
   })
   useEffect(
     () => () => {

@@ -10,7 +10,7 @@ import { formatDotValue } from './describe.ts'
 /** A row tells this many of each lane's latest periods, and this many of its latest notable dots. */
 const MAX_FACTS = 3
 
-const TROUBLE: readonly (Tone | undefined)[] = ['suspect', 'failed', 'refused']
+const TROUBLE_TONES: readonly (Tone | undefined)[] = ['suspect', 'failed', 'refused']
 
 /** "accepted: 12, rejected: 1." */
 function countKinds(items: readonly { readonly kind: string }[], looks: Readonly<Record<string, MarkLook>>): string {
@@ -19,10 +19,10 @@ function countKinds(items: readonly { readonly kind: string }[], looks: Readonly
   return `${kinds.map((kind) => `${looks[kind]?.label ?? kind}: ${count(kind)}`).join(', ')}.`
 }
 
-/** Adds the latest trouble to each lane's last periods, since routine ones soon push it out. */
+/** Describes each lane's last periods, and also its latest failure or suspicion if that is older than those. */
 function summarizeLanes(track: LanesTrack, lanes: readonly Lane[]): Summary {
   const parts = lanes.map((lane) => {
-    const troubles = lane.periods.filter(({ state }) => TROUBLE.includes(track.looks[state]?.tone)).slice(-MAX_FACTS)
+    const troubles = lane.periods.filter(({ state }) => TROUBLE_TONES.includes(track.looks[state]?.tone)).slice(-MAX_FACTS)
     const latest = troubles.at(-1)
     const hasPassed = latest && !lane.periods.slice(-MAX_FACTS).includes(latest)
     const earlier = hasPassed ? ` Earlier ${describeLane({ name: '', periods: [latest] }, track)}` : ''
@@ -39,7 +39,7 @@ function summarizeDots({ markLooks, scale }: DotsTrack, dots: readonly TimedDot[
   const points = dots.map(({ at, value }) => [at, value] as const)
   const values = summarizeSeries('values', points, { y })
   const notable = dots
-    .filter(({ kind, text }) => text !== undefined || TROUBLE.includes(markLooks[kind]?.tone))
+    .filter(({ kind, text }) => text !== undefined || TROUBLE_TONES.includes(markLooks[kind]?.tone))
     .slice(-MAX_FACTS)
     .map(({ at, kind, text }) => ({ at, text: text ?? markLooks[kind]?.label ?? kind }))
   const told = notable.map(({ at, text }) => `${text} at ${formatEventTime(at)}.`)

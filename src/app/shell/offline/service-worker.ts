@@ -4,7 +4,7 @@ declare const BUILD: {
   readonly storageVersion: number
   readonly files: readonly string[]
   readonly shell: readonly string[]
-  /** The names of its HTML files, without their extension. */
+  /** The names of the build's HTML files, without their extension. */
   readonly pages: readonly string[]
 }
 
@@ -57,7 +57,7 @@ const CACHE = CACHE_PREFIX + BUILD.version
 /** Files with content hashes in their names. All others must bypass the HTTP cache, which may hold an older build. */
 const HASHED_FILE = /^assets\//
 /** A cache has this entry once it holds every file of its build. Its text is that build's storage version. */
-const COMPLETE = 'build-complete'
+const COMPLETE_BUILD_MARKER = 'build-complete'
 
 /** Files are precached in batches with pauses, so that playback stays smooth. */
 const BATCH_SIZE = 3
@@ -107,7 +107,7 @@ const listBuilds = async (): Promise<readonly string[]> =>
   (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX))
 
 const markComplete = async (build: string, storageVersion: number): Promise<void> =>
-  (await caches.open(build)).put(toUrl(COMPLETE), new Response(`${storageVersion}`))
+  (await caches.open(build)).put(toUrl(COMPLETE_BUILD_MARKER), new Response(`${storageVersion}`))
 
 /** Releases 0.7.0 to 0.11.0 do not mark a complete cache, but their worker reports how many files its build has. */
 async function markEarlierRelease(): Promise<void> {
@@ -121,14 +121,14 @@ async function markEarlierRelease(): Promise<void> {
   })
   const progress = await Promise.race([reported, delay(NETWORK_TIMEOUT_MS)])
   const build = progress && progress.stored === progress.total && earlier[sizes.lastIndexOf(progress.total)]
-  if (build && !(await fromCache(COMPLETE, build))) await markComplete(build, 1)
+  if (build && !(await fromCache(COMPLETE_BUILD_MARKER, build))) await markComplete(build, 1)
 }
 
 /** Finds the cache of this build, or else of the newest one, that is complete and shares this build's storage version. */
 async function findCompleteBuild(): Promise<string | undefined> {
   const builds = await listBuilds().catch(() => [])
   for (const build of [CACHE, ...builds.toReversed()]) {
-    const mark = await fromCache(COMPLETE, build)
+    const mark = await fromCache(COMPLETE_BUILD_MARKER, build)
     if (Number(await mark?.text()) === BUILD.storageVersion) return build
   }
   return undefined

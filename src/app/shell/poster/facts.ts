@@ -10,7 +10,7 @@ export interface DiagramFacts {
   readonly shaping: readonly string[]
   /** For each preset that opens the Overview, the settings that it changes in the diagram. A link without one has the key ''. */
   readonly presets: Readonly<Record<string, readonly string[]>>
-  /** The same for each action that changes any. */
+  /** For each action that affects the diagram, the settings that it changes there. */
   readonly acts: Readonly<Record<string, readonly string[]>>
   /** Whether an incident can bring another diagram into the Overview. */
   readonly followsIncidents: boolean

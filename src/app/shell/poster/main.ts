@@ -8,9 +8,9 @@ import { arrangeOverview, fitDiagram, readLayouts, reserveHeight } from './fit-p
 import { findChangedSettings } from './match-link.ts'
 import { recordPresses } from './presses.ts'
 
-const LOADING = '.loading-page'
-const RUN_LOADING = `${LOADING}, .overview-diagram:empty, .picture-wait`
-const MESSAGE = '.load-error, main[role="alert"], .notice, dialog[open]'
+const LOADING_SELECTOR = '.loading-page'
+const RUN_LOADING = `${LOADING_SELECTOR}, .overview-diagram:empty, .picture-wait`
+const MESSAGE_SELECTOR = '.load-error, main[role="alert"], .notice, dialog[open]'
 /** How long a picture that is ready waits for its diagram, in milliseconds. */
 const DIAGRAM_GRACE = 250
 
@@ -76,7 +76,7 @@ function sizeColumn(side: string, isOpen = true, width?: number): void {
 /** Shows the poster until the live page has something to show, and its diagram until the live one is drawn. */
 function show(path: string): void {
   const layOutPlay = lab ? preparePlay(path) : undefined
-  if (lab) find(layOutPlay ? LOADING : '.workbench')?.remove()
+  if (lab) find(layOutPlay ? LOADING_SELECTOR : '.workbench')?.remove()
   poster.hidden = false
   const diagram = find('.poster-diagram')
   const layouts = diagram ? readLayouts(diagram) : []
@@ -97,7 +97,7 @@ function show(path: string): void {
   }
   const update = (): void => {
     if (poster.isConnected) {
-      const isLoading = root.querySelector(layOutPlay ? RUN_LOADING : LOADING) && !root.querySelector(MESSAGE)
+      const isLoading = root.querySelector(layOutPlay ? RUN_LOADING : LOADING_SELECTOR) && !root.querySelector(MESSAGE_SELECTOR)
       if (isLoading || presses.isHeld()) return
       // The picture makes room for the live diagram once that has loaded, which the poster hides.
       if (layOutPlay && grace !== 'over' && root.querySelector('.overview-diagram:not(:has(.d-drawing))')) {

@@ -2,7 +2,7 @@ const nameOf = (control: Element): string => (control.getAttribute('aria-label')
 
 /** What the user has done on a poster, to be repeated on the page that replaces it. */
 export interface Presses {
-  /** Whether a pointer is down. Replacing the poster now would lose its click. */
+  /** Whether a pointer is down. Replacing the pre-rendered page with the live one now would lose the click. */
   isHeld(): boolean
   /** Removes the poster, and passes its focus, the last pressed button and the last shortcut to the page in `root`. */
   handOver(root: Element): void

@@ -12,16 +12,16 @@ interface Destination {
   readonly targets: readonly string[]
   /** Brings the targets back if the user has hidden them. */
   readonly reveal?: () => void
-  /** The single-key shortcuts that make the visit unnecessary. */
+  /** The single-key shortcuts that operate this part of the page without moving the focus there. */
   readonly shortcuts?: string
 }
 
 /** Text fields are left out, because a shortcut would be typed into them. */
-const CONTROL = ':is(button, select, a[href], [type="range"], [tabindex="0"]):not(.reset-arrow)'
+const CONTROL_SELECTOR = ':is(button, select, a[href], [type="range"], [tabindex="0"]):not(.reset-arrow)'
 
 const controls: Destination = {
   name: 'controls',
-  targets: [`.play-settings ${CONTROL}`, `#learning-column ${CONTROL}`],
+  targets: [`.play-settings ${CONTROL_SELECTOR}`, `#learning-column ${CONTROL_SELECTOR}`],
   reveal: showSettings,
   shortcuts: 'Press 0 to return to these links, and ? for all shortcuts.',
 }
@@ -30,7 +30,7 @@ const step: Destination = { name: 'this step', targets: ['.lesson-step h3'], sho
 
 const diagram: Destination = {
   name: 'diagram',
-  targets: ['#view .diagram [tabindex="0"]', '#view [tabindex="0"]', `#view ${CONTROL}`, '#main'],
+  targets: ['#view .diagram [tabindex="0"]', '#view [tabindex="0"]', `#view ${CONTROL_SELECTOR}`, '#main'],
   reveal() {
     usePanels.setState({ isExpanded: false })
     if (document.querySelector('.stage[data-figure]')) showFigure('diagram')
@@ -44,7 +44,7 @@ const playback: Destination = {
   shortcuts: 'Space plays or pauses, unless a button has the focus.',
 }
 
-const walkthrough: Destination = { name: 'walkthrough', targets: [`.walkthrough ${CONTROL}`, '.walkthrough-button'] }
+const walkthrough: Destination = { name: 'walkthrough', targets: [`.walkthrough ${CONTROL_SELECTOR}`, '.walkthrough-button'] }
 
 function skipTo({ reveal, targets }: Destination): void {
   if (reveal) flushSync(reveal)

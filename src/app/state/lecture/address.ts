@@ -42,8 +42,8 @@ async function readTopic(bookmark: Bookmark, isStepped: boolean): Promise<Topic>
   return lab && lesson ? { kind: 'lesson', lab, lesson } : { kind: 'run', bookmark, isStepped }
 }
 
-/** Returns the index of the nearest of `count` things to a link's number, and what to say if that is another. */
-export function findNearest(text: string, count: number, noun: string): { index: number; problem?: string } {
+/** Converts a link's slide or bookmark number to an index below `count`. `problem` reports a number that had to be changed. */
+export function readNearestIndex(text: string, count: number, noun: string): { index: number; problem?: string } {
   const number = Number(text)
   const index = Math.max(1, Math.min(count, Math.round(number) || 1)) - 1
   if (index + 1 === number) return { index }
@@ -54,7 +54,7 @@ async function readSequenceProgram(link: string): Promise<Program> {
   const { sequence = { title: '', moments: [] }, errors = [] } = readSequenceLink(link) ?? {}
   const moments = sequence.moments.filter(hasLab)
   const skipped = sequence.moments.filter((bookmark) => !hasLab(bookmark))
-  const { index, problem } = findNearest(readQuery(link).get('moment') ?? '1', sequence.moments.length, 'bookmark')
+  const { index, problem } = readNearestIndex(readQuery(link).get('moment') ?? '1', sequence.moments.length, 'bookmark')
   return {
     topics: await Promise.all(moments.map((bookmark) => readTopic(bookmark, false))),
     sequence: { ...sequence, moments },
@@ -87,7 +87,7 @@ export async function readProgram(address: string): Promise<Program> {
 /** Returns the index of the slide that a program opens at. */
 export function findOpeningSlide(slides: readonly Slide[], { slide, step = 0, topic }: Program) {
   const own = slides.filter((each) => each.topic === topic)
-  const { index, problem } = findNearest(slide ?? '1', own.length, 'slide')
+  const { index, problem } = readNearestIndex(slide ?? '1', own.length, 'slide')
   const ofStep = slide === undefined ? own.find((each) => each.kind === 'step' && each.number === step) : undefined
   return { index: slides.indexOf(ofStep ?? own[index]!), problem }
 }

@@ -86,7 +86,7 @@ export class Lecture {
     })
   }
 
-  /** Keeps the address at the present slide. An excursion has the address of the slide that it interrupted. */
+  /** Keeps the address at the present slide. A live run that interrupts a slide keeps that slide's address. */
   #writeAddress(): void {
     let timer: ReturnType<typeof setTimeout> | undefined
     const write = (): void => {

@@ -21,7 +21,7 @@ import { listSlides } from './slides.ts'
 import { findSlideMove, StepPlayer, toThoughts } from './step-player.ts'
 import { type Deck, FRESH_SLIDE, selectSlide, useLecture } from './store.ts'
 
-/** How a slide is reached. Only going on plays its motion. */
+/** How a slide is reached. Only advancing to it (`on`) plays its run. */
 type Way = 'on' | 'back' | 'jump'
 
 const prefersStillness = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches
@@ -218,7 +218,7 @@ export class LecturePlayer {
     const { index, interrupted, slides } = useLecture.getState()
     const next = slides[index + direction]
     dismissAllNotices()
-    // An excursion ends with the lecture's own last slide only if there is nothing else to return to.
+    // A live run that interrupted the lecture reaches the closing slide only if there is no slide to return to.
     const isOver = !next || (next.kind === 'handover' && interrupted.some((deck) => deck.slides.length > 2))
     if (!isOver) this.#show(index + direction, direction > 0 ? 'on' : 'back')
     else if (next || direction < 0) this.resume()

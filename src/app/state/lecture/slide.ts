@@ -62,5 +62,5 @@ export type Slide =
   | (Placed & { readonly kind: 'run'; readonly isStepped: boolean })
   | (Placed & { readonly kind: 'handover' })
 
-/** Letters an option of a prediction. */
+/** Returns the letter that labels an option of a prediction. */
 export const optionLetter = (index: number): string => 'ABCD'.charAt(index)

@@ -12,7 +12,7 @@ export interface Subjects {
   readonly parts: readonly string[]
 }
 
-export function findSubjects(text: string): Subjects {
+export function findMarkedSubjects(text: string): Subjects {
   const targets = [...text.matchAll(TERM_MARK)].map(([, , target = '']) => target)
   return {
     objects: targets.filter((target) => !target.includes('.')),
@@ -39,7 +39,7 @@ type Stage = 'start' | 'run'
 
 /** Returns the figure for one sentence of a step. */
 export function chooseFigure(lab: AnyLab, step: LessonStep, stage: Stage, text: string): SlideFigure {
-  const { objects, parts } = findSubjects(text)
+  const { objects, parts } = findMarkedSubjects(text)
   const isAboutDiagram = step.screen.aboutDiagram ?? step.stepThrough !== undefined
   const startsWithPart = [...text.matchAll(TERM_MARK)][0]?.[2]?.includes('.')
   const citesBaseline = text.includes('{against.')

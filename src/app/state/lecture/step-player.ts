@@ -22,7 +22,7 @@ import { type Thought, useLecture } from './store.ts'
 import { splitThoughts } from './thoughts.ts'
 
 /** The wall-clock time in milliseconds that a search for a transition may run before it reports progress. */
-const BUDGET = 50
+const SEARCH_TIME_BUDGET = 50
 
 export const toThoughts = (title: string, text: string): readonly Thought[] =>
   splitThoughts(text).map((part) => ({ title, text: part }))
@@ -157,7 +157,7 @@ export class StepPlayer {
     const diagram = key === undefined ? undefined : { key, compact: !screen.nested }
     const from = this.#stops.at(-1)?.position ?? startOf(slide.step)
     await jumpTo(from)
-    const frame = await sendCommand({ kind: 'transition', back: false, diagram, stopsAtRepeats: true, budget: BUDGET })
+    const frame = await sendCommand({ kind: 'transition', back: false, diagram, stopsAtRepeats: true, budget: SEARCH_TIME_BUDGET })
     const { caption, position, step } = frame
     const title = step ? formatStepTitle(step) : slide.title
     const thoughts = toThoughts(title, step && !captionExplains ? step.reason : caption.text)

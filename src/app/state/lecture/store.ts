@@ -3,7 +3,7 @@ import type { LearnerMove, SlideFigure } from '../../../contract/lesson-step.ts'
 import { NO_MOVE } from '../session/lesson.ts'
 import type { Slide, Topic } from './slide.ts'
 
-/** What a slide says at a time. */
+/** The part of a slide's text that is on screen at one time. */
 export interface Thought {
   readonly title: string
   /** It may have bold spans and marked terms. */
@@ -32,7 +32,7 @@ export const FRESH_SLIDE = {
 export interface LectureState extends Deck {
   /** The decks that a live run or its incident has interrupted, outermost first. */
   readonly interrupted: readonly Deck[]
-  /** `held` is a motion that the presenter has paused. */
+  /** `held` means that the presenter has paused the slide's playback. */
   readonly status: 'loading' | 'moving' | 'held' | 'ready'
   /** Empty until the run has supplied the text. A long text from the run takes several presses. */
   readonly thoughts: readonly Thought[]

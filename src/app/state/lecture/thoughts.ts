@@ -8,7 +8,7 @@ const MAX_SENTENCE = 180
 const SENTENCE_END = /(?<=[.?!](?:\*\*|”|\))?) (?=[^a-z])/
 const CLAUSE_END = /(?<=[:;](?:\*\*)?) /
 
-/** A placeholder counts as a short value. */
+/** Counts the characters that a slide displays. A placeholder counts as a value of five digits. */
 const countCharacters = (text: string): number =>
   withoutTermMarks(text)
     .replaceAll('**', '')

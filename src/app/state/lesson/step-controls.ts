@@ -8,7 +8,7 @@ import { createPictureControls } from '../page/picture-controls.ts'
 import type { ActiveStep } from '../session/lesson.ts'
 import { makeMove } from './lesson-player.ts'
 
-/** A step whose controls can be used. A move goes to the lesson, unless the step has `onMove`. */
+/** A lesson step with working controls. Their changes go to `onMove` if it is set, and otherwise to the open lesson. */
 export interface MovableStep extends Pick<ActiveStep, 'step' | 'move' | 'scenario' | 'initial'> {
   readonly onMove?: typeof makeMove
 }

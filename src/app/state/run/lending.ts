@@ -14,7 +14,7 @@ import { play } from './playback.ts'
 import { replay, VARIATION_BUDGET } from './run.ts'
 import { getPendingOpenCommand, steerPlayback } from './simulation-connection.ts'
 
-/** By default, every interruption ends a loan and returns the run as it was lent. */
+/** How a feature uses a borrowed run. By default, every interruption ends the loan and restores the run. */
 interface Terms {
   /**
    * - `shows` moves through the run, and may choose the view, the zoom and the selection.
@@ -24,13 +24,13 @@ interface Terms {
    * - `changes` edits the run in undo steps, so what it shows is the user's run, and there is nothing to return.
    */
   readonly use: 'shows' | 'copies' | 'drafts' | 'replaces' | 'changes'
-  /** These end the loan, and the user continues from what is on screen. */
+  /** Interruptions that end the loan without restoring the run, so the user continues from what is on screen. */
   readonly yieldsTo?: readonly Interruption[]
-  /** These do not end the loan. One that survives `borrow` has the run again when the later loan ends. */
+  /** Interruptions that do not end the loan. A feature that survives `borrow` gets the run back after the later loan. */
   readonly survives?: readonly Interruption[]
 }
 
-const TERMS: Readonly<Record<Borrower['kind'], Terms>> = {
+const LOAN_TERMS: Readonly<Record<Borrower['kind'], Terms>> = {
   walkthrough: { use: 'shows', yieldsTo: ['edit', 'takeover'] },
   clip: { use: 'copies' },
   band: { use: 'drafts', yieldsTo: ['edit'] },
@@ -52,7 +52,7 @@ export interface BorrowedRun {
 /** Makes a feature the owner of playback. Unless it `changes` the run, playback pauses, and `resumes` afterwards. */
 export function borrowRun(borrower: Borrower, resumes = true): BorrowedRun {
   interruptLoans('borrow')
-  const { use, yieldsTo, survives } = TERMS[borrower.kind]
+  const { use, yieldsTo, survives } = LOAN_TERMS[borrower.kind]
   const session = useSession.getState()
   const { loan: outer } = session
   const wasPlaying = resumes && session.playing

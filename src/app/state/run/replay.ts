@@ -72,7 +72,7 @@ export async function replayRun(
   }
   const compareWith: CompareWith = (beat) => {
     loan.signal.throwIfAborted()
-    // The switch's run has the same store, and its effect must have closed it first.
+    // The Without switch's run uses the same store, so React must close that run before the clip starts its own.
     flushSync(() => updateBorrower({ kind: 'clip', hasSecondRun: true }))
     const run = startSecondRun(beat)
     loan.signal.addEventListener('abort', () => run.close())

@@ -214,7 +214,7 @@ export function pushUndoStep(change: string, { lab = useSession.getState().lab, 
   const step = again ? before : { ...run, change }
   openStep = separate ? undefined : step
   if (again) return
-  // The way back from an example is never the step that makes room.
+  // When the undo history is full, it keeps the step that returns from an example to the user's run.
   const dropped =
     past.length < MAX_UNDO_STEPS ? undefined : past[past[0] === findExampleOrigin(lab, [...past, step]) ? 1 : 0]
   setUndoHistory({ past: [...past.filter((each) => each !== dropped), step] })

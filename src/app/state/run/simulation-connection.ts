@@ -113,7 +113,7 @@ export function createSecondaryClient(): SimulationClient {
 export function sendCommand(command: Command): Promise<Frame> {
   if (!scheduler) throw new Error('the simulation is not connected yet')
   const response = scheduler.enqueue(command)
-  if (!MOVES.includes(command.kind)) return response
+  if (!MOVING_COMMANDS.includes(command.kind)) return response
   pendingMove = response
   void response.then(() => {
     if (pendingMove === response) pendingMove = undefined
@@ -122,7 +122,7 @@ export function sendCommand(command: Command): Promise<Frame> {
 }
 
 /** The commands that decide where a paused run stands, and what is said about that. */
-const MOVES: readonly Command['kind'][] = ['act', 'go', 'moment', 'open', 'step', 'transition']
+const MOVING_COMMANDS: readonly Command['kind'][] = ['act', 'go', 'moment', 'open', 'step', 'transition']
 let pendingMove: Promise<Frame> | undefined
 
 /** Whether the frame on screen is about to be replaced by the response to such a command. */

@@ -2,7 +2,7 @@ import type { Millis } from '../../../base/units.ts'
 
 /** The share of the main thread's time that showing playback steps should take at most. The rest is left for input. */
 const BUSY_SHARE = 1 / 3
-/** A drag redraws its slider at every move of the pointer, so playback gives up most of its share. */
+/** The share of its usual time that playback gets during a drag, which redraws the slider at every pointer move. */
 const DRAG_SHARE = 1 / 8
 /** With longer steps, a marker would first appear halfway along its route. */
 const MAX_STEP_INTERVAL: Millis = 250

@@ -7,7 +7,7 @@ import { play, suspendPlayback } from './playback.ts'
 import { sendCommand, steerPlayback } from './simulation-connection.ts'
 
 /** The wall-clock time that a seek may run before it reports progress. */
-const BUDGET: Millis = 50
+const SEEK_TIME_BUDGET: Millis = 50
 
 const hasReached = ({ time, event }: Position, to: Position): boolean =>
   time >= to.time && (event >= to.event || to.event >= LAST_EVENT)
@@ -35,5 +35,5 @@ export function playTo(to: Position, speed: number, signal: AbortSignal): Promis
 export async function jumpTo(to: Position): Promise<void> {
   suspendPlayback()
   steerPlayback(undefined)
-  await sendCommand({ kind: 'go', to, jump: true, budget: BUDGET })
+  await sendCommand({ kind: 'go', to, jump: true, budget: SEEK_TIME_BUDGET })
 }

@@ -17,7 +17,7 @@ const isPlainStep = (run: Session, before: Session): boolean =>
 
 const followers = new WeakMap<StoreApi<Session>, StoreApi<Session>>()
 
-/** Returns a copy of a run's store that skips those steps. Any other change, such as a pause, brings it up to date. */
+/** Returns a copy of a run's store that skips playback steps without new samples. Any other change updates it. */
 export function followRun(run: StoreApi<Session>): StoreApi<Session> {
   const known = followers.get(run)
   if (known) return known

@@ -74,7 +74,7 @@ const broke = inPast(
   ),
 )
 
-/** A cause is calm, so a caption that joins one has one of these as its main kind. */
+/** The gateway's conditions. A joined cause reports no trouble, so it never becomes the caption's main kind. */
 export type GatewayCondition = CaptionOf<typeof failures | typeof idle | typeof served | typeof slow>
 
 /** Returns the keys whose counters rose in the last second, from the most to the least. */

@@ -7,36 +7,36 @@ import { backlogGuard, loadGuard } from './load-guard.ts'
 export const UP = /scal(?:e|ing) ?(?:up|out)\b/
 export const DOWN = /scal(?:e|ing) ?(?:down|in)\b/
 const INSTANCE = '(?:instance|replica|pod|node|server|vm|worker|container|task|machine|unit)s?'
-const MORE = '(?:add|launch|increase|provision|spin up|start|create)'
-const FEWER = '(?:remove|terminate|decrease|reduce|spin down|shut down|stop|delete)'
-const OBJECT = String.raw`(?: \S+){0,3}? (?:${INSTANCE}|capacity|resources)\b`
+const SCALE_UP_VERBS = '(?:add|launch|increase|provision|spin up|start|create)'
+const SCALE_DOWN_VERBS = '(?:remove|terminate|decrease|reduce|spin down|shut down|stop|delete)'
+const SCALED_OBJECT = String.raw`(?: \S+){0,3}? (?:${INSTANCE}|capacity|resources)\b`
 /** The lab cannot change the size of an instance. */
 const NO_RESIZE = '(?!memory|ram|cpu|disk|storage)'
 
 export const decisions = {
   'add addStep': new RegExp(
-    String.raw`${UP.source}|\b${MORE}(?! to\b)${OBJECT}|^(?:launch|increase) ${NO_RESIZE}|^add \d|upscale`,
+    String.raw`${UP.source}|\b${SCALE_UP_VERBS}(?! to\b)${SCALED_OBJECT}|^(?:launch|increase) ${NO_RESIZE}|^add \d|upscale`,
   ),
   'remove removeStep': new RegExp(
-    String.raw`${DOWN.source}|\b${FEWER}(?! from\b)${OBJECT}|^(?:terminate|decrease) ${NO_RESIZE}|^remove \d|downs(?:cale|ize)`,
+    String.raw`${DOWN.source}|\b${SCALE_DOWN_VERBS}(?! from\b)${SCALED_OBJECT}|^(?:terminate|decrease) ${NO_RESIZE}|^remove \d|downs(?:cale|ize)`,
   ),
   hold: /maintain|no (?:change|action|scaling)|do nothing|\bkeep|\bhold|\bskip/,
 }
 
-const CHANGE = /(?:\b(?:add|remove|launch|terminate|by) |(?:^|[ (])[+-] ?)([\d.]+%?)/
-const COUNTED = new RegExp(String.raw`(?<!\b(?:to|max|min|maximum|minimum) |[\d.])(\d+)(?: \w+)? ${INSTANCE}\b`)
-const SINGLE = new RegExp(String.raw`\b(?:an?|another)(?: \w+)? ${INSTANCE}\b`)
+const STATED_CHANGE = /(?:\b(?:add|remove|launch|terminate|by) |(?:^|[ (])[+-] ?)([\d.]+%?)/
+const COUNTED_INSTANCES = new RegExp(String.raw`(?<!\b(?:to|max|min|maximum|minimum) |[\d.])(\d+)(?: \w+)? ${INSTANCE}\b`)
+const SINGLE_INSTANCE = new RegExp(String.raw`\b(?:an?|another)(?: \w+)? ${INSTANCE}\b`)
 
 /** Returns the number of instances that a step adds or removes. A step that names a total gets the difference. */
 export function amount(label: string, decision: string): string | undefined {
   // Words treat “+1” as a counter's increment, and drop it.
   const text = /\+ ?1\b/.test(label) ? toPlainWords(label) : readWords(label).text.replace(' percent', '%')
-  const [, change] = CHANGE.exec(text) ?? []
+  const [, change] = STATED_CHANGE.exec(text) ?? []
   if (change) return change.endsWith('%') ? `${change} * instances` : change
   const [, from, to] = /(?:(\d+) |(?<!\b(?:add|launch|remove) up) )to (\d+)\b(?!%)/.exec(text) ?? []
   if (from) return `${Math.abs(Number(to) - Number(from))}`
   if (to) return decision === 'add' ? `${to} - instances` : `instances - ${to}`
-  return COUNTED.exec(text)?.[1] ?? (SINGLE.test(text) ? '1' : undefined)
+  return COUNTED_INSTANCES.exec(text)?.[1] ?? (SINGLE_INSTANCE.test(text) ? '1' : undefined)
 }
 
 /** Interprets a step such as “Cooldown” or “Wait 5 minutes” after a scaling action. */
@@ -61,7 +61,7 @@ function testCooldown(question: Words, steps: readonly Words[]): FlowCondition {
   }
 }
 
-const FLEET = new RegExp(String.raw`\b(?:${INSTANCE}|current|count|size|capacity|at|reached|below|above)\b`)
+const FLEET_SIZE_WORDS = new RegExp(String.raw`\b(?:${INSTANCE}|current|count|size|capacity|at|reached|below|above)\b`)
 const AT_LIMIT = anyOf(/\bat\b|reached|\bhit\b|already/, /^[^<>]*=/)
 
 /** Interprets a test of the fleet's size, such as “At max replicas?” or “Pods > 2?”. */
@@ -69,7 +69,7 @@ function testSize({ comparison, count, text }: Words): string | undefined {
   if (text.startsWith('can ') && (UP.test(text) || DOWN.test(text)))
     return UP.test(text) ? 'instances < maxInstances' : 'instances > minInstances'
   const limit = /\bmax/.test(text) ? 'max' : /\bmin/.test(text) ? 'min' : undefined
-  if (!FLEET.test(text) || /cpu|mem|load|util|pending|desired|%|\bmax.*\bmin|\bmin.*\bmax/.test(text)) return undefined
+  if (!FLEET_SIZE_WORDS.test(text) || /cpu|mem|load|util|pending|desired|%|\bmax.*\bmin|\bmin.*\bmax/.test(text)) return undefined
   const bound = count ?? (limit && `${limit}Instances`)
   const isFleet = limit !== undefined || new RegExp(`^(?:current )?${INSTANCE}(?: count)? ?[<>]`).test(text)
   const reached = limit === 'max' ? '>=' : '<='

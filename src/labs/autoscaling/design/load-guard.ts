@@ -2,7 +2,7 @@ import { anyOf } from '../../../design/plain-words.ts'
 import type { Words } from '../../../design/words.ts'
 
 /** Words for what the autoscaler cannot measure, or for something other than the load. */
-const OTHER = anyOf(
+const NON_LOAD_WORDS = anyOf(
   /queue|backlog|depth|\blag\b|latency|\b[rq]ps\b|\breq\w* +in 1 |replica|instance|cool/,
   /error|response|disk|network|connection|gpu|\bcost|budget/,
 )
@@ -21,7 +21,7 @@ export function backlogGuard({ comparison, count, duration, text }: Words): stri
 
 /** Returns the comparison of CPU or memory that a label describes. `rises` is the direction if the label has none. */
 export function loadGuard({ comparison, isThreshold, percent, text }: Words, rises?: boolean): string | undefined {
-  if (OTHER.test(text)) return undefined
+  if (NON_LOAD_WORDS.test(text)) return undefined
   const isLow = /\blow|under ?utili|idle|decreas|drop|scale (?:down|in)/.test(text)
   const isHigh = /\bhigh|exceed|above|overload|increas|spike|scale (?:up|out)/.test(text)
   const goesUp = comparison

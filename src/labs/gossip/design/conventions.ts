@@ -3,7 +3,7 @@ import { AT_ONCE, type Conventions, type InformalArrow, type StateGraph } from '
 const SILENCE =
   /\bno (?:\w+ )?(?:ack|response|reply|heartbeat|answer)|silen|time(?:s|d)? ?out|unresponsive|\bnot\b|suspect|suspicion/
 
-const ACCUSERS = /confirm|accus|suspic|suspect|report|vot|agree|witness|quorum|node|peer|member|other|observer/
+const ACCUSER_WORDS = /confirm|accus|suspic|suspect|report|vot|agree|witness|quorum|node|peer|member|other|observer/
 
 function transition({ from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {
   const { count, duration, isTimer, outcome, text } = words
@@ -23,7 +23,7 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
     // A number beside a timeout is a factor or a number of rounds, and not one of accusers.
     if (count && isTimer && outcome !== 'failure') return undefined
     if (count && outcome === 'failure') return [`silent [silences >= ${count}]`]
-    if (count) return ACCUSERS.test(text) ? [`[accusers >= ${count}]`] : undefined
+    if (count) return ACCUSER_WORDS.test(text) ? [`[accusers >= ${count}]`] : undefined
     if (duration || isTimer || /^$|\bno |\bnot /.test(text)) return [`after ${duration ?? 'suspicion timeout'}`]
   }
   // In “silent for deadAfter”, the word names a timeout, and no message.

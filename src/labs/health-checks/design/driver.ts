@@ -8,7 +8,7 @@ import { conventions } from './conventions.ts'
 import { wording } from './wording.ts'
 
 /** The index of the event `pass`, which `fail` and `timeout` follow. */
-const PASS = 1
+const PASS_EVENT_INDEX = 1
 const failedShare = (passes: number, failures: number): number => (failures === 0 ? 0 : failures / (passes + failures))
 
 /** Events, decisions and readings available to a user-designed health check. One instance runs per replica. */
@@ -35,9 +35,9 @@ export const designDriver = new DesignDriver<HealthWorld, HealthParams>(params, 
     'failed share': {
       description: 'The share of probes in this state that failed or timed out.',
       unit: 'share',
-      read: ({ instance: { counts } }) => failedShare(counts[PASS]!, counts[PASS + 1]! + counts[PASS + 2]!),
+      read: ({ instance: { counts } }) => failedShare(counts[PASS_EVENT_INDEX]!, counts[PASS_EVENT_INDEX + 1]! + counts[PASS_EVENT_INDEX + 2]!),
       within: (results) => {
-        const passes = results.filter((event) => event === PASS).length
+        const passes = results.filter((event) => event === PASS_EVENT_INDEX).length
         return failedShare(passes, results.length - passes)
       },
       yieldsToVariable: true,

@@ -1,7 +1,7 @@
 import type { Conventions, FlowCondition, FlowStep, InformalArrow } from '../../../design/conventions.ts'
 import { anyOf, dropDenied } from '../../../design/plain-words.ts'
 import { readWords, type Words } from '../../../design/words.ts'
-import { statesLimit, windowOf } from './windows.ts'
+import { statesLimit, interpretWindowTest } from './windows.ts'
 
 const EXHAUSTED = anyOf(
   /exceed|\bover\b|more than|reached|\bhit\b|empty|exhaust|deplet|\bfull\b|too many/,
@@ -9,14 +9,14 @@ const EXHAUSTED = anyOf(
   /not (?:enough|allowed|available)|(?:tokens?|remaining) ?(?:<|=)/,
   /^(?!.*(?:token|remaining)).*>/,
 )
-const QUOTA = anyOf(
+const QUOTA_WORDS = anyOf(
   /token|bucket|limit|quota|count|^(?:is |request )*allowed|capacity|\brate\b|throttl/,
   /requests ?[<>]|\d requests|in (?:\w+ )?window ?[<>]/,
 )
 const AVAILABLE = /availab|enough|\bhas\b|\bhave\b|within|under|below|allow|\bok\b|\bleft\b|remaining|\bpass|[<>]/
 
 /** Questions about the upkeep of a bucket or a window, which the test of the quota includes. */
-const BOOKKEEPING = anyOf(
+const BOOKKEEPING_QUESTIONS = anyOf(
   /window.*(?:expir|elaps|reset|passed|\bover\b|ended)|(?:new|same|current) window$|refill|bucket full/,
   /\b(?:key|bucket|entry|record|counter) (?:exists?|found)|first request/,
 )
@@ -42,7 +42,7 @@ function bucketOf(steps: readonly Words[]): Record<'before' | 'setup' | 'gain' |
 function condition(words: Words, question: Words, steps: readonly Words[]): FlowCondition | undefined {
   const { count, text } = words
   const subject = `${text} ${question.text}`
-  if (!QUOTA.test(subject)) return undefined
+  if (!QUOTA_WORDS.test(subject)) return undefined
   if (/(?:auth|jwt|valid|exists?|enabled|config)/.test(text)) return undefined
   if (/window.*(?:expir|elaps|reset|passed|ended)|new window/.test(text)) return undefined
   // A full leaky bucket has no room for a request. A full token bucket only stops the refill.
@@ -56,12 +56,12 @@ function condition(words: Words, question: Words, steps: readonly Words[]): Flow
     !hasBucket(subject) && (count !== undefined || /count|window|requests/.test(subject) || isDrawnAsWindow)
   const { before, setup } = bucketOf(steps)
   const { takes, ...quota } = isWindow
-    ? windowOf(words, [question, ...steps], isExhausted ? '>=' : '<')
+    ? interpretWindowTest(words, [question, ...steps], isExhausted ? '>=' : '<')
     : { guard: `tokens ${isExhausted ? '<' : '>='} cost`, before, setup, takes: 'tokens -= cost' }
   return {
     ...quota,
     implies: isExhausted ? ['reject', 'allow'] : ['allow', 'reject'],
-    covers: BOOKKEEPING,
+    covers: BOOKKEEPING_QUESTIONS,
     [isExhausted ? 'ifFalse' : 'ifTrue']: takes,
   }
 }

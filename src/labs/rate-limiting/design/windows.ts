@@ -2,7 +2,7 @@ import type { FlowCondition } from '../../../design/conventions.ts'
 import { anyOf } from '../../../design/plain-words.ts'
 import type { Words } from '../../../design/words.ts'
 
-const SLIDING = /\bslid(?:e|ing)\b|rolling|moving window|\b(?:last|past) (?:\d|n\b|sec|min|hour|hr|half|day|week|month)/
+const SLIDING_WORDS = /\bslid(?:e|ing)\b|rolling|moving window|\b(?:last|past) (?:\d|n\b|sec|min|hour|hr|half|day|week|month)/
 /** A sliding log can also be drawn by its steps: it stores timestamps, and removes the old ones. */
 const LOG_STEPS = anyOf(
   /timestamps|(?:add|record|store|append|push|log) (?:\w+ )?timestamp|\bz(?:add|card|count|rem\w+|set)\b|sorted set/,
@@ -10,7 +10,7 @@ const LOG_STEPS = anyOf(
 )
 /** Beside a counter, a timestamp is the start of its window, and an expired entry is a whole counter. */
 const COUNTER_STEPS = /\b(?:incr\w*|reset) (?:\w+ )?(?:count|window)|\bincr(?:ement)?$|new window|window start/
-const WEIGHTED = /weight|(?:previous|prev) (?:window|count)/
+const WEIGHTED_WORDS = /weight|(?:previous|prev) (?:window|count)/
 
 /** True for a step such as “Limit: 100 per minute”. */
 export const statesLimit = ({ count, namedPeriod, period, text }: Words): boolean =>
@@ -25,7 +25,7 @@ const statesLength = (step: Words): boolean =>
     (/\bcount|\b(?:limit|quota)\b/.test(step.text) && !/retry|again|wait|block|\bban|exceed|reject/.test(step.text)))
 
 /** The steps that every window's test includes: counting a request, reading the count, and forgetting old requests. */
-const UPKEEP = anyOf(
+const BOOKKEEPING_STEPS = anyOf(
   /\bincr|^count(?:er)?\b|\b(?:record|log|store|count) (?:\w+ )?(?:request|call|hit)|timestamp/,
   /\b(?:increase|bump|add|update|raise|reset|clear|get|read|fetch|load|check|look up)\b.*\b(?:count(?:er)?|window)\b/,
   /\bnew window|\b(?:remove|drop|evict|prune|purge|discard) (?:\w+ )?(?:old|expired|stale)/,
@@ -35,7 +35,7 @@ const UPKEEP = anyOf(
 type WindowTest = Pick<FlowCondition, 'guard' | 'before' | 'setup' | 'performs'> & { readonly takes: string }
 
 /** Interprets a test of a count as a sliding window counter, a sliding log or a fixed window, whichever the nodes describe. */
-export function windowOf(test: Words, others: readonly Words[], comparison: '<' | '>='): WindowTest {
+export function interpretWindowTest(test: Words, others: readonly Words[], comparison: '<' | '>='): WindowTest {
   const all = [test, ...others]
   const says = (pattern: RegExp): boolean => all.some(({ text }) => pattern.test(text))
   const stated = others.find(statesLimit)
@@ -44,7 +44,7 @@ export function windowOf(test: Words, others: readonly Words[], comparison: '<' 
   const period = lengthOf(test) ?? lengthOf(stated ?? timed ?? test) ?? 'window'
   const bound = `${comparison} ${test.count ?? stated?.count ?? 'limit'}`
   const restart = 'used = used * (now < windowEnd)'
-  if (says(WEIGHTED)) {
+  if (says(WEIGHTED_WORDS)) {
     const isNext = `(now >= windowEnd and now < windowEnd + ${period})`
     return {
       guard: `used + previous * (windowEnd - now) / ${period} ${bound}`,
@@ -53,16 +53,16 @@ export function windowOf(test: Words, others: readonly Words[], comparison: '<' 
         `windowEnd = max(windowEnd + ${isNext} * ${period}, (now >= windowEnd + ${period}) * (now + ${period}))`,
       setup: 'windowEnd = 0 s',
       takes: 'used += 1',
-      performs: UPKEEP,
+      performs: BOOKKEEPING_STEPS,
     }
   }
-  if ((says(SLIDING) || (says(LOG_STEPS) && !says(COUNTER_STEPS))) && !says(/fixed window/))
-    return { guard: `admissions within ${period} ${bound}`, takes: '', performs: UPKEEP }
+  if ((says(SLIDING_WORDS) || (says(LOG_STEPS) && !says(COUNTER_STEPS))) && !says(/fixed window/))
+    return { guard: `admissions within ${period} ${bound}`, takes: '', performs: BOOKKEEPING_STEPS }
   return {
     guard: `used ${bound}`,
     before: `${restart}, windowEnd = max(windowEnd, (now >= windowEnd) * (now + ${period}))`,
     setup: 'windowEnd = 0 s',
     takes: 'used += 1',
-    performs: UPKEEP,
+    performs: BOOKKEEPING_STEPS,
   }
 }

@@ -203,7 +203,7 @@ export function condition(run: ShaperRunState): ShaperCondition {
   const hasPreface = isFine
     ? field !== undefined && calls > 0 && uploads > 0
     : mislabelled !== 'none' && field === 'mark'
-  // A preface is idle, so the link's kind remains the main one.
+  // A prefixed caption has the tone `idle`, so the link's caption still gives the main kind.
   return hasPreface ? (joinCaptions((isFine ? separated : mislabelling)({}), link) as ShaperCondition) : link
 }
 

@@ -8,7 +8,7 @@ import { listLabs } from '../../site/catalog/lab-list.ts'
 import { listOutline, type OutlineItem } from '../outline/outline.ts'
 
 export interface Assignable extends OutlineItem {
-  /** `lab/task`. */
+  /** The key of the gradebook's column, in the form `lab/task`. */
   readonly column: string
   readonly lab: string
   readonly labTitle: string

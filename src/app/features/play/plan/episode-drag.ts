@@ -47,7 +47,7 @@ export function startEpisodeDrag(key: string, part: BandPart): EpisodeDrag | und
     finish() {
       if (loan.signal.aborted) return
       run.commit('changing an action', false)
-      // The undo step has ended the loan, unless the band is back where it was.
+      // Recording an undo step ends the drag's loan of the run. A band that is back where it began records none.
       loan.release()
       if (loan.wasPlaying) play()
     },

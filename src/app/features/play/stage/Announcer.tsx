@@ -5,10 +5,10 @@ import { usePreferences } from '../../../state/storage/preferences.ts'
 import { narratedNotes } from '../../../ui/narrated-notes.ts'
 import { Narrator } from './narrator.ts'
 
-/** How often it looks at the run, in milliseconds. */
+/** How often the announcer reads the run's state, in milliseconds. */
 const POLL_INTERVAL = 200
 
-/** It outlives the component, so that a change of layout repeats nothing. */
+/** The narrator outlives the component, so that a change of layout repeats no announcement. */
 const narrator = new Narrator()
 
 /** The run's one live region. */

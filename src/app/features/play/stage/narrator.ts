@@ -6,12 +6,12 @@ import type { Frame } from '../../../../worker/protocol.ts'
 const MINUTE: Millis = 60_000
 /** Ordinary speech has about 150 words a minute. Any more would queue up, and be outdated when it is heard. */
 const MAX_WORDS_PER_MINUTE = 140
-/** A condition that stays this long has ended a cycle. */
-const LASTING: Millis = 15_000
+/** A caption that returns and stays this long is announced again, because the run has stopped cycling. */
+const MIN_LASTING_TIME: Millis = 15_000
 /** A shorter seek announces only where it arrives. */
 const SLOW_SEEK: Millis = 2000
 
-const REPEATS = 'The run now repeats these conditions. Only a new one will be announced.'
+const CYCLE_ANNOUNCEMENT = 'The run now repeats these conditions. Only a new one will be announced.'
 
 /** What the page shows at one instant. */
 export interface Situation {
@@ -48,7 +48,7 @@ export class Narrator {
   #heardNotes = new Map<string, Set<string>>()
   #spoken: { readonly at: Millis; readonly words: number }[] = []
   #busyUntil: Millis = 0
-  /** What a paused run showed at the previous look, and what was last announced of one. */
+  /** What a paused run showed at the previous call of `look`, and what was last announced during a pause. */
   #resting = ''
   #announcedRest = ''
   #seekingSince: Millis | undefined
@@ -112,11 +112,11 @@ export class Narrator {
     this.#announcedRest = ''
     if (now < this.#busyUntil) return undefined
     const { key, since } = this.#condition
-    const isReturn = this.#heardConditions.has(key) && now - since < LASTING
-    // One return is news, as a recovery is. The second makes a cycle, which is named once.
+    const isReturn = this.#heardConditions.has(key) && now - since < MIN_LASTING_TIME
+    // The first return to an earlier caption is announced, since it can be a recovery. The second is announced as a cycle.
     if (!isQuiet && key !== this.#announcedCondition && !(isReturn && this.#returns > 1)) {
       const isCycle = isReturn && this.#returns === 1
-      const text = isCycle ? REPEATS : captionOf(frame)
+      const text = isCycle ? CYCLE_ANNOUNCEMENT : captionOf(frame)
       if (!this.#spend(text, now)) return undefined
       if (isReturn) this.#returns += 1
       if (isCycle) this.#announcedCondition = ''

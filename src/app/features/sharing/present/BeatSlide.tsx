@@ -13,7 +13,7 @@ import { Diagram, Pair, Picture, TitledFigure } from './Figures.tsx'
 import { Sentence, useThought } from './SlideParts.tsx'
 
 /** The walkthrough has chosen the figure that has the beat's subject. */
-const FIGURES: Readonly<Record<PhoneFigure, SlideFigure>> = { picture: 'picture', diagram: 'diagram', results: 'chart' }
+const SLIDE_FIGURE_BY_PHONE_FIGURE: Readonly<Record<PhoneFigure, SlideFigure>> = { picture: 'picture', diagram: 'diagram', results: 'chart' }
 
 /** A beat of an incident, or its comparison. */
 export function BeatSlide({ slide }: { readonly slide: Slide }) {
@@ -41,7 +41,7 @@ function BeatFigure({ lab, title }: { readonly lab: AnyLab; readonly title: stri
   const isPair = useSession((session) => selectWalkthrough(session)?.showsWithout === true)
   const row = useSession((session) => selectWalkthrough(session)?.subject?.row)
   const diagram = useSession(({ frame }) => findTabDiagram(lab, tab, frame?.params, frame?.highlight))
-  const subject = FIGURES[usePanels((state) => state.figure) ?? 'picture']
+  const subject = SLIDE_FIGURE_BY_PHONE_FIGURE[usePanels((state) => state.figure) ?? 'picture']
   const titles = usePairTitles(lab)
   const hasGain = useBaselineRun(({ gain }) => isPair && gain !== undefined)
   const hasArrived = useLecture(({ status }) => status === 'ready')

@@ -14,7 +14,7 @@ import { TabView } from '../../play/stage/Views.tsx'
 import { ActorMarker } from '../../play/tracking/TrackedMarker.tsx'
 import { SlideTitle } from './SlideParts.tsx'
 
-const NAMES: Readonly<Record<SlideFigure, string>> = {
+const FIGURE_NAMES: Readonly<Record<SlideFigure, string>> = {
   picture: 'picture',
   pair: 'both runs',
   diagram: 'diagram',
@@ -50,7 +50,7 @@ export function TitledFigure({ title, own, figures, children }: FigureProps) {
               useLecture.setState({ figure: next })
             }}
           >
-            Show {NAMES[next]}
+            Show {FIGURE_NAMES[next]}
           </button>
         )}
       </header>

@@ -16,8 +16,8 @@ import { SlideBar } from './SlideBar.tsx'
 import { StepSlide } from './StepSlide.tsx'
 import { useRemote, useTaps } from './use-remote.ts'
 
-/** A slide is laid out at this height and scaled, so that a figure's smallest text of 11 px is 2.3% of the screen. */
-const HEIGHT = 476
+/** A slide is laid out at this height in pixels and then scaled, so that 11 px text is 2.3% of the screen. */
+const SLIDE_HEIGHT = 476
 /** Scaling is limited so that the layout is at least this wide, which a 4:3 projector just is. */
 const MIN_WIDTH = 630
 
@@ -26,7 +26,7 @@ export function Screen({ lecture }: { readonly lecture: Lecture }) {
   const { player } = lecture
   const screen = useRef<HTMLDivElement>(null)
   const [width, height] = useSize(screen)
-  const scale = Math.max(1, Math.min(height / HEIGHT, width / MIN_WIDTH))
+  const scale = Math.max(1, Math.min(height / SLIDE_HEIGHT, width / MIN_WIDTH))
   const slide = useLecture(selectSlide)
   const status = useLecture((state) => state.status)
   const cover = useLecture((state) => state.cover)

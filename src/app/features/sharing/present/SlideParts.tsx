@@ -25,7 +25,7 @@ const markTerms = (text: string): React.ReactNode =>
     return <Tag key={i}>{i % 3 < 2 && <Quantities text={piece} />}</Tag>
   })
 
-/** The present thought. `waiting` is shown until it is known. */
+/** The part of a slide's text that is on screen. `waiting` is shown until the run has supplied the text. */
 export function Sentence({ waiting }: { readonly waiting?: string }) {
   const thought = useThought()
   return (

@@ -9,7 +9,7 @@ import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/contro
 import type { LecturePlayer } from '../../../state/lecture/player.ts'
 import { optionLetter, type StepSlide as Slide } from '../../../state/lecture/slide.ts'
 import { listOptions } from '../../../state/lecture/slides.ts'
-import { findSubjects, listStepFigures } from '../../../state/lecture/step-figures.ts'
+import { findMarkedSubjects, listStepFigures } from '../../../state/lecture/step-figures.ts'
 import { buildSlideScenario, labOfSlide } from '../../../state/lecture/step-player.ts'
 import { useLecture } from '../../../state/lecture/store.ts'
 import { createStepControls, type MovableStep } from '../../../state/lesson/step-controls.ts'
@@ -29,7 +29,7 @@ interface StepSlideProps {
 
 /** An option with at most this many characters stays on one line. */
 const SHORT_OPTION = 12
-/** More outlines than this would point at nothing. */
+/** A slide outlines at most this many objects, because more would highlight nothing in particular. */
 const MAX_OUTLINED = 2
 
 /** A picture's handles do not replace the controls below the sentence, which are larger and always in one place. */
@@ -110,7 +110,7 @@ export function StepSlide({ slide, player }: StepSlideProps) {
 
 /** Outlines the objects that a sentence marks, and the first state or arrow. */
 function Subjects({ text }: { readonly text: string }) {
-  const { objects, parts } = findSubjects(text)
+  const { objects, parts } = findMarkedSubjects(text)
   const [pointed] = parts
   useEffect(() => {
     useLesson.setState({ pointed })

@@ -7,7 +7,7 @@ import { usePage } from '../../../state/routing/navigation.ts'
 import { usePreferences } from '../../../state/storage/preferences.ts'
 import { hasUserExitedFullScreen, setFullScreen } from '../../../ui/full-screen.ts'
 
-const DIRECTIONS: Readonly<Record<string, 1 | -1>> = {
+const DIRECTION_BY_KEY: Readonly<Record<string, 1 | -1>> = {
   PageDown: 1,
   ArrowRight: 1,
   ArrowDown: 1,
@@ -16,12 +16,12 @@ const DIRECTIONS: Readonly<Record<string, 1 | -1>> = {
   ArrowUp: -1,
 }
 
-/** These have their own use for the arrow keys, Home and End. */
-const WIDGETS = 'input, select, textarea, [role="slider"], [role="tab"], [aria-haspopup]'
+/** Elements that handle the arrow keys, Home and End themselves, so those keys must not change the slide. */
+const ARROW_KEY_WIDGET_SELECTOR = 'input, select, textarea, [role="slider"], [role="tab"], [aria-haspopup]'
 const TEXT_FIELDS = 'input:not([type="range"], [type="checkbox"], [type="radio"]), select, textarea'
-const CONTROLS = `${WIDGETS}, a, button, label, summary, [role="button"], [role="menu"]`
-/** A tap on these is not meant for the slide, even beside their controls. */
-const PANELS = '.slide-bar, .slide-controls, .notice, .scene-card, .grip-track, .term, .react-flow'
+const CONTROL_SELECTOR = `${ARROW_KEY_WIDGET_SELECTOR}, a, button, label, summary, [role="button"], [role="menu"]`
+/** A tap anywhere in one of these panels does not advance the slide. */
+const PANEL_SELECTOR = '.slide-bar, .slide-controls, .notice, .scene-card, .grip-track, .term, .react-flow'
 
 const isIn = (target: unknown, selector: string): boolean => target instanceof Element && !!target.closest(selector)
 const isOverlayOpen = (): boolean => document.querySelector('dialog[open], [role="menu"]') !== null
@@ -40,13 +40,13 @@ function findCharacterAction(player: LecturePlayer, key: string): (() => void) |
 }
 
 function findAction({ player }: Lecture, { key, target }: KeyboardEvent): (() => void) | undefined {
-  const direction = DIRECTIONS[key]
-  if (direction && (key.startsWith('Page') || !isIn(target, WIDGETS))) return () => player.step(direction)
+  const direction = DIRECTION_BY_KEY[key]
+  if (direction && (key.startsWith('Page') || !isIn(target, ARROW_KEY_WIDGET_SELECTOR))) return () => player.step(direction)
   if (isIn(target, TEXT_FIELDS)) return undefined
   if (key === ' ')
     return isIn(target, 'button, a, input:not([type="range"])') ? undefined : () => player.togglePlayback()
   if (key === 'Backspace') return () => player.resume()
-  if ((key === 'Home' || key === 'End') && !isIn(target, WIDGETS)) return () => player.jump(key === 'Home' ? 0 : -1)
+  if ((key === 'Home' || key === 'End') && !isIn(target, ARROW_KEY_WIDGET_SELECTOR)) return () => player.jump(key === 'Home' ? 0 : -1)
   return key.length === 1 && usePreferences.getState().singleKeys
     ? findCharacterAction(player, key.toLowerCase())
     : undefined
@@ -72,7 +72,7 @@ export function useRemote(lecture: Lecture): void {
       if (!action) return
       event.preventDefault()
       event.stopPropagation()
-      if (!event.repeat || event.key in DIRECTIONS) action()
+      if (!event.repeat || event.key in DIRECTION_BY_KEY) action()
     }
     addEventListener('keydown', onKey, options)
     addEventListener('fullscreenchange', () => hasUserExitedFullScreen() && !isOverlayOpen() && leave(), options)
@@ -94,7 +94,7 @@ export function useTaps(player: LecturePlayer): DOMAttributes<HTMLElement> {
   const isTap = useRef(false)
   return {
     onPointerDownCapture({ target }) {
-      isTap.current = !isIn(target, `${CONTROLS}, ${PANELS}`) && !isOverlayOpen()
+      isTap.current = !isIn(target, `${CONTROL_SELECTOR}, ${PANEL_SELECTOR}`) && !isOverlayOpen()
     },
     onClick({ detail, target }) {
       if (isTap.current) player.step(1)

@@ -1,7 +1,7 @@
 import { between, distance, type Point, type Segment, samplePath } from '../../../diagram/prerender/geometry.ts'
 
 /** The advance of narrow and wide letters, and of all others, in Inter at 16 px and weight 600. */
-const ADVANCES: readonly (readonly [letters: RegExp, width: number])[] = [
+const LETTER_WIDTHS: readonly (readonly [letters: RegExp, width: number])[] = [
   [/[ ijlI.,:;'’!|]/, 4.2],
   [/[ftr()/1-]/, 6.3],
   [/[mwMW%]/, 14.2],
@@ -60,7 +60,7 @@ function getBBox(this: Element): Pick<DOMRect, 'x' | 'y' | 'width' | 'height'> {
 }
 
 const measureText = (text: string) => ({
-  width: [...text].reduce((sum, letter) => sum + (ADVANCES.find(([set]) => set.test(letter))?.[1] ?? USUAL_ADVANCE), 0),
+  width: [...text].reduce((sum, letter) => sum + (LETTER_WIDTHS.find(([set]) => set.test(letter))?.[1] ?? USUAL_ADVANCE), 0),
 })
 
 /** Gives a DOM without layout the measurements that `decorateDiagram` takes. The widths of text are estimates. */

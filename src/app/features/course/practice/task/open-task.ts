@@ -22,7 +22,7 @@ import {
 import { loadModule } from '../../../../ui/module-loading.ts'
 import type { OtherAnswer } from './use-attempt.ts'
 
-/** A longer name would push the answer out of view. */
+/** Limits the learner's name above a reviewed answer. A longer one would push the answer out of view. */
 const MAX_LEARNER_LENGTH = 100
 
 /** What a task's address names. */
