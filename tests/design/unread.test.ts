@@ -132,3 +132,13 @@ test('a lock that is drawn as one lease grants as the whole cycle does', async (
   expect((await review('distributed-lock', text)).faults).toEqual([])
   expect(play(lab, designed(lab, text), 60_000).designSlot.difference).toBeUndefined()
 })
+
+test('a duration in a note counts as used if a rule has it in another unit', async () => {
+  const withNote = (duration: string): string =>
+    breaker('4 failures', `note right of Open\nlasts ${duration}\nend note`).replace(
+      'wait of 60 s is over',
+      'after 120 s',
+    )
+  expect((await review('circuit-breaker', withNote('2 min'))).faults).toEqual([])
+  expect((await review('circuit-breaker', withNote('3 min'))).faults).toEqual([expect.stringContaining('3 min')])
+})

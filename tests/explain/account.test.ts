@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
 import '../load-on-demand.ts'
+import { findCulprit } from '../../src/explain/account/culprit.ts'
+import type { Rise } from '../../src/explain/account/harm.ts'
+import { listEpisodes } from '../../src/scenario/episodes.ts'
 import { askBeats, openLink, playForBeats, tellLink } from './ask-beats.ts'
 import { askWhy } from './play.ts'
 
@@ -227,4 +230,27 @@ test('sightings of one event keep their order', async () => {
   const find = (words: string) => titles.findIndex((title) => title.includes(words))
   expect(find('called for an election')).toBeGreaterThan(0)
   expect(find('was elected')).toBeGreaterThan(find('called for an election'))
+})
+
+test('a fault that is still in force joins the next one to its incident, although the run was calm in between', async () => {
+  const { start } = await tellLink('#/gossip/play?acts=3000:crash;150000:crash&at=160000')
+  expect(start).toBe(3000)
+})
+
+test('a healthy outcome says that the latest fault is still in force', async () => {
+  const { beats } = await tellLink('#/api-gateway/play?acts=3000:backend2=silent&at=20000')
+  expect(beats.at(-1)).toMatchObject({ tone: 'fine', text: expect.stringContaining('“Backend 2” is still') })
+})
+
+test('of two faults in a row, the culprit is the one under which more harm was counted', async () => {
+  const { lab, scenario } = await openLink(
+    '#/circuit-breaker/play?acts=1000:kill;2000:heal;3000:connectionErrors=0.9&at=5000',
+  )
+  const episodes = listEpisodes(lab, scenario)
+  function riseAt(time: number, amount: number): Rise {
+    const position = { time, event: 0 }
+    return { amount, from: position, reading: { position, values: [], extent: undefined, params: {} } }
+  }
+  expect(findCulprit(episodes, [riseAt(1500, 9), riseAt(4000, 2)])?.episode.control).toBe('kill')
+  expect(findCulprit(episodes, [riseAt(1500, 2), riseAt(4000, 9)])?.episode.control).toBe('connectionErrors')
 })

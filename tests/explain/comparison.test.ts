@@ -172,3 +172,21 @@ test('a mechanism that the user turned off returns with the value that the run b
   )
   expect(second.scenario.params['fencing']).toBe('maxSeen')
 })
+
+test('a user’s design does not get the built-in mechanism’s reason', async () => {
+  const { lab, scenario, time } = await openLink('#/health-checks/play?acts=7800:dbDown;31000:heal&at=52000')
+  const [outcome, other] = [scenario, withoutMechanism(scenario, lab)].map((each) =>
+    readOutcome(lab.play!.without, runUntil(lab, each, time) as never),
+  )
+  const comparison = await loadComparison(lab.id)
+  function explainWith(design: string): string {
+    const own = {
+      scenario: { ...scenario, params: { ...scenario.params, design } },
+      position: { time },
+      outcome: outcome!,
+    }
+    return explainWithout(lab, comparison, own, other!).text
+  }
+  expect(explainWith('')).toContain('same database')
+  expect(explainWith('stateDiagram-v2\n[*] --> Healthy')).not.toContain('same database')
+})

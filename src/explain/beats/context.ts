@@ -60,7 +60,8 @@ export function addContext(
   }
   const { title, tone = 'fine' } = observed?.opening ?? {}
   const isNamed = preceded === 'trouble' && tone !== 'fine' && tone !== 'idle'
-  if (preceded && beats[0]?.role === 'action') add(isNamed ? `Even before any action: ${title}` : EARLIER_TROUBLE_SENTENCES[preceded], 0)
+  if (preceded && beats[0]?.role === 'action')
+    add(isNamed ? `Even before any action: ${title}` : EARLIER_TROUBLE_SENTENCES[preceded], 0)
   const latest = actions.at(-1)
   const isHealthy = beats.at(-1)?.tone === 'fine'
   const seemsOver = ({ control, kind }: Episode): boolean =>

@@ -15,11 +15,13 @@ const STAGE_WORDS_BY_RANK: readonly (readonly [rank: number, words: RegExp])[] =
 const NO_STAGE_RANK = 2
 const PLANNED_RANK = 4
 /** Words for a part of the requests, which the whole includes. */
-const SUBSET_WORDS = /^(?:(?:un)?cached|cache|hits?|miss(?:es)?|slow|throttled|rejected|dropped|blocked|limited|unique)$/
+const SUBSET_WORDS =
+  /^(?:(?:un)?cached|cache|hits?|miss(?:es)?|slow|throttled|rejected|dropped|blocked|limited|unique)$/
 /** Dashboards round each value to three digits. */
 export const ROUNDING = 0.01
 /** Words that name the load or its unit, and so do not tell two sources apart. */
-const GENERIC_LOAD_WORDS = /^(?:requests?|reqs?|[rq]p[smh]|load|traffic|rate|count|number|num|of|per|s|sec|second|min|minute|y)$/
+const GENERIC_LOAD_WORDS =
+  /^(?:requests?|reqs?|[rq]p[smh]|load|traffic|rate|count|number|num|of|per|s|sec|second|min|minute|y)$/
 
 const splitWords = (name: string): readonly string[] =>
   name

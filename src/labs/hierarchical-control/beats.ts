@@ -73,7 +73,9 @@ const tellLeases = (
 
 const outcomes: Outcomes<typeof params, BudgetWorld, BudgetCondition> = {
   leased: ({ hotspot, isShort }, run) =>
-    isShort ? tellRejections(run, `the quota of cell ${hotspot} is **below its demand**`) : withLosses(run, SERVING_WORDING),
+    isShort
+      ? tellRejections(run, `the quota of cell ${hotspot} is **below its demand**`)
+      : withLosses(run, SERVING_WORDING),
   staticQuota: ({ fits }, run) =>
     fits ? withLosses(run, SERVING_WORDING) : tellRejections(run, 'the hotspot **exceeds its static quota**'),
   central: (_, run) => withLosses(run, SERVING_WORDING),

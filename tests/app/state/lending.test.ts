@@ -254,3 +254,10 @@ test('a random walk through the borrowers and interruptions loses no run', { tim
   )
   await fc.assert(property, { seed: SEED, numRuns: sampleSize(4, 100), unbiased: true, endOnFailure: true })
 })
+
+test('a pause during Make it happen holds, although the run was playing before', async () => {
+  await openOwnRun()
+  app.play()
+  await act(await borrowers.recipe())
+  expect([owner(), app.state().playing]).toEqual(['user', false])
+})

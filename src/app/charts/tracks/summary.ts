@@ -22,7 +22,9 @@ function countKinds(items: readonly { readonly kind: string }[], looks: Readonly
 /** Describes each lane's last periods, and also its latest failure or suspicion if that is older than those. */
 function summarizeLanes(track: LanesTrack, lanes: readonly Lane[]): Summary {
   const parts = lanes.map((lane) => {
-    const troubles = lane.periods.filter(({ state }) => TROUBLE_TONES.includes(track.looks[state]?.tone)).slice(-MAX_FACTS)
+    const troubles = lane.periods
+      .filter(({ state }) => TROUBLE_TONES.includes(track.looks[state]?.tone))
+      .slice(-MAX_FACTS)
     const latest = troubles.at(-1)
     const hasPassed = latest && !lane.periods.slice(-MAX_FACTS).includes(latest)
     const earlier = hasPassed ? ` Earlier ${describeLane({ name: '', periods: [latest] }, track)}` : ''

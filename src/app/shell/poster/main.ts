@@ -97,7 +97,8 @@ function show(path: string): void {
   }
   const update = (): void => {
     if (poster.isConnected) {
-      const isLoading = root.querySelector(layOutPlay ? RUN_LOADING : LOADING_SELECTOR) && !root.querySelector(MESSAGE_SELECTOR)
+      const isLoading =
+        root.querySelector(layOutPlay ? RUN_LOADING : LOADING_SELECTOR) && !root.querySelector(MESSAGE_SELECTOR)
       if (isLoading || presses.isHeld()) return
       // The picture makes room for the live diagram once that has loaded, which the poster hides.
       if (layOutPlay && grace !== 'over' && root.querySelector('.overview-diagram:not(:has(.d-drawing))')) {

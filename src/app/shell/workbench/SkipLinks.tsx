@@ -44,7 +44,10 @@ const playback: Destination = {
   shortcuts: 'Space plays or pauses, unless a button has the focus.',
 }
 
-const walkthrough: Destination = { name: 'walkthrough', targets: [`.walkthrough ${CONTROL_SELECTOR}`, '.walkthrough-button'] }
+const walkthrough: Destination = {
+  name: 'walkthrough',
+  targets: [`.walkthrough ${CONTROL_SELECTOR}`, '.walkthrough-button'],
+}
 
 function skipTo({ reveal, targets }: Destination): void {
   if (reveal) flushSync(reveal)

@@ -157,7 +157,13 @@ export class StepPlayer {
     const diagram = key === undefined ? undefined : { key, compact: !screen.nested }
     const from = this.#stops.at(-1)?.position ?? startOf(slide.step)
     await jumpTo(from)
-    const frame = await sendCommand({ kind: 'transition', back: false, diagram, stopsAtRepeats: true, budget: SEARCH_TIME_BUDGET })
+    const frame = await sendCommand({
+      kind: 'transition',
+      back: false,
+      diagram,
+      stopsAtRepeats: true,
+      budget: SEARCH_TIME_BUDGET,
+    })
     const { caption, position, step } = frame
     const title = step ? formatStepTitle(step) : slide.title
     const thoughts = toThoughts(title, step && !captionExplains ? step.reason : caption.text)

@@ -24,7 +24,9 @@ export const decisions = {
 }
 
 const STATED_CHANGE = /(?:\b(?:add|remove|launch|terminate|by) |(?:^|[ (])[+-] ?)([\d.]+%?)/
-const COUNTED_INSTANCES = new RegExp(String.raw`(?<!\b(?:to|max|min|maximum|minimum) |[\d.])(\d+)(?: \w+)? ${INSTANCE}\b`)
+const COUNTED_INSTANCES = new RegExp(
+  String.raw`(?<!\b(?:to|max|min|maximum|minimum) |[\d.])(\d+)(?: \w+)? ${INSTANCE}\b`,
+)
 const SINGLE_INSTANCE = new RegExp(String.raw`\b(?:an?|another)(?: \w+)? ${INSTANCE}\b`)
 
 /** Returns the number of instances that a step adds or removes. A step that names a total gets the difference. */
@@ -69,7 +71,8 @@ function testSize({ comparison, count, text }: Words): string | undefined {
   if (text.startsWith('can ') && (UP.test(text) || DOWN.test(text)))
     return UP.test(text) ? 'instances < maxInstances' : 'instances > minInstances'
   const limit = /\bmax/.test(text) ? 'max' : /\bmin/.test(text) ? 'min' : undefined
-  if (!FLEET_SIZE_WORDS.test(text) || /cpu|mem|load|util|pending|desired|%|\bmax.*\bmin|\bmin.*\bmax/.test(text)) return undefined
+  if (!FLEET_SIZE_WORDS.test(text) || /cpu|mem|load|util|pending|desired|%|\bmax.*\bmin|\bmin.*\bmax/.test(text))
+    return undefined
   const bound = count ?? (limit && `${limit}Instances`)
   const isFleet = limit !== undefined || new RegExp(`^(?:current )?${INSTANCE}(?: count)? ?[<>]`).test(text)
   const reached = limit === 'max' ? '>=' : '<='

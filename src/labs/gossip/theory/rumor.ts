@@ -10,7 +10,8 @@ import {
 import { exp } from '../../../sim/exact.ts'
 import type { Random } from '../../../sim/random.ts'
 
-const SYMBOL_LEGEND = 'Of n nodes, the fraction s has not heard the rumor and I spreads it, and m is the messages per node.'
+const SYMBOL_LEGEND =
+  'Of n nodes, the fraction s has not heard the rumor and I spreads it, and m is the messages per node.'
 
 type At = Readonly<Record<string, number>>
 

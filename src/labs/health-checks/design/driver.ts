@@ -35,7 +35,8 @@ export const designDriver = new DesignDriver<HealthWorld, HealthParams>(params, 
     'failed share': {
       description: 'The share of probes in this state that failed or timed out.',
       unit: 'share',
-      read: ({ instance: { counts } }) => failedShare(counts[PASS_EVENT_INDEX]!, counts[PASS_EVENT_INDEX + 1]! + counts[PASS_EVENT_INDEX + 2]!),
+      read: ({ instance: { counts } }) =>
+        failedShare(counts[PASS_EVENT_INDEX]!, counts[PASS_EVENT_INDEX + 1]! + counts[PASS_EVENT_INDEX + 2]!),
       within: (results) => {
         const passes = results.filter((event) => event === PASS_EVENT_INDEX).length
         return failedShare(passes, results.length - passes)

@@ -1,7 +1,7 @@
 import type { Conventions, FlowCondition, FlowStep, InformalArrow } from '../../../design/conventions.ts'
 import { anyOf, dropDenied } from '../../../design/plain-words.ts'
 import { readWords, type Words } from '../../../design/words.ts'
-import { statesLimit, interpretWindowTest } from './windows.ts'
+import { interpretWindowTest, statesLimit } from './windows.ts'
 
 const EXHAUSTED = anyOf(
   /exceed|\bover\b|more than|reached|\bhit\b|empty|exhaust|deplet|\bfull\b|too many/,

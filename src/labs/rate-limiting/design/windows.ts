@@ -2,7 +2,8 @@ import type { FlowCondition } from '../../../design/conventions.ts'
 import { anyOf } from '../../../design/plain-words.ts'
 import type { Words } from '../../../design/words.ts'
 
-const SLIDING_WORDS = /\bslid(?:e|ing)\b|rolling|moving window|\b(?:last|past) (?:\d|n\b|sec|min|hour|hr|half|day|week|month)/
+const SLIDING_WORDS =
+  /\bslid(?:e|ing)\b|rolling|moving window|\b(?:last|past) (?:\d|n\b|sec|min|hour|hr|half|day|week|month)/
 /** A sliding log can also be drawn by its steps: it stores timestamps, and removes the old ones. */
 const LOG_STEPS = anyOf(
   /timestamps|(?:add|record|store|append|push|log) (?:\w+ )?timestamp|\bz(?:add|card|count|rem\w+|set)\b|sorted set/,

@@ -82,3 +82,7 @@ test('gossip’s poster has no diagram once an incident may have replaced it', (
   expect(findChangedSettings(factsOf('gossip'), '/play?acts=3000:crash&at=1000', {})).toBeDefined()
   expect(findChangedSettings(factsOf('gossip'), '/play?acts=3000:crash&at=5000', {})).toBeUndefined()
 })
+
+test('the poster has no diagram for a user who prefers two views side by side', () => {
+  expect(findChangedSettings(factsOf('circuit-breaker'), '/play', { sideBySide: true })).toBeUndefined()
+})

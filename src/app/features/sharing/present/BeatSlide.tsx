@@ -13,7 +13,11 @@ import { Diagram, Pair, Picture, TitledFigure } from './Figures.tsx'
 import { Sentence, useThought } from './SlideParts.tsx'
 
 /** The walkthrough has chosen the figure that has the beat's subject. */
-const SLIDE_FIGURE_BY_PHONE_FIGURE: Readonly<Record<PhoneFigure, SlideFigure>> = { picture: 'picture', diagram: 'diagram', results: 'chart' }
+const SLIDE_FIGURE_BY_PHONE_FIGURE: Readonly<Record<PhoneFigure, SlideFigure>> = {
+  picture: 'picture',
+  diagram: 'diagram',
+  results: 'chart',
+}
 
 /** A beat of an incident, or its comparison. */
 export function BeatSlide({ slide }: { readonly slide: Slide }) {

@@ -41,12 +41,14 @@ function findCharacterAction(player: LecturePlayer, key: string): (() => void) |
 
 function findAction({ player }: Lecture, { key, target }: KeyboardEvent): (() => void) | undefined {
   const direction = DIRECTION_BY_KEY[key]
-  if (direction && (key.startsWith('Page') || !isIn(target, ARROW_KEY_WIDGET_SELECTOR))) return () => player.step(direction)
+  if (direction && (key.startsWith('Page') || !isIn(target, ARROW_KEY_WIDGET_SELECTOR)))
+    return () => player.step(direction)
   if (isIn(target, TEXT_FIELDS)) return undefined
   if (key === ' ')
     return isIn(target, 'button, a, input:not([type="range"])') ? undefined : () => player.togglePlayback()
   if (key === 'Backspace') return () => player.resume()
-  if ((key === 'Home' || key === 'End') && !isIn(target, ARROW_KEY_WIDGET_SELECTOR)) return () => player.jump(key === 'Home' ? 0 : -1)
+  if ((key === 'Home' || key === 'End') && !isIn(target, ARROW_KEY_WIDGET_SELECTOR))
+    return () => player.jump(key === 'Home' ? 0 : -1)
   return key.length === 1 && usePreferences.getState().singleKeys
     ? findCharacterAction(player, key.toLowerCase())
     : undefined

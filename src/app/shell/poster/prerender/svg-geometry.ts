@@ -60,7 +60,10 @@ function getBBox(this: Element): Pick<DOMRect, 'x' | 'y' | 'width' | 'height'> {
 }
 
 const measureText = (text: string) => ({
-  width: [...text].reduce((sum, letter) => sum + (LETTER_WIDTHS.find(([set]) => set.test(letter))?.[1] ?? USUAL_ADVANCE), 0),
+  width: [...text].reduce(
+    (sum, letter) => sum + (LETTER_WIDTHS.find(([set]) => set.test(letter))?.[1] ?? USUAL_ADVANCE),
+    0,
+  ),
 })
 
 /** Gives a DOM without layout the measurements that `decorateDiagram` takes. The widths of text are estimates. */
