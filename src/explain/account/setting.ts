@@ -16,7 +16,7 @@ import type { IncidentSpan } from './span.ts'
 
 /** At most this many settings are tested, because each costs a replay. */
 const MAX_CANDIDATES = 4
-/** Any change alters random events too. To count, a setting must keep a guarantee or save this multiple of the figure's `margin`. */
+/** Any change alters random events, so a setting must keep a guarantee or save this multiple of the figure's `margin`. */
 const MIN_MARGINS = 2
 
 /** Other values for settings of the mechanism. */

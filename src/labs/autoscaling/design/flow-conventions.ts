@@ -7,18 +7,19 @@ import { backlogGuard, loadGuard } from './load-guard.ts'
 export const UP = /scal(?:e|ing) ?(?:up|out)\b/
 export const DOWN = /scal(?:e|ing) ?(?:down|in)\b/
 const INSTANCE = '(?:instance|replica|pod|node|server|vm|worker|container|task|machine|unit)s?'
-const SCALE_UP_VERBS = '(?:add|launch|increase|provision|spin up|start|create)'
-const SCALE_DOWN_VERBS = '(?:remove|terminate|decrease|reduce|spin down|shut down|stop|delete)'
-const SCALED_OBJECT = String.raw`(?: \S+){0,3}? (?:${INSTANCE}|capacity|resources)\b`
+const ADD_VERBS = '(?:add|launch|increase|provision|spin up|start|create)'
+const REMOVE_VERBS = '(?:remove|terminate|decrease|reduce|spin down|shut down|stop|delete)'
+const FLEET_NOUN = String.raw`(?: \S+){0,3}? (?:${INSTANCE}|capacity|resources)\b`
 /** The lab cannot change the size of an instance. */
 const NO_RESIZE = '(?!memory|ram|cpu|disk|storage)'
 
 export const decisions = {
   'add addStep': new RegExp(
-    String.raw`${UP.source}|\b${SCALE_UP_VERBS}(?! to\b)${SCALED_OBJECT}|^(?:launch|increase) ${NO_RESIZE}|^add \d|upscale`,
+    String.raw`${UP.source}|\b${ADD_VERBS}(?! to\b)${FLEET_NOUN}|^(?:launch|increase) ${NO_RESIZE}|^add \d|upscale`,
   ),
   'remove removeStep': new RegExp(
-    String.raw`${DOWN.source}|\b${SCALE_DOWN_VERBS}(?! from\b)${SCALED_OBJECT}|^(?:terminate|decrease) ${NO_RESIZE}|^remove \d|downs(?:cale|ize)`,
+    String.raw`${DOWN.source}|\b${REMOVE_VERBS}(?! from\b)${FLEET_NOUN}|` +
+      String.raw`^(?:terminate|decrease) ${NO_RESIZE}|^remove \d|downs(?:cale|ize)`,
   ),
   hold: /maintain|no (?:change|action|scaling)|do nothing|\bkeep|\bhold|\bskip/,
 }

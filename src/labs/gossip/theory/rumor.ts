@@ -10,8 +10,7 @@ import {
 import { exp } from '../../../sim/exact.ts'
 import type { Random } from '../../../sim/random.ts'
 
-const SYMBOL_LEGEND =
-  'Of n nodes, the fraction s has not heard the rumor and I spreads it, and m is the messages per node.'
+const NOTATION = 'Of n nodes, the fraction s has not heard the rumor and I spreads it, and m is the messages per node.'
 
 type At = Readonly<Record<string, number>>
 
@@ -59,7 +58,7 @@ function lawsOf(table: TableDeclaration): readonly Theory[] {
   return (Object.entries(table.rows) as [Column, readonly TheoryRow[]][]).map(([column, rows]) => ({
     key: `${table.key}.${column}`,
     title: `${table.title}: ${columns[column].title}`,
-    law: `${table.law}${column === 'last' ? '; this predicts the last arrival to within about two cycles' : ''}. ${SYMBOL_LEGEND}`,
+    law: `${table.law}${column === 'last' ? '; this predicts the last arrival to within about two cycles' : ''}. ${NOTATION}`,
     source: `Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987, table ${table.table}`,
     pitfall: table.pitfall,
     x: { name: 'k', label: 'Stop parameter k', min: 1, max: 5, whole: true },
