@@ -29,6 +29,9 @@ export interface SeriesFormat {
 /** If a series crosses a level more often than this, only the first two and the last two crossings are named. */
 const MAX_CROSSINGS = 4
 
+/** A value within this share of a series' range from its lowest is near it. */
+const NEAR_LOWEST_SHARE = 0.1
+
 const ZERO_LEVEL: Level = { name: '0', valueAt: () => 0 }
 
 /** Lists where a series reaches or passes a level, or leaves it. */
@@ -44,6 +47,19 @@ function listCrossings(points: readonly Point[], { name, valueAt }: Level): read
   })
 }
 
+/** Whether a series rests on a level and never exceeds it, as a bucket does with its capacity. */
+function isCeiling(points: readonly Point[], { valueAt }: Level): boolean {
+  const gaps = points.map(([x, y]) => y - (valueAt(x) ?? Number.NaN))
+  return !gaps.some((gap) => gap > 0) && gaps.some((gap, index) => gap === 0 && gaps[index + 1] === 0)
+}
+
+/** Finds the bottom of a series' first fall to about its lowest value, unless that is the lowest point or its start. */
+function findFirstDip(points: readonly Point[], low: Point, high: Point): Point | undefined {
+  const start = points.findIndex(([, y]) => y - low[1] <= NEAR_LOWEST_SHARE * (high[1] - low[1]))
+  const bottom = points.find(([, y], index) => index >= start && y <= (points[index + 1]?.[1] ?? y))
+  return start === 0 || bottom === low ? undefined : bottom
+}
+
 /** Tells a series' first and latest values, its extremes, and where it crossed each level and zero. NaN is a gap. */
 export function summarizeSeries(name: string, all: readonly Point[], format: SeriesFormat = {}): Summary {
   const { levels = [], x = formatEventTime, y = formatNumber } = format
@@ -56,12 +72,15 @@ export function summarizeSeries(name: string, all: readonly Point[], format: Ser
   if (y(low[1]) === y(high[1]))
     return { text: `${name}: ${y(last[1])} from ${x(first[0])} to ${x(last[0])}.`, landmarks: [] }
   const hasZero = levels.some(({ valueAt }) => valueAt(last[0]) === 0)
-  const crossings = (hasZero ? levels : [...levels, ZERO_LEVEL]).map((level) => ({
-    level,
-    all: listCrossings(points, level),
-  }))
+  const crossings = (hasZero ? levels : [...levels, ZERO_LEVEL]).map((level) => {
+    const all = listCrossings(points, level)
+    // Each small dip leaves a ceiling and returns to it, so only the first and the last crossing are told.
+    return { level, all: all.length > MAX_CROSSINGS && isCeiling(points, level) ? [all[0]!, all.at(-1)!] : all }
+  })
+  const dip = findFirstDip(points, low, high)
   const landmarks = [
     ...crossings.flatMap(({ all }) => all.toSpliced(MAX_CROSSINGS / 2, all.length - MAX_CROSSINGS)),
+    ...(dip ? [{ at: dip[0], text: `first fell near its lowest, to ${y(dip[1])}` }] : []),
     ...(low === first || low[1] === 0 ? [] : [{ at: low[0], text: `lowest ${y(low[1])}` }]),
     ...(high === first ? [] : [{ at: high[0], text: `highest ${y(high[1])}` }]),
   ].sort((a, b) => a.at - b.at)

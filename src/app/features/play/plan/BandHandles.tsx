@@ -85,8 +85,7 @@ function BandHandle({ handle, view }: { readonly handle: Handle; readonly view: 
         {...shared}
         type="button"
         className="band-whole"
-        aria-label={`Action at ${formatEventTime(at)}`}
-        aria-description={text}
+        aria-label={`Action at ${formatEventTime(at)}: ${text}`}
         aria-keyshortcuts="ArrowLeft ArrowRight Delete"
         data-hint="Drag it or its ends, and the run follows. Press it to change or remove it."
         onClick={({ detail }) => detail === 0 && openDialog({ shown: 'plan', episode })}

@@ -13,10 +13,10 @@ import type { Frame } from '../../../../worker/protocol.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { pauseAndWait, play } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
-import { openWalkthrough } from '../../../state/run/walkthrough/open.ts'
 import { createTargetedAction } from '../../../state/session/scenario-edits.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { Dialog } from '../../../ui/Dialog.tsx'
+import { showWalkthrough } from '../walkthrough/WalkthroughButton.tsx'
 import { ActForm } from './ActForm.tsx'
 import { addActs, changeAction, removeAction } from './actions.ts'
 
@@ -92,7 +92,7 @@ function Plan({ lab, frame, act, episode: pressed, onClose }: PlanDialogProps & 
   }
   const showIncident = (): void => {
     onClose()
-    void openWalkthrough({ incident: String(episode!.start) })
+    void showWalkthrough({ incident: String(episode!.start) })
   }
   const remove = (removed: string): void => {
     setRefusal(removeAction(removed))

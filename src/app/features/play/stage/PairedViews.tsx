@@ -185,12 +185,14 @@ function Picture({ lab, tab, usual, title }: PictureProps) {
   )
 }
 
-/** Screen readers hear the sentence while the run is paused, when its figures hold still. */
+/** Screen readers hear the sentence at a pause. Its figures change during playback, so then they hear each new verdict. */
 function Account({ lab, waiting }: { readonly lab: AnyLab; readonly waiting: string }) {
   const account = useRunWithout(lab)
   const share = useBaselineRun(({ frame }) => frame?.underway?.share)
   const playing = useSession((state) => state.playing)
-  useNarratedNote('comparison', playing ? undefined : account?.text)
+  const [verdict, setVerdict] = useState(account)
+  if (account?.kind !== verdict?.kind) setVerdict(account)
+  useNarratedNote('comparison', (playing ? verdict : account)?.text)
   return (
     <p className="without-account" data-kind={account?.kind}>
       <span>

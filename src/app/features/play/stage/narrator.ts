@@ -1,6 +1,7 @@
 import { readingTime } from '../../../../base/reading-time.ts'
-import type { Millis } from '../../../../base/units.ts'
+import { formatEventTime, type Millis } from '../../../../base/units.ts'
 import { formatStepTitle } from '../../../../contract/step.ts'
+import { isSameAct } from '../../../../scenario/scenario.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
 
 const MINUTE: Millis = 60_000
@@ -35,10 +36,25 @@ function describeArrival({ moment, step }: Situation['frame']): string | undefin
   return step ? `${formatStepTitle(step)}. ${step.reason}` : moment && (moment.firstText ?? moment.text)
 }
 
+type Acts = Frame['scenario']['acts']
+
+/** Tells where an action is now, if the two lists differ only in their times. */
+function describeMove(before: Acts, after: Acts): string | undefined {
+  if (before.length !== after.length || before.every(({ at }, index) => at === after[index]!.at)) return undefined
+  const left = before.filter((act) => !after.some((other) => isSameAct(act, other)))
+  const moved = after.find((act) => !before.some((other) => isSameAct(act, other)))
+  const isMove = moved && left.some((act) => isSameAct({ ...act, at: moved.at }, moved))
+  return isMove ? `The action moved to ${formatEventTime(moved.at)}.` : undefined
+}
+
 /** Decides what a screen reader says about a run. Times are wall-clock times. */
 export class Narrator {
   /** Identifies the run and its actions so far. Each action begins a new story. */
   #story: { readonly opened: unknown; readonly action: number } = { opened: undefined, action: -1 }
+  #acts: Acts = []
+  /** The move of an action that has yet to be announced. */
+  #move: string | undefined
+  #noteNames: readonly string[] = []
   /** The kind of the current caption, and since when the run has had it. */
   #condition = { key: '', since: 0 }
   #announcedCondition = ''
@@ -71,6 +87,11 @@ export class Narrator {
 
   #follow({ frame: { caption, position, scenario }, notes, opened }: Situation, now: Millis): void {
     const action = scenario.acts.findLastIndex(({ at }) => at <= position.time)
+    this.#move = opened === this.#story.opened ? (describeMove(this.#acts, scenario.acts) ?? this.#move) : undefined
+    this.#acts = scenario.acts
+    // Bringing up a note, such as the comparison, is a request to hear it, however much has been said.
+    if ([...notes.keys()].some((name) => !this.#noteNames.includes(name))) this.#spoken = []
+    this.#noteNames = [...notes.keys()]
     if (opened !== this.#story.opened || action !== this.#story.action) {
       this.#story = { opened, action }
       this.#heardConditions.clear()
@@ -98,19 +119,24 @@ export class Narrator {
     this.#resting = `${frame.position.event} ${place}`
     if (isMoving) this.#resting = ''
     if (!hasSettled || isMoving) return undefined
-    const isNew = place !== this.#announcedRest
+    const move = this.#takeMove()
+    const isNew = move.length > 0 || place !== this.#announcedRest
     this.#announcedRest = place
     if (isNew && !arrival) this.#hearCondition()
     // Stepping changes the notes too. Beside a step, only one that the user has just brought up is news.
     const news = this.#listUnheard(notes).filter(([name]) => !arrival || !this.#heardNotes.has(name))
     for (const note of news) this.#hearNote(note)
-    return [...(isNew ? [arrival ?? place] : []), ...news.map(([, text]) => text)].join(' ') || undefined
+    return [...move, ...(isNew ? [arrival ?? place] : []), ...news.map(([, text]) => text)].join(' ') || undefined
   }
 
   /** Announces a caption when its kind changes, so that live figures do not interrupt, and the notes in the pauses. */
   #whilePlaying({ frame, isQuiet, notes }: Situation, now: Millis): string | undefined {
     this.#announcedRest = ''
     if (now < this.#busyUntil) return undefined
+    if (this.#move) {
+      this.#hearCondition()
+      return [...this.#takeMove(), ...(isQuiet ? [] : [captionOf(frame)])].join(' ')
+    }
     const { key, since } = this.#condition
     const isReturn = this.#heardConditions.has(key) && now - since < MIN_LASTING_TIME
     // The first return to an earlier caption is announced, since it can be a recovery. The second is announced as a cycle.
@@ -123,7 +149,8 @@ export class Narrator {
       else this.#hearCondition()
       return text
     }
-    const [note] = this.#listUnheard(notes)
+    const unheard = this.#listUnheard(notes)
+    const note = unheard.findLast(([name]) => !this.#heardNotes.has(name)) ?? unheard[0]
     if (!note || !this.#spend(note[1], now)) return undefined
     this.#hearNote(note)
     return note[1]
@@ -136,6 +163,12 @@ export class Narrator {
     if (this.#spoken.reduce((sum, each) => sum + each.words, words) > MAX_WORDS_PER_MINUTE) return false
     this.#spoken.push({ at: now, words })
     return true
+  }
+
+  #takeMove(): readonly string[] {
+    const move = this.#move
+    this.#move = undefined
+    return move ? [move] : []
   }
 
   #hearCondition(): void {

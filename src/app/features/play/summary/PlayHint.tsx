@@ -7,12 +7,12 @@ import { useBandDrag } from '../../../state/run/band-drag.ts'
 import { pause, play, showWholeRun, zoomTo } from '../../../state/run/playback.ts'
 import { setParam, triggerAction } from '../../../state/run/run.ts'
 import { startTuning } from '../../../state/run/tuning.ts'
-import { openWalkthrough } from '../../../state/run/walkthrough/open.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { useSession, useSessionItems } from '../../../state/session/session.ts'
 import { useLayout } from '../../../ui/layout.ts'
 import { useNarratedNote } from '../../../ui/narrated-notes.ts'
 import { Explained, useHeld } from '../../../ui/terms/Explained.tsx'
+import { showWalkthrough } from '../walkthrough/WalkthroughButton.tsx'
 import { describeDesignHint } from './design-hint.ts'
 import { describeHint, STEP_LABELS, type StepAction, type Suggestion, selectStepAction, suggestNext } from './hint.ts'
 import { useHintStage } from './store.ts'
@@ -49,7 +49,7 @@ function pointAtBands(): void {
 function showIncident(beat: number | 'without'): void {
   const period = selectExperiment(useSession.getState())?.period
   useHintStage.setState('tune', true)
-  void openWalkthrough({ beat, ...(period && { incident: String(period.end), since: String(period.start) }) })
+  void showWalkthrough({ beat, ...(period && { incident: String(period.end), since: String(period.start) }) })
 }
 
 function follow(suggestion: Suggestion): void {

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import { requestIncident } from '../../../state/run/walkthrough/incident.ts'
-import { openWalkthrough } from '../../../state/run/walkthrough/open.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { BeatList } from './BeatList.tsx'
+import { showWalkthrough } from './WalkthroughButton.tsx'
 
 /** The beats of the latest incident, below Why's answer. Pressing one opens the walkthrough there. */
 export function LatestBeats() {
@@ -17,7 +17,7 @@ export function LatestBeats() {
   return (
     <section className="panel-section">
       <h4>What happened</h4>
-      <BeatList titles={titles} onSelect={(beat) => void openWalkthrough({ beat })} />
+      <BeatList titles={titles} onSelect={(beat) => void showWalkthrough({ beat })} />
     </section>
   )
 }

@@ -1,5 +1,5 @@
 import './walkthrough.css'
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { getPresetSpeed } from '../../../state/run/playback-rate.ts'
 import {
   finishWalkthrough,
@@ -37,9 +37,11 @@ function handleKey(event: KeyboardEvent): void {
 
 /** Listens for the keys, and holds the focus from the opening of the walkthrough to its end. */
 function useKeyboard(next: React.RefObject<HTMLElement | null>): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     // An embed must not take the focus from the page around it.
     if (!isEmbedded) next.current?.focus({ preventScroll: true })
+  }, [next])
+  useEffect(() => {
     scrollTo(0, 0)
     addEventListener('keydown', handleKey)
     return () => {
@@ -48,7 +50,7 @@ function useKeyboard(next: React.RefObject<HTMLElement | null>): void {
       const opener = document.querySelector<HTMLElement>('.walkthrough-button') ?? document.getElementById('main')
       opener?.focus({ preventScroll: true })
     }
-  }, [next])
+  }, [])
 }
 
 function describePace(session: Session): string {

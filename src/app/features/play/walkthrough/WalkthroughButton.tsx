@@ -6,6 +6,10 @@ export const WalkthroughBar = lazyComponent('The walkthrough', () => import('./W
   fallback: <p className="walkthrough note">Loading…</p>,
 })
 
+/** Opens a walkthrough once its bar has loaded, which takes the focus from the control that the walkthrough hides. */
+export const showWalkthrough: typeof openWalkthrough = (request) =>
+  openWalkthrough(request, Promise.allSettled([WalkthroughBar.preload()]))
+
 /** Opens the walkthrough of the latest incident. It keeps its place, and lights up with the run's first action. */
 export function WalkthroughButton() {
   const hasActed = useSession(({ frame }) => frame?.scenario.acts.some(({ at }) => at <= frame.end.time))
@@ -14,7 +18,7 @@ export function WalkthroughButton() {
       type="button"
       className="button walkthrough-button"
       data-ready={hasActed}
-      onClick={() => void openWalkthrough()}
+      onClick={() => void showWalkthrough()}
     >
       Show me what happened
     </button>

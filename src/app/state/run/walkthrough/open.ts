@@ -3,12 +3,14 @@ import { createRetryActions } from '../../page/history.ts'
 import { showNotice, useSession } from '../../session/session.ts'
 import type { WalkthroughRequest } from './player.ts'
 
-/** Loads the walkthrough and opens it, unless another run has opened meanwhile. */
-export function openWalkthrough(request: WalkthroughRequest = {}): Promise<void> {
+/** Loads the walkthrough and opens it once `ready` resolves, unless another run has opened meanwhile. */
+export function openWalkthrough(request: WalkthroughRequest = {}, ready?: Promise<unknown>): Promise<void> {
   const { opened } = useSession.getState()
   const retry = createRetryActions(() => void openWalkthrough(request))
-  return loadModule(() => import('./player.ts')).then(
-    ({ startWalkthrough }) => void (useSession.getState().opened === opened && startWalkthrough(request)),
-    () => showNotice('The walkthrough could not be loaded.', [], retry),
-  )
+  return loadModule(() => import('./player.ts'))
+    .finally(() => ready)
+    .then(
+      ({ startWalkthrough }) => void (useSession.getState().opened === opened && startWalkthrough(request)),
+      () => showNotice('The walkthrough could not be loaded.', [], retry),
+    )
 }

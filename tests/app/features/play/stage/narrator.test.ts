@@ -56,6 +56,25 @@ test('a comparison that is turned on at a step is announced', () => {
   expect(hear(3, 'open', stepAt(5), paused({ comparison: 'It helps.' }))).toEqual(['It helps.'])
 })
 
+test('a comparison that is turned on during playback is announced, even after a minute full of words', () => {
+  const hear = listen()
+  const hint = ['hint', 'word '.repeat(135).trim()] as const
+  expect(hear(50, 'open', {}, { notes: new Map([hint]) })).toHaveLength(2)
+  const notes = new Map([hint, ['comparison', 'It helps a little.']])
+  expect(hear(5, 'open', {}, { notes })).toEqual(['It helps a little.'])
+})
+
+test.each([true, false])('each move of an action is announced with the caption (playing: %s)', (playing) => {
+  const hear = listen()
+  const lab = labs[0]!
+  const { name: _, ...act } = press(lab, listFaultButtons(lab)[0]!)
+  const hearAt = (at: number) =>
+    hear(9, 'open', { scenario: { ...playScenario(lab), acts: [{ ...act, at }] } }, { playing })
+  expect(hearAt(1000)).toEqual(['It is open.'])
+  expect(hearAt(1500)).toEqual(['The action moved to 00:01.5. It is open.'])
+  expect(hearAt(1000)).toEqual(['The action moved to 00:01.0. It is open.'])
+})
+
 test('a slow seek says once what it is doing', () => {
   expect(listen()(9, 'open', { underway: { what: 'Simulating' } }, paused())).toEqual(['Simulating.'])
 })
