@@ -191,6 +191,7 @@ const featureImports = {
   'play/design': ['course/outline'],
   'play/inspect': ['play/playback', 'play/walkthrough'],
   'play/parameters': ['play/compare', 'play/plan', 'play/playback', 'play/tracking', 'play/tuning', 'sharing/import'],
+  'play/plan': ['play/walkthrough'],
   'play/playback': ['play/plan'],
   'play/stage': [
     'site/glossary',
@@ -208,7 +209,7 @@ const featureImports = {
     'play/tuning',
     'play/walkthrough',
   ],
-  'play/summary': ['play/inspect'],
+  'play/summary': ['play/inspect', 'play/walkthrough'],
   'play/sweep': ['play/inspect'],
   'sharing/capture': ['play/stage'],
   'sharing/embed': ['play/parameters', 'play/playback', 'play/stage', 'play/summary'],
