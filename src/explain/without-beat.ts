@@ -187,10 +187,16 @@ function* conclude(named: AnyLab, comparison: LabComparison, period: ComparedPer
     const [full, brief] = [false, true].map((isBrief) =>
       tellLoss(reason.isPrice ? prices : gains, withIt, withoutIt, isBrief),
     )
-    const lost =
-      [!reason.isPrice && loss, full].find((each) => each && fitsBeat(`${reason.text} ${each.text}`)) || brief
-    const amount = lost ? `${capitalize(lost.text)}.` : 'That left no clear gain.'
-    return { ...beat, kind: 'harm', gain: lost?.key ?? beat.gain, text: extend(reason.text, amount) }
+    // The figures are those of the run with the mechanism. The title says so, and the sentence too if it has room.
+    const title = `With ${second.name}`
+    const losses = [!reason.isPrice && loss, full, brief].flatMap((each) => each || [])
+    const lost = [
+      ...losses.map(({ key, text }) => ({ key, text: `${title}, ${text}.` })),
+      ...losses.map(({ key, text }) => ({ key, text: `${capitalize(text)}.` })),
+    ].find(({ text }) => fitsBeat(`${reason.text} ${text}`))
+    const amount = lost?.text ?? (brief ? '' : 'That left no clear gain.')
+    const gain = (lost ?? brief)?.key ?? beat.gain
+    return { ...beat, kind: 'harm', title, gain, text: extend(reason.text, amount) }
   }
   if (summary.hasGain) return { ...beat, kind: 'gain', text: extend(summary.text, purpose) }
   if (reason) return { ...beat, kind: 'noGain', text: extend(reason.text, purpose) }

@@ -121,11 +121,21 @@ test.each([
 })
 
 test.each([
-  ['health-checks', 12_025, 'long timers', /healthy ones out of rotation\. \d+ requests were served instead of/],
+  [
+    'health-checks',
+    12_025,
+    'long timers',
+    /healthy ones out of rotation\. With health checks, \d+ requests were served instead of/,
+  ],
   ['api-gateway', 12_029, 'plain gestures', /ejected every backend\. .* instead of \d+\.$/],
   ['oscillation', 12_032, 'two faults', /overcorrected\. .* instead of [\d,]+\.$/],
-  ['traffic-shaper', 12_031, 'long timers', /mislabelled uploads starved the video\. The video delivered/],
-  ['hysteresis', 12_036, 'another algorithm', /outlier’s mistake\. .* wrong state for .* instead of/],
+  [
+    'traffic-shaper',
+    12_031,
+    'long timers',
+    /mislabelled uploads starved the video\. With priorities, the video delivered/,
+  ],
+  ['hysteresis', 12_036, 'another algorithm', /outlier’s mistake\. With hysteresis, .* wrong for .* instead of/],
 ] as const)('%s: the generated run %d ends with the harm, its reason and the amount', async (id, seed, kind, told) => {
   const lab = labs.find((each) => each.id === id)!
   const { scenario, time } = drawRun(lab, seed, kind)

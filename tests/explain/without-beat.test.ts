@@ -10,7 +10,7 @@ import { presetScenario } from '../../src/scenario/scenario.ts'
 import { Session } from '../../src/worker/session.ts'
 import { HintFollower } from '../conclusions/hint-follower.ts'
 import { playParams } from '../contract/play-session.ts'
-import { compareRuns as compare } from './ask-beats.ts'
+import { askBeats, compareRuns as compare, playForBeats } from './ask-beats.ts'
 import { listAlgorithms } from './beat-runs.ts'
 
 const labs = (await Promise.all(labIds.map((id) => loadLabCore(id)))).flatMap((lab) => (lab?.play ? lab : []))
@@ -67,6 +67,28 @@ test.each(labs)('$id: Without charts each gain with the value that its sentence 
     expect(detail!.figures!.here.levels[probe]).toBe(outcome!.figures[gain])
     expect(detail!.figures!.values[probe]!.length).toBeGreaterThan(0)
   }
+})
+
+test('a harm says whose figures it gives, and its remedy removes it', async () => {
+  const lab = labs.find(({ id }) => id === 'health-checks')!
+  const scenario = { ...presetScenario(lab, 'play'), acts: [{ at: 5000, do: 'dbDown' }] }
+  const period = { from: 4000, to: 60_000, isOver: false }
+  const { text, title } = await compare(lab, { ...period, scenario })
+  expect(title).toBe('With health checks')
+  expect(text).toMatch(/Readiness scope “Process”.* With health checks, \d+ requests .* instead of/)
+  const params = { ...scenario.params, readyReads: 'own' }
+  expect((await compare(lab, { ...period, scenario: { ...scenario, params } })).kind).not.toBe('harm')
+})
+
+test.each([
+  [6000, true],
+  [1500, false],
+])('with a TTL of %d ms, the story says that a pause of 3.5 s ended in time: %s', async (ttl, isTold) => {
+  const lab = labs.find(({ id }) => id === 'distributed-lock')!
+  const play = presetScenario(lab, 'play')
+  const scenario = { ...play, params: { ...play.params, ttl }, acts: [{ at: 5000, do: 'pause' }] }
+  const { beats } = askBeats(await playForBeats(lab, scenario, 15_000))
+  expect(beats.some(({ text }) => text.includes('before the TTL'))).toBe(isTold)
 })
 
 test('a sentence with four numbers gives way to the brief one', async () => {

@@ -205,7 +205,7 @@ function listGainRows(lab: AnyLab, gain: string, peerName = 'without'): readonly
     id: chart.key,
     key: chart.key,
     title: chart.title,
-    chart: peerName === 'restored' ? { ...chart, series: [{ ...chart.series[0]!, label: 'your run' }] } : chart,
+    chart: peerName === 'without' ? chart : { ...chart, series: [{ ...chart.series[0]!, label: 'your run' }] },
     isGain: true,
   }))
 }

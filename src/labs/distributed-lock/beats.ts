@@ -22,6 +22,13 @@ const isPaused = ({ now, world }: Run, client: number): boolean => now < (world.
 const holderOf = ({ world }: Run): number => world.groundTruth.holder[0]!
 const isOrphaned = ({ world }: Run): boolean => world.groundTruth.orphanedAt[0]! >= 0
 
+/** Whether a holder was paused, every client runs again, and no lock was lost meanwhile. */
+const hasOutlastedPause = (run: Run): boolean =>
+  run.follows('frozen') &&
+  run.world.actors.every(({ pausedUntil }) => pausedUntil <= run.now) &&
+  run.world.totals.falseExpiries === run.before.totals.falseExpiries &&
+  run.since(life.expires, life.forgets, life.snatches, clients.crashes) === 0
+
 /** An expiry after a crash is the lock's remedy, and any other is a hazard, so each is a beat of its own. */
 const onExpiry = (isCrash: boolean) =>
   onEvent([life.expires], { key: 'expired', role: 'response', row: 'signal' }, ({ client }, run) => {
@@ -73,6 +80,12 @@ const outcomes: Outcomes<typeof params, LockWorld, LockCondition> = {
       )
     if (pauseLeft > 0)
       return tell(run, `Client ${user} is paused.`, `Client ${user} is **paused**, and still holds the lock.`, object)
+    if (hasOutlastedPause(run))
+      return tell(
+        run,
+        'The lock outlasted the pause.',
+        'The pause ended **before the TTL** ran out, so the holder kept its lock.',
+      )
     return tell(run, 'Clients take turns.', 'The lock goes to **one client at a time**.', 'storage')
   },
   orphaned: (_, run) =>
@@ -251,7 +264,7 @@ export const beats: LabBeats<typeof params, LockWorld> = {
           ],
       ),
       onState(
-        { role: 'harm', row: 'response', isDetail: true },
+        { key: 'frozen', role: 'harm', row: 'response', isDetail: true },
         (run) =>
           isPaused(run, holderOf(run)) && [
             'The holder froze.',

@@ -16,8 +16,9 @@ export const comparison: LabComparison<typeof params> = {
       return other['pausesAfterWrite']! >= other['lostLocks']!
         ? 'The holder had already sent its write when it paused, so nothing was stale.'
         : 'No former holder has written after its successor, so no write was stale.'
-    return did('crash')
-      ? 'A crashed client writes nothing, so fencing was not needed.'
+    if (did('crash')) return 'A crashed client writes nothing, so fencing was not needed.'
+    return did('pause') && other['lostLocks'] === 0
+      ? 'No holder has paused beyond its TTL, so no write was stale.'
       : 'No client has lost its lock while working, so no write was stale.'
   },
 }

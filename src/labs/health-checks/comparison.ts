@@ -10,7 +10,9 @@ export const comparison: LabComparison<typeof params> = {
       return own['falseRestarts']! > 0 && 'Checks should restart hung pods, but they also restarted healthy ones.'
     }
     if (did('dbDown', 'slowDb') && params.readyReads === 'critical' && params.dbCritical)
-      return 'Checks should remove single broken pods, but all tested the same database and failed together.'
+      return params.liveReads === 'own'
+        ? 'Checking the same database removed every pod. Readiness scope “Process” prevents that.'
+        : 'Checks should remove single broken pods, but all tested the same database and failed together.'
     if (own['falseRemovals']! > 0)
       return 'Checks should remove broken pods, but healthy ones failed them too, until none was left.'
     return own['hung']! > 0 && 'Checks route requests around a broken pod, but here no healthy pod was left.'

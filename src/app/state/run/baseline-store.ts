@@ -5,5 +5,5 @@ import { type Session, useSession } from '../session/session.ts'
 export const useBaselineRun = create<Session>()(() => ({ ...useSession.getInitialState() }))
 
 /** The word for the paired run in legends. A walkthrough's second run can have what the user took away. */
-export const usePeerName = <Name>(pairing: Name): Name | 'restored' =>
-  useBaselineRun((state) => state.variation?.isRestored) ? 'restored' : pairing
+export const usePeerName = <Name>(pairing: Name): Name | string =>
+  useBaselineRun(({ variation }) => (variation?.isRestored ? `with ${variation.name}` : pairing))
