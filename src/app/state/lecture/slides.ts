@@ -2,6 +2,7 @@ import { specLabOf } from '../../../contract/derive.ts'
 import { fillTemplate } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { LessonStep } from '../../../contract/lesson-step.ts'
+import type { ParamValues } from '../../../contract/param.ts'
 import { formatSettings } from '../../../course/model/claim.ts'
 import { buildScenario } from '../../../course/model/recipe.ts'
 import type { LessonTopic, Slide, StepSlide, Topic } from './slide.ts'
@@ -23,8 +24,26 @@ export function fillSettings(lab: AnyLab, step: LessonStep, text: string): strin
 export const listOptions = ({ lab, step }: StepSlide): readonly string[] =>
   step.prediction?.options.map(({ label }) => fillSettings(lab, step, label)) ?? []
 
+/** Tells the faults and settings that meet a step's goal. */
+function tellSolution(
+  named: AnyLab,
+  step: LessonStep,
+  { faults = [], solution }: NonNullable<LessonStep['turn']>,
+): string {
+  const { params } = buildScenario(named, step.scenario)
+  const lab = specLabOf(named, params)
+  const values = formatSettings(lab, { ...params, ...solution.set } as ParamValues)
+  return [
+    ...faults.filter(({ key }) => solution.faults?.includes(key)).map(({ label }) => `${label}.`),
+    ...Object.keys(solution.set ?? {}).map((key) =>
+      fillTemplate(`Set ${lab.params[key].label} to **{${key}}**.`, values),
+    ),
+  ].join(' ')
+}
+
 /** The slides between a step's text and its result. A step without any plays during its text's last slide. */
-function draftActivity({ prediction, stepThrough, turn }: LessonStep): readonly Draft[] {
+function draftActivity(lab: AnyLab, step: LessonStep): readonly Draft[] {
+  const { prediction, stepThrough, turn } = step
   if (prediction)
     return [
       { role: 'question', text: prediction.question, shows: 'start' },
@@ -34,7 +53,13 @@ function draftActivity({ prediction, stepThrough, turn }: LessonStep): readonly 
   if (turn)
     return [
       { role: 'goal', title: 'Your turn', text: turn.goal, shows: 'end', hasControls: true },
-      { role: 'solution', title: 'A solution', text: turn.hint, shows: 'motion', hasControls: true },
+      {
+        role: 'solution',
+        title: 'A solution',
+        text: tellSolution(lab, step, turn),
+        shows: 'motion',
+        hasControls: true,
+      },
     ]
   if (stepThrough === undefined) return []
   return [
@@ -43,7 +68,7 @@ function draftActivity({ prediction, stepThrough, turn }: LessonStep): readonly 
   ]
 }
 
-function draftStep(step: LessonStep): readonly Draft[] {
+function draftStep(lab: AnyLab, step: LessonStep): readonly Draft[] {
   const waits = step.prediction !== undefined || step.stepThrough !== undefined
   const setup = splitThoughts(step.text).map(
     (text, index, all): Draft => ({ role: 'setup', text, shows: waits || all[index + 1] ? 'start' : 'motion' }),
@@ -57,13 +82,13 @@ function draftStep(step: LessonStep): readonly Draft[] {
       hasControls: offersControls && !all[index + 1],
     }),
   )
-  return [...setup, ...draftActivity(step), ...result]
+  return [...setup, ...draftActivity(lab, step), ...result]
 }
 
 function listLessonSlides({ lab, lesson }: LessonTopic): readonly Unplaced[] {
   return lesson.steps.flatMap((step, index) => {
     const opening: Draft = { role: 'opening', title: lab.title, text: lab.question, shows: 'end' }
-    return [...(index === 0 ? [opening] : []), ...draftStep(step)].map(({ role, shows, text, ...own }) => {
+    return [...(index === 0 ? [opening] : []), ...draftStep(lab, step)].map(({ role, shows, text, ...own }) => {
       const isResult = role === 'result' || role === 'answer'
       const stage = shows === 'start' || role === 'opening' ? 'start' : 'run'
       return {

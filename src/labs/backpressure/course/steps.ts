@@ -158,7 +158,7 @@ export const lesson: Lesson<P> = {
       from: 1500,
       pauseAt: { part: 'machine.relaxes' },
       screen: withDiagram,
-      stepThrough: 'Press Next transition until the queue is Accepting again, and watch the [producers](producers).',
+      stepThrough: 'Step through the transitions until the queue is Accepting again.',
       result:
         'The producers paused, so the queue drained to {depth} items and **lost none**. They resume as soon as the ' +
         'new signal reaches them, and the cycle repeats.',

@@ -38,8 +38,8 @@ export const lesson: Lesson<P> = {
       screen: { metrics: [succeeded, queued], chart: 'users', series: ['answered', 'failed'] },
       controls: [{ param: 'arrivalRate', min: 0.5, max: 5, step: 0.5 }],
       result:
-        '**{answered} requests have succeeded**, and none has failed. If all workers are busy, a call waits in the ' +
-        '[queue](queue) while its caller’s timeout keeps running. The diagram counts the [calls](call.working) at C.',
+        '**{answered} requests have succeeded**, and none has failed. A call waits in the [queue](queue) if all ' +
+        'workers are [busy](call.working), while its caller’s timeout keeps running.',
       claims: [
         { value: 'answered', above: 1 },
         { value: 'failed', equals: 0 },

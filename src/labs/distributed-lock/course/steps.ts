@@ -111,7 +111,7 @@ export const lesson: Lesson<P> = {
       title: 'A lease expires by itself',
       text:
         'A **lease** is a lock that [expires](life.expires) after a time to live (**TTL**), here {ttl}. The ' +
-        'holder [extends](life.extended) it with a **heartbeat** message every {heartbeat}, which refills the ' +
+        'holder extends it with a **heartbeat** message every {heartbeat}, which refills the ' +
         '[ring](lock). At 2 s the holder crashes again.',
       scenario: clients({}, crash),
       pauseAt: { at: 7500 },
@@ -135,7 +135,7 @@ export const lesson: Lesson<P> = {
         'At 2 s the holder freezes for 4.5 s, as in a long garbage collection pause. It sends no heartbeats, and its ' +
         'TTL is {ttl}. It then resumes where it stopped and sends its write to the [storage](storage).',
       scenario: clients({}, longPause),
-      from: 1000,
+      from: 1900,
       pauseAt: { at: 6650 },
       screen: { pictureHeight: 260, metrics: [validWrites, 'conflictsSoFar'] },
       prediction: {
@@ -171,7 +171,7 @@ export const lesson: Lesson<P> = {
       key: 'outlast',
       title: 'Outlast the pause',
       text:
-        'The stale write happened because the lease [expired](life.expires) during the 4.5 s [pause](paused). ' +
+        'The stale write happened because the lease expired during the 4.5 s [pause](paused). ' +
         'This timeline shows the same run.',
       scenario: clients({}, longPause),
       speed: 2,
@@ -248,7 +248,7 @@ export const lesson: Lesson<P> = {
         diagram: 'storage',
         metrics: ['conflictsSoFar', 'rejected'],
       },
-      stepThrough: 'Press Next transition to follow each write, until the paused client’s write arrives.',
+      stepThrough: 'Step through each write, until the paused client’s write arrives.',
       why: { question: 'Why was the write rejected?', part: 'storage.rejects' },
       result:
         'Newer holders had already written with higher tokens, so **the storage [rejected](storage.rejected) the ' +
@@ -268,7 +268,7 @@ export const lesson: Lesson<P> = {
         'the holder pauses for just 1.9 s. When it resumes, the next client holds the lock and is working, but ' +
         'has not written yet.',
       scenario: clients({ fencing: 'maxSeen' }, shortPause),
-      from: 1000,
+      from: 1900,
       speed: 0.5,
       pauseAt: { at: 4000 },
       screen: { diagram: 'storage', metrics: ['conflictsSoFar', 'rejected'] },

@@ -244,7 +244,7 @@ export const lesson: Lesson<P> = {
       from: 2000,
       pauseAt: { part: 'members.confirms' },
       screen: { metrics: [], chart: 'members' },
-      stepThrough: 'Press Next transition to follow what node n0 believes about n3.',
+      stepThrough: 'Step through what node n0 believes about n3.',
       captionExplains: true,
       why: { question: 'Why did n0 declare n3 dead?', part: 'members.confirms' },
       result:

@@ -153,7 +153,7 @@ export const lesson: Lesson<P> = {
       speed: 5,
       pauseAt: { part: 'container.livenessKills' },
       screen: { metrics: ['failed'], chart: 'rotation', series: ['orders'] },
-      stepThrough: 'Press Next transition to follow the hung pod through the diagram, until it is killed.',
+      stepThrough: 'Step through the hung pod’s transitions until it is killed.',
       captionExplains: true,
       why: { question: 'Why was the pod killed?', part: 'container.livenessKills' },
       result:

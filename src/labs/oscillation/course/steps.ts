@@ -27,7 +27,7 @@ export const lesson: Lesson<typeof params> = {
       screen: { pictureHeight: 250, diagram: 'loop', aboutDiagram: true, metrics: ['recovery'] },
       result:
         'Each correction halved the error, so the count reached {needed} instances in **{recovery}**. It counts as ' +
-        '**settled**, and the timeline turns green, once it has stayed there for about 5 s.',
+        '**settled** once it has stayed there for about 5 s.',
       claims: [{ state: 'balance.enough' }, { value: 'gain', equals: 0.5 }, { value: 'recovery', atMost: 4000 }],
     },
     {

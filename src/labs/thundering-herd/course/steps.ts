@@ -332,8 +332,8 @@ export const lesson: Lesson<P> = {
       },
       result:
         'Readers notice nothing, but the [database](database) is running **{running} queries**. Refreshing at a ' +
-        'fixed age only moves the stampede to an earlier time. The entry stays [fresh](entry.fresh): the State ' +
-        'strip turns red because the database is overloaded.',
+        'fixed age only moves the stampede to an earlier time. The entry stays [fresh](entry.fresh), although ' +
+        'the database is overloaded.',
       claims: [
         { state: 'entry.fresh' },
         { value: 'slowest', equals: 0 },

@@ -56,6 +56,26 @@ test('a sentence gets the figure that has its subject', async () => {
   expect(slides.map(({ figure }) => figure)).toEqual(['picture', 'diagram', 'pair', 'pair'])
 })
 
+test('a solution names its faults and settings', async () => {
+  const steps = await Promise.all(['no-expiry', 'outlast'].map((key) => listStepSlides('distributed-lock', key)))
+  const texts = steps.flat().flatMap(({ role, text }) => (role === 'solution' ? text : []))
+  expect(texts).toEqual(['Crash client 1 at 2 s.', expect.stringMatching(/^Set .*TTL.* to \*\*6\ss\*\*\.$/)])
+})
+
+test.each(labIds)('no slide of %s names a figure or a button that it lacks', async (id) => {
+  const absent = {
+    picture: /[Tt]he (diagram|chart)/,
+    pair: /[Tt]he (diagram|chart)/,
+    chart: /[Tt]he (diagram|picture)/,
+    diagram: /[Tt]he (chart|picture)|timeline|\[ring\]/,
+  }
+  const slides = listSlides([await loadTopic(id)]).flatMap((slide) => (slide.kind === 'step' ? slide : []))
+  const wrong = slides.filter(
+    ({ figure, text }) => absent[figure].test(text) || /Next transition|State strip/.test(text),
+  )
+  expect(wrong.map(({ text }) => text)).toEqual([])
+})
+
 test('a sequence has a section for each bookmark, and hands over once', async () => {
   const run: Topic = { kind: 'run', bookmark: undefined, isStepped: false }
   const incident: Topic = { kind: 'incident', bookmark: undefined, incident: 'true', titles: ['Fault', 'Recovery'] }

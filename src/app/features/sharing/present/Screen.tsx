@@ -1,5 +1,5 @@
 import './present.css'
-import { useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { useSize } from '../../../../view/use-width.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { describeScreen } from '../../../state/lecture/announcement.ts'
@@ -31,9 +31,19 @@ export function Screen({ lecture }: { readonly lecture: Lecture }) {
   const status = useLecture((state) => state.status)
   const cover = useLecture((state) => state.cover)
   const announcement = useLecture(describeScreen)
+  // A tooltip under a resting pointer would cover every later slide.
+  const [showsHints, showHints] = useState(true)
+  useEffect(() => useLecture.subscribe(() => showHints(false)), [])
   useRemote(lecture)
   return (
-    <div ref={screen} className="present" {...useTaps(player)}>
+    <div
+      ref={screen}
+      className="present"
+      data-hints={showsHints}
+      onPointerMove={() => showHints(true)}
+      onFocusCapture={() => showHints(true)}
+      {...useTaps(player)}
+    >
       <main
         id="main"
         className="slide"

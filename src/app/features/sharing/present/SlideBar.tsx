@@ -1,4 +1,5 @@
 import { ChevronLeft, ChevronRight, ListOrdered, Maximize, Pause, Play, QrCode, X } from 'lucide-react'
+import { labIds } from '../../../../labs/catalog.ts'
 import type { Lecture } from '../../../state/lecture/lecture.ts'
 import type { LecturePlayer } from '../../../state/lecture/player.ts'
 import { selectSlide, toggleCover, useLecture } from '../../../state/lecture/store.ts'
@@ -10,6 +11,7 @@ import { RunProgress } from '../../play/playback/RunProgress.tsx'
 import SeekBar from '../../play/playback/SeekBar.tsx'
 import { Clock } from '../../play/playback/Transport.tsx'
 import { MoreViewsMenu } from '../../play/stage/ViewMenus.tsx'
+import { presentLink } from './present-run.ts'
 import { saveSequence } from './store.ts'
 
 /** The place in the lecture, and a button for each of the presenter's keys. */
@@ -21,6 +23,7 @@ export function SlideBar({ lecture }: { readonly lecture: Lecture }) {
   const playing = useSession((state) => state.playing)
   const isLive = slide?.kind === 'run' && slide.isStepped
   const isScripted = slide?.kind === 'step' || slide?.kind === 'beat'
+  const optionCount = slide?.kind === 'step' && slide.role === 'question' && slide.step.prediction?.options.length
   const edit = (): void => {
     if (sequence) saveSequence(sequence)
     openDialog({ shown: 'sequence' })
@@ -34,11 +37,22 @@ export function SlideBar({ lecture }: { readonly lecture: Lecture }) {
           <SeekBar lab={lab} compact editable={false} />
         </div>
       )}
+      {optionCount && <span className="slide-keys">Click an option, or press 1–{optionCount}</span>}
       <Clock />
       {slide?.kind === 'run' && lab && <MoreViewsMenu lab={lab} />}
       {outer && (
         <button type="button" className="button plain" aria-keyshortcuts="Backspace" onClick={() => player.resume()}>
           {selectSlide(outer)?.kind === 'run' ? 'Back to the run' : 'Back to the slides'}
+        </button>
+      )}
+      {isLive && !outer && lab && labIds.includes(lab.id) && (
+        <button
+          type="button"
+          className="button plain"
+          data-hint="Show this lab’s lesson as slides"
+          onClick={() => presentLink(`/${lab.id}?lesson=1`)}
+        >
+          Present lesson
         </button>
       )}
       {isScripted && (

@@ -2,8 +2,11 @@ import { Check, X } from 'lucide-react'
 import { useEffect, useMemo } from 'react'
 import { findViewTab } from '../../../../contract/display/layout.ts'
 import { fillTemplate } from '../../../../contract/display/text.ts'
-import type { SlideFigure } from '../../../../contract/lesson-step.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import type { LessonStep, SlideFigure } from '../../../../contract/lesson-step.ts'
+import type { Param } from '../../../../contract/param.ts'
 import { formatSettings } from '../../../../course/model/claim.ts'
+import { listStepControls, narrowParam } from '../../../../course/model/step-move.ts'
 import { findStepDiagram, findStepPicture } from '../../../../course/model/step-screen.ts'
 import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
 import type { LecturePlayer } from '../../../state/lecture/player.ts'
@@ -32,6 +35,19 @@ const SHORT_OPTION = 12
 /** A slide outlines at most this many objects, because more would highlight nothing in particular. */
 const MAX_OUTLINED = 2
 
+/** The options of a choice fit in one row up to this many characters, with four for the padding of each. */
+const MAX_CHOICE_ROW = 80
+
+/** Returns the lab with a step's only choice as a row of buttons, because the room cannot see into a closed menu. */
+function withOpenChoices(lab: AnyLab, step: LessonStep): AnyLab {
+  const [control, ...others] = listStepControls(step)
+  const param = control && narrowParam(lab.params[control.param] as Param, control)
+  if (!control || others.length > 0 || param?.kind !== 'choice') return lab
+  const length = Object.values(param.options).reduce((sum, { label }) => sum + label.length + 4, 0)
+  if (length > MAX_CHOICE_ROW) return lab
+  return { ...lab, params: { ...lab.params, [control.param]: { ...param, as: 'segments' } } }
+}
+
 /** A picture's handles do not replace the controls below the sentence, which are larger and always in one place. */
 const withoutRegistration = ({ action, number }: PictureControls): PictureControls => ({
   action,
@@ -46,6 +62,7 @@ export function StepSlide({ slide, player }: StepSlideProps) {
   const { hasControls, role, step } = slide
   const { baseline, screen } = step
   const own = useMemo(() => labOfSlide(slide), [slide])
+  const offering = useMemo(() => withOpenChoices(own, step), [own, step])
   const lab = useSession((state) => (state.lab?.id === own.id ? state.lab : undefined))
   const thought = useThought()
   const move = useLecture((state) => state.move)
@@ -100,7 +117,7 @@ export function StepSlide({ slide, player }: StepSlideProps) {
         {isPrediction && <Options labels={options} player={player} />}
         {hasControls && (
           <div className="slide-controls">
-            <StepControls lab={own} active={active} />
+            <StepControls lab={offering} active={active} />
           </div>
         )}
       </div>
