@@ -39,12 +39,12 @@ function findReaction(lab: AnyLab) {
 
 /**
  * Counts what can be pressed or dragged outside the picture and the diagram, in view or not. Play opens without
- * bands, so theirs do not count.
+ * bands, so theirs do not count. Nor do skip links, which show only while they have the focus.
  */
 const countControls = (page: Page): Promise<number> =>
   page
     .locator(
-      '.workbench :is(a[href], button, input, select, summary, [role="slider"]):not(.overview *, .chart-actions *)',
+      '.workbench :is(a[href], button, input, select, summary, [role="slider"]):not(.overview *, .chart-actions *, .skip-link)',
     )
     .evaluateAll((controls) => controls.filter((control) => control.checkVisibility({ opacityProperty: true })).length)
 

@@ -81,7 +81,7 @@ for (const [device, { width, height }] of screens) {
 
       const student = await (await browser.newContext({ viewport: { width, height } })).newPage()
       await student.goto(await scan(page))
-      await expect(student.locator('.shared-caption')).toHaveText('Why is it still open?')
+      await expect(student.locator('#root .shared-caption')).toHaveText('Why is it still open?')
       await expect.poll(() => clockOf(student)).toBe(9000)
       expect(await share(student)).toBe(digest)
       await button(student, 'Close').click()

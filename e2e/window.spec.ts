@@ -205,5 +205,5 @@ test('a tall flowchart is whole in half a screen, and a design’s diagram is in
   await page.setViewportSize(LAPTOP)
   await button(page, 'More views').click()
   await page.getByText('Your design').click()
-  await expect(page.locator('.design-canvas').getByText('Closed').first()).toBeInViewport()
+  await expect(page.locator('.design-canvas .d-drawing').getByText('Closed').first()).toBeInViewport()
 })

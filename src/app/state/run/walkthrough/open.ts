@@ -7,10 +7,8 @@ import type { WalkthroughRequest } from './player.ts'
 export function openWalkthrough(request: WalkthroughRequest = {}, ready?: Promise<unknown>): Promise<void> {
   const { opened } = useSession.getState()
   const retry = createRetryActions(() => void openWalkthrough(request))
-  return loadModule(() => import('./player.ts'))
-    .finally(() => ready)
-    .then(
-      ({ startWalkthrough }) => void (useSession.getState().opened === opened && startWalkthrough(request)),
-      () => showNotice('The walkthrough could not be loaded.', [], retry),
-    )
+  return Promise.all([loadModule(() => import('./player.ts')), ready]).then(
+    ([{ startWalkthrough }]) => void (useSession.getState().opened === opened && startWalkthrough(request)),
+    () => showNotice('The walkthrough could not be loaded.', [], retry),
+  )
 }
