@@ -106,7 +106,7 @@ function doubleDuring(id: string, index: number, setting?: string) {
   const set = { [name]: 2 * Number(scenario.params[name]) }
   const [, log] = startReplay({ experiment, lab }, scenario)
   const changed = seen.with(index, { ...step, params: { ...step.params, ...set } })
-  return drawConclusion(log, changed)
+  return drawConclusion(log, changed, {})
 }
 
 test.each([

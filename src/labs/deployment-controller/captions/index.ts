@@ -94,8 +94,6 @@ const rolledBack = inPast(
       const cause = describeRollbackCause(figures)
       if (figures.phase === 'aborting')
         return `${version} is **aborted** and has ${describeShare(figures)}, because ${cause}. ${describeReleaseImpact(figures)}`
-      if (figures.phase === 'retrying' && figures.isHealthy)
-        return `${version} was **rolled back**, and has been released again.`
       if (figures.isRepeat) return `${version} keeps being **rolled back and released again**. Last time, ${cause}.`
       // A pipeline's next release follows soon, and its caption gives the detail.
       if (figures.isPipeline && figures.cause === 'checks')

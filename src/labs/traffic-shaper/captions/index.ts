@@ -8,6 +8,7 @@ import { MAX_WINDOW } from '../../../engines/window-sender.ts'
 import { rateOf } from '../../../kits/flows/counter.ts'
 import { percentile } from '../../../kits/latencies.ts'
 import { partRegistry } from '../diagrams/parts.ts'
+import { findStarvedClass } from '../diagrams/starvation.ts'
 import type { ShaperEvent } from '../model/index.ts'
 import {
   CALLS,
@@ -24,7 +25,6 @@ import {
 } from '../model/world.ts'
 import { type params, type ShaperParams, trafficTypes } from '../params.ts'
 import { getVideoLag, getVideoShortfall, modemDelay, routerDelay, totalThroughput } from '../probes.ts'
-import { findStarvedClass } from '../starvation.ts'
 
 export type ShaperRunState = RunState<typeof params, ShaperWorld>
 

@@ -9,10 +9,10 @@ import { rateOf } from '../../../kits/flows/counter.ts'
 import { getSchedulerClasses, MBIT, type ShaperWorld, toRouterConfig, totalDropped } from '../model/world.ts'
 import { classLabels, type params, type ShaperParams, usesFqCodel } from '../params.ts'
 import { drainTime, modemDelay } from '../probes.ts'
-import { findStarvedClass } from '../starvation.ts'
 import { describeClass, describeCodel, describeFlow, describePacket, describeScheduling } from './moves.ts'
 import { partRegistry } from './parts.ts'
 import { listOtherBranches, selectedBranch } from './scheduler-flow.ts'
+import { findStarvedClass } from './starvation.ts'
 
 function population(machine: 'htb' | 'fq' | 'codel', members: readonly string[]): Highlight {
   const count = (state: string) => [state, members.filter((member) => member === state).length] as const

@@ -1,7 +1,7 @@
-import type { Millis } from '../../base/units.ts'
-import { connections, drainSpeed, type ShaperWorld, trafficNames } from './model/world.ts'
-import type { ShaperParams } from './params.ts'
-import { throughputByType } from './probes.ts'
+import type { Millis } from '../../../base/units.ts'
+import { connections, drainSpeed, type ShaperWorld, trafficNames } from '../model/world.ts'
+import type { ShaperParams } from '../params.ts'
+import { throughputByType } from '../probes.ts'
 
 /** Whether a type's uploads all began less than `rampUp` ago. */
 function isStarting({ transfers }: ShaperWorld, type: number, now: Millis, rampUp: Millis): boolean {
