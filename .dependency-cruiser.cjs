@@ -425,6 +425,12 @@ const rules = [
     to: { path: '^src/design/(install|execution|interpreter|drawing|compiler|presenters|outline)[.]ts$' },
   },
   {
+    name: 'conventions-on-demand',
+    comment: 'A lab’s conventions load with the interpreter, through labs/interpreter.ts',
+    from: { path: '^src/labs/[^/]+/', pathNot: 'conventions[.]ts$' },
+    to: { path: '^src/labs/[^/]+/design/conventions[.]ts$' },
+  },
+  {
     name: 'no-view-in-model',
     comment: 'In a lab, only View.tsx and view/ (except view/data) may import components: the rest runs in the worker',
     from: { path: '^src/labs/', pathNot: '^src/labs/[^/]+/(View[.]tsx$|view/(?!data[./]))' },

@@ -1,4 +1,4 @@
-import { LateBinding } from '../base/lazy.ts'
+import { LateBinding, withLazy } from '../base/lazy.ts'
 import type { Unit } from '../base/units.ts'
 import type { DesignCause, Disagreement, TakenArrow } from '../contract/design/design-slot.ts'
 import type { Params } from '../contract/param.ts'
@@ -6,6 +6,7 @@ import type { SimContext } from '../sim/model.ts'
 import type { Blame } from './causes.ts'
 import type { CodeBinding, EventDetail } from './code/binding.ts'
 import type { CodeRunState } from './code/instance.ts'
+import type { Conventions } from './conventions.ts'
 import {
   DECISION_EVENT,
   type Design,
@@ -136,6 +137,11 @@ export interface DesignRunner {
 
 export const runner = new LateBinding<DesignRunner>('The interpreter of designs')
 
+export type ConventionsByComponent = Readonly<Record<string, Conventions>>
+
+/** How people draw each slot's mechanism. `labs/interpreter.ts` lists them, and they load with the interpreter. */
+export const slotConventions = new LateBinding<ConventionsByComponent>('The interpreter of designs')
+
 /** Runs designs for one lab. Call `decide`, `notify` and `compare` only while `world.designSlot` is set. */
 export class DesignDriver<World extends HasDesignSlot, Values> {
   readonly adapter: DesignAdapter<World, Values>
@@ -146,8 +152,8 @@ export class DesignDriver<World extends HasDesignSlot, Values> {
   #scope: ValueScope | undefined
   readonly #defaultDecision: string
 
-  constructor(params: Params, adapter: DesignAdapter<World, Values>) {
-    this.adapter = adapter
+  constructor(params: Params, adapter: Omit<DesignAdapter<World, Values>, 'conventions'>) {
+    this.adapter = withLazy(adapter, { conventions: () => slotConventions.value[adapter.component]! })
     this.#params = params
     this.read = memoizeByText((text) => runner.value.read(this, text))
     this.events = Object.keys(adapter.events)

@@ -28,7 +28,7 @@ import {
   toPortableMermaid,
 } from './drawing.ts'
 import type { DesignTimer, HasDesignSlot } from './driver.ts'
-import { runner } from './driver.ts'
+import { type ConventionsByComponent, runner, slotConventions } from './driver.ts'
 import { designRunner } from './execution.ts'
 import { listUsedTerms, withoutControls, withoutGuards } from './hidden-controls.ts'
 import { findSlotDirective, splitSourceLines } from './outline.ts'
@@ -37,7 +37,8 @@ import { createPresenters } from './presenters.ts'
 type AnyDriver = AnyDesignSlot['driver']
 
 /** Lets every lab's design slots read and run designs. */
-export function enableDesigns(): void {
+export function enableDesigns(conventions: ConventionsByComponent): void {
+  slotConventions.provide(conventions)
   runner.provide(designRunner)
   installer.provide({ selectSlot, install: installDesign, review, findCause, listTerms })
 }

@@ -34,7 +34,7 @@ export const labIds: readonly string[] = Object.keys(loaders)
 export const labFolder = (id: string): string => (id === 'system' ? id : `labs/${id}`)
 
 /** Loads the interpreter of users' diagrams and classes. It must have finished before a design is read or run. */
-export const loadInterpreter = async (): Promise<void> => (await import('../design/install.ts')).enableDesigns()
+export const loadInterpreter = async (): Promise<void> => (await import('./interpreter.ts')).enableLabDesigns()
 
 /** Loads what a lab needs to run without a design; undefined when there is none of that name. */
 export function loadLabCore(id: string): Promise<AnyLab | undefined> {

@@ -46,7 +46,7 @@ const LATER_TIERS = [
   { name: 'home', roots: /\/src\/app\/shell\/pages\/Home\.tsx$/ },
   { name: 'diagram', roots: DIAGRAM_ROOT },
   { name: 'jobs', roots: /\/src\/(worker\/job|labs\/task-catalog)\.ts$/, isBeyondPlay: true },
-  { name: 'interpreter', roots: /\/src\/design\/install\.ts$/ },
+  { name: 'interpreter', roots: /\/src\/labs\/interpreter\.ts$/ },
   { name: 'charts', roots: CHARTS_ROOT },
   { name: 'workbench', roots: WORKBENCH_ROOTS },
   { name: 'terms', roots: /\/glossary\/Definitions\.tsx$/ },

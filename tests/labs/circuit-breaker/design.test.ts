@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { findDifferences } from '../../../src/experiment/difference.ts'
+import { DEFAULT_WINDOW_CALLS } from '../../../src/labs/circuit-breaker/design/conventions.ts'
 import { circuitBreaker as lab } from '../../../src/labs/circuit-breaker/lab.ts'
 import { Session } from '../../../src/worker/session.ts'
 import { runDesignTask } from '../../course/check/runs.ts'
@@ -58,4 +59,8 @@ test.each([5, 15, 45, 55, 68])('a plain timer of %d s does not pass the first ta
 
 test('a breaker that also closes again passes the first task', () => {
   for (const design of [tasks[1]!.solution, reference]) expect(passesTask(lab, 'stop', design)).toBe(true)
+})
+
+test('informal labels are read against the lab’s default window', () => {
+  expect(DEFAULT_WINDOW_CALLS).toBe(lab.params.windowCalls.default)
 })

@@ -14,7 +14,6 @@ import type { ScalingContext, ScalingWorld } from '../model/world.ts'
 import { params, type ScalingParams } from '../params/index.ts'
 import { listCauses } from './causes.ts'
 import { code } from './code.ts'
-import { conventions } from './conventions.ts'
 import { wording } from './wording.ts'
 
 const starting = ({ fleet }: ScalingWorld): number => countByPhase(fleet).starting + countByPhase(fleet).warming
@@ -94,7 +93,6 @@ export const designDriver = new DesignDriver<ScalingWorld, ScalingParams>(params
     'after cooldownUp': ['Timer expires'],
   },
   wording,
-  conventions,
   code,
 })
 

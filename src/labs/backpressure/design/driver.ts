@@ -5,7 +5,6 @@ import { type Signal, signalOf } from '../../../engines/backpressure/queue.ts'
 import { type PressureContext, type PressureWorld, totalLost } from '../model/world.ts'
 import { type PressureParams, params } from '../params/index.ts'
 import { code } from './code.ts'
-import { conventions } from './conventions.ts'
 import { wording } from './wording.ts'
 
 /** The events, outputs and readings available to a user-designed queue. */
@@ -53,7 +52,6 @@ export const designDriver = new DesignDriver<PressureWorld, PressureParams>(para
     'item / red': ['Red signal'],
   },
   wording,
-  conventions,
   code,
 })
 

@@ -1,7 +1,9 @@
 import type { Conventions, InformalArrow, StateGraph } from '../../../design/conventions.ts'
 import { anyOf } from '../../../design/plain-words.ts'
 import type { NamedOutcome, Words } from '../../../design/words.ts'
-import { params } from '../params/index.ts'
+
+/** @internal The default of `windowCalls`. Importing the settings would load this lab with every other lab's design. */
+export const DEFAULT_WINDOW_CALLS = 10
 
 /** Signals that a design cannot read. A label about one of them is not a failure threshold. */
 const OTHER_SIGNALS = /latency|\bp9\d|\bcpu\b|memory|\bcost|budget|\bload\b|queue|concurren|quota|token|progress/
@@ -30,7 +32,7 @@ function countRule({ words, from, resetsOnSuccess }: InformalArrow, outcome: Nam
   const counter = outcome === 'success' ? 'successes' : 'failures'
   // A plain count of failures never resets, so it would open a healthy breaker sooner or later.
   const isUnbounded = outcome === 'failure' && from !== 'HalfOpen' && !/total|cumulative/.test(text)
-  const exceedsWindow = isUnbounded && Number(count) + Number(comparison === '>') > params.windowCalls.default
+  const exceedsWindow = isUnbounded && Number(count) + Number(comparison === '>') > DEFAULT_WINDOW_CALLS
   const isStreak = isConsecutive || exceedsWindow || (resetsOnSuccess && outcome === 'failure' && from === 'Closed')
   const isRecent = isUnbounded || (outcome === 'failure' && count === undefined)
   const value = windowOf(words)

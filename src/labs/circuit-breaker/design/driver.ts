@@ -12,7 +12,6 @@ import { recordRecovery, recordTransitions } from '../model/transitions.ts'
 import { type BreakerContext, type BreakerWorld, drawJitter } from '../model/world.ts'
 import { type BreakerParams, params } from '../params/index.ts'
 import { code } from './code.ts'
-import { conventions } from './conventions.ts'
 import { wording } from './wording.ts'
 
 type BreakerSight = EvalContext<BreakerWorld, BreakerParams>
@@ -92,7 +91,6 @@ export const designDriver: DesignDriver<BreakerWorld, BreakerParams> = new Desig
       call: ['Request'],
     },
     wording,
-    conventions,
     code,
     entered,
   },

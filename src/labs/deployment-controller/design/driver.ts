@@ -8,7 +8,6 @@ import {
   updateRolloutConfig,
 } from '../model/world.ts'
 import { params, type ReleaseParams } from '../params/index.ts'
-import { conventions } from './conventions.ts'
 import { wording } from './wording.ts'
 
 /** Sentinel amount for a “widen” without a number, which advances to the next planned step. */
@@ -63,7 +62,6 @@ export const designDriver = new DesignDriver<ReleaseWorld, ReleaseParams>(params
   sliderAliases: { failureLimit: 'Bad checks allowed' },
   phrases: { 'window ends [new errors > limit]': ['Too many errors'] },
   wording,
-  conventions,
 })
 
 /**

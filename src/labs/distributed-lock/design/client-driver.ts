@@ -4,7 +4,6 @@ import { isHolding, type LockClient } from '../../../engines/lock/client.ts'
 import { clientTime } from '../model/network.ts'
 import { actorOf, type LockContext, type LockWorld } from '../model/world.ts'
 import { type LockParams, params } from '../params/index.ts'
-import { clientConventions } from './conventions.ts'
 import { clientWording } from './wording.ts'
 
 /** The ID of the client controlled by the user's design. */
@@ -53,7 +52,6 @@ export const clientDriver = new DesignDriver<LockWorld, LockParams>(params, {
   sliderAliases: { heartbeat: 'Heartbeat every' },
   phrases: { write: ['Work is done'], 'write [left <= 0]': ['Work is done too late'] },
   wording: clientWording,
-  conventions: clientConventions,
 })
 
 /** Whether the user's design controls this client. */

@@ -10,7 +10,6 @@ import { FIRST_TOKEN, type LockContext, type LockWorld } from '../model/world.ts
 import { type LockParams, params } from '../params/index.ts'
 import { isDesignedClient } from './client-driver.ts'
 import { code } from './code.ts'
-import { conventions } from './conventions.ts'
 import { wording } from './wording.ts'
 
 /** The events, responses and variables available to a user-designed lock. */
@@ -55,7 +54,6 @@ export const designDriver = new DesignDriver<LockWorld, LockParams>(params, {
     '[else]': ['At once', 'Auto-Release'],
   },
   wording,
-  conventions,
   code,
 })
 

@@ -7,7 +7,6 @@ import { log } from '../../../sim/exact.ts'
 import { type GossipContext, type GossipWorld, MAX_JOINS } from '../model/world.ts'
 import { type GossipParams, params } from '../params/index.ts'
 import { code } from './code.ts'
-import { conventions } from './conventions.ts'
 import { wording } from './wording.ts'
 
 /** The node that runs the user's failure detector. */
@@ -69,7 +68,6 @@ export const designDriver = new DesignDriver<GossipWorld, GossipParams>(params, 
   sliders: ['probeInterval', 'suspicionMultiplier'],
   phrases: { silent: ['Probe fails'], 'alive anew': ['Refuted'], 'after suspicion timeout': ['Timer expires'] },
   wording,
-  conventions,
   code,
 })
 

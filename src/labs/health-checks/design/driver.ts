@@ -4,7 +4,6 @@ import { BALANCER_CHECK, getServiceIndex, hostName, SERVICE_COUNT } from '../mod
 import { type HealthContext, type HealthWorld, hasBooted, NOT_FAULTY } from '../model/world.ts'
 import { type HealthParams, params } from '../params/index.ts'
 import { code } from './code.ts'
-import { conventions } from './conventions.ts'
 import { wording } from './wording.ts'
 
 /** The index of the event `pass`, which `fail` and `timeout` follow. */
@@ -62,7 +61,6 @@ export const designDriver = new DesignDriver<HealthWorld, HealthParams>(params, 
   sliderAliases: { lbFall: 'Failures to take out', lbRise: 'Successes to let in' },
   phrases: { pass: ['Check passes'], fail: ['Check fails'], timeout: ['Exceeds limit'] },
   wording,
-  conventions,
   code,
 })
 

@@ -7,7 +7,6 @@ import { trackDecision } from '../model/tracked-call.ts'
 import { keyOf, type LimiterContext, type LimiterWorld } from '../model/world.ts'
 import { type LimiterParams, params } from '../params/index.ts'
 import { code } from './code.ts'
-import { conventions } from './conventions.ts'
 import { wording } from './wording.ts'
 
 /** Events, decisions and readings available to a user-designed limiter. One instance runs per key. */
@@ -36,7 +35,6 @@ export const designDriver = new DesignDriver<LimiterWorld, LimiterParams>(params
     'after window': ['Window ends'],
   },
   wording,
-  conventions,
   code,
   admissions: 'admissions',
   trialSettings: defaults(params),
