@@ -56,6 +56,8 @@ export type ExperimentStep<P extends Params = Params> = ExperimentGesture<P> & {
   readonly or?: readonly string[]
   /** The index of the step whose fault this one ends. If that had a substitute, the hint asks to end the substitute. */
   readonly ends?: number
+  /** Marks a setting that the later steps can do without. The hint asks for it again only if one of them stalls. */
+  readonly isWarmUp?: true
   /** Marks a last step on which the conclusion does not rest, so that nothing done during it can affect that. */
   readonly isCleanup?: true
   /** Marks a step that the conclusion compares with the previous one, so that no other setting may differ much between them. */

@@ -10,7 +10,7 @@ import { SEEDS, Visit } from './first-screen.ts'
 import { HintFollower } from './hint-follower.ts'
 
 const labs: readonly AnyLab[] = [...(await loadLabs()), templateLab]
-const open = (id: string) => new HintFollower(labs.find((lab) => lab.id === id)!)
+const open = (id: string, offset = 0) => new HintFollower(labs.find((lab) => lab.id === id)!, offset)
 
 const visits = SEEDS.flatMap((offset) => [0.5, 1, 2].map((pace) => ({ offset, pace })))
 
@@ -90,6 +90,17 @@ describe('a step', () => {
     expect(open('autoscaling').make({ set: 'rate', to: 900 }).wait(15).progress.done).toBe(1)
     expect(open('autoscaling').make({ press: 'surge' }).wait(15).progress.done).toBe(1)
     expect(open('autoscaling').make({ set: 'rate', to: 500 }).wait(15).progress.done).toBe(0)
+  })
+
+  test.each(SEEDS)('is not asked for again if it was a warm-up, and its load has passed (seed offset %i)', (offset) => {
+    const surged = open('autoscaling', offset).make({ press: 'surge' })
+    const lowered = open('autoscaling', offset).make({ set: 'rate', to: 1500 }).wait(20).make({ set: 'rate', to: 480 })
+    for (const user of [surged, lowered]) {
+      expect(user.wait(20).progress).toMatchObject({ done: 1, gesture: { set: 'lower' } })
+      expectConclusion(user.followAll())
+      expect(user.progress.isMissed).toBeUndefined()
+      expect(user.hints.filter(([, hint]) => hint?.isRestoring)).toEqual([])
+    }
   })
 
   test('is not asked for if the user has already made its gesture', () => {

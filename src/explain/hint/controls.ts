@@ -84,7 +84,10 @@ export class ExperimentControls {
     const substitutesOf = (index = -1) => (substituted[index] ? this.#listSubstitutes(this.#steps[index]!) : [])
     const unset = this.listRequired(substituted.length).find(
       (each) =>
-        each !== step && !this.isSet(each) && substitutesOf(this.#steps.indexOf(each as ExperimentStep)).length === 0,
+        each !== step &&
+        !('isWarmUp' in each) &&
+        !this.isSet(each) &&
+        substitutesOf(this.#steps.indexOf(each as ExperimentStep)).length === 0,
     )
     if (unset) return { missing: unset, isRestoring: true }
 

@@ -12,6 +12,7 @@ export const experiment: Experiment<typeof params> = {
       to: 1500,
       within: [1000, 2000],
       or: ['rate', 'surge'],
+      isWarmUp: true,
       effect: 'send 1,500 requests/s',
       watch: 'the instances follow',
       steady: 'actions',
