@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { findCutParts } from './in-view.ts'
+import { runFor } from './lockstep.ts'
 import {
   button,
   eventOf,
@@ -268,4 +269,18 @@ test('Tab enters the diagram at its current state, and a step announces only whe
   expect(await heard.jsonValue()).toHaveLength(1)
   await button(page, 'Why?').press('Enter')
   await expect(announcer).toContainText((await page.getByTestId('account').textContent())!)
+})
+
+test('a focused arrow keeps its name while its timer runs, and gets the new value at a pause', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play?acts=3000:kill', 6000)
+  const arrow = button(page, /^Open to Half-open.* left/)
+  await button(page, 'Play').press('Enter')
+  await runFor(page, 200)
+  await arrow.focus()
+  const name = (await arrow.getAttribute('aria-label'))!
+  await runFor(page, 2500)
+  await expect(arrow).toHaveAttribute('aria-label', name)
+  // A real click would take the focus from the arrow.
+  await button(page, 'Pause').dispatchEvent('click')
+  await expect(arrow).not.toHaveAttribute('aria-label', name)
 })

@@ -14,6 +14,8 @@ test('hover and focus define a term, and its sentence stays until it has been re
   await button(page, 'Play').click()
   await caption.locator('[data-term="closed"]').hover()
   await expect(noteOf(page)).toContainText('calls pass through')
+  const spokenNote = page.locator('[aria-live="polite"] .term-note')
+  await expect(spokenNote).toHaveCount(1)
   const sentence = (await caption.textContent())!
   await runUntil(page, page.locator('.d-current[data-state="open"]'))
   await runFor(page, 500)
@@ -26,6 +28,9 @@ test('hover and focus define a term, and its sentence stays until it has been re
   const term = page.locator('.walkthrough [data-term="backend"]')
   await term.focus()
   await expect(noteOf(page)).toContainText('The service that does the work')
+  // A screen reader says the definition once, as the focused term's description.
+  await expect(term).toHaveAccessibleDescription(/The service that does the work/)
+  await expect(spokenNote).toHaveCount(0)
   await page.keyboard.press('Escape')
   await expect(noteOf(page)).toBeHidden()
   await expect(term).toBeFocused()
