@@ -11,6 +11,7 @@ import { test } from './fixtures.ts'
 import { runUntil } from './lockstep.ts'
 import { button, clockOf, collectErrors, expectAccessible, openAt, openTool, release } from './page.ts'
 import { findSlideDefects, pressThrough, waitForSlide } from './slides.ts'
+import { PHONE } from './windows.ts'
 
 const WIDE = { width: 1920, height: 1080 }
 const SQUARE = { width: 1024, height: 768 }
@@ -113,4 +114,24 @@ test('a live run steps with the remote, and tells its incident without leaving P
   await pressThrough(page, 'PageDown')
   await button(page, 'Back to the run').click()
   await expect.poll(() => clockOf(page)).toBe(opened)
+})
+
+test('a live run offers its lesson, and the remote dismisses the tooltip under a resting pointer', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play', 3000)
+  await openTool(page, 'Present')
+  await button(page, 'Present lesson').click()
+  await page.locator('.slide[data-kind="opening"]').waitFor()
+  await waitForSlide(page)
+  await button(page, 'Try it live').hover()
+  await expect(page.locator('.hint')).toBeVisible()
+  await press(page, 'PageDown')
+  await expect(page.locator('.slide-title')).toHaveText('Users call a backend')
+  await expect(page.locator('.hint')).toBeHidden()
+})
+
+test('on a 4:3 projector, each of two runs is at least as wide as a phone', async ({ page }) => {
+  await page.goto('./#/circuit-breaker?slide=18')
+  await waitForSlide(page)
+  const widths = await page.locator('.slide-view').evaluateAll((views) => views.map((view) => view.clientWidth))
+  expect(widths.map((width) => width >= PHONE.width)).toEqual([true, true])
 })

@@ -41,6 +41,7 @@ export const findSlideDefects = (page: Page): Promise<string[]> =>
     const figure = slide.querySelector('.slide-figure')!.getBoundingClientRect()
     const share = (figure.width * figure.height) / (innerWidth * innerHeight)
     if (share < 0.5) defects.add(`the figure has ${(100 * share).toFixed(1)}% of the screen`)
+    if (slide.querySelector('.charts') && !slide.querySelector('.chart-row')) defects.add('the chart has no row')
     const scaleOf = (element: Element): number => {
       if (element instanceof SVGGraphicsElement) return Math.hypot(element.getScreenCTM()!.a, element.getScreenCTM()!.b)
       let box = element as HTMLElement

@@ -49,6 +49,11 @@ test('two paired clusters show the same objects, although a slider makes one of 
   expect(hasClients(210)).toBe(hasClients(180))
 })
 
+test('paired clusters name their nodes’ roles on half of a slide', async () => {
+  const cluster = (await open<ClusterViewData>('split-brain', {}))(2)
+  expect(arrangeCluster({ width: 297, height: 240, isNarrow: true }, cluster, false, true).hasNotes).toBe(true)
+})
+
 test('a held lock has the same colour in the caption and the diagram', async () => {
   const { caption } = (await open<LockSystem>('distributed-lock', { workTime: 3000 }))(2)
   expect([caption.tone, lockMachine.states.acquired.tone, lockMachine.states.extended.tone]).toEqual([

@@ -168,7 +168,7 @@ export const lesson: Lesson<P> = {
       key: 'cost',
       title: 'The cost: producers must wait',
       text:
-        'The same slowdown runs for longer. Backpressure stops the [losses](lost), but the [producers](producers) ' +
+        'The same slowdown runs for longer. Backpressure stops the losses, but the [producers](producers) ' +
         'now spend part of their time paused.',
       scenario: slowdown(),
       speed: 5,

@@ -1,15 +1,18 @@
 import type { Box, SceneSize } from '../../../view/scene/Scene.tsx'
 import type { SystemData } from './data.ts'
 
+/** In pixels: room for the longest name of the controller's states, which cannot wrap. */
+const MIN_CONTROLLER_WIDTH = 92
+
 /** Positions in the picture, in pixels. The controller's link to the router runs between the two versions. */
 export function arrangeRelease({ height, isNarrow, width }: SceneSize) {
   const middle = height / 2
   const isTight = width < 600
   const left = width * (isTight ? 0.35 : 0.39)
-  const right = width * 0.67
   const margin = height < 240 ? 4 : 12
   const boxHeight = middle - 2 * margin
   const gap = isNarrow ? 12 : isTight ? 26 : 48
+  const right = Math.min(width * 0.67, width - gap - MIN_CONTROLLER_WIDTH)
   return {
     height,
     isNarrow,

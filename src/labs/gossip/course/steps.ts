@@ -299,7 +299,7 @@ export const lesson: Lesson<P> = {
       title: 'Summary: spread fast, repair slowly',
       text:
         'A stop rule limits [duplicates](known), and anti-entropy fills the gaps. Here each node sends the rumor ' +
-        '{k} times and compares state every {antiEntropy}.',
+        '{k} times, whatever the response (the **Blind** rule), and compares state every {antiEntropy}.',
       scenario: rumor({ ...stopAfter(3), antiEntropy: 2000 }),
       speed: 2,
       pauseAt: { at: 9500 },
@@ -314,7 +314,7 @@ export const lesson: Lesson<P> = {
       },
       result:
         'This cluster converged with **{messagesPerNode} messages per node instead of {against.messagesPerNode}**: ' +
-        '{k} for the rumor, and about one per comparison. Its stop rule is **Blind**: every message counts toward it.',
+        '{k} for the rumor, and about one per comparison.',
       claims: [
         { value: 'informed', equals: 1 },
         { value: 'against.informed', equals: 1 },

@@ -175,7 +175,7 @@ export const lesson: Lesson<P> = {
       scenario: pods({ liveReads: 'none', readyPeriod: 3000, readyFall: 1, probeLoss: 0.3 }),
       speed: 10,
       pauseAt: { probe: 'failed', atLeast: 8 },
-      baseline: { title: 'with a threshold of 5', set: { readyFall: 5 } },
+      baseline: { title: 'with a threshold of 5 failures', set: { readyFall: 5 } },
       screen: { pictureHeight: 240, metrics: [falseAlarms, 'failed'], chart: 'restarts', series: ['falseRemovals'] },
       result:
         '**[Healthy pods](mistaken) were removed {falseRemovals} times.** Now one service has no pod in rotation, ' +

@@ -62,7 +62,7 @@ export function HealthSystem({ compact = false, data, params, playing, speed }: 
         const serviceWidth = (right - left) / serviceNames.length
         return (
           <div className="health-scene">
-            <Place box={[left, row - size / 2 - 6, right - left, size + 26]} object="pods" />
+            <Place box={[left, row - size / 2 - 6, right - left, size + (isLabelled ? 38 : 26)]} object="pods" />
             {serviceNames.map((name, service) => (
               <Place
                 key={name}

@@ -28,8 +28,10 @@ export function arrangeLimiter(
   const drop = senders > 1 ? (isLow ? 17 : 20) : isLow ? 21 : 44
   const last = hasLimiter ? height - drop - (isLow ? 24 : height < 280 ? 34 : 46) : height / 2
   const roads = senders > 1 ? [height - (isLow ? 88 : 104), height - (isLow ? 38 : 44)] : [last]
-  const backendWidth = isNarrow ? 100 : 148
-  const headroom = hasLimiter && isNarrow ? 48 : 16
+  // In a tight picture, the bucket's label reaches above the backend.
+  const isTight = width < 490
+  const backendWidth = isTight ? 100 : 148
+  const headroom = hasLimiter && isTight ? 48 : 16
   // The buckets of several tiers take the whole width above the backend.
   const belowTiers = height - roads[0]! + (senders > 1 ? 10 : 28)
   const backendHeight = hasTiers || senders > 1 ? belowTiers : Math.min(190, height - headroom)

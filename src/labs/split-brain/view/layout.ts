@@ -22,10 +22,12 @@ export function arrangeCluster(
   const free = logsLeft - (isNarrow ? 4 : 12) - GAP * (used.length - 1) - (spare ? EMPTY_WIDTH : 0)
   // Sliders make one of two paired pictures lower, but both must show the same objects.
   const hasClients = height >= 200 && !isPaired
-  const hasNotes = hasClients && height >= 250 && nodes.length <= 7
-  const hasLinkHandles = hasNotes || (hasClients && !isNarrow && nodes.length <= 5)
+  // A narrow, tall pair stands side by side, and has the clients' row to spare for the roles.
+  const hasNotes = (isPaired ? isNarrow && height >= 230 : height >= 250) && nodes.length <= 7
+  const hasLinkHandles = hasClients && (hasNotes || (!isNarrow && nodes.length <= 5))
   const size = nodes.length > 9 ? 24 : hasNotes && !isNarrow ? 40 : hasClients ? 32 : 26
-  const top = TITLE + size * 0.65 + (hasNotes ? 16 : 0)
+  // In a pair, a side's title can take two lines.
+  const top = TITLE + size * 0.65 + (hasNotes ? (isPaired ? 23 : 16) : 0)
   const bottom = height - 6 - size * 0.65 - (hasClients ? CLIENTS : 0) - (hasNotes ? 16 : 0)
   const points: Point[] = []
   let next = 0

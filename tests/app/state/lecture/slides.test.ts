@@ -56,6 +56,12 @@ test('a sentence gets the figure that has its subject', async () => {
   expect(slides.map(({ figure }) => figure)).toEqual(['picture', 'diagram', 'pair', 'pair'])
 })
 
+test('a sentence about several arrows gets the diagram, although its step names the chart', async () => {
+  const { lesson } = await loadTopic('autoscaling')
+  const slides = await listStepSlides('autoscaling', lesson.steps.find(({ screen }) => screen.slide)!.key)
+  expect(slides.map(({ figure }) => figure)).toEqual(['picture', 'diagram', 'chart'])
+})
+
 test('a solution names its faults and settings', async () => {
   const steps = await Promise.all(['no-expiry', 'outlast'].map((key) => listStepSlides('distributed-lock', key)))
   const texts = steps.flat().flatMap(({ role, text }) => (role === 'solution' ? text : []))

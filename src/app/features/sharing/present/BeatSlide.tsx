@@ -1,12 +1,13 @@
 import { findTabDiagram } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { SlideFigure } from '../../../../contract/lesson-step.ts'
+import { chooseComparisonFigure } from '../../../state/lecture/comparison-figure.ts'
 import type { Slide } from '../../../state/lecture/slide.ts'
 import { useLecture } from '../../../state/lecture/store.ts'
 import { type PhoneFigure, usePanels } from '../../../state/page/panels.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
-import { type Session, selectWalkthrough, useSession } from '../../../state/session/session.ts'
+import { selectWalkthrough, useSession } from '../../../state/session/session.ts'
 import { FittedCharts } from '../../play/stage/ChartArea.tsx'
 import { usePairTitles } from '../../play/stage/use-pair-titles.ts'
 import { Diagram, Pair, Picture, TitledFigure } from './Figures.tsx'
@@ -47,21 +48,15 @@ function BeatFigure({ lab, title }: { readonly lab: AnyLab; readonly title: stri
   const diagram = useSession(({ frame }) => findTabDiagram(lab, tab, frame?.params, frame?.highlight))
   const subject = SLIDE_FIGURE_BY_PHONE_FIGURE[usePanels((state) => state.figure) ?? 'picture']
   const titles = usePairTitles(lab)
-  const gain = useBaselineRun((state) => (isPair ? state.gain : undefined))
-  const hasGain = gain !== undefined
-  const lacksGain = ({ frame }: Session): boolean => {
-    const value = frame?.outcome?.figures[gain ?? '']
-    return value === 0 || Number.isNaN(value)
-  }
-  const isChartEmpty = [useSession(lacksGain), useBaselineRun(lacksGain)].every(Boolean)
+  const hasGain = useBaselineRun(({ gain }) => isPair && gain !== undefined)
+  const frame = useSession((state) => (isPair ? state.frame : undefined))
+  const ofEnd = useBaselineRun((second) => chooseComparisonFigure(frame, second))
   const hasArrived = useLecture(({ status }) => status === 'ready')
-  const isHealthy = useSession(({ frame }) => frame?.caption.tone === 'fine')
   const chart = lab.charts.some(({ key }) => key === row) ? row : undefined
   useViewData(lab, tab)
   // The row of actions is no figure by itself.
   const ofBeat = subject === 'chart' && row === 'actions' ? 'picture' : subject
-  // Once the system has recovered, only the chart still shows what the runs went through.
-  const ofComparison = hasGain && hasArrived && isHealthy && !isChartEmpty ? 'chart' : 'pair'
+  const ofComparison = hasArrived ? ofEnd : 'pair'
   const own = isPair ? ofComparison : ofBeat
   const figures: readonly SlideFigure[] = [isPair ? 'pair' : 'picture', 'diagram', 'chart']
   return (

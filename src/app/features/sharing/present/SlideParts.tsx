@@ -5,7 +5,7 @@ import { type Thought, useLecture } from '../../../state/lecture/store.ts'
 import { Emphasis, Quantities } from '../../../ui/Emphasis.tsx'
 
 /** Titles with more characters use a smaller font. */
-const LONG_TITLE = 40
+const LONG_TITLE = 36
 
 export const useThought = (): Thought | undefined => useLecture(({ thought, thoughts }) => thoughts[thought])
 
