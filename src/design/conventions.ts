@@ -1,4 +1,3 @@
-import { ignoresDenial, toPlainWords } from './plain-words.ts'
 import type { Words } from './words.ts'
 
 /** An informally labeled transition. `from` and `to` are keys of `Conventions.states`, if the names are conventional. */
@@ -11,6 +10,8 @@ export interface InformalArrow {
   readonly resetsOnSuccess: boolean
   /** The duration that the diagram grants a lease for, as in `acquire(owner, 30s)`. */
   readonly lease?: string | undefined
+  /** In a state diagram: the arrows into and out of `from`, each with the conventional state that it leads to. */
+  readonly neighbors?: readonly { readonly text: string; readonly to: string | undefined }[]
   /** The conventional states that a flowchart names. */
   readonly drawn?: readonly string[]
 }
@@ -40,6 +41,8 @@ export interface FlowCondition {
   readonly covers?: RegExp
   /** Words of steps that this condition carries out, such as “Increment counter”. */
   readonly performs?: RegExp
+  /** Words of a step that would also fit another mechanism, what runs, and the label that selects the other one. */
+  readonly doubt?: { readonly step: RegExp; readonly reading: string; readonly replacement: string }
   /** The decisions if the guard is true and if it is false, for a branch whose nodes make none. */
   readonly implies?: readonly [ifTrue: string, ifFalse: string]
 }
@@ -58,6 +61,10 @@ export interface Conventions {
   readonly states: Readonly<Record<string, { readonly names: RegExp; readonly rule?: string }>>
   /** Returns the rules that an arrow runs as, an empty list if it has no effect, or undefined if that is unclear. */
   transition(arrow: InformalArrow): readonly string[] | undefined
+  /** Returns the nearest rules for a label with a number that the lab cannot test. That number gets a warning. */
+  approximate?(arrow: InformalArrow): readonly string[] | undefined
+  /** Returns the internal rule that maintains the variable in an arrow's rule, if it has one. */
+  upkeep?(rule: string): string | undefined
   /** Returns the rule of an arrow with unclear words, if only one event of the lab can lead between its states. */
   implied?(arrow: InformalArrow): string | undefined
   /** Set if that event can also be counted or timed, so that an implied rule is a guess. It ends the warning. */
@@ -77,12 +84,14 @@ export interface Conventions {
   readonly decisions?: Readonly<Record<string, RegExp>>
   /** Interprets a flowchart condition. `question` is the node that a labeled edge leaves, and `steps` are all other nodes. */
   condition?(words: Words, question: Words, steps: readonly Words[]): FlowCondition | undefined
+  /** A question after which a count restarts. The test of that count does this, so its assignments are prose. */
+  readonly restartsCount?: RegExp
   /** Flowchart conditions that parse, but do not mean what they would literally. */
   readonly prose?: RegExp
   /** The readings that grow with the load, and the decisions in order from the least load to the most. */
   readonly load?: { readonly readings: readonly string[]; readonly decisions: readonly string[] }
-  /** For a diagram that starts in the state `during`: the states in which a round ends, and the event that begins one. */
-  readonly round?: { readonly during: string; readonly between: readonly string[]; readonly begins: string }
+  /** For a diagram that starts in a state of `during`: the states in which a round ends, and the event that begins one. */
+  readonly round?: { readonly during: readonly string[]; readonly between: readonly string[]; readonly begins: string }
   /** Returns the argument that a flowchart node states for a decision, such as “2” for “Add 2 pods”. */
   amount?(label: string, decision: string): string | undefined
   /** Interprets a flowchart's step that makes further decisions wait. */
@@ -101,32 +110,6 @@ export interface Conventions {
     readonly withoutPhrases?: readonly string[]
   }
 }
-
-/** Returns the key of the conventional state that the first matching name refers to. */
-export function findConventionalState({ states }: Conventions, ...names: readonly string[]): string | undefined {
-  for (const words of names.map(toPlainWords)) {
-    const found = Object.keys(states).find((key) => states[key]!.names.test(words))
-    if (found) return found
-  }
-  return undefined
-}
-
-/** Returns the decision that a flowchart node's words make. “Do not drop” does not drop. */
-export function findDecision({ decisions = {} }: Conventions, label: string): string | undefined {
-  const text = toPlainWords(label)
-  return Object.keys(decisions).find((decision) => {
-    const matches = (words: string): boolean => decisions[decision]!.test(words)
-    return matches(text) && !ignoresDenial(text, matches)
-  })
-}
-
-/** True for a step that only tells someone about an event, such as “Log limit exceeded”. */
-export const isReport = (label: string): boolean =>
-  /^(?:log|record|emit|alert|notify|warn|report|update metrics?)\b(?!.*(?:\band\b|&|\+))/.test(toPlainWords(label))
-
-/** True if any of the labels says that a success resets a counter. */
-export const saysSuccessResets = (labels: readonly string[]): boolean =>
-  labels.some((label) => /^(?=.*\b(?:succe|ok\b))(?=.*(?:reset|clear|= ?0))/.test(toPlainWords(label)))
 
 /** The rule for a transition that fires as soon as its state is entered. */
 export const AT_ONCE = '[else]'

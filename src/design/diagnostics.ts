@@ -98,11 +98,13 @@ export class DiagnosticCollector {
     return this.all.some(({ severity }) => severity === 'stops')
   }
 
-  /** True if a line is ignored, or if a warning already quotes the text. */
-  hasFault(line: number, text: string): boolean {
+  /** True if a part's text has a warning of its own. One about another part does not count, even if it quotes the text. */
+  hasFault({ from, to }: DrawnPart, line: number, text: string): boolean {
     const quoted = `“${text.replace(LINE_BREAK, ' ')}”`
-    return this.all.some(({ isWarning, message, severity, ...each }) =>
-      severity === 'note' ? isWarning && message.includes(quoted) : each.line === line || message.includes(quoted),
+    return this.all.some(({ isWarning, message, parts, question, severity, ...each }) =>
+      severity === 'note'
+        ? isWarning && message.includes(quoted) && parts?.some((part) => part.from === from && part.to === to)
+        : each.line === line && text.replace(LINE_BREAK, ' ').includes(question?.label.replace(LINE_BREAK, ' ') ?? ''),
     )
   }
 

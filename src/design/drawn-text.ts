@@ -2,29 +2,36 @@ import type { DrawnPart } from '../contract/design/design-slot.ts'
 import { readBranch } from './flowchart.ts'
 import { type DiagramOutline, findNoteLines, type SourceLine } from './outline.ts'
 
-/** A piece of text as the user drew it. A `condition` is an arrow's label, or the question that a Yes or No answers. */
+/** A piece of text as the user drew it. A `condition` is an arrow's label, or a question that its arrows answer. */
 export interface DrawnText extends SourceLine {
   readonly kind: 'condition' | 'box' | 'remark'
   readonly part: DrawnPart
 }
 
-/** Lists every label, description and note. Call it before the outline is interpreted, which replaces them with rules. */
-export function listDrawnTexts({ boxes, flowchart, labels }: DiagramOutline, source: string): readonly DrawnText[] {
+/** Lists every label, description, title and note. Call it before interpretation replaces them with rules. */
+export function listDrawnTexts(outline: DiagramOutline, source: string): readonly DrawnText[] {
+  const { boxes, exits, flowchart, labels, loose = [] } = outline
   const lines = source.split('\n')
-  const ofBoxes = [...boxes.values()].flatMap(({ label, line, name }): readonly DrawnText[] => [
-    { kind: 'box', line, text: label, part: { from: name } },
-    ...findNoteLines(source, name).map(
-      (text): DrawnText => ({ kind: 'remark', line: lines.indexOf(text) + 1 || line, text, part: { from: name } }),
-    ),
-  ])
-  const ofLabels = labels.flatMap(({ caption, from, line, text, to }): readonly DrawnText[] => {
-    if (to === undefined) return flowchart ? [] : [{ kind: 'remark', line, text, part: { from } }]
-    const own = flowchart ? (caption ?? '') : text
-    if (!flowchart || readBranch(own) === undefined) return [{ kind: 'condition', line, text: own, part: { from, to } }]
+  const isAnswered = (name: string): boolean =>
+    labels.some(({ caption = '', from }) => from === name && readBranch(caption) !== undefined)
+  const ofBoxes = [...boxes.values()].flatMap(({ group, label, line, name, shape }): readonly DrawnText[] => {
+    const part = { from: name }
+    const notes = findNoteLines(source, name).map((text) => ({ line: lines.indexOf(text) + 1 || line, text }))
     return [
-      { kind: 'condition', line, text: boxes.get(from)!.label, part: { from, to } },
-      { kind: 'remark', line, text: own, part: { from, to } },
+      { kind: shape === 'question' || isAnswered(name) ? 'condition' : 'box', line, text: label, part },
+      ...[...notes, ...(group ? [group] : [])].map((each): DrawnText => ({ ...each, kind: 'remark', part })),
     ]
   })
-  return [...ofBoxes, ...ofLabels].map((each) => ({ ...each, text: each.text.trim() })).filter(({ text }) => text)
+  const ofLabels = labels.flatMap(({ caption, from, line, text, to }): readonly DrawnText[] => {
+    if (to === undefined) return flowchart ? [] : [{ kind: 'remark', line, text, part: { from } }]
+    const isAnswer =
+      readBranch(caption ?? '') !== undefined && !/\b(?:but|if|unless|only)\b|^\w+\W+and\b/i.test(caption!)
+    return [{ kind: isAnswer ? 'remark' : 'condition', line, text: caption ?? text, part: { from, to } }]
+  })
+  const others = [...exits, ...loose].map(
+    ({ from, line, text }): DrawnText => ({ kind: 'remark', line, text, part: { from } }),
+  )
+  return [...ofBoxes, ...ofLabels, ...others]
+    .map((each) => ({ ...each, text: each.text.trim() }))
+    .filter(({ text }) => text)
 }

@@ -1,5 +1,7 @@
+import type { DrawnPart } from '../contract/design/design-slot.ts'
 import { labelLines } from '../machine/mermaid-text.ts'
-import { type Conventions, findConventionalState, findDecision, saysSuccessResets } from './conventions.ts'
+import { findConventionalState, findDecision, saysSuccessResets } from './conventional-words.ts'
+import type { Conventions } from './conventions.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 import { readBranch } from './flowchart.ts'
 import { describeUnclear, findRuleError, interpretLabel, reportRules } from './informal-label.ts'
@@ -18,11 +20,11 @@ interface Trail {
   /** False until the path is known to apply to `state`. */
   readonly isAnchored: boolean
   readonly outcome?: NamedOutcome | undefined
-  readonly condition?: { readonly text: string; readonly isNegated: boolean; readonly line?: number } | undefined
+  readonly condition?: { readonly text: string; readonly isNegated: boolean; readonly edge?: OutlineLabel } | undefined
   /** The last edge label that is neither an outcome nor a condition. */
-  readonly prose?: string | undefined
-  /** In a flowchart that classifies results: the label that gave the outcome. */
-  readonly result?: string | undefined
+  readonly prose?: OutlineLabel | undefined
+  /** In a flowchart that classifies results: the edge whose label gave the outcome. */
+  readonly result?: OutlineLabel | undefined
   readonly decision?: string | undefined
 }
 
@@ -44,8 +46,8 @@ class PathFinder {
   readonly paths: Path[] = []
   /** The decisions on the paths that stay in each state. */
   readonly decisions = new Map<string, Set<string>>()
-  /** Conditions with a number that come before the call, such as a share of traffic, by line. */
-  readonly skipped = new Map<number, string>()
+  /** The edges that test the state or the call's result, each with the words for that test as its text. */
+  readonly tests: OutlineLabel[] = []
   /** The line that first mentions each conventional state. */
   readonly states = new Map<string, number>()
   readonly #flow: DiagramOutline
@@ -62,6 +64,7 @@ class PathFinder {
     for (const box of flow.boxes.values()) this.#roles.set(box.name, this.#findRole(box))
     for (const edge of this.#edges) {
       this.#tests.set(edge, this.#findTest(edge))
+      if (this.#tests.get(edge)) this.tests.push({ ...edge, text: `state is ${this.#tests.get(edge)!.join(' or ')}` })
       const tested = readBranch(edge.caption!) === false ? [] : (this.#tests.get(edge) ?? [])
       for (const state of [this.#roles.get(edge.from), ...tested, this.#roles.get(edge.to!)])
         if (state && !this.states.has(state)) this.states.set(state, edge.line)
@@ -164,7 +167,8 @@ class PathFinder {
     return this.#conventions.transition(arrow)?.[0]?.startsWith('after') ?? false
   }
 
-  #readEdge({ caption = '', from, line }: OutlineLabel, trail: Trail): Trail {
+  #readEdge(edge: OutlineLabel, trail: Trail): Trail {
+    const { caption = '', from, line } = edge
     const { label, shape } = this.#flow.boxes.get(from)!
     const branch = readBranch(caption)
     const question = shape === 'question' || branch !== undefined ? label : ''
@@ -172,16 +176,14 @@ class PathFinder {
     const isNegated = branch === false
     if (isCondition(text)) {
       const whole = branch === undefined && !readWords(text).outcome ? `${question} ${text}`.trim() : text
-      return { ...trail, condition: { text: branch === undefined ? whole : question, isNegated, line } }
+      return { ...trail, condition: { text: branch === undefined ? whole : question, isNegated, edge } }
     }
     const { outcome } = readWords(branch === undefined ? text : question)
-    if (!outcome) return branch === undefined && text !== '' ? { ...trail, prose: text } : trail
+    if (!outcome) return branch === undefined && text !== '' ? { ...trail, prose: edge } : trail
     const result = isNegated ? opposite(outcome) : outcome
+    this.tests.push({ ...edge, text: outcome })
     if (!this.#waits(trail.state)) {
-      const { line: skippedLine = 0, text: skipped = '' } = trail.condition ?? {}
-      if (trail.isAnchored && !trail.outcome && readWords(skipped).quantities.length > 0)
-        this.skipped.set(skippedLine, skipped)
-      const named = this.#classifies && branch === undefined ? text : undefined
+      const named = this.#classifies && branch === undefined ? edge : undefined
       return { ...trail, outcome: result, result: named, condition: undefined }
     }
     // A call that is made after the wait is a probe, even if the flowchart has no node for that state.
@@ -195,6 +197,8 @@ class PathFinder {
 /** Builds the state machine from the paths between states. */
 class MachineBuilder {
   readonly machine: DiagramOutline = { boxes: new Map(), labels: [], exits: [], isDerived: true }
+  /** The edges whose words became transitions, each with one of its rules as its text. */
+  readonly sources: OutlineLabel[] = []
   readonly #context: CompileContext
   readonly #diagnostics: DiagnosticCollector
   readonly #resetsOnSuccess: boolean
@@ -211,9 +215,9 @@ class MachineBuilder {
   connect(paths: readonly Path[]): void {
     const drawn = [...this.machine.boxes.keys()]
     const textOf = ({ condition, outcome, prose, result }: Path): string => {
-      if (result && !condition) return result
+      if (result && !condition) return result.caption!
       const measures = condition && readWords(condition.text).measured
-      return [measures ? undefined : outcome, condition?.text ?? (outcome ? undefined : prose)]
+      return [measures ? undefined : outcome, condition?.text ?? (outcome ? undefined : prose?.caption)]
         .filter(Boolean)
         .join(', ')
     }
@@ -226,6 +230,9 @@ class MachineBuilder {
       const { rules, unclear } = isRule(path)
         ? { rules: [text], unclear: [] }
         : interpretLabel(text, ends, this.#context, { isNegated: path.condition?.isNegated ?? false })
+      const source = path.condition?.edge ?? (path.outcome ? path.result : path.prose)
+      // An unclear label is asked about below.
+      if (source) this.sources.push(...(unclear.length > 0 ? ['[]'] : rules).map((rule) => ({ ...source, text: rule })))
       const described = rules.map((rule) => `${from} --> ${to} : ${rule}`)
       if (rules.length > 0) reportRules({ line, from, text }, described, this.#context, this.#diagnostics, false)
       for (const part of paths.some(isRule) ? [] : unclear)
@@ -263,6 +270,30 @@ class MachineBuilder {
   }
 }
 
+/** Warns about each question, and each condition on an edge, that is part of no transition and no test. */
+function reportSkipped(
+  { boxes, labels }: DiagramOutline,
+  sources: readonly OutlineLabel[],
+  isTask: boolean,
+  diagnostics: DiagnosticCollector,
+): void {
+  const warn = (line: number, words: string, part: DrawnPart): void => {
+    if (!isTask || readWords(words).quantities.length > 0)
+      diagnostics.warn(line, `“${words}” is not simulated. Lead it straight to a state, or remove it.`, {
+        parts: [part],
+        words,
+      })
+  }
+  for (const { label, line, name, shape } of boxes.values()) {
+    if (sources.some(({ from }) => from === name)) continue
+    const edges = labels.filter(({ caption, from }) => from === name && caption)
+    if (shape === 'question' && edges.length > 0) warn(line, label, { from: name })
+    else
+      for (const edge of edges)
+        if (isCondition(edge.caption!)) warn(edge.line, edge.caption!, { from: name, to: edge.to! })
+  }
+}
+
 /**
  * Converts a flowchart that names conventional states to the state machine that it describes. Returns undefined for
  * other flowcharts.
@@ -297,8 +328,9 @@ export function deriveStateMachine(
     machine.labels.push(rule)
     diagnostics.addReading(rule.line, `This branch is interpreted as “${state} : ${rule.text}”.`, rule.text)
   }
-  for (const [at, text] of finder.skipped) diagnostics.warn(at, `“${text}” is not simulated.`, { words: text })
+  const sources = [...builder.sources, ...finder.tests]
+  reportSkipped(flow, sources, context.vocabulary.isTask === true, diagnostics)
   diagnostics.add('note', line, 'This flowchart switches between states, so it runs and is drawn as a state machine.')
   machine.start = { line, from: initial, text: '' }
-  return machine
+  return { ...machine, sources }
 }

@@ -212,6 +212,7 @@ export function parseFlowchart(
     for (const action of actions) assigned.add(parseAssignment(action)?.[0])
     if (actions.length > 0) outline.labels.push({ line, from: name, text: `${when} / ${actions.join(', ')}` })
   }
+  outline.loose = [...nodes].flatMap(([from, { line, text }]) => (outline.boxes.has(from) ? [] : { from, line, text }))
   const initialValues = Object.entries(vocabulary.initialValues ?? {}).filter(([name]) => assigned.has(name))
   const setup = initialValues.map(([name, value]) => `${name} = ${value}`).join(', ')
   const starts = initialValues.map(([name, value]) => `“${name}” starts at the ${value}`).join(', ')

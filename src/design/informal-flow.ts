@@ -1,4 +1,5 @@
-import { type FlowCondition, findDecision } from './conventions.ts'
+import { findDecision } from './conventional-words.ts'
+import type { FlowCondition } from './conventions.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 import { FlowGraph } from './flow-graph.ts'
 import { readBranch } from './flowchart.ts'
@@ -15,6 +16,10 @@ export function isFormalFlowchart(flow: DiagramOutline, context: CompileContext)
   const labeled = flow.labels.filter(({ caption, to }) => to !== undefined && caption !== '')
   return labeled.length > 0 && labeled.every((edge) => hasLiteralGuard(edge, flow, context))
 }
+
+const IN_RANGE = /^(?:no (?:change|action|scaling)|normal|stable|steady|ok|optimal|(?:with)?in \w+|between\D*)$/
+
+const spellRules = (condition: FlowCondition | undefined): string => JSON.stringify({ ...condition, doubt: undefined })
 
 const listDecisions = ({ text, to }: OutlineLabel): readonly string[] =>
   to === undefined ? splitActions(text).filter((action) => !parseAssignment(action)) : []
@@ -42,7 +47,8 @@ class FlowInterpreter {
     const boxes = [...flow.boxes.values()]
     const titles = new Set(boxes.flatMap(({ group }) => group?.text ?? []))
     const labels = boxes.flatMap(({ label, shape }) => (shape === 'question' ? [] : label))
-    this.#steps = [...labels, ...titles].map((label) => readWords(label))
+    const legend = context.vocabulary.isTask ? [] : (flow.loose ?? []).map(({ text }) => text)
+    this.#steps = [...labels, ...titles, ...legend.filter((text) => /\d/.test(text))].map((label) => readWords(label))
     this.#literal = new Set(this.#graph.edges.filter((edge) => hasLiteralGuard(edge, flow, context)))
     for (const edge of this.#graph.edges) {
       const condition = this.#literal.has(edge) ? undefined : this.#findCondition(edge)
@@ -77,6 +83,14 @@ class FlowInterpreter {
     flow.start = { ...start, text: `/ ${[...splitActions(start.text), ...listed('setup')].join(', ')}` }
     flow.labels = [...before, ...[...edges, ...steps].map((label) => this.#applyCooldown(label))]
     if (!this.#context.vocabulary.isTask) this.#reportRepeatedTests()
+    this.#reportDoubts()
+  }
+
+  #reportDoubts(): void {
+    for (const { reading, replacement, step } of [...this.#conditions.values()].flatMap(({ doubt }) => doubt ?? []))
+      for (const { label, line, name } of this.#flow.boxes.values())
+        if (step.test(toPlainWords(label)))
+          this.#diagnostics.warn(line, `“${label}” ${reading}`, { parts: [{ from: name }], words: label, replacement })
   }
 
   /** Two questions on one path ask different things, so one of them is misread if both run as the same test. */
@@ -116,7 +130,11 @@ class FlowInterpreter {
     for (const box of this.#flow.boxes.values())
       box.actsElsewhere ||=
         box.shape === 'question'
-          ? conditions.some(([, { covers }]) => covers?.test(readWords(box.label).text))
+          ? conditions.some(([, { covers }]) =>
+              [box.label, ...this.#graph.leaving(box.name).map(({ caption = '' }) => caption)].some((text) =>
+                covers?.test(readWords(text).text),
+              ),
+            )
           : after.includes(box.name)
   }
 
@@ -129,7 +147,7 @@ class FlowInterpreter {
       box.actsElsewhere ||= [...this.#conditions].some(
         ([edge, condition]) =>
           condition.performs?.test(dropDenied(text)) ||
-          JSON.stringify(this.#findCondition(edge, others)) !== JSON.stringify(condition),
+          spellRules(this.#findCondition(edge, others)) !== spellRules(condition),
       )
     }
   }
@@ -274,6 +292,19 @@ class FlowInterpreter {
       this.#diagnostics.warn(line, `“${label}” runs as “${rule}”, which does not use ${count ?? percent}.`, {
         parts: [{ from: name }],
       })
+    const isStated = this.#graph.follow(name).some((each) => this.#intervenes(each))
+    if (
+      decision === implied &&
+      implied !== this.#defaultDecision &&
+      !isStated &&
+      !this.#context.vocabulary.isTask &&
+      !/error|fail|limit/.test(text)
+    )
+      this.#diagnostics.warn(line, `“${label}” names no decision of this lab, so it runs as “${rule}”.`, {
+        parts: [{ from: name }],
+        words: label,
+        replacement: rule,
+      })
     const titled = `${text}, ${toPlainWords(group?.text ?? '')}`
     const [unsupported] = this.#context.vocabulary.conventions.unsupported?.exec(titled) ?? []
     if (unsupported)
@@ -383,7 +414,9 @@ class FlowInterpreter {
         .leaving(edge.from)
         .some((other) => this.#graph.behind(other).some((name) => this.#intervenes(name))) &&
       !later.some((name) => this.#deciding.has(name) || this.#intervenes(name)) &&
-      (later.length === 0 || later.some((name) => this.#findDecisionAt(name) === this.#defaultDecision))
+      (later.length === 0 ||
+        IN_RANGE.test(toPlainWords(edge.caption!)) ||
+        later.some((name) => this.#findDecisionAt(name) === this.#defaultDecision))
     )
   }
 

@@ -53,8 +53,9 @@ function interpretAlternative(
     const plain = toPlainWords(text)
     if (plain === '' || ignoresDenial(plain, readsAlike)) return undefined
   }
+  const approximated = vocabulary.isTask ? undefined : vocabulary.conventions.approximate?.({ ...ends, words })
   const kept = ['1', ...listQuantities(rules.join(' ')), ...repeated]
-  return words.quantities.every((quantity) => kept.includes(quantity)) ? rules : undefined
+  return words.quantities.every((quantity) => kept.includes(quantity)) ? rules : approximated
 }
 
 interface LabelOptions {
@@ -73,9 +74,14 @@ export function interpretLabel(
     (action) => parseAssignment(action) && !findRuleError(`entry / ${action}`, context),
   )
   const prose = assignments.reduce((rest, action) => rest.replace(action, ''), text)
+  // In “3 failures (30 s apart)”, the remark gets a warning of its own, and the condition before it still runs.
+  const withoutRemark = (part: string): readonly string[] | undefined => {
+    const [, condition] = context.vocabulary.isTask ? [] : (/^([^(]*\d[^(]*) \([^()]*\)$/.exec(part) ?? [])
+    return condition ? interpretAlternative(condition, ends, context, options) : undefined
+  }
   const read = splitAlternatives(prose).map((part) => ({
     part,
-    rules: interpretAlternative(part, ends, context, options),
+    rules: interpretAlternative(part, ends, context, options) ?? withoutRemark(part),
   }))
   const withAssignments = (rule: string): string =>
     assignments.length === 0 ? rule : `${rule}${splitActions(rule).length > 0 ? ',' : ' /'} ${assignments.join(', ')}`

@@ -6,7 +6,7 @@ import { readBranch } from './flowchart.ts'
 import { findRuleError } from './informal-label.ts'
 import type { DiagramOutline, OutlineLabel } from './outline.ts'
 import { toPlainWords } from './plain-words.ts'
-import { type CompileContext, parseAssignment } from './rule.ts'
+import { type CompileContext, parseAssignment, splitActions } from './rule.ts'
 
 /** True if an edge has a condition that is valid and meant as it is written. */
 export function hasLiteralGuard(edge: OutlineLabel, { boxes }: DiagramOutline, context: CompileContext): boolean {
@@ -27,4 +27,19 @@ export function isProseDecision(action: string, context: CompileContext): boolea
   // Spelled exactly as in the design language, it is a rule.
   if (named?.kind === 'reading') return action !== `${action.split(' ')[0]!.toLowerCase()} ${named.name}`
   return !/[\w)] [-+*/] [\d(]|\d [-+*/] \w/.test(argument) && findRuleError(`entry / ${action}`, context) !== undefined
+}
+
+/** Removes assignments such as “count = 0” after “Window expired?”, which is never tested. The count's test replaces them. */
+export function dropCountAssignments(flow: DiagramOutline, context: CompileContext): void {
+  const { conventions, isTask } = context.vocabulary
+  const restarts = (edge: OutlineLabel): boolean =>
+    readBranch(edge.caption ?? '') !== undefined &&
+    Boolean(conventions.restartsCount?.test(toPlainWords(flow.boxes.get(edge.from)!.label))) &&
+    !hasLiteralGuard(edge, flow, context)
+  if (isTask || !flow.labels.some(restarts)) return
+  flow.labels = flow.labels.flatMap((label) => {
+    if (label.to !== undefined) return label
+    const kept = splitActions(label.text).filter((action) => !/count|window/i.test(parseAssignment(action)?.[0] ?? ''))
+    return kept.length > 0 ? { ...label, text: `${label.text.split(' ')[0]} / ${kept.join(', ')}` } : []
+  })
 }

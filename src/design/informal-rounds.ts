@@ -1,5 +1,5 @@
 // A lock is often drawn as the life of one lease, from `[*]` to `[*]`. The lab's lock serves one client after another.
-import type { Conventions } from './conventions.ts'
+import { AT_ONCE, type Conventions } from './conventions.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 import type { DiagramOutline } from './outline.ts'
 import { roleOf } from './roles.ts'
@@ -11,15 +11,20 @@ export function repeatRound(outline: DiagramOutline, conventions: Conventions, d
   const { boxes, labels, start } = outline
   const role = (name: string): string => roleOf(boxes.get(name)!, conventions) ?? ''
   const first = start!.from
-  if (role(first) !== round.during) return
   const finals = [...boxes.keys()].filter(
     (name) =>
       round.between.includes(role(name)) &&
       !labels.some(({ from, to = from }) => from === name && to !== name) &&
       labels.some(({ inert, to }) => to === name && !inert),
   )
+  for (const { from, line } of round.between.includes(role(first)) ? outline.exits : []) {
+    if (!finals.includes(from) || from === first) continue
+    labels.push({ line, from, to: first, text: AT_ONCE })
+    outline.exits = outline.exits.filter((exit) => exit.from !== from)
+    diagnostics.addReading(line, `The round ends in ${from}, so the next one starts in ${first} at once.`, AT_ONCE)
+  }
   const [idle] = finals
-  if (idle === undefined) return
+  if (idle === undefined || !round.during.includes(role(first))) return
   outline.start = { ...start!, from: idle }
   for (const from of finals) labels.push({ line: start!.line, from, to: first, text: round.begins })
   const message =

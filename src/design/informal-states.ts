@@ -1,10 +1,10 @@
-import { AT_ONCE, findDecision, saysSuccessResets } from './conventions.ts'
+import { saysSuccessResets } from './conventional-words.ts'
+import { AT_ONCE } from './conventions.ts'
 import { type DesignVocabulary, normalizeName } from './design.ts'
 import type { DiagnosticCollector } from './diagnostics.ts'
 import { describeUnclear, findRuleError, interpretLabel, reportRules } from './informal-label.ts'
 import { findPlace, type Place } from './informal-places.ts'
 import { repeatRound } from './informal-rounds.ts'
-import { continueStreak } from './informal-streaks.ts'
 import { type DiagramOutline, findNoteLines, type OutlineLabel, type OutlineState } from './outline.ts'
 import { assignRoles, roleOf } from './roles.ts'
 import { type CompileContext, findTrigger, getRuleHead, parseAssignment, resolveAlias, splitActions } from './rule.ts'
@@ -35,8 +35,6 @@ function liftConventionalStates(outline: DiagramOutline, { conventions }: Design
       }
   }
 }
-
-const SIDE_EFFECT = /^(?:reset|(?:re)?start|clear|increment|set|log|notify|emit|record|send|alert)s?\b|\breset$/
 
 /** Rewrites the informal labels of a state diagram as rules. */
 class StateInterpreter {
@@ -211,6 +209,9 @@ class StateInterpreter {
       isLoop: label.from === label.to,
       resetsOnSuccess: this.#resetsOnSuccess(label),
       lease: this.lease?.duration,
+      neighbors: this.#outline.labels.flatMap(({ from, text, to }) =>
+        to && [from, to].includes(label.from) ? { text, to: this.#role(this.#box(to)) } : [],
+      ),
     }
   }
 
@@ -221,17 +222,19 @@ class StateInterpreter {
     const repeated = leavingTarget.flatMap((other) => (other.to && readWords(other.text).duration) || [])
     if (this.lease) repeated.push(this.lease.duration)
     const ends = this.#ends(label)
-    const { rules: read, unclear } = interpretLabel(text, ends, this.#context, { repeated })
-    const rules = this.#continueStreaks(label, read)
+    const { rules, unclear } = interpretLabel(text, ends, this.#context, { repeated })
     if (rules.length > 0) {
-      const isWhole = unclear.length === 0
+      const upkeep = rules.flatMap((rule) => this.#context.vocabulary.conventions.upkeep?.(rule) ?? [])
+      const isWhole = unclear.length === 0 && upkeep.length === 0
       reportRules(label, rules, this.#context, this.#diagnostics, isWhole)
       this.#quoteUnobservable(label, rules, (rest) => interpretLabel(rest, ends, this.#context, { repeated }).rules)
-      this.#reportUnreadClause(label, (part) => interpretLabel(part, ends, this.#context, { repeated }).rules)
       this.#reportGuess(label, rules)
       const added = `${label.from} --> ${label.to} : `
       for (const part of unclear) this.#diagnostics.askForLine(label.line, describeUnclear(part, from, to), part, added)
-      return rules.map((rule) => ({ ...label, text: rule }))
+      return [
+        ...rules.map((rule) => ({ ...label, text: rule })),
+        ...upkeep.map((rule) => ({ line: label.line, from: label.from, text: rule })),
+      ]
     }
     if (unclear.length === 0)
       return this.#withoutEffect(label, ends.isLoop ? `stays in ${from}` : 'never happens in this lab')
@@ -256,15 +259,6 @@ class StateInterpreter {
     return findPlace(label, this.#outline, conventions)
   }
 
-  #continueStreaks(label: OutlineLabel, rules: readonly string[]): readonly string[] {
-    if (this.#context.vocabulary.isTask || label.from === this.#outline.start?.from) return rules
-    if (!rules.some((rule) => rule.includes('in a row'))) return rules
-    const entering = this.#outline.labels
-      .filter(({ from, to }) => to === label.from && from !== to)
-      .flatMap((other) => interpretLabel(other.text, this.#ends(other), this.#context).rules)
-    return rules.map((rule) => continueStreak(rule, label, entering))
-  }
-
   /** Warns if an arrow's rule comes from its states alone, where the lab has other rules that fit them. */
   #reportGuess(label: OutlineLabel, rules: readonly string[]): void {
     const { impliedCaveat, transition } = this.#context.vocabulary.conventions
@@ -273,23 +267,6 @@ class StateInterpreter {
     if (!impliedCaveat || splitAlternatives(text).some(isRead)) return
     const message = `“${text}” names no event of this lab, so it runs as “${rules[0]}”. ${impliedCaveat}`
     this.#diagnostics.warn(line, message, { parts: [{ from, to }], words: text })
-  }
-
-  /** Warns about a clause beside “and” if the label runs the same without it, and it means something else alone. */
-  #reportUnreadClause(
-    { from, line, text, to = from }: OutlineLabel,
-    interpret: (text: string) => readonly string[],
-  ): void {
-    const clauses = text.split(/(?:\s|<br ?\/?>)+(?:and|&&?)(?:\s|<br ?\/?>)+/i)
-    if (clauses.length < 2 || this.#context.vocabulary.isTask) return
-    const whole = `${interpret(text)}`
-    const unread = clauses.find((clause) => {
-      // A single word shares the other clause's verb, as in “direct and indirect probes fail”.
-      const isCondition = /\S \S/.test(clause) && !SIDE_EFFECT.test(readWords(clause).text)
-      const rest = clauses.filter((other) => other !== clause).join(' and ')
-      return isCondition && `${interpret(rest)}` === whole && `${interpret(clause)}` !== whole
-    })
-    if (unread) this.#diagnostics.warn(line, `No rule tests “${unread}” in “${text}”.`, { parts: [{ from, to }] })
   }
 
   /** Quotes a label that gets one of its rules only from an event that the mechanism cannot observe. */
@@ -308,27 +285,6 @@ class StateInterpreter {
   }
 }
 
-/** Warns if a state's own text names a stricter decision than its conventional rule, as “drops items” in Throttled. */
-function checkDescription(
-  { label, line, name }: OutlineState,
-  rule: string,
-  { labels }: DiagramOutline,
-  { answers, conventions }: DesignVocabulary,
-  diagnostics: DiagnosticCollector,
-): void {
-  const decisions = Object.keys(answers)
-  const [usual = ''] = splitActions(rule)
-  const attached = labels.flatMap(({ from, text, to }) => (from === name && to === undefined ? text : []))
-  for (const text of [...findNoteLines(diagnostics.source, name), ...attached]) {
-    const stated = findDecision(conventions, text) ?? ''
-    if (!decisions.includes(usual) || decisions.indexOf(stated) <= decisions.indexOf(usual)) continue
-    const added = `${name} : ${rule.replace(usual, stated)}`
-    const message = `${label} decides “${usual}”, but its text “${text.trim()}” suggests “${stated}”.`
-    diagnostics.warn(line, message, { parts: [{ from: name }], completion: { label: `Add ${added}`, lines: [added] } })
-    return
-  }
-}
-
 /** Gives each conventional state its conventional rule, unless the design makes a decision there. */
 export function addConventionalRules(
   outline: DiagramOutline,
@@ -338,7 +294,9 @@ export function addConventionalRules(
   const { conventions } = vocabulary
   const decides = ({ inert, text }: OutlineLabel): boolean =>
     !inert &&
-    splitActions(resolveAlias(getRuleHead(text), vocabulary) ?? text).some((action) => !parseAssignment(action))
+    splitActions(resolveAlias(getRuleHead(text), vocabulary) ?? text.replace(/<br ?\/>/g, ' ')).some(
+      (action) => !parseAssignment(action),
+    )
   for (const box of outline.boxes.values()) {
     const { label, line, name, outer } = box
     const rule = conventions.states[roleOf(box, conventions) ?? '']?.rule
@@ -350,7 +308,6 @@ export function addConventionalRules(
       return isRule && (isInside(from) || from === outer)
     })
     if (declared.some(decides)) continue
-    if (!vocabulary.isTask) checkDescription(box, rule, outline, vocabulary, diagnostics)
     outline.labels.push({ line, from: name, text: rule, isImplied: true })
     const model = box.role
       ? `but has the arrows of ${box.role}, so it behaves as that state`

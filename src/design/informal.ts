@@ -3,6 +3,7 @@ import { DiagnosticCollector } from './diagnostics.ts'
 import type { ValueScope } from './expression.ts'
 import { deriveStateMachine } from './flow-machine.ts'
 import { interpretFlowchart, isFormalFlowchart } from './informal-flow.ts'
+import { dropCountAssignments } from './informal-prose.ts'
 import { addConventionalRules, interpretStateDiagram } from './informal-states.ts'
 import { interpretSteps } from './informal-steps.ts'
 import type { DiagramOutline } from './outline.ts'
@@ -29,6 +30,7 @@ export function interpretOutline(
   // The compiler reports problems with variables later, once prose has been removed.
   const createContext = () =>
     createCompileContext([outline.start!, ...outline.labels], vocabulary, scope, new DiagnosticCollector(''))
+  if (outline.flowchart && vocabulary.conventions.restartsCount) dropCountAssignments(outline, createContext())
   if (outline.flowchart && vocabulary.conventions.step) interpretSteps(outline, createContext(), diagnostics)
   const context = createContext()
   if (!outline.flowchart) {

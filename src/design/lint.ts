@@ -1,5 +1,5 @@
 import { searchBreadthFirst } from '../base/graph.ts'
-import { findConventionalState } from './conventions.ts'
+import { findConventionalState } from './conventional-words.ts'
 import { DECISION_EVENT, type Design, type DesignState, type DesignVocabulary } from './design.ts'
 import { type DiagnosticCollector, joinWithAnd } from './diagnostics.ts'
 

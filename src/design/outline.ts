@@ -45,9 +45,13 @@ export interface DiagramOutline {
   readonly boxes: Map<string, OutlineState>
   labels: OutlineLabel[]
   /** Transitions to `[*]`. */
-  readonly exits: OutlineLabel[]
+  exits: OutlineLabel[]
   /** True for a state machine that was derived from a flowchart. */
   readonly isDerived?: boolean
+  /** For a derived machine: the flowchart's edges that it accounts for, each with a rule that it runs as. */
+  readonly sources?: readonly OutlineLabel[]
+  /** Text outside the flow: nodes that no edge touches, and prose on the initial transition. */
+  loose?: readonly OutlineLabel[]
   readonly flowchart?: Design['flowchart']
   /** The initial state, with the label of the initial transition. */
   start?: OutlineLabel
@@ -182,7 +186,11 @@ class StateDiagramParser {
       if (text.includes('/')) this.#faults.add('left out', line, `These actions belong in “${name} : entry / …”.`, text)
     } else if (parent || this.outline.start)
       this.#faults.add('stops', line, 'A machine can have only one initial state.')
-    else this.outline.start = { line, text: this.#isInformal && !text.includes('=') ? '' : text, from: name }
+    else {
+      const isProse = this.#isInformal && !text.includes('=')
+      this.outline.start = { line, text: isProse ? '' : text, from: name }
+      if (isProse) this.outline.loose = [{ line, text, from: name }]
+    }
   }
 }
 

@@ -3,15 +3,15 @@ import { type Diagnostic, declaredVersionOf, VERSION_MARKER } from '../contract/
 import { withoutTaskMarker } from '../contract/design/task-marker.ts'
 import { MAX_DESIGN_LENGTH } from '../contract/param.ts'
 import { compileOutline, truncateLabel } from './compiler.ts'
-import { isReport } from './conventions.ts'
+import { isReport } from './conventional-words.ts'
 import { DESIGN_LIMITS, type Design, type DesignState, type DesignVocabulary } from './design.ts'
 import { DiagnosticCollector } from './diagnostics.ts'
-import { listDrawnTexts } from './drawn-text.ts'
+import { type DrawnText, listDrawnTexts } from './drawn-text.ts'
 import type { ValueScope } from './expression.ts'
 import { labelNode, parseFlowchart } from './flowchart.ts'
 import { reportIdleParts } from './idle-parts.ts'
 import { interpretOutline, toTaskVocabulary } from './informal.ts'
-import { lintFlowchart, lintStateDiagram } from './lint.ts'
+import { findReachableStates, lintFlowchart, lintStateDiagram } from './lint.ts'
 import { checkMachine } from './machine-check.ts'
 import {
   type DiagramOutline,
@@ -22,6 +22,7 @@ import {
 } from './outline.ts'
 import { listFlowchartParts, listStateParts } from './parts.ts'
 import { reportUnmeantOutcomes } from './unmeant-outcomes.ts'
+import { reportUnreadParts } from './unread-parts.ts'
 import { reportUnreadWords } from './unread-words.ts'
 import { lintVariables } from './variables.ts'
 
@@ -102,9 +103,10 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
   if (design) lintVariables(design, vocabulary.wording, diagnostics)
   if (design && vocabulary.isTask) reportIdleParts(outline, diagnostics)
   const isInterpreted = isInformal && diagnostics.all.some(({ runsAs = 'no effect' }) => runsAs !== 'no effect')
-  if (design && isInterpreted && !vocabulary.isTask) {
-    if (!outline.isDerived) reportUnmeantOutcomes(design, outline, texts, vocabulary, diagnostics)
-    reportUnreadWords(texts, outline, diagnostics)
+  if (design && (isInterpreted || (isInformal && isFlowchart)) && !vocabulary.isTask) {
+    if (!outline.isDerived && isInterpreted) reportUnmeantOutcomes(design, outline, texts, vocabulary, diagnostics)
+    reportUnreadWords(withoutUnreachable(texts, design), outline, vocabulary, diagnostics)
+    if (outline.flowchart) reportUnreadParts(design, outline, vocabulary, diagnostics)
   }
   diagnostics.all.sort((a, b) => getPriority(a) - getPriority(b) || a.line - b.line)
   const parts =
@@ -116,6 +118,13 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
     design?.flowchart !== undefined &&
     (diagnostics.isDefeated || design.states.every(({ answers }) => answers.length === 0))
   return { design, diagnostics: diagnostics.all, parts, isDefeated }
+}
+
+/** Removes the labels out of states that are never entered. The arrow into such a state accounts for them. */
+function withoutUnreachable(texts: readonly DrawnText[], design: Design): readonly DrawnText[] {
+  const reached = findReachableStates(design)
+  const lost = design.states.filter(({ outer }) => !design.flowchart && !reached.has(outer)).map(({ name }) => name)
+  return texts.filter(({ kind, part }) => kind !== 'condition' || !lost.includes(part.from))
 }
 
 /** Rejects source that is too long, is another diagram type, or targets another design slot. */

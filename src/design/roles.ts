@@ -1,4 +1,5 @@
-import { type Conventions, findConventionalState, type InformalArrow, type StateGraph } from './conventions.ts'
+import { findConventionalState } from './conventional-words.ts'
+import type { Conventions, InformalArrow, StateGraph } from './conventions.ts'
 import { findRuleError } from './informal-label.ts'
 import type { DiagramOutline, OutlineState } from './outline.ts'
 import type { CompileContext } from './rule.ts'

@@ -1,15 +1,27 @@
 // Finds the places where an informal diagram decides something that its words do not say, or the opposite of them.
 import { searchBreadthFirst } from '../base/graph.ts'
-import { isReport } from './conventions.ts'
+import { findDecision, isReport } from './conventional-words.ts'
 import { ALWAYS, type Design, type DesignRule, type DesignVocabulary, NEVER } from './design.ts'
-import type { DiagnosticCollector } from './diagnostics.ts'
+import type { DiagnosticCollector, Remedy } from './diagnostics.ts'
 import type { DrawnText } from './drawn-text.ts'
 import type { DiagramOutline, OutlineLabel } from './outline.ts'
+import { anyOf, toPlainWords } from './plain-words.ts'
 import { roleOf } from './roles.ts'
+import { splitActions } from './rule.ts'
 import { readWords, type Words } from './words.ts'
 
 /** A guard that is one comparison, or its negation. */
 const SINGLE_COMPARISON_GUARD = /^[^[]*\[(not \()?([a-z ]+?) ?([<>])[^<>]*\]/i
+
+/** Events by which someone takes a member or the whole mechanism out of service. Nobody does that in a lab. */
+const EXTERNAL_EVENTS = anyOf(
+  /shut ?down|sigterm|\bstop|\bexit|\bclose|destroy|delet|remov|deregist|unregist|unlist|retir|decommission/,
+  /drain|deploy|maintenance|clean ?up|scale (?:in|down)/,
+)
+/** A held lock denies requests without an arrow, so an arrow for the denied client adds nothing. */
+const REFUSAL = /fail|error|den[iy]|reject|held|busy|exists|block|conten|conflict|wait/
+/** A loop with these words changes the lock's holder. */
+const TAKEOVER = /reclaim|steal|take ?over|expired|stale/
 
 class OutcomeCheck {
   readonly #design: Design
@@ -42,12 +54,13 @@ class OutcomeCheck {
     const { flowchart, initial } = this.#design
     for (const index of this.#reached)
       if (flowchart) this.#checkStep(index)
-      else if (index !== initial) this.#checkState(index)
+      else if (!this.#checkDescription(index) && index !== initial) this.#checkState(index)
     for (const label of this.#outline.labels) {
       if (label.to === undefined || !this.#reached.has(this.#indexOf(label.from))) continue
       if (!label.inert) this.#checkDirection(label)
       else if (label.inert === 'no effect' && !flowchart) this.#checkIdleArrow(label)
     }
+    for (const arrow of flowchart ? [] : this.#live) this.#checkTiming(arrow)
   }
 
   #indexOf(name: string): number {
@@ -99,10 +112,58 @@ class OutcomeCheck {
       this.#warn(index, `“${label}” names a failure, but its path decides “${this.#usual}”.`)
   }
 
+  /** Returns the edit that makes a state decide something. */
+  #offerDecision(index: number, decision: string): Remedy {
+    const { initial, name } = this.#design.states[index]!
+    const [event] = Object.keys(this.#vocabulary.events)
+    const added = `${initial === index ? '' : 'note right of '}${name} : ${event} / ${decision}`
+    return { parts: [{ from: name }], completion: { label: `Add ${added}`, lines: [added] } }
+  }
+
+  #hasWrittenRule(name: string): boolean {
+    const [event] = Object.keys(this.#vocabulary.events)
+    return this.#outline.labels.some(
+      ({ from, isImplied, text }) => from === name && !isImplied && text.startsWith(`${event} `),
+    )
+  }
+
+  /** Reports a state whose notes and loops name decisions, but not its own, as “drops items” in Throttled. True if it did. */
+  #checkDescription(index: number): boolean {
+    const { answers, line, name } = this.#design.states[index]!
+    const stated = this.#texts
+      .filter(({ kind, part }) => kind !== 'box' && part.from === name && (part.to ?? name) === name)
+      .flatMap(({ text }) => text.split(/<br ?\/?>|\\n/))
+      .filter((text) => toPlainWords(text).replace(/ (?:mode|state)$/, '') !== toPlainWords(name))
+      .map((text) => ({ text, decision: findDecision(this.#vocabulary.conventions, text) ?? '' }))
+      .filter(({ decision }) => decision in this.#vocabulary.answers)
+    // The words for the default decision are common in any prose, so they count only where they apply to everything.
+    const other = stated.find(({ decision, text }) => decision !== this.#usual || /\ball\b/i.test(text))
+    if (!other || this.#hasWrittenRule(name) || index === this.#design.initial) return false
+    if (stated.some(({ decision }) => answers.includes(decision))) return false
+    const message =
+      `${this.#labelOf(index)} decides “${answers[0]}”, ` +
+      `but its text “${other.text.trim()}” suggests “${other.decision}”.`
+    if (other.decision !== this.#usual)
+      this.#diagnostics.warn(line, message, this.#offerDecision(index, other.decision))
+    else this.#warn(index, `${message} Rename the state, or change its text.`)
+    return true
+  }
+
+  /** Reports the only way into a state, if it waits for something in a state that is left at once. */
+  #checkTiming({ from, line, to, trigger }: DesignRule): void {
+    const { initial, states } = this.#design
+    const hasOtherWay = to === initial || this.#live.some((other) => other.to === to && other.from !== from)
+    if (trigger === ALWAYS || hasOtherWay || !this.#takesNoTime(from)) return
+    const message =
+      `The arrow to ${this.#labelOf(to!)} can never fire, because ${this.#labelOf(from)} is left at once. ` +
+      'Start it from the state that follows.'
+    this.#diagnostics.warn(line, message, { parts: [{ from: states[from]!.name, to: states[to!]!.name }] })
+  }
+
   /** Reports a state that nothing gave a decision, although trouble leads there. */
   #checkState(index: number): void {
     const { answers, conventions, events } = this.#vocabulary
-    const { name, outer } = this.#design.states[index]!
+    const { line, name, outer } = this.#design.states[index]!
     const [event] = Object.keys(events)
     const usesNames = Object.values(conventions.states).some(({ rule }) => rule?.startsWith(`${event} /`))
     const decides = this.#outline.labels.some(({ from, text }) => from === name && text.startsWith(`${event} `))
@@ -114,22 +175,25 @@ class OutcomeCheck {
       return comparison?.[0] === '>' || /exceed|full\b/.test(text) || this.#interventionAt(arrow.from) !== undefined
     }
     if (!this.#live.some((arrow) => arrow.to === index && arrow.from !== index && isTrouble(arrow))) return
-    this.#warn(
-      index,
-      `${this.#labelOf(index)} has no rule and no conventional name, so it decides “${this.#usual}”. ` +
-        `To change that, give it a rule such as “${event} / ${Object.keys(answers).at(-1)}”.`,
-    )
+    const message = `${this.#labelOf(index)} has no rule and no conventional name, so it decides “${this.#usual}”.`
+    this.#diagnostics.warn(line, message, this.#offerDecision(index, Object.keys(answers).at(-1)!))
   }
 
-  /** Reports an arrow that never fires, although it names a result, a limit or a time, as the mechanism's arrows do. */
-  #checkIdleArrow({ from, line, text, to }: OutlineLabel): void {
+  /** Reports an arrow that never fires, unless it stays in its state, or waits for something from outside the mechanism. */
+  #checkIdleArrow({ from, line, text, to = from }: OutlineLabel): void {
     const source = this.#design.states[this.#indexOf(from)]!
-    const target = this.#design.states[this.#indexOf(to!)]!
-    const { isManual, isThreshold, isTimer, outcome } = readWords(text)
-    if (source.outer === target.outer || isManual || !(isThreshold || isTimer || outcome)) return
-    if (this.#takesNoTime(this.#indexOf(from)) || this.#diagnostics.hasFault(line, text)) return
-    const message = `“${text}” never happens in this lab, so this arrow never leads to ${target.label}.`
-    this.#diagnostics.warn(line, message, { parts: [{ from, to: to! }] })
+    const target = this.#design.states[this.#indexOf(to)]!
+    const { isManual, isThreshold, isTimer, outcome, text: words } = readWords(text)
+    const isExternal = (isManual || EXTERNAL_EVENTS.test(words)) && !(isThreshold || isTimer || outcome === 'failure')
+    const { lease } = this.#vocabulary
+    const isRefusal = lease !== undefined && REFUSAL.test(words) && !/renew|exten|heartbeat/.test(words)
+    const stays = source.outer === target.outer && !(lease && TAKEOVER.test(words))
+    if (stays || isExternal || isRefusal || this.#diagnostics.hasFault({ from, to }, line, text)) return
+    const subject = text === '' ? 'This transition' : `“${text}”`
+    const message =
+      `${subject} never happens in this lab, so this arrow never leads to ${target.label}. ` +
+      'Choose its rule, or remove it.'
+    this.#diagnostics.warn(line, message, { parts: [{ from, to }] })
   }
 
   /** Reports an arrow on which more load leads to the decision for less load, or the reverse. */
@@ -142,9 +206,18 @@ class OutcomeCheck {
     const target = this.#indexOf(to!)
     const decisionAt = (index: number): string | undefined =>
       this.#interventionAt(index) ?? (flowchart ? states[index]!.answers[0] : this.#usual)
-    const [other, ...more] = flowchart ? this.#next(source).filter((each) => each !== target) : [source]
+    // A scaling state acts once, on the way in, so it has no lasting decision to compare with.
+    const isMomentary = !flowchart && Object.values(this.#vocabulary.answers).some(({ amount }) => amount !== undefined)
+    const [other, ...more] = isMomentary
+      ? []
+      : flowchart
+        ? this.#next(source).filter((each) => each !== target)
+        : [source]
     const alternative = other === undefined || more.length > 0 ? undefined : decisionAt(other)
-    const decision = decisionAt(target)
+    const decision =
+      splitActions(text)[0]
+        ?.split(' ')
+        .find((word) => decisions.includes(word)) ?? decisionAt(target)
     const otherwise = alternative ?? (negation ? undefined : this.#usual)
     if (!decision || !otherwise) return
     const rises = (sign === '>') === !negation

@@ -1,35 +1,41 @@
 // Compares an informal diagram's text with the rules that it runs as. It does not matter which convention wrote them.
-import type { DiagnosticCollector } from './diagnostics.ts'
+import type { DesignVocabulary } from './design.ts'
+import { type DiagnosticCollector, joinWithAnd } from './diagnostics.ts'
 import type { DrawnText } from './drawn-text.ts'
-import type { DiagramOutline } from './outline.ts'
+import { listUncovered } from './lexicon.ts'
+import type { DiagramOutline, OutlineLabel } from './outline.ts'
 import { anyOf } from './plain-words.ts'
+import { resolveAlias } from './rule.ts'
 import { listQuantities, readWords, type Words } from './words.ts'
 
-/** Words that narrow a condition, each with what a rule must contain to do the same. */
-const QUALIFIER_WORDS: readonly (readonly [words: RegExp, rule: RegExp])[] = [
-  [/(?<!\b1 )(?:consecutive|in a row)/, /in a row|successes|silences|Since/],
-  [/sustained|continuously|for a while/, /Since|in a row|recent|within|rate|after/],
-  [/\b(?:multiple|several|repeated|too many|[nk](?= (?:\w+ )?(?:miss|fail|succe|probe|heartbeat)))\b/, /\[|after/],
-  [/thresh\w* (?:fail|miss|err|succe)\w*|(?:fail|miss|err|succe)\w* (?:\S+ )?thresh\w*/, /\[|after/],
-  [/quorum|majority/, /accusers/],
-  [/\b(?:error|failure|success) (?:rate|ratio)\b/, /rate|share/],
-  [/exponential|jitter|adaptive|weighted/, /\*/],
-]
+/** A clause that says what follows from a transition, and does not narrow its condition. */
+const SIDE_EFFECT = anyOf(
+  /^(?:reset|(?:re)?start|clear|increment|set|log|notify|emit|record|report|send|alert|mark|update|broadcast)s?\b/,
+  /^(?:add|remove|eject|close|(?:re ?)?open|trip|resume|pause|stop|allow|reject|signal|apply|wait another)\b/,
+  /\b(?:reset|cleared)$|\+\+|^[\w .]+[+ ]=(?!=)/,
+)
+const TESTS_SOMETHING = /[<>]|\b(?:if|when|unless|only|elapsed|expired|over)\b/
+const COUNTER_RESET = /(?<=[,(/>[] ?|\\n)[\w. ]+= ?0(?![.\d])/g
+/** A bound that is computed, as in “CPU > target + 10%”. */
+const ARITHMETIC = /(?<=[<>≤≥]=? ?)[\w.%]+(?: ?[+*×] ?| - )[\w.%]+/
+/** The arguments in “acquire(key, owner)”. */
+const ARGUMENTS = /(?<=\w)\([^()<>]*\)/g
+/** Phrases whose words mean something else apart. */
+const IDIOMS = /\bmore than|\bor more|\bno (?:more )?(?:errors?|failures?)|\b1 consecutive/g
+/** Words that contradict a rule without a condition. Any others describe the step that such an arrow completes. */
+const WAITS = /grace period|delay|cool|quorum|majority|\b(?:if|when|unless|until)\b/i
+const DENIED_EXPIRY = /\b(?:not|never) (?:yet )?(?:expir|elaps)\w*/
 
-/** What a threshold can be set on, each with the readings that measure it. No lab lets a design read the last group. */
-const SIGNAL_WORDS: readonly (readonly [words: RegExp, rule: RegExp])[] = [
-  [/\bcpu\b/, /cpu/i],
-  [/\b(?:mem|memory|heap)\b/, /memory/i],
-  [/latency|response time|\bp9\d\b/, /latency|took/],
-  [/\b(?:queue|backlog|lag|depth)\b/, /size|queued|in line/],
-  [/\b(?:disk|gpu|bandwidth|connections|invocations|credits?|phi|predict\w*|forecast\w*)\b/, /$^/],
-]
-
-const SETTING_WORDS = /limit|capacity|\bmax|\bmin|burst|thresh|size|target|retries|quota|window|refill|rate\b/
+const SETTING_WORDS = /limit|capacity|\bcap\b|\bmax|\bmin|burst|thresh|size|target|retries|quota|window|refill|rate\b/
 const COUNTED_NOUNS = anyOf(
   /req|token|fail|error|succe|pass|probe|check|miss|time|attempt|retr|consec|call|item|message|round/,
   /instance|pod|replica/,
 )
+/** Limits that often equal another number of their diagram by chance, each with the term of a rule that sets it. */
+const BOUNDS: readonly (readonly [words: RegExp, term: RegExp])[] = [
+  [/\b(?:min|max)\w* (?:\d+ )?(?:instance|replica|pod)/, /instances [<>]/],
+  [/\b(?:allow|permit|let)\w* \D*\d+ (?:\w+ )?(?:call|request|probe)s$/, /in flight|calls|requests|used|admissions/],
+]
 const FORMULA_PATTERN = /\bceil\b|=.*[\w)] ?[*×] ?[\w(]/
 const MILLIS_PER_UNIT: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000 }
 
@@ -40,10 +46,11 @@ function normalize(quantity: string): string {
 }
 
 /**
- * False for a number that names something (“Step 2”, “200 Success”), for a sample value (“CPU: 85%”, “850/1000”) and for
+ * False for a number that names something (“Step 2”, “200 Success”), for a sample value (“CPU: 85%”, “Typical: 5 s”) and for
  * the ends of a range (“3 to 5”).
  */
 function isSetting(quantity: string, text: string): boolean {
+  if (/^(?:default|typical|example)/.test(text)) return false
   if (quantity.includes(' ')) return true
   if (/\d(?: +to +|\/)\d|^200 succe/.test(text)) return false
   const before = String.raw`(?:[<>]=?|\b(?:above|below|over|under|than|by)|(?:${SETTING_WORDS.source})\w*(?: \w+)?)[ =(]*`
@@ -51,51 +58,90 @@ function isSetting(quantity: string, text: string): boolean {
   return new RegExp(String.raw`${before}${quantity}(?!\d)|\b${quantity}${after}`).test(text)
 }
 
-function findUnusedNumber({ namedPeriod, quantities, text }: Words, used: ReadonlySet<string>): string | undefined {
-  return [...quantities.filter((each) => isSetting(each, text)), namedPeriod].find(
-    (each) => each && !used.has(normalize(each)),
-  )
+/** Returns the part of a label that says when its arrow is taken. */
+function readCondition(label: string): Words {
+  const [first = '', ...others] = readWords(label.replace(COUNTER_RESET, 'reset'))
+    .text.replace(ARGUMENTS, '')
+    .split(/[,()/]| (?:and|then|to|&+|\+) /)
+    .map((clause) => clause.trim())
+  const narrowing = others.filter((clause) => !SIDE_EFFECT.test(clause) || TESTS_SOMETHING.test(clause))
+  return readWords([first, ...narrowing].join(', ').replace(IDIOMS, ''))
 }
 
-/** Returns the words of a condition that its rules leave out. */
-function findDropped({ isThreshold, percent, text }: Words, rules: string): string | undefined {
-  const isMeasured = isThreshold || percent !== undefined || /\b(?:high|low|above|below)\b/.test(text)
-  const dropped = [...QUALIFIER_WORDS, ...(isMeasured ? SIGNAL_WORDS : [])].find(
-    ([words, rule]) => words.test(text) && !rule.test(rules),
-  )
-  if (dropped) return dropped[0].exec(text)![0]
+function findUnused(quantities: readonly (string | undefined)[], rules: readonly string[]): string | undefined {
+  const used = ['0', '1', '1 s', ...rules.flatMap(listQuantities)].map(normalize)
+  return quantities.find((each) => each && !used.includes(normalize(each)))
+}
+
+/** Returns a comparison or a denial that the rules lack, although they may account for each of its words. */
+function findLostTest({ text }: Words, rules: string): string | undefined {
   const comparisons = text.match(/[a-z][a-z ]*[<>]=? ?[\w.%]+/g) ?? []
   const tests = rules.match(/[<>]|after/g)?.length || 1
-  return comparisons[tests]?.replace(/^(?:and|or) /, '')
+  return (
+    comparisons[tests]?.replace(/^or /, '') ?? (rules.startsWith('after') ? DENIED_EXPIRY.exec(text)?.[0] : undefined)
+  )
 }
 
-/** Warns about each number that no rule has, and each word of a condition that its own rule does not reproduce. */
+/** Returns the rules that a condition runs as. A question has those of its arrows. */
+function listOwnRules({ kind, line, part, text }: DrawnText, rules: readonly OutlineLabel[]): readonly string[] {
+  const isOwn = (rule: OutlineLabel): boolean =>
+    rule.from === part.from && (part.to ? rule.line === line && rule.to === part.to : rule.to !== undefined)
+  const own = kind === 'condition' ? rules.filter(isOwn) : []
+  const isUntested = (rule: string): boolean => (WAITS.test(text) ? /\[\]$/ : /\[(?:else)?\]$/).test(rule)
+  return own.map((rule) => rule.text.trim()).filter((rule) => !isUntested(rule))
+}
+
+/** Describes what a condition says beyond its rules. `upkeep` are the rules that maintain their variables. */
+function describeUncovered(
+  { part, text }: DrawnText,
+  own: readonly string[],
+  upkeep: readonly string[],
+  { component }: DesignVocabulary,
+): string | undefined {
+  const condition = readCondition(text)
+  const names = part.to ? `${part.from} ${part.to}` : ''
+  const computed = own.some((rule) => /[+*×-]/.test(rule))
+    ? undefined
+    : ARITHMETIC.exec(text.replace(/<br ?\/?>/g, ', '))?.[0]
+  // A condition that must last is compared in the rule that keeps its time.
+  const tests = own.some((rule) => rule.includes('Since')) ? [...own, ...upkeep] : own
+  const lost =
+    computed ?? findUnused(condition.quantities, [...own, ...upkeep]) ?? findLostTest(condition, tests.join(' '))
+  const words = lost ? [lost] : listUncovered(condition.text, own, component, names)
+  if (words.length === 0) return undefined
+  const quoted = joinWithAnd(words.map((word) => `“${word}”`))
+  return `“${text}” runs as “${own[0]}”, which does not cover ${quoted}. Remove that, or choose another rule.`
+}
+
+/** Describes a setting or a formula that none of the rules has. */
+function describeUnused({ kind, text }: DrawnText, all: readonly string[]): string | undefined {
+  const { namedPeriod, quantities, text: plain } = readWords(text)
+  const [, term = /^/] = BOUNDS.find(([words]) => kind === 'remark' && words.test(plain)) ?? []
+  const rules = all.filter((rule) => term.test(rule))
+  const number = findUnused([...quantities.filter((each) => isSetting(each, plain)), namedPeriod], rules)
+  const computes = rules.some((rule) => /\w \* [\w(]|\) \* /.test(rule))
+  const unused = number ?? (kind === 'box' && !computes && FORMULA_PATTERN.test(text) ? 'formula' : undefined)
+  return unused && `No rule uses the ${unused} in “${text}”. Move it into a rule, or remove it.`
+}
+
+/** Warns about each number that no rule has, and each word of a condition that its own rules do not account for. */
 export function reportUnreadWords(
   texts: readonly DrawnText[],
-  { isDerived, labels, start }: DiagramOutline,
+  { labels, sources, start }: DiagramOutline,
+  vocabulary: DesignVocabulary,
   diagnostics: DiagnosticCollector,
 ): void {
   const rules = [start!, ...labels].filter(({ inert }) => !inert)
-  const used = new Set(['0', '1', '1 s', ...rules.flatMap(({ text }) => listQuantities(text))].map(normalize))
-  const computes = rules.some(({ text }) => /\w \* [\w(]|\) \* /.test(text))
-  const reported = new Set<string>()
-  for (const { kind, line, part, text } of texts) {
-    if (reported.has(text) || diagnostics.hasFault(line, text)) continue
-    const words = readWords(text)
-    const own = rules
-      .filter((rule) => rule.line === line && (isDerived || (rule.from === part.from && rule.to === part.to)))
-      .flatMap((rule) => (kind === 'condition' && !/\[(?:else)?\]$/.test(rule.text) ? rule.text.trim() : []))
-    // An arrow gets no rule that omits one of its numbers, but the rule may hold it in another form.
-    const number = own.length > 0 && !isDerived ? undefined : findUnusedNumber(words, used)
-    const isInterpreted =
-      own.length > 0 && !own.includes(text) && diagnostics.all.some((each) => each.line === line && each.runsAs)
-    const dropped = isInterpreted ? findDropped(words, own.join(' ')) : undefined
-    const formula = kind === 'box' && !computes ? FORMULA_PATTERN.exec(text)?.[0] : undefined
-    if (!number && !dropped && !formula) continue
-    reported.add(text)
-    const message = !dropped
-      ? `No rule uses the ${number ?? 'formula'} in “${text}”.`
-      : `“${text}” runs as “${own[0]}”, which does not cover “${dropped}”.`
-    diagnostics.warn(line, message, isDerived ? {} : { parts: [part] })
+  // A state's description stays among its labels, but has no action.
+  const running = rules.filter(({ text, to }) => to !== undefined || /(?<!<br ?)\//.test(text))
+  const all = running.map(({ text }) => text)
+  const upkeep = running.flatMap(({ text, to }) => (to === undefined ? text : []))
+  for (const drawn of texts) {
+    const { line, part, text } = drawn
+    if (diagnostics.hasFault(part, line, text)) continue
+    const own = listOwnRules(drawn, sources ?? rules)
+    if (own.includes(text) || resolveAlias(text.replace(/\?$/, ''), vocabulary)) continue
+    const message = describeUnused(drawn, all) ?? (own.length > 0 && describeUncovered(drawn, own, upkeep, vocabulary))
+    if (message) diagnostics.warn(line, message, { parts: [part] })
   }
 }

@@ -81,6 +81,8 @@ const normalizeNumbers = (text: string): string =>
     .replace(/(?:(?<![<>=])=|\bto) ?0(?![.\d])|\+=? ?1\b(?! token)/g, '')
     .replace(/\b\d+ ?x (?=cool|wait|time|back|delay)/g, 'doubled ')
     .replace(/\b(\d+)(?:-| to )\d+(?= (?:consec|fail|err|miss))/g, '$1')
+    .replace(/\bexit (?:code )?0\b/g, 'ok')
+    .replace(/\b(\d+) ?- ?(?=\d+%)/g, '$1%-')
     .replace(/\b0 (?=fail|error)/g, 'no ')
     .replace(/\b(?:[45]xx|40[1348]|429|50[234])\b(?! ?(?:ms|s)\b)|(?<=(?:http|status|returns?) )500\b/g, 'error')
     .replace(/\b500(?=(?: or|,| ?\/) ?error\b)|(?<=\berror(?: or|,| ?\/) ?)500(?= ?[,)])/g, 'error')

@@ -179,6 +179,14 @@ describe('an unmarked flowchart that 0.11.0 read rightly', () => {
     expect(limiting(text)).toEqual([196, 3])
   })
 
+  test('keeps a fixed window after a lone “Store timestamp”, and offers the sliding log', () => {
+    const text = unmarked('S --> T[Store timestamp] --> In', ...quota('Count < limit?'))
+    const [warning] = faultsOf(limiter, text)
+    const sliding = applyQuickFix(text, warning!)
+    expect([warning!.parts, limiting(text)[1]]).toEqual([[{ from: 'T' }], 18])
+    expect([faultsOf(limiter, sliding), limiting(sliding)[1]]).toEqual([[], 10])
+  })
+
   test('keeps a fixed window whose counter is stored with a timestamp', () => {
     const peakOf = (step: string) => limiting(unmarked(`S --> T[${step}] --> In`, ...quota('Count < limit?')))[1]
     expect(peakOf('Reset counter and store timestamp')).toBe(peakOf('Read the fixed window'))

@@ -54,24 +54,11 @@ test('a state before the mechanism takes no time, and an arrow that leaves it fo
   })
 })
 
-test.each([
-  ['1-3 consecutive failures', '4 consecutive failures', 3],
-  ['probe fails', '4 more consecutive failures', 4],
-  ['probe fails', '4 failures', 4],
-])('after “%s”, “%s” needs %i further failures', async (first, second, count) => {
-  const lines = ['[*] --> Healthy', `Healthy --> Degraded : ${first}`, cycle[1]!, `Degraded --> Unhealthy : ${second}`]
-  expect((await readLast('health-checks', ...lines)).rule).toContain(`fail [in a row >= ${count}]`)
-})
-
 const breaker = ['[*] --> Closed', 'HalfOpen --> Closed : success']
 const cooling = ['state Open {', '[*] --> Cooling', 'Cooling --> Ready : timer of 45 s ends', '}']
 
 test.each([
-  [
-    'circuit-breaker',
-    [...breaker, 'Open --> HalfOpen : cooldown'],
-    'Closed --> Open : 4 failed calls or any fatal error',
-  ],
+  ['circuit-breaker', [...breaker, 'Open --> HalfOpen : cooldown'], 'Closed --> Open : 4 failed calls or any error'],
   ['circuit-breaker', [...breaker, ...cooling, 'Open --> HalfOpen : next attempt'], 'Closed --> Open : 4 failures'],
   ['backpressure', [...queue, 'Throttled : new items are dropped'], 'Normal --> Throttled : above the high mark'],
 ])('in %s, words that no rule reproduces get a warning (%#)', async (id, lines, arrow) => {

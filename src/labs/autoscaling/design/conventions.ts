@@ -1,16 +1,32 @@
 import { AT_ONCE, type Conventions, type InformalArrow } from '../../../design/conventions.ts'
-import { amount, condition, DOWN, decisions, pause, UP } from './flow-conventions.ts'
+import type { Words } from '../../../design/words.ts'
+import { amount, condition, DOWN, decisions, pause, testLasting, UP } from './flow-conventions.ts'
 import { backlogGuard, loadGuard } from './load-guard.ts'
 
-function transition({ from, isLoop, to, words }: InformalArrow): readonly string[] | undefined {
+/** Returns the guard of an arrow. A test that must last counts from when it last failed, or from the state's entry. */
+function findGuard(words: Words, rises: boolean | undefined): string | undefined {
+  const { duration, guard, since } = testLasting(words.text) ?? {}
+  if (duration) return `(${guard}) and min(now - ${since}, in state) >= ${duration}`
+  if (guard && / (?:and|or) /.test(guard)) return guard
+  return backlogGuard(words) ?? loadGuard(words, rises) ?? guard
+}
+
+function upkeep(rule: string): string | undefined {
+  const [, guard, since] = /\[(.*) and min\(now - (\w+), in state/.exec(rule) ?? []
+  return since && `evaluation [not ${guard}] / ${since} = now`
+}
+
+function transition({ from, isLoop, neighbors = [], to, words }: InformalArrow): readonly string[] | undefined {
   const { count, duration, isManual, isTimer, outcome, text } = words
   if (isLoop || isManual) return []
   if (from === 'ScalingUp' || from === 'ScalingDown') {
     if (outcome === 'failure') return []
+    if (!duration && /cool.*(?:elaps|expir|over|end|complet)|after cool/.test(text))
+      return [`after ${from === 'ScalingUp' ? 'cooldownUp' : 'cooldownDown'}`]
     return duration ? [`after ${duration}`] : ['ready']
   }
   const rises = to === 'ScalingUp' ? true : to === 'ScalingDown' ? false : undefined
-  const guard = backlogGuard(words) ?? loadGuard(words, rises)
+  const guard = findGuard(words, rises)
   if (rises !== undefined) {
     const step = /\b(?:add|remove) \d/.test(text) ? count : undefined
     const action = rises ? `add ${step ?? 'addStep'}` : `remove ${step ?? 'removeStep'}`
@@ -18,7 +34,12 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
   }
   if (guard !== undefined) return [`evaluation [${guard}]`]
   if (to === 'Evaluating') return ['evaluation']
-  if (from === 'Evaluating') return [AT_ONCE]
+  // An arrow can only scale at an evaluation, so the arrow beside it must wait for that too.
+  if (from === 'Evaluating')
+    return [neighbors.some((each) => each.to?.startsWith('Scaling')) ? 'evaluation [else]' : AT_ONCE]
+  if (!duration && DOWN.test(text) && isTimer) return ['after cooldownDown']
+  // The arrow out of the scaling state has already waited for the instances.
+  if (from === 'Settling' && !duration && !isTimer) return outcome === 'failure' ? [] : [AT_ONCE]
   return duration || isTimer || from === 'Cooldown' ? [`after ${duration ?? 'cooldownUp'}`] : undefined
 }
 
@@ -39,9 +60,11 @@ export const conventions: Conventions = {
     Cooldown: { names: /cool|stabiliz/ },
     ScalingUp: { names: UP, rule: 'entry / add addStep' },
     ScalingDown: { names: DOWN, rule: 'entry / remove removeStep' },
+    Settling: { names: /^(?:provision|launch|warm|drain|terminat)/ },
     Evaluating: { names: /^(?:evaluat|check|analy[sz])/ },
   },
   transition,
+  upkeep,
   // A task asks for the cooldown, so a step that only names one does not supply it.
   inTask: { transition: taskTransition, pause: () => undefined },
   condition,
@@ -50,7 +73,7 @@ export const conventions: Conventions = {
     readings: ['CPU', 'memory', 'requests', 'queued requests', 'expected latency'],
     decisions: ['remove', 'hold', 'add'],
   },
-  unsupported: /vertical|resiz\w+|read replicas?/,
+  unsupported: /vertical|(?<=scale (?:up|down) )(?:cpu|memory|ram)(?=,)|resiz\w+|read replicas?/,
   decisions,
   amount,
   pause,

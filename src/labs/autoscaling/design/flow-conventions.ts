@@ -15,11 +15,12 @@ const NO_RESIZE = '(?!memory|ram|cpu|disk|storage)'
 
 export const decisions = {
   'add addStep': new RegExp(
-    String.raw`${UP.source}|\b${ADD_VERBS}(?! to\b)${FLEET_NOUN}|^(?:launch|increase) ${NO_RESIZE}|^add \d|upscale`,
+    String.raw`${UP.source}|\b${ADD_VERBS}(?! to\b)${FLEET_NOUN}|^(?:launch|increase) ${NO_RESIZE}|` +
+      String.raw`^add \d|^\+\d+ ${INSTANCE}|upscale|^scale horizontally`,
   ),
   'remove removeStep': new RegExp(
     String.raw`${DOWN.source}|\b${REMOVE_VERBS}(?! from\b)${FLEET_NOUN}|` +
-      String.raw`^(?:terminate|decrease) ${NO_RESIZE}|^remove \d|downs(?:cale|ize)`,
+      String.raw`^(?:terminate|decrease) ${NO_RESIZE}|^remove \d|^-\d+ ${INSTANCE}|downs(?:cale|ize)`,
   ),
   hold: /maintain|no (?:change|action|scaling)|do nothing|\bkeep|\bhold|\bskip/,
 }
@@ -83,8 +84,9 @@ function testSize({ comparison, count, text }: Words): string | undefined {
 
 /** Interprets a test of the request rate. */
 function testRate({ comparison, count, text }: Words): string | undefined {
-  const isPerSecond = /\b[rq]ps\b|\breq\w*\b.*\bin 1 s(?:ec\w*)?\b/.test(text)
-  return isPerSecond && comparison && count ? `requests ${comparison} ${count}` : undefined
+  if (!comparison || !count) return undefined
+  if (/\brpm\b|\breq\w*\b.*\bin 1 min/.test(text)) return `requests ${comparison} ${count} * (1 s / 1 min)`
+  return /\b[rq]ps\b|\breq\w*\b.*\bin 1 s(?:ec\w*)?\b/.test(text) ? `requests ${comparison} ${count}` : undefined
 }
 
 /** Interprets a test of the load. A comparison of anything else, such as “Breaches >= 2”, is not one. */
@@ -95,10 +97,11 @@ function testLoad(words: Words): string | undefined {
 }
 
 /** Interprets one comparison, or several that are all joined by “or” or all by “and”. */
-function testMetrics(text: string): string | undefined {
+function testMetrics(label: string): string | undefined {
+  const text = label.replace(/,? (or|and),? /g, ' $1 ').replace(/,? &&?,? /g, ' and ')
   const [joint = ''] = / (?:or|and) /.exec(text) ?? []
   const shared = /^cpu ?(?:\/| or | and ) ?mem\w*(.*)/.exec(text)?.[1]
-  const parts = shared ? [`cpu${shared}`, `memory${shared}`] : text.split(/,? (?:or|and),? /)
+  const parts = shared ? [`cpu${shared}`, `memory${shared}`] : text.split(/ (?:or|and) /)
   if (/ or\b/.test(text) && / and\b/.test(text)) return undefined
   const guards = parts
     .map((part) => readWords(part))
@@ -106,15 +109,32 @@ function testMetrics(text: string): string | undefined {
   return guards.includes(undefined) ? undefined : guards.join(joint || ' or ')
 }
 
+/** A test of the metrics, the time for which it must hold, and the variable that has the time when it last did not. */
+interface LastingTest {
+  readonly guard: string
+  readonly duration: string | undefined
+  readonly since: string
+}
+
+/** Interprets a test of the metrics that may have to last, as in “CPU < 30% for 10 min”. */
+export function testLasting(text: string): LastingTest | undefined {
+  const [lasting = ''] = /(?:[ ,(]+(?:for|sustained) |(?<=%)[ ,(]+(?=\d+ ?[sm])).*?(?=,? and\b|$)/.exec(text) ?? []
+  const { duration } = readWords(lasting)
+  const guard = testMetrics(duration ? text.replace(lasting, '') : text)
+  if (guard === undefined) return undefined
+  return {
+    guard,
+    duration,
+    since: `${guard.replace(/>=?/g, 'Above').replace(/<=?/g, 'Below').replace(/\W/g, '')}Since`,
+  }
+}
+
 /** Interprets a question or a branch's label. “CPU < 30% for 10 min” must hold at every evaluation of that time. */
 export function condition(words: Words, _: Words, steps: readonly Words[]): FlowCondition | undefined {
   const { comparison, text } = words
   if (/cool/.test(text) && !comparison && !/cpu|mem|\bnow\b/.test(text)) return testCooldown(words, steps)
-  const [, test = text, lasting = ''] = /^(.*?)[ ,(]+for (.*)/.exec(text) ?? []
-  const { duration } = readWords(lasting)
-  const guard = testMetrics(duration ? test : text)
+  const { duration, guard, since } = testLasting(text) ?? {}
   if (guard === undefined) return undefined
   if (!duration) return { guard, isEnforced: guard.startsWith('instances') }
-  const since = `${guard.replace(/>=?/g, 'Above').replace(/<=?/g, 'Below').replace(/\W/g, '')}Since`
   return { guard: `now - ${since} >= ${duration}`, before: `${since} = max(${since}, (not (${guard})) * now)` }
 }

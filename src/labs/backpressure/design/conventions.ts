@@ -30,6 +30,9 @@ function spaceGuard({ comparison, count, percent, text }: Words): string {
 function depthGuard(words: Words, rises: boolean | undefined): string | undefined {
   const { comparison, count, percent, text } = words
   if (OTHER_SIGNALS.test(text)) return undefined
+  const [, least, most, unit] = /(\d+)%? ?(?:-|to) ?(\d+)(%?)/.exec(text) ?? []
+  const scale = unit ? '% * capacity' : ''
+  if (least && !comparison) return `size >= ${least}${scale} and size <= ${most}${scale}`
   if (SPACE.test(text) && !/size|depth|length|mark|full|drain/.test(text)) return spaceGuard(words)
   const isFalling = FALLING.test(text) || (SPACE.test(text) && !LACK.test(text))
   const isRising = RISING.test(text)
@@ -67,7 +70,10 @@ function implied(arrow: InformalArrow): string | undefined {
 export const conventions: Conventions = {
   states: {
     Rejecting: {
-      names: /reject|dropping|shedding|^(?:queue |buffer )?(?:full|red|critical|blocked|paused|overloaded|saturated)$/,
+      names: anyOf(
+        /reject|dropping|shedding/,
+        /^(?:queue |buffer )?(?:full|red|critical|blocked|paused|overload(?:ed)?|overflow|drop|shed|saturated)$/,
+      ),
       rule: 'item / red',
     },
     Pressuring: {
@@ -79,7 +85,8 @@ export const conventions: Conventions = {
   transition,
   implied,
   load: { readings: ['size'], decisions: ['green', 'yellow', 'red'] },
-  unsupported: /\b(?:half|thirds?|quarters?|almost|nearly|mostly|partly)(?= (?:full|empty))|\boldest\b/,
+  unsupported:
+    /\b(?:half|thirds?|quarters?|almost|nearly|mostly|partly)(?= (?:full|empty))|\bold(?:est)?\b|priority|sampl\w+/,
   graphs: [
     [
       ['Accepting', 'Pressuring'],
@@ -94,6 +101,7 @@ export const conventions: Conventions = {
   decisions: {
     red: anyOf(
       /reject|\bdrop|discard|block|\bshed|pause|\bstop|\b(?:429|503)|\bred\b|\bnot (?:enqueue|queue|accept)/,
+      /^(?:producer )?waits?$|^return \w* ?(?:error|false|full)|overflow/,
       /\bwait\w* (?:for|on|until) .*(?:space|room|slot|capacity|not full)/,
     ),
     yellow: /slow|throttl|delay|back ?pressure|yellow/,

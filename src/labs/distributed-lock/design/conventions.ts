@@ -1,7 +1,8 @@
 import { AT_ONCE, type Conventions, type InformalArrow } from '../../../design/conventions.ts'
 import { anyOf, dropDenied } from '../../../design/plain-words.ts'
 
-const EXPIRY = /expir|time(?:s|d)? ?out|\bttl\b|elapse|crash|stale|\bdies\b|(?:no|stops) (?:heartbeat|renew)/
+const EXPIRY =
+  /expir|lease (?:end|lapse|runs out)|time(?:s|d)? ?out|\bttl\b|elapse|crash|stale|\bdies\b|(?:no|stops) (?:heartbeat|renew)/
 
 function lockTransition({ from, isLoop, lease, to, words }: InformalArrow): readonly string[] | undefined {
   const { duration, isManual, outcome, text } = words
@@ -10,16 +11,24 @@ function lockTransition({ from, isLoop, lease, to, words }: InformalArrow): read
     /acqui|\b(?:try ?)?lock\b(?! (?:exp|rel|ttl|time))|set ?nx|\bnx\b|grant|claim|request|\btake|obtain/.test(text)
   if (from === 'Ended' && to === 'Free') return [AT_ONCE]
   if (from === 'Passing')
-    return outcome === 'failure' || EXPIRY.test(text) || /held|busy|exists|denied/.test(text) ? [] : [AT_ONCE]
+    return outcome === 'failure' ||
+      (to !== 'Held' && EXPIRY.test(text)) ||
+      (to !== 'Held' && /held|busy|exists|denied|exhaust|conten/.test(text))
+      ? []
+      : [AT_ONCE]
   if (from === 'Free' || from === 'Ended')
-    return isLoop || outcome === 'failure' ? [] : acquires || text === '' ? ['acquire'] : undefined
+    return isLoop || outcome === 'failure' || (!to && /block|busy|held|conten|^wait/.test(text))
+      ? []
+      : acquires || text === ''
+        ? ['acquire']
+        : undefined
   // In “heartbeat timeout”, the heartbeat is what did not come.
   const isMissed = (to === 'Free' || to === 'Ended') && EXPIRY.test(text)
   if (
     !isMissed &&
-    /renew|exten|heartbeat|refresh|keep ?alive/.test(text) &&
+    /renew|exten|heartbeat|refresh|update (?:lease|ttl)|keep ?alive/.test(text) &&
     outcome !== 'failure' &&
-    !/\bno |\bnot |without|stop|expire[sd]/.test(text)
+    !/\bno |\bnot |without|stop|deny|expire[sd]/.test(text)
   )
     return ['extend [valid]']
   if (isLoop) return []
@@ -58,6 +67,9 @@ function taskTransition(arrow: InformalArrow): readonly string[] | undefined {
 
 /** A state that a heartbeat enters, and that leads only back unless the heartbeat fails, is a step of the renewal. */
 function findRole(entering: readonly InformalArrow[], leaving: readonly InformalArrow[]): string | undefined {
+  // A final state that expiry leads to is an ended lease, whatever it is called.
+  const expires = (arrow: InformalArrow): boolean => arrow.from === 'Held' && !arrow.to && EXPIRY.test(arrow.words.text)
+  if (leaving.length === 0 && entering.some(expires)) return 'Ended'
   const renews = (arrow: InformalArrow): boolean =>
     (arrow.to ?? 'Held') === 'Held' && lockTransition(arrow)?.[0] === 'extend [valid]'
   const isRenewal = entering.length > 0 && entering.every(renews)
@@ -80,6 +92,8 @@ const states = {
 export const conventions: Conventions = {
   states,
   transition: lockTransition,
+  // The clients choose when to send their messages.
+  approximate: (arrow) => (lockTransition(arrow)?.[0]?.startsWith('after') ? undefined : lockTransition(arrow)),
   implied: ({ from, to }) => ((from === 'Free' || from === 'Ended') && to === 'Held' ? 'acquire' : undefined),
   // In "acquire, waiting up to 5 s", the duration is the client's timeout.
   findLease: (arrow) =>
@@ -87,7 +101,7 @@ export const conventions: Conventions = {
       ? arrow.words.duration
       : undefined,
   lifecycle: [['Free', 'Held']],
-  round: { during: 'Held', between: ['Free', 'Ended'], begins: 'acquire' },
+  round: { during: ['Held', 'Passing'], between: ['Free', 'Ended'], begins: 'acquire' },
   findRole,
   inTask: {
     states: {

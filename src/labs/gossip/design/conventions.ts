@@ -54,6 +54,8 @@ export const conventions: Conventions = {
     Alive: { names: /\balive\b|^(?:healthy|up|active|online|live)$/ },
   },
   transition,
+  // A detector learns that a probe has failed, but not how long ago the member last responded.
+  approximate: (arrow) => (arrow.to === 'Suspect' ? transition(arrow) : undefined),
   implied: ({ from, to }) => (from !== undefined && (to === 'Alive' || to === 'Joining') ? 'alive anew' : undefined),
   lifecycle,
   graphs: [lifecycle],

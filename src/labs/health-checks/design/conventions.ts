@@ -1,8 +1,11 @@
 import type { Conventions, InformalArrow, StateGraph } from '../../../design/conventions.ts'
-import { anyOf } from '../../../design/plain-words.ts'
+import { anyOf, dropDenied } from '../../../design/plain-words.ts'
 
 /** The number of probes over which a rate is taken if its label names no window. */
 const RATE_SAMPLE = '10'
+
+/** Words for a probe that passes although something has failed. */
+const PARTIAL = /non[ -]?critical/i
 
 /** A rate counts once its window is full. Otherwise the first result in a state would be a rate of 0% or 100%. */
 function rateRules({ words }: InformalArrow): readonly string[] | undefined {
@@ -16,10 +19,10 @@ function rateRules({ words }: InformalArrow): readonly string[] | undefined {
 /** A probe that times out has failed too, so a failure runs as two rules. */
 function transition(arrow: InformalArrow): readonly string[] | undefined {
   const { drawn = [], from, isLoop, to, words } = arrow
-  const { comparison = '>=', count, duration, isConsecutive, isManual, isThreshold, text } = words
+  const { comparison = '>=', count, duration, isConsecutive, isManual, isThreshold, period, text } = words
   if (isLoop || isManual || to === 'Removed' || from === 'Removed') return []
   // An endpoint returns 200 while only non-critical checks fail, so the probe passes.
-  if (to === 'Degraded' && /non ?critical/.test(text)) return ['pass [degraded]']
+  if (to === 'Degraded' && PARTIAL.test(text)) return ['pass [degraded]']
   if (to === 'Healthy' && /critical/.test(text) && drawn.includes('Degraded')) return ['pass [not degraded]']
   if (words.isRate) return rateRules(arrow)
   if (words.isBelow && !words.outcome) return undefined
@@ -37,10 +40,25 @@ function transition(arrow: InformalArrow): readonly string[] | undefined {
   const isTimeout = /\btime(?:s|d)? ?outs?\b|no response/.test(text) && from !== 'Unhealthy'
   const isSeveral = isThreshold || isConsecutive || count !== undefined || text === '' || /retries|continue/.test(text)
   const implied = to === 'Healthy' ? 'success' : to === 'Unhealthy' || to === 'Degraded' ? 'failure' : undefined
-  const outcome = words.outcome ?? (isTimeout ? 'failure' : isSeveral || /^recover/.test(text) ? implied : undefined)
+  const stated =
+    words.outcome ??
+    (/\b(?:recovery?|ready)$/.test(dropDenied(text)) && !duration && from !== 'Healthy' ? 'success' : undefined)
+  const outcome = stated ?? (isTimeout ? 'failure' : isSeveral || /^recover/.test(text) ? implied : undefined)
   if (!outcome) return duration ? [`after ${duration}`] : undefined
   const bound = count ?? (outcome === 'success' ? 'lbRise' : 'lbFall')
-  const guard = isSeveral && bound !== '1' ? ` [in a row ${comparison} ${bound}]` : ''
+  const results =
+    outcome === 'success' ? `passes within ${period}` : `fails within ${period} + timeouts within ${period}`
+  const tests = [
+    isSeveral && bound !== '1' && `${period && count && !isConsecutive ? results : 'in a row'} ${comparison} ${bound}`,
+    duration &&
+      !period &&
+      from === 'Unhealthy' &&
+      /after|passed|elapsed|cool|wait/.test(text) &&
+      `in state >= ${duration}`,
+  ].filter(Boolean)
+  if (to === 'Healthy' && outcome === 'success' && arrow.neighbors?.some(({ text }) => PARTIAL.test(text)))
+    tests.push('not degraded')
+  const guard = tests.length > 0 ? ` [${tests.join(' and ')}]` : ''
   const events = outcome === 'success' ? ['pass'] : isTimeout && !words.outcome ? ['timeout'] : ['fail', 'timeout']
   return events.map((event) => event + guard)
 }
@@ -70,7 +88,7 @@ export const conventions: Conventions = {
     Starting: { names: /^(?:starting|initial\w*|pending|booting)$/, rule: 'asked / out' },
     Degraded: { names: /degraded|suspect|warning|failing|unstable/ },
     Removed: {
-      names: /^(?:removed|draining|drained|disabled|terminated|stopped|deregistered|maintenance)$/,
+      names: /^(?:removed|draining|drained|disabled|terminated|stopped|deregistered|maintenance|exited|retired)$/,
       rule: 'asked / out',
     },
     Healthy: { names: /\bhealthy|^(?:up|ready|alive|online|available|passing|active|in (?:service|rotation))$/ },

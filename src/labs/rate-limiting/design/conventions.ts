@@ -18,13 +18,14 @@ const AVAILABLE = /availab|enough|\bhas\b|\bhave\b|within|under|below|allow|\bok
 /** Questions about the upkeep of a bucket or a window, which the test of the quota includes. */
 const BOOKKEEPING_QUESTIONS = anyOf(
   /window.*(?:expir|elaps|reset|passed|\bover\b|ended)|(?:new|same|current) window$|refill|bucket full/,
-  /\b(?:key|bucket|entry|record|counter) (?:exists?|found)|first request/,
+  /\b(?:key|bucket|entry|record|counter) (?:exists?|found)|first request|new (?:client|user|key)|\bin (?:state|map|store)$/,
 )
 
 /** Returns a token bucket with the capacity and refill rate that the flowchart's nodes give, or else the sliders'. */
 function bucketOf(steps: readonly Words[]): Record<'before' | 'setup' | 'gain' | 'cap', string> {
-  const size = steps.find(
-    ({ count, duration, text }) => count && !duration && /(?:capacity|max|burst|size)\D*\d/.test(text),
+  const clauses = steps.flatMap(({ text }) => text.split(', ').map((clause) => readWords(clause)))
+  const size = [...steps, ...clauses].find(
+    ({ count, duration, text }) => count && !duration && /(?:capacity|\bcap\b|max|burst|size)\D*\d/.test(text),
   )
   const rate = steps.find(({ count, period, text }) => count && period && /refill|token/.test(text))
   const capacity = size?.count ?? 'capacity'
@@ -147,11 +148,11 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
 const decisions = {
   reject: anyOf(
     /reject|refuse|\bden(?:y|ied)|\b429|too many|\bdrop|block|throttl|limited|exceeded/,
-    /discard|\bwait|delay|retry after|return false/,
+    /discard(?!\w* (?:\w+ )?tokens?$)|\bwait|delay|retry after|return false/,
   ),
   allow: anyOf(
     /allow|accept|forward|process|proceed|consume|\bpass\b|execute|\b200|\bserved?\b/,
-    /\bhandler?\b(?<!error handler)|continue|(?:take|deduct|decrement|remove) /,
+    /\bhandler?\b(?<!(?:error|exception) handler)|continue|(?:take|deduct|decrement|remove) /,
   ),
 }
 
@@ -169,7 +170,11 @@ export const conventions: Conventions = {
   step: (label, steps, written) =>
     steps.some(({ text }) => /(?:^|, )tokens ?[-+]?= /.test(text)) ? step(label, steps, written) : undefined,
   // A request is allowed or rejected at once. It cannot be held back.
-  unsupported: /^(?:queue|enqueue|delay|sleep)\b|^wait(?= for (?:a |next )?token)|(?<=^throttle\/)queue/,
+  unsupported: anyOf(
+    /(?<=^|^(?:request|packet) )(?:queued?|enqueue|delay(?:ed)?|sleep)\b/,
+    /^wait(?= for (?:a |next )?(?:token|refill)| \d| until|$)|(?<=^throttle\/)queue/,
+  ),
+  restartsCount: /window.*(?:expir|elaps|reset|passed|ended)|(?:new|same|current) window$/,
   // In a flowchart, “requests” is never reset and “rate” is a setting.
   prose: /^(?:requests|rate) ?[<>]=? ?limit$/,
   inTask: {

@@ -6,11 +6,18 @@ const SLIDING_WORDS =
   /\bslid(?:e|ing)\b|rolling|moving window|\b(?:last|past) (?:\d|n\b|sec|min|hour|hr|half|day|week|month)/
 /** A sliding log can also be drawn by its steps: it stores timestamps, and removes the old ones. */
 const LOG_STEPS = anyOf(
-  /timestamps|(?:add|record|store|append|push|log) (?:\w+ )?timestamp|\bz(?:add|card|count|rem\w+|set)\b|sorted set/,
+  /timestamps|(?:append|push) (?:\w+ )?timestamp|timestamp (?:to|in) (?:\w+ )?(?:log|list|set|queue)/,
+  /\bz(?:add|card|count|rem\w+|set)\b|sorted set/,
   /(?:remove|drop|evict|prune|purge|clean|discard|filter)\w* (?:\w+ )?(?:old|expired|stale|outdated)/,
 )
 /** Beside a counter, a timestamp is the start of its window, and an expired entry is a whole counter. */
 const COUNTER_STEPS = /\b(?:incr\w*|reset) (?:\w+ )?(?:count|window)|\bincr(?:ement)?$|new window|window start/
+/** One stored timestamp can be an entry of a log, or the start of a window. */
+const LONE_TIMESTAMP = {
+  step: /(?:add|record|store|save|log) (?:\w+ )?timestamp/,
+  reading: 'does not say that old timestamps expire one by one, so the limit runs as a fixed window.',
+  replacement: 'Store timestamp in a sliding log',
+}
 const WEIGHTED_WORDS = /weight|(?:previous|prev) (?:window|count)/
 
 /** True for a step such as “Limit: 100 per minute”. */
@@ -33,7 +40,7 @@ const BOOKKEEPING_STEPS = anyOf(
 )
 
 /** A window's test, and the assignment with which an allowed request counts against it. */
-type WindowTest = Pick<FlowCondition, 'guard' | 'before' | 'setup' | 'performs'> & { readonly takes: string }
+type WindowTest = Pick<FlowCondition, 'guard' | 'before' | 'setup' | 'performs' | 'doubt'> & { readonly takes: string }
 
 /** Interprets a test of a count as a sliding window counter, a sliding log or a fixed window, whichever the nodes describe. */
 export function interpretWindowTest(test: Words, others: readonly Words[], comparison: '<' | '>='): WindowTest {
@@ -60,6 +67,7 @@ export function interpretWindowTest(test: Words, others: readonly Words[], compa
   if ((says(SLIDING_WORDS) || (says(LOG_STEPS) && !says(COUNTER_STEPS))) && !says(/fixed window/))
     return { guard: `admissions within ${period} ${bound}`, takes: '', performs: BOOKKEEPING_STEPS }
   return {
+    ...(!says(COUNTER_STEPS) && !says(/fixed window/) && { doubt: LONE_TIMESTAMP }),
     guard: `used ${bound}`,
     before: `${restart}, windowEnd = max(windowEnd, (now >= windowEnd) * (now + ${period}))`,
     setup: 'windowEnd = 0 s',

@@ -1,0 +1,29 @@
+// Looks up a diagram's words in a lab's conventions.
+import type { Conventions } from './conventions.ts'
+import { ignoresDenial, toPlainWords } from './plain-words.ts'
+
+/** Returns the key of the conventional state that the first matching name refers to. */
+export function findConventionalState({ states }: Conventions, ...names: readonly string[]): string | undefined {
+  for (const words of names.map(toPlainWords)) {
+    const found = Object.keys(states).find((key) => states[key]!.names.test(words))
+    if (found) return found
+  }
+  return undefined
+}
+
+/** Returns the decision that a flowchart node's words make. “Do not drop” does not drop. */
+export function findDecision({ decisions = {} }: Conventions, label: string): string | undefined {
+  const text = toPlainWords(label)
+  return Object.keys(decisions).find((decision) => {
+    const matches = (words: string): boolean => decisions[decision]!.test(words)
+    return matches(text) && !ignoresDenial(text, matches)
+  })
+}
+
+/** True for a step that only tells someone about an event, such as “Log limit exceeded”. */
+export const isReport = (label: string): boolean =>
+  /^(?:log|record|emit|alert|notify|warn|report|update metrics?)\b(?!.*(?:\band\b|&|\+))/.test(toPlainWords(label))
+
+/** True if any of the labels says that a success resets a counter. */
+export const saysSuccessResets = (labels: readonly string[]): boolean =>
+  labels.some((label) => /^(?=.*\b(?:succe|ok\b))(?=.*(?:reset|clear|= ?0))/.test(toPlainWords(label)))
