@@ -46,7 +46,7 @@ test('a second stampede is told with its herd, although that has passed', async 
   const lab = (await loadLab('thundering-herd'))!
   const acts = parseActs('3000:stampede;7000:scope=none;9000:stampede') as PlannedAct[]
   const { beats } = askBeats(await playForBeats(lab, { ...presetScenario(lab, 'play'), acts }, 22_000))
-  expect(beats.find(({ position, role }) => role === 'harm' && position.time >= 9000)!.title).toContain(
+  expect(beats.find(({ position, tone }) => tone === 'failed' && position.time >= 9000)!.title).toContain(
     'database was overloaded',
   )
 })

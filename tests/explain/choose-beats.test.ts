@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Sighting } from '../../src/explain/account/observe.ts'
+import { listPhases } from '../../src/explain/account/phases.ts'
 import type { Action } from '../../src/explain/beats/action-beat.ts'
 import { chooseBeats } from '../../src/explain/beats/choose.ts'
 import type { Beat } from '../../src/explain/types.ts'
@@ -26,9 +27,10 @@ function tell(moments: string, setting?: Beat): string {
       ? []
       : {
           control: word,
+          lastAct: time,
           positions: [{ time, event: time }],
           isYours: false,
-          clauses: { whole: word, begun: word, further: word },
+          clauses: { whole: word, begun: word, further: word, later: word },
           meaning: undefined,
           object: undefined,
           kind: word === 'heal' ? 'back' : 'cause',
@@ -42,8 +44,10 @@ function tell(moments: string, setting?: Beat): string {
   const response = sightings.find(({ beat }) => beat.position.time === turn)
   const turningPoint = response && { position: response.beat.position, response, laterAct: undefined }
   const observed = { sightings, outcomes: [toBeat('end', 100)], purpose: toBeat('purpose', 100) }
+  const withoutGesture = new Map(actions.slice(1).map((action) => [action, []]))
+  const phases = listPhases({ ...observed, withoutGesture }, actions)
   return chooseBeats(
-    { ...observed, actions, bystanders: [], calm: undefined, relief: undefined, setting, turningPoint },
+    { ...observed, actions, phases, culprit: undefined, calm: undefined, relief: undefined, setting, turningPoint },
     1,
   )
     .map(({ title }) => title)
@@ -71,7 +75,7 @@ test.each([
   [
     'a long story keeps a repeated response to another fault',
     'kill fails opens burst queues opens heal',
-    'Kill. fails opens Burst. Again: opens Heal. end',
+    'Kill. fails opens Burst. queues Again: opens Heal. end',
   ],
   [
     'a long story does not keep a recovery without its relapse',
@@ -81,7 +85,7 @@ test.each([
   [
     'a long story keeps its turning point, although that is a repeat of the least important rule',
     'kill fails sheds queues opens probes burst sheds! heal',
-    'Kill. fails opens Burst. sheds Heal. end',
+    'Kill. fails opens probes Burst. sheds Heal. end',
   ],
 ])('%s', (_, moments, titles) => expect(tell(moments)).toBe(titles))
 

@@ -6,6 +6,7 @@ import { MIN_CALM } from '../moment-log.ts'
 import type { RecordedRun } from '../moment-search.ts'
 import { canReplayWhole, measureReplay } from '../replays.ts'
 import type { IncidentSpan } from './span.ts'
+import type { Trouble } from './troubles.ts'
 
 /** At most this many sliders or buttons are tested, because each costs a replay. */
 const MAX_CONTROLS = 2
@@ -19,6 +20,7 @@ const MIN_SHARE = 0.1
 export function* findBystanders(
   recorded: RecordedRun,
   { episodes, start }: IncidentSpan,
+  troubles: readonly Trouble[],
   position: Position,
   hadTrouble: boolean,
 ): Generator<number, readonly Episode[]> {
@@ -31,6 +33,7 @@ export function* findBystanders(
   const bystanders: Episode[] = []
   for (const control of controls) {
     const own = causes.filter((each) => each.control === control)
+    if (troubles.some((each) => each.start.time >= own[0]!.start)) continue
     const hadTimeToAct = position.time - own.at(-1)!.start >= MIN_CALM * playSpeedOf(lab)
     // A button that ends one of them can also end other faults.
     const acts = own.flatMap((each) => each.acts).filter((act) => (history.acts[act]!.do ?? control) === control)

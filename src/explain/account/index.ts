@@ -1,18 +1,24 @@
 import type { Millis } from '../../base/units.ts'
-import { type Episode, isInForce } from '../../scenario/episodes.ts'
+import { playSpeedOf } from '../../contract/play.ts'
+import type { Episode } from '../../scenario/episodes.ts'
 import type { Position } from '../../sim/model.ts'
 import { type Finding, investigate, type Question } from '../investigation.ts'
 import type { RecordedRun } from '../moment-search.ts'
 import { findBystanders } from './bystanders.ts'
 import { findCulprit } from './culprit.ts'
+import { type Gesture, listGestures } from './gestures.ts'
 import { type HarmCourse, traceHarm } from './harm.ts'
 import { type Narration, type Observations, observeIncident, type Sighting } from './observe.ts'
 import { type IncidentOutline, outlineIncident } from './outline.ts'
+import { listPhases, type Phase } from './phases.ts'
 import { type DecidingSetting, findDecidingSetting } from './setting.ts'
 import type { IncidentSpan } from './span.ts'
 
 /** A rule that applies more often than this in an incident tells a continuous activity, and not separate decisions. */
 const MAX_DECISIONS = 8
+
+/** Responses that are less playback apart than this are one activity too. */
+const MIN_DECISION_GAP: Millis = 1000
 
 /** Where an incident's harm stopped for good. */
 export interface TurningPoint {
@@ -29,6 +35,10 @@ export interface IncidentAccount extends IncidentOutline {
   readonly preceded: 'incident' | 'trouble' | undefined
   /** The actions that added no harm to the incident. They are tested only if the query has a `narration`. */
   readonly bystanders: readonly Episode[]
+  /** The presses and drags, in order. */
+  readonly gestures: readonly Gesture[]
+  /** What followed each gesture, if a narration was given. */
+  readonly phases: readonly Phase[]
   /** The faults that still apply at the end. */
   readonly lasting: readonly Episode[]
   /** Undefined while the trouble lasts. `setting` or the outcome then gives the reason. */
@@ -53,7 +63,11 @@ export interface AccountQuery {
 type Ending = Readonly<Record<'peaked' | 'stopped' | 'calm', Position>>
 
 /** Returns the recovery that followed the bulk of the harm, or else the latest response that came in time to stop it. */
-function findTurningResponse(sightings: readonly Sighting[], { calm, peaked, stopped }: Ending): Sighting | undefined {
+function findTurningResponse(
+  sightings: readonly Sighting[],
+  { calm, peaked, stopped }: Ending,
+  speed: number,
+): Sighting | undefined {
   const isBefore =
     ({ time }: Position) =>
     (each: Sighting) =>
@@ -64,13 +78,18 @@ function findTurningResponse(sightings: readonly Sighting[], { calm, peaked, sto
     .find(({ beat, isRecovery }) => isRecovery && beat.position.time >= peaked.time)
   const responses = all.filter(isBefore(stopped))
   const repeats = responses.filter(({ rule }) => rule === responses.at(-1)!.rule)
-  return recovery ?? (repeats.length > MAX_DECISIONS && !repeats[0]!.isRecovery ? repeats[0] : repeats.at(-1))
+  const isSeparate = (each: Sighting, index: number): boolean =>
+    index === 0 || each.beat.position.time - repeats[index - 1]!.beat.position.time >= MIN_DECISION_GAP * speed
+  return (
+    recovery ?? (repeats.length > MAX_DECISIONS && !repeats[0]!.isRecovery ? repeats[0] : repeats.findLast(isSeparate))
+  )
 }
 
 function findTurningPoint(
-  { history }: RecordedRun,
+  { history, lab }: RecordedRun,
   { episodes }: IncidentSpan,
   { calm, longestLull, peaked, stopped, troubles, worst }: HarmCourse,
+  gestures: readonly Gesture[],
   sightings: readonly Sighting[] = [],
 ): TurningPoint | undefined {
   if (!stopped || !calm) return undefined
@@ -82,8 +101,19 @@ function findTurningPoint(
   const actedAt = history.acts.findLast(({ at }) => at <= (worst?.position.time ?? Infinity))?.at ?? 0
   const end = troubles.find((each) => each.end!.time > actedAt)?.end ?? calm
   const last = end.time < stopped.time ? end : stopped
-  const response = findTurningResponse(sightings, { calm: end, peaked: peaked ?? last, stopped: last })
-  return { position: stopped, response, laterAct }
+  const response = findTurningResponse(
+    sightings,
+    { calm: end, peaked: peaked ?? last, stopped: last },
+    playSpeedOf(lab),
+  )
+  // If the harm went on until a repair, a response that merely repeated did not stop it.
+  const isRepaired = gestures.findLast(({ positions }) => positions[0]!.time <= last.time)?.kind === 'back'
+  const isRepeat = sightings.find(({ rule }) => rule === response?.rule) !== response
+  return {
+    position: stopped,
+    response: isRepaired && isRepeat && !response?.isRecovery ? undefined : response,
+    laterAct,
+  }
 }
 
 /** Earlier trouble counts if it did harm, or still lasted when the incident began. */
@@ -103,17 +133,32 @@ export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generat
   // A question about one step or arrow is not about the incident.
   const outline = question && !question.caption ? undefined : outlineIncident(recorded, now, at)
   const { harm, span } = outline ?? {}
-  const observed = span && narrate && recorded.log && (yield* observeIncident(recorded, narrate(span), span))
+  const gestures = listGestures(recorded, span?.episodes ?? [], harm?.troubles ?? [])
+  const observed = span && narrate && recorded.log && (yield* observeIncident(recorded, narrate(span), span, gestures))
   const end = observed?.outcomes.at(-1)?.position ?? recorded.run.simulation.position
   const setting = span && harm && (yield* findDecidingSetting(recorded, span, harm, harm.calm ?? end))
   const lasting = span?.episodes.filter((each) => each.isFault && each.end === undefined) ?? []
   const preceded = span && findEarlierTrouble(recorded, span)
   const bystanders =
-    span && observed && harm?.figure ? yield* findBystanders(recorded, span, end, preceded === 'trouble') : []
+    span && observed && harm?.figure
+      ? yield* findBystanders(recorded, span, harm.troubles, end, preceded === 'trouble')
+      : []
   const suspects = span?.episodes.filter(({ control }) => !bystanders.some((each) => each.control === control)) ?? []
-  const isAside = ({ beat }: Sighting): boolean => bystanders.some((each) => isInForce(each, beat.position.time))
-  const responses = observed?.sightings.filter((each) => each.isRecovery || !isAside(each))
-  const turningPoint = span && harm && findTurningPoint(recorded, span, harm, responses)
+  const phases = observed ? listPhases(observed, gestures) : []
+  const turningPoint = span && harm && findTurningPoint(recorded, span, harm, gestures, observed?.sightings)
   const culprit = bystanders.length > 0 ? findCulprit(suspects, harm?.rises ?? []) : outline?.culprit
-  return { span, preceded, culprit, bystanders, lasting, harm, turningPoint, setting, observed, finding }
+  return {
+    span,
+    gestures,
+    phases,
+    preceded,
+    culprit,
+    bystanders,
+    lasting,
+    harm,
+    turningPoint,
+    setting,
+    observed,
+    finding,
+  }
 }

@@ -7,10 +7,13 @@ import type { Params, ParamValues } from '../../contract/param.ts'
 import { playSpeedOf } from '../../contract/play.ts'
 import { createRunState } from '../../experiment/run-state.ts'
 import { deepCopy } from '../../sim/copy.ts'
+import type { Position } from '../../sim/model.ts'
 import type { AnySimulation } from '../../sim/simulation.ts'
 import { readCaption, readCondition } from '../caption.ts'
 import type { Inspected } from '../replays.ts'
+import { copyAt } from '../transition-search.ts'
 import type { Beat } from '../types.ts'
+import { type Gesture, selectDeliberate } from './gestures.ts'
 import { findRow } from './rows.ts'
 import type { IncidentSpan } from './span.ts'
 
@@ -18,6 +21,9 @@ import type { IncidentSpan } from './span.ts'
 const READING_PERIOD: Millis = 200
 /** Later readings are this share of the incident's age apart, so that a long one needs few of them. */
 const READING_GROWTH = 1 / 300
+
+/** The replays that leave out a gesture share this many events. */
+const MAX_TESTED_EVENTS = 60_000
 
 const TONES = { harm: 'failed', response: 'caution', recovery: 'fine' } as const
 
@@ -51,6 +57,8 @@ export interface Observations {
   readonly outcomes: readonly Beat[]
   /** How things stood just before the incident. */
   readonly opening?: Beat
+  /** By gesture: the sightings up to the next one, in a replay without it. A gesture that was not tested has no entry. */
+  readonly withoutGesture?: ReadonlyMap<Gesture, readonly Sighting[]>
   /** What the mechanism is waiting for at the end. */
   readonly purpose: Beat
 }
@@ -61,20 +69,20 @@ class Witness {
   readonly #mechanism: Narration
   readonly #copy: AnySimulation
   readonly #start: Millis
-  readonly #before: unknown
-  readonly #countsBefore: ArrayLike<number>
+  #before: unknown
+  #countsBefore: ArrayLike<number>
   readonly #rulesByPart: readonly (readonly Rule[])[]
   /** The rules that have applied since the previous reading, or whose state held then. They do not apply again yet. */
   #applied = new Set<Rule>()
   /** The first sighting of the rules with each key. */
-  readonly #keys = new Map<string, Sighting>()
+  #keys = new Map<string, Sighting>()
   #pending: (readonly [rule: Rule, part: number, numbers: readonly number[]])[] = []
   #nextReading: Millis
   readonly #opening: Beat
   readonly sightings: Sighting[] = []
   readonly outcomes: Beat[] = []
 
-  constructor(lab: AnyLab, mechanism: Narration, copy: AnySimulation, { start }: IncidentSpan) {
+  constructor(lab: AnyLab, mechanism: Narration, copy: AnySimulation, start: Millis) {
     this.#lab = lab
     this.#mechanism = mechanism
     this.#copy = copy
@@ -86,6 +94,17 @@ class Witness {
       mechanism.rules.filter(({ parts }) => parts?.includes(part)),
     )
     this.#opening = this.#readOutcome(this.#look(copy.now))
+  }
+
+  /** Returns a witness for another copy at the same position, which remembers what this one has seen. */
+  branch(copy: AnySimulation): Witness {
+    const other = new Witness(this.#lab, this.#mechanism, copy, this.#start)
+    other.#before = this.#before
+    other.#countsBefore = this.#countsBefore
+    other.#applied = new Set(this.#applied)
+    other.#keys = new Map(this.#keys)
+    other.#nextReading = this.#nextReading
+    return other
   }
 
   onPart(part: number, a: number, b: number, c: number, d: number): void {
@@ -190,14 +209,37 @@ export function* observeIncident(
   { budget, history, lab, run }: Inspected,
   mechanism: Narration,
   span: IncidentSpan,
+  gestures: readonly Gesture[],
 ): Generator<number, Observations> {
   const { end, episodes, start } = span
   const firstEvent = history.events[episodes[0]?.acts[0] ?? -1] ?? Infinity
   const copy = run.replayFrom((_, event, time) => event < firstEvent && time <= start)
   while (copy.advance({ time: start, event: firstEvent - 1 }, budget) === 'behind') yield 0
-  const witness = new Witness(lab, mechanism, copy, span)
+  const witness = new Witness(lab, mechanism, copy, start)
   copy.observer = witness
+  function* playTo(position: Position): Generator<number> {
+    while (copy.advance(position, budget) === 'behind') yield (copy.now - start) / (end - start) || 0
+  }
   const last = { time: end, event: run.end.event }
-  while (copy.advance(last, budget) === 'behind') yield (copy.now - start) / (end - start) || 0
-  return witness.finish()
+  const findEdge = (gesture: Gesture | undefined): Position =>
+    gesture ? { time: gesture.positions[0]!.time, event: gesture.positions[0]!.event - 1 } : last
+  const later = selectDeliberate(gestures).slice(1)
+  // One fault and its repair leave no doubt about what caused what.
+  const tested = later.every(({ kind }) => kind === 'back') ? [] : later
+  const withoutGesture = new Map<Gesture, readonly Sighting[]>()
+  for (const [index, gesture] of tested.entries()) {
+    yield* playTo(findEdge(gesture))
+    const other = yield* copyAt(run, copy.number, budget)
+    other.plan(run.acts.slice(0, other.acted))
+    const branch = witness.branch(other)
+    other.observer = branch
+    const seenBefore = witness.sightings.length
+    yield* playTo(findEdge(tested[index + 1]))
+    if (witness.sightings.length === seenBefore) continue
+    const until = { time: copy.now, event: other.number + Math.floor(MAX_TESTED_EVENTS / tested.length) }
+    while (other.advance(until, budget) === 'behind') yield (copy.now - start) / (end - start) || 0
+    if (other.now >= until.time) withoutGesture.set(gesture, branch.sightings)
+  }
+  yield* playTo(last)
+  return { ...witness.finish(), withoutGesture }
 }

@@ -90,6 +90,9 @@ function avoidsHarm(
   const [saved] = compare([figure], run.recent, other.recent)
   const [whole] = compare([figure], run.total, other.total)
   if (!saved || !whole || saved.isBetter || whole.isBetter) return false
+  // A figure has no value in a run that does none of the work that it counts.
+  if (listWeighedFigures(lab).some(([key]) => Number.isNaN(other.total[key]) && !Number.isNaN(run.total[key])))
+    return false
   const { isPeak, isViolation, margin = 1 } = figure[1]
   const { gap, own } = isPeak ? whole : saved
   const isBlamed = text !== undefined
@@ -133,8 +136,8 @@ export function* findDecidingSetting(
     const other = yield* measureReplay(recorded, start, position, { acts: [], held })
     if (!other || !avoidsHarm(lab, figure, candidate, run, other)) continue
     const difference = isWhole ? compare([figure], run[period], other[period])[0] : undefined
-    // The lab's sentence is in the present tense.
-    const isOutdated = calm && findLastChange(Object.keys(candidate.set)) > worst.position.time
+    // The lab's sentence is in the present tense, and can quote any setting.
+    const isOutdated = calm && findLastChange(Object.keys(params)) > worst.position.time
     return { ...(isOutdated ? { set: candidate.set } : candidate), difference, params }
   }
   return undefined

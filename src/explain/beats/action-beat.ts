@@ -1,27 +1,20 @@
-import { capitalize, type Millis } from '../../base/units.ts'
+import { capitalize } from '../../base/units.ts'
 import type { Position } from '../../sim/model.ts'
+import type { Gesture } from '../account/gestures.ts'
 import { comparePositions } from '../moments.ts'
 import type { Beat } from '../types.ts'
 
 const MAX_WORDS = 25
 const MAX_NUMBERS = 3
 
-/** A press, or one movement of a slider. */
-export interface Action {
-  /** The key of its act or setting. */
-  readonly control: string
-  /** Where each of its acts was applied. */
-  readonly positions: readonly Position[]
-  /** When the action was undone. */
-  readonly endedAt?: Millis | undefined
+/** A gesture with its words. */
+export interface Action extends Gesture {
   /** Whether its clauses need "you" before them. */
   readonly isYours: boolean
-  /** What was done: in full, while a drag is still under way, and directly after a use of the same control. */
-  readonly clauses: Readonly<Record<'whole' | 'begun' | 'further', string>>
+  /** What was done: in full, while a drag is still under way, directly after a use of the same control, and after untold uses. */
+  readonly clauses: Readonly<Record<'whole' | 'begun' | 'further' | 'later', string>>
   readonly meaning: string | undefined
   readonly object: string | undefined
-  /** A `cause` is a fault or a change of load. A `nudge` hardly changes a value. */
-  readonly kind: 'cause' | 'back' | 'tuning' | 'nudge'
 }
 
 /** Whether a text is short enough for a beat. */
@@ -42,7 +35,8 @@ export function tellActions(actions: readonly Action[], next: Position | undefin
   const phrases = actions.map((action, index) => {
     const { clauses, control, isYours, positions } = action
     const previous = actions[index - 1]
-    const finished = previous?.control === control ? clauses.further : clauses.whole
+    const sequel = previous?.swing?.last === action.swing?.from ? clauses.further : clauses.later
+    const finished = previous?.control === control ? sequel : clauses.whole
     const clause = action === last && position !== positions.at(-1) ? clauses.begun : finished
     return isYours && !previous?.isYours ? `you ${clause}` : clause
   })
@@ -50,4 +44,12 @@ export function tellActions(actions: readonly Action[], next: Position | undefin
   const explained = `${sentence} ${meaningOf(actions)}`.trim()
   const text = fitsBeat(explained) ? explained : sentence
   return { role: 'action', position, tone: 'plain', title: sentence, text, object: last.object, row: 'actions' }
+}
+
+/** Tells actions and what followed as one beat, at the instant of the latter. That keeps only its title if it is too long. */
+export function tellWithEffect(actions: readonly Action[], effect: Beat): Beat {
+  const done = tellActions(actions, effect.position).title
+  const title = `${done} ${effect.title}`
+  const text = `${done} ${effect.text}`
+  return { ...effect, role: 'action', title, text: fitsBeat(text) ? text : title }
 }

@@ -2,11 +2,14 @@ import { formatParamValue, qualifiedLabel } from '../../contract/display/text.ts
 import type { AnyLab } from '../../contract/lab.ts'
 import type { Episode } from '../../scenario/episodes.ts'
 import type { IncidentAccount } from '../account/index.ts'
+import type { Sighting } from '../account/observe.ts'
 import type { Trouble } from '../account/troubles.ts'
+import { comparePositions } from '../moments.ts'
 import type { Beat } from '../types.ts'
 import { type Action, fitsBeat } from './action-beat.ts'
 
 const RELAPSE_SENTENCE = 'That passed, but trouble returned.'
+const UNRELATED_SENTENCE = 'That was not the cause of the next event.'
 const EARLIER_TROUBLE_SENTENCES = {
   trouble: 'The run had shown trouble even before any action.',
   incident: 'This story leaves out an earlier incident, and its harm.',
@@ -21,7 +24,7 @@ function addSentence(beats: readonly Beat[], index: number, sentence: string): r
 
 /** Says so if the run recovered between a beat and the one before it, which would otherwise read as its cause. */
 function markReturn(beat: Beat, previous: Beat | undefined, troubles: readonly Trouble[]): Beat {
-  if (!previous || previous.role === 'action' || previous.tone === 'fine') return beat
+  if (!previous || beat.role === 'action' || previous.role === 'action' || previous.tone === 'fine') return beat
   const hasRecovered = troubles.some(
     ({ end }, index) =>
       end && end.time > previous.position.time && (troubles[index + 1]?.start.time ?? Infinity) <= beat.position.time,
@@ -47,16 +50,25 @@ export function addContext(
   lab: AnyLab,
   chosen: readonly Beat[],
   actions: readonly Action[],
-  { bystanders, harm, lasting, observed, preceded }: IncidentAccount,
+  { bystanders, harm, lasting, observed, phases, preceded }: IncidentAccount,
 ): readonly Beat[] {
   let beats: readonly Beat[] = chosen.map((beat, index) => markReturn(beat, chosen[index - 1], harm?.troubles ?? []))
   /** Adds a sentence to the first of some beats that has room. */
   function add(sentence: string, ...indices: readonly number[]): void {
     beats = indices.map((index) => addSentence(beats, index, sentence)).find(Boolean) ?? beats
   }
+  /** Returns the index of the beat that tells only actions, and that ends with this one. */
+  const findBeat = (action: Action | undefined): number =>
+    chosen.findIndex(({ position }) => action?.positions.includes(position))
+  for (const { gesture, unrelated } of phases.slice(1)) {
+    const told = findBeat(actions[gesture])
+    const isNext = ({ beat }: Sighting): boolean => beat.position === chosen[told + 1]?.position
+    const isAlone = told > 0 && comparePositions(chosen[told - 1]!.position, actions[gesture - 1]!.positions[0]!) >= 0
+    if (isAlone && unrelated.some(isNext)) add(UNRELATED_SENTENCE, told)
+  }
   for (const each of bystanders) {
-    const told = beats.findIndex(({ position, role }) => role === 'action' && position.time >= each.start)
-    add(`A replay shows that ${labelOf(lab, each)} added little to the harm.`, told)
+    const uses = actions.filter(({ control }) => control === each.control)
+    add(`A replay shows that ${labelOf(lab, each)} added little to the harm.`, ...uses.map(findBeat))
   }
   const { title, tone = 'fine' } = observed?.opening ?? {}
   const isNamed = preceded === 'trouble' && tone !== 'fine' && tone !== 'idle'

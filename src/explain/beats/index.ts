@@ -33,11 +33,15 @@ export interface BeatsQuery {
 /** Says that the harm stopped before a later action, which would otherwise seem to have ended it. */
 function tellRelief(
   { history, lab, log }: RecordedRun,
-  { harm, turningPoint }: IncidentAccount,
+  { gestures, harm, turningPoint }: IncidentAccount,
   { outcomes }: Observations,
 ): Beat | undefined {
   const actedAt = history.acts[turningPoint?.laterAct ?? -1]?.at
   if (!turningPoint || !harm?.calm || !harm.figure || actedAt === undefined) return undefined
+  if (turningPoint.response?.isRecovery && turningPoint.response.beat.position.time < actedAt) return undefined
+  // A reader would not take a new fault for the cause of a recovery, and a drag that had begun can be its cause.
+  const next = gestures.find(({ positions }) => positions.at(-1)!.time >= actedAt)
+  if (!next || next.kind === 'cause' || next.positions[0]!.time < actedAt) return undefined
   const { calm, figure } = harm
   const since = turningPoint.position.time
   // A caption reports trouble for a while after it has ended, so the action can come before the calm.
@@ -59,12 +63,6 @@ function tellRelief(
   return { ...outcomes[0]!, position: reading.position, role: 'response', tone: 'fine', title, text, object: undefined }
 }
 
-/** Says how things stood when the culprit's harm rose fastest. */
-function tellWorst({ culprit }: IncidentAccount, { outcomes }: Observations): Beat | undefined {
-  const outcome = outcomes.find(({ position }) => position.time >= (culprit?.worst.position.time ?? Infinity))
-  return outcome && { ...outcome, role: 'harm' }
-}
-
 /** Tells an incident of a run in beats. It replays a copy, and yields its progress whenever the budget expires. */
 export function* tellIncident(
   recorded: RecordedRun,
@@ -82,16 +80,15 @@ export function* tellIncident(
   const { harm, observed, span, turningPoint } = account
   if (!span) return { beats: [], start: 0, from: 0, to: now }
   const { end, episodes, start } = span
-  const actions = listActions(toActionSource(recorded, scheduled), declared, episodes, harm?.troubles ?? [])
+  const actions = listActions(toActionSource(recorded, scheduled), declared, episodes, account.gestures)
   // A system has no walkthrough, but its clips tell the actions.
   if (!observed)
     return { beats: actions.map((action) => tellActions([action], undefined)), start, from: start, to: end }
   const [title, text] = account.setting ? tellSetting(lab, account.setting) : []
   const setting = title && text ? { ...observed.purpose, title, text } : undefined
   const relief = tellRelief(recorded, account, observed)
-  const worst = tellWorst(account, observed)
   const margin = MARGIN * playSpeedOf(lab)
-  const chosen = chooseBeats({ ...account, ...observed, actions, calm: harm?.calm, relief, setting, worst }, margin)
+  const chosen = chooseBeats({ ...account, ...observed, actions, calm: harm?.calm, relief, setting }, margin)
   const beats = addContext(lab, chosen, actions, account)
   const to = Math.min(now, (beats.at(-1)?.position.time ?? now) + margin)
   const facts = {

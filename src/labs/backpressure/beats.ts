@@ -198,6 +198,17 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
         'The queue overflowed.',
         `The queue is full, because ${fullReasons[world.episode.fullBecause]}. Each further arrival means a **lost item**.`,
       ]),
+      onEvent(
+        [flow.tooLate],
+        { role: 'harm', object: 'lost' },
+        (_, run) =>
+          run.last(codel.drops) !== run.now &&
+          run.last(codel.begins) !== run.now &&
+          depthOf(run) >= run.params.capacity && [
+            'The smaller queue dropped items.',
+            'The queue held more items than its new capacity allows, so the excess was **dropped**.',
+          ],
+      ),
       onCaption(outOfMemory, { role: 'harm', row: 'signal' }, () => [
         'Memory ran out.',
         'The queue grew until it ran **out of memory**, which would crash a real process.',

@@ -112,7 +112,7 @@ const outcomes: Outcomes<typeof params, LockWorld, LockCondition> = {
       run,
       'Locks expire while in use.',
       run.params.pauseRate > 0
-        ? 'Random pauses continue, and one that outlasts the TTL lets a lock **expire while in use**.'
+        ? 'Random pauses continue, and a long one lets a held lock **expire**.'
         : 'The work outlasts the TTL, so locks can **expire while in use**.',
     ),
   twoLeaders: (_, run) => tell(run, 'Two clients act as leader.', '**Two clients** act as leader.', 'clients'),

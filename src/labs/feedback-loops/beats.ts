@@ -20,7 +20,9 @@ function explainCollapse(run: Run): string {
   if (isPaused(run)) return ' The service is paused, so it sends no responses.'
   return backlogSeconds(run.world) * 1000 > run.params.timeout
     ? ' The queue is so long that clients give up before the service reaches their request.'
-    : ''
+    : run.params.errors > 0
+      ? ` The service returns errors for ${formatPercent(run.params.errors)} of attempts.`
+      : ''
 }
 
 /** Adds the requests that the incident has cost. */
@@ -159,7 +161,7 @@ export const beats: LabBeats<typeof params, FeedbackWorld> = {
       ),
       onEvent([condition.collapses], { role: 'harm', object: 'failed' }, ({ answered }, run) => [
         'Most requests stopped succeeding.',
-        `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded.` +
+        `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded so far.` +
           explainCollapse(run),
       ]),
       onEvent([condition.strains], { role: 'harm', row: 'signal' }, ({ work }, run) => [

@@ -13,8 +13,11 @@ const { onCaption, onEvent, onState } = createBeatRules<typeof params, HerdWorld
 
 const countFailed = ({ before, world }: Run): number => world.reads.failed - before.reads.failed
 
-const describeLosses = (run: Run): string =>
-  countFailed(run) > 0 ? `${formatCount(countFailed(run), 'reads')} failed along the way.` : 'No read failed.'
+function describeLosses(run: Run): string {
+  if (countFailed(run) > 0) return `${formatCount(countFailed(run), 'reads')} failed along the way.`
+  const waited = run.world.reads.waited - run.before.reads.waited
+  return waited > 0 ? `${formatCount(waited, 'reads')} had to wait, but none failed.` : 'No read failed.'
+}
 
 /** Tells who is waiting for the database or, if nobody is, the rest of the condition. */
 function conclude(run: Run, title: string, rest: string): Wording {

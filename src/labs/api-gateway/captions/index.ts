@@ -38,8 +38,10 @@ export const slow = defineCaption(
   'slow',
   ({ completed, recentlySlow }) => (recentlySlow >= completed / 2 ? 'failed' : 'caution'),
   ({ completed, recentlySlow }: Numbers<'completed' | 'recentlySlow'>) =>
-    `In the last second, **${formatNumber(recentlySlow)} of ${formatCount(completed, 'requests')}** took over ` +
-    `${formatDuration(SLOW_THRESHOLD)}.`,
+    completed === 0
+      ? `The **latest requests** took over ${formatDuration(SLOW_THRESHOLD)}.`
+      : `In the last second, **${formatNumber(recentlySlow)} of ${formatCount(completed, 'requests')}** took over ` +
+        `${formatDuration(SLOW_THRESHOLD)}.`,
 )
 
 type Failures = Numbers<'completed' | 'recentlyFailed' | 'hurt'> & {
@@ -114,7 +116,9 @@ function describeRequests(run: GatewayRunState): Caption {
   const completed = countInLastSecond(world, ({ legitimate }) => legitimate)
   if (world.counts.failed > 0 && isRecentFailure(now - world.incident.lastFailureAt, run.params.arrivalRate))
     return describeFailures(run, completed)
-  if (completed === 0) return idle({ pending: world.requests.served.waiting })
+  const pending = world.requests.served.waiting
+  // Under light traffic, a second without any response does not end a period of slow ones.
+  if (completed === 0 && !(world.isSlow && pending > 0)) return idle({ pending })
   const backends = describeBackends(run)
   if (world.isSlow) {
     const recentlySlow = countInLastSecond(world, (counts) => counts.slow)

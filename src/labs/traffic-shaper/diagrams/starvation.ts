@@ -1,4 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
+import { queuedPackets } from '../../../engines/scheduling/router.ts'
 import { connections, drainSpeed, type ShaperWorld, trafficNames } from '../model/world.ts'
 import type { ShaperParams } from '../params.ts'
 import { throughputByType } from '../probes.ts'
@@ -13,8 +14,13 @@ function isStarting({ transfers }: ShaperWorld, type: number, now: Millis, rampU
 export function findStarvedClass(world: ShaperWorld, values: ShaperParams, now: Millis): string | undefined {
   // Throughput is measured over a second, and slow start takes several round trips.
   const rampUp = Math.max(1000, 8 * values.roundTrip)
+  // A sender with a long round trip can be silent for that second, while it waits for acknowledgements.
+  const isSilent = (each: number): boolean =>
+    values.roundTrip > 500 &&
+    !queuedPackets(world.router).some(({ connection }) => connections[connection]!.type === each)
   const type = throughputByType(world, values, now, drainSpeed(values)).findIndex(
-    ({ fair, gets }, each) => now >= 1000 && fair > 1 && gets < fair / 20 && !isStarting(world, each, now, rampUp),
+    ({ fair, gets }, each) =>
+      now >= 1000 && fair > 1 && gets < fair / 20 && !isStarting(world, each, now, rampUp) && !isSilent(each),
   )
   return trafficNames[type]
 }

@@ -1,0 +1,120 @@
+import type { Millis } from '../../base/units.ts'
+import { trackDistance } from '../../scenario/controls.ts'
+import { listSwings, readSettingsBefore, type Swing } from '../../scenario/episode-text.ts'
+import { type Episode, TURN } from '../../scenario/episodes.ts'
+import type { Position } from '../../sim/model.ts'
+import { type ControlUses, isSameDrag } from '../act-history.ts'
+import type { Inspected } from '../replays.ts'
+import { selectTroubles, type Trouble } from './troubles.ts'
+
+/** A slow drag rests between all its steps. A rest that is this many times as long as a step ends it. */
+const LONG_REST = 4
+
+/** A press, or one movement of a slider. */
+export interface Gesture {
+  /** The key of its act or setting. */
+  readonly control: string
+  /** The index of its last act. */
+  readonly lastAct: number
+  /** How the slider moved. Undefined for a press. */
+  readonly swing?: Swing | undefined
+  /** Where each of its acts was applied. */
+  readonly positions: readonly Position[]
+  /** When it was undone. */
+  readonly endedAt?: Millis | undefined
+  /** A `cause` is a fault or a change of load. A `nudge` hardly changes a value. */
+  readonly kind: 'cause' | 'back' | 'tuning' | 'nudge'
+}
+
+/**
+ * Splits acts into presses and drags. A slider that goes on after a rest without trouble is still one drag. One that
+ * turned back is two: to its extreme, and from there to where it rested.
+ */
+function splitIntoUses(
+  { history, lab }: Inspected,
+  episodes: readonly Episode[],
+  troubles: readonly Trouble[],
+): readonly ControlUses[] {
+  const controls = new Map(episodes.flatMap(({ acts, control }) => acts.map((act) => [act, control] as const)))
+  const ways = episodes.flatMap(({ back, out }) => [out, back])
+  const timeOf = (act: number): number => history.acts[act]?.at ?? NaN
+  /** Whether the slider rested in trouble, and for much longer than between its neighbouring steps. */
+  function followsPause(act: number, previous: number): boolean {
+    const steps = [timeOf(previous) - timeOf(previous - 1), timeOf(act + 1) - timeOf(act)].filter((step) => step >= 0)
+    const isLong = steps.some((step) => timeOf(act) - timeOf(previous) > LONG_REST * step)
+    return isLong && selectTroubles(troubles, timeOf(previous), timeOf(act)).length > 0
+  }
+  const drags: number[][] = []
+  for (const act of [...controls.keys()].sort((a, b) => a - b)) {
+    const previous = drags.at(-1)?.at(-1) ?? -1
+    const goesOn = !followsPause(act, previous) && ways.some((way) => way.includes(previous) && way.includes(act))
+    const isSame =
+      controls.get(previous) === controls.get(act) &&
+      isSameDrag(lab, history.acts[previous]!, {
+        ...history.acts[act]!,
+        ...(goesOn && { at: history.acts[previous]!.at }),
+      })
+    if (isSame) drags.at(-1)!.push(act)
+    else drags.push([act])
+  }
+  function splitAtTurn(uses: ControlUses): readonly ControlUses[] {
+    const [swing] = listSwings(lab, history, uses)
+    if (!swing || swing.extreme === swing.last) return [uses]
+    const turn = uses.findLastIndex((act) => history.acts[act]!.set?.[swing.setting] === swing.extreme) + 1
+    const back = uses.slice(turn)
+    // In trouble, the value that did the harm can be that of a later turn.
+    const isTroubled = selectTroubles(troubles, timeOf(back[0]!), timeOf(back.at(-1)!)).length > 0
+    return [uses.slice(0, turn), ...(isTroubled ? splitAtTurn(back) : [back])]
+  }
+  return drags.flatMap(splitAtTurn)
+}
+
+function classify({ lab }: Inspected, episode: Episode, act: number, swing: Swing | undefined): Gesture['kind'] {
+  const { acts, end, group, out, values } = episode
+  if (
+    swing &&
+    values?.setting === swing.setting &&
+    swing.from !== values.from &&
+    (end === undefined || act !== acts.at(-1))
+  ) {
+    const param = lab.params[swing.setting]
+    const share = trackDistance(param, swing.from, swing.last) / trackDistance(param, values.from, values.extreme)
+    // On a logarithmic track, a short move can double a value.
+    if (Math.abs(share) < TURN && Math.abs(Number(swing.last) / Number(swing.from) - 1) < TURN) return 'nudge'
+  }
+  if (group === 'mechanism') return 'tuning'
+  return out.includes(act) ? 'cause' : 'back'
+}
+
+/** Whether a press only sets what is already set. Telling it would suggest a recovery since the previous one. */
+function changesNothing({ history, lab }: Inspected, index: number): boolean {
+  const { event, sets } = lab.acts[history.acts[index]!.do!]!
+  const before = readSettingsBefore(lab, history, index)
+  return !event && typeof sets === 'object' && Object.entries(sets).every(([name, value]) => before[name] === value)
+}
+
+/** Lists what was done in some episodes, in order. */
+export function listGestures(
+  source: Inspected,
+  episodes: readonly Episode[],
+  troubles: readonly Trouble[],
+): readonly Gesture[] {
+  const { history, lab } = source
+  const used = new Set<string>()
+  return splitIntoUses(source, episodes, troubles).flatMap((uses) => {
+    const lastAct = uses.at(-1)!
+    const button = history.acts[lastAct]!.do
+    const [swing] = button ? [] : listSwings(lab, history, uses)
+    const control = button ?? swing?.setting
+    if (!control || (button && used.has(button) && changesNothing(source, lastAct))) return []
+    if (swing && used.has(control) && swing.from === swing.extreme && swing.from === swing.last) return []
+    used.add(control)
+    const episode = episodes.findLast(({ acts }) => acts.includes(lastAct))!
+    const positions = uses.map((act) => ({ time: history.acts[act]!.at, event: history.events[act]! }))
+    return { control, lastAct, swing, positions, endedAt: episode.end, kind: classify(source, episode, lastAct, swing) }
+  })
+}
+
+/** Leaves out the gestures that only correct an earlier one. */
+export const selectDeliberate = <Each extends Gesture>(gestures: readonly Each[]): readonly Each[] =>
+  gestures.filter(({ kind }, index) => index === 0 || kind !== 'nudge')

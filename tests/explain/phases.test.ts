@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest'
+import '../load-on-demand.ts'
+import { tellLink } from './ask-beats.ts'
+
+const tell = async (lab: string, query: string) =>
+  (await tellLink(`#/${lab}/play?${query}`)).beats.map(({ text }) => text.replaceAll('**', '')).join('\n')
+
+test.each([
+  [
+    'a repair shares a beat with its recovery, which leaves room for the gravest harm',
+    'health-checks',
+    'acts=13384:dbDown;24252:hang;38090:heal&at=46587',
+    /no pod left[\s\S]*You cleared the faults\. Pod \S+ passes/,
+  ],
+  [
+    'an event that a replay has without the action before it is not put down to that action',
+    'health-checks',
+    'acts=10700:hang;17100:dbDown&at=30000',
+    /database down\. That was not the cause of the next event\.\n.*it was hung/,
+  ],
+  [
+    'a long story keeps the setting that its outcome depends on',
+    'split-brain',
+    'acts=6657:part;14803:heal;16683:part;23841:heal;28904:votesNeeded=1&at=30820',
+    /“Election quorum” to 1/,
+  ],
+  [
+    'a continuous response is told where it began',
+    'api-gateway',
+    'acts=7579:break;13106:noisy;18981:heal&at=30002',
+    /rate limit[\s\S]*were slow/,
+  ],
+  [
+    'the pause of the producers is told before the overflow that follows it',
+    'backpressure',
+    'acts=3600:slowdown=4;8800:burst(items=20);15300:slowdown=1&at=27000',
+    /they pause[\s\S]*released a held burst/,
+  ],
+  [
+    'items that a smaller queue drops are told',
+    'backpressure',
+    'capacity=200&acts=2000:stop;12000:capacity=20&at=14000',
+    /more items than its new capacity/,
+  ],
+  [
+    'a stampede’s outcome counts the reads that waited',
+    'thundering-herd',
+    'acts=3000:stampede&at=6000',
+    /\d+ reads had to wait/,
+  ],
+])('%s', async (_, lab, query, told) => expect(await tell(lab, query)).toMatch(told))
+
+test.each([
+  [
+    'a routine response after a repair is not told as its effect',
+    'backpressure',
+    'reaction=credit&acts=7762:stop;15781:heal&at=25317',
+    /You restored[\s\S]*credit/,
+  ],
+  [
+    'a response that went on until a repair is no turning point',
+    'cascading-timeouts',
+    'acts=14000:slowShare=0.73;21500:slowShare=0&at=28481',
+    /cancellation[\s\S]*cancellation/,
+  ],
+  [
+    'a fault that begins new trouble is no bystander, although its harm is not counted yet',
+    'cascading-timeouts',
+    'begins=anything&acts=8149:stop;13450:start;17810:callTimeout=480000;21172:slowShare=0.55&at=24616',
+    /added little/,
+  ],
+  [
+    'a setting with which no work gets done did not decide',
+    'distributed-lock',
+    'thinkTime=15000&workTime=8000&ttl=15000&acquireTimeout=50000&answerTimeout=3000&heartbeat=5000' +
+      '&margin=200&latency=400&restartTime=30000&acts=74010:crash&at=115870',
+    /In a replay with “TTL”/,
+  ],
+  [
+    'a reason that quotes a setting is not told after that setting has changed',
+    'hysteresis',
+    'acts=20646:level=0.56;21303:level=0.62;21832:level=0.7;22485:level=0.77;23420:level=0.85&at=40000',
+    /true utilization of 70%/,
+  ],
+  [
+    'a second without a response does not end a period of slow requests',
+    'api-gateway',
+    'arrivalRate=0.2&serviceTime=8000&tryTimeout=30000&timeout=30000&acts=30000:tries=3&at=60000',
+    /No legitimate request completed/,
+  ],
+  [
+    'a sender that waits for acknowledgements is not starved',
+    'traffic-shaper',
+    'roundTrip=1200&acts=2000:mislabel&at=16000',
+    /“Mislabelled”/,
+  ],
+])('%s', async (_, lab, query, untold) => expect(await tell(lab, query)).not.toMatch(untold))
