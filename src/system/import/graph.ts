@@ -126,6 +126,8 @@ export interface ImportedTraffic {
 /** What one source says about a system. Every reader returns one, and they merge in any order. */
 export interface ImportedGraph {
   readonly title: string
+  /** Set if the source states the title. Otherwise the title only names the kind of source. */
+  readonly isTitleDeclared?: boolean
   readonly platform?: Platform
   readonly services: readonly ImportedService[]
   /** In the order in which each caller makes them. They may contain cycles and duplicates. */

@@ -72,7 +72,7 @@ const jitters = { full: 'full', envoy: 'full', half: 'equal', grpc: 'none', fixe
 const budgets: Readonly<Record<string, number>> = { sre: 0.1, finagle: 0.2 }
 
 /** Maps timeouts and retries to the settings of a call. Throws `SettingError`. */
-export function mapPolicy(policy: CallPolicy): Mechanisms {
+export function mapPolicy(policy: CallPolicy, { reportsMissingTimeout = true } = {}): Mechanisms {
   const { backoff, backoffKind, budget = 'none', perTryTimeout, retries, retryOn, totalTimeout } = policy
   const timeout = Math.min(perTryTimeout ?? Infinity, totalTimeout ?? Infinity)
   const retry =
@@ -107,7 +107,10 @@ export function mapPolicy(policy: CallPolicy): Mechanisms {
     },
     notices: [
       ...(retry ? retryNotices : []),
-      ...noticeIf(timeout === Infinity, 'The file sets no timeout, so the call’s timeout is unchanged.'),
+      ...noticeIf(
+        reportsMissingTimeout && timeout === Infinity,
+        'The file sets no timeout, so the call’s timeout is unchanged.',
+      ),
       ...noticeIf(policy.hedgingDelay !== undefined, 'Hedging is not simulated in a system.'),
       ...policy.notices,
     ],

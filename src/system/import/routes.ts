@@ -59,11 +59,13 @@ function readPolicy(route: Fields, list: string, rule: unknown): Pick<Rule, 'set
   const [policy] = readCallPolicies([{ ...route, spec: { ...(route['spec'] as Fields), [list]: [rule] } }])
   if (!policy || 'read' in policy) return { settings: {}, notices: [] }
   const hasRetries = (fieldOf(rule, 'retries') ?? fieldOf(rule, 'retry')) !== undefined
-  const { notices, settings } = mapPolicy(hasRetries ? policy : { ...policy, retries: 0 })
+  const { notices, settings } = mapPolicy(hasRetries ? policy : { ...policy, retries: 0 }, {
+    reportsMissingTimeout: false,
+  })
   const { retry, timeout } = settings
   return {
     settings: { ...(timeout !== undefined && { timeout }), ...(retry !== undefined && { retry }) },
-    notices: noticeTexts(notices).filter((notice) => timeout !== undefined || !notice.includes('sets no timeout')),
+    notices: noticeTexts(notices),
   }
 }
 

@@ -71,9 +71,9 @@ test.each([
   [['a1f3.json', 'a1c9.json'], undefined],
 ])('%j are named %s', (paths, name) => expect(nameAfterFiles(paths)).toBe(name))
 
-test('a title in the file is preferred to the name of the file', async () => {
-  const { spec } = await build([{ name: 'a.mmd', text: '---\ntitle: Billing\n---\ngraph LR\nuser --> web' }])
-  expect(spec.title).toBe('Billing')
+test.each(['Billing', 'Imported goods'])('the title %s in a file is preferred to its name', async (title) => {
+  const { spec } = await build([{ name: 'a.mmd', text: `---\ntitle: ${title}\n---\ngraph LR\nuser --> web` }])
+  expect(spec.title).toBe(title)
 })
 
 test('a removed call leaves its callee without traffic', async () => {

@@ -124,6 +124,7 @@ function interpret(
   )
   return {
     title: diagram.title?.slice(0, MAX_LABEL_LENGTH) ?? `Imported ${noun}`,
+    isTitleDeclared: diagram.title !== undefined,
     services: [...services.values()],
     calls: calls.map((edge) => toCall(edge, name, routed.includes(edge))),
     queues: queues.queues,

@@ -193,7 +193,7 @@ function applyChoices(
 /** Prefers a title that a source declares, then the name of the files, then the kind of source. */
 function chooseTitle(graphs: readonly ImportedGraph[], name: string | undefined): string | undefined {
   const titles = graphs.map(({ title }) => title)
-  const [first] = titles.filter((title) => !title.startsWith('Imported '))
+  const first = graphs.find(({ isTitleDeclared, title }) => isTitleDeclared || title === TRACES_TITLE)?.title
   const declared = first === TRACES_TITLE ? undefined : first
   return declared ?? name ?? first ?? (titles.length > 1 ? 'Imported system' : titles[0])
 }
