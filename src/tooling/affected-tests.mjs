@@ -14,16 +14,17 @@ const DYNAMIC_IMPORT = /\b(?:import|import\.meta\.glob(?:<\w+>)?|new URL)\(\s*\[
 const DATA_PATH = /['`]((?:\.ci|\.github|docs|e2e|public|src|tests)(?:\/[^'`\s]*)?|[\w./-]+\.[a-z]{2,5})['`]/g
 /** A variable part of a path: `${id}`, `{a,b}` or `*`. */
 const WILDCARD = /\$?\{[^}]*\}|\*+/
-const CODE = /\.(tsx?|[cm]js)$/
+const CODE_EXTENSION = /\.(tsx?|[cm]js)$/
 
 /** A change to one of these files can affect any test. */
-const OF_EVERY_TEST = [
+const INPUTS_OF_EVERY_TEST = [
   'package.json',
   'package-lock.json',
   'vite.config.ts',
   'src/tooling/source-hook.mjs',
   'src/tooling/test-seed.mjs',
   'src/tooling/unit-test-config.mjs',
+  'tests/fresh-page.ts',
   'tests/load-on-demand.ts',
   'tests/setup.ts',
 ]
@@ -59,10 +60,10 @@ function expand(path) {
  * @param {string} file
  * @returns {References}
  */
-function readReferences(file) {
+function readMentionedPaths(file) {
   const known = references.get(file)
   if (known) return known
-  const source = CODE.test(file) && existsSync(file) ? readFileSync(file, 'utf8') : ''
+  const source = CODE_EXTENSION.test(file) && existsSync(file) ? readFileSync(file, 'utf8') : ''
   const find = (/** @type {RegExp} */ pattern) => Array.from(source.matchAll(pattern), ([, path = '']) => path)
   const resolve = (/** @type {string} */ path) => posix.join(posix.dirname(file), path.replace(/\?.*/, ''))
   const data = file.startsWith('tests/') ? find(DATA_PATH).filter((path) => !/^\.+\/.*\.(tsx?|mjs)$/.test(path)) : []
@@ -93,7 +94,7 @@ function listModules(test, within = '') {
   const found = new Set([test])
   for (const file of found) {
     if (!file.startsWith(within)) continue
-    const { imported, onDemand } = readReferences(file)
+    const { imported, onDemand } = readMentionedPaths(file)
     for (const path of imported) found.add(path)
     for (const path of onDemand) if (!lab || file === test || (labOf(path) ?? lab) === lab) found.add(path)
   }
@@ -109,16 +110,16 @@ function listModules(test, within = '') {
  */
 export function listAffectedTests(changed) {
   const tests = listTestFiles()
-  if (changed.some((path) => OF_EVERY_TEST.includes(path))) return tests
+  if (changed.some((path) => INPUTS_OF_EVERY_TEST.includes(path))) return tests
   /** @type {(path: string) => string} */
   const findTestFolder = (path) =>
     tests.some((test) => test.startsWith(`${posix.dirname(path)}/`))
       ? posix.dirname(path)
       : findTestFolder(posix.dirname(path))
-  const folders = changed.filter((path) => /^tests\/.+\//.test(path) && !CODE.test(path)).map(findTestFolder)
+  const folders = changed.filter((path) => /^tests\/.+\//.test(path) && !CODE_EXTENSION.test(path)).map(findTestFolder)
   const paths = new Set(changed)
   const isAffected = (/** @type {string} */ file) =>
-    paths.has(file) || readReferences(file).read.some((pattern) => changed.some((path) => pattern.test(path)))
+    paths.has(file) || readMentionedPaths(file).read.some((pattern) => changed.some((path) => pattern.test(path)))
   return tests.filter((test) => folders.includes(posix.dirname(test)) || listModules(test).some(isAffected))
 }
 

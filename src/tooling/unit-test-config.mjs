@@ -60,15 +60,22 @@ const QUICK_FLAGS = [
   '--max-semi-space-size=64',
 ]
 
-/** Everything below the page. None of it needs Vite, or imports a module that does. */
-const HEADLESS = /\/src\/(?!(?:.*\/)?(?:app|src|tests)\/|worker\/client).*\.ts$/
+/** Everything below the page, its shared views and React hooks. None of it needs Vite, or imports a module that does. */
+const HEADLESS = /\/src\/(?!(?:.*\/)?(?:app|src|tests)\/|worker\/client|view\/|.*\/use-[^/]*$).*\.ts$/
 
-/**
- * Vite compiles the page, and Node loads the rest, which `vi.resetModules` therefore keeps. Node.js 20 runs its hooks on
- * another thread, which costs more than this saves.
- */
-const withVite =
-  'registerHooks' in nodeModule ? { execArgv: native.execArgv, server: { deps: { external: [HEADLESS] } } } : {}
+/** Vite compiles the page, and Node loads the rest, which `vi.resetModules` therefore keeps. */
+const viteForPageOnly = { execArgv: native.execArgv, server: { deps: { external: [HEADLESS] } } }
+
+/** Node.js 20 runs its hooks on another thread, which costs a short-lived process more than it saves. */
+const withVite = 'registerHooks' in nodeModule ? viteForPageOnly : {}
+
+/** Loading the libraries and labs takes longer than a quick page test, so those tests share a process. */
+const sharedPage = {
+  ...viteForPageOnly,
+  isolate: false,
+  setupFiles: ['tests/fresh-page.ts', 'tests/load-on-demand.ts'],
+  execArgv: [...native.execArgv, ...QUICK_FLAGS],
+}
 
 /** Projects start in alphabetical order. */
 const projects = {
@@ -77,7 +84,9 @@ const projects = {
   // Components that are only rendered to text need Vite, but can share a process.
   markup: { ...withVite, setupFiles, isolate: false },
   page: withVite,
-  'page-quick': { ...withVite, execArgv: [...(withVite.execArgv ?? []), ...QUICK_FLAGS] },
+  // Vitest reuses a process only for consecutive files of one environment.
+  'page-quick': sharedPage,
+  'page-quick-dom': sharedPage,
   // The other tests have no side effects, so they share a process and load each lab once.
   pure: nativeShared,
   quick: { ...nativeShared, execArgv: [...native.execArgv, ...QUICK_FLAGS] },
@@ -91,10 +100,13 @@ const projects = {
 function chooseProject(file, tier) {
   if (tier !== 'quick' && NEEDS_FRESH_PROCESS.includes(file)) return 'alone'
   const source = readFileSync(file, 'utf8')
-  const page = tier === 'quick' ? 'page-quick' : 'page'
-  if (source.includes('@vitest-environment') || WITH_GLOBALS.some((pattern) => pattern.test(file))) return page
-  if (file.endsWith('.tsx')) return /\bvi\.|app\/state\/|store\.ts|setState/.test(source) ? page : 'markup'
-  if (tier === 'quick') return 'quick'
+  // A shared process gives each file a window with the default options.
+  if (source.includes('@vitest-environment-options')) return 'page'
+  if (source.includes('@vitest-environment')) return tier === 'quick' ? 'page-quick-dom' : 'page'
+  const usesGlobals = WITH_GLOBALS.some((pattern) => pattern.test(file))
+  if (tier === 'quick') return usesGlobals || file.endsWith('.tsx') ? 'page-quick' : 'quick'
+  if (usesGlobals) return 'page'
+  if (file.endsWith('.tsx')) return /\bvi\.|app\/state\/|store\.ts|setState/.test(source) ? 'page' : 'markup'
   return tier === 'slow' && OF_BUILDER.test(file) ? 'builder' : 'pure'
 }
 
