@@ -157,7 +157,7 @@ export function* findGoalGaps(
     for (const i of open.keys())
       gaps[i]!.push({ kind: 'unreached', at: run.now, value: timer.value, setting: timer.name })
   const load = utilization?.(run.params as never) ?? 0
-  // Without any capacity, requests soon become overdue, and the goal has seen them.
+  // An infinite load means no capacity. That needs no warning, because requests soon become overdue and count as failed.
   if (load > 1 && load < Infinity && run.now < until)
     for (const i of open.keys()) gaps[i]!.push({ kind: 'overloaded', at: run.now, value: load })
   return gaps

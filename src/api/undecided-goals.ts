@@ -34,7 +34,7 @@ export function* findDecidingLength(
     },
   }
   if (!(yield* reachWithin(run, { time: sweep.until, event: Infinity }, budget))) return undefined
-  // While it waits, a probe reads the elapsed time, an earlier measurement or nothing.
+  // Until its event happens, a duration probe reads the elapsed time, an earlier measurement or nothing.
   const value = readProbe(lab, run, probe)
   const isElapsed = readProbe(lab, run, probe, run.now + 1) > value
   const isSpoiled = value > atMost && (isElapsed || lab.probes[probe].covers !== 'latest')

@@ -32,7 +32,7 @@ export function pages(env) {
     enforce: 'post',
     buildStart() {
       parts = Promise.all([renderPosters(), bundleScript()])
-      // It is reported when the bundle needs it.
+      // A failure is reported later, where this promise is awaited.
       parts.catch(() => undefined)
     },
     generateBundle: {

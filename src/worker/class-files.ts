@@ -21,7 +21,7 @@ function comparePaths(a: File, b: File): number {
   return orders.find((order) => order !== 0) ?? 0
 }
 
-async function readOne(file: File): Promise<readonly FoundFile[]> {
+async function readFileOrArchive(file: File): Promise<readonly FoundFile[]> {
   const { name, size } = file
   if (name.endsWith('/')) return [{ name: name.slice(0, -1), problem: EMPTY_FOLDER }]
   try {
@@ -43,7 +43,7 @@ export async function readClassFiles(chosen: readonly File[]): Promise<readonly 
   let characters = 0
   for (const [root, inside] of groupBy(files, rootOf))
     for (const file of inside.toSorted(comparePaths))
-      for (const each of await readOne(file)) {
+      for (const each of await readFileOrArchive(file)) {
         characters += 'text' in each ? each.text.length : 0
         if (characters > MAX_ARCHIVE_BYTES) throw tooMuch(tooLarge)
         found.push(each.name === root ? each : { ...each, folder: root })

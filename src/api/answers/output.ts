@@ -1,4 +1,4 @@
-// What the CLI prints and the page saves.
+// Formats checked answers and gradebooks, as the CLI prints them and the page saves them.
 import { formatCsv } from '../../scenario/csv.ts'
 import { quoteUntrusted } from '../../scenario/notice.ts'
 import type { CheckedAnswer, GradebookRow } from '../answer-types.ts'

@@ -9,10 +9,13 @@ export interface Selection {
   readonly keepsEmptyFolders?: boolean
 }
 
-const forImports: Selection = { accepts: ({ isFile, name }) => (isFile ? isFolderSource : isSearchedFolder)(name) }
+const importableFiles: Selection = { accepts: ({ isFile, name }) => (isFile ? isFolderSource : isSearchedFolder)(name) }
 
 /** Lists the files in a folder and its subfolders, by default those that an import may read. */
-export async function listFolder(folder: FileSystemDirectoryEntry, selection = forImports): Promise<readonly File[]> {
+export async function listFolder(
+  folder: FileSystemDirectoryEntry,
+  selection = importableFiles,
+): Promise<readonly File[]> {
   const reader = folder.createReader()
   const next = (): Promise<FileSystemEntry[]> => new Promise((resolve, reject) => reader.readEntries(resolve, reject))
   const files: File[] = []

@@ -18,7 +18,7 @@ const IN_ZIP64 = 0xffffffff
 const extraFields = { zip64: 0x0001, unicodePath: 0x7075 }
 const methods = { stored: 0, deflated: 8 }
 /** DEFLATE expands at most about a thousandfold, so this many packed bytes give at most 17 MB. */
-const PACKED_CHUNK = 16_384
+const PACKED_CHUNK_BYTES = 16_384
 
 /** The characters from 0x80 upward. */
 const CODE_PAGE_437 =
@@ -26,10 +26,10 @@ const CODE_PAGE_437 =
   '└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00A0'
 
 /** A view whose methods throw on a read beyond the end of `bytes`. */
-const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
-const readUInt16 = (bytes: Uint8Array, at: number): number => viewOf(bytes).getUint16(at, true)
-const readUInt32 = (bytes: Uint8Array, at: number): number => viewOf(bytes).getUint32(at, true)
-const readUInt64 = (bytes: Uint8Array, at: number): number => Number(viewOf(bytes).getBigUint64(at, true))
+const toDataView = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength)
+const readUInt16 = (bytes: Uint8Array, at: number): number => toDataView(bytes).getUint16(at, true)
+const readUInt32 = (bytes: Uint8Array, at: number): number => toDataView(bytes).getUint32(at, true)
+const readUInt64 = (bytes: Uint8Array, at: number): number => Number(toDataView(bytes).getBigUint64(at, true))
 
 /** macOS writes UTF-8 without setting the flag for it, so the bytes decide. */
 function decodeName(bytes: Uint8Array): string {
@@ -47,7 +47,7 @@ function findExtraField(extra: Uint8Array, id: number): Uint8Array | undefined {
 }
 
 function findDirectory(archive: Uint8Array): { readonly start: number; readonly count: number } {
-  const view = viewOf(archive)
+  const view = toDataView(archive)
   let end = archive.length - 4
   while (end >= 0 && view.getUint32(end, true) !== END_RECORD_SIGNATURE) end -= 1
   if (end < 0) throw new Error('The archive has no directory.')
@@ -66,8 +66,8 @@ function inflate(packed: Uint8Array, size: number): Uint8Array {
     output.set(chunk, length)
     length += chunk.length
   })
-  for (let at = 0; at < packed.length; at += PACKED_CHUNK)
-    stream.push(packed.subarray(at, at + PACKED_CHUNK), at + PACKED_CHUNK >= packed.length)
+  for (let at = 0; at < packed.length; at += PACKED_CHUNK_BYTES)
+    stream.push(packed.subarray(at, at + PACKED_CHUNK_BYTES), at + PACKED_CHUNK_BYTES >= packed.length)
   if (length === 0) throw new Error('The entry has no data.')
   return output.subarray(0, length)
 }

@@ -2,7 +2,7 @@ import { groupBy } from '../../base/group-by.ts'
 import type { ImportFailure } from '../../contract/tools.ts'
 import { parseNumberColumn } from '../syntax/numbers.ts'
 import { CLOUDWATCH_REQUESTS, isStatistic, outcomeOf, parseCloudWatchLabel } from './quantity-name.ts'
-import { listPlans, ROUNDING } from './same-requests.ts'
+import { listForecastSeries, ROUNDING } from './same-requests.ts'
 import type { Column } from './series.ts'
 
 // Which of a table's numeric columns add up to the load, with each request counted once.
@@ -117,7 +117,7 @@ export function selectLoadColumns(numeric: readonly Column[], separator: string)
       return { ...column, perSecond, sum: values.reduce((sum, value) => sum + (value || 0), 0) }
     })
   const loads = columns.filter(({ quantity }) => quantity.kind !== 'other')
-  const plans = new Set(listPlans(loads, ({ quantity }) => quantity.kind !== 'unknown'))
+  const plans = new Set(listForecastSeries(loads, ({ quantity }) => quantity.kind !== 'unknown'))
   const measured = columns.filter((column) => !plans.has(column))
   const selected = selectCloudWatch(columns) ?? selectOutcomes(measured) ?? selectRequests(measured)
   return selected.length > 0 ? selected : describeMissing(columns)

@@ -96,7 +96,7 @@ function hasRequestCount(labels: readonly string[]): boolean {
 }
 
 /** Returns the steps between a series' points, in seconds and shortest first. */
-function listSteps(times: Iterable<string>): readonly number[] {
+function listSampleIntervals(times: Iterable<string>): readonly number[] {
   const seconds = [...times].map((time) => Number(time) || parseIsoTime(time)).sort((a, b) => a - b)
   return seconds.flatMap((time, i) => Math.ceil(time - seconds[i - 1]!) || []).sort((a, b) => a - b)
 }
@@ -118,7 +118,7 @@ function metricData({ MetricDataResults: results }: Fields, location: string): T
   const times = [...new Set(series.flatMap(({ points }) => [...points.keys()]))]
   if (series.length * times.length > MAX_JOINED_CELLS || !hasRequestCount(series.map(({ label }) => label)))
     return undefined
-  const steps = series.map(({ points }) => listSteps(points.keys()))
+  const steps = series.map(({ points }) => listSampleIntervals(points.keys()))
   // Periods without requests have no point, so only a series without gaps shows a period of its own.
   const shortest = steps.reduce((least, [step = Infinity]) => Math.min(least, step), Infinity)
   const periodOf = (own: readonly number[]): number => (own.length > 1 && own[0] === own.at(-1) ? own[0]! : shortest)

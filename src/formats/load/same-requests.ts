@@ -5,7 +5,7 @@ interface Named {
   readonly name: string
 }
 
-/** The load is what arrived. A name without a stage ranks next, then what was completed, and last what was planned. */
+/** Ranks column names as measures of load: arrived requests first, then names without such a word, completed, and planned. */
 const STAGE_WORDS_BY_RANK: readonly (readonly [rank: number, words: RegExp])[] = [
   [0, /^(?:sent|offered|incoming|arriv\w+|received|issued|started|submitted|attempted|generated)$/],
   [1, /^(?:actual|observed|measured|real|true|achieved|raw)$/],
@@ -39,7 +39,7 @@ const listWords = ({ name }: Named): readonly string[] => splitWords(name.replac
 
 function stageOf(item: Named): number {
   const ranks = listWords(item).flatMap((word) => rankOf(word) ?? [])
-  // A predicted arrival rate is a prediction, but an actual throughput is no more than a throughput.
+  // A name with words of several stages gets the least preferred one: “predicted arrival rate” counts as planned.
   return ranks.length > 0 ? Math.max(...ranks) : NO_STAGE_RANK
 }
 
@@ -65,7 +65,7 @@ function keepEarliestStage<Item extends Named>(items: readonly Item[]): readonly
 }
 
 /** Returns the plans and forecasts of a load that was also measured. */
-export function listPlans<Item extends Named>(
+export function listForecastSeries<Item extends Named>(
   items: readonly Item[],
   isLoad: (item: Item) => boolean,
 ): readonly Item[] {
@@ -75,7 +75,7 @@ export function listPlans<Item extends Named>(
 }
 
 /** True for a name of the whole load, such as “requests”. */
-export const namesNoSource = (item: Named): boolean => namesLoad(item) && sourceOf(item) === ''
+export const namesWholeLoad = (item: Named): boolean => namesLoad(item) && sourceOf(item) === ''
 
 /** Returns the items that add up to the load. The whole load replaces the parts that add up to it or are named as its subsets. */
 export function selectDistinct<Item extends Named>(
@@ -83,7 +83,7 @@ export function selectDistinct<Item extends Named>(
   sizeOf: (item: Item) => number,
 ): readonly Item[] {
   const staged = keepEarliestStage(items)
-  const [whole, second] = staged.filter(namesNoSource)
+  const [whole, second] = staged.filter(namesWholeLoad)
   if (!whole || second) return staged
   const size = sizeOf(whole)
   const isSubset = (item: Item): boolean =>

@@ -2,7 +2,7 @@ import { formatDuration, formatNumber } from '../../base/units.ts'
 import { formatList } from '../../base/word-list.ts'
 import type { ImportFailure } from '../../contract/tools.ts'
 import { type Quantity, statedInterval } from './quantity-name.ts'
-import { namesNoSource, selectDistinct } from './same-requests.ts'
+import { namesWholeLoad, selectDistinct } from './same-requests.ts'
 
 /** A raw data point and its location in the input. */
 export interface Point {
@@ -239,11 +239,11 @@ function selectSeries(series: readonly Series[]): readonly Series[] {
 }
 
 /** Whether their names leave open that series count the same requests, as a proxy and its service do under two metrics. */
-const mayOverlap = (series: readonly Series[]): boolean =>
-  series.some(namesNoSource) || new Set(series.flatMap(({ name, raw }) => (raw ? name.split('{', 1) : []))).size > 1
+const mayCountSameRequests = (series: readonly Series[]): boolean =>
+  series.some(namesWholeLoad) || new Set(series.flatMap(({ name, raw }) => (raw ? name.split('{', 1) : []))).size > 1
 
 /** Whether most counts share their time with a different count, so that keeping one of each would lose most of the load. */
-function losesCounts({ points, quantity }: Series): boolean {
+function hasConflictingCounts({ points, quantity }: Series): boolean {
   if (quantity.kind !== 'count') return false
   const distinct = new Set(points.map(({ seconds, value }) => `${seconds} ${value}`)).size
   return distinct > 2 && 2 * new Set(points.map(({ seconds }) => seconds)).size <= distinct
@@ -253,7 +253,7 @@ function losesCounts({ points, quantity }: Series): boolean {
 export function ratesOf({ errors, notices, series }: RecordedSeries): Rates | ImportFailure {
   const all = series.filter(({ points }) => points.length > 0)
   const taken = selectSeries(all)
-  if (taken.some(losesCounts))
+  if (taken.some(hasConflictingCounts))
     return {
       failed:
         'Most rows have the same time as another. Add a column with the full time of each row, or a text column that ' +
@@ -267,7 +267,7 @@ export function ratesOf({ errors, notices, series }: RecordedSeries): Rates | Im
     messages.push(`Only ${names} was imported, as the total of the other series. Rename it to add them all up.`)
   if (taken.length < all.length) messages.push(describeLeftOut(all.filter((item) => !taken.includes(item))))
   if (taken.length > 1) messages.push(`${taken.length} series were added up${names && `: ${names}`}.`)
-  if (taken.length > 1 && mayOverlap(taken))
+  if (taken.length > 1 && mayCountSameRequests(taken))
     messages.push(
       `If they count the same requests, the load is too high. Select one, as in --import 'file#${taken[0]!.name.slice(0, 200)}'.`,
     )

@@ -7,20 +7,24 @@ import { type Column, filled, mostly, quoteNames } from './series.ts'
 type Times = TimeColumn & { readonly columns: readonly Column[] }
 
 const DATE_OR_CLOCK = /\d[-/.]\d+[-/.]\d|\d:\d\d/
-/** Bounds the cost of a table that is full of dates. */
-const MAX_CANDIDATES = 8
+/** The most columns that are tried as the time column, so that a table full of dates stays quick to read. */
+const MAX_TIME_COLUMNS_TRIED = 8
 
 const countDistinct = (times: Times): number =>
   'failed' in times ? 0 : new Set(times.seconds.filter((seconds) => !Number.isNaN(seconds))).size
 
-const isDated = ({ cells }: Column): boolean => DATE_OR_CLOCK.test(cells.find((cell) => cell !== '') ?? '')
+const holdsDatesOrClockTimes = ({ cells }: Column): boolean =>
+  DATE_OR_CLOCK.test(cells.find((cell) => cell !== '') ?? '')
 const isHour = ({ name }: Column): boolean => /^hour(?:[ _]?of[ _]?day)?$/i.test(name)
 const isMinute = ({ name }: Column): boolean => /^minute$/i.test(name)
-const isField = (column: Column): boolean => (isHour(column) || isMinute(column)) && !isDated(column)
+const isHourOrMinuteNumber = (column: Column): boolean =>
+  (isHour(column) || isMinute(column)) && !holdsDatesOrClockTimes(column)
 
 /** Joins a date with a time of day, or with the numbers in `hour` and `minute`. The date is optional with both numbers. */
-function joinFields(columns: readonly Column[], separator: string): readonly Times[] {
-  const date = columns.find((column) => isDated(column) && mostly(column.cells, (cell) => !cell.includes(':')))
+function joinDateAndTimeColumns(columns: readonly Column[], separator: string): readonly Times[] {
+  const date = columns.find(
+    (column) => holdsDatesOrClockTimes(column) && mostly(column.cells, (cell) => !cell.includes(':')),
+  )
   const clock = columns.find(
     ({ cells, quantity }) => quantity.kind === 'time' && mostly(cells, (cell) => /^\d\d?:\d\d/.test(cell)),
   )
@@ -70,19 +74,25 @@ export function findTimes(
     }
     return undefined
   }
-  const joined = joinFields(columns, separator).find(isTimes)
-  const hasClock = joined?.columns.every((column, i) => column === named[i] && !isField(column))
+  const joined = joinDateAndTimeColumns(columns, separator).find(isTimes)
+  const hasClock = joined?.columns.every((column, i) => column === named[i] && !isHourOrMinuteNumber(column))
   const usual = hasClock
     ? joined
     : parseFirst([...named, ...columns.filter(({ quantity }) => quantity.kind === 'unknown')])
-  const isNamed = usual !== undefined && (named.includes(usual.columns[0]!) || isDated(usual.columns[0]!))
-  const dated = columns.filter((column) => column.quantity.kind !== 'time' && isDated(column))
+  const isNamed =
+    usual !== undefined && (named.includes(usual.columns[0]!) || holdsDatesOrClockTimes(usual.columns[0]!))
+  const dated = columns.filter((column) => column.quantity.kind !== 'time' && holdsDatesOrClockTimes(column))
   // An hour starts again at midnight.
-  const wraps = isNamed && isField(usual.columns[0]!) && !isSorted(usual) && columns.some(isDated)
+  const wraps =
+    isNamed && isHourOrMinuteNumber(usual.columns[0]!) && !isSorted(usual) && columns.some(holdsDatesOrClockTimes)
   if (isNamed && !wraps && identifiesRows(usual, labels)) return usual
-  const likely = [...named.filter((column) => !isField(column)), ...dated, ...named.filter(isField)]
+  const likely = [
+    ...named.filter((column) => !isHourOrMinuteNumber(column)),
+    ...dated,
+    ...named.filter(isHourOrMinuteNumber),
+  ]
   let best = joined
-  for (const column of likely.slice(0, MAX_CANDIDATES)) {
+  for (const column of likely.slice(0, MAX_TIME_COLUMNS_TRIED)) {
     if (best && ('failed' in best || countDistinct(best) >= filled(column.cells).length)) break
     const times = parse(column)
     // A second column of elapsed times can be a latency, whatever it is called.

@@ -23,7 +23,7 @@ const MIN_EXCESS = 5
 const MIN_SCALE_RATIO = 0.6
 const MARKERS_PER_BUDGET = 16
 /** A narrower picture, in pixels, has room for only one unit beside the database. */
-const MIN_UNIT_WIDTH = 320
+const MIN_WIDTH_TO_SHOW_RATE_UNIT = 320
 
 const fallbacks = Object.fromEntries(Object.entries(definitions.alone.options).map(([key, { label }]) => [key, label]))
 
@@ -106,7 +106,7 @@ function Database({ budget, layout: { database, size, width }, load }: DatabaseP
       kind="store"
       name="Database"
       label="right"
-      note={`${width < MIN_UNIT_WIDTH ? Math.round(load) : formatRate(load)} of ${formatRate(budget)}`}
+      note={`${width < MIN_WIDTH_TO_SHOW_RATE_UNIT ? Math.round(load) : formatRate(load)} of ${formatRate(budget)}`}
       level={load / budget}
       tone={isOverloaded ? 'failed' : 'fine'}
       object="database"

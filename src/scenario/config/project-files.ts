@@ -89,7 +89,7 @@ async function listConfigurations<File extends ChosenFile>(
 }
 
 /** True for a file of CustomResourceDefinitions, which make a folder large and hold no settings. */
-const hasOnlyDefinitions = ({ text }: ProjectFile): boolean =>
+const hasOnlyCrds = ({ text }: ProjectFile): boolean =>
   /^kind:/m.test(text) && !/^kind:(?![ \t"']*CustomResourceDefinition)/m.test(text)
 
 /** Whether each file is a configuration by itself. The smallest come first, so a whole project fails early. */
@@ -97,7 +97,7 @@ export async function areAllComplete(
   files: readonly ChosenFile[],
   importers: readonly Importer<Params>[],
 ): Promise<boolean> {
-  if (files.some(hasOnlyDefinitions)) return false
+  if (files.some(hasOnlyCrds)) return false
   for (const { text, wanted } of files.toSorted((a, b) => a.text.length - b.text.length))
     if ('failed' in (await importText(importers, text, wanted))) return false
   return true

@@ -28,8 +28,10 @@ interface Progress {
 }
 
 /**
- * A request to continue the download, with the address of one of the page's scripts, or another worker's response to one.
- * `usedOnly` asks to store what the browser has already downloaded.
+ * A message about the offline download. Its `data` is one of:
+ * - the address of one of the page's scripts, which asks this worker to continue the download;
+ * - the progress with which another service worker responds to such a request;
+ * - `usedOnly`, which asks to store only the files that the browser has already downloaded.
  */
 interface DownloadEvent extends LifecycleEvent {
   readonly data: string | Progress | { readonly usedOnly: true }

@@ -57,7 +57,7 @@ export function showIncident(after: Scenario, time: Millis): void {
   showVariation(after, { ...comparison, ownRun, furthest: findOwnEnd(comparison, shown) }, time)
 }
 
-/** Ends the tuning and continues with After's settings. The incident of a separate test gives way to the user's own. */
+/** Leaves Tune and keeps the After run's settings. If Tune was showing a test incident, the user's own incident returns. */
 export function keepTuning(): void {
   pushUndoStep('keeping the settings', { separate: true })
   const shown = takeSnapshot()

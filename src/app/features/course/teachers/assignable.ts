@@ -30,7 +30,7 @@ export const eveningTasks: readonly Assignable[] = EVENING_LABS.map(
   ({ lab, task }) => findAssignable(`${lab}/${task}`)!,
 )
 
-/** Names an item without its context. Only a task's number tells its lab. */
+/** Names a task or challenge for a list of several labs. An item without a task number gets its lab's name. */
 export const nameItem = ({ kind, label, labTitle }: Assignable): string =>
   kind === 'task' ? label : `${labTitle}, ${label}`
 

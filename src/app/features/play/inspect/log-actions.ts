@@ -2,7 +2,7 @@ import type { Millis } from '../../../../base/units.ts'
 import { LAST_EVENT } from '../../../../scenario/valid-values.ts'
 import type { LogEntry, TimelineMarker } from '../../../../worker/protocol.ts'
 
-/** An entry for an action. It knows only its time, so its event is that instant's last. */
+/** Makes a log entry for a user's action. An action has no event number, so the entry seeks to the last event at its time. */
 function toEntry(time: Millis, text: string, isFault = false): LogEntry {
   return { time, event: LAST_EVENT, part: '', tone: isFault ? 'failed' : 'plain', text }
 }

@@ -47,7 +47,7 @@ export function startEpisodeDrag(key: string, part: BandPart): EpisodeDrag | und
     finish() {
       if (loan.signal.aborted) return
       run.commit('changing an action', false)
-      // Recording an undo step ends the drag's loan of the run. A band that is back where it began records none.
+      // Recording an undo step releases the borrowed run. A band that is back where it began records no step.
       loan.release()
       if (loan.wasPlaying) play()
     },

@@ -43,9 +43,9 @@ export interface RunEdit {
   readonly before: Snapshot
   /** Accepts a result in place of any earlier one, or returns why it is impossible. */
   propose(result: EditResult): string | undefined
-  /** Replays the run with the latest accepted result. Only a borrower may do so before `commit`. */
+  /** Replays the run with the latest accepted result. Before `commit`, the caller must hold the run through `borrowRun`. */
   show(): void
-  /** Makes the latest accepted result the undo step `change`. Unless it is `separate`, the repeats of a held key join it. */
+  /** Applies the latest accepted result as an undo step named `change`. Unless `separate` is set, key repeats share one step. */
   commit(change: string, separate: boolean): void
 }
 
