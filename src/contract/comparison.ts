@@ -36,6 +36,11 @@ export interface Removable<P extends Params = Params> {
 export interface LabComparison<P extends Params = Params> {
   /** What the selected mechanism is for, in at most 11 words. It follows a gain or a reason. */
   purpose?(params: Values<P>): string
+  /**
+   * What the mechanism did if it improved a gain, by the gain's key, as a clause of at most eight words. It tells a replay
+   * with other timing. The default is made from the figure's label.
+   */
+  readonly benefits?: Readonly<Record<string, string>>
   readonly removables?: readonly Removable<P>[]
   /**
    * The key of a figure or cause that counts the mechanism's interventions, if the runs would otherwise meet different
@@ -46,6 +51,8 @@ export interface LabComparison<P extends Params = Params> {
   explainHarm?(evidence: Evidence<P>): string | false
   /** Like `explainHarm`, but for a price that dwarfs any gain, which is then told as harm. */
   explainPrice?(evidence: Evidence<P>): string | false
+  /** The reason for a harm as a clause like those in `benefits`, if the harm depends on timing. */
+  explainHarmBriefly?(evidence: Evidence<P>): string | false
   /** Why the mechanism could not help, if the evidence shows that, in at most 14 words. It never explains a loss. */
   explainNoGain?(evidence: Evidence<P>): string | false
 }

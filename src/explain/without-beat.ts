@@ -1,210 +1,84 @@
-import { capitalize, type Millis } from '../base/units.ts'
 import type { LabComparison } from '../contract/comparison.ts'
-import { labOf } from '../contract/derive.ts'
-import { designOf } from '../contract/design/design-slot.ts'
-import { findChartedGain, summarizeWithout, tellLoss, type WithoutSummary } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { ParamValues } from '../contract/param.ts'
-import { figuresOf, listChartedFigures, type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
-import { startRun } from '../experiment/condition.ts'
-import { findReason, readSituation } from '../scenario/comparison.ts'
-import type { Scenario } from '../scenario/scenario.ts'
+import type { Without } from '../contract/without.ts'
 import { LAST_EVENT } from '../scenario/valid-values.ts'
 import type { Position } from '../sim/model.ts'
+import { type Answer, type ComparedPeriod, findAnswer, type Replays, StoppedRunError } from './answer.ts'
 import { fitsBeat } from './beats/action-beat.ts'
-import { focusOn, redeclare, removeMechanism, restoreMechanism, restoreSetting, type SecondRun } from './second-run.ts'
+import { retime } from './retiming.ts'
+import type { SecondRun } from './second-run.ts'
 
-/** Progress is reported after this many events. */
-const SLICE = { events: 50_000 }
-/** This many other seeds must all agree on a gain that is small, or that the user's seed lacks. Each costs two replays. */
-const OTHER_SEEDS = 2
-/** A gain that several seeds repeat counts from this part of the figure on, even if one seed could owe it to chance. */
-const SMALL_GAIN = 0.1
-/** The mechanism's first intervention is found to within this part of the incident. */
-const SEARCH_STEP = 1 / 500
+export type { ComparedPeriod } from './answer.ts'
 
-/** An incident of a run. */
-export interface ComparedPeriod {
-  readonly scenario: Scenario
-  readonly from: Millis
-  readonly to: Millis
-  /** False if the run has not been played to the incident's end. */
-  readonly isOver: boolean
-  /** Other values of the settings that decided the incident, from its account. */
-  readonly setting?: ParamValues | undefined
-}
+/** One replay can owe its gain or harm to chance, so a lesson needs this many. A lead of as many ends the replays. */
+const MIN_REPLAYS = 2
+/** No further replay starts after this many events. The user is waiting, and chance matters little in so busy a run. */
+const MAX_EVENTS = 300_000
 
 /** The last beat of a walkthrough. It stands at the instant whose totals it quotes. */
-export interface WithoutBeat {
-  /**
-   * `gain`: the mechanism or the restored setting helped. `harm` and `noGain`: it did not, for a reason that the text
-   * gives. `chance`: it helped only on other seeds. `open`: there is no gain, and no known reason.
-   */
-  readonly kind: 'gain' | 'harm' | 'noGain' | 'chance' | 'open'
+export interface WithoutBeat extends Pick<Answer, 'gain' | 'text' | 'title'> {
+  /** The lesson: what the mechanism does about these actions, whatever their timing. */
+  readonly kind: Answer['kind']
+  /** What the two runs on screen show. If that is not the lesson, the text tells both. */
+  readonly shown: Answer['kind']
   readonly position: Position
-  readonly title: string
-  readonly text: string
-  /** The key of the figure to chart. */
-  readonly gain: string
   readonly second: SecondRun
 }
 
-/** Two runs at the end of an incident, and the lab whose declaration weighs them. */
-interface Pair {
-  readonly lab: AnyLab
-  readonly second: SecondRun
-  readonly withIt: RunOutcome
-  readonly withoutIt: RunOutcome
+const hasEffect = ({ kind }: Answer): boolean => kind === 'gain' || kind === 'harm'
+
+/** One broken guarantee shows that a mechanism is needed, however rarely that happens. */
+const preventsViolation = ({ gain, kind, pair }: Answer): boolean =>
+  kind === 'gain' && (pair.lab.play!.without as Without).gains[gain]?.isViolation === true
+
+/**
+ * Replays an incident with other timing, and returns an answer with the effect that prevails, or else one without an
+ * effect. Returns undefined if the replays cannot be finished.
+ */
+function* findLesson(lab: AnyLab, comparison: LabComparison, period: ComparedPeriod): Replays<Answer | undefined> {
+  const found: Record<Answer['kind'], Answer[]> = { gain: [], harm: [], noGain: [], open: [] }
+  let events = 0
+  try {
+    for (const retimed of retime(lab, period)) {
+      if (events > MAX_EVENTS) return undefined
+      const answer = yield* findAnswer(lab, comparison, retimed)
+      if (preventsViolation(answer)) return answer
+      events += answer.pair.events
+      found[answer.kind].push(answer)
+      if (Math.abs(found.gain.length - found.harm.length) >= MIN_REPLAYS) break
+    }
+  } catch (error) {
+    if (error instanceof StoppedRunError) return undefined
+    throw error
+  }
+  const prevailing = found.harm.length > found.gain.length ? found.harm : found.gain
+  return prevailing.length >= MIN_REPLAYS ? prevailing[0] : found.noGain[0]
 }
 
-/** Yields the completed share of each replay, and 1 at its end. */
-type Replays<Result> = Generator<number, Result>
-
-function* replay(lab: AnyLab, scenario: Scenario, to: Millis, without: Without): Replays<RunOutcome> {
-  const active = labOf(lab, scenario.params)
-  const run = startRun(active, scenario)
-  while (run.advance({ time: to, event: Infinity }, SLICE) === 'behind') yield run.now / (to + 1)
-  if (run.now < to) throw new Error('One of the two runs stopped before the end of the incident.')
-  yield 1
-  return readOutcome(without, run as never, active.interceptions?.(run.world))
+/** Tells what the user's run met, and then the lesson. Only the first has figures, because only that run is on screen. */
+function tellBoth(own: Answer, lesson: Answer): string {
+  const endings = hasEffect(lesson)
+    ? ['But in a replay with other timing,', 'But replayed with other timing,', 'With other timing,'].map(
+        (opening) => `${opening} ${lesson.effect}.`,
+      )
+    : [`Replays with other timing rarely show that ${own.kind}.`]
+  const texts = own.leads.flatMap((lead) => endings.map((ending) => `${lead} ${ending}`))
+  return texts.find(fitsBeat) ?? texts.at(-1)!
 }
 
-/** Returns a time just before a figure first changes in the incident, or else the incident's end. */
-function* findFirstChange(lab: AnyLab, { from, scenario, to }: ComparedPeriod, key: string): Replays<Millis> {
-  const without = lab.play!.without as Without
-  const { read } = { ...figuresOf(without), ...without.causes }[key]!
-  const run = startRun(lab, scenario)
-  const step = Math.max(1, Math.round((to - from) * SEARCH_STEP))
-  let before: number | undefined
-  for (let time = from; time < to + step; time += step) {
-    while (run.advance({ time: Math.min(time, to), event: Infinity }, SLICE) === 'behind') yield run.now / (to + 1)
-    const value = read(run.world, run.params as never, run.now)
-    before ??= value
-    if (value !== before) return time - step
-  }
-  return to
-}
-
-function summarize({ lab, second, withIt, withoutIt }: Pair, isOver: boolean): WithoutSummary {
-  const opening = second.isRestored ? 'Replayed' : isOver ? 'Overall,' : 'So far,'
-  const tell = (other: RunOutcome, isBrief: boolean): WithoutSummary => {
-    const summary = summarizeWithout(lab, withIt, other, opening, isBrief)
-    // A restored setting has a long name, which leaves no room for a price.
-    return second.isRestored ? { ...summary, text: summary.lead } : summary
-  }
-  // A gain stands even if the latest fault has yet to harm the run without the mechanism.
-  const { awaits, ...reached } = withoutIt
-  const other = awaits && tell(reached, true).hasGain ? reached : withoutIt
-  const full = tell(other, false)
-  return fitsBeat(full.text) ? full : tell(other, true)
-}
-
-const hasGain = (pair: Pair): boolean => summarize(pair, true).hasGain
-
-/** Chooses the second run: the mechanism or setting that the user took away, or else the mechanism that the incident tested. */
-function* choosePair(named: AnyLab, { keepUntil, removables }: LabComparison, period: ComparedPeriod): Replays<Pair> {
-  const { from, scenario, setting, to } = period
-  const main = labOf(named, scenario.params)
-  const situation = readSituation(named, scenario, from, to)
-  const isBuiltIn = designOf(scenario.params) === ''
-  const removable = isBuiltIn && removables?.find(({ applies }) => applies(situation))
-  const lab = removable ? focusOn(main, removable) : main
-  const without = lab.play!.without as Without
-  const own = yield* replay(named, scenario, to, without)
-  function* pairWith(second: SecondRun): Replays<Pair> {
-    const other = yield* replay(named, second.scenario, to, without)
-    const [withIt, withoutIt] = second.isRestored ? [other, own] : [own, other]
-    return { lab, second, withIt: { ...withIt, name: second.name }, withoutIt }
-  }
-  if (own.isOff) return yield* pairWith(restoreMechanism(lab, scenario, to))
-  const restored = setting && restoreSetting(lab, scenario, to, setting)
-  if (restored) {
-    const pair = yield* pairWith(restored)
-    // A setting can also do harm that the mechanism is not meant to prevent.
-    const charted = listChartedFigures(without)
-    const effects = Object.entries(without.effects ?? {}).filter(([key]) => `without.${key}` in charted)
-    const wider = { ...pair, lab: redeclare(lab, { gains: { ...without.gains, ...Object.fromEntries(effects) } }) }
-    if (hasGain(pair)) return pair
-    if (hasGain(wider) && (yield* gainsOnOtherSeeds(named, wider, period))) return wider
-  }
-  const interventions = isBuiltIn && keepUntil?.(situation)
-  const firstAction = scenario.acts.find(({ at }) => from <= at && at <= to)?.at ?? 0
-  const at = interventions ? yield* findFirstChange(main, period, interventions) : firstAction
-  return yield* pairWith(removeMechanism(lab, scenario, at, to))
-}
-
-/** Returns the pair weighed by the first gain in which the mechanism is ahead, but by less than the margin for chance. */
-function findSmallGain(pair: Pair): Pair | undefined {
-  const { lab, withoutIt } = pair
-  return Object.entries((lab.play!.without as Without).gains)
-    .map(([key, { isNoisy: _, ...figure }]) => {
-      const margin = Math.max(figure.margin ?? 1, SMALL_GAIN * withoutIt.figures[key]!)
-      return { ...pair, lab: redeclare(lab, { gains: { [key]: { ...figure, margin } } }) }
-    })
-    .find(hasGain)
-}
-
-function* gainsOnOtherSeeds(named: AnyLab, pair: Pair, { scenario, to }: ComparedPeriod): Replays<boolean> {
-  const { lab, second } = pair
-  const [first, other] = second.isRestored ? [second.scenario, scenario] : [scenario, second.scenario]
-  for (let step = 1; step <= OTHER_SEEDS; step += 1) {
-    const seed = scenario.seed > Number.MAX_SAFE_INTEGER - OTHER_SEEDS ? step : scenario.seed + step
-    const withIt = yield* replay(named, { ...first, seed }, to, lab.play!.without as Without)
-    const withoutIt = yield* replay(named, { ...other, seed }, to, lab.play!.without as Without)
-    if (!hasGain({ ...pair, withIt, withoutIt })) return false
-  }
-  return true
-}
-
-/** Joins a sentence and as many of the following ones as fit in a beat. */
-const extend = (first: string, ...further: readonly string[]): string =>
-  further.reduce((text, next) => (fitsBeat(`${text} ${next}`.trim()) ? `${text} ${next}`.trim() : text), first)
-
-function* conclude(named: AnyLab, comparison: LabComparison, period: ComparedPeriod): Replays<WithoutBeat> {
-  const { from, isOver, scenario, to } = period
-  const chosen = yield* choosePair(named, comparison, period)
-  const small = ['same', 'costs'].includes(summarize(chosen, isOver).kind) && findSmallGain(chosen)
-  const pair = small && (yield* gainsOnOtherSeeds(named, small, period)) ? small : chosen
-  const { lab, second, withIt, withoutIt } = pair
-  const summary = summarize(pair, isOver)
-  const isCharted = summary.hasGain || summary.kind === 'worse'
-  const beat = {
-    position: { time: to, event: LAST_EVENT },
-    title: `${second.isRestored ? 'With' : 'Without'} ${second.name}`,
-    gain: (isCharted && summary.charted?.key) || findChartedGain(lab, { ...summary, figures: [] }, withIt, withoutIt),
-    second,
-  }
-  const situation = readSituation(named, second.isRestored ? second.scenario : scenario, from, to)
-  // The lab's explanations apply only to its built-in main mechanism. A restored setting can serve another purpose.
-  const { gains, name, prices } = named.play!.without
-  const isBuiltIn = designOf(scenario.params) === ''
-  const isMain = isBuiltIn && second.name === name(situation.params as never)
-  const servesPurpose = isMain || (isBuiltIn && second.isRestored && beat.gain in gains)
-  const purpose = (servesPurpose && comparison.purpose?.(situation.params)) || ''
-  const reason = isMain ? findReason(lab, comparison, situation, summary, [withIt, withoutIt]) : undefined
-  const loss = summary.kind === 'worse' && summary.charted
-  if (reason?.kind === 'harm' && (reason.isPrice || !summary.hasGain)) {
-    const [full, brief] = [false, true].map((isBrief) =>
-      tellLoss(reason.isPrice ? prices : gains, withIt, withoutIt, isBrief),
-    )
-    // The figures are those of the run with the mechanism. The title says so, and the sentence too if it has room.
-    const title = `With ${second.name}`
-    const losses = [!reason.isPrice && loss, full, brief].flatMap((each) => each || [])
-    const lost = [
-      ...losses.map(({ key, text }) => ({ key, text: `${title}, ${text}.` })),
-      ...losses.map(({ key, text }) => ({ key, text: `${capitalize(text)}.` })),
-    ].find(({ text }) => fitsBeat(`${reason.text} ${text}`))
-    const amount = lost?.text ?? (brief ? '' : 'That left no clear gain.')
-    const gain = (lost ?? brief)?.key ?? beat.gain
-    return { ...beat, kind: 'harm', title, gain, text: extend(reason.text, amount) }
-  }
-  if (summary.hasGain) return { ...beat, kind: 'gain', text: extend(summary.text, purpose) }
-  if (reason) return { ...beat, kind: 'noGain', text: extend(reason.text, purpose) }
-  if (summary.kind !== 'off' && (yield* gainsOnOtherSeeds(named, pair, period))) {
-    const text = `This time, ${second.name} brought no clear gain, but other random seeds show one.`
-    return { ...beat, kind: 'chance', text: extend(text, purpose) }
-  }
-  return { ...beat, kind: 'open', text: extend(loss ? summary.text : summary.lead, purpose || withIt.hint) }
+function* conclude(lab: AnyLab, comparison: LabComparison, period: ComparedPeriod): Replays<WithoutBeat> {
+  const own = yield* findAnswer(lab, comparison, period)
+  const { gain, kind, pair, text, title } = own
+  const position = { time: period.to, event: LAST_EVENT }
+  const beat = { gain, kind, position, second: pair.second, shown: kind, text, title }
+  // A restored setting answers for this run's harm, and a dropped or delayed message exists only in this run.
+  const isSettled =
+    preventsViolation(own) || (pair.second.isRestored && kind === 'gain') || pair.withIt.intercepted?.length
+  const lesson = isSettled || pair.events > MAX_EVENTS ? undefined : yield* findLesson(lab, comparison, period)
+  if (!lesson || lesson.kind === kind || !(hasEffect(own) || hasEffect(lesson))) return beat
+  // A shortened sentence may not say whose figures it gives.
+  const heading = kind === 'gain' ? `With ${pair.second.name}` : title
+  return { ...beat, kind: lesson.kind, title: heading, text: tellBoth(own, lesson) }
 }
 
 /** Compares an incident with a second run, and yields the completed share. Throws if a run stops early. */

@@ -1,10 +1,13 @@
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { formatFigure } from '../../src/contract/display/differences.ts'
 import { listGainCharts } from '../../src/contract/display/layout.ts'
+import { tellLoss } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import { listChartedFigures, readOutcome } from '../../src/contract/without.ts'
+import { listChartedFigures, readOutcome, type Without } from '../../src/contract/without.ts'
 import { startRun } from '../../src/experiment/condition.ts'
 import { fitsBeat } from '../../src/explain/beats/action-beat.ts'
+import { retime } from '../../src/explain/retiming.ts'
 import type { WithoutBeat } from '../../src/explain/without-beat.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { loadComparison } from '../../src/labs/comparison-catalog.ts'
@@ -14,7 +17,7 @@ import type { Scenario } from '../../src/scenario/scenario.ts'
 import { withoutMechanism } from '../../src/scenario/without.ts'
 import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
 import type { AnyRun } from '../contract/running.ts'
-import { sampleOf } from '../sample.ts'
+import { SEED, sampleSize } from '../sample.ts'
 import { askBeats, askLastBeat, compareRuns, openLink, playForBeats } from './ask-beats.ts'
 import { drawRun, RUN_KINDS } from './beat-runs.ts'
 import { SITUATIONS } from './situations.ts'
@@ -23,6 +26,10 @@ const labs = (await loadLabs()).filter(({ play }) => play)
 
 const conclude = async (lab: AnyLab, scenario: Scenario, time: number): Promise<WithoutBeat> =>
   askLastBeat(lab, scenario, time, askBeats(await playForBeats(lab, scenario, time)))
+
+/** Skips the account, which is slow for a long run. */
+const compareWholeRun = (lab: AnyLab, scenario: Scenario, to: number): Promise<WithoutBeat> =>
+  compareRuns(lab, { scenario, from: 0, to, isOver: false })
 
 async function concludeLink(link: string): Promise<WithoutBeat> {
   const { lab, scenario, time } = await openLink(link)
@@ -44,42 +51,102 @@ function quoteChart(lab: AnyLab, { gain, second }: WithoutBeat, own: AnyRun, oth
   return new RegExp(`\\s${withIt}\\s.*instead of ${withoutIt}\\.`)
 }
 
-/** Press times in seconds of playback, each with Play's seed and with another. */
-const PRESSES = [3, 4.6, 6.3].flatMap((second) => [undefined, 17].map((seed) => ({ second, seed })))
+/** The faults whose lesson is not a gain. */
+const LESSONS: Readonly<Record<string, WithoutBeat['kind']>> = {
+  'backpressure burst': 'noGain',
+  'distributed-lock crash': 'noGain',
+  'distributed-lock workTime': 'noGain',
+  'gossip rumorRate': 'noGain',
+  'health-checks arrivalRate': 'noGain',
+  'push-or-pull changes': 'noGain',
+  'traffic-shaper lostOnWay': 'noGain',
+  'api-gateway flaky': 'harm',
+  'deployment-controller arrivalRate': 'harm',
+  'feedback-loops arrivalRate': 'harm',
+  'health-checks dbDown': 'harm',
+  'hierarchical-control cutAll': 'harm',
+  'hierarchical-control loss': 'harm',
+  'hysteresis level': 'harm',
+  'hysteresis wild': 'harm',
+  'oscillation delay': 'harm',
+  'traffic-shaper mislabel': 'harm',
+}
+
+interface Press {
+  /** In playback time. */
+  readonly second: number
+  readonly seed: number | undefined
+}
 
 const faults = labs.flatMap((lab) =>
   listPlayFaults(lab, playParams(lab)).map((fault) => ({ lab, fault, name: `${lab.id} ${fault.key}` })),
 )
 
-test.each(faults)(
-  '$name ends with a charted gain or a reason, and the same situation always gets the same answer',
-  async ({ fault, lab, name }) => {
-    const kinds = new Set<WithoutBeat['kind']>()
-    const judge = SITUATIONS[name]
-    for (const { second, seed } of judge ? PRESSES : sampleOf(PRESSES, 2)) {
-      const played = playScenario(
-        lab,
-        {},
-        [second, fault.start],
-        ...(fault.end ? [[second + 9, fault.end] as const] : []),
-      )
-      const scenario = { ...played, seed: seed ?? played.seed }
-      const beat = await conclude(lab, scenario, virtualTime(lab, second + 19))
-      const context = `at ${second} s with seed ${scenario.seed}: ${beat.text}`
-      expect(['gain', 'harm', 'noGain'], context).toContain(beat.kind)
-      expect(fitsBeat(beat.text), context).toBe(true)
-      expect(listGainCharts(lab, beat.gain)[0]?.key, context).toBe('gain')
-      kinds.add(beat.kind)
-      const [own, other] = [scenario, beat.second.scenario].map((each) => runUntil(lab, each, beat.position.time))
-      if (beat.kind !== 'noGain') expect(beat.text, context).toMatch(quoteChart(lab, beat, own!, other!))
-      if (!judge) continue
-      const [kind, reason] = judge({ own: own!, other: other!, scenario, at: (time) => runUntil(lab, scenario, time) })
-      expect(beat.kind, context).toBe(kind)
-      if (reason) expect(beat.text, context).toContain(reason)
-    }
-    expect([...kinds]).toHaveLength(judge ? 2 : 1)
-  },
+/** Checks that a press ends with its fault's lesson, and with the figures of the runs on screen. */
+async function checkPress({ fault, lab, name }: (typeof faults)[number], { second, seed }: Press) {
+  const played = playScenario(lab, {}, [second, fault.start], ...(fault.end ? [[second + 9, fault.end] as const] : []))
+  const scenario = { ...played, seed: seed ?? played.seed }
+  const beat = await conclude(lab, scenario, virtualTime(lab, second + 19))
+  const { gain, kind, position, shown, text } = beat
+  const context = `at ${second} s with seed ${scenario.seed}: ${text}`
+  expect.soft(kind, context).toBe(LESSONS[name] ?? 'gain')
+  expect.soft(text.includes('other timing'), context).toBe(shown !== kind)
+  expect.soft(fitsBeat(text), context).toBe(true)
+  expect.soft(listGainCharts(lab, gain)[0]?.key, context).toBe('gain')
+  const [own, other] = [scenario, beat.second.scenario].map((each) => runUntil(lab, each, position.time))
+  const { gains } = lab.play!.without as Without
+  if (text.endsWith('That left no clear gain.')) {
+    const [withIt, withoutIt] = [own, other].map((run) => readOutcome(lab.play!.without, run as never))
+    expect.soft(tellLoss(gains, withIt!, withoutIt!, true), context).toBeUndefined()
+  } else if (shown === 'gain' || (shown === 'harm' && kind === 'harm'))
+    expect.soft(text, context).toMatch(quoteChart(lab, beat, own!, other!))
+  return { beat, context, runs: { own: own!, other: other!, scenario } }
+}
+
+const anyPress = fc.noBias(
+  fc.record({
+    second: fc.integer({ min: 1000, max: 15_000 }).map((time) => time / 1000),
+    seed: fc.integer({ min: 1, max: 1_000_000 }),
+  }),
 )
+
+test.each(faults)('$name teaches the same lesson at any press time and seed', async (each) => {
+  const presses = fc.sample(anyPress, { numRuns: sampleSize(1, 10), seed: SEED + faults.indexOf(each) })
+  for (const press of presses) await checkPress(each, press)
+})
+
+/** Each fault in `SITUATIONS` meets both of its situations at these times, with Play's seed or with another. */
+const PRESSES: readonly Press[] = [3, 4.6, 6.3].flatMap((second) => [undefined, 17].map((seed) => ({ second, seed })))
+
+test.each(faults.filter(({ name }) => name in SITUATIONS))('$name also says what its press met', async (each) => {
+  const met = new Set<WithoutBeat['shown']>()
+  for (const press of PRESSES) {
+    const { beat, context, runs } = await checkPress(each, press)
+    const [shown, reason] = SITUATIONS[each.name]!({ ...runs, at: (time) => runUntil(each.lab, runs.scenario, time) })
+    expect(beat.shown, context).toBe(shown)
+    if (reason) expect(beat.text, context).toContain(reason)
+    if (met.add(shown).size === sampleSize(2, Infinity)) break
+  }
+  expect(met.size).toBe(2)
+})
+
+test('replays with other timing keep the gaps between actions, and forget the seed and the wait before the first', async () => {
+  async function retimeLink(query: string) {
+    const { lab, scenario, time } = await openLink(`#/circuit-breaker/play?${query}`)
+    return retime(lab, { scenario, from: scenario.acts[0]!.at, to: time, isOver: true })
+  }
+  const early = await retimeLink('acts=3000:kill;8000:heal&at=12000')
+  expect(await retimeLink('seed=5&acts=61234:kill;66234:heal&at=72000')).toEqual(early)
+  for (const { scenario } of early) expect(scenario.acts[1]!.at - scenario.acts[0]!.at).toBe(5000)
+  // Other settings keep their time to warm up.
+  for (const { from } of await retimeLink('arrivalRate=1&acts=61234:kill&at=72000'))
+    expect(from).toBeGreaterThan(61_234)
+})
+
+test('a switch that an outlier left stuck gets no credit for missing the noise', async () => {
+  const { beat } = await checkPress(faults.find(({ name }) => name === 'hysteresis wild')!, { second: 8.3, seed: 105 })
+  expect(beat.shown).toBe('harm')
+})
 
 test('both runs are the same until the first action, although fencing delays each grant', async () => {
   expect((await concludeLink('#/distributed-lock/play?acts=4600:pause&at=13000')).text).toMatch(
@@ -139,7 +206,7 @@ test.each([
 ] as const)('%s: the generated run %d ends with the harm, its reason and the amount', async (id, seed, kind, told) => {
   const lab = labs.find((each) => each.id === id)!
   const { scenario, time } = drawRun(lab, seed, kind)
-  const beat = await conclude(lab, scenario, time)
+  const beat = await compareWholeRun(lab, scenario, time)
   expect(beat).toMatchObject({ kind: 'harm', text: expect.stringMatching(told) })
   const [own, other] = [scenario, beat.second.scenario].map((each) => runUntil(lab, each, beat.position.time))
   expect(beat.text).toMatch(quoteChart(lab, beat, own!, other!))
@@ -155,7 +222,10 @@ test.each([
 ])('%s: the generated run %d ends with a reason of the kind %s', async (id, seed, kind, reason) => {
   const lab = labs.find((each) => each.id === id)!
   const { scenario, time } = drawRun(lab, seed, RUN_KINDS[seed % RUN_KINDS.length]!)
-  expect(await conclude(lab, scenario, time)).toMatchObject({ kind, text: expect.stringContaining(reason) })
+  expect(await compareWholeRun(lab, scenario, time)).toMatchObject({
+    shown: kind,
+    text: expect.stringContaining(reason),
+  })
 })
 
 test('a fault that has not reached the second run is told with the mechanism’s purpose', async () => {

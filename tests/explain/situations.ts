@@ -20,8 +20,8 @@ interface Runs {
   readonly at: (time: Millis) => AnyRun
 }
 
-/** Reads from the runs' records, and not from the figures that are compared, which answer the last beat must give. */
-type Judge = (runs: Runs) => readonly [kind: WithoutBeat['kind'], reason?: string]
+/** Reads from the runs' records, and not from the figures that are compared, what the last beat must say of them. */
+type Judge = (runs: Runs) => readonly [shown: WithoutBeat['shown'], reason?: string]
 
 /** Fencing helps if a former holder's write reached the storage after its successor's. */
 const judgeLock: Judge = ({ own }) => {
@@ -39,7 +39,7 @@ const judgeQuorums =
 /** Watchers take up to this long to reconnect and catch up, so a push within that time is as good. */
 const RECONNECTION: Millis = 3000
 
-/** The faults that meet different situations from one press to the next. */
+/** Faults that meet different situations from one press to the next. */
 export const SITUATIONS: Readonly<Record<string, Judge>> = {
   'distributed-lock pause': judgeLock,
   'distributed-lock pauseRate': judgeLock,

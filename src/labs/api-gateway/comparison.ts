@@ -1,17 +1,24 @@
-import type { LabComparison } from '../../contract/comparison.ts'
+import type { Evidence, LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params/index.ts'
 
 /** Failures are negligible below this share of the served requests. */
 const NEGLIGIBLE_SHARE = 0.1
 
+const countLimited = ({ other, own }: Evidence<typeof params>): number => own['limitedUsers']! - other['limitedUsers']!
+
+/** Whether more requests failed for lack of a backend than at a rate limit. */
+const ejectedAll = (evidence: Evidence<typeof params>): boolean =>
+  evidence.own['noBackend']! - evidence.other['noBackend']! > Math.max(0, countLimited(evidence))
+
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Breakers avoid broken backends, and limits stop abuse.',
-  explainHarm({ other, own }) {
-    const ejected = own['noBackend']! - other['noBackend']!
-    const limited = own['limitedUsers']! - other['limitedUsers']!
-    if (ejected > Math.max(0, limited))
-      return 'Breakers route around a broken backend, but here they ejected every backend.'
-    return limited > 0 && 'Rate limits are meant for abusive clients, but they also rejected legitimate users.'
+  explainHarmBriefly: (evidence) => ejectedAll(evidence) && 'the breakers did harm by ejecting every backend',
+  explainHarm(evidence) {
+    if (ejectedAll(evidence)) return 'Breakers route around a broken backend, but here they ejected every backend.'
+    return (
+      countLimited(evidence) > 0 &&
+      'Rate limits are meant for abusive clients, but they also rejected legitimate users.'
+    )
   },
   explainNoGain({ other, own }) {
     if (own['failedAtBackend']! > own['served']!)

@@ -3,6 +3,7 @@ import type { params } from './params/index.ts'
 
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Fencing rejects late writes from a client whose lock expired.',
+  benefits: { stale: 'fencing rejected a former holder’s late write' },
   // Fencing delays each grant, so random faults would otherwise meet different work in the two runs.
   keepUntil: ({ had }) => had(({ crashRate, pauseRate }) => crashRate + pauseRate > 0) && 'fenced',
   explainNoGain({ did, had, other, own }) {

@@ -6,6 +6,7 @@ export const comparison: LabComparison<typeof params> = {
     way === 'central'
       ? 'Centralized limiting lets a busy cell use the others’ spare budget.'
       : 'Leased quotas help when one cell needs more than its share.',
+  explainHarmBriefly: ({ params }) => params.way === 'handed' && 'leases expired, so cells rejected requests',
   explainHarm({ had, other, own, params }) {
     if (own['cutOff']! - other['cutOff']! < Math.max(1, own['missed']! - other['missed']!) / 2)
       return (

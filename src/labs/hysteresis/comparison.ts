@@ -10,15 +10,19 @@ const FAR_LONGER = 5
 export const comparison: LabComparison<typeof params> = {
   purpose: ({ band }) =>
     `${band > 0 ? 'Hysteresis' : 'Filtering'} stops flapping when noisy readings stay near the threshold.`,
+  explainHarmBriefly: () => 'hysteresis kept the switch in the wrong state',
   explainPrice({ did, had, other, own, params }) {
     const hasOnlyBand = params.band > 0 && params.hold === 0 && params.inARow === 1 && params.averaged === 1
-    if (!hasOnlyBand || other['changes']! > FEW_CHANGES) return false
+    if (!hasOnlyBand) return false
     const isSteady = !had(({ level, noise }) => level !== params.level || noise !== params.noise)
     const usual = Math.max(CONTROL_PERIOD, other['wrong']!)
+    const isCalm = other['changes']! <= FEW_CHANGES
+    const isFarLonger = own['wrong']! > FAR_LONGER * usual
     // Some delay is the usual price of following a real change, but after an outlier there was none to follow.
-    if (did('wild') && isSteady && own['wrong']! > 2 * usual)
+    // A switch that an outlier left stuck also changes less often, which is no gain.
+    if (did('wild') && isSteady && (isFarLonger || (isCalm && own['wrong']! > 2 * usual)))
       return 'Hysteresis stops flapping, but its band also preserves an outlier’s mistake.'
-    return own['wrong']! > FAR_LONGER * usual && 'Hysteresis stops flapping, but its band also preserves a wrong state.'
+    return isCalm && isFarLonger && 'Hysteresis stops flapping, but its band also preserves a wrong state.'
   },
   explainNoGain({ did, had, other, own, params }) {
     const isSteady = !had(({ level, noise }) => level !== params.level || noise !== params.noise)

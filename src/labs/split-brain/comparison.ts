@@ -3,12 +3,16 @@ import type { params } from './params.ts'
 
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Quorums stop two simultaneous leaders from committing conflicting writes.',
+  benefits: {
+    lost: 'quorums kept rival leaders from losing writes',
+    conflicts: 'quorums prevented rival leaders’ conflicting commits',
+  },
   explainNoGain({ did, other }) {
     if (other['lost']! > 0 || other['conflicts']! > 0) return false
     if (other['rivals']! > 0)
       return 'Without quorums there were two leaders, but they have committed no conflicting writes.'
     return did('crash')
-      ? 'A crashed node commits nothing, and even without quorums, there were never two leaders.'
+      ? 'A crashed node commits nothing, and there were never two leaders.'
       : 'Even without quorums, no second leader was elected, so no writes conflicted.'
   },
 }
