@@ -53,6 +53,6 @@ export interface LabComparison<P extends Params = Params> {
   explainPrice?(evidence: Evidence<P>): string | false
   /** The reason for a harm as a clause like those in `benefits`, if the harm depends on timing. */
   explainHarmBriefly?(evidence: Evidence<P>): string | false
-  /** Why the mechanism could not help, if the evidence shows that, in at most 14 words. It never explains a loss. */
+  /** Why the mechanism could not help, if the evidence shows that, in at most 14 words. It explains no loss above 3%. */
   explainNoGain?(evidence: Evidence<P>): string | false
 }

@@ -175,7 +175,7 @@ const extend = (first: string, ...further: readonly string[]): string =>
 function tellDirection({ lab, second, withIt, withoutIt }: Pair, key: string): string {
   const { label } = figuresOf(lab.play!.without as Without)[key]!
   const verb = withIt.figures[key]! < withoutIt.figures[key]! ? 'reduced' : 'increased'
-  return `${second.name} ${verb} the ${label.toLowerCase()}`
+  return `${second.name} ${verb} the ${label.charAt(0).toLowerCase()}${label.slice(1)}`
 }
 
 /** Replays an incident and its second run, and tells the gain or the reason why there is none. */
@@ -200,7 +200,9 @@ export function* findAnswer(named: AnyLab, comparison: LabComparison, period: Co
   const isMain = isBuiltIn && second.name === name(situation.params as never)
   const servesPurpose = isMain || (isBuiltIn && second.isRestored && beat.gain in gains)
   const purpose = (servesPurpose && comparison.purpose?.(situation.params)) || ''
-  const reason = isMain ? findReason(lab, comparison, situation, summary, [withIt, withoutIt]) : undefined
+  // Fewer messages count as help, but are not the gain that the mechanism is for.
+  const account: WithoutSummary = summary.kind === 'helps' && !summary.hasGain ? { ...summary, kind: 'same' } : summary
+  const reason = isMain ? findReason(lab, comparison, situation, account, [withIt, withoutIt]) : undefined
   const loss = summary.kind === 'worse' && summary.charted
   if (reason?.kind === 'harm' && (reason.isPrice || !summary.hasGain)) {
     const [full, brief] = [false, true].map((isBrief) =>
@@ -221,7 +223,8 @@ export function* findAnswer(named: AnyLab, comparison: LabComparison, period: Co
     const leads = [reason.text, `${capitalize(effect)}.`]
     return { ...beat, kind: 'harm', title, gain, text: extend(reason.text, amount), leads, effect }
   }
-  if (summary.hasGain) {
+  // In a tie, one figure can improve at another's expense, as when slow reads fail instead.
+  if (summary.hasGain && !(loss && reason?.kind === 'noGain')) {
     const effect = (isMain && comparison.benefits?.[beat.gain]) || tellDirection(pair, beat.gain)
     const { awaits: _, ...reached } = withoutIt
     const { lead } = summarizeWithout(lab, withIt, reached, 'Here,', true)

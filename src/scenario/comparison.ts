@@ -33,6 +33,12 @@ function raisedCause({ causes = {}, gains }: Without, withIt: RunOutcome, withou
   return listDifferences(causes, [withIt], [withoutIt]).some(({ isBetter, key }) => !isBetter && isCause(key))
 }
 
+/** Two runs did equally badly if no gain differs by more than this part, although large counts make that a clear loss. */
+const TIE_TOLERANCE = 0.03
+
+const isTie = ({ gains }: Without, { figures: own }: RunOutcome, { figures: other }: RunOutcome): boolean =>
+  !Object.keys(gains).some((key) => Math.abs(own[key]! - other[key]!) > TIE_TOLERANCE * other[key]!)
+
 /** Tells how little harm there was to prevent, if callers came to hardly any without the mechanism. */
 function tellLittleHarm(
   lab: AnyLab,
@@ -70,7 +76,7 @@ export function findReason(
   const isHarmful = kind === 'worse' || raisedCause(lab.play!.without as Without, withIt, withoutIt)
   const harm = isHarmful && explainHarm?.(evidence)
   if (harm) return { kind: 'harm', text: harm }
-  if (kind === 'worse') return undefined
+  if (kind === 'worse' && !isTie(lab.play!.without as Without, withIt, withoutIt)) return undefined
   const noGain =
     kind === 'pending'
       ? `The run ${withIt.awaits ? 'with' : 'without'} ${withIt.name} ${withIt.awaits ?? withoutIt.awaits}.`

@@ -218,6 +218,9 @@ test.each([
   ['hierarchical-control', 302, 'harm', 'some leases expired'],
   ['hierarchical-control', 311, 'noGain', 'No lease has relieved'],
   ['feedback-loops', 316, 'noGain', 'No attempt timed out'],
+  ['thundering-herd', 771_007, 'noGain', 'coalescing is off'],
+  ['circuit-breaker', 771_019, 'noGain', 'would not have failed yet'],
+  ['push-or-pull', 771_014, 'noGain', 'lag in both runs'],
   ['api-gateway', 317, 'noGain', 'stopped the flood'],
 ])('%s: the generated run %d ends with a reason of the kind %s', async (id, seed, kind, reason) => {
   const lab = labs.find((each) => each.id === id)!

@@ -1,10 +1,14 @@
 import type { LabComparison } from '../../contract/comparison.ts'
-import type { params } from './params.ts'
+import { type params, resolveCacheSettings } from './params.ts'
 
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Protection spares the database when many readers miss one key.',
-  explainNoGain: ({ other, own }) =>
-    other['failed'] === 0 &&
-    own['failed'] === 0 &&
-    'The database coped even without stampede protection, and no read failed.',
+  explainNoGain({ had, other, own }) {
+    if (other['failed'] === 0)
+      return own['failed'] === 0 && 'The database coped even without stampede protection, and no read failed.'
+    return (
+      !had((values) => resolveCacheSettings(values).scope !== 'none') &&
+      'Request coalescing is off, so every reader that missed the key queried the database.'
+    )
+  },
 }
