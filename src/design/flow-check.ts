@@ -187,7 +187,8 @@ class FlowCheck {
     if (isDrawnOpen && blocked) warn(`the arrow in line ${blocked.line} is never taken`)
     else if (isReached && winner !== undefined) warn(`${this.#quote(winner)} decides first`)
     else if (!leadsThere(initial)) {
-      const root = arrows.find(({ from }) => !arrows.some(({ to }) => to === from) && leadsThere(from))
+      const leading = arrows.filter(({ from }) => leadsThere(from))
+      const root = leading.find(({ from }) => !arrows.some(({ to }) => to === from)) ?? leading[0]
       const first = Math.min(...arrows.map((arrow) => arrow.line))
       const isIdle = ![...this.#open].some((other) => this.#intervenes(other))
       const reason = `no path leads to it from ${this.#quote(initial)}, where the flow starts`

@@ -208,7 +208,9 @@ class MachineBuilder {
     this.#diagnostics = diagnostics
     this.#resetsOnSuccess =
       saysSuccessResets(flow.labels.map(({ caption = '' }) => caption)) ||
-      [...flow.boxes.values()].some(({ label }) => /reset (?:\w+ )?(?:fail|error|count)/.test(toPlainWords(label)))
+      [...flow.boxes.values()].some(({ label }) =>
+        /reset (?:\w+ )?(?:fail|error|count)|consecutive (?:fail|error)/.test(toPlainWords(label)),
+      )
   }
 
   /** Adds the transitions between two states. An edge that is labeled with a rule answers the unclear paths. */
@@ -287,7 +289,7 @@ function reportSkipped(
   for (const { label, line, name, shape } of boxes.values()) {
     if (sources.some(({ from }) => from === name)) continue
     const edges = labels.filter(({ caption, from }) => from === name && caption)
-    if (shape === 'question' && edges.length > 0) warn(line, label, { from: name })
+    if (edges.length > (shape === 'question' ? 0 : 1)) warn(line, label, { from: name })
     else
       for (const edge of edges)
         if (isCondition(edge.caption!)) warn(edge.line, edge.caption!, { from: name, to: edge.to! })

@@ -52,13 +52,14 @@ const COMMON: readonly Entry[] = [
 ]
 
 const LOCK = `lock lease mutex key holder owner own hold held process worker node thread resource token id ttl
-  set success successful successfully succeed ok valid match explicit explicitly redis job task user`
+  set success successful successfully succeed ok valid match explicit explicitly redis post put api machine
+  instance background data save job task user`
 const ACQUISITION = `acquire acquisition grant claim take obtain try attempt nx px ex setnx free available win
-  create insert row file cas atomic another other re reacquire reclaim takeover steal fencing issue start`
-const RENEWAL =
-  'renew renewer update renewal extend extension heartbeat refresh keep alive keepalive periodic further before expiry'
+  create insert row file cas atomic another other re reacquire retry reclaim takeover steal fencing issue start`
+const RENEWAL = `renew renewer update renewal extend extension heartbeat refresh keep alive keepalive expire pexpire
+  periodic further before expiry`
 const RELEASE =
-  'release unlock del delete done complete completion finish work operation commit graceful voluntary free'
+  'release unlock del delete done complete completion finish work operation commit graceful voluntary free other'
 const EXPIRY = `crash die dead stale no not without stop miss fail reject taken lapse lost cleanup release ${RENEWAL}`
 
 /** The further entries of each design slot. */
@@ -84,13 +85,14 @@ const BY_SLOT: Readonly<Record<string, readonly Entry[]>> = {
     [/previous/, 'weighted estimate'],
   ],
   queue: [
+    [/size >= capacity/, 'wait'],
     [
       /size/,
       `queue buffer backlog channel mailbox depth length len pending flight inflight outstanding unacked item
       message msg task job data full fill empty drain capacity space room slot free spare available left no not
-      longer out watermark water mark hwm lwm usage utilization occupancy pressure backpressure load grow pile up
-      increase decrease recover relieve clear catch caught consumer producer process consume dequeue ack pause
-      resume overflow critical warning ok overload backlogged build`,
+      longer out watermark water mark wm hwm sender suspend block lwm usage utilization occupancy pressure
+      backpressure load grow pile up increase decrease recover relieve clear catch caught consumer producer process
+      consume dequeue ack pause resume overflow critical warning ok overload backlogged build`,
     ],
   ],
   autoscaler: [
@@ -124,9 +126,12 @@ const BY_SLOT: Readonly<Record<string, readonly Entry[]>> = {
       /alive/,
       'refute refutation higher newer incarnation inc join rejoin re restart reconnect resurrection fresh valid',
     ],
-    [/alive/, 'register prove self itself come online speak bump increment'],
+    [/alive/, 'generation epoch register prove self itself come online speak bump increment'],
     [/after/, 'no not without refute refutation unrefuted confirm silent silence age recovery'],
-    [/declared/, 'confirm confirmation failure leave left depart graceful gracefully voluntary shutdown shut down'],
+    [
+      /declared/,
+      'announce confirm confirmation failure leave left depart graceful gracefully voluntary shutdown shut down',
+    ],
     [/accusers/, 'confirm confirmation vote agree witness quorum majority other observer independent'],
   ],
   check: [
@@ -162,6 +167,9 @@ const toStem = (word: string): string =>
     .replace(/(?<=..)e*d$/, '')
     .replace(/(.)\1$/, '$1')
 
+/** As in “B refutes” and “T1 releases”. */
+const NODE_NAME = /^(?:[b-d]|[a-z]\d)$/
+
 const listWords = (text: string): readonly string[] => text.match(/(?<![\p{L}\d])\p{L}[\p{L}\d]*/gu) ?? []
 
 /** Returns the plain words that neither a slot's rules nor the `names` around them account for. */
@@ -169,5 +177,5 @@ export function listUncovered(text: string, rules: readonly string[], slot: stri
   const entries = [...COMMON, ...(BY_SLOT[slot] ?? [])].filter(([term]) => rules.some((rule) => term.test(rule)))
   const known = [toPlainWords(`${rules.join(' ')} ${names}`), ...entries.map(([, words]) => words)]
   const stems = new Set(known.flatMap(listWords).map(toStem))
-  return [...new Set(listWords(text))].filter((word) => !stems.has(toStem(word)))
+  return [...new Set(listWords(text))].filter((word) => !NODE_NAME.test(word) && !stems.has(toStem(word)))
 }

@@ -6,12 +6,12 @@ import { compileOutline, truncateLabel } from './compiler.ts'
 import { isReport } from './conventional-words.ts'
 import { DESIGN_LIMITS, type Design, type DesignState, type DesignVocabulary } from './design.ts'
 import { DiagnosticCollector } from './diagnostics.ts'
-import { type DrawnText, listDrawnTexts } from './drawn-text.ts'
+import { listDrawnTexts } from './drawn-text.ts'
 import type { ValueScope } from './expression.ts'
 import { labelNode, parseFlowchart } from './flowchart.ts'
 import { reportIdleParts } from './idle-parts.ts'
 import { interpretOutline, toTaskVocabulary } from './informal.ts'
-import { findReachableStates, lintFlowchart, lintStateDiagram } from './lint.ts'
+import { lintFlowchart, lintStateDiagram } from './lint.ts'
 import { checkMachine } from './machine-check.ts'
 import {
   type DiagramOutline,
@@ -105,7 +105,7 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
   const isInterpreted = isInformal && diagnostics.all.some(({ runsAs = 'no effect' }) => runsAs !== 'no effect')
   if (design && (isInterpreted || (isInformal && isFlowchart)) && !vocabulary.isTask) {
     if (!outline.isDerived && isInterpreted) reportUnmeantOutcomes(design, outline, texts, vocabulary, diagnostics)
-    reportUnreadWords(withoutUnreachable(texts, design), outline, vocabulary, diagnostics)
+    reportUnreadWords(texts, outline, vocabulary, diagnostics)
     if (outline.flowchart) reportUnreadParts(design, outline, vocabulary, diagnostics)
   }
   diagnostics.all.sort((a, b) => getPriority(a) - getPriority(b) || a.line - b.line)
@@ -118,13 +118,6 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
     design?.flowchart !== undefined &&
     (diagnostics.isDefeated || design.states.every(({ answers }) => answers.length === 0))
   return { design, diagnostics: diagnostics.all, parts, isDefeated }
-}
-
-/** Removes the labels out of states that are never entered. The arrow into such a state accounts for them. */
-function withoutUnreachable(texts: readonly DrawnText[], design: Design): readonly DrawnText[] {
-  const reached = findReachableStates(design)
-  const lost = design.states.filter(({ outer }) => !design.flowchart && !reached.has(outer)).map(({ name }) => name)
-  return texts.filter(({ kind, part }) => kind !== 'condition' || !lost.includes(part.from))
 }
 
 /** Rejects source that is too long, is another diagram type, or targets another design slot. */

@@ -7,6 +7,7 @@ import { FlowGraph } from './flow-graph.ts'
 import { readBranch } from './flowchart.ts'
 import type { DiagramOutline, OutlineLabel, OutlineState } from './outline.ts'
 import { anyOf, toPlainWords } from './plain-words.ts'
+import { readWords } from './words.ts'
 
 /** Steps that the lab carries out around every decision: it delivers the event, measures, and keeps the mechanism's data. */
 const ROUTINE_STEPS = anyOf(
@@ -15,7 +16,7 @@ const ROUTINE_STEPS = anyOf(
   /request|message|event|item|metric|client|producer|consumer|queue|buffer|bucket|token|window|count|key|time|refill/,
   /gateway|middleware|limit|scaler|controller|hpa|balancer|server|service|redis|lua|cache|store|\bapi\b|\bip\b|^.{0,3}$/,
   /prometheus|cloud ?watch|alarm|expired|\bold\b|\bz[a-z]+$|clean|cpu|memory|polic/,
-  /submit|send|write|push|publish|data|task|job/,
+  /submit|send|write|push|publish|data|task|job|periodic|overflow|purge/,
 )
 const NO_ACTION =
   /^(?:end|done|ok|idle|return)$|monitor|wait|sleep|next|continue|stable|normal|\bno\b|\bmax|\bmin|limit/
@@ -49,6 +50,19 @@ class FlowAudit {
       const finding = box.shape === 'question' ? this.#auditQuestion(box) : this.#auditStep(box)
       if (finding) this.#diagnostics.warn(box.line, `“${box.label}” ${finding}`, { parts: [part] })
     }
+    for (const edge of this.#graph.edges) this.#auditBranch(edge)
+  }
+
+  /** A labeled arrow out of a step is taken, or shows routine work beside the flow. */
+  #auditBranch(edge: OutlineLabel): void {
+    const { caption = '', from, inert, line, to = from } = edge
+    const { label, shape } = this.#flow.boxes.get(from)!
+    if (inert !== 'no effect' || caption === '' || shape === 'question' || this.#graph.loops.has(edge)) return
+    if (!this.#open.has(from) || this.#decisionAt(from) || this.#diagnostics.hasFault({ from }, line, label)) return
+    const { outcome, text } = readWords(caption)
+    if (ROUTINE_STEPS.test(text) && !outcome && !/\b(?:not?|yes|invalid)\b/.test(text)) return
+    const message = `“${caption}” is not simulated, so this arrow is never taken. Choose its condition, or remove it.`
+    this.#diagnostics.warn(line, message, { parts: [{ from, to }] })
   }
 
   #decisionAt(name: string): string | undefined {

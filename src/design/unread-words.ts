@@ -11,8 +11,8 @@ import { listQuantities, readWords, type Words } from './words.ts'
 /** A clause that says what follows from a transition, and does not narrow its condition. */
 const SIDE_EFFECT = anyOf(
   /^(?:reset|(?:re)?start|clear|increment|set|log|notify|emit|record|report|send|alert|mark|update|broadcast)s?\b/,
-  /^(?:add|remove|eject|close|(?:re ?)?open|trip|resume|pause|stop|allow|reject|signal|apply|wait another)\b/,
-  /\b(?:reset|cleared)$|\+\+|^[\w .]+[+ ]=(?!=)/,
+  /^(?:add|remove|eject|close|(?:re ?)?open|trip|resume|pause|stop|allow|reject|signal|apply|wait another|wait again)\b/,
+  /\b(?:reset|alert)$|count\w* cleared$|\+\+|^[\w .]+[+ ]=(?!=)/,
 )
 const TESTS_SOMETHING = /[<>]|\b(?:if|when|unless|only|elapsed|expired|over)\b/
 const COUNTER_RESET = /(?<=[,(/>[] ?|\\n)[\w. ]+= ?0(?![.\d])/g
@@ -23,7 +23,7 @@ const ARGUMENTS = /(?<=\w)\([^()<>]*\)/g
 /** Phrases whose words mean something else apart. */
 const IDIOMS = /\bmore than|\bor more|\bno (?:more )?(?:errors?|failures?)|\b1 consecutive/g
 /** Words that contradict a rule without a condition. Any others describe the step that such an arrow completes. */
-const WAITS = /grace period|delay|cool|quorum|majority|\b(?:if|when|unless|until)\b/i
+const WAITS = /grace period|delay|cool|quorum|majority|(?<!check )\b(?:if|when|unless|until)\b/i
 const DENIED_EXPIRY = /\b(?:not|never) (?:yet )?(?:expir|elaps)\w*/
 
 const SETTING_WORDS = /limit|capacity|\bcap\b|\bmax|\bmin|burst|thresh|size|target|retries|quota|window|refill|rate\b/
@@ -87,8 +87,7 @@ function listOwnRules({ kind, line, part, text }: DrawnText, rules: readonly Out
   const isOwn = (rule: OutlineLabel): boolean =>
     rule.from === part.from && (part.to ? rule.line === line && rule.to === part.to : rule.to !== undefined)
   const own = kind === 'condition' ? rules.filter(isOwn) : []
-  const isUntested = (rule: string): boolean => (WAITS.test(text) ? /\[\]$/ : /\[(?:else)?\]$/).test(rule)
-  return own.map((rule) => rule.text.trim()).filter((rule) => !isUntested(rule))
+  return own.map((rule) => rule.text.trim()).filter((rule) => WAITS.test(text) || !/\[(?:else)?\]$/.test(rule))
 }
 
 /** Describes what a condition says beyond its rules. `upkeep` are the rules that maintain their variables. */
@@ -110,7 +109,8 @@ function describeUncovered(
   const words = lost ? [lost] : listUncovered(condition.text, own, component, names)
   if (words.length === 0) return undefined
   const quoted = joinWithAnd(words.map((word) => `“${word}”`))
-  return `“${text}” runs as “${own[0]}”, which does not cover ${quoted}. Remove that, or choose another rule.`
+  const rule = own[0]!.endsWith('[]') ? 'always' : own[0]
+  return `“${text}” runs as “${rule}”, which does not cover ${quoted}. Remove that, or choose another rule.`
 }
 
 /** Describes a setting or a formula that none of the rules has. */

@@ -67,6 +67,8 @@ test.each([
   ['a step before the test', 'rate-limiting', `S --> X[Apply exemptions] --> In; ${LIMITER}`, 'X'],
   ['a question whose paths rejoin', 'rate-limiting', `S --> X{Tier?}; X -->|Gold| In; X -->|Iron| In; ${LIMITER}`, 'X'],
   ['a question beside the flow', 'rate-limiting', `${LIMITER}; X{Night?} -->|Yes| Sweep`, 'X'],
+  ['a step’s other branch', 'rate-limiting', `X -->|Guest| Bye; X -->|Member| In; ${LIMITER}`, 'X'],
+  ['a condition on the only arrow', 'rate-limiting', `X -->|if anonymous| In; ${LIMITER}`, 'X'],
   ['a supplied rejection', 'rate-limiting', LIMITER.replace('Drop', 'X[Use the cheap model]'), 'X'],
   ['an unknown action', 'autoscaling', SCALER.replace('Scale out', 'Grow'), 'U'],
   ['a second decision', 'autoscaling', `${SCALER}; U --> X[Remove a pod]`, 'X'],
@@ -102,6 +104,7 @@ test.each([
   ['health-checks', CHECK.replace('fail', 'fail in 40 s'), 'fails within 40 s + timeouts within 40 s >= 3'],
   ['health-checks', CHECK.replace('passes', 'passes after 40 s'), 'pass [in state >= 40 s]'],
   ['health-checks', `${CHECK}; Up --> Degraded : non-critical failure; Degraded --> Up : all pass`, '[not degraded]'],
+  ['circuit-breaker', BREAKER_FLOW.replace('| T{', '| C[Count consecutive failures] --> T{'), 'failures in a row'],
   ['backpressure', QUEUE.replace('> 80%', '70-90%'), 'size >= 70% * capacity and size <= 90% * capacity'],
   ['autoscaling', SCALER.replace('High CPU', 'Requests > 600/min'), 'requests > 600 * (1 s / 1 min)'],
   ['autoscaling', `${SCALER}; U --> X[+3 replicas]`, 'add 3'],
@@ -150,4 +153,24 @@ test('a window that is restarted by an assignment runs as a fixed window', async
   const statements = `In --> W{Window expired?}; W -->|Yes| Z[count = 0] --> Q{count < limit?}; W -->|No| Q
     Q -->|Yes| A[count += 1] --> Forward; Q -->|No| Drop`
   expect((await run('rate-limiting', statements, 60_000)).read('most')).toBe(18)
+})
+
+test('a queue stops its producers in a state whose arrow says so', async () => {
+  const signalOf = async (statements: string) =>
+    (await review('backpressure', draw(statements))).find(({ fix, runsAs }) => fix && !runsAs)!.fix!.label
+  expect(await signalOf(QUEUE)).toContain('yellow')
+  expect(await signalOf(QUEUE.replace('80%', '80% (pause producers)'))).toContain('red')
+})
+
+test('a loop beside the first arrow is offered as the start', async () => {
+  const text = draw(`Users --> Pods; ${SCALER}; U --> In`)
+  const [warning] = await listFaults('autoscaling', text)
+  expect(await listFaults('autoscaling', applyQuickFix(text, warning!))).toEqual([])
+})
+
+test('an arrow that waits in a state that takes no time gets a warning', async () => {
+  const text = draw(`${LOCK}; Held --> Released : unlock; Released --> Free; Released --> Owned : claim`)
+  expect((await listFaults('distributed-lock', text)).map(({ parts }) => parts)).toContainEqual([
+    { from: 'Released', to: 'Owned' },
+  ])
 })

@@ -24,7 +24,8 @@ function measure(lab: Lab, text: string, until: number, probes: readonly string[
   expect(designSlot.loop).toBeUndefined()
   return probes.map((probe) => readProbe(lab.designSlot!.install(text), run, probe))
 }
-const scaling = (text: string) => measure(scaler, text, 1_200_000, ['servedShare', 'actions', 'instanceHours'])
+const scaling = (text: string) =>
+  measure(scaler, text, 1_200_000, ['servedShare', 'actions', 'instanceHours', 'started'])
 const limiting = (text: string) => measure(limiter, text, 60_000, ['refused', 'most'])
 
 const thresholds = (up: string, down: string, high = 'CPU > 75%?'): readonly string[] => [
@@ -52,7 +53,7 @@ describe('an autoscaler’s flowchart', () => {
   ])('with %s runs as one with “Scale up” and “Scale down”', (_, text) => {
     expect(faultsOf(scaler, text)).toEqual([])
     expect(scaling(text)).toEqual(scaling(flowchart(...usual)))
-    expect(scaling(text)[0]).toBe(1)
+    expect(scaling(text)).toEqual([1, expect.any(Number), expect.any(Number), 5])
   })
 
   test.each([

@@ -1,5 +1,5 @@
 import type { Conventions, InformalArrow } from '../../../design/conventions.ts'
-import { anyOf } from '../../../design/plain-words.ts'
+import { anyOf, dropDenied } from '../../../design/plain-words.ts'
 import { readWords, type Words } from '../../../design/words.ts'
 
 const LEVELS = ['Accepting', 'Pressuring', 'Rejecting']
@@ -66,6 +66,14 @@ function implied(arrow: InformalArrow): string | undefined {
   return isOfQueue ? transition({ ...arrow, words: readWords('') })?.[0] : undefined
 }
 
+/** The highest level stops the producers if the arrows into it say so, even if its name only slows them. */
+function findRole(entering: readonly InformalArrow[], leaving: readonly InformalArrow[]): string | undefined {
+  const stops = ({ words }: InformalArrow): boolean =>
+    /[,(/].*\b(?:pause|suspend|block|reject|wait\w* for)/.test(dropDenied(words.text))
+  const isHighest = leaving.every(({ to }) => to === 'Accepting')
+  return entering[0]?.to === 'Pressuring' && entering.every(stops) && isHighest ? 'Rejecting' : undefined
+}
+
 /** How people draw backpressure. */
 export const conventions: Conventions = {
   states: {
@@ -84,6 +92,8 @@ export const conventions: Conventions = {
   },
   transition,
   implied,
+  findRole,
+  inTask: { findRole: () => undefined },
   load: { readings: ['size'], decisions: ['green', 'yellow', 'red'] },
   unsupported:
     /\b(?:half|thirds?|quarters?|almost|nearly|mostly|partly)(?= (?:full|empty))|\bold(?:est)?\b|priority|sampl\w+/,
@@ -100,7 +110,7 @@ export const conventions: Conventions = {
   },
   decisions: {
     red: anyOf(
-      /reject|\bdrop|discard|block|\bshed|pause|\bstop|\b(?:429|503)|\bred\b|\bnot (?:enqueue|queue|accept)/,
+      /reject|\bdrop|discard|block|\bshed|pause|suspend|\bstop|\b(?:429|503)|\bred\b|\bnot (?:enqueue|queue|accept)/,
       /^(?:producer )?waits?$|^return \w* ?(?:error|false|full)|overflow/,
       /\bwait\w* (?:for|on|until) .*(?:space|room|slot|capacity|not full)/,
     ),

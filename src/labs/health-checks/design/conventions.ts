@@ -38,7 +38,8 @@ function transition(arrow: InformalArrow): readonly string[] | undefined {
   if (/slow|latency|response time/.test(text) && (duration || !words.outcome))
     return duration ? [`pass [took ${comparison} ${duration}]`] : undefined
   const isTimeout = /\btime(?:s|d)? ?outs?\b|no response/.test(text) && from !== 'Unhealthy'
-  const isSeveral = isThreshold || isConsecutive || count !== undefined || text === '' || /retries|continue/.test(text)
+  const isSeveral =
+    isThreshold || isConsecutive || count !== undefined || text === '' || /retries|continue|worsen/.test(text)
   const implied = to === 'Healthy' ? 'success' : to === 'Unhealthy' || to === 'Degraded' ? 'failure' : undefined
   const stated =
     words.outcome ??
@@ -88,7 +89,8 @@ export const conventions: Conventions = {
     Starting: { names: /^(?:starting|initial\w*|pending|booting)$/, rule: 'asked / out' },
     Degraded: { names: /degraded|suspect|warning|failing|unstable/ },
     Removed: {
-      names: /^(?:removed|draining|drained|disabled|terminated|stopped|deregistered|maintenance|exited|retired)$/,
+      names:
+        /^(?:removed|draining|drained|disabled|terminated|stopped|deregistered|maintenance|exited|retired|paused)$/,
       rule: 'asked / out',
     },
     Healthy: { names: /\bhealthy|^(?:up|ready|alive|online|available|passing|active|in (?:service|rotation))$/ },
