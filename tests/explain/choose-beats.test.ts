@@ -30,7 +30,7 @@ function tell(moments: string, setting?: Beat): string {
           lastAct: time,
           positions: [{ time, event: time }],
           isYours: false,
-          clauses: { whole: word, begun: word, further: word, later: word },
+          clauses: { whole: word, begun: word, further: word, furtherBegun: word, later: word },
           meaning: undefined,
           object: undefined,
           kind: word === 'heal' ? 'back' : 'cause',

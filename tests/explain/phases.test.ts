@@ -7,6 +7,18 @@ const tell = async (lab: string, query: string) =>
 
 test.each([
   [
+    'a response that a repair made possible is told',
+    'split-brain',
+    'acts=5981:crash;8143:part;13793:restart&at=20299',
+    /You restarted the node.*\nE won/,
+  ],
+  [
+    'the drag that ended an overload is told, although it went past its start',
+    'api-gateway',
+    'acts=8000:arrivalRate=1000;10000:arrivalRate=700;11919:noisy;14000:calm;18000:arrivalRate=6;24000:arrivalRate=10&at=30000',
+    /to 6\/s/,
+  ],
+  [
     'a repair shares a beat with its recovery, which leaves room for the gravest harm',
     'health-checks',
     'acts=13384:dbDown;24252:hang;38090:heal&at=46587',
@@ -14,9 +26,9 @@ test.each([
   ],
   [
     'an event that a replay has without the action before it is not put down to that action',
-    'health-checks',
-    'acts=10700:hang;17100:dbDown&at=30000',
-    /database down\. That was not the cause of the next event\.\n.*it was hung/,
+    'circuit-breaker',
+    'acts=4000:kill;5800:probesToClose=3&at=9000',
+    /3 calls\. That was not the cause of the next event\.\n.*breaker opened/,
   ],
   [
     'a long story keeps the setting that its outcome depends on',

@@ -139,12 +139,18 @@ export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generat
   const setting = span && harm && (yield* findDecidingSetting(recorded, span, harm, harm.calm ?? end))
   const lasting = span?.episodes.filter((each) => each.isFault && each.end === undefined) ?? []
   const preceded = span && findEarlierTrouble(recorded, span)
-  const bystanders =
+  const phases = observed ? listPhases(observed, gestures) : []
+  const didHarm = ({ control }: Episode): boolean =>
+    phases.some(
+      ({ caused, gesture }) =>
+        gestures[gesture]?.control === control && caused.some(({ beat }) => beat.role === 'harm'),
+    )
+  const minor =
     span && observed && harm?.figure
       ? yield* findBystanders(recorded, span, harm.troubles, end, preceded === 'trouble')
       : []
+  const bystanders = minor.filter((each) => !didHarm(each))
   const suspects = span?.episodes.filter(({ control }) => !bystanders.some((each) => each.control === control)) ?? []
-  const phases = observed ? listPhases(observed, gestures) : []
   const turningPoint = span && harm && findTurningPoint(recorded, span, harm, gestures, observed?.sightings)
   const culprit = bystanders.length > 0 ? findCulprit(suspects, harm?.rises ?? []) : outline?.culprit
   return {

@@ -34,8 +34,13 @@ function attribute(
   // Any change alters random events, so most of a rule's sightings must go with the gesture.
   const needsGesture = ({ rule }: Sighting): boolean =>
     without ? (other!.get(rule)?.length ?? 0) < MAJORITY * own!.get(rule)!.length : isRepair
+  // A mechanism that cycles under a fault recovers without the repair too, but not for good.
+  const isFinal = (sighting: Sighting): boolean =>
+    isRepair && sighting === sightings.at(-1) && without?.some(({ isRecovery }) => !isRecovery) === true
   return {
-    caused: sightings.filter((each) => each.isRecovery === isRepair && needsGesture(each) && !isUnrelated(each)),
+    caused: sightings.filter(
+      (each) => each.isRecovery === isRepair && (needsGesture(each) || isFinal(each)) && !isUnrelated(each),
+    ),
     unrelated: sightings.filter(isUnrelated),
   }
 }
@@ -59,6 +64,9 @@ export function listPhases(observed: Observations, gestures: readonly Gesture[])
       ...selectFirsts(caused.filter((each) => isFirst(each) || each.beat.role === 'harm')),
       ...selectFirsts(caused),
       ...selectFirsts(sightings.filter((each) => isFirst(each) && !each.isRecovery)),
+      ...selectFirsts(sightings).filter(
+        ({ beat, rule }) => beat.tone === 'caution' && without?.every((each) => each.rule !== rule),
+      ),
     ]
     const effects = [...new Set(ranked)].filter(({ isDetail }) => !isDetail)
     return { gesture: gestures.indexOf(gesture!), sightings, effects, caused, unrelated }

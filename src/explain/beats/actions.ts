@@ -38,7 +38,7 @@ function tellPress(source: ActionSource, { buttons, targets }: LabBeats, index: 
   const whole = (isYours ? done : happened)!
   const again = isYours ? 'did so again' : 'that happened again'
   return {
-    clauses: { whole, begun: whole, further: unusual.length === 0 ? again : whole, later: whole },
+    clauses: { whole, begun: whole, further: unusual.length === 0 ? again : whole, furtherBegun: whole, later: whole },
     meaning: aimed?.[3] ?? button?.[2],
     object: aimed?.[2] ?? buttons[control]?.[3],
   }
@@ -63,13 +63,15 @@ function tellMove(
         whole: `${moved} ${label} ${to}`,
         begun: `${beganMoving} ${label} ${to}`,
         further: `${moved} it ${to}`,
-        later: `moved it ${to}`,
+        furtherBegun: `${beganMoving} it ${to}`,
+        later: `moved ${label} ${to}`,
       }
     : {
         whole: `${label} ${went} ${to}`,
         begun: `${label} ${beganGoing} ${to}`,
         further: `${went} ${to}`,
-        later: `moved ${to}`,
+        furtherBegun: `${beganGoing} ${to}`,
+        later: `${label} moved ${to}`,
       }
   const [meaning, object] = settings[setting] ?? []
   return { clauses, meaning, object }

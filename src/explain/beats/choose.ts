@@ -23,9 +23,9 @@ interface Arrangement {
   readonly loss: number
 }
 
-const tellStep = ({ actions, event }: Step, next: Position | undefined): Beat => {
-  if (!event) return tellActions(actions, next)
-  return actions.length > 0 ? tellWithEffect(actions, event.beat) : event.beat
+function tellStep({ actions, event }: Step, next: Position | undefined, story = actions): Beat {
+  if (!event) return tellActions(actions, next, story)
+  return actions.length > 0 ? tellWithEffect(actions, event.beat, story) : event.beat
 }
 
 /** What merging two steps can cost the reader, from least to most. */
@@ -126,7 +126,11 @@ export function chooseBeats(parts: StoryParts, pause: Millis): readonly Beat[] {
   const room = MAX_STEPS - Number(reason !== undefined)
   const beats = selectSteps(parts, room).map((step, index, steps) => {
     const next = steps[index + 1]
-    return tellStep(step, next && startOf(next.actions[0] ?? next.event!))
+    return tellStep(
+      step,
+      next && startOf(next.actions[0] ?? next.event!),
+      steps.flatMap((each) => each.actions),
+    )
   })
   const lastTime = Math.max(beats.at(-1)!.position.time, actions.at(-1)?.positions.at(-1)?.time ?? 0)
   const outcome = findOutcome(outcomes, sightings.length > 0 ? Math.max(lastTime + pause, calm?.time ?? 0) : Infinity)

@@ -62,7 +62,8 @@ export function addContext(
     chosen.findIndex(({ position }) => action?.positions.includes(position))
   for (const { gesture, unrelated } of phases.slice(1)) {
     const told = findBeat(actions[gesture])
-    const isNext = ({ beat }: Sighting): boolean => beat.position === chosen[told + 1]?.position
+    const isNext = ({ beat, isRecovery }: Sighting): boolean =>
+      !isRecovery && beat.position === chosen[told + 1]?.position
     const isAlone = told > 0 && comparePositions(chosen[told - 1]!.position, actions[gesture - 1]!.positions[0]!) >= 0
     if (isAlone && unrelated.some(isNext)) add(UNRELATED_SENTENCE, told)
   }

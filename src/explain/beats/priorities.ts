@@ -38,12 +38,13 @@ const isHarm = ({ beat }: Sighting): boolean => beat.role === 'harm'
 
 /**
  * Lists what an item would mislead without. A fault needs its end. An event needs the action behind it and its premise,
- * and a recovery that did not last needs the relapse.
+ * a recovery that did not last needs the relapse, and a repeated response the recovery before it.
  */
 export function listCompanions({ actions, phases, sightings, turningPoint }: StoryParts, item: Item): readonly Item[] {
   if (!('beat' in item))
     return actions.filter(
-      ({ kind, positions }) => kind !== 'cause' && positions.some(({ time }) => time === item.endedAt),
+      ({ control, kind, positions }) =>
+        (kind !== 'cause' || control === item.control) && positions.some(({ time }) => time === item.endedAt),
     )
   const phase = phases.find((each) => each.sightings.includes(item) || each.effects.includes(item))
   const undone = item.premise
@@ -55,7 +56,11 @@ export function listCompanions({ actions, phases, sightings, turningPoint }: Sto
       ? phase?.sightings.find((each) => !each.isDetail && byPosition(each, item) > 0 && undoes(each))
       : undefined
   const cause = phase?.unrelated.includes(item) ? undefined : actions[phase?.gesture ?? -1]
-  return [cause, item.premise, relapse].filter((each) => each !== undefined)
+  const earlier = sightings.slice(0, Math.max(0, sightings.indexOf(item)))
+  const previous =
+    isResponse(item) && item !== turningPoint?.response ? earlier.findLastIndex(({ rule }) => rule === item.rule) : -1
+  const recovery = previous < 0 ? undefined : earlier.slice(previous).findLast(({ isRecovery }) => isRecovery)
+  return [cause, recovery, item.premise, relapse].filter((each) => each !== undefined)
 }
 
 /** Orders the parts of an account for a story. The README has this order as a table. */
@@ -102,6 +107,7 @@ export function listByPriority({ actions, culprit, phases, relief, sightings, tu
     needed: needed.filter((item) => item !== undefined),
     useful: useful.filter((item) => item !== undefined),
     optional: [
+      ...main.filter(isHarm).slice(0, 2),
       ...main.filter(isHarm).sort(byPosition).slice(0, 1),
       ...main.filter((each) => !isHarm(each)),
       ...main,
