@@ -7,7 +7,8 @@ export function arrangeGateway({ height, isNarrow, width }: SceneSize, gates: nu
   const right = width * (isNarrow ? 0.6 : 0.54)
   const gatePitch = (right - left) / gates
   const rowPitch = Math.min(62, (height - 6) / rows)
-  const road = Math.max(76, height / 2)
+  // Gates that are close together need a second row for their names.
+  const road = Math.max(width < 490 ? 76 : 68, height / 2)
   const backend = width - (isNarrow ? 84 : rowPitch < 32 ? 222 : 160)
   return {
     isNarrow,
