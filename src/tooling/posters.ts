@@ -2,18 +2,18 @@
 import { readFileSync } from 'node:fs'
 import { Window } from 'happy-dom'
 import { renderPosters } from '../app/shell/poster/prerender/render.tsx'
-import { PLAY } from '../contract/play.ts'
-import { simulationSetup } from '../scenario/run.ts'
-import { presetScenario } from '../scenario/scenario.ts'
-import { Simulation } from '../sim/simulation.ts'
+import { startRun } from './posters-run.ts'
 
 const { document, navigator } = new Window()
 // Node.js 20 has no `navigator`, and later versions have one that cannot be assigned.
 Object.defineProperties(globalThis, { document: { value: document }, navigator: { value: navigator } })
 
+const readStyles = (name: string): string => readFileSync(`src/app/diagram/${name}.css`, 'utf8')
+const tones = readStyles('diagram').match(/^\.d-tone-[^}]*\}/gm) ?? []
+
 const posters = await renderPosters({
   readDrawings: (name) => JSON.parse(readFileSync(`public/drawings/${name}.json`, 'utf8')),
-  startWorld: (lab) => new Simulation(simulationSetup(lab, presetScenario(lab, PLAY))).world,
-  styles: readFileSync('src/app/diagram/drawing.css', 'utf8'),
+  startRun,
+  styles: [...tones, readStyles('drawing')].join('\n'),
 })
 console.log(JSON.stringify(posters))

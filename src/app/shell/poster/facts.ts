@@ -1,4 +1,8 @@
+import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
+
+/** For how long after a fault the build checks which diagram the Overview shows. */
+export const INCIDENT_SPAN: Millis = 30_000
 
 /** What a lab's HTML file says about its diagram, so that a link can be compared with it before the lab has loaded. */
 export interface DiagramFacts {
@@ -12,8 +16,8 @@ export interface DiagramFacts {
   readonly presets: Readonly<Record<string, readonly string[]>>
   /** For each action that affects the diagram, the settings that it changes there. */
   readonly acts: Readonly<Record<string, readonly string[]>>
-  /** Whether an incident can bring another diagram into the Overview. */
-  readonly followsIncidents: boolean
+  /** Set if an incident can bring another diagram into the Overview. In Play, each of these `acts` does so for `INCIDENT_SPAN`. */
+  readonly incident?: { readonly diagram: string; readonly acts: readonly string[] }
   readonly layout: Pick<AnyLab['layout'], 'isScene' | 'systemHeight'>
   /** Whether the picture keeps room for the label of a tracked request. */
   readonly isTracked: boolean

@@ -5,7 +5,7 @@ import { NARROW_QUERY, PHONE_LAYOUT_QUERY, STACKED_LAYOUT_QUERY } from '../../ui
 import { toRem } from '../../ui/text-scale.ts'
 import type { DiagramFacts } from './facts.ts'
 import { arrangeOverview, fitDiagram, readLayouts, reserveHeight } from './fit-poster.ts'
-import { findChangedSettings } from './match-link.ts'
+import { findChangedSettings, opensInIncident } from './match-link.ts'
 import { recordPresses } from './presses.ts'
 
 const LOADING_SELECTOR = '.loading-page'
@@ -43,6 +43,9 @@ function preparePlay(path: string): ((layouts: ReturnType<typeof readLayouts>) =
   const preferences = readPreferences()
   const changed = findChangedSettings(facts, path, { ...preferences, view: preferences.diagram?.[lab] })
   if (!changed) return undefined
+  const [usual, ofIncident] = poster.querySelectorAll('.poster-diagram')
+  const unused = opensInIncident(facts, path) ? usual : ofIncident
+  unused?.remove()
   for (const label of poster.querySelectorAll<SVGElement>('[data-settings]'))
     if (label.dataset['settings']!.split(' ').some((name) => changed.includes(name))) label.remove()
   const query = new URLSearchParams(path.split('?')[1])
@@ -78,6 +81,7 @@ function show(path: string): void {
   const layOutPlay = lab ? preparePlay(path) : undefined
   if (lab) find(layOutPlay ? LOADING_SELECTOR : '.workbench')?.remove()
   poster.hidden = false
+  const waitsForRun = layOutPlay !== undefined || path.startsWith('/play')
   const diagram = find('.poster-diagram')
   const layouts = diagram ? readLayouts(diagram) : []
   const styles = new CSSStyleSheet()
@@ -98,10 +102,10 @@ function show(path: string): void {
   const update = (): void => {
     if (poster.isConnected) {
       const isLoading =
-        root.querySelector(layOutPlay ? RUN_LOADING : LOADING_SELECTOR) && !root.querySelector(MESSAGE_SELECTOR)
+        root.querySelector(waitsForRun ? RUN_LOADING : LOADING_SELECTOR) && !root.querySelector(MESSAGE_SELECTOR)
       if (isLoading || presses.isHeld()) return
       // The picture makes room for the live diagram once that has loaded, which the poster hides.
-      if (layOutPlay && grace !== 'over' && root.querySelector('.overview-diagram:not(:has(.d-drawing))')) {
+      if (waitsForRun && grace !== 'over' && root.querySelector('.overview-diagram:not(:has(.d-drawing))')) {
         if (grace === 'unused') setTimeout(endGrace, DIAGRAM_GRACE)
         grace = 'running'
         return

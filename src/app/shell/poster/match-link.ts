@@ -1,8 +1,21 @@
 import type { Preferences } from '../../state/storage/preferences.ts'
-import type { DiagramFacts } from './facts.ts'
+import { type DiagramFacts, INCIDENT_SPAN } from './facts.ts'
 
 /** The fields of a link, besides the settings, with which it still opens the plain Overview. */
 const PLAIN_FIELDS = 'v s seed acts plus at stop goals trial say picture speed playing captionAt end'.split(' ')
+
+/** Lists the acts that precede a link's position, each with the time since then. */
+function listPastActs(path: string): readonly { readonly age: number; readonly text: string }[] {
+  const query = new URLSearchParams(path.split('?')[1])
+  const position = Number.parseFloat(query.get('at') ?? '0')
+  return [...`${query.get('acts')};${query.get('plus')}`.matchAll(/(?:^|;)([\d.]+):?([^;]*)/g)]
+    .map(([, time, text = '']) => ({ age: position - Number(time), text }))
+    .filter(({ age }) => age > 0)
+}
+
+/** Whether a link that `findChangedSettings` accepts opens with the diagram of an incident. */
+export const opensInIncident = ({ incident }: DiagramFacts, path: string): boolean =>
+  incident !== undefined && listPastActs(path).length > 0
 
 /**
  * Returns the settings that a link changes in the poster's diagram at any time, or undefined unless it surely opens with
@@ -23,10 +36,12 @@ export function findChangedSettings(
   if (view && view !== facts.view) return undefined
   const acts = `${query.get('acts') ?? ''};${query.get('plus') ?? ''}`
   const edited = fields.filter((name) => query.get(name) !== facts.values[name])
-  if (facts.followsIncidents) {
-    const times = [...acts.matchAll(/(?:^|;)([\d.]+)/g)].map(([, time]) => Number(time))
-    const calmUntil = preset === 'play' && edited.length === 0 ? Math.min(...times) : 0
-    if (Number.parseFloat(query.get('at') ?? '0') > calmUntil) return undefined
+  const { incident } = facts
+  if (incident && Number.parseFloat(query.get('at') ?? '0') > 0) {
+    const areActsKnown = listPastActs(path).every(
+      ({ age, text }) => age <= INCIDENT_SPAN && incident.acts.includes(text),
+    )
+    if (preset !== 'play' || edited.length > 0 || !areActsKnown) return undefined
   }
   const changed = [
     ...edited,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { formatEdgeLabels } from '../../../../src/app/diagram/source.ts'
-import { findChangedSettings } from '../../../../src/app/shell/poster/match-link.ts'
+import { findChangedSettings, opensInIncident } from '../../../../src/app/shell/poster/match-link.ts'
 import {
   findOverviewDiagram,
   listDiagramFacts,
@@ -10,16 +10,16 @@ import {
 import { PLAY } from '../../../../src/contract/play.ts'
 import { loadLabs } from '../../../../src/labs/catalog.ts'
 import { listPlayFaults } from '../../../../src/scenario/play-faults.ts'
-import { paramsAt, simulationSetup } from '../../../../src/scenario/run.ts'
+import { paramsAt } from '../../../../src/scenario/run.ts'
 import { presetScenario } from '../../../../src/scenario/scenario.ts'
 import { encodeLink, encodeShortLink } from '../../../../src/scenario/sharing/codec.ts'
-import { Simulation } from '../../../../src/sim/simulation.ts'
+import { startRun } from '../../../../src/tooling/posters-run.ts'
 
 const labs = await loadLabs()
 
 function factsOf(id: string) {
   const lab = labs.find((each) => each.id === id)!
-  return listDiagramFacts(lab, new Simulation(simulationSetup(lab, presetScenario(lab, PLAY))).world)
+  return listDiagramFacts(lab, startRun)
 }
 
 describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (id, lab) => {
@@ -78,9 +78,28 @@ test('a view that the user left open counts unless the link names its own', () =
   expect(findChangedSettings(facts, '/play', { view: 'flow' })).toBeDefined()
 })
 
-test('gossip’s poster has no diagram once an incident may have replaced it', () => {
-  expect(findChangedSettings(factsOf('gossip'), '/play?acts=3000:crash&at=1000', {})).toBeDefined()
-  expect(findChangedSettings(factsOf('gossip'), '/play?acts=3000:crash&at=5000', {})).toBeUndefined()
+describe('gossip’s poster', () => {
+  const lab = labs.find(({ id }) => id === 'gossip')!
+  const facts = factsOf(lab.id)
+  const play = presetScenario(lab, PLAY)
+  const members = lab.diagrams.find(({ key }) => key === facts.incident?.diagram)!
+
+  test.each(['crash', 'partition'])('has the diagram that the run shows before and after a %s', (act) => {
+    for (const seed of [1, 2, 3]) {
+      const advance = startRun(lab, { ...play, seed, acts: [{ at: 3000, do: act }] })
+      for (const time of [1000, 3001, 5000, 33_000]) {
+        const path = `/play?seed=${seed}&acts=3000:${act}&at=${time}`
+        const { takesOverview } = members.highlight(advance(time) as never, play.params as never, time)
+        expect(findChangedSettings(facts, path, {}), path).toBeDefined()
+        expect(opensInIncident(facts, path), path).toBe(takesOverview)
+      }
+    }
+  })
+
+  test.each(['acts=3000:crash&at=33001', 'acts=3000:partition;4000:heal&at=5000', 'loss=0.5&at=5000'])(
+    'has no diagram for %s, where only the run can tell',
+    (query) => expect(findChangedSettings(facts, `/play?${query}`, {})).toBeUndefined(),
+  )
 })
 
 test('the poster has no diagram for a user who prefers two views side by side', () => {

@@ -1,15 +1,17 @@
+import type { Millis } from '../../../../base/units.ts'
 import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { findViewTab } from '../../../../contract/display/layout.ts'
 import { exampleOf } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Param, ParamValue, ParamValues } from '../../../../contract/param.ts'
 import { PLAY } from '../../../../contract/play.ts'
+import { listPlayFaults } from '../../../../scenario/play-faults.ts'
 import { presetScenario, type Scenario } from '../../../../scenario/scenario.ts'
 import { readLink } from '../../../../scenario/sharing/codec.ts'
 import { serializeValue } from '../../../../scenario/value-text.ts'
 import { listHiddenEdges } from '../../../diagram/hidden-edges.ts'
 import { formatEdgeLabels, type LabDiagram } from '../../../diagram/source.ts'
-import type { DiagramFacts } from '../facts.ts'
+import { type DiagramFacts, INCIDENT_SPAN } from '../facts.ts'
 
 export const findOverviewDiagram = (lab: AnyLab, params: ParamValues): LabDiagram =>
   lab.diagrams.find(({ key }) => key === lab.layout.overviewDiagram(params as never))!
@@ -33,8 +35,11 @@ function listSettings(lab: AnyLab, params: ParamValues, test: (varied: ParamValu
 }
 
 /** Lists, for each arrow, the settings that change its label. */
-export function listLabelSettings(lab: AnyLab, params: ParamValues): Readonly<Record<string, readonly string[]>> {
-  const diagram = findOverviewDiagram(lab, params)
+export function listLabelSettings(
+  lab: AnyLab,
+  params: ParamValues,
+  diagram = findOverviewDiagram(lab, params),
+): Readonly<Record<string, readonly string[]>> {
   const labels = formatEdgeLabels(lab, diagram, params)
   const settings: Record<string, string[]> = {}
   for (const [name, param] of Object.entries<Param>(lab.params)) {
@@ -45,8 +50,33 @@ export function listLabelSettings(lab: AnyLab, params: ParamValues): Readonly<Re
   return settings
 }
 
-/** Describes the diagram with which a lab's Play opens. `world` is the state in which its model starts. */
-export function listDiagramFacts(lab: AnyLab, world: unknown): DiagramFacts {
+/** Starts a scenario, and returns a function that advances it to a time and returns the model's state. */
+export type StartRun = (lab: AnyLab, scenario: Scenario) => (time: Millis) => unknown
+
+/** Finds the diagram that an incident can bring into the Overview, and the faults of Play that keep it there. */
+export function findIncident(lab: AnyLab, startRun: StartRun): DiagramFacts['incident'] {
+  const play = presetScenario(lab, PLAY)
+  const params = play.params as never
+  const world = startRun(lab, play)(0) as never
+  const diagram = lab.diagrams.find(({ highlight }) => 'takesOverview' in highlight(world, params, 0))
+  if (!diagram) return undefined
+  const times = Array.from({ length: INCIDENT_SPAN / 1000 + 1 }, (_, second) => 1000 * second)
+  const takesOverview = (act: string): boolean => {
+    const advance = startRun(lab, { ...play, acts: [{ at: 0, do: act }] })
+    return times.every((time) => diagram.highlight(advance(time) as never, params, time).takesOverview)
+  }
+  const faults = listPlayFaults(lab, play.params).flatMap(({ start }) => start.do ?? [])
+  return { diagram: diagram.key, acts: faults.filter(takesOverview) }
+}
+
+/** The diagrams with which a link to Play can open: the usual one, and then an incident's. */
+export const listOpeningDiagrams = (lab: AnyLab, incident: DiagramFacts['incident']): readonly LabDiagram[] => [
+  findOverviewDiagram(lab, presetScenario(lab, PLAY).params),
+  ...lab.diagrams.filter(({ key }) => key === incident?.diagram),
+]
+
+/** Describes the diagram with which a lab's Play opens. */
+export function listDiagramFacts(lab: AnyLab, startRun: StartRun): DiagramFacts {
   const { params } = presetScenario(lab, PLAY)
   const diagram = findOverviewDiagram(lab, params)
   const unused = listUnusedEdges(diagram, params)
@@ -71,15 +101,14 @@ export function listDiagramFacts(lab: AnyLab, world: unknown): DiagramFacts {
     return read.kind === 'lab' && opensOverview ? [[key, listScenarioChanges(read.shared.scenario)]] : []
   })
   const { isScene, systemHeight } = lab.layout
+  const incident = findIncident(lab, startRun)
   return {
     view,
     values: Object.fromEntries(Object.entries(params).map(([name, value]) => [name, serializeValue(value)])),
     shaping,
     presets: Object.fromEntries(presets),
     acts: Object.fromEntries(Object.entries(acts).filter(([, changes]) => changes.length > 0)),
-    followsIncidents: lab.diagrams.some(
-      ({ highlight }) => 'takesOverview' in highlight(world as never, params as never, 0),
-    ),
+    ...(incident && { incident }),
     layout: { ...(isScene && { isScene }), ...(systemHeight && { systemHeight }) },
     isTracked: lab.play?.sendOne !== undefined,
   }

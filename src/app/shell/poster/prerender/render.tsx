@@ -4,7 +4,7 @@ import { PLAY } from '../../../../contract/play.ts'
 import { labIds, loadAllLabs } from '../../../../labs/catalog.ts'
 import { presetScenario } from '../../../../scenario/scenario.ts'
 import Home from '../../pages/Home.tsx'
-import { listDiagramFacts } from './diagram-facts.ts'
+import { listDiagramFacts, listOpeningDiagrams, type StartRun } from './diagram-facts.ts'
 import { DIAGRAM_SLOT, PlainPoster, PlayPoster } from './LabPoster.tsx'
 import { type DiagramFiles, drawStaticDiagram } from './static-diagram.ts'
 import { addGeometry } from './svg-geometry.ts'
@@ -12,16 +12,17 @@ import { addGeometry } from './svg-geometry.ts'
 const HOME_SLOT = /(?<=<div class="showcase-diagram">)/
 
 interface PosterInputs extends DiagramFiles {
-  /** Returns the state in which a lab's Play starts. */
-  startWorld(lab: AnyLab): unknown
+  readonly startRun: StartRun
 }
 
 function renderPlay(lab: AnyLab, inputs: PosterInputs): string {
-  const diagram = labIds.includes(lab.id) && drawStaticDiagram(lab, presetScenario(lab, PLAY).params, inputs)
-  if (!diagram) return ''
-  const facts = JSON.stringify(listDiagramFacts(lab, inputs.startWorld(lab))).replaceAll('<', '\\u003c')
-  const frame = renderToStaticMarkup(<PlayPoster lab={lab} />).replace(DIAGRAM_SLOT, () => diagram)
-  return `${frame}<script type="application/json">${facts}</script>`
+  if (!labIds.includes(lab.id)) return ''
+  const { params } = presetScenario(lab, PLAY)
+  const facts = listDiagramFacts(lab, inputs.startRun)
+  const diagrams = listOpeningDiagrams(lab, facts.incident).map((each) => drawStaticDiagram(lab, params, inputs, each))
+  if (diagrams.includes('')) return ''
+  const frame = renderToStaticMarkup(<PlayPoster lab={lab} />).replace(DIAGRAM_SLOT, () => diagrams.join(''))
+  return `${frame}<script type="application/json">${JSON.stringify(facts).replaceAll('<', '\\u003c')}</script>`
 }
 
 /** Renders the posters of the home page and of every lab, for `src/tooling/pages.mjs`. */

@@ -3,7 +3,7 @@ import type { ParamValues } from '../../../../contract/param.ts'
 import { decorateDiagram } from '../../../diagram/decorate.ts'
 import { setEdgeLabel } from '../../../diagram/edge-graphics.ts'
 import { type DiagramLayout, type PrerenderedDrawing, selectPrerendered } from '../../../diagram/layouts.ts'
-import { formatEdgeLabels, getDiagramDefinition, getDrawingName } from '../../../diagram/source.ts'
+import { formatEdgeLabels, getDiagramDefinition, getDrawingName, type LabDiagram } from '../../../diagram/source.ts'
 import { findOverviewDiagram, listLabelSettings, listUnusedEdges } from './diagram-facts.ts'
 
 /** The parts of a drawing that show only a run, a selection or the focus. */
@@ -13,18 +13,23 @@ const LIVE_PARTS =
 /** What a poster needs from the checkout. */
 export interface DiagramFiles {
   readDrawings(name: string): readonly PrerenderedDrawing[]
-  /** The text of `drawing.css`. */
+  /** The rules for a drawing and its tones. */
   readonly styles: string
 }
 
-function drawLayout(lab: AnyLab, params: ParamValues, layout: DiagramLayout, parent: Element): void {
-  const diagram = findOverviewDiagram(lab, params)
+function drawLayout(
+  lab: AnyLab,
+  diagram: LabDiagram,
+  params: ParamValues,
+  layout: DiagramLayout,
+  parent: Element,
+): void {
   parent.insertAdjacentHTML('beforeend', layout.svg)
   const svg = parent.lastElementChild as SVGSVGElement
   const { lines, missing } = decorateDiagram(svg, getDiagramDefinition(lab, diagram), layout)
   if (missing.length > 0) throw new Error(`The drawing of ${lab.id} lacks ${missing.join(', ')}.`)
   const labels = formatEdgeLabels(lab, diagram, params)
-  const settings = listLabelSettings(lab, params)
+  const settings = listLabelSettings(lab, params, diagram)
   for (const line of lines) {
     const label = labels[line.labelKey]
     if (label !== undefined) setEdgeLabel(line, line.labelKey, label)
@@ -57,14 +62,18 @@ function selectRules(styles: string, markup: string): string {
 }
 
 /** Draws the Overview's diagram for these settings in each of its layouts, with no state marked. It needs a DOM. */
-export function drawStaticDiagram(lab: AnyLab, params: ParamValues, { readDrawings, styles }: DiagramFiles): string {
-  const diagram = findOverviewDiagram(lab, params)
+export function drawStaticDiagram(
+  lab: AnyLab,
+  params: ParamValues,
+  { readDrawings, styles }: DiagramFiles,
+  diagram = findOverviewDiagram(lab, params),
+): string {
   const variant = { compact: true, omit: listUnusedEdges(diagram, params) }
   const layouts = selectPrerendered(readDrawings(getDrawingName(lab, diagram)), lab, diagram, variant)
   // A new lab has no drawing until `npm run regenerate` has run.
   if (layouts.length === 0) return ''
   const element = document.createElement('div')
-  for (const layout of layouts) drawLayout(lab, params, layout, element)
+  for (const layout of layouts) drawLayout(lab, diagram, params, layout, element)
   const markup = element.innerHTML.replace(/(\.\d)\d{6,}/g, '$1').replace(/><\/(path|rect|circle|polygon)>/g, '/>')
   element.innerHTML = ''
   element.className = 'poster-diagram'
