@@ -82,6 +82,31 @@ for (const [address, place] of [
   })
 }
 
+test('a link into gossip’s incident has the members’ diagram from its first response on', async ({ page }) => {
+  await page.route(/\.woff2$|\.members-.*\.json$/, () => undefined)
+  const release = await openPoster(page, './gossip.html#/gossip/play?acts=2000:crash&at=4000')
+  await expect(page.locator('.poster .d-drawing')).toContainText('Suspect')
+  await expect(page.locator('.poster .d-mark-fill').first()).not.toHaveCSS('fill', 'rgb(0, 0, 0)')
+  release()
+  await expect(page.locator('.diagram .d-drawing')).toContainText('Suspect')
+})
+
+test('the first command asks for the picture at the link’s position, from a worker that is already loading its lab', async ({
+  page,
+}) => {
+  await page.addInitScript(() => {
+    const { postMessage } = Worker.prototype
+    Worker.prototype.postMessage = function (this: Worker, message) {
+      if (message.request?.id === 1) document.documentElement.dataset['first'] = JSON.stringify(message.request)
+      postMessage.call(this, message)
+    }
+  })
+  await page.goto('./#/circuit-breaker/play?at=1000')
+  const first = JSON.parse((await page.locator('html[data-first]').getAttribute('data-first'))!)
+  expect(first).toMatchObject({ kind: 'open', view: expect.any(String), budget: 1500 })
+  expect(await page.workers()[0]?.evaluate('name')).toBe('circuit-breaker')
+})
+
 test('a lab’s file opens that lab, and the address follows the fragment to other files', async ({ page }) => {
   await page.goto('./gossip.html')
   await expect(page).toHaveURL(/\/gossip\.html#\/gossip\/play/)

@@ -1,6 +1,7 @@
 import { scheduleTimeoutCheck } from './state/run/watchdog.ts'
 import './styles.css'
 import { createRoot } from 'react-dom/client'
+import { labIdInLink } from '../scenario/sharing/codec.ts'
 import { createWorkerClient } from '../worker/client.ts'
 import { App } from './shell/App.tsx'
 import { handleDroppedFiles } from './shell/file-drop.ts'
@@ -31,7 +32,8 @@ function start(): void {
   surviveTranslation(document.body)
   watchTextScale()
   createRoot(root, { onCaughtError: logCaughtError }).render(<App />)
-  connectSimulation(createWorkerClient, (call) => requestAnimationFrame(call), paceSteps(), scheduleTimeoutCheck)
+  const connect = () => createWorkerClient(labIdInLink(location.hash))
+  connectSimulation(connect, (call) => requestAnimationFrame(call), paceSteps(), scheduleTimeoutCheck)
   // Browser tests stop the page's clock while this is set.
   useSession.subscribe(({ playing }) => document.documentElement.toggleAttribute('data-plays', playing))
   watchFirstPicture()

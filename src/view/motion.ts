@@ -24,6 +24,15 @@ export function useFrequentFrames(isMoving = true): void {
   }, [isMoving])
 }
 
+let isLagging = false
+
+export const doChartsLag = (): boolean => isLagging
+
+/** On a slow device, charts get samples less often. They, the seek bar and text alternatives then skip most playback steps. */
+export function letChartsLag(lags: boolean): void {
+  isLagging = lags
+}
+
 let isHeld = false
 
 /** While animations are held, each stays where the latest frame has placed it. */

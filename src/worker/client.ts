@@ -33,17 +33,18 @@ type JobResponse = JobProgress | { readonly finished: true } | { readonly failed
 /** An error event without a message means that the worker's script failed to load. */
 const errorMessage = ({ message }: ErrorEvent): string => message || 'The worker script could not be loaded.'
 
-/** Starts a worker. The import of a system's files has its own, which it can stop at any time. */
-export const startWorker = (): Worker => new Worker(new URL('./entry.ts', import.meta.url), { type: 'module' })
+/** Starts a worker, which loads the lab `name`, if any, at once. The import of a system's files has its own, which it can stop at any time. */
+export const startWorker = (name = ''): Worker =>
+  new Worker(new URL('./entry.ts', import.meta.url), { type: 'module', name })
 
 interface PendingRequest {
   readonly resolve: (frame: Frame) => void
   readonly reject: (error: Error) => void
 }
 
-/** Starts the session's worker. */
-export function createWorkerClient(): WorkerClient {
-  const worker = startWorker()
+/** Starts the session's worker, for the lab that it will probably run. */
+export function createWorkerClient(likelyLab?: string): WorkerClient {
+  const worker = startWorker(likelyLab)
   const waiting = new Map<number, PendingRequest>()
   let sent = 0
   let newest: Frame | undefined

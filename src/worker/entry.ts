@@ -40,6 +40,9 @@ self.onmessage = ({ data }: MessageEvent<WorkerMessage>): void => {
   else turn = 'request' in data ? turn.then(() => respond(data.request)) : handleJob(data.job)
 }
 
+// The first message arrives only once the page is idle, so the worker's name says which lab to load meanwhile.
+fetchLab(self.name).catch(() => undefined)
+
 let newest: Frame | undefined
 
 async function respond(request: Request): Promise<void> {

@@ -1,6 +1,7 @@
 import './charts.css'
 import { type RefObject, useCallback, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { useSameValue } from '../../view/memo-by-value.ts'
+import { doChartsLag } from '../../view/motion.ts'
 import { useSpokenLines } from '../../view/spoken/use-spoken-lines.ts'
 import { ActionRow } from './ActionRow.tsx'
 import { ChartRow } from './ChartRow.tsx'
@@ -130,10 +131,14 @@ export default function Charts(props: ChartsProps) {
   )
 }
 
+/** Milliseconds between summaries while a slow device plays. They read every sample, which costs as much as a step. */
+const SLOW_SUMMARY_INTERVAL = 4000
+
 /** Returns a function that gives the spoken summary of a row. */
 function useSummaries(props: ChartsProps, timeline: Timeline): (id: string) => string {
-  const lines = useSpokenLines(() =>
-    timeline.layout.rows.map(({ row }) => `${row.id} ${summarizeRow(props, timeline, row).text}`),
+  const lines = useSpokenLines(
+    () => timeline.layout.rows.map(({ row }) => `${row.id} ${summarizeRow(props, timeline, row).text}`),
+    props.playing && doChartsLag() ? SLOW_SUMMARY_INTERVAL : undefined,
   )
   return (id) => lines.find((line) => line.startsWith(`${id} `))?.slice(id.length + 1) ?? ''
 }

@@ -8,6 +8,7 @@ import type { LiveDiagramSettings } from './diagram-frame.ts'
 import type { DiagramProps } from './diagram-props.ts'
 import { moveToFreeCorner } from './free-corner.ts'
 import type { DiagramTarget } from './interaction.ts'
+import { fetchFirstDrawings } from './layouts.ts'
 import { toDrawn } from './live.ts'
 import { type MountedDiagram, mountDiagram } from './mount.ts'
 import { formatEdgeLabels, getDiagramDefinition } from './source.ts'
@@ -23,6 +24,8 @@ import './drawing.css'
 const Diagram = (props: DiagramProps) => <DiagramOfLab key={`${props.lab.id} ${props.diagram.key}`} {...props} />
 
 export default Diagram
+
+export const preloadDrawings = (): void => void fetchFirstDrawings()
 
 const LOADING_HEIGHT = 240
 

@@ -26,6 +26,13 @@ const Diagram = lazyComponent('This diagram', () => (getFirstDrawingUrl() ? load
   fallback: waiting,
 })
 
+/** Loads the diagram's code, and reads the drawing that came with the first picture. */
+export async function preloadDiagram(): Promise<void> {
+  await Diagram.preload()
+  const { preloadDrawings } = await load()
+  preloadDrawings()
+}
+
 /** True in presentations and embeds, where diagrams cannot be inspected and designs cannot be edited. */
 export const ReadOnlyContext = createContext(false)
 

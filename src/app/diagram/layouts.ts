@@ -78,14 +78,26 @@ export function selectPrerendered(
   return drawings.filter(({ key }) => key === match.key).map((entry) => ({ ...entry, drawing, visible }))
 }
 
-/** Loads the layouts that come with Play's first picture. They do not wait for the font, and may lack this variant. */
+const fetchOrNone = async (url: string | undefined): Promise<readonly PrerenderedDrawing[]> =>
+  url ? fetchDrawings(url).catch(() => []) : []
+
+/** Reads the drawings that come with Play's first picture, while that is pending. */
+export const fetchFirstDrawings = (): Promise<readonly PrerenderedDrawing[]> => fetchOrNone(getFirstDrawingUrl())
+
+async function fetchAllDrawings(lab: AnyLab, diagram: LabDiagram): Promise<readonly PrerenderedDrawing[]> {
+  const { drawingUrls } = await loadModule(() => import('./drawing-urls.ts'))
+  return fetchOrNone(drawingUrls[getDrawingName(lab, diagram)])
+}
+
+/** Loads pre-rendered layouts for Play's first picture, without waiting for the font. A link may need other arrows than Play opens with. */
 export async function loadFirstLayouts(
   lab: AnyLab,
   diagram: LabDiagram,
   variant: DiagramVariant,
 ): Promise<readonly DiagramLayout[]> {
-  const url = getFirstDrawingUrl()
-  return url ? selectPrerendered(await fetchDrawings(url).catch(() => []), lab, diagram, variant) : []
+  if (!getFirstDrawingUrl()) return []
+  const opening = selectPrerendered(await fetchFirstDrawings(), lab, diagram, variant)
+  return opening.length > 0 ? opening : selectPrerendered(await fetchAllDrawings(lab, diagram), lab, diagram, variant)
 }
 
 /**
@@ -98,9 +110,7 @@ export async function loadLayouts(
   variant: DiagramVariant,
   notes: Readonly<Record<string, string>>,
 ): Promise<readonly DiagramLayout[]> {
-  const { drawingUrls } = await loadModule(() => import('./drawing-urls.ts'))
-  const url = drawingUrls[getDrawingName(lab, diagram)]
-  const [drawings] = await Promise.all([url ? fetchDrawings(url).catch(() => []) : [], loadDiagramFont()])
+  const [drawings] = await Promise.all([fetchAllDrawings(lab, diagram), loadDiagramFont()])
   const layouts = selectPrerendered(drawings, lab, diagram, variant)
   if (layouts.length > 0) return layouts
   const names: LayoutName[] =

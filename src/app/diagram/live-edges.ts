@@ -58,7 +58,8 @@ export function createLiveEdges(
       takenAt = lastTime[partOf(latestKey ?? '')] ?? 0
     },
     travel({ position }, { playing, speed }) {
-      moveDot(playing && !prefersReducedMotion() ? route : [], (position.time - takenAt) / speed)
+      // A new dot measures the drawing. After the step's other changes, that lays the page out once instead of twice.
+      queueMicrotask(() => moveDot(playing && !prefersReducedMotion() ? route : [], (position.time - takenAt) / speed))
     },
   }
 }

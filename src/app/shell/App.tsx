@@ -10,7 +10,7 @@ import { isEmbedded } from '../state/session/embedded.ts'
 import { useSession } from '../state/session/session.ts'
 import { Dialog } from '../ui/Dialog.tsx'
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx'
-import { afterFirstPicture, isPicturePending } from '../ui/first-picture.ts'
+import { afterFirstPicture, getFirstDrawingUrl, isPicturePending } from '../ui/first-picture.ts'
 import { LoadError } from '../ui/LoadError.tsx'
 import { lazyComponent } from '../ui/lazy.tsx'
 import { listenForKeys } from './keyboard.ts'
@@ -32,6 +32,7 @@ const errorPage = (failure: ReactNode): ReactNode => (
 /** Loads the lab page. Unless a first picture is pending, its columns load with it, so that it appears whole. */
 async function loadWorkbench() {
   const [module] = await Promise.all([import('./workbench/Workbench.tsx'), isPicturePending() || preloadSideColumns()])
+  if (getFirstDrawingUrl()) await module.preloadFigures()
   return module
 }
 

@@ -6,8 +6,9 @@ export function watchFirstPicture(): void {
   for (const type of ['popstate', 'click', 'keydown']) addEventListener(type, releaseDownloads, { once: true })
   const check = (): void => {
     if (!isPicturePending()) return
-    const isDrawn = useSession.getState().frame && !document.querySelector('.starting, .picture-wait')
-    requestAnimationFrame(isDrawn ? releaseDownloads : check)
+    const isDrawn = useSession.getState().frame && !document.querySelector('.poster, .starting, .picture-wait')
+    // The change of font lays the page out again, so it waits until the figures have been measured and painted.
+    requestAnimationFrame(isDrawn ? () => setTimeout(releaseDownloads) : check)
   }
   check()
 }

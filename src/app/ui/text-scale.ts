@@ -25,7 +25,10 @@ export function watchTextScale(): void {
   probe.style.cssText = 'position:fixed;width:1rem'
   new ResizeObserver(() => {
     const root = document.documentElement
-    textScale = Number.parseFloat(getComputedStyle(root).fontSize) / USUAL_FONT_SIZE
+    const scale = Number.parseFloat(getComputedStyle(root).fontSize) / USUAL_FONT_SIZE
+    // Setting the property restyles the whole page.
+    if (scale === textScale) return
+    textScale = scale
     root.style.setProperty('--text-scale', String(textScale))
     for (const listener of listeners) listener()
   }).observe(document.body.appendChild(probe))

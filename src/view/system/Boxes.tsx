@@ -1,5 +1,6 @@
 import type { ReactNode, Ref } from 'react'
 import type { Tone } from '../../machine/part.ts'
+import { usePacedText } from '../spoken/use-paced-text.ts'
 import { ToneShape } from '../ToneShape.tsx'
 import './system.css'
 
@@ -15,9 +16,10 @@ interface SystemLayoutProps {
 
 /** Lays out the components of a system side by side, centered in the available space. */
 export function SystemLayout({ children, className = '', dense = false, ref, summary }: SystemLayoutProps) {
+  const spoken = usePacedText(summary)
   return (
     <section className={`system ${className}`} aria-label="System overview" data-dense={dense || undefined} ref={ref}>
-      <p className="unseen">{summary}</p>
+      <p className="unseen">{spoken}</p>
       <div className="system-row">{children}</div>
     </section>
   )

@@ -257,6 +257,16 @@ test.each([
   expect(sent.map(({ command }) => command)).toEqual(steps.map(playTo))
 })
 
+test('the step after a late one comes sooner, by at most an animation frame', async () => {
+  const playTo = (budget: number): Command => ({ kind: 'go', to: position, budget })
+  const { scheduler, sent, fireFrame } = bench({ playTo, stepInterval: () => 100 })
+  for (const wall of [0, 150, 200, 234]) {
+    scheduler.wake()
+    await fireFrame(wall)
+  }
+  expect(sent.map(({ command }) => command)).toEqual([16, 150, 84].map(playTo))
+})
+
 test('a spaced step requests only the animation frame that shows it, and the next step waits for that frame', async () => {
   const requested: number[] = []
   const playTo = (): Command => ({ kind: 'go', to: position })

@@ -1,6 +1,8 @@
 import { useEffect } from 'react'
 import type { AnyLab } from '../../../contract/lab.ts'
+import { preloadDiagram } from '../../diagram/LiveDiagram.tsx'
 import { PlaybackBar } from '../../features/play/playback/PlaybackBar.tsx'
+import { preloadPicture } from '../../features/play/stage/LabView.tsx'
 import { WalkthroughButton } from '../../features/play/walkthrough/WalkthroughButton.tsx'
 import { presentRun } from '../../features/sharing/present/present-run.ts'
 import { useIsCapturing } from '../../state/page/dialogs.ts'
@@ -24,6 +26,10 @@ const StepColumns = lazyComponent('The lesson', () => import('./StepColumns.tsx'
 const CourseBar = lazyComponent('The course', () => import('./CourseBar.tsx'))
 
 const LESSON_TOOLS = [{ key: 'present', label: 'Present', onSelect: presentRun }]
+
+/** Loads Play's picture and diagram before the page is laid out, because each later style sheet would restyle it. They report their own failures. */
+export const preloadFigures = (): Promise<unknown> =>
+  Promise.allSettled([preloadPicture(useSession.getState().lab?.id ?? ''), preloadDiagram()])
 
 /** The lab page: top bar, Play or a lesson, and playback. */
 export default function Workbench() {

@@ -88,6 +88,8 @@ export class FrameScheduler {
   #detailDue = false
   /** True if the last step ran out of its budget, so that the next one must not wait. */
   #behind = false
+  /** How late the last step was, up to one animation frame. The next one makes up for it, so that the rate holds. */
+  #lateness: Millis = 0
   #stepTimer: ReturnType<typeof setTimeout> | undefined
   /** True while the last command is incomplete. `#awaited` holds its completion callbacks. */
   #underway = false
@@ -190,16 +192,18 @@ export class FrameScheduler {
         ? ANIMATION_FRAME
         : Math.min(Math.max(0, wall - this.#played), interval + MAX_FRAME_GAP)
     const command = this.#host.playTo(elapsed)
-    const early = interval - elapsed - ANIMATION_FRAME / 2
+    const remaining = interval - this.#lateness - elapsed
+    const early = remaining - ANIMATION_FRAME / 2
     const isUrgent = this.#behind || this.#detailed === -Infinity
     if (command && early > 0 && this.#played !== undefined && !isUrgent) {
       // Waiting with animation frames would make the browser restyle every moving marker in each of them.
       clearTimeout(this.#stepTimer)
-      const wait = interval - elapsed - (this.#host.wall() - wall)
+      const wait = remaining - (this.#host.wall() - wall)
       this.#stepTimer = setTimeout(() => this.#next(this.#host.wall()), wait)
       return
     }
     this.#played = command ? wall : undefined
+    this.#lateness = Math.max(0, Math.min(ANIMATION_FRAME, -remaining))
     const dragged = command && this.#queue.shift()
     if (command)
       this.#send(

@@ -3,8 +3,8 @@ import { labOf } from '../../../contract/derive.ts'
 import { designOf } from '../../../contract/design/design-slot.ts'
 import type { PlannedAct } from '../../../contract/preset.ts'
 import { isSameAct, type Scenario } from '../../../scenario/scenario.ts'
+import { doChartsLag } from '../../../view/motion.ts'
 import type { Command, Frame } from '../../../worker/protocol.ts'
-import { doChartsLag } from '../session/charted-run.ts'
 import {
   initialRunState,
   type Session,

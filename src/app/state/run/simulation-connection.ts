@@ -4,10 +4,10 @@ import { designOf } from '../../../contract/design/design-slot.ts'
 import { isFreePlay } from '../../../contract/example.ts'
 import { neededChartSpan } from '../../../scenario/chart-span.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
+import { doChartsLag } from '../../../view/motion.ts'
 import type { Command, Frame, Job, JobProgress } from '../../../worker/protocol.ts'
 import { afterFirstPicture, isPicturePending } from '../../ui/first-picture.ts'
 import { createRetryActions } from '../page/history.ts'
-import { doChartsLag } from '../session/charted-run.ts'
 import { useDrag } from '../session/dragged.ts'
 import { type OpenCommand, pendingOpen } from '../session/pending-open.ts'
 import {
@@ -33,6 +33,8 @@ import { withWatchdog } from './watchdog.ts'
 
 /** Wall-clock budget of one playback step. It bounds the latency of a pause or an action. */
 const PLAY_BUDGET: Millis = 32
+/** Wall-clock budget for reaching a link's position before the page shows progress, and with it earlier states of the run. */
+const FIRST_BUDGET: Millis = 1500
 /** The worker is not restarted after this many consecutive failures. */
 const MAX_FAILURES = 3
 /** Play's charts start with room for this much playback, so that their axis holds still at first. */
@@ -74,13 +76,17 @@ export function connectSimulation(
     isDragging: () => useDrag.getState().isHeld,
     onFrame: (frame) => selectOwner(useSession.getState()) === 'clip' || showFrame(frame),
     onDisconnect: handleDisconnect,
-    view: () => useSession.getState().labView,
+    view: () => selectRequestedView(useSession.getState()),
     scopes: () => useSession.getState().scopes,
     speed: () => useSession.getState().speed,
     window: () => toChartWindow(useSession.getState().view),
   }
   scheduler = new FrameScheduler(host)
 }
+
+/** The first run opens before any view has asked for its data. Most links show the Overview, which then needs no second frame. */
+const selectRequestedView = ({ frame, lab, labView }: Session): string | undefined =>
+  labView ?? (isPicturePending() && !frame ? lab?.views?.find(({ first }) => first)?.key : undefined)
 
 const showFrame = (frame: Frame): void => handleFrame(useSession.getState().drill?.filter(frame) ?? frame)
 
@@ -281,5 +287,5 @@ export const sendOpenCommand = (command: OpenCommand): Promise<Frame> =>
       },
     }
     pendingOpen.current = pending
-    void sendCommand(command).then(pending.done)
+    void sendCommand(isPicturePending() ? { budget: FIRST_BUDGET, ...command } : command).then(pending.done)
   })

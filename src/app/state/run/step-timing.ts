@@ -1,6 +1,5 @@
 import type { Millis } from '../../../base/units.ts'
-import { getStepInterval } from '../../../view/motion.ts'
-import { letChartsLag } from '../session/charted-run.ts'
+import { getStepInterval, letChartsLag } from '../../../view/motion.ts'
 import { useDrag } from '../session/dragged.ts'
 import { useSession } from '../session/session.ts'
 import { StepPace } from './step-pace.ts'

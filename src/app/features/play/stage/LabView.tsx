@@ -39,6 +39,8 @@ const components = Object.fromEntries(
   ]),
 )
 
+export const preloadPicture = async (lab: string): Promise<void> => components[lab]?.preload()
+
 interface Props {
   readonly lab: AnyLab
   readonly view: string

@@ -40,7 +40,7 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   const { explainsSteps, hasGraph, listsAllViews } = workbenchOf(lab)
   const tab = useSelectedTab(lab)
   const inactive = useSessionItems(({ frame }) =>
-    listViewTabs(lab).flatMap(({ key }) => (isTabInactive(lab, key, frame?.params) ? key : [])),
+    Object.keys(lab.layout.inactive ?? {}).filter((key) => isTabInactive(lab, key, frame?.params)),
   )
   const isGuided = useSession(({ preset }) => preset !== undefined && !isFreePlay(lab, preset))
   const comparing = useIsComparing()
