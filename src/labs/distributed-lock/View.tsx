@@ -23,7 +23,9 @@ export default function View({ compact, data, params, playing, speed }: LabViewP
     ? `Client ${late.sender}’s late ${late.isRelease ? 'release freed' : 'heartbeat reached'} client ${late.holder}’s lock`
     : staleWrite?.text
   const pace = findPace(speed, playing)
-  const states = clients.map((client) => `Client ${client.number}: ${describeClient(client)}.`)
+  const states = clients.map(
+    (client) => `Client ${client.number}: ${describeClient(client)}${client.isCut ? ', cut off' : ''}.`,
+  )
   return (
     <Scene
       className="lock-frame"

@@ -5,6 +5,7 @@ import { distributedLock as lab } from '../../../src/labs/distributed-lock/lab.t
 import type { LockWorld } from '../../../src/labs/distributed-lock/model/world.ts'
 import type { LockParams } from '../../../src/labs/distributed-lock/params/index.ts'
 import { probes } from '../../../src/labs/distributed-lock/probes.ts'
+import View from '../../../src/labs/distributed-lock/View.tsx'
 import { Clients } from '../../../src/labs/distributed-lock/view/Clients.tsx'
 import { readFencing } from '../../../src/labs/distributed-lock/view/data/fencing.ts'
 import { BLOCKED, ORPHANED, STALE_VALUE } from '../../../src/labs/distributed-lock/view/data/harm.ts'
@@ -14,6 +15,7 @@ import { arrangeLock } from '../../../src/labs/distributed-lock/view/layout.ts'
 import { describeLock, Storage } from '../../../src/labs/distributed-lock/view/Services.tsx'
 import TimelineTab from '../../../src/labs/distributed-lock/view/TimelineTab.tsx'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
+import type { LabViewProps } from '../../../src/view/lab-view.ts'
 import { designed, play } from '../../design/running.ts'
 import { type LockRun, preset, runLab } from './run.ts'
 
@@ -26,6 +28,17 @@ test('the axis fits the run rather than the TTL, and shows who is blocked by a c
   expect([from, to]).toEqual([0, 12_000])
   expect(spans.filter(({ kind }) => kind === ORPHANED)).toMatchObject([{ to: now }])
   expect(spans.filter(({ kind, ongoing }) => kind === BLOCKED && ongoing)).toHaveLength(params.clients)
+})
+
+test('a restarted holder counts among the clients that wait for its old lock', () => {
+  const { now, params, world } = crashed(60_000)
+  expect(readLockSystem(world, params, now).waiting).toBe(params.clients)
+})
+
+test('the picture’s summary names a client that is cut off', () => {
+  const { now, params, world } = runLab({}, [{ at: 2000, do: 'cut', with: { client: 2 } }], 2100)
+  const props = { data: readLockSystem(world, params, now), params, speed: 1 } as unknown as LabViewProps
+  expect(renderToStaticMarkup(<View {...props} />)).toMatch(/Client 2: \w+, cut off\./)
 })
 
 test('the lock wait includes clients that are still waiting or have timed out', () => {

@@ -135,7 +135,7 @@ export const lesson: Lesson<P> = {
         'At 2 s the holder freezes for 4.5 s, as in a long garbage collection pause. It sends no heartbeats, and its ' +
         'TTL is {ttl}. It then resumes where it stopped and sends its write to the [storage](storage).',
       scenario: clients({}, longPause),
-      from: 1900,
+      from: 2100,
       pauseAt: { at: 6650 },
       screen: { pictureHeight: 260, metrics: [validWrites, 'conflictsSoFar'] },
       prediction: {
@@ -160,8 +160,9 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'Other clients took over while the [paused client](client-1) still thought that it held the lock. The storage ' +
-        'accepted its write at {last.storage.conflicts}. Such a [stale write](stale-write) overwrites newer data.',
+        'Other clients took over while [client 1](client-1) was paused and still thought that it held the lock. ' +
+        'The storage accepted its write at {last.storage.conflicts}. Such a [stale write](stale-write) ' +
+        'overwrites newer data.',
       claims: [
         { value: 'conflictsSoFar', equals: 1 },
         { value: 'last.life.expires', below: 'last.storage.conflicts' },
@@ -235,9 +236,9 @@ export const lesson: Lesson<P> = {
       key: 'fencing',
       title: 'Fencing tokens reject stale writes',
       text:
-        'Each new holder gets a **fencing token**, a number higher than all earlier ones, and sends it with its ' +
-        'write. The storage [compares](storage.compares) it with the [highest token](storage.highest) that it has ' +
-        'seen. The 4.5 s pause happens again.',
+        'Each new [holder](clients) gets a **fencing token**, a number higher than all earlier ones, and sends it ' +
+        'with its write. The storage [compares](storage.compares) it with the [highest token](storage.highest) ' +
+        'that it has seen. The 4.5 s pause happens again.',
       scenario: clients({ fencing: 'maxSeen' }, longPause),
       from: 4000,
       pauseAt: { part: 'storage.rejects' },
@@ -265,10 +266,10 @@ export const lesson: Lesson<P> = {
       title: 'A shorter pause',
       text:
         'The storage still rejects any token below the [highest](storage.highest) that it has seen. This time ' +
-        'the holder pauses for just 1.9 s. When it resumes, the next client holds the lock and is working, but ' +
-        'has not written yet.',
+        'the holder pauses for just 1.9 s. When it resumes, the next client will be working under the lock, but ' +
+        'will not have written yet.',
       scenario: clients({ fencing: 'maxSeen' }, shortPause),
-      from: 1900,
+      from: 2100,
       speed: 0.5,
       pauseAt: { at: 4000 },
       screen: { diagram: 'storage', metrics: ['conflictsSoFar', 'rejected'] },
@@ -301,8 +302,8 @@ export const lesson: Lesson<P> = {
       isOptional: true,
       title: 'Close the gap',
       text:
-        'A token can also be **registered**: sent to the [storage](storage) on its own, before its holder starts ' +
-        'working. The 1.9 s pause happens again.',
+        'A token can also be **registered**: sent to the [storage](storage) by its holder or the lock service, ' +
+        'before the work starts. The 1.9 s pause happens again.',
       scenario: clients({ fencing: 'maxSeen' }, shortPause),
       pauseAt: { at: 4000 },
       screen: { diagram: 'storage', metrics: ['conflictsSoFar', 'rejected'], pictureHeight: 270 },

@@ -1,4 +1,4 @@
-import { Lock, LockOpen, Pencil, Shield, X } from 'lucide-react'
+import { CircleAlert, Lock, LockOpen, Pencil, Shield } from 'lucide-react'
 import { formatNumber, pluralize } from '../../../base/units.ts'
 import { Chip, Node } from '../../../view/scene/Node.tsx'
 import { Place } from '../../../view/scene/Scene.tsx'
@@ -83,7 +83,7 @@ export function Storage({ layout: { gate, isLow, isTall, margin, size, storage }
         <span aria-hidden>
           {values.map(({ at, client, flags }) => (
             <Chip key={`${at} ${client}`} tone={flags & STALE ? 'failed' : 'fine'}>
-              {flags & STALE ? <X /> : <Pencil />}
+              {flags & STALE ? <CircleAlert /> : <Pencil />}
             </Chip>
           ))}
         </span>

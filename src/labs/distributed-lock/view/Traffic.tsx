@@ -62,9 +62,11 @@ export function Traffic({ isPaused, layout, speed, system }: TrafficProps) {
     const from = locate(ends.from, ends.to)
     const end = locate(ends.to, ends.from)
     if (!from || !end || !look) return []
-    // A message stops short of the lock's ring, a client's badge or the fencing gate.
+    // A message stops short of the lock's ring, a client's badge or the fencing gate. An accepted stale write
+    // crosses the gate and touches the storage.
     const isLockMessage = ends.from !== storage && ends.to !== storage
-    const gateGap = ends.to === storage && system.isFenced ? WRITE_REACH : 0
+    const reach = isStale && system.staleWrite?.accepted ? WRITE_REACH / 2 : WRITE_REACH
+    const gateGap = ends.to === storage && system.isFenced ? reach : 0
     const gap = !isLockMessage ? gateGap : ends.to < system.clientCount ? layout.clientSize : layout.serverSize * 0.4
     const to = between(end, from, gap / Math.hypot(end[0] - from[0], end[1] - from[1]))
     const { Icon, hasToken, hop, tone } = look

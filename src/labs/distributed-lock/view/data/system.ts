@@ -52,6 +52,7 @@ function statusOf({ groundTruth }: LockWorld, { lock }: ClientActor) {
 export function readLockSystem(world: LockWorld, params: LockParams, now: Millis) {
   const { actors, groundTruth, totals, tracked, tracking } = world
   const holder = groundTruth.holder[0]!
+  const isOrphaned = groundTruth.orphanedAt[0]! >= 0
   const rank = ({ lock }: ClientActor): number =>
     Number(lock.number === holder || lock.number === tracked.id || (isHolding(lock) && lock.resource === 0))
   const shown = new Set(actors.toSorted((a, b) => rank(b) - rank(a)).slice(0, MAX_CLIENTS))
@@ -61,7 +62,7 @@ export function readLockSystem(world: LockWorld, params: LockParams, now: Millis
   return {
     now,
     holder,
-    isOrphaned: groundTruth.orphanedAt[0]! >= 0,
+    isOrphaned,
     isWithheld: isWithheld(world),
     isFenced: hasTokens(params) && params.fencing !== 'none',
     leases: readLeases(world, params, now),
@@ -83,7 +84,7 @@ export function readLockSystem(world: LockWorld, params: LockParams, now: Millis
           }) as const,
       ),
     /** A client whose grant is on its way is shown as the holder instead. */
-    waiting: actors.filter(({ lock }) => isAcquiring(lock) && lock.number !== holder).length,
+    waiting: actors.filter(({ lock }) => isAcquiring(lock) && (isOrphaned || lock.number !== holder)).length,
     highestToken: world.fenced[0]!.highest,
     /** The latest accepted writes, oldest first. */
     values: writes.filter(({ flags }) => (flags & STORED) !== 0).slice(-MAX_VALUES),
