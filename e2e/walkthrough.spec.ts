@@ -22,6 +22,8 @@ test('a walkthrough points at each beat, is shared, and leaves the run as it was
   await expect(sentence).toBeEmpty()
   await runFor(page, 2200)
   await expect(sentence).not.toBeEmpty()
+  await page.keyboard.press('PageUp')
+  await expect(sentence).toContainText(/You .*backend/)
 
   await button(page, /The breaker opened\./).click()
   await expect(page.locator('.overview-diagram .d-current')).toContainText('Open')

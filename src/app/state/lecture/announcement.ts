@@ -9,7 +9,8 @@ const asSentence = (text: string): string => (/[.?!]$/.test(text) ? text : `${te
 export function describeScreen(state: LectureState): string {
   const { cover, thought, thoughts } = state
   const slide = selectSlide(state)
-  if (cover) return cover === 'blank' ? 'The screen is blank.' : 'The QR code is shown.'
+  if (cover === 'blank') return 'The screen is blank.'
+  if (cover === 'code') return 'The QR code is shown.'
   if (slide?.kind === 'handover') return `${slide.title}. This is the last slide, with a QR code.`
   // A run's caption announces itself.
   if (slide?.kind === 'run') return slide.title || 'Live run.'

@@ -23,6 +23,9 @@ import { selectSlide, useLecture } from './store.ts'
 /** The shortest time between two updates of the address, in milliseconds. Safari limits their number. */
 const ADDRESS_INTERVAL = 400
 
+/** The slide at which the presenter last returned to a lesson's step. Presenting that step again continues there. */
+let leftOff: { readonly link: string | undefined; readonly slide: string } | undefined
+
 export type LecturePage = Extract<Page, { kind: 'present' }>
 
 /** Presents what the lab page shows: its walkthrough at the present beat, or its run. */
@@ -65,9 +68,11 @@ export class Lecture {
     if (program.topics.length === 0) return useLecture.setState({ status: 'ready' })
     this.#writeAddress()
     const topic = program.topics[program.topic]
+    const slide = leftOff?.link === link && topic?.kind === 'lesson' ? leftOff.slide : program.slide
+    leftOff = undefined
     let areBeatsKnown = topic?.kind !== 'incident'
     this.player.start(program.topics, isOpen, (slides: readonly Slide[]) => {
-      const { index, problem } = findOpeningSlide(slides, program)
+      const { index, problem } = findOpeningSlide(slides, { ...program, slide })
       if (problem && areBeatsKnown) showTextNotice(problem)
       areBeatsKnown = true
       return index
@@ -132,6 +137,9 @@ export class Lecture {
     if (origin.kind !== 'lab') return
     setActiveHistoryEntry(this.#entry)
     const { active } = useLesson.getState()
+    const state = useLecture.getState()
+    const deck = state.interrupted[0] ?? state
+    if (active && selectSlide(deck)?.kind === 'step') leftOff = { link: this.#page.link, slide: String(deck.index + 1) }
     // A result that arrived while the step was set aside has been dropped.
     if (active && !active.result) resumeStep()
     updateUrl()

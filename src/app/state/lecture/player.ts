@@ -19,7 +19,7 @@ import { toBookmark } from './address.ts'
 import type { IncidentTopic, Slide, StepSlide, Topic } from './slide.ts'
 import { listSlides } from './slides.ts'
 import { findSlideMove, StepPlayer, toThoughts } from './step-player.ts'
-import { type Deck, FRESH_SLIDE, selectSlide, useLecture } from './store.ts'
+import { type Deck, FRESH_SLIDE, findWaitingDeck, selectSlide, useLecture } from './store.ts'
 
 /** How a slide is reached. Only advancing to it (`on`) plays its run. */
 type Way = 'on' | 'back' | 'jump'
@@ -219,9 +219,13 @@ export class LecturePlayer {
     const next = slides[index + direction]
     dismissAllNotices()
     // A live run that interrupted the lecture reaches the closing slide only if there is no slide to return to.
-    const isOver = !next || (next.kind === 'handover' && interrupted.some((deck) => deck.slides.length > 2))
-    if (!isOver) this.#show(index + direction, direction > 0 ? 'on' : 'back')
-    else if (next || direction < 0) this.resume()
+    const waiting = findWaitingDeck(useLecture.getState())
+    if (next?.kind === 'handover' && waiting >= 0) {
+      // After its incident, a remote could step through the live run for ever, so it is passed over.
+      useLecture.setState({ interrupted: interrupted.slice(0, waiting + 1) })
+      this.resume()
+    } else if (next) this.#show(index + direction, direction > 0 ? 'on' : 'back')
+    else if (direction < 0) this.resume()
   }
 
   #finishMotion(slide: Slide): void {

@@ -45,7 +45,7 @@ export interface LectureState extends Deck {
   readonly chosen: number | undefined
   readonly correct: number | undefined
   /** What covers the slide. */
-  readonly cover: 'blank' | 'code' | undefined
+  readonly cover: 'blank' | 'code' | 'settings' | undefined
   readonly failure: unknown
 }
 
@@ -62,6 +62,10 @@ export const useLecture = create<LectureState>()(() => ({
 
 export const selectSlide = ({ slides, index }: Deck): Slide | undefined => slides[index]
 
-/** Shows or removes the blank screen or the QR code. */
+/** The index in `interrupted` of the slides that wait for a live run to end, or -1. A lone run has two slides. */
+export const findWaitingDeck = ({ interrupted }: LectureState): number =>
+  interrupted.findIndex(({ slides }) => slides.length > 2)
+
+/** Shows or removes the blank screen, the QR code or a live run's settings. */
 export const toggleCover = (cover: LectureState['cover']): void =>
   useLecture.setState((state) => ({ cover: state.cover === cover ? undefined : cover }))

@@ -108,6 +108,19 @@ test('a fault that is tried in a lesson’s run is gone when the slides continue
   await leave()
 })
 
+test('after the incident of a lesson’s live run, going on returns to the lesson', async () => {
+  await present(() => app.presentLink('/circuit-breaker?lesson=6'))
+  const before = slide()
+  lecture.player.goLive()
+  void app.triggerAction('kill')
+  await advance(5, 50)
+  lecture.player.tellIncident()
+  await arrive()
+  while (slide().kind === 'beat') await press()
+  expect([slide(), state().interrupted]).toEqual([before, []])
+  await leave()
+})
+
 test('a live run without a further transition goes on to its incident, and one without a fault to the last slide', async () => {
   for (const [acts, kind] of [
     ['acts=2000:part&', 'beat'],

@@ -12,7 +12,7 @@ const MIN_LASTING_TIME: Millis = 15_000
 /** A shorter seek announces only where it arrives. */
 const SLOW_SEEK: Millis = 2000
 
-const CYCLE_ANNOUNCEMENT = 'The run now repeats these conditions. Only a new one will be announced.'
+const CYCLE_ANNOUNCEMENT = 'This cycle now repeats. The next announcement comes when something new happens.'
 
 /** What the page shows at one instant. */
 export interface Situation {

@@ -18,6 +18,8 @@ const KEYS: Readonly<Record<string, () => void>> = {
   ArrowDown: showNextBeat,
   ArrowLeft: showPreviousBeat,
   ArrowUp: showPreviousBeat,
+  PageDown: showNextBeat,
+  PageUp: showPreviousBeat,
   Home: () => showBeat(0),
   End: () => showBeat(useWalkthrough.getState().titles.length - 1),
   Escape: finishWalkthrough,

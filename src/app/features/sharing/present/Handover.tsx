@@ -11,6 +11,7 @@ import { createRunLink, downloadRun, getDisplayOptions } from '../../../state/pa
 import { playLink } from '../../../state/page/lab-links.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
+import { LocalLinkNote } from '../../../ui/LocalLinkNote.tsx'
 import { listOutline } from '../../course/outline/outline.ts'
 import { SlideTitle } from './SlideParts.tsx'
 
@@ -52,6 +53,7 @@ function Code({ topic, slide }: { readonly topic: Topic; readonly slide: Slide }
     <div className="slide-code">
       <QRCodeSVG value={address} marginSize={4} role="img" aria-label="QR code" />
       {typed.length <= MAX_TYPED_LENGTH && !typed.includes('&') && <p>{typed}</p>}
+      <LocalLinkNote url={address} />
     </div>
   )
 }

@@ -1,11 +1,11 @@
 import { SlidersHorizontal } from 'lucide-react'
-import { useState } from 'react'
+import { useEffect } from 'react'
 import { findTabDiagram, listMainSettings } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { SlideFigure } from '../../../../contract/lesson-step.ts'
 import type { LecturePlayer } from '../../../state/lecture/player.ts'
 import type { Slide } from '../../../state/lecture/slide.ts'
-import { useLecture } from '../../../state/lecture/store.ts'
+import { toggleCover, useLecture } from '../../../state/lecture/store.ts'
 import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { useIsComparing, usePairing, useRunB } from '../../../state/run/compare.ts'
 import { useRunWithout } from '../../../state/run/paired-run.ts'
@@ -28,6 +28,10 @@ interface RunSlideProps {
   readonly player: LecturePlayer
 }
 
+function closeSettings(): void {
+  if (useLecture.getState().cover === 'settings') toggleCover('settings')
+}
+
 /** A live run or a bookmark, with its caption, its fault button and its main sliders. */
 export function RunSlide(props: RunSlideProps) {
   const isLoading = useLecture(({ status }) => status === 'loading')
@@ -42,7 +46,8 @@ function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
   const titles = usePairTitles(lab)
   const sentence = useSession((state) => state.sentence)
   const diagram = useSession(({ frame }) => findTabDiagram(lab, tab, frame?.params, frame?.highlight))
-  const [showsSettings, showSettings] = useState(false)
+  const showsSettings = useLecture(({ cover }) => cover === 'settings')
+  useEffect(() => closeSettings, [])
   useViewData(lab, tab)
   useFaultOffer(lab)
   const own = isComparing || pairing ? 'pair' : 'picture'
@@ -77,11 +82,11 @@ function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
             aria-label="More faults and settings"
             data-hint="More faults and settings"
             aria-expanded={showsSettings}
-            onClick={() => showSettings(!showsSettings)}
+            onClick={() => toggleCover('settings')}
           >
             <SlidersHorizontal size={16} strokeWidth={1.75} aria-hidden />
           </button>
-          {showsSettings && <Settings lab={lab} onAct={() => showSettings(false)} />}
+          {showsSettings && <Settings lab={lab} />}
           {lab.play && (
             <button type="button" className="button slide-tell" onClick={() => player.tellIncident()}>
               Show me what happened
@@ -104,12 +109,12 @@ function WithoutSentence({ lab }: { readonly lab: AnyLab }) {
 }
 
 /** For a suggestion from the room: the lab's other actions and its main settings. It covers part of the figure. */
-function Settings({ lab, onAct }: { readonly lab: AnyLab; readonly onAct: () => void }) {
+function Settings({ lab }: { readonly lab: AnyLab }) {
   const params = useShownParams()
   const acts = Object.keys(lab.acts).filter((name) => lab.acts[name]?.key && !lab.acts[name].scope)
   return (
     <section className="slide-settings" aria-label="More faults and settings">
-      <div onClickCapture={() => setTimeout(onAct)}>
+      <div onClickCapture={() => setTimeout(closeSettings)}>
         <ActButtons lab={lab} names={acts} />
       </div>
       {params && <Controls lab={lab} names={listMainSettings(lab, params)} marksOnly />}

@@ -2,7 +2,8 @@ import { ChevronLeft, ChevronRight, ListOrdered, Maximize, Pause, Play, QrCode, 
 import { labIds } from '../../../../labs/catalog.ts'
 import type { Lecture } from '../../../state/lecture/lecture.ts'
 import type { LecturePlayer } from '../../../state/lecture/player.ts'
-import { selectSlide, toggleCover, useLecture } from '../../../state/lecture/store.ts'
+import { optionLetter } from '../../../state/lecture/slide.ts'
+import { findWaitingDeck, selectSlide, toggleCover, useLecture } from '../../../state/lecture/store.ts'
 import { openDialog } from '../../../state/page/dialogs.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { setFullScreen } from '../../../ui/full-screen.ts'
@@ -37,7 +38,11 @@ export function SlideBar({ lecture }: { readonly lecture: Lecture }) {
           <SeekBar lab={lab} compact editable={false} />
         </div>
       )}
-      {optionCount && <span className="slide-keys">Click an option, or press 1–{optionCount}</span>}
+      {optionCount && (
+        <span className="slide-keys">
+          Keys 1–{optionCount} choose A–{optionLetter(optionCount - 1)}
+        </span>
+      )}
       <Clock />
       {slide?.kind === 'run' && lab && <MoreViewsMenu lab={lab} />}
       {outer && (
@@ -85,6 +90,8 @@ export function SlideBar({ lecture }: { readonly lecture: Lecture }) {
 function Progress({ player }: { readonly player: LecturePlayer }) {
   const slides = useLecture((state) => state.slides)
   const index = useLecture((state) => state.index)
+  // The closing slide is left out while other slides wait.
+  const count = slides.length - Number(useLecture(findWaitingDeck) >= 0)
   const section = slides[index]?.section ?? 0
   const starts = slides.flatMap((slide, at) => (slide.section === slides[at - 1]?.section ? [] : [{ slide, at }]))
   return (
@@ -95,10 +102,10 @@ function Progress({ player }: { readonly player: LecturePlayer }) {
         ))}
       </span>
       <span className="slide-number" aria-hidden>
-        {slides.length > 0 && `${index + 1} / ${slides.length}`}
+        {slides.length > 0 && `${index + 1} / ${count}`}
       </span>
       <select
-        aria-label={`Slide ${index + 1} of ${slides.length}. Go to`}
+        aria-label={`Slide ${index + 1} of ${count}. Go to`}
         value={starts[section]?.at}
         onChange={({ target }) => {
           player.jump(Number(target.value))

@@ -31,6 +31,8 @@ const focusSlide = (): void => document.querySelector<HTMLElement>('.slide')?.fo
 function findCharacterAction(player: LecturePlayer, key: string): (() => void) | undefined {
   const isLive = selectSlide(useLecture.getState())?.kind === 'run'
   if (key === 'b' || key === '.') return () => toggleCover('blank')
+  // The open settings list the keys of the lab's actions, which can include Q.
+  if (useLecture.getState().cover === 'settings') return undefined
   if (key === 'q') return () => toggleCover('code')
   if (key === 'v') return () => document.querySelector<HTMLElement>('.slide [name="figure"]')?.click()
   if (isLive || key === '?') return undefined
@@ -54,7 +56,7 @@ function findAction({ player }: Lecture, { key, target }: KeyboardEvent): (() =>
     : undefined
 }
 
-/** Listens for a remote's keys. In full screen the browser consumes Escape, so leaving full screen ends the lecture too. */
+/** Listens for a remote's keys. In full screen the browser consumes Escape, so leaving full screen counts as that key. */
 export function useRemote(lecture: Lecture): void {
   useEffect(() => {
     const listening = new AbortController()
@@ -64,12 +66,15 @@ export function useRemote(lecture: Lecture): void {
       listening.abort()
       lecture.leave()
     }
+    const onEscape = (): void => {
+      const { cover } = useLecture.getState()
+      if (cover) toggleCover(cover)
+      else leave()
+    }
     const onKey = (event: KeyboardEvent): void => {
       if (event.altKey || event.ctrlKey || event.metaKey || isOverlayOpen()) return
       // A message's card closes itself.
       if (event.key === 'Escape' && isIn(event.target, '.scene-card')) return
-      const { cover } = useLecture.getState()
-      const onEscape = cover ? () => toggleCover(cover) : leave
       const action = event.key === 'Escape' ? onEscape : findAction(lecture, event)
       if (!action) return
       event.preventDefault()
@@ -77,7 +82,7 @@ export function useRemote(lecture: Lecture): void {
       if (!event.repeat || event.key in DIRECTION_BY_KEY) action()
     }
     addEventListener('keydown', onKey, options)
-    addEventListener('fullscreenchange', () => hasUserExitedFullScreen() && !isOverlayOpen() && leave(), options)
+    addEventListener('fullscreenchange', () => hasUserExitedFullScreen() && !isOverlayOpen() && onEscape(), options)
     focusSlide()
     // A slide's controls disappear with it.
     const unsubscribe = useLecture.subscribe(() =>
