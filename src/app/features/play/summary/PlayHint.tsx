@@ -1,4 +1,4 @@
-import { useRef } from 'react'
+import { useEffect, useRef } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { lessonLink } from '../../../state/page/lab-links.ts'
 import { showResultsTab } from '../../../state/page/panels.ts'
@@ -12,7 +12,7 @@ import { useSession, useSessionItems } from '../../../state/session/session.ts'
 import { useLayout } from '../../../ui/layout.ts'
 import { useNarratedNote } from '../../../ui/narrated-notes.ts'
 import { Explained, useHeld } from '../../../ui/terms/Explained.tsx'
-import { showWalkthrough } from '../walkthrough/WalkthroughButton.tsx'
+import { preloadWalkthrough, showWalkthrough } from '../walkthrough/WalkthroughButton.tsx'
 import { describeDesignHint } from './design-hint.ts'
 import { describeHint, STEP_LABELS, type StepAction, type Suggestion, selectStepAction, suggestNext } from './hint.ts'
 import { useHintStage } from './store.ts'
@@ -90,6 +90,10 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
     hasPeriod: useSession((session) => selectExperiment(session)?.period !== undefined),
   }
   const { action, hasPeriod, isOpening, next, text } = useHeld(live, root)
+  const hasConcluded = useSession((session) => selectExperiment(session)?.conclusion !== undefined)
+  useEffect(() => {
+    if (hasConcluded) preloadWalkthrough()
+  }, [hasConcluded])
   // That the run is paused is no news to whoever paused it.
   useNarratedNote('hint', action === 'resume' ? undefined : text)
   const purpose = isOpening && lab.play?.experiment?.purpose

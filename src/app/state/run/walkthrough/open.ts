@@ -3,11 +3,13 @@ import { createRetryActions } from '../../page/history.ts'
 import { showNotice, useSession } from '../../session/session.ts'
 import type { WalkthroughRequest } from './player.ts'
 
+export const loadPlayer = (): Promise<typeof import('./player.ts')> => loadModule(() => import('./player.ts'))
+
 /** Loads the walkthrough and opens it once `ready` resolves, unless another run has opened meanwhile. */
 export function openWalkthrough(request: WalkthroughRequest = {}, ready?: Promise<unknown>): Promise<void> {
   const { opened } = useSession.getState()
   const retry = createRetryActions(() => void openWalkthrough(request))
-  return Promise.all([loadModule(() => import('./player.ts')), ready]).then(
+  return Promise.all([loadPlayer(), ready]).then(
     ([{ startWalkthrough }]) => void (useSession.getState().opened === opened && startWalkthrough(request)),
     () => showNotice('The walkthrough could not be loaded.', [], retry),
   )
