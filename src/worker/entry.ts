@@ -56,7 +56,8 @@ async function respond(request: Request): Promise<void> {
     const frame = session.handle(request)
     post(omitUnchangedSettings(frame, newest))
     // A concluded experiment suggests the walkthrough. A failure to load it is reported when it is asked for.
-    if (frame.experiment?.conclusion && !newest?.experiment?.conclusion) loadNarrator(frame.scenario.lab).catch(() => undefined)
+    if (frame.experiment?.conclusion && !newest?.experiment?.conclusion)
+      loadNarrator(frame.scenario.lab).catch(() => undefined)
     newest = frame
   } catch (error) {
     post({ id: request.id, failed: reason(error) })

@@ -7,6 +7,54 @@ const tell = async (lab: string, query: string) =>
 
 test.each([
   [
+    'a gateway that has ejected every backend says so',
+    'api-gateway',
+    'acts=3000:flaky=1&at=12000',
+    /Every backend is ejected/,
+  ],
+  [
+    'data is not called safe once fencing is off',
+    'distributed-lock',
+    'acts=2120:pause;7610:fencing=none&at=12000',
+    /nothing would now reject/,
+  ],
+  [
+    'restarts for a dependency are told apart from those of hung pods',
+    'health-checks',
+    'liveReads=all&acts=3000:hungShare=0.15;22000:dbDown&at=43000',
+    /because the database was down\. Kubernetes[\s\S]*The database is down/,
+  ],
+  [
+    'a repair’s recovery is told, although another fault still does harm',
+    'gossip',
+    'acts=6719:crash;9155:loss=0.1;9450:loss=0.3;9800:loss=0.4;17794:restart&at=34938',
+    /alive again/,
+  ],
+  [
+    'the fault behind most of the harm gets that harm',
+    'feedback-loops',
+    'acts=8508:pause;13000:errors=0.77;19000:errors=0&at=30000',
+    /“Error rate” to 77%[\s\S]*(gave up|for good|returns errors)/,
+  ],
+  [
+    'a calm period between two actions is told',
+    'oscillation',
+    'acts=20000:more;70000:usual&at=100000',
+    /on target[\s\S]*You reset/,
+  ],
+  [
+    'a press with another duration keeps its button’s words',
+    'distributed-lock',
+    'acts=4000:pause(time=1900)&at=9000',
+    /^You paused a client\./,
+  ],
+  [
+    'a push that repairs an earlier miss is told',
+    'push-or-pull',
+    'way=push&acts=7636:away&at=25000',
+    /only such a change repairs/,
+  ],
+  [
     'a response that a repair made possible is told',
     'split-brain',
     'acts=5981:crash;8143:part;13793:restart&at=20299',
@@ -105,5 +153,23 @@ test.each([
     'traffic-shaper',
     'roundTrip=1200&acts=2000:mislabel&at=16000',
     /“Mislabelled”/,
+  ],
+  [
+    'a target that moves past the count is no overshoot',
+    'oscillation',
+    'acts=20000:load=240;20700:load=1900&at=21200',
+    /past the target/,
+  ],
+  [
+    'routine rejections are not the price of a harmless change',
+    'oscillation',
+    'acts=66514:gain=0.04;109761:gain=0.8&at=174672',
+    /rejected/,
+  ],
+  [
+    'a reason is not told in the present once its fault has ended',
+    'hysteresis',
+    'acts=23336:wild;30795:noise=0.07;31394:noise=0.16;32075:noise=0.2;45151:noise=0.12;45782:noise=0.03&at=48429',
+    /too little for the scatter/,
   ],
 ])('%s', async (_, lab, query, untold) => expect(await tell(lab, query)).not.toMatch(untold))

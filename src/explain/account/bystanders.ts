@@ -1,7 +1,7 @@
 import { playSpeedOf } from '../../contract/play.ts'
 import type { Episode } from '../../scenario/episodes.ts'
 import type { Position } from '../../sim/model.ts'
-import { compare, listWeighedFigures } from '../effect.ts'
+import { listWeighedFigures } from '../effect.ts'
 import { MIN_CALM } from '../moment-log.ts'
 import type { RecordedRun } from '../moment-search.ts'
 import { canReplayWhole, measureReplay } from '../replays.ts'
@@ -38,7 +38,10 @@ export function* findBystanders(
     // A button that ends one of them can also end other faults.
     const acts = own.flatMap((each) => each.acts).filter((act) => (history.acts[act]!.do ?? control) === control)
     const other = hadTimeToAct && (yield* measureReplay(recorded, start, position, { acts }))
-    if (other && compare(figures, run.recent, other.recent).every(({ gap, own: amount }) => gap < MIN_SHARE * amount))
+    if (
+      other &&
+      !figures.some(([key]) => run.recent[key]! - other.recent[key]! > MIN_SHARE * Math.abs(run.recent[key]!))
+    )
       bystanders.push(own[0]!)
   }
   return bystanders

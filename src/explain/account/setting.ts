@@ -109,7 +109,7 @@ function avoidsHarm(
 export function* findDecidingSetting(
   recorded: RecordedRun,
   { start }: IncidentSpan,
-  { calm, figure, worst }: HarmCourse,
+  { calm, figure, rises, worst }: HarmCourse,
   position: Position,
 ): Generator<number, DecidingSetting | undefined> {
   const { history, lab } = recorded
@@ -137,7 +137,7 @@ export function* findDecidingSetting(
     if (!other || !avoidsHarm(lab, figure, candidate, run, other)) continue
     const difference = isWhole ? compare([figure], run[period], other[period])[0] : undefined
     // The lab's sentence is in the present tense, and can quote any setting.
-    const isOutdated = calm && findLastChange(Object.keys(params)) > worst.position.time
+    const isOutdated = findLastChange(Object.keys(params)) > (calm ? worst : rises.at(-1)!.reading).position.time
     return { ...(isOutdated ? { set: candidate.set } : candidate), difference, params }
   }
   return undefined

@@ -1,7 +1,7 @@
 import type { LabBeats } from '../../contract/beats.ts'
 import { formatParamValue, qualifiedLabel } from '../../contract/display/text.ts'
 import type { Param } from '../../contract/param.ts'
-import { argumentsOf } from '../../scenario/controls.ts'
+import { argumentsOf, findDurationArgument } from '../../scenario/controls.ts'
 import { readSettingsBefore, type Swing } from '../../scenario/episode-text.ts'
 import type { Episode } from '../../scenario/episodes.ts'
 import { pressButton } from '../../scenario/play-faults.ts'
@@ -25,7 +25,8 @@ function tellPress(source: ActionSource, { buttons, targets }: LabBeats, index: 
   // The lab's wording describes the button, and other arguments can change what the act does.
   const usual = argumentsOf(lab, { at: 0, ...pressButton(lab, control, readSettingsBefore(lab, history, index)) })
   const args = argumentsOf(lab, act)
-  const unusual = Object.keys(args).filter((name) => args[name] !== usual[name])
+  const changed = Object.keys(args).filter((name) => args[name] !== usual[name])
+  const unusual = changed.filter((name) => name !== findDurationArgument(lab, control))
   const [argument = '', tellTarget] = targets?.[control] ?? []
   const isAimed =
     unusual.length === 1 && unusual[0] === argument && args[argument] !== lab.acts[control]!.args?.[argument]?.default
@@ -39,7 +40,8 @@ function tellPress(source: ActionSource, { buttons, targets }: LabBeats, index: 
   const again = isYours ? 'did so again' : 'that happened again'
   return {
     clauses: { whole, begun: whole, further: unusual.length === 0 ? again : whole, furtherBegun: whole, later: whole },
-    meaning: aimed?.[3] ?? button?.[2],
+    // The meaning can quote the usual duration.
+    meaning: changed.length > unusual.length ? undefined : (aimed?.[3] ?? button?.[2]),
     object: aimed?.[2] ?? buttons[control]?.[3],
   }
 }

@@ -38,6 +38,9 @@ function rateLoss({ actions, event }: Step, items: readonly Item[]): number {
   if (!event) return LOSSES.timeOfAction
   const isRepeat = items.some((each) => 'beat' in each && each.rule === event.rule && byPosition(each, event) < 0)
   const keepsReason = fitsBeat(`${tellActions(actions, startOf(event)).title} ${event.beat.text}`)
+  // A button's meaning can be the only place that says what it hit.
+  if (isRepeat && actions.some(({ kind, meaning, swing }) => kind === 'cause' && meaning && !swing))
+    return LOSSES.reason
   // A repair is reason enough for its recovery.
   if (isRepeat || keepsReason || event.isRecovery) return isOneControl ? LOSSES.repeatedReason : LOSSES.timeOfAction
   return LOSSES.reason + MAX_ITEMS - items.indexOf(event)
@@ -46,6 +49,8 @@ function rateLoss({ actions, event }: Step, items: readonly Item[]): number {
 /** An action and an event in one beat read as cause and effect, so the account must say that they are. */
 function isCausal({ actions, event }: Step, parts: StoryParts): boolean {
   const phase = parts.phases.find(({ gesture }) => parts.actions[gesture] === actions.at(-1))
+  // A fault that shares a beat with the recovery from it would seem to have done nothing.
+  if (event?.isRecovery && actions.some(({ kind }) => kind === 'cause')) return false
   return !event || phase?.caused.includes(event) === true
 }
 

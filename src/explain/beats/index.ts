@@ -30,6 +30,11 @@ export interface BeatsQuery {
   readonly scheduled?: Scheduled | undefined
 }
 
+function findHealthy(outcomes: readonly Beat[], from: Millis, to: Millis): Beat | undefined {
+  const healthy = outcomes.find(({ position: { time }, tone }) => tone === 'fine' && time >= from && time < to)
+  return healthy && { ...healthy, role: 'response' }
+}
+
 /** Says that the harm stopped before a later action, which would otherwise seem to have ended it. */
 function tellRelief(
   { history, lab, log }: RecordedRun,
@@ -45,10 +50,8 @@ function tellRelief(
   const { calm, figure } = harm
   const since = turningPoint.position.time
   // A caption reports trouble for a while after it has ended, so the action can come before the calm.
-  const healthy = outcomes.find(
-    ({ position: { time }, tone }) => tone === 'fine' && time >= calm.time && time < actedAt,
-  )
-  if (healthy) return { ...healthy, role: 'response' }
+  const healthy = findHealthy(outcomes, calm.time, actedAt)
+  if (healthy) return healthy
   const reading = log?.readings.find(({ position }) => position.time >= since)
   if (!reading || turningPoint.response?.isRecovery) return undefined
   const counted = figure[1].failures ?? figure[1]
@@ -61,6 +64,19 @@ function tellRelief(
   const title = 'The harm stopped growing.'
   const text = `By now, ${amount}. From here on, the harm **stopped growing**.`
   return { ...outcomes[0]!, position: reading.position, role: 'response', tone: 'fine', title, text, object: undefined }
+}
+
+/** Tells the end of each trouble that a further action followed, unless the lab has a recovery for it. */
+function tellLulls({ gestures, harm, phases }: IncidentAccount, { outcomes }: Observations): readonly Beat[] {
+  return phases.slice(1).flatMap(({ gesture }, index) => {
+    const actedAt = gestures[gesture]!.positions[0]!.time
+    const { sightings } = phases[index]!
+    const { end, hasRecovered } = harm?.troubles.findLast(({ start }) => start.time < actedAt) ?? {}
+    const hadHarm = sightings.some(({ beat }) => beat.role === 'harm' && beat.position.time < (end?.time ?? 0))
+    if (!end || !hasRecovered || !hadHarm || sightings.some(({ isRecovery }) => isRecovery)) return []
+    const healthy = findHealthy(outcomes, end.time, actedAt)
+    return healthy ? [healthy] : []
+  })
 }
 
 /** Tells an incident of a run in beats. It replays a copy, and yields its progress whenever the budget expires. */
@@ -87,8 +103,9 @@ export function* tellIncident(
   const [title, text] = account.setting ? tellSetting(lab, account.setting) : []
   const setting = title && text ? { ...observed.purpose, title, text } : undefined
   const relief = tellRelief(recorded, account, observed)
+  const lulls = tellLulls(account, observed)
   const margin = MARGIN * playSpeedOf(lab)
-  const chosen = chooseBeats({ ...account, ...observed, actions, calm: harm?.calm, relief, setting }, margin)
+  const chosen = chooseBeats({ ...account, ...observed, actions, calm: harm?.calm, lulls, relief, setting }, margin)
   const beats = addContext(lab, chosen, actions, account)
   const to = Math.min(now, (beats.at(-1)?.position.time ?? now) + margin)
   const facts = {

@@ -7,6 +7,9 @@ import { comparePositions } from '../moments.ts'
 import type { Beat } from '../types.ts'
 import type { Action } from './action-beat.ts'
 
+/** Beyond this many kinds of response, the rest are told only in a short story. */
+const MAIN_RESPONSES = 3
+
 /** Something that a story can tell. */
 export type Item = Sighting | Action
 
@@ -15,6 +18,8 @@ export interface StoryParts extends Observations, Pick<IncidentAccount, 'culprit
   readonly actions: readonly Action[]
   /** Says that the harm has stopped, for a story in which an action follows that. */
   readonly relief: Beat | undefined
+  /** Say that the run was healthy before a later action, where no rule of the lab does. */
+  readonly lulls?: readonly Beat[]
   readonly setting: Beat | undefined
   /** Where the caption became calm for good. */
   readonly calm: Position | undefined
@@ -34,6 +39,7 @@ export const startOf = (item: Item): Position => ('beat' in item ? item.beat.pos
 export const byPosition = (a: Item, b: Item): number => comparePositions(startOf(a), startOf(b))
 
 const isResponse = ({ beat, isRecovery }: Sighting): boolean => beat.role === 'response' && !isRecovery
+const toRecovery = (beat: Beat): Sighting => ({ beat, rule: -1, isDetail: false, isRecovery: true })
 const isHarm = ({ beat }: Sighting): boolean => beat.role === 'harm'
 
 /**
@@ -52,7 +58,7 @@ export function listCompanions({ actions, phases, sightings, turningPoint }: Sto
     : sightings.filter((each) => isResponse(each) && byPosition(each, item) < 0)
   const undoes = (each: Sighting): boolean => isHarm(each) || undone.some(({ rule }) => rule === each.rule)
   const relapse =
-    item.isRecovery && item !== turningPoint?.response
+    item.isRecovery && item !== turningPoint?.response && !phase?.caused.includes(item)
       ? phase?.sightings.find((each) => !each.isDetail && byPosition(each, item) > 0 && undoes(each))
       : undefined
   const cause = phase?.unrelated.includes(item) ? undefined : actions[phase?.gesture ?? -1]
@@ -64,7 +70,8 @@ export function listCompanions({ actions, phases, sightings, turningPoint }: Sto
 }
 
 /** Orders the parts of an account for a story. The README has this order as a table. */
-export function listByPriority({ actions, culprit, phases, relief, sightings, turningPoint }: StoryParts): Priorities {
+export function listByPriority(parts: StoryParts): Priorities {
+  const { actions, culprit, lulls = [], phases, relief, sightings, turningPoint } = parts
   const firsts = selectFirsts(sightings)
   const main = firsts.filter(({ isDetail }) => !isDetail)
   const worst = phases.findLast(({ gesture }) => {
@@ -83,23 +90,27 @@ export function listByPriority({ actions, culprit, phases, relief, sightings, tu
     turn &&
     response?.rule === turn.rule &&
     phases.some((each) => each.sightings.includes(turn) && each.sightings.includes(response))
+  const afterHarm = turningPoint ? sightings.slice(sightings.findLastIndex(isHarm) + 1) : []
+  const hasLastingTurn = turn?.isRecovery && afterHarm.includes(turn)
+  const finalRecovery = hasLastingTurn ? turn : afterHarm.find(({ isRecovery }) => isRecovery)
   const needed = [
     actions[0],
     turn,
-    relief && { beat: relief, rule: -1, isDetail: false, isRecovery: true },
+    relief && toRecovery(relief),
     actions[worst?.gesture ?? -1],
     isToldByTurn ? undefined : response,
     main.find(isHarm),
     phases[0]?.effects[0],
+    worst?.effects.find(isHarm) ?? worst?.caused.find(isHarm),
     worst?.effects[0],
     worst?.effects.find((each) => isResponse(each) && firsts.includes(each) && each !== response),
     ...firstAndLastUses.filter(({ kind }) => kind !== 'tuning'),
+    finalRecovery,
     ...firstAndLastUses,
     ...phases.map(({ effects }) => effects[0]),
-    main.find((each) => each.isRecovery && startOf(each).time >= (turningPoint?.position.time ?? Infinity)),
   ]
   const useful = [
-    ...main.filter(isResponse).slice(0, 2),
+    ...main.filter(isResponse).slice(0, MAIN_RESPONSES),
     ...phases.map(({ effects }) => effects.find(isResponse)),
     ...deliberate,
   ]
@@ -108,6 +119,8 @@ export function listByPriority({ actions, culprit, phases, relief, sightings, tu
     useful: useful.filter((item) => item !== undefined),
     optional: [
       ...main.filter(isHarm).slice(0, 2),
+      ...lulls.map(toRecovery),
+      ...main.filter(({ isRecovery }) => isRecovery),
       ...main.filter(isHarm).sort(byPosition).slice(0, 1),
       ...main.filter((each) => !isHarm(each)),
       ...main,

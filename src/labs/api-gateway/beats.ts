@@ -149,6 +149,15 @@ export const beats: LabBeats<typeof params, GatewayWorld> = {
           ],
       ),
       onState(
+        { after: 'ejected', role: 'harm', object: 'backends' },
+        (run) =>
+          countEjected(run) === run.params.backends &&
+          rise(run, ({ failedAt }) => failedAt.balancer) > 0 && [
+            'No backend is left.',
+            '**Every backend is ejected**, so the gateway rejects even the requests that pass its checks.',
+          ],
+      ),
+      onState(
         { role: 'response', object: 'backends', row: 'signal' },
         (run) =>
           rise(run, ({ attempts, firstAttempts }) => attempts - firstAttempts) > 0 && [

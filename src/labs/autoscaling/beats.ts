@@ -4,6 +4,7 @@ import { capacityOf, flapping, frozen, noMetrics, readService, type ScalingCondi
 import { partRegistry } from './diagrams/parts.ts'
 import { lastDecision } from './model/decision-log.ts'
 import type { ScalingWorld } from './model/world.ts'
+import { overdue } from './overdue.ts'
 import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, ScalingWorld>
@@ -54,6 +55,8 @@ function describeFleet(run: Run): string {
 
 function describeLosses(run: Run): string {
   const failed = countFailed(run.world) - countFailed(run.before)
+  const late = overdue.count(run.world, run.params, run.now)
+  if (late > 1) return `${formatCount(failed + late, 'requests')} failed or are overdue.`
   if (failed > 0) return `${formatCount(failed, 'requests')} failed along the way.`
   return run.follows('queue') ? 'Requests waited, but none was dropped.' : 'No request failed.'
 }

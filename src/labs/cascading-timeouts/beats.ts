@@ -106,10 +106,13 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
     rules: [
       onState(
         { role: 'harm', object: 'users' },
-        ({ before, world }) =>
+        ({ before, params: values, world }) =>
           countUnserved(world) > countUnserved(before) && [
             'The failure reached a user.',
-            'No attempt succeeded in time, so **a user’s request failed**. Every service in the chain depends on the next.',
+            'No attempt succeeded in time, so **a user’s request failed**. ' +
+              (values.service !== 'stopped' && values.arrivalRate > serviceCapacity(values)
+                ? 'More requests arrive than C can serve.'
+                : 'Every service in the chain depends on the next.'),
           ],
       ),
       onEvent(

@@ -48,6 +48,7 @@ function describeSafety(run: Run): string {
   const rejected = run.since(storage.rejects)
   if (conflicts > 0) return `The storage has accepted ${formatCount(conflicts, 'stale writes')}.`
   if (run.world.totals.conflicts > 0) return 'No further writes have conflicted.'
+  if (rejected > 0 && run.params.fencing === 'none') return 'With fencing off, nothing would now reject a stale write.'
   return rejected > 0
     ? `The storage has rejected ${formatCount(rejected, 'stale writes')}, so the data is safe.`
     : 'No writes have conflicted so far.'

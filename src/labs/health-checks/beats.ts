@@ -51,14 +51,26 @@ const onRemoval = (isDependency: boolean) =>
     )
   })
 
+const onRestart = (isDependency: boolean) =>
+  onEvent([flow.kills], { role: 'response' }, ({ replica }, { world }) => {
+    const cause = world.replicas[replica]!.restartCause
+    return (
+      (cause !== undefined && 'dependency' in cause) === isDependency && [
+        isDependency ? 'A dependency’s fault got a pod restarted.' : 'Kubernetes is restarting a pod.',
+        `Pod ${hostName(replica)} kept failing its health tests${because(cause)}` +
+          '. Kubernetes takes it for dead, and **kills it** for a restart.',
+        hostName(replica),
+      ]
+    )
+  })
+
 /** Follows a title with the pods in rotation and the failures. Hanging pods or a broken dependency replace the title. */
 function conclude(run: Run, title: string): Wording {
   const { available, pods } = countAvailable(run.world)
   const failed = countFailed(run.world) - countFailed(run.before)
   const losses = failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request has failed.'
-  const lead = run.shows(hanging)
-    ? 'Pods keep hanging, which restarts cannot cure.'
-    : (describeDependency(run)?.text ?? title)
+  const lead =
+    describeDependency(run)?.text ?? (run.shows(hanging) ? 'Pods keep hanging, which restarts cannot cure.' : title)
   return [
     lead,
     `${lead} **${available} of ${formatCount(pods, 'pods')}** ${pluralize(available, 'is', 'are')} in rotation. ${losses}`,
@@ -133,14 +145,10 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
       'A **probe** is a regular test of a pod’s health. A pod loses its traffic, or is restarted, only after enough probes fail.',
     ],
     rules: [
+      onRestart(true),
       onRemoval(false),
       onRemoval(true),
-      onEvent([flow.kills], { role: 'response' }, ({ replica }, { world }) => [
-        'Kubernetes is restarting a pod.',
-        `Pod ${hostName(replica)} kept failing its health tests${because(world.replicas[replica]!.restartCause)}` +
-          '. Kubernetes takes it for dead, and **kills it** for a restart.',
-        hostName(replica),
-      ]),
+      onRestart(false),
       onState({ role: 'harm', object: 'failed' }, ({ before, world }) => {
         const service = serviceNames.find((_, index) => world.rotations[index]?.size === 0)
         return (

@@ -1,6 +1,7 @@
 import { formatCount, pluralize } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
 import type { Numbers } from '../../contract/run-state.ts'
+import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import { hasRepeated, instances, jittering, type LoopCondition, swinging } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type LoopWorld, SETTLING_TOLERANCE } from './model/index.ts'
@@ -40,7 +41,10 @@ const outcomes: Outcomes<typeof params, LoopWorld, LoopCondition> = {
   ],
   settled: ({ needed }, run) => [
     'The count is on target.',
-    `The count is **on target**, at about the ${instances(needed)} that the load needs. ${describeLosses(run)}`,
+    `The count is **on target**, at about the ${instances(needed)} that the load needs. ` +
+      (run.before.state === 'enough' && run.since(balance.lacks, balance.exceeds) === 0
+        ? 'It has stayed there throughout.'
+        : describeLosses(run)),
   ],
   swinging: tellRange('swung'),
   jittering: tellRange('varied'),
@@ -94,13 +98,18 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
           ]
         )
       }),
-      onEvent([balance.overshoots, balance.undershoots], { role: 'harm', row: 'signal' }, (_, run) =>
-        unlessBlind(run, [
-          'The count went past its target.',
-          `${hasRepeated(run) ? 'Old metrics hid its last correction, so the controller repeated it. ' : ''}The ` +
-            'count is now **past the target**: ' +
-            `${instances(run.world.ready)}, with ${Math.round(neededBy(run))} needed.`,
-        ]),
+      onEvent(
+        [balance.overshoots, balance.undershoots],
+        { role: 'harm', row: 'signal' },
+        (_, run) =>
+          // A target that moves past the count is no overshoot.
+          run.now - run.world.changedAt > CONTROL_PERIOD &&
+          unlessBlind(run, [
+            'The count went past its target.',
+            `${hasRepeated(run) ? 'Old metrics hid its last correction, so the controller repeated it. ' : ''}The ` +
+              'count is now **past the target**: ' +
+              `${instances(run.world.ready)}, with ${Math.round(neededBy(run))} needed.`,
+          ]),
       ),
       onEvent([loop.lacks, loop.exceeds], { role: 'response', object: 'correction' }, (_, run) => {
         const { error, order, rule } = run.world.acted

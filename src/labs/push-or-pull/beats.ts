@@ -10,7 +10,7 @@ import { selectedStrategy } from './probes.ts'
 type Run = Instant<typeof params, FleetWorld>
 
 const { ack, controller, push, reconcile, watch } = partRegistry.parts
-const { onEvent } = createBeatRules<typeof params, FleetWorld>()
+const { onEvent, onState } = createBeatRules<typeof params, FleetWorld>()
 
 const fleetOf = (run: Run) => run.world.fleets[selectedStrategy(run.params)]!
 
@@ -161,6 +161,16 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
           run.params.way === 'watch' && [
             'Agents reconnected.',
             'The controller can be reached again. An agent **reconnected**, and is sent whatever it missed.',
+          ],
+      ),
+      onState(
+        { after: 'behind', role: 'recovery' },
+        (run) =>
+          run.params.way === 'push' &&
+          !run.world.controllerDown &&
+          fleetOf(run).outOfSync === 0 && [
+            'A later change put the agents right.',
+            'The desired number changed again, and **every agent now has it**. With push, only such a change repairs a missed one.',
           ],
       ),
       onEvent(

@@ -179,7 +179,7 @@ export const beats: LabBeats<typeof params, LimiterWorld> = {
   settings: {
     background: ['That is how often clients call the backend.', 'clients'],
     patternCalls: ['That many extra calls arrive close together, again and again.', 'clients'],
-    capacity: ['That limits a bucket’s size, but does not fill it.', 'limiter'],
+    capacity: ['A bucket can gradually save up that many for bursts.', 'limiter'],
     refill: ['Limiters with a bucket allow that rate in the long run.', 'limiter'],
     limit: ['Limiters with a time window allow that many in each.', 'limiter'],
     patternRate: ['That user’s calls come on top of the other traffic.', 'clients'],

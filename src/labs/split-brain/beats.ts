@@ -101,7 +101,7 @@ const outcomes: Outcomes<typeof params, ClusterWorld, ClusterCondition> = {
   unsafe: ({ leader }, run) =>
     tell(
       run,
-      'The quorums are too small.',
+      'The quorums are too small to survive a partition.',
       `${leader} leads, but the quorums are **too small**: a partition can lose committed writes.`,
     ),
   healthy: ({ leader }, run) =>

@@ -41,7 +41,7 @@ const weakFencing = (fencing: string): Cause<typeof params> => ({
   text:
     fencing === 'none'
       ? 'The fencing token check was off, so the storage could not recognize a former holder’s write.'
-      : 'With that fencing token check, the storage learned a new token only from the new holder.',
+      : 'The storage learned a new fencing token only from the new holder, so the old one was still valid.',
 })
 
 const conflict = defineEvent([storage.conflicts], {

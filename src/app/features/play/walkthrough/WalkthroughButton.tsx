@@ -8,7 +8,8 @@ export const WalkthroughBar = lazyComponent('The walkthrough', () => import('./W
 })
 
 /** Loads the walkthrough's code when it is the likely next step. A failure is reported once the walkthrough is opened. */
-export const preloadWalkthrough = (): void => void Promise.allSettled([loadPlayer(), loadModule(WalkthroughBar.preload)])
+export const preloadWalkthrough = (): void =>
+  void Promise.allSettled([loadPlayer(), loadModule(WalkthroughBar.preload)])
 
 /** Opens a walkthrough once its bar has loaded, which takes the focus from the control that the walkthrough hides. */
 export const showWalkthrough: typeof openWalkthrough = (request) =>
