@@ -60,6 +60,8 @@ export interface Series {
 export interface ReferenceLine<P extends Params> {
   readonly label: string
   readonly value: (params: Values<P>) => number | undefined
+  /** The setting that it shows. A user's design that does not read this setting hides the line. */
+  readonly setting?: string
 }
 
 interface CommonChart<P extends Params> extends Scoped {

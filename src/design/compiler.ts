@@ -116,13 +116,13 @@ export const truncateLabel = (words: string, maxLength = 40): string =>
     .slice(0, 4)
     .join('<br/>')
 
-const createIgnoredRule = ({ caption, inert = 'ignored', text }: OutlineLabel): RuleBehavior => ({
+const createIgnoredRule = ({ caption, inert = 'ignored', remark = inert, text }: OutlineLabel): RuleBehavior => ({
   trigger: NEVER,
   delay: undefined,
   guard: undefined,
   isElse: false,
   actions: [],
-  label: `${truncateLabel(caption ?? text)}<br/>(${inert})`,
+  label: `${truncateLabel(caption ?? text)}<br/>(${remark})`,
   condition: '',
   compared: [],
 })

@@ -1,3 +1,4 @@
+import type { Chart } from '../contract/chart.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Params } from '../contract/param.ts'
 import type { Design } from './design.ts'
@@ -25,6 +26,10 @@ export const withoutControls = (params: Params, names: readonly string[]): Param
   ...params,
   ...Object.fromEntries(names.map((name) => [name, { ...params[name]!, shownWhen: () => false }])),
 })
+
+/** Removes the reference lines of settings that have no effect. */
+export const withoutMarks = (chart: Chart, names: readonly string[]): Chart =>
+  chart.marks ? { ...chart, marks: chart.marks.filter(({ setting = '' }) => !names.includes(setting)) } : chart
 
 type LabDiagram = AnyLab['diagrams'][number]
 

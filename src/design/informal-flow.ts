@@ -364,7 +364,7 @@ class FlowInterpreter {
     if (isFormal && this.#context.vocabulary.isTask) return edge
     if (this.#endsDecision(edge, isFormal)) {
       note('This arrow leads back to an earlier step, so the decision ends here.', 'no effect')
-      return { ...edge, inert: 'no effect' }
+      return { ...edge, inert: 'no effect', remark: 'next decision' }
     }
     const condition = this.#conditions.get(edge)
     if (condition) {

@@ -30,7 +30,7 @@ import {
 import type { DesignTimer, HasDesignSlot } from './driver.ts'
 import { type ConventionsByComponent, runner, slotConventions } from './driver.ts'
 import { designRunner } from './execution.ts'
-import { listUsedTerms, withoutControls, withoutGuards } from './hidden-controls.ts'
+import { listUsedTerms, withoutControls, withoutGuards, withoutMarks } from './hidden-controls.ts'
 import { findSlotDirective, splitSourceLines } from './outline.ts'
 import { createPresenters } from './presenters.ts'
 
@@ -181,7 +181,12 @@ function labelReference(
 }
 
 /** Shows a replaced setting exactly if the design reads it. A class gets the slot's sliders as its configuration. */
-function withActiveControls(params: Params, declared: AnyDesignSlot, design: Design, text: string): Params {
+function withActiveSettings(
+  { charts, params }: AnyLab,
+  declared: AnyDesignSlot,
+  design: Design,
+  text: string,
+): Pick<AnyLab, 'charts' | 'params'> {
   const { driver, needs = {}, replacedSettings = [], settingsBehind = {} } = declared
   const terms = isCode(text) ? driver.adapter.sliders : listUsedTerms(design, driver.events)
   const indirect = Object.entries(settingsBehind).flatMap(([term, names]) => (terms.includes(term) ? names : []))
@@ -189,7 +194,10 @@ function withActiveControls(params: Params, declared: AnyDesignSlot, design: Des
   // Its own condition may depend on a setting that is now hidden.
   const named = replacedSettings.filter((name) => terms.includes(name))
   const shown = Object.fromEntries(named.map((name) => [name, { ...params[name]!, shownWhen: () => true }]))
-  return withoutControls({ ...params, ...shown }, [...Object.keys(needs), ...unread])
+  return {
+    charts: charts.map((chart) => withoutMarks(chart, unread)),
+    params: withoutControls({ ...params, ...shown }, [...Object.keys(needs), ...unread]),
+  }
 }
 
 const createExporter = (label: string, text: string, design: Design) =>
@@ -203,6 +211,7 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
     : designToMachine(design, driver.adapter)
   const presenters = createPresenters(driver, design, isCode(text))
   const shown = ({ key }: { readonly key: string }): boolean => key !== replaces && !hides.includes(key)
+  const { charts, params } = withActiveSettings(lab, declared, design, text)
   const difference = {
     key: DESIGN,
     title: 'Find a difference from the reference',
@@ -227,7 +236,7 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
         ...(violation && { violation: createViolationMachine(violation) }),
       }),
     ),
-    params: withActiveControls(lab.params, declared, design, text),
+    params,
     main: DESIGN,
     diagrams: [
       { key: DESIGN, tab: diagram.title, highlight: presenters.highlight },
@@ -235,7 +244,7 @@ function installDesign(lab: AnyLab, declared: AnyDesignSlot, design: Design, tex
     ],
     views: [...(lab.views ?? []).filter(shown), { key: DESIGN, tab: diagram.title, read: presenters.read }],
     layout: { ...lab.layout, sweepTabs: lab.layout.sweepTabs?.filter(shown) ?? [] },
-    charts: lab.charts.filter(shown),
+    charts: charts.filter(shown),
     probes: { ...lab.probes, ...probes },
     condition: presenters.condition,
     news: undefined,

@@ -30,11 +30,11 @@ const COMMON: readonly Entry[] = [
     backoff`,
   ],
   [
-    /in a row|successes|silences|Since/,
+    /in a row|successes|silences|LastFalseAt/,
     'consecutive consecutively consec row streak straight successive continuous continue keep',
   ],
   [
-    /Since|in a row|recent|within|rate|after|silences/,
+    /LastFalseAt|in a row|recent|within|rate|after|silences/,
     'sustained continuously persist persistent accumulate excessive',
   ],
   [/recent|within|rate/, 'recent last window sliding rolling per out during'],

@@ -38,6 +38,8 @@ export interface OutlineLabel extends SourceLine {
   readonly isImplied?: boolean
   /** Set for an arrow that is drawn with this remark but never fires. */
   readonly inert?: 'no effect' | 'ignored'
+  /** The remark to draw instead. */
+  readonly remark?: string
 }
 
 /** The states and transitions of a diagram, before their labels are compiled. */

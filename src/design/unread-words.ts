@@ -103,7 +103,7 @@ function describeUncovered(
     ? undefined
     : ARITHMETIC.exec(text.replace(/<br ?\/?>/g, ', '))?.[0]
   // A condition that must last is compared in the rule that keeps its time.
-  const tests = own.some((rule) => rule.includes('Since')) ? [...own, ...upkeep] : own
+  const tests = own.some((rule) => rule.includes('LastFalseAt')) ? [...own, ...upkeep] : own
   const lost =
     computed ?? findUnused(condition.quantities, [...own, ...upkeep]) ?? findLostTest(condition, tests.join(' '))
   const words = lost ? [lost] : listUncovered(condition.text, own, component, names)

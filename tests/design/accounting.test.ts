@@ -108,7 +108,7 @@ test.each([
   ['backpressure', QUEUE.replace('> 80%', '70-90%'), 'size >= 70% * capacity and size <= 90% * capacity'],
   ['autoscaling', SCALER.replace('High CPU', 'Requests > 600/min'), 'requests > 600 * (1 s / 1 min)'],
   ['autoscaling', `${SCALER}; U --> X[+3 replicas]`, 'add 3'],
-  ['autoscaling', SCALER.replace('Low CPU', 'CPU < 9% for 4 min and pods > 2'), 'instancesAbove2Since >= 4 min'],
+  ['autoscaling', SCALER.replace('Low CPU', 'CPU < 9% for 4 min and pods > 2'), 'instancesAbove2LastFalseAt >= 4 min'],
   ['autoscaling', '[*] --> A; A --> ScaleOut : high load; ScaleOut --> Warming; Warming --> A : serving', '[else]'],
   ['autoscaling', 'In --> Q{Load?}; Q -->|High| U[Scale out]; Q -->|Within range| Wait', '[else]'],
 ])('%s reads a label in full (%#)', async (id, statements, rule) => {

@@ -65,6 +65,8 @@ describe('an autoscaler’s flowchart', () => {
     ['Scale up to 10 replicas', 'add 10 - instances'],
     ['Add 50% more pods', 'add 50% * instances'],
     ['Scale down<br/>Remove 50 percent', 'remove 50% * instances'],
+    ['Double the instances', 'add 100% * instances'],
+    ['Halve the replicas', 'remove 50% * instances'],
     ['Spin up new workers', 'add addStep'],
   ])('reads “%s” as “%s”', (label, rule) => {
     const text = flowchart(...(rule.startsWith('add') ? thresholds(label, 'remove') : thresholds('add', label)))
@@ -84,6 +86,16 @@ describe('an autoscaler’s flowchart', () => {
     expect(faultsOf(scaler, flowchart(...thresholds('add reqests / 180', 'remove')))).toMatchObject([
       { severity: 'left out', fix: { label: 'Change to requests' } },
     ])
+  })
+
+  test('charts only the thresholds that it reads', () => {
+    const { charts } = scaler.designSlot!.install(flowchart(...thresholds('add', 'remove', 'CPU > upper?')))
+    expect(charts.find(({ key }) => key === 'cpu')!.marks).toMatchObject([{ setting: 'upper' }])
+  })
+
+  test('draws an arrow back to a question as the way to the next decision', () => {
+    const { partRegistry } = scaler.designSlot!.install(flowchart(...usual, 'Keep --> High'))
+    expect(JSON.stringify(partRegistry.diagrams.design)).toContain('(next decision)')
   })
 
   const actionsOf = (...lines: readonly string[]): number => scaling(flowchart(...lines))[1]!

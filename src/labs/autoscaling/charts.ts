@@ -55,13 +55,13 @@ export const charts: readonly Chart<typeof params>[] = [
     'cpu',
     'CPU',
     '%',
-    'No instance is serving.',
+    'No CPU use has been measured.',
     [series('cpu', 'actual'), series('cpuSeen', 'observed', 'dashed')],
     {
       floor: 1,
       marks: [
-        referenceLine('scale up above', (values) => bound(values, 'upper')),
-        referenceLine('scale down below', (values) => bound(values, 'lower')),
+        { ...referenceLine('scale up above', (values) => bound(values, 'upper')), setting: 'upper' },
+        { ...referenceLine('scale down below', (values) => bound(values, 'lower')), setting: 'lower' },
       ],
     },
   ),

@@ -7,8 +7,8 @@ import { backlogGuard, loadGuard } from './load-guard.ts'
 export const UP = /scal(?:e|ing) ?(?:up|out)\b/
 export const DOWN = /scal(?:e|ing) ?(?:down|in)\b/
 const INSTANCE = '(?:instance|replica|pod|node|server|vm|worker|container|task|machine|unit)s?'
-const ADD_VERBS = '(?:add|launch|increase|provision|spin up|start|create)'
-const REMOVE_VERBS = '(?:remove|terminate|decrease|reduce|spin down|shut down|stop|delete)'
+const ADD_VERBS = '(?:add|double|launch|increase|provision|spin up|start|create)'
+const REMOVE_VERBS = '(?:remove|halve|terminate|decrease|reduce|spin down|shut down|stop|delete)'
 const FLEET_NOUN = String.raw`(?: \S+){0,3}? (?:${INSTANCE}|capacity|resources)\b`
 /** The lab cannot change the size of an instance. */
 const NO_RESIZE = '(?!memory|ram|cpu|disk|storage)'
@@ -35,6 +35,7 @@ const SINGLE_INSTANCE = new RegExp(String.raw`\b(?:an?|another)(?: \w+)? ${INSTA
 export function amount(label: string, decision: string): string | undefined {
   // Words treat “+1” as a counter's increment, and drop it.
   const text = /\+ ?1\b/.test(label) ? toPlainWords(label) : readWords(label).text.replace(' percent', '%')
+  if (/\b(?:double|halve)\b/.test(text)) return `${decision === 'add' ? 100 : 50}% * instances`
   const [, change] = STATED_CHANGE.exec(text) ?? []
   if (change) return change.endsWith('%') ? `${change} * instances` : change
   const [, from, to] = /(?:(\d+) |(?<!\b(?:add|launch|remove) up) )to (\d+)\b(?!%)/.exec(text) ?? []
@@ -125,7 +126,7 @@ export function testLasting(text: string): LastingTest | undefined {
   return {
     guard,
     duration,
-    since: `${guard.replace(/>=?/g, 'Above').replace(/<=?/g, 'Below').replace(/\W/g, '')}Since`,
+    since: `${guard.replace(/>=?/g, 'Above').replace(/<=?/g, 'Below').replace(/\W/g, '')}LastFalseAt`,
   }
 }
 
