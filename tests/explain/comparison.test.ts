@@ -221,13 +221,20 @@ test.each([
   ['thundering-herd', 771_007, 'noGain', 'coalescing is off'],
   ['circuit-breaker', 771_019, 'noGain', 'would not have failed yet'],
   ['push-or-pull', 771_014, 'noGain', 'lag in both runs'],
-  ['api-gateway', 317, 'noGain', 'stopped the flood'],
 ])('%s: the generated run %d ends with a reason of the kind %s', async (id, seed, kind, reason) => {
   const lab = labs.find((each) => each.id === id)!
   const { scenario, time } = drawRun(lab, seed, RUN_KINDS[seed % RUN_KINDS.length]!)
   expect(await compareWholeRun(lab, scenario, time)).toMatchObject({
     shown: kind,
     text: expect.stringContaining(reason),
+  })
+})
+
+test('a flood that the backends could have served ends with that reason', async () => {
+  const { lab, scenario, time } = await openLink('#/api-gateway/play?serviceTime=1&acts=1000:noisy&at=2000')
+  expect(await compareWholeRun(lab, scenario, time)).toMatchObject({
+    kind: 'noGain',
+    text: expect.stringContaining('stopped the flood'),
   })
 })
 
