@@ -204,6 +204,8 @@ export function* findAnswer(named: AnyLab, comparison: LabComparison, period: Co
   const account: WithoutSummary = summary.kind === 'helps' && !summary.hasGain ? { ...summary, kind: 'same' } : summary
   const reason = isMain ? findReason(lab, comparison, situation, account, [withIt, withoutIt]) : undefined
   const loss = summary.kind === 'worse' && summary.charted
+  // A reason describes the run with the mechanism, which need not be the user's.
+  const why = second.isRestored ? `The replay adds ${second.name}. ${reason?.text}` : (reason?.text ?? '')
   if (reason?.kind === 'harm' && (reason.isPrice || !summary.hasGain)) {
     const [full, brief] = [false, true].map((isBrief) =>
       tellLoss(reason.isPrice ? prices : gains, withIt, withoutIt, isBrief),
@@ -220,8 +222,9 @@ export function* findAnswer(named: AnyLab, comparison: LabComparison, period: Co
     const evidence = { ...situation, own: withIt.figures, other: withoutIt.figures }
     const effect =
       comparison.explainHarmBriefly?.(evidence) || (brief ? tellDirection(pair, gain) : `${second.name} did not help`)
-    const leads = [reason.text, `${capitalize(effect)}.`]
-    return { ...beat, kind: 'harm', title, gain, text: extend(reason.text, amount), leads, effect }
+    const told = extend(fitsBeat(`${why} ${amount}`) ? why : reason.text, amount)
+    const leads = [why, reason.text, `${capitalize(effect)}.`]
+    return { ...beat, kind: 'harm', title, gain, text: told, leads, effect }
   }
   // In a tie, one figure can improve at another's expense, as when slow reads fail instead.
   if (summary.hasGain && !(loss && reason?.kind === 'noGain')) {
@@ -232,7 +235,7 @@ export function* findAnswer(named: AnyLab, comparison: LabComparison, period: Co
     return { ...beat, kind: 'gain', text: extend(summary.text, purpose), leads, effect }
   }
   const noGain = `Here, ${second.name} brought no clear gain.`
-  if (reason) return { ...beat, kind: 'noGain', text: extend(reason.text, purpose), leads: [reason.text, noGain] }
+  if (reason) return { ...beat, kind: 'noGain', text: extend(why, purpose), leads: [why, reason.text, noGain] }
   const leads = loss ? [`With ${second.name}, ${loss.text}.`, noGain] : [noGain]
   return { ...beat, kind: 'open', text: extend(loss ? summary.text : summary.lead, purpose || withIt.hint), leads }
 }

@@ -1,3 +1,4 @@
+import { capitalize } from '../base/units.ts'
 import type { LabComparison } from '../contract/comparison.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { Without } from '../contract/without.ts'
@@ -57,10 +58,10 @@ function* findLesson(lab: AnyLab, comparison: LabComparison, period: ComparedPer
 
 /** Tells what the user's run met, and then the lesson. Only the first has figures, because only that run is on screen. */
 function tellBoth(own: Answer, lesson: Answer): string {
+  const contrast = own.kind === 'gain' || lesson.kind === 'gain' ? 'but ' : ''
+  const openings = [`${contrast}in a replay with`, `${contrast}replayed with`, 'with']
   const endings = hasEffect(lesson)
-    ? ['But in a replay with other timing,', 'But replayed with other timing,', 'With other timing,'].map(
-        (opening) => `${opening} ${lesson.effect}.`,
-      )
+    ? openings.map((opening) => `${capitalize(opening)} other timing, ${lesson.effect}.`)
     : [`Replays with other timing rarely show that ${own.kind}.`]
   const texts = own.leads.flatMap((lead) => endings.map((ending) => `${lead} ${ending}`))
   return texts.find(fitsBeat) ?? texts.at(-1)!

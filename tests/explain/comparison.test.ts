@@ -180,7 +180,7 @@ test('a mechanism that did harm is told with its reason and the amount, and the 
 test.each([
   [
     'feedback-loops/play?acts=9000:tries=1&at=14000',
-    /^Even without retries, only \d requests? failed.* Retries hide brief faults/,
+    /^The replay adds retries\. Even without retries, only \d requests? failed.* Retries hide brief faults/,
   ],
   ['health-checks/play?acts=16000:hang&at=17500', /have not removed the faulty pod yet.* Health checks route/],
 ])('%s ends with the reason and the mechanism’s purpose', async (link, told) => {
@@ -218,6 +218,8 @@ test.each([
   ['hierarchical-control', 302, 'harm', 'some leases expired'],
   ['hierarchical-control', 311, 'noGain', 'No lease has relieved'],
   ['feedback-loops', 316, 'noGain', 'No attempt timed out'],
+  ['autoscaling', 883_004, 'noGain', 'too late'],
+  ['hierarchical-control', 883_037, 'harm', 'left cells short'],
   ['thundering-herd', 771_007, 'noGain', 'coalescing is off'],
   ['circuit-breaker', 771_019, 'noGain', 'would not have failed yet'],
   ['push-or-pull', 771_014, 'noGain', 'lag in both runs'],

@@ -7,7 +7,10 @@ export const comparison: LabComparison<typeof params> = {
       ? 'Acknowledgements let the controller resend a lost push.'
       : 'Reconciliation repairs agents that would stay out of sync between pushes.',
   benefits: { outOfSync: 'reconciliation repaired agents sooner than pushes alone' },
-  explainHarmBriefly: ({ params }) => params.way === 'pull' && 'waiting for polls made agents lag longer',
+  explainHarmBriefly: ({ params }) =>
+    params.way === 'pull'
+      ? 'waiting for polls made agents lag longer'
+      : 'waiting for retransmissions made watchers lag longer',
   explainHarm({ had, other, own, params }) {
     if (params.way === 'pull') return 'Polling repairs drift, but each change waits for the next poll.'
     return (
