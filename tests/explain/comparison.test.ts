@@ -179,7 +179,7 @@ test('a mechanism that did harm is told with its reason and the amount, and the 
 
 test.each([
   [
-    'feedback-loops/play?acts=9000:tries=1&at=14000',
+    'feedback-loops/play?acts=9000:tries=0&at=14000',
     /^The replay adds retries\. Even without retries, only \d requests? failed.* Retries hide brief faults/,
   ],
   ['health-checks/play?acts=16000:hang&at=17500', /have not removed the faulty pod yet.* Health checks route/],
@@ -230,6 +230,15 @@ test.each([
     shown: kind,
     text: expect.stringContaining(reason),
   })
+})
+
+test.each([
+  ['distributed-lock/play?acts=2120:pause;7610:fencing=none&at=12000', 'while fencing was off'],
+  ['distributed-lock/play?acts=1000:fencing=none;2000:ttl=600&at=20000', 'Fencing delays each grant'],
+  ['health-checks/play?liveReads=all&acts=5000:dbDown&at=30000', 'restarted healthy ones'],
+])('%s gives the reason that both runs recorded', async (link, reason) => {
+  const { lab, scenario, time } = await openLink(`#/${link}`)
+  expect((await compareWholeRun(lab, scenario, time)).text).toContain(reason)
 })
 
 test('a flood that the backends could have served ends with that reason', async () => {

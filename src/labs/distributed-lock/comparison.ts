@@ -6,13 +6,20 @@ export const comparison: LabComparison<typeof params> = {
   benefits: { stale: 'fencing rejected a former holder’s late write' },
   // Fencing delays each grant, so random faults would otherwise meet different work in the two runs.
   keepUntil: ({ had }) => had(({ crashRate, pauseRate }) => crashRate + pauseRate > 0) && 'fenced',
-  explainNoGain({ did, had, other, own }) {
+  explainNoGain({ did, had, other, own, params }) {
     if (other['stale']! > 0)
       return (
         own['stale']! > 0 &&
         !had(({ fencing }) => fencing === 'none') &&
         'The storage had seen no higher token yet, so it accepted the stale write.'
       )
+    if (
+      params.fencing === 'published' &&
+      own['lostLocks']! > 2 * other['lostLocks']! &&
+      own['writes']! < other['writes']! / 2
+    )
+      return 'Fencing delays each grant, so short locks expired before their writes.'
+    if (other['fenced']! > 0) return 'No stale write happened to arrive while fencing was off.'
     if (other['lostLocks']! > 0)
       return other['pausesAfterWrite']! >= other['lostLocks']!
         ? 'The holder had already sent its write when it paused, so nothing was stale.'

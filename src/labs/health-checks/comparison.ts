@@ -10,6 +10,9 @@ export const comparison: LabComparison<typeof params> = {
         return 'Checks should remove broken pods, but they also took healthy ones out of rotation.'
       return own['falseRestarts']! > 0 && 'Checks should restart hung pods, but they also restarted healthy ones.'
     }
+    const restartsWithDatabase = params.dbCritical && ['critical', 'all'].includes(params.liveReads)
+    if (did('dbDown') && restartsWithDatabase && own['falseRestarts']! > 0)
+      return 'Liveness checks should restart hung pods, but testing the database restarted healthy ones.'
     if (did('dbDown', 'slowDb') && params.readyReads === 'critical' && params.dbCritical)
       return params.liveReads === 'own'
         ? 'Checking the same database removed every pod. Readiness scope “Process” prevents that.'
