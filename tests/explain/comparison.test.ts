@@ -6,6 +6,7 @@ import { tellLoss } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { listChartedFigures, readOutcome, type Without } from '../../src/contract/without.ts'
 import { startRun } from '../../src/experiment/condition.ts'
+import { type Answer, findAnswer } from '../../src/explain/answer.ts'
 import { fitsBeat } from '../../src/explain/beats/action-beat.ts'
 import { retime } from '../../src/explain/retiming.ts'
 import type { WithoutBeat } from '../../src/explain/without-beat.ts'
@@ -27,9 +28,14 @@ const labs = (await loadLabs()).filter(({ play }) => play)
 const conclude = async (lab: AnyLab, scenario: Scenario, time: number): Promise<WithoutBeat> =>
   askLastBeat(lab, scenario, time, askBeats(await playForBeats(lab, scenario, time)))
 
-/** Skips the account, which is slow for a long run. */
-const compareWholeRun = (lab: AnyLab, scenario: Scenario, to: number): Promise<WithoutBeat> =>
-  compareRuns(lab, { scenario, from: 0, to, isOver: false })
+/** Compares only the two runs on screen. The account and the replays with other timing are slow for a long run. */
+async function compareWholeRun(lab: AnyLab, scenario: Scenario, to: number): Promise<Answer> {
+  const work = findAnswer(lab, await loadComparison(lab.id), { scenario, from: 0, to, isOver: false })
+  for (;;) {
+    const step = work.next()
+    if (step.done) return step.value
+  }
+}
 
 async function concludeLink(link: string): Promise<WithoutBeat> {
   const { lab, scenario, time } = await openLink(link)
@@ -43,7 +49,12 @@ function runUntil(lab: AnyLab, scenario: Scenario, time: number) {
 }
 
 /** Matches a sentence that gives the values at which the beat's chart ends. */
-function quoteChart(lab: AnyLab, { gain, second }: WithoutBeat, own: AnyRun, other: AnyRun): RegExp {
+function quoteChart(
+  lab: AnyLab,
+  { gain, second }: Pick<WithoutBeat, 'gain' | 'second'>,
+  own: AnyRun,
+  other: AnyRun,
+): RegExp {
   const figure = listChartedFigures(lab.play!.without as never)[`without.${gain}`]!
   const [withIt, withoutIt] = (second.isRestored ? [other, own] : [own, other]).map(({ now, params, world }) =>
     formatFigure(figure, figure.read(world, params as never, now)).replace(/\s/g, '\\s'),
@@ -208,8 +219,9 @@ test.each([
   const { scenario, time } = drawRun(lab, seed, kind)
   const beat = await compareWholeRun(lab, scenario, time)
   expect(beat).toMatchObject({ kind: 'harm', text: expect.stringMatching(told) })
-  const [own, other] = [scenario, beat.second.scenario].map((each) => runUntil(lab, each, beat.position.time))
-  expect(beat.text).toMatch(quoteChart(lab, beat, own!, other!))
+  const { second } = beat.pair
+  const [own, other] = [scenario, second.scenario].map((each) => runUntil(lab, each, time))
+  expect(beat.text).toMatch(quoteChart(lab, { gain: beat.gain, second }, own!, other!))
 })
 
 test.each([
@@ -227,7 +239,7 @@ test.each([
   const lab = labs.find((each) => each.id === id)!
   const { scenario, time } = drawRun(lab, seed, RUN_KINDS[seed % RUN_KINDS.length]!)
   expect(await compareWholeRun(lab, scenario, time)).toMatchObject({
-    shown: kind,
+    kind,
     text: expect.stringContaining(reason),
   })
 })
