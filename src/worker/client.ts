@@ -33,7 +33,10 @@ type JobResponse = JobProgress | { readonly finished: true } | { readonly failed
 /** An error event without a message means that the worker's script failed to load. */
 const errorMessage = ({ message }: ErrorEvent): string => message || 'The worker script could not be loaded.'
 
-/** Starts a worker, which loads the lab `name`, if any, at once. The import of a system's files has its own, which it can stop at any time. */
+/**
+ * Starts a worker, which loads the lab `name`, if any, at once. The import of a system's files has its own, which it
+ * can stop at any time.
+ */
 export const startWorker = (name = ''): Worker =>
   new Worker(new URL('./entry.ts', import.meta.url), { type: 'module', name })
 

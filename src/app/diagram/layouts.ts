@@ -89,7 +89,10 @@ async function fetchAllDrawings(lab: AnyLab, diagram: LabDiagram): Promise<reado
   return fetchOrNone(drawingUrls[getDrawingName(lab, diagram)])
 }
 
-/** Loads pre-rendered layouts for Play's first picture, without waiting for the font. A link may need other arrows than Play opens with. */
+/**
+ * Loads pre-rendered layouts for Play's first picture, without waiting for the font. A link may need other arrows
+ * than Play opens with.
+ */
 export async function loadFirstLayouts(
   lab: AnyLab,
   diagram: LabDiagram,

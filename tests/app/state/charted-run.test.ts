@@ -8,7 +8,10 @@ import type { Frame, FrameDetail } from '../../../src/worker/protocol.ts'
 
 afterEach(() => letChartsLag(false))
 
-/** Plays a step with samples, two without, adds an undo step, and then pauses. Returns the frame that the charts show after each. */
+/**
+ * Plays a step with samples, two without, adds an undo step, and then pauses. Returns the frame that the charts show
+ * after each.
+ */
 function listChartedFrames(): readonly (number | undefined)[] {
   const run = createStore<Session>(() => ({ ...useSession.getInitialState(), playing: true }))
   const charts = followRun(run)

@@ -16,7 +16,10 @@ export interface DiagramFacts {
   readonly presets: Readonly<Record<string, readonly string[]>>
   /** For each action that affects the diagram, the settings that it changes there. */
   readonly acts: Readonly<Record<string, readonly string[]>>
-  /** Set if an incident can bring another diagram into the Overview. In Play, each of these `acts` does so for `INCIDENT_SPAN`. */
+  /**
+   * Set if an incident can bring another diagram into the Overview. In Play, each of these `acts` does so for
+   * `INCIDENT_SPAN`.
+   */
   readonly incident?: { readonly diagram: string; readonly acts: readonly string[] }
   readonly layout: Pick<AnyLab['layout'], 'isScene' | 'systemHeight'>
   /** Whether the picture keeps room for the label of a tracked request. */

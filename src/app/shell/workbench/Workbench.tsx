@@ -27,7 +27,10 @@ const CourseBar = lazyComponent('The course', () => import('./CourseBar.tsx'))
 
 const LESSON_TOOLS = [{ key: 'present', label: 'Present', onSelect: presentRun }]
 
-/** Loads Play's picture and diagram before the page is laid out, because each later style sheet would restyle it. They report their own failures. */
+/**
+ * Loads Play's picture and diagram before the page is laid out, because each later style sheet would restyle it.
+ * They report their own failures.
+ */
 export const preloadFigures = (): Promise<unknown> =>
   Promise.allSettled([preloadPicture(useSession.getState().lab?.id ?? ''), preloadDiagram()])
 
