@@ -7,6 +7,26 @@ const tell = async (lab: string, query: string) =>
 
 test.each([
   [
+    'a breaker that ends closed under errors is told to have closed',
+    'circuit-breaker',
+    'acts=10214:connectionErrors=0.11;10539:connectionErrors=0.35;10845:connectionErrors=0.58;' +
+      '11126:connectionErrors=0.69;16312:openWait=300&at=21036',
+    /so the breaker closed/,
+  ],
+  [
+    'an outcome mentions repeated rollbacks',
+    'deployment-controller',
+    'acts=44000:breakVersion&at=200000',
+    /over repeated rollbacks/,
+  ],
+  ['a false verdict names the partition', 'gossip', 'acts=3900:partition&at=14000', /partition’s other side/],
+  [
+    'an overload by slow calls is not blamed on the arrivals',
+    'cascading-timeouts',
+    'acts=5000:slowShare=0.8&at=20000',
+    /Slow calls leave C/,
+  ],
+  [
     'a gateway that has ejected every backend says so',
     'api-gateway',
     'acts=3000:flaky=1&at=12000',

@@ -65,7 +65,8 @@ export function addContext(
     const isNext = ({ beat, isRecovery }: Sighting): boolean =>
       !isRecovery && beat.position === chosen[told + 1]?.position
     const isAlone = told > 0 && comparePositions(chosen[told - 1]!.position, actions[gesture - 1]!.positions[0]!) >= 0
-    if (isAlone && actions[gesture]!.kind !== 'back' && unrelated.some(isNext)) add(UNRELATED_SENTENCE, told)
+    // Of a fault, the sentence would suggest that it did no harm later either.
+    if (isAlone && actions[gesture]!.kind === 'tuning' && unrelated.some(isNext)) add(UNRELATED_SENTENCE, told)
   }
   for (const each of bystanders) {
     const uses = actions.filter(({ control }) => control === each.control)

@@ -109,7 +109,10 @@ export function listByPriority(parts: StoryParts): Priorities {
     ...firstAndLastUses,
     ...phases.map(({ effects }) => effects[0]),
   ]
+  const lastResponse = sightings.findLast((each) => !each.isDetail && !isHarm(each))
   const useful = [
+    // An outcome that follows from a recovery makes no sense without it.
+    lastResponse?.isRecovery && firsts.includes(lastResponse) ? lastResponse : undefined,
     ...main.filter(isResponse).slice(0, MAIN_RESPONSES),
     ...phases.map(({ effects }) => effects.find(isResponse)),
     ...deliberate,

@@ -16,6 +16,11 @@ const queueOf = ({ world }: Run): number => world.requests.services.waiting.at(-
 /** The service whose calls the diagram follows. */
 const nameOf = (run: Run): string => run.params.watched.toUpperCase()
 
+const tellExcess = ({ params: values }: Pick<Run, 'params'>): string =>
+  values.arrivalRate <= serviceCapacity({ ...values, slowShare: 0 }) && values.slowShare > 0
+    ? 'Slow calls leave C too few workers'
+    : 'More requests arrive than C can serve'
+
 /** Adds the user requests that the incident has cost. */
 function withLosses(run: Run, title: string, text: string): Wording {
   const unserved = countUnserved(run.world) - countUnserved(run.before)
@@ -61,13 +66,12 @@ const outcomes: Outcomes<typeof params, ChainWorld, ChainCondition> = {
       return withLosses(
         run,
         'C wastes its work.',
-        `${isOverloaded ? 'More requests arrive than C can serve. It' : 'C'} spends its time on **abandoned calls**` +
+        `${isOverloaded ? `${tellExcess(run)}. It` : 'C'} spends its time on **abandoned calls**` +
           `${isOverloaded ? '' : ', whose callers have given up'}.`,
       )
     if (isSlowed)
       return withLosses(run, 'C is still slow.', 'C is still **slow**, so every service before it waits longer.')
-    if (isOverloaded)
-      return withLosses(run, 'C cannot keep up.', 'More requests arrive than C can serve, so it is **overloaded**.')
+    if (isOverloaded) return withLosses(run, 'C cannot keep up.', `${tellExcess(run)}, so it is **overloaded**.`)
     if (isFailing) return withLosses(run, 'Requests are failing.', 'C is running, but recent requests **failed**.')
     if (line > 0)
       return withLosses(run, 'Calls wait at C.', `C is running, with **${formatCount(line, 'calls')} queued**.`)
@@ -111,7 +115,7 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
             'The failure reached a user.',
             'No attempt succeeded in time, so **a user’s request failed**. ' +
               (values.service !== 'stopped' && values.arrivalRate > serviceCapacity(values)
-                ? 'More requests arrive than C can serve.'
+                ? `${tellExcess({ params: values })}.`
                 : 'Every service in the chain depends on the next.'),
           ],
       ),

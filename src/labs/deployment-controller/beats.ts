@@ -19,10 +19,28 @@ const countHurt = ({ before, world }: Run): number => world.calls.hurt - before.
 const shareOf = ({ world }: Run): number => getTrafficShare(world, 2)
 const isFaulty = (run: Run): boolean => run.params.newErrors > run.params.oldErrors
 
+const ROLLBACKS = [machine.fails, machine.failsLate, machine.errs, machine.timesOut] as const
+
+/** The rollback of a version that is only overloaded is another story than that of a faulty one. */
+const onRollback = (isOverloaded: boolean) =>
+  onEvent(
+    ROLLBACKS,
+    { key: 'rolledBack', role: 'response' },
+    (_, run) =>
+      Boolean(findOverloadedVersion(run) && !isFaulty(run)) === isOverloaded && [
+        isOverloaded ? 'Overload got a healthy release rolled back.' : 'The controller rolled the release back.',
+        `The new version is **rolled back**, because ${describeRollbackCause(readRollbackCause(run))}. ` +
+          (isOverloaded
+            ? 'It is only overloaded, and a rollback adds no capacity.'
+            : 'Traffic returns to the old version.'),
+      ],
+  )
+
 /** Adds the incident's losses to an outcome. */
-function withLosses({ before, world: { calls } }: Run, [title, text, object]: Wording): Wording {
+function withLosses({ before, since, world: { calls } }: Run, [title, text, object]: Wording): Wording {
   const failed = calls.failed + calls.refused - before.calls.failed - before.calls.refused
-  const losses = failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request has failed.'
+  const period = since(...ROLLBACKS) > 1 ? 'over repeated rollbacks' : 'along the way'
+  const losses = failed > 0 ? `${formatCount(failed, 'requests')} failed ${period}.` : 'No request has failed.'
   return [title, `${text} ${losses}`, object ?? 'traffic']
 }
 
@@ -64,7 +82,9 @@ const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseCondition> = {
       figures.isPipeline && !figures.isHealthy
         ? [
             'Version 2 is still faulty.',
-            'Version 2 is **still faulty**, and the pipeline releases it again after each rollback.',
+            run.params.newErrors < run.params.limit
+              ? 'Version 2 is **still faulty**, but its error rate is within the limit, so checks can pass.'
+              : 'Version 2 is **still faulty**, and the pipeline releases it again after each rollback.',
             'version2',
           ]
         : figures.phase === 'retrying'
@@ -133,17 +153,8 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
         'A fault in the new version shows only once it gets requests.',
     ],
     rules: [
-      onEvent(
-        [machine.fails, machine.failsLate, machine.errs, machine.timesOut],
-        { key: 'rolledBack', role: 'response' },
-        (_, run) => [
-          'The controller rolled the release back.',
-          `The new version is **rolled back**, because ${describeRollbackCause(readRollbackCause(run))}. ` +
-            (findOverloadedVersion(run) && !isFaulty(run)
-              ? 'It is only overloaded, and a rollback adds no capacity.'
-              : 'Traffic returns to the old version.'),
-        ],
-      ),
+      onRollback(false),
+      onRollback(true),
       onEvent(
         [machine.completes],
         { role: 'harm', object: 'traffic' },

@@ -76,7 +76,7 @@ const outcomes: Outcomes<typeof params, LockWorld, LockCondition> = {
       return tell(
         run,
         `Client ${user} has lost its lock.`,
-        `Client ${user} **thinks it holds** a lock that it has lost.`,
+        `Client ${user} **thinks it holds** a lock that ${owner > 0 ? `client ${owner} now has` : 'it has lost'}.`,
         object,
       )
     if (pauseLeft > 0)

@@ -1,6 +1,7 @@
 import { formatCount } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
 import { memberStates } from '../../engines/gossip/member.ts'
+import { canConnect } from '../../kits/network.ts'
 import type { GossipCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { type GossipWorld, NEVER } from './model/world.ts'
@@ -29,7 +30,11 @@ const onVerdict = (isRight: boolean) =>
       isDown(run, member) === isRight && [
         isRight ? `Node n${member} was declared dead.` : 'A running node was declared dead.',
         `Node n${member} was not heard from in time, so n${observer} marks it **dead**. ` +
-          (isRight ? 'That is correct: it is down.' : 'In fact it is running, but silence looks like a crash.'),
+          (isRight
+            ? 'That is correct: it is down.'
+            : canConnect(run.world.replicas.network, observer, member)
+              ? 'In fact it is running, but silence looks like a crash.'
+              : 'In fact it is running, on the partition’s other side.'),
         `n${member}`,
       ],
   )

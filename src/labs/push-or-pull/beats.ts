@@ -170,7 +170,8 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
           !run.world.controllerDown &&
           fleetOf(run).outOfSync === 0 && [
             'A later change put the agents right.',
-            'The desired number changed again, and **every agent now has it**. With push, only such a change repairs a missed one.',
+            'The desired number changed again, and **every agent now has it**. ' +
+              'With push, only such a change repairs a missed one.',
           ],
       ),
       onEvent(

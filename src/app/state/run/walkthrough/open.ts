@@ -1,12 +1,12 @@
 import { loadModule } from '../../../ui/module-loading.ts'
 import { createRetryActions } from '../../page/history.ts'
 import { showNotice, useSession } from '../../session/session.ts'
-import type { WalkthroughRequest } from './player.ts'
+import type * as Player from './player.ts'
 
-export const loadPlayer = (): Promise<typeof import('./player.ts')> => loadModule(() => import('./player.ts'))
+export const loadPlayer = (): Promise<typeof Player> => loadModule(() => import('./player.ts'))
 
 /** Loads the walkthrough and opens it once `ready` resolves, unless another run has opened meanwhile. */
-export function openWalkthrough(request: WalkthroughRequest = {}, ready?: Promise<unknown>): Promise<void> {
+export function openWalkthrough(request: Player.WalkthroughRequest = {}, ready?: Promise<unknown>): Promise<void> {
   const { opened } = useSession.getState()
   const retry = createRetryActions(() => void openWalkthrough(request))
   return Promise.all([loadPlayer(), ready]).then(
