@@ -7,6 +7,13 @@ const tell = async (lab: string, query: string) =>
 
 test.each([
   [
+    'a drag that left its extreme in trouble and came back is told with its turn',
+    'circuit-breaker',
+    'acts=9000:arrivalRate=30;9500:arrivalRate=80;10100:arrivalRate=70;10600:arrivalRate=25;' +
+      '11200:arrivalRate=7;11800:arrivalRate=5;12400:arrivalRate=25;13000:arrivalRate=80&at=15000',
+    /^You raised “Arrival rate” to 80\/s[\s\S]*lower/,
+  ],
+  [
     'a breaker that ends closed under errors is told to have closed',
     'circuit-breaker',
     'acts=10214:connectionErrors=0.11;10539:connectionErrors=0.35;10845:connectionErrors=0.58;' +
@@ -191,5 +198,11 @@ test.each([
     'hysteresis',
     'acts=23336:wild;30795:noise=0.07;31394:noise=0.16;32075:noise=0.2;45151:noise=0.12;45782:noise=0.03&at=48429',
     /too little for the scatter/,
+  ],
+  [
+    'a fault that outlasts another’s repair is no bystander',
+    'traffic-shaper',
+    'acts=2923:mislabel;6000:lostOnWay=0.122;7871:repair&at=9186',
+    /added little/,
   ],
 ])('%s', async (_, lab, query, untold) => expect(await tell(lab, query)).not.toMatch(untold))

@@ -59,8 +59,13 @@ function splitIntoUses(
   }
   function splitAtTurn(uses: ControlUses): readonly ControlUses[] {
     const [swing] = listSwings(lab, history, uses)
-    if (!swing || swing.extreme === swing.last) return [uses]
-    const turn = uses.findLastIndex((act) => history.acts[act]!.set?.[swing.setting] === swing.extreme) + 1
+    if (!swing) return [uses]
+    const isExtreme = (act: number | undefined): boolean =>
+      history.acts[act ?? -1]?.set?.[swing.setting] === swing.extreme
+    const firstTurn = uses.findIndex((act, index) => isExtreme(act) && !isExtreme(uses[index + 1])) + 1
+    const hasTrouble = selectTroubles(troubles, timeOf(uses[0]!), timeOf(uses.at(-1)!)).length > 0
+    const turn = hasTrouble ? firstTurn : uses.findLastIndex(isExtreme) + 1
+    if (turn === 0 || turn === uses.length) return [uses]
     const back = uses.slice(turn)
     // In trouble, the value that did the harm can be that of a later turn.
     const isTroubled = selectTroubles(troubles, timeOf(back[0]!), timeOf(back.at(-1)!)).length > 0

@@ -149,7 +149,10 @@ export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generat
     span && observed && harm?.figure
       ? yield* findBystanders(recorded, span, harm.troubles, end, preceded === 'trouble')
       : []
-  const bystanders = minor.filter((each) => !didHarm(each))
+  // A fault that outlasts another's repair can be why the trouble goes on.
+  const mayProlong = (each: Episode): boolean =>
+    !harm?.calm && lasting.includes(each) && gestures.at(-1)?.kind === 'back'
+  const bystanders = minor.filter((each) => !didHarm(each) && !mayProlong(each))
   const suspects = span?.episodes.filter(({ control }) => !bystanders.some((each) => each.control === control)) ?? []
   const turningPoint = span && harm && findTurningPoint(recorded, span, harm, gestures, observed?.sightings)
   const culprit = bystanders.length > 0 ? findCulprit(suspects, harm?.rises ?? []) : outline?.culprit

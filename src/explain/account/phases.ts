@@ -58,7 +58,10 @@ export function listPhases(observed: Observations, gestures: readonly Gesture[])
   return (deliberate.length > 0 ? deliberate : [undefined]).map((gesture, index) => {
     const sightings = byPhase.get(index) ?? []
     const without = gesture && observed.withoutGesture?.get(gesture)
-    const { caused, unrelated } = attribute(sightings, without, gesture?.kind === 'back')
+    // A slider that only goes part of the way back repairs nothing.
+    const isRepair =
+      gesture?.kind === 'back' && (!gesture.swing || gesture.positions.some(({ time }) => time === gesture.endedAt))
+    const { caused, unrelated } = attribute(sightings, without, isRepair)
     const isFirst = (each: Sighting): boolean => firsts.includes(each) && !unrelated.includes(each)
     const ranked = [
       ...selectFirsts(caused.filter((each) => isFirst(each) || each.beat.role === 'harm')),

@@ -39,7 +39,7 @@ function rateLoss({ actions, event }: Step, items: readonly Item[]): number {
   const isRepeat = items.some((each) => 'beat' in each && each.rule === event.rule && byPosition(each, event) < 0)
   const keepsReason = fitsBeat(`${tellActions(actions, startOf(event)).title} ${event.beat.text}`)
   // A button's meaning can be the only place that says what it hit.
-  if (isRepeat && actions.some(({ kind, meaning, swing }) => kind === 'cause' && meaning && !swing))
+  if ((isRepeat || keepsReason) && actions.some(({ kind, meaning, swing }) => kind === 'cause' && meaning && !swing))
     return LOSSES.reason
   // A repair is reason enough for its recovery.
   if (isRepeat || keepsReason || event.isRecovery) return isOneControl ? LOSSES.repeatedReason : LOSSES.timeOfAction

@@ -179,7 +179,9 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
             'A request failed.',
             `A request to pod ${hostName(pod.host)} **failed**${because(pod.requestFailure)}. ` +
               (isAvailable(world, pod.host)
-                ? 'That pod still gets traffic.'
+                ? run.params.rotationBy === 'readiness' && run.params.readyReads === 'none'
+                  ? 'With no readiness probe, that pod keeps getting traffic.'
+                  : 'That pod still gets traffic.'
                 : 'The request was sent while that pod still got traffic.'),
           ]
         )

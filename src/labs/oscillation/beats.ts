@@ -19,6 +19,9 @@ const neededBy = (run: Run): number => requiredInstances(run.params, run.now)
 /** While newer data is hidden from the user, no beat may reveal it. */
 const unlessBlind = (run: Run, wording: Wording): Wording | false => !run.params.blind && wording
 
+const tellRepeat = (run: Run): string =>
+  `Old metrics hid its corrections, so the controller ${run.world.ready < neededBy(run) ? 'removed' : 'added'} too many. `
+
 function describeLosses({ before, world }: Run): string {
   const rejected = Math.round(world.refused - before.refused)
   if (rejected === 0) return 'No request was rejected.'
@@ -106,7 +109,7 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
           run.now - run.world.changedAt > CONTROL_PERIOD &&
           unlessBlind(run, [
             'The count went past its target.',
-            `${hasRepeated(run) ? 'Old metrics hid its last correction, so the controller repeated it. ' : ''}The ` +
+            `${hasRepeated(run) ? tellRepeat(run) : ''}The ` +
               'count is now **past the target**: ' +
               `${instances(run.world.ready)}, with ${Math.round(neededBy(run))} needed.`,
           ]),
