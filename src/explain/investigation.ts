@@ -53,13 +53,14 @@ function* readAccount(
   inspected: Inspected,
   present: AnySimulation,
   { caption, part, step, event: chosen }: Question,
+  journalEvents = JOURNAL_EVENTS,
 ): Generator<number, Omit<Finding, 'causes' | 'episodes'> | undefined> {
   const { budget, lab, run } = inspected
   const { position: asked, tally } = present
   const event = part === undefined ? asked.event : (chosen ?? tally.lastEvent[part] ?? 0)
   if (event === 0 && !caption) return undefined
-  const copy = run.replay(Math.max(0, event - JOURNAL_EVENTS))
-  while (copy.advance({ time: Infinity, event: event - JOURNAL_EVENTS }, budget) === 'behind') yield 0
+  const copy = run.replay(Math.max(0, event - journalEvents))
+  while (copy.advance({ time: Infinity, event: event - journalEvents }, budget) === 'behind') yield 0
   const journal = new Journal(copy)
   copy.observer = journal
   const replayed = yield* replayThrough(copy, event, budget)
@@ -86,7 +87,10 @@ export function* readAccountAt(
   const then = yield* copyAt(inspected.run, position.event, inspected.budget)
   then.advance(position)
   const caption = readCaption(inspected.lab, then)
-  const read = yield* readAccount(inspected, then, { caption, part: caption.event?.part, event: caption.event?.event })
+  const question = { caption, part: caption.event?.part, event: caption.event?.event }
+  // Few accounts look for an earlier event, so only those pay for replaying a whole journal.
+  const brief = yield* readAccount(inspected, then, question, 1)
+  const read = brief?.journal.hasFailedSearch ? yield* readAccount(inspected, then, question) : brief
   return { account: read?.account, params: then.params as ParamValues }
 }
 

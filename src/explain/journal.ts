@@ -19,6 +19,8 @@ export interface JournalEntry {
 /** Records every replayed event and its causes. */
 export class Journal implements Observer<unknown> {
   readonly events = new Map<number, JournalEntry>()
+  /** Whether `findLast` has reached the first entry without a result, which a longer journal might hold. */
+  hasFailedSearch = false
   readonly #simulation: AnySimulation
   #now: JournalEntry | undefined
 
@@ -52,6 +54,7 @@ export class Journal implements Observer<unknown> {
       const found = read(entry)
       if (found !== undefined) return found
     }
+    this.hasFailedSearch = true
     return undefined
   }
 }
