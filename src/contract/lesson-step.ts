@@ -120,7 +120,7 @@ export interface LessonScreen<P extends Params = Params> {
   readonly chart?: string
   /** The probes of that chart to draw. Defaults to all. */
   readonly series?: readonly string[]
-  /** The figure on the slides that show its run, if the marked terms would choose one that does not make its point. */
+  /** Overrides the figure on this step's slides, which its marked terms otherwise select. */
   readonly slide?: SlideFigure
 }
 

@@ -215,7 +215,7 @@ export function tellLoss(
 export interface WithoutSummary extends WithoutAccount {
   /** Whether it reports one of the lab's gains or, while no gain differs, less of a price that shows trouble. */
   readonly hasGain: boolean
-  /** Its first sentence. */
+  /** The comparison's first sentence. */
   readonly lead: string
   /** The figure to chart, which is the gain or else the price, and a clause with both of its values. */
   readonly charted?: { readonly key: string; readonly text: string }

@@ -4,7 +4,7 @@ import type { Lane, LaneLooks, LaneMark, Period } from '../../contract/lanes.ts'
 /** A view tells this many of a lane's latest periods and marks. */
 const MAX_FACTS = 8
 
-/** Names a period by its look and by the longest text that may be drawn on it. */
+/** Returns a timeline period's spoken name: its state's label in the legend, and its own longest label. */
 export function namePeriod({ labels = [], state }: Period, { looks }: LaneLooks): string {
   const [text] = labels
   const name = looks[state]?.label

@@ -12,7 +12,7 @@ import { useProgress } from '../../state/storage/progress.ts'
 import { lazyComponent } from '../../ui/lazy.tsx'
 
 /** The frame of `Showcase`, in which the poster's diagram waits for the live one. */
-const waiting = (
+const showcasePlaceholder = (
   <>
     <header />
     <div className="showcase-picture">
@@ -22,7 +22,7 @@ const waiting = (
     <div className="caption" />
   </>
 )
-const Showcase = lazyComponent('This run', () => import('./Showcase.tsx'), { fallback: waiting })
+const Showcase = lazyComponent('This run', () => import('./Showcase.tsx'), { fallback: showcasePlaceholder })
 const CONTINUE = 'Continue the course'
 const EveningLabel = lazyComponent('Your place', () => import('../../features/course/outline/EveningLabel.tsx'), {
   fallback: CONTINUE,
@@ -54,7 +54,7 @@ export function Hero({ listed }: { readonly listed: readonly ListedLab[] }) {
         <LastRun listed={listed} />
       </div>
       <section className="showcase" aria-label="A running circuit breaker">
-        {lab ? <Showcase lab={lab} /> : waiting}
+        {lab ? <Showcase lab={lab} /> : showcasePlaceholder}
       </section>
     </section>
   )

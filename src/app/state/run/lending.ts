@@ -27,7 +27,7 @@ interface Terms {
   /** Interruptions that end the loan without restoring the run, so the user continues from what is on screen. */
   readonly yieldsTo?: readonly Interruption[]
   /** Interruptions that do not end the loan. A feature that survives `borrow` gets the run back after the later loan. */
-  readonly survives?: readonly Interruption[]
+  readonly survivedInterruptions?: readonly Interruption[]
 }
 
 const LOAN_TERMS: Readonly<Record<Borrower['kind'], Terms>> = {
@@ -35,8 +35,8 @@ const LOAN_TERMS: Readonly<Record<Borrower['kind'], Terms>> = {
   clip: { use: 'copies' },
   band: { use: 'drafts', yieldsTo: ['edit'] },
   recipe: { use: 'changes' },
-  tune: { use: 'changes', survives: ['edit', 'takeover', 'failure', 'borrow'] },
-  lecture: { use: 'replaces', survives: ['edit', 'takeover', 'open', 'failure', 'borrow'] },
+  tune: { use: 'changes', survivedInterruptions: ['edit', 'takeover', 'failure', 'borrow'] },
+  lecture: { use: 'replaces', survivedInterruptions: ['edit', 'takeover', 'open', 'failure', 'borrow'] },
 }
 
 export interface BorrowedRun {
@@ -52,7 +52,7 @@ export interface BorrowedRun {
 /** Makes a feature the owner of playback. Unless it `changes` the run, playback pauses, and `resumes` afterwards. */
 export function borrowRun(borrower: Borrower, resumes = true): BorrowedRun {
   interruptLoans('borrow')
-  const { use, yieldsTo, survives } = LOAN_TERMS[borrower.kind]
+  const { use, yieldsTo, survivedInterruptions } = LOAN_TERMS[borrower.kind]
   const session = useSession.getState()
   const { loan: outer } = session
   const wasPlaying = resumes && session.playing
@@ -74,7 +74,7 @@ export function borrowRun(borrower: Borrower, resumes = true): BorrowedRun {
     if (wasPlaying) play()
   }
   const interrupt = (cause: Interruption): void => {
-    if (!survives?.includes(cause)) {
+    if (!survivedInterruptions?.includes(cause)) {
       if (run && !yieldsTo?.includes(cause)) release()
       else end(false)
     } else if (use === 'replaces') return

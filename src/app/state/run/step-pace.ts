@@ -2,8 +2,8 @@ import type { Millis } from '../../../base/units.ts'
 
 /** The share of the main thread's time that showing playback steps should take at most. The rest is left for input. */
 const BUSY_SHARE = 1 / 3
-/** The share of its usual time that playback gets during a drag, which redraws the slider at every pointer move. */
-const DRAG_SHARE = 1 / 8
+/** The share of the main thread's time that playback gets during a drag, which redraws the slider at every pointer move. */
+const BUSY_SHARE_DURING_DRAG = 1 / 8
 /** With longer steps, a marker would first appear halfway along its route. */
 const MAX_STEP_INTERVAL: Millis = 250
 /** The charts follow the picture less often once a step that redraws them takes longer than this. */
@@ -40,7 +40,7 @@ export class StepPace {
 
   /** Returns the time between steps for a view that asks for `least`. One that asks for 0 moves only by steps. */
   stretch(least: Millis, isDragging = false): Millis {
-    const share = isDragging ? DRAG_SHARE : BUSY_SHARE
+    const share = isDragging ? BUSY_SHARE_DURING_DRAG : BUSY_SHARE
     return least === 0 ? 0 : Math.max(least, Math.min(MAX_STEP_INTERVAL, this.#steps.median / share))
   }
 
