@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import { testUncached as test } from './fixtures.ts'
 import { findBudget, openWithinBudget } from './loading-budget.ts'
 import { button, collectErrors } from './page.ts'
+import { PHONE } from './windows.ts'
 
 // Each lab's journey checks the budget of the route that it opens.
 for (const route of ['#/', '#/system']) {
@@ -89,6 +90,23 @@ test('a link into gossip’s incident has the members’ diagram from its first 
   await expect(page.locator('.poster .d-mark-fill').first()).not.toHaveCSS('fill', 'rgb(0, 0, 0)')
   release()
   await expect(page.locator('.diagram .d-drawing')).toContainText('Suspect')
+})
+
+test('the picture has its final size when it replaces the poster', async ({ page }) => {
+  await page.setViewportSize(PHONE)
+  const release = await openPoster(page, './circuit-breaker.html#/circuit-breaker/play?at=1000')
+  const first = page.evaluate(
+    () =>
+      new Promise((resolve) => {
+        const measure = () => resolve(document.querySelector('.scene')?.clientHeight)
+        new MutationObserver(() => document.querySelector('.poster') ?? measure()).observe(document.body, {
+          childList: true,
+        })
+      }),
+  )
+  release()
+  await page.locator('.fault-button').first().waitFor()
+  expect(await first).toBe(await page.locator('.scene').evaluate((scene) => scene.clientHeight))
 })
 
 test('the first command asks for the picture at the link’s position, from a worker that is already loading its lab', async ({

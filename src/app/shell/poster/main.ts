@@ -94,22 +94,29 @@ function show(path: string): void {
     if (!lab) reserveHeight(diagram.parentElement!, layouts, matchMedia(NARROW_QUERY).matches)
     fitDiagram(diagram, layouts, lab !== '' && isPhone() && (hasPicture || !poster.isConnected))
   }
-  let grace: 'unused' | 'running' | 'over' = 'unused'
-  const endGrace = (): void => {
-    grace = 'over'
-    if (!control.signal.aborted) update()
+  /** Returns a test that begins a wait at its first call, and is true once that wait has ended. */
+  const createWait = (wait: (end: () => void) => void): (() => boolean) => {
+    let state: 'unused' | 'running' | 'over' = 'unused'
+    return () => {
+      if (state !== 'unused') return state === 'over'
+      state = 'running'
+      wait(() => {
+        state = 'over'
+        if (!control.signal.aborted) update()
+      })
+      return false
+    }
   }
+  const isGraceOver = createWait((end) => setTimeout(end, DIAGRAM_GRACE))
+  const isPictureMeasured = createWait((end) => requestAnimationFrame(() => setTimeout(end)))
   const update = (): void => {
     if (poster.isConnected) {
       const isLoading =
         root.querySelector(waitsForRun ? RUN_LOADING : LOADING_SELECTOR) && !root.querySelector(MESSAGE_SELECTOR)
       if (isLoading || presses.isHeld()) return
-      // The picture makes room for the live diagram once that has loaded, which the poster hides.
-      if (waitsForRun && grace !== 'over' && root.querySelector('.overview-diagram:not(:has(.d-drawing))')) {
-        if (grace === 'unused') setTimeout(endGrace, DIAGRAM_GRACE)
-        grace = 'running'
-        return
-      }
+      // The picture makes room for the live diagram once that has loaded, and learns its new size a frame later.
+      const lacksDiagram = root.querySelector('.overview-diagram:not(:has(.d-drawing))')
+      if (waitsForRun && ((lacksDiagram && !isGraceOver()) || !isPictureMeasured())) return
       presses.handOver(root)
     }
     const place = root.querySelector(lab ? '.overview-diagram' : '.showcase-diagram')
