@@ -55,6 +55,12 @@ export interface FlowStep {
   readonly isContinuous?: boolean
 }
 
+/** A decision's amount never exceeds the expression `room`. */
+export interface StatedLimit {
+  readonly decision: string
+  readonly room: string
+}
+
 /** How people usually draw one lab's mechanism. Language version 2 uses this to interpret informal diagrams. */
 export interface Conventions {
   /** Conventional states in matching order. `rule` applies if the design gives the state no decision. */
@@ -82,8 +88,11 @@ export interface Conventions {
   readonly classifies?: boolean
   /** Words in a flowchart node that make a decision, in matching order. */
   readonly decisions?: Readonly<Record<string, RegExp>>
-  /** Interprets a flowchart condition. `question` is the node that a labeled edge leaves, and `steps` are all other nodes. */
-  condition?(words: Words, question: Words, steps: readonly Words[]): FlowCondition | undefined
+  /**
+   * Interprets a flowchart condition. `question` is the node that a labeled edge leaves, and `steps` are all other nodes.
+   * `intervenesOn` is the answer that leads to a decision other than the default, if only one does.
+   */
+  condition?(words: Words, question: Words, steps: readonly Words[], intervenesOn?: boolean): FlowCondition | undefined
   /** A question after which a count restarts. The test of that count does this, so its assignments are prose. */
   readonly restartsCount?: RegExp
   /** Flowchart conditions that parse, but do not mean what they would literally. */
@@ -94,6 +103,8 @@ export interface Conventions {
   readonly round?: { readonly during: readonly string[]; readonly between: readonly string[]; readonly begins: string }
   /** Returns the argument that a flowchart node states for a decision, such as “2” for “Add 2 pods”. */
   amount?(label: string, decision: string): string | undefined
+  /** Returns the limits that a box or a note states for the decisions, as in “Min 2, max 10 pods”. */
+  limits?(label: string): readonly StatedLimit[]
   /** Interprets a flowchart's step that makes further decisions wait. */
   pause?(step: Words): Cooldown | undefined
   /** Returns the duration of the lease that an arrow grants, if it names one. */
@@ -104,6 +115,12 @@ export interface Conventions {
   step?(label: string, steps: readonly Words[], written: readonly string[]): FlowStep | undefined
   /** Words for an event that the mechanism cannot observe. An arrow that relies on them runs as released, but is quoted. */
   readonly unobservable?: { readonly words: RegExp; readonly reason: string }
+  /** An event that may never come, why, and the event that brings the same news to each conventional state. */
+  readonly unreliable?: {
+    readonly event: string
+    readonly reason: string
+    readonly substitutes: Readonly<Record<string, string>>
+  }
   /** What differs in a task, where a convention must not supply what the learner is asked for. */
   readonly inTask?: Partial<Conventions> & {
     /** The rules whose phrases leave out their condition. Those phrases are read by their words. */

@@ -228,7 +228,10 @@ class FlowInterpreter {
     if (caption === '' || (branch === undefined && this.#graph.leaving(from).length < 2)) return undefined
     const question = readWords(this.#flow.boxes.get(from)!.label)
     const words = branch === undefined ? readWords(caption) : question
-    const read = (each: Words) => vocabulary.conventions.condition?.(each, words === question ? each : question, steps)
+    const intervening = this.#graph.leaving(from).filter(({ to }) => this.#intervenes(to!))
+    const intervenesOn = intervening.length === 1 ? readBranch(intervening[0]!.caption ?? '') : undefined
+    const read = (each: Words) =>
+      vocabulary.conventions.condition?.(each, words === question ? each : question, steps, intervenesOn)
     const found = read(words)
     if (!found) return undefined
     // “Bucket not empty?” has the words of “Bucket empty?”, and the opposite answer.

@@ -17,7 +17,10 @@ export function repeatRound(outline: DiagramOutline, conventions: Conventions, d
       !labels.some(({ from, to = from }) => from === name && to !== name) &&
       labels.some(({ inert, to }) => to === name && !inert),
   )
-  for (const { from, line } of round.between.includes(role(first)) ? outline.exits : []) {
+  // Whatever its name, a state whose arrow begins a round lies between two rounds.
+  const beginsRound = labels.some(({ from, inert, text }) => from === first && !inert && text === round.begins)
+  const startsBetween = role(first) === '' ? beginsRound : round.between.includes(role(first))
+  for (const { from, line } of startsBetween ? outline.exits : []) {
     if (!finals.includes(from) || from === first) continue
     labels.push({ line, from, to: first, text: AT_ONCE })
     outline.exits = outline.exits.filter((exit) => exit.from !== from)

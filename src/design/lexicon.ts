@@ -80,7 +80,7 @@ const BY_SLOT: Readonly<Record<string, readonly Entry[]>> = {
       `rate limiter limit quota bucket token allow available left remaining empty exhaust deplete full capacity
       throttle deny reject block insufficient no not ok pass consume take acquire try cost refill replenish reset
       window per space room user ip key usage used size entry log timestamp today day daily hourly week month half
-      hit`,
+      hit already so far len length`,
     ],
     [/previous/, 'weighted estimate'],
   ],

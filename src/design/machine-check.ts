@@ -44,6 +44,7 @@ class MachineCheck {
     }
     if (reached.size > 1) this.#checkEffect()
     this.#checkOutcomes(reached)
+    if (this.#isInformal && !this.#vocabulary.isTask) this.#checkReliance(reached)
   }
 
   /** Returns the arrow of a transition, or the state of an internal rule. */
@@ -86,6 +87,26 @@ class MachineCheck {
       const message = `The decision “${lost}” can never happen, because no arrow that can fire leads to ${label}.`
       this.#diagnostics.warn(line, message, { parts: [{ from: name }], words: name })
       made.push(lost)
+    }
+  }
+
+  /** Reports an arrow that is the only way to its state, and waits for an event that may never come. */
+  #checkReliance(reached: ReadonlySet<number>): void {
+    const { conventions, events } = this.#vocabulary
+    if (!conventions.unreliable) return
+    const { event, reason, substitutes } = conventions.unreliable
+    const { states } = this.#design
+    const reliable = this.#live.filter(({ trigger }) => Object.keys(events)[trigger] !== event)
+    for (const arrow of this.#live) {
+      const source = states[arrow.from]!
+      const target = states[arrow.to!]!
+      const substitute = substitutes[this.#roleOf(target.outer) ?? '']
+      const later = searchBreadthFirst([source.outer], (outer) => this.#listTargets(outer, reliable))
+      if (!substitute || !reached.has(source.outer) || later.has(target.outer)) continue
+      const added = `${source.name} --> ${target.name} : ${substitute}`
+      const message = `The arrow from ${source.label} to ${target.label} may never fire, because ${reason}.`
+      const completion = this.#outline.isDerived ? undefined : { label: `Add ${added}`, lines: [added] }
+      this.#diagnostics.warn(arrow.line, message, { parts: [this.#partOf(arrow)], completion })
     }
   }
 

@@ -11,6 +11,7 @@ import type { ValueScope } from './expression.ts'
 import { labelNode, parseFlowchart } from './flowchart.ts'
 import { reportIdleParts } from './idle-parts.ts'
 import { interpretOutline, toTaskVocabulary } from './informal.ts'
+import { applyStatedLimits } from './informal-limits.ts'
 import { lintFlowchart, lintStateDiagram } from './lint.ts'
 import { checkMachine } from './machine-check.ts'
 import {
@@ -94,6 +95,9 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
   const texts = isInformal && !diagnostics.hasFatalError ? listDrawnTexts(written, text) : []
   const outline =
     isInformal && !diagnostics.hasFatalError ? interpretOutline(written, vocabulary, scope, diagnostics) : written
+  const hasReadings = (): boolean => diagnostics.all.some(({ runsAs = 'no effect' }) => runsAs !== 'no effect')
+  // In a diagram of rules, a note is only a comment.
+  if (hasReadings() && !vocabulary.isTask) applyStatedLimits(outline, texts, vocabulary, diagnostics)
   checkOutline(outline, diagnostics)
   const tables = diagnostics.hasFatalError ? undefined : compileOutline(outline, vocabulary, scope, diagnostics)
   const toNode = (state: DesignState): DesignState => asNode(state, outline, vocabulary, isInformal)
@@ -102,7 +106,7 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
   if (design) checkMachine(design, outline, vocabulary, diagnostics)
   if (design) lintVariables(design, vocabulary.wording, diagnostics)
   if (design && vocabulary.isTask) reportIdleParts(outline, diagnostics)
-  const isInterpreted = isInformal && diagnostics.all.some(({ runsAs = 'no effect' }) => runsAs !== 'no effect')
+  const isInterpreted = isInformal && hasReadings()
   if (design && (isInterpreted || (isInformal && isFlowchart)) && !vocabulary.isTask) {
     if (!outline.isDerived && isInterpreted) reportUnmeantOutcomes(design, outline, texts, vocabulary, diagnostics)
     reportUnreadWords(texts, outline, vocabulary, diagnostics)

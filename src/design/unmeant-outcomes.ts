@@ -1,14 +1,14 @@
 // Finds the places where an informal diagram decides something that its words do not say, or the opposite of them.
 import { searchBreadthFirst } from '../base/graph.ts'
 import { findDecision, isReport } from './conventional-words.ts'
-import { ALWAYS, type Design, type DesignRule, type DesignVocabulary, NEVER } from './design.ts'
+import { AFTER, ALWAYS, type Design, type DesignRule, type DesignVocabulary, NEVER } from './design.ts'
 import type { DiagnosticCollector, Remedy } from './diagnostics.ts'
 import type { DrawnText } from './drawn-text.ts'
 import type { DiagramOutline, OutlineLabel } from './outline.ts'
 import { anyOf, toPlainWords } from './plain-words.ts'
 import { roleOf } from './roles.ts'
 import { splitActions } from './rule.ts'
-import { readWords, type Words } from './words.ts'
+import { readWords, toMillis } from './words.ts'
 
 /** A guard that is one comparison, or its negation. */
 const SINGLE_COMPARISON_GUARD = /^[^[]*\[(not \()?([a-z ]+?) ?([<>])[^<>]*\]/i
@@ -60,7 +60,10 @@ class OutcomeCheck {
       if (!label.inert) this.#checkDirection(label)
       else if (label.inert === 'no effect' && !flowchart) this.#checkIdleArrow(label)
     }
-    for (const arrow of flowchart ? [] : this.#live) this.#checkTiming(arrow)
+    for (const arrow of flowchart ? [] : this.#live) {
+      this.#checkTiming(arrow)
+      this.#checkRestartedTime(arrow)
+    }
   }
 
   #indexOf(name: string): number {
@@ -79,10 +82,10 @@ class OutcomeCheck {
     return this.#design.states[index]!.answers.find((answer) => answer !== this.#usual)
   }
 
-  #wordsOf({ from, to }: DesignRule): Words {
+  #textOf({ from, to }: DesignRule): string {
     const source = this.#design.states[from]!.name
     const target = this.#design.states[to!]!.name
-    return readWords(this.#texts.find(({ part }) => part.from === source && part.to === target)?.text ?? '')
+    return this.#texts.find(({ part }) => part.from === source && part.to === target)?.text ?? ''
   }
 
   #takesNoTime(index: number): boolean {
@@ -160,6 +163,26 @@ class OutcomeCheck {
     this.#diagnostics.warn(line, message, { parts: [{ from: states[from]!.name, to: states[to!]!.name }] })
   }
 
+  /** “Silent for 5 s” and then “silent for 20 s” measure one silence, but a timeout starts again in each state. */
+  #checkRestartedTime(arrow: DesignRule): void {
+    const label = this.#textOf(arrow)
+    const { duration, text } = readWords(label)
+    const subjectOf = (words: string): string => words.replace(/[\d.]+ ?[a-z]*|\b(?:after|wait)\b/g, '').trim()
+    if (arrow.trigger !== AFTER || !duration || subjectOf(text) === '') return
+    const earlier = this.#live
+      .filter(({ from, to }) => to === arrow.from && from !== arrow.to)
+      .map((other) => readWords(this.#textOf(other)))
+      .find((other) => other.duration && subjectOf(other.text) === subjectOf(text))?.duration
+    if (!earlier || toMillis(earlier) >= toMillis(duration)) return
+    const { states } = this.#design
+    const message = `“${label}” counts from entering ${this.#labelOf(arrow.from)}, so it leaves out the ${earlier} before that.`
+    this.#diagnostics.warn(arrow.line, message, {
+      parts: [{ from: states[arrow.from]!.name, to: states[arrow.to!]!.name }],
+      words: label,
+      replacement: `after ${(toMillis(duration) - toMillis(earlier)) / 1000} s`,
+    })
+  }
+
   /** Reports a state that nothing gave a decision, although trouble leads there. */
   #checkState(index: number): void {
     const { answers, conventions, events } = this.#vocabulary
@@ -170,7 +193,7 @@ class OutcomeCheck {
     const isKnown = outer !== index || decides || roleOf(this.#outline.boxes.get(name)!, conventions)
     if (!usesNames || isKnown || this.#interventionAt(index) || this.#takesNoTime(index)) return
     const isTrouble = (arrow: DesignRule): boolean => {
-      const { comparison, outcome, text } = this.#wordsOf(arrow)
+      const { comparison, outcome, text } = readWords(this.#textOf(arrow))
       if (outcome) return outcome === 'failure'
       return comparison?.[0] === '>' || /exceed|full\b/.test(text) || this.#interventionAt(arrow.from) !== undefined
     }
@@ -214,10 +237,12 @@ class OutcomeCheck {
         ? this.#next(source).filter((each) => each !== target)
         : [source]
     const alternative = other === undefined || more.length > 0 ? undefined : decisionAt(other)
-    const decision =
-      splitActions(text)[0]
+    const onEntry = this.#outline.labels.find((each) => each.from === to && each.text.startsWith('entry'))
+    const decisionIn = (rule = ''): string | undefined =>
+      splitActions(rule)[0]
         ?.split(' ')
-        .find((word) => decisions.includes(word)) ?? decisionAt(target)
+        .find((word) => decisions.includes(word))
+    const decision = decisionIn(text) ?? (isMomentary ? decisionIn(onEntry?.text) : decisionAt(target))
     const otherwise = alternative ?? (negation ? undefined : this.#usual)
     if (!decision || !otherwise) return
     const rises = (sign === '>') === !negation

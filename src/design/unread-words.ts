@@ -6,7 +6,7 @@ import { listUncovered } from './lexicon.ts'
 import type { DiagramOutline, OutlineLabel } from './outline.ts'
 import { anyOf } from './plain-words.ts'
 import { resolveAlias } from './rule.ts'
-import { listQuantities, readWords, type Words } from './words.ts'
+import { listQuantities, readWords, toMillis, type Words } from './words.ts'
 
 /** A clause that says what follows from a transition, and does not narrow its condition. */
 const SIDE_EFFECT = anyOf(
@@ -33,17 +33,13 @@ const COUNTED_NOUNS = anyOf(
 )
 /** Limits that often equal another number of their diagram by chance, each with the term of a rule that sets it. */
 const BOUNDS: readonly (readonly [words: RegExp, term: RegExp])[] = [
-  [/\b(?:min|max)\w* (?:\d+ )?(?:instance|replica|pod)/, /instances [<>]/],
+  [/\b(?:min|max)\w* (?:\d+ )?(?:instance|replica|pod)/, /instances [<>-]|- instances/],
   [/\b(?:allow|permit|let)\w* \D*\d+ (?:\w+ )?(?:call|request|probe)s$/, /in flight|calls|requests|used|admissions/],
 ]
 const FORMULA_PATTERN = /\bceil\b|=.*[\w)] ?[*×] ?[\w(]/
-const MILLIS_PER_UNIT: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000 }
 
 /** Gives “300 s” and “5 min” the same spelling. */
-function normalize(quantity: string): string {
-  const [value, unit] = quantity.split(' ')
-  return unit ? `${Number(value) * MILLIS_PER_UNIT[unit]!} ms` : quantity
-}
+const normalize = (quantity: string): string => (quantity.includes(' ') ? `${toMillis(quantity)} ms` : quantity)
 
 /**
  * False for a number that names something (“Step 2”, “200 Success”), for a sample value (“CPU: 85%”, “Typical: 5 s”) and for

@@ -99,6 +99,14 @@ function formatQuantity(value: string, unit: string | undefined): string {
   return `${value} ${/^(ms|milli)/.test(unit) ? 'ms' : unit[0] === 'm' ? 'min' : unit[0]}`
 }
 
+const MILLIS_PER_UNIT: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000 }
+
+/** Converts a duration of `Words`, such as “5 min”. */
+export function toMillis(duration: string): number {
+  const [value, unit] = duration.split(' ')
+  return Number(value) * MILLIS_PER_UNIT[unit!]!
+}
+
 /** Lists the counts, percentages and durations in a text. */
 export const listQuantities = (text: string): readonly string[] =>
   [...text.matchAll(QUANTITY)].map(([, value, unit]) => formatQuantity(value!, unit))

@@ -72,7 +72,12 @@ test.each([
   ['a supplied rejection', 'rate-limiting', LIMITER.replace('Drop', 'X[Use the cheap model]'), 'X'],
   ['an unknown action', 'autoscaling', SCALER.replace('Scale out', 'Grow'), 'U'],
   ['a second decision', 'autoscaling', `${SCALER}; U --> X[Remove a pod]`, 'X'],
-  ['a loose node’s number', 'autoscaling', `${SCALER.replace('Scale out', 'Add 2 pods')}; X[Min pods: 2]`, 'X'],
+  [
+    'a loose node’s number',
+    'autoscaling',
+    `${SCALER.replace('Scale out', 'Add 2 pods')}; X[Min pods: 2 per zone]`,
+    'X',
+  ],
   ['a computed bound', 'autoscaling', SCALER.replace('High CPU', 'CPU > target + 5%'), 'H'],
   ['a question before the state', 'circuit-breaker', `X{Cached?} -->|No| In; ${BREAKER_FLOW}`, 'X'],
   ['a number that another rule has', 'circuit-breaker', `${BREAKER}; HalfOpen : allow 3 test calls`, 'HalfOpen'],

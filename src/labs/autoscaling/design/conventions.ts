@@ -1,6 +1,6 @@
 import { AT_ONCE, type Conventions, type InformalArrow } from '../../../design/conventions.ts'
 import type { Words } from '../../../design/words.ts'
-import { amount, condition, DOWN, decisions, pause, testLasting, UP } from './flow-conventions.ts'
+import { amount, condition, DOWN, decisions, limits, pause, testLasting, UP } from './flow-conventions.ts'
 import { backlogGuard, loadGuard } from './load-guard.ts'
 
 /** Returns the guard of an arrow. A test that must last counts from when it last failed, or from the state's entry. */
@@ -76,5 +76,6 @@ export const conventions: Conventions = {
   unsupported: /vertical|(?<=scale (?:up|down) )(?:cpu|memory|ram)(?=,)|resiz\w+|read replicas?/,
   decisions,
   amount,
+  limits,
   pause,
 }

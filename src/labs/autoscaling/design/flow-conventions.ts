@@ -1,5 +1,5 @@
 // How people draw an autoscaler as a flowchart.
-import type { Cooldown, FlowCondition } from '../../../design/conventions.ts'
+import type { Cooldown, FlowCondition, StatedLimit } from '../../../design/conventions.ts'
 import { anyOf, toPlainWords } from '../../../design/plain-words.ts'
 import { readWords, type Words } from '../../../design/words.ts'
 import { backlogGuard, loadGuard } from './load-guard.ts'
@@ -42,6 +42,30 @@ export function amount(label: string, decision: string): string | undefined {
   if (from) return `${Math.abs(Number(to) - Number(from))}`
   if (to) return decision === 'add' ? `${to} - instances` : `instances - ${to}`
   return COUNTED_INSTANCES.exec(text)?.[1] ?? (SINGLE_INSTANCE.test(text) ? '1' : undefined)
+}
+
+/** The default of `maxInstances`. Every lab loads these conventions, so they import no lab's parameters. */
+const USUAL_MAX_INSTANCES = 20
+const STATED_LIMIT = new RegExp(
+  String.raw`(?<!\d )\bmin(?:imum)?(?: ${INSTANCE})?[ ,=]+(\d+)|\bmax(?:imum)?(?: ${INSTANCE})?[ ,=]+(\d+)`,
+  'g',
+)
+
+/**
+ * Returns the limits of the fleet in “Max pods: 8” or “Min 2, max 10”. Beside an action or a time, a limit may be that of
+ * one step. A maximum above the lab's own would not be reached.
+ */
+export function limits(label: string): readonly StatedLimit[] {
+  const { duration, namedPeriod, percent, text } = readWords(label)
+  if (duration || namedPeriod || percent || Object.values(decisions).some((words) => words.test(text))) return []
+  const matches = [...text.matchAll(STATED_LIMIT)]
+  const namesFleet = new RegExp(String.raw`\b${INSTANCE}\b|scal`).test(text) || /^min\D*\d+\W+max\D*\d+$/.test(text)
+  if (!namesFleet || /\b(?:per|step|at once|cpu|mem\w*|surge|unavailable|req\w*|conn\w*|retr\w*)\b/.test(text))
+    return []
+  return matches.flatMap(([, min, max]) => {
+    if (min) return { decision: 'remove', room: `instances - ${min}` }
+    return Number(max) > USUAL_MAX_INSTANCES ? [] : { decision: 'add', room: `${max} - instances` }
+  })
 }
 
 /** Interprets a step such as “Cooldown” or “Wait 5 minutes” after a scaling action. */

@@ -57,6 +57,11 @@ export const conventions: Conventions = {
   // A detector learns that a probe has failed, but not how long ago the member last responded.
   approximate: (arrow) => (arrow.to === 'Suspect' ? transition(arrow) : undefined),
   implied: ({ from, to }) => (from !== undefined && (to === 'Alive' || to === 'Joining') ? 'alive anew' : undefined),
+  unreliable: {
+    event: 'silent',
+    reason: 'this node probes each member rarely, and stops once another node declares it dead',
+    substitutes: { Suspect: 'accused', Dead: 'declared dead' },
+  },
   lifecycle,
   graphs: [lifecycle],
 }

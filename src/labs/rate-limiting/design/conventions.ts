@@ -21,13 +21,14 @@ const BOOKKEEPING_QUESTIONS = anyOf(
   /\b(?:key|bucket|entry|record|counter) (?:exists?|found)|first request|new (?:client|user|key)|\bin (?:state|map|store)$/,
 )
 
+const STATES_SIZE = /(?:capacity|\bcap\b|max|burst|size)\D*\d|bucket (?:of |with )?\d+ tokens/
+
 /** Returns a token bucket with the capacity and refill rate that the flowchart's nodes give, or else the sliders'. */
 function bucketOf(steps: readonly Words[]): Record<'before' | 'setup' | 'gain' | 'cap', string> {
   const clauses = steps.flatMap(({ text }) => text.split(', ').map((clause) => readWords(clause)))
-  const size = [...steps, ...clauses].find(
-    ({ count, duration, text }) => count && !duration && /(?:capacity|\bcap\b|max|burst|size)\D*\d/.test(text),
-  )
-  const rate = steps.find(({ count, period, text }) => count && period && /refill|token/.test(text))
+  const size = [...steps, ...clauses].find(({ count, duration, text }) => count && !duration && STATES_SIZE.test(text))
+  // A step can give both numbers, so the rate is the count that shares a clause with the period.
+  const rate = [...clauses, ...steps].find(({ count, period, text }) => count && period && /refill|token/.test(text))
   const capacity = size?.count ?? 'capacity'
   const refill = rate ? `${rate.count} / ${rate.period}` : 'refill'
   const earned = `(now - refilled) * ${refill}`
@@ -40,7 +41,12 @@ function bucketOf(steps: readonly Words[]): Record<'before' | 'setup' | 'gain' |
 }
 
 /** Interprets a test of the quota as a token bucket, or as a window if it or a step mentions one, or if it compares a count. */
-function condition(words: Words, question: Words, steps: readonly Words[]): FlowCondition | undefined {
+function condition(
+  words: Words,
+  question: Words,
+  steps: readonly Words[],
+  rejectsOn?: boolean,
+): FlowCondition | undefined {
   const { count, text } = words
   const subject = `${text} ${question.text}`
   if (!QUOTA_WORDS.test(subject)) return undefined
@@ -48,8 +54,11 @@ function condition(words: Words, question: Words, steps: readonly Words[]): Flow
   if (/window.*(?:expir|elaps|reset|passed|ended)|new window/.test(text)) return undefined
   // A full leaky bucket has no room for a request. A full token bucket only stops the refill.
   if (/\bfull\b/.test(text) && steps.some((each) => /\btokens?\b/.test(each.text))) return undefined
-  const isExhausted = EXHAUSTED.test(text)
-  if (!isExhausted && !AVAILABLE.test(text) && !(words === question && /limit|token/.test(text))) return undefined
+  const asksForRoom = AVAILABLE.test(text) || (words === question && /limit|token/.test(text))
+  // A count without a direction, as in “20 requests so far?”, has the one that its rejection gives it.
+  const isReached = !asksForRoom && rejectsOn === true && /\d requests/.test(text)
+  const isExhausted = EXHAUSTED.test(text) || isReached
+  if (!isExhausted && !asksForRoom) return undefined
   const hasBucket = (each: string): boolean => /token|bucket/.test(each)
   const isDrawnAsWindow =
     steps.some((each) => /window/.test(each.text) || statesLimit(each)) && !steps.some((each) => hasBucket(each.text))
@@ -147,7 +156,7 @@ function transition({ from, isLoop, to, words }: InformalArrow): readonly string
 
 const decisions = {
   reject: anyOf(
-    /reject|refuse|\bden(?:y|ied)|\b429|too many|\bdrop|block|throttl|limited|exceeded/,
+    /reject|refuse|\bden(?:y|ied)|\b429|too many|\bdrop(?!\w* (?:\w+ )?(?:timestamps|entries)\b)|block|throttl|limited|exceeded/,
     /discard(?!\w* (?:\w+ )?tokens?$)|\bwait|delay|retry after|return false/,
   ),
   allow: anyOf(

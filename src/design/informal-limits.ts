@@ -1,0 +1,31 @@
+// An autoscaler's limits are usually written beside its rules, in a note or in a box that decides nothing.
+import type { DesignVocabulary } from './design.ts'
+import type { DiagnosticCollector } from './diagnostics.ts'
+import type { DrawnText } from './drawn-text.ts'
+import type { DiagramOutline } from './outline.ts'
+import { parseAssignment, splitActions } from './rule.ts'
+
+/** Caps the amounts of a diagram's decisions at the limits that it states. Limits that disagree are not applied. */
+export function applyStatedLimits(
+  outline: DiagramOutline,
+  texts: readonly DrawnText[],
+  { answers, conventions }: DesignVocabulary,
+  diagnostics: DiagnosticCollector,
+): void {
+  const stated = texts
+    .filter(({ kind }) => kind !== 'condition')
+    .flatMap((drawn) => (conventions.limits?.(drawn.text) ?? []).map((limit) => ({ ...drawn, ...limit })))
+  for (const decision of Object.keys(answers)) {
+    const [limit, ...others] = stated.filter((each) => each.decision === decision)
+    if (!limit || others.some(({ room }) => room !== limit.room)) continue
+    if (limit.kind === 'box') outline.boxes.get(limit.part.from)!.actsElsewhere = true
+    outline.labels = outline.labels.map((label) => {
+      const action = splitActions(label.text).find((each) => each.split(' ')[0] === decision && !parseAssignment(each))
+      if (!action || label.inert) return label
+      const amount = action.slice(decision.length).trim() || answers[decision]!.amount
+      const capped = `${decision} min(${amount}, ${limit.room})`
+      diagnostics.add('note', limit.line, `Because of “${limit.text}”, “${action}” runs as “${capped}”.`, limit.text)
+      return { ...label, text: label.text.replace(/\/.*/, (actions) => actions.replace(action, capped)) }
+    })
+  }
+}
