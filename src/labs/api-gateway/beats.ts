@@ -4,7 +4,7 @@ import { countQueuedAttempts, ejectionCauses } from './captions/causes.ts'
 import type { GatewayCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { GatewayStage } from './model/request.ts'
-import { type GatewayWorld, pooledBackends } from './model/world.ts'
+import { type GatewayWorld, pooledBackends, SLOW_THRESHOLD } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, GatewayWorld>
@@ -70,10 +70,9 @@ const outcomes: Outcomes<typeof params, GatewayWorld, GatewayCondition> = {
   },
   slow(_, run) {
     const [fault] = listFaults(run)
-    return [
-      'Requests are slow.',
-      `Many requests are slow${fault ? `, and ${fault}` : ''}. ${describePool(run)} ${describeLosses(run)}`,
-    ]
+    const detail =
+      run.params.serviceTime > SLOW_THRESHOLD ? ', because the work itself takes long' : fault && `, and ${fault}`
+    return ['Requests are slow.', `Many requests are slow${detail ?? ''}. ${describePool(run)} ${describeLosses(run)}`]
   },
   failures: (_, run) => [
     'Requests have just failed.',

@@ -76,13 +76,15 @@ const tellEnough = tellFleet('Capacity covers the load.', 'Capacity is **enough*
 /** Gives the setting that blocks scaling, or else the size of the fleet. */
 function describeShortage(run: Run): string {
   const { cooldown, state } = run.world.autoscaler.scaler
-  const { ready, warming } = readService(run)
+  const { offered, ready, starting, warming } = readService(run)
   if (ready + warming >= run.params.maxInstances) return `${describeFleet(run)}, the maximum`
-  const needed = Math.ceil(readService(run).offered / capacityOf(1, run.params))
   // A cooldown that is shorter than an instance's startup is not what holds the fleet back.
-  return state === 'cooldown.waiting' && cooldown > run.params.startUp
-    ? `The cooldown of ${formatDuration(cooldown)} blocks scaling`
-    : `It needs ${formatCount(needed, 'instances')} and has ${ready + warming}, because scaling takes time`
+  if (state === 'cooldown.waiting' && cooldown > run.params.startUp)
+    return `The cooldown of ${formatDuration(cooldown)} blocks scaling`
+  const needed = Math.ceil(offered / capacityOf(1, run.params))
+  const gap = `It needs ${formatCount(needed, 'instances')} and has ${ready + warming}`
+  if (run.params.crashRate > 0 && run.since(decision.crashes) > 1) return `${gap}, and crashes continue`
+  return starting > 0 ? `${gap}, because scaling takes time` : gap
 }
 
 const outcomes: Outcomes<typeof params, ScalingWorld, ScalingCondition> = {
@@ -232,7 +234,7 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
       onState({ role: 'recovery', object: 'users' }, (run) => {
         const { factor, until } = run.world.surge
         const { isShort, offered, ready, warming } = readService(run)
-        const hasJustEnded = until <= run.now && run.now - until < run.params.evaluatePeriod
+        const hasJustEnded = until <= run.now && run.now - until < FAILING
         return (
           hasJustEnded &&
           !isShort &&

@@ -1,8 +1,10 @@
 import { formatCount, formatDuration, pluralize } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
 import {
+  accepting,
   buffer,
   fullReasons,
+  isBackedUp,
   outOfMemory,
   overload,
   type PressureCondition,
@@ -52,14 +54,15 @@ const tellBacklog = (_: unknown, run: Run): Wording => conclude(run, 'Items are 
 const outcomes: Outcomes<typeof params, PressureWorld, PressureCondition> = {
   stopped: tellBacklog,
   overload: tellBacklog,
-  accepting: ({ bottleneck, depth, isOverloaded, oldestWait }, run) => {
+  accepting(figures, run) {
+    const { bottleneck, depth, isOverloaded, oldestWait } = figures
     if (bottleneck === 'limit')
       return conclude(
         run,
         'The limit is the bottleneck.',
         'The **concurrency limit** keeps consumers idle while items wait.',
       )
-    return isOverloaded
+    return isOverloaded || isBackedUp(figures)
       ? tellBacklog({}, run)
       : conclude(
           run,
@@ -178,10 +181,12 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
   },
   mechanism: {
     object: 'queue',
-    purpose: () => [
+    purpose: ({ params: { reaction, system } }) => [
       'The queue absorbs the load.',
       'Items wait in a queue for the consumer. ' +
-        '**Backpressure**, which slows the producers, is needed only when too many pile up.',
+        (reaction === 'ignore' && system !== 'inbound'
+          ? 'The producers **ignore backpressure**, the signal to slow down when too many pile up.'
+          : '**Backpressure**, which slows the producers, is needed only when too many pile up.'),
     ],
     rules: [
       onEvent(
@@ -194,10 +199,6 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
               'It applies **backpressure**: a signal that asks producers to slow down.',
           ],
       ),
-      onEvent([flow.loses], { role: 'harm', object: 'lost' }, (_, { world }) => [
-        'The queue overflowed.',
-        `The queue is full, because ${fullReasons[world.episode.fullBecause]}. Each further arrival means a **lost item**.`,
-      ]),
       onEvent(
         [flow.tooLate],
         { role: 'harm', object: 'lost' },
@@ -209,6 +210,11 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
             'The queue held more items than its new capacity allows, so the excess was **dropped**.',
           ],
       ),
+      onEvent([flow.loses], { role: 'harm', object: 'lost' }, (_, { world }) => [
+        'The queue overflowed.',
+        `The queue is full, because ${fullReasons[world.episode.fullBecause]}. ` +
+          'Each further arrival means a **lost item**.',
+      ]),
       onCaption(outOfMemory, { role: 'harm', row: 'signal' }, () => [
         'Memory ran out.',
         'The queue grew until it ran **out of memory**, which would crash a real process.',
@@ -238,20 +244,23 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
         ),
       ),
       onState(
-        { key: 'slowed', role: 'response', object: 'producers' },
+        { role: 'response', object: 'producers' },
         (run) =>
           run.params.reaction === 'credit' &&
+          // New settings withdraw all credit, until the first grant arrives.
+          run.world.sentCount * run.world.producers.length > run.world.creditFrom &&
           run.world.producers.every(({ demand }) => demand < 1) && [
             'The producers ran out of credit.',
             'Producers need a **credit** for each item, and have used them all. ' +
               'They must wait until the consumer catches up and grants more.',
           ],
       ),
-      onEvent(
-        [machine.slows],
-        { key: 'slowed', role: 'response', object: 'producers' },
-        (_, run) =>
-          reactionOf(run) !== undefined && [
+      // The queue takes its arrow for this only if the signal arrives before it is full.
+      onState(
+        { role: 'response', object: 'producers' },
+        (run) =>
+          reactionOf(run) !== undefined &&
+          run.world.producers.some(({ signal }) => signal !== 'green') && [
             'The producers slowed down.',
             `The backpressure signal reached the producers, so ${reactionOf(run)}. That keeps new work out of the queue.`,
           ],
@@ -266,14 +275,13 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
         (run) =>
           !run.follows('signalled') &&
           run.since(flow.loses) === 0 &&
-          (run.shows(stopped) ?? run.shows(overload)) &&
+          (run.shows(stopped) ?? run.shows(overload) ?? isBackedUp(run.shows(accepting))) &&
           depthOf(run) > run.before.queue.fifo.size + 3 && [
             'Items piled up.',
             (run.shows(stopped)
               ? 'Items keep arriving and none is served'
-              : 'Items arrive faster than the consumer serves them') +
-              ', ' +
-              'so they **pile up** in the queue. Each new item waits longer.',
+              : 'Items came faster than they were served') +
+              ', so they **pile up** in the queue. Each new item waits longer.',
           ],
       ),
     ],

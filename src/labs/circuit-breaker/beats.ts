@@ -73,9 +73,8 @@ const outcomes: Outcomes<typeof params, BreakerWorld, BreakerCondition> = {
   ],
   tolerating: ({ isSlow }) => [
     isSlow ? 'Some calls were slow.' : 'Some calls failed.',
-    `Recent calls ${isSlow ? 'were slow' : 'failed'}. The breaker is **closed**, ` +
-      'because it has not counted enough of them to open. ' +
-      'Every call goes to the backend.',
+    `The breaker has counted ${isSlow ? 'slow' : 'failed'} calls, but too few to open. ` +
+      'It is **closed**, so every call goes to the backend.',
   ],
   overflowing: ({ lock }) => [
     'Calls overflow their queue.',

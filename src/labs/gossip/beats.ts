@@ -72,10 +72,10 @@ const outcomes: Outcomes<typeof params, GossipWorld, GossipCondition> = {
     if (phase !== 'complete' && obstacle !== 'none')
       return [obstacle === 'partition' ? SPLIT_WORDING[0] : 'Rumors are hindered.', reach + obstacles[obstacle]]
     const loss = run.params.loss > 0 ? ' The network still loses messages.' : ''
-    return [
-      informedNodes < up ? 'Gossip goes on.' : 'The newest rumor reached every node.',
-      reach + describeMisses(run) + (describeViews(run) || loss),
-    ]
+    const rest = describeMisses(run) + (describeViews(run) || loss)
+    // The count of a rumor that has only just begun would read as a failure.
+    if (phase === 'spreading') return ['Gossip goes on.', `The next rumor is **on its way**.${rest}`]
+    return [informedNodes < up ? 'Gossip goes on.' : 'The newest rumor reached every node.', reach + rest]
   },
   missed: ({ missedNodes, obstacle, phase }) => [
     'A rumor missed some nodes.',

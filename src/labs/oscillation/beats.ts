@@ -19,6 +19,9 @@ const neededBy = (run: Run): number => requiredInstances(run.params, run.now)
 /** While newer data is hidden from the user, no beat may reveal it. */
 const unlessBlind = (run: Run, wording: Wording): Wording | false => !run.params.blind && wording
 
+/** Whether the controller has repeated a correction, and still acts on old metrics. */
+const isLate = (run: Run): boolean => hasRepeated(run) && run.world.acted.age > 0
+
 const tellRepeat = (run: Run): string =>
   `Old metrics hid its corrections, so the controller ${run.world.ready < neededBy(run) ? 'removed' : 'added'} too many. `
 
@@ -53,7 +56,8 @@ const outcomes: Outcomes<typeof params, LoopWorld, LoopCondition> = {
   jittering: tellRange('varied'),
   adjusting: ({ needed, ready }, run) => [
     `The service has ${instances(ready)}.`,
-    `The service has **${instances(ready)}**, and the load needs ${Math.round(needed)}. ${describeLosses(run)}`,
+    `The service has **${instances(ready)}**, and the load needs ${Math.round(needed)}. ` +
+      `${isLate(run) ? 'Old metrics keep causing repeated corrections. ' : ''}${describeLosses(run)}`,
   ],
 }
 
@@ -94,7 +98,7 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
         const { highest = 0, lowest = 0, needed = 0 } = run.shows(swinging) ?? run.shows(jittering) ?? {}
         return (
           Math.min(highest - needed, needed - lowest) > MIN_SWING &&
-          hasRepeated(run) && [
+          isLate(run) && [
             'The count oscillated.',
             'Each late correction goes too far and causes the next. ' +
               'The count **oscillates**: too few instances reject requests, and too many sit idle.',
@@ -109,7 +113,7 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
           run.now - run.world.changedAt > CONTROL_PERIOD &&
           unlessBlind(run, [
             'The count went past its target.',
-            `${hasRepeated(run) ? tellRepeat(run) : ''}The ` +
+            `${isLate(run) ? tellRepeat(run) : ''}The ` +
               'count is now **past the target**: ' +
               `${instances(run.world.ready)}, with ${Math.round(neededBy(run))} needed.`,
           ]),

@@ -30,7 +30,7 @@ function describeDamage(run: Run): string {
   if (run.shows(sharedQueue)) return 'their packets wait behind other traffic in one shared queue'
   if (run.shows(degraded)?.isByLoss) return 'too many of their packets were lost'
   const { wait } = run.world.calls
-  return wait >= 50
+  return wait >= 50 && run.params.lostOnWay === 0
     ? `their packets waited up to ${formatDuration(Math.round(wait))}`
     : 'too many of their packets were late or lost'
 }
@@ -129,7 +129,7 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
           ],
       ),
       onCaption(starved, { role: 'harm', row: 'signal' }, ({ starvedClass }, run) => [
-        'One class was starved.',
+        `“${starvedClass}” traffic was starved.`,
         `“${starvedClass}” traffic is **starved**: it gets far less than its fair share of the bandwidth.` +
           (isFooled(run) ? ' Mislabelled traffic is queued as voice.' : ''),
       ]),

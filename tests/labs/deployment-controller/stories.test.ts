@@ -11,6 +11,13 @@ test('a faulty version that is progressing after a rollback is said to be releas
   expect(phases).toContain('retrying')
 })
 
+test('a version that has been fixed is not said to keep being rolled back', async () => {
+  const { caption } = await readLinkTexts(
+    '#/deployment-controller/play?acts=95568:newErrors=0.9;128236:breakVersion;173722:fixVersion&at=206662',
+  )
+  expect(caption.text).toContain('was **rolled back and released again**')
+})
+
 test('max unavailable is named when it leaves no pod ready', async () => {
   const settings = 'replicas=1&arrivalRate=10&strategy=rolling&unavailable=1&minReady=120000'
   const { outcome, story, why } = await readLinkTexts(

@@ -114,9 +114,13 @@ type Accepting = Queue &
   Numbers<'heldBack'> &
   Readonly<{ bottleneck: keyof typeof bottlenecks; isHalfFull: boolean; isOverloaded: boolean }>
 
+/** Whether a queue that accepts items holds many, or has held one for long. */
+export const isBackedUp = (queue: Accepting | undefined): boolean =>
+  queue !== undefined && (queue.isHalfFull || queue.oldestWait >= NOTABLE_WAIT)
+
 export const accepting = defineCaption(
   'accepting',
-  ({ isHalfFull, oldestWait }) => (isHalfFull || oldestWait >= NOTABLE_WAIT ? 'caution' : 'fine'),
+  (figures) => (isBackedUp(figures) ? 'caution' : 'fine'),
   ({ bottleneck, depth, heldBack, isOverloaded, oldestWait }: Accepting) =>
     `The queue ${isOverloaded ? '' : '**accepts** items and '}holds ${formatNumber(depth)}` +
     `${oldestWait >= LONG_WAIT ? `, the oldest for ${formatDuration(Math.round(oldestWait))}` : ''}.` +

@@ -94,7 +94,8 @@ const rolledBack = inPast(
       const cause = describeRollbackCause(figures)
       if (figures.phase === 'aborting')
         return `${version} is **aborted** and has ${describeShare(figures)}, because ${cause}. ${describeReleaseImpact(figures)}`
-      if (figures.isRepeat) return `${version} keeps being **rolled back and released again**. Last time, ${cause}.`
+      const verb = figures.isHealthy ? 'was' : 'keeps being'
+      if (figures.isRepeat) return `${version} ${verb} **rolled back and released again**. Last time, ${cause}.`
       // A pipeline's next release follows soon, and its caption gives the detail.
       if (figures.isPipeline && figures.cause === 'checks')
         return `${version} was **rolled back** after ${formatCount(figures.failedChecks, 'failed checks')}.`

@@ -14,10 +14,12 @@ function isStarting({ transfers }: ShaperWorld, type: number, now: Millis, rampU
 export function findStarvedClass(world: ShaperWorld, values: ShaperParams, now: Millis): string | undefined {
   // Throughput is measured over a second, and slow start takes several round trips.
   const rampUp = Math.max(1000, 8 * values.roundTrip)
-  // A sender with a long round trip can be silent for that second, while it waits for acknowledgements.
+  // A sender with a long round trip can be silent for that second, while it waits for acknowledgements, not in a queue.
   const isSilent = (each: number): boolean =>
     values.roundTrip > 500 &&
-    !queuedPackets(world.router).some(({ connection }) => connections[connection]!.type === each)
+    !queuedPackets(world.router).some(
+      ({ connection, queued }) => connections[connection]!.type === each && now - queued > 500,
+    )
   const type = throughputByType(world, values, now, drainSpeed(values)).findIndex(
     ({ fair, gets }, each) =>
       now >= 1000 && fair > 1 && gets < fair / 20 && !isStarting(world, each, now, rampUp) && !isSilent(each),
