@@ -181,15 +181,6 @@ test('a button’s fault is said to outlast another repair, and a repair names t
   )
 })
 
-test('harm that returns after a lull is not told as the result of the beat before it', async () => {
-  expect(
-    await textOf(
-      '#/feedback-loops/play?arrivalRate=1.417&peakPeriod=600000&actsAfter=60000&timeout=60000' +
-        '&acts=611460:tries=3;822180:pause;1118400:errors=0.37&at=1935960',
-    ),
-  ).toContain('trouble returned')
-})
-
 test('the action behind most of the harm gets its response and its own end, although a fault follows', async () => {
   const acts = '12400:arrivalRate=60;24200:arrivalRate=2;29900:stop;36100:start'
   const { beats } = await tellLink(`#/cascading-timeouts/play?acts=${acts}&at=45000`)

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { isCalm } from '../../src/contract/caption.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
@@ -40,6 +40,19 @@ function expectAgreement(lab: AnyLab, scenario: Scenario, { beats }: Incident): 
   expect(tone, `“${text}” beside “${caption!.text}”`).toBe(condition!.tone)
   if (isCalm(caption!) !== isCalm(condition!))
     expect(caption, text).toMatchObject({ tone: expect.not.stringMatching(/fine|idle/) })
+}
+
+/** Returns a function that lists the titles of each main response that has occurred since, the most important first. */
+async function spyOnResponses({ id }: AnyLab): Promise<() => readonly (readonly string[])[]> {
+  const rules = (await loadBeats(id)).mechanism?.rules.filter(({ isDetail, role }) => role === 'response' && !isDetail)
+  const spies = rules?.map((rule) => vi.spyOn(rule, 'tell')) ?? []
+  onTestFinished(() => {
+    for (const spy of spies) spy.mockRestore()
+  })
+  return () =>
+    spies
+      .map(({ mock }) => mock.results.flatMap(({ value }) => (value ? [value[0] as string] : [])))
+      .filter((titles) => titles.length > 0)
 }
 
 const playFault = (lab: AnyLab, { end, start }: PlayFault, set: ParamValues = {}) =>
@@ -89,7 +102,11 @@ describe.each(labs)('the beats of $id', (lab) => {
 
   test.each(faults)('tell $key while it lasts and afterwards', async (fault) => {
     const session = await playFault(lab, fault)
+    const listResponses = await spyOnResponses(lab)
     const incident = askBeats(session)
+    const told = incident.beats.map(({ title }) => title).join(' ')
+    const [main] = listResponses()
+    expect(main?.some((title) => told.includes(title)) ?? true, `“${main?.[0]}” is told`).toBe(true)
     expectStory(incident)
     expectAgreement(lab, session.handle({ id: 0, kind: 'inspect' }).scenario, incident)
     expect(incident.beats[0]!.text).toMatch(/^You /)

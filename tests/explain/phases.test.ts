@@ -5,6 +5,9 @@ import { tellLink } from './ask-beats.ts'
 const tell = async (lab: string, query: string) =>
   (await tellLink(`#/${lab}/play?${query}`)).beats.map(({ text }) => text.replaceAll('**', '')).join('\n')
 
+const DELAY_AND_LOAD =
+  'rule=sum&acts=50876:delay=1500;52544:delay=2500;94608:delay=2000;96146:delay=500;97417:delay=0;115272:more'
+
 test.each([
   [
     'a drag that left its extreme in trouble and came back is told with its turn',
@@ -135,6 +138,66 @@ test.each([
     'acts=3000:stampede&at=6000',
     /\d+ reads had to wait/,
   ],
+  [
+    'a recovery without a beat is told with the next fault',
+    'oscillation',
+    `${DELAY_AND_LOAD}&at=199483`,
+    /to 0 ms\.\nThe run had recovered\. You set the load/,
+  ],
+  [
+    'a later fault is told before the lesser effects of the first',
+    'autoscaling',
+    'acts=100000:rate=1650;120000:rate=350;136000:rate=1450;165000:crashRate=320;184000:crashRate=0&at=300000',
+    /“Crashes per hour” to 320/,
+  ],
+  [
+    'earlier trouble without harm is said to be left out',
+    'feedback-loops',
+    'arrivalRate=8.5&timeout=10000&acts=61690:pause;95000:errors=0.54&at=110000',
+    /leaves out an earlier incident/,
+  ],
+  [
+    'producers pause when the signal arrives, although the queue is full by then',
+    'backpressure',
+    'acts=5675:stop;7034:burst(items=20);11792:heal&at=23299',
+    /they pause[\s\S]*You restored/,
+  ],
+  [
+    'a backlog that a large queue absorbs is told',
+    'backpressure',
+    'acts=4588:capacity=800;9028:burst(items=100)&at=15000',
+    /pile up[\s\S]*\d+ items are waiting/,
+  ],
+  [
+    'producers that ignore backpressure are said to',
+    'backpressure',
+    'reaction=ignore&acts=6218:burst(items=20)&at=9000',
+    /ignore backpressure/,
+  ],
+  [
+    'requests that are slow by themselves are not put down to a fault',
+    'api-gateway',
+    'arrivalRate=0.8&serviceTime=2000&tryTimeout=10000&timeout=30000&acts=20000:noisy&at=23000',
+    /the work itself takes long/,
+  ],
+  [
+    'a shortage under repeated crashes is not put down to scaling',
+    'autoscaling',
+    'acts=30000:rate=2500;40000:crashRate=600&at=120000',
+    /and crashes continue/,
+  ],
+  [
+    'an outcome within a slow swing names its cause',
+    'oscillation',
+    'acts=20000:delay=60000;30000:more&at=200000',
+    /keep causing repeated corrections/,
+  ],
+  [
+    'a healthy outcome does not count a young rumor',
+    'gossip',
+    'acts=4000:fanout=3&at=6500',
+    /next rumor is on its way/,
+  ],
 ])('%s', async (_, lab, query, told) => expect(await tell(lab, query)).toMatch(told))
 
 test.each([
@@ -178,7 +241,7 @@ test.each([
   [
     'a sender that waits for acknowledgements is not starved',
     'traffic-shaper',
-    'roundTrip=1200&acts=2000:mislabel&at=16000',
+    'roundTrip=1200&target=300&interval=6000&acts=2000:mislabel&at=16000',
     /“Mislabelled”/,
   ],
   [
@@ -204,5 +267,49 @@ test.each([
     'traffic-shaper',
     'acts=2923:mislabel;6000:lostOnWay=0.122;7871:repair&at=9186',
     /added little/,
+  ],
+  [
+    'a fault that changed the mechanism’s response is no bystander',
+    'circuit-breaker',
+    'acts=7600:arrivalRate=100;16000:kill&at=22400',
+    /added little/,
+  ],
+  [
+    'a preset’s value is not tested in a run whose settings are all on another scale',
+    'rate-limiting',
+    'patternRate=0.333&background=0.033&window=180000&refill=0.067&userRate=0.067&latency=300' +
+      '&acts=43000:burst;70000:patternCalls=250&at=200000',
+    /In a replay/,
+  ],
+  [
+    'corrections are not called late once the delay is gone',
+    'oscillation',
+    `${DELAY_AND_LOAD}&at=125000`,
+    /to 0 ms[\s\S]*late correction/,
+  ],
+  [
+    'credit that a new setting withdrew has not been used up',
+    'backpressure',
+    'reaction=credit&acts=4479:burst(items=20);8290:prefetch=30&at=12000',
+    /to 30[\s\S]*used them all/,
+  ],
+  [
+    'the end of a surge is not credited with a later fall of the load',
+    'autoscaling',
+    'evaluatePeriod=60000&acts=92000:surge;110000:rate=2250;205000:rate=480&at=240000',
+    /surge ended/,
+  ],
+  [
+    'calls that also lose packets are not said to suffer from their wait alone',
+    'traffic-shaper',
+    'acts=2048:lostOnWay=0.072;2930:mislabel&at=8965',
+    /waited up to/,
+  ],
+  [
+    'the state after an earlier incident is not that before any action',
+    'hierarchical-control',
+    'rate=3&moveEvery=100000&budget=40&reportEvery=10000' +
+      '&acts=93680:cutAll;161750:heal;213770:reportEvery=100000&at=394080',
+    /before any action/,
   ],
 ])('%s', async (_, lab, query, untold) => expect(await tell(lab, query)).not.toMatch(untold))

@@ -116,14 +116,13 @@ function findTurningPoint(
   }
 }
 
-/** Earlier trouble counts if it did harm, or still lasted when the incident began. */
+/** Trouble after an earlier action is an incident. Before any action, it counts if it did harm or still lasted. */
 function findEarlierTrouble(recorded: RecordedRun, { episodes, start }: IncidentSpan): IncidentAccount['preceded'] {
-  function hasTroubleBefore(time: Millis): boolean {
-    const harm = traceHarm(recorded, { start: 0, end: time - 1 })
-    return harm !== undefined && (!harm.calm || harm.figure !== undefined)
-  }
-  if (episodes.length === 0 || !hasTroubleBefore(start)) return undefined
-  return hasTroubleBefore(recorded.history.acts[0]!.at) ? 'trouble' : 'incident'
+  if (episodes.length === 0) return undefined
+  const actedAt = recorded.history.acts[0]!.at
+  const harm = traceHarm(recorded, { start: actedAt < start ? actedAt : 0, end: start - 1 })
+  if (actedAt < start) return harm && 'incident'
+  return harm && (!harm.calm || harm.figure) ? 'trouble' : undefined
 }
 
 /** Works out what happened in an incident. It replays copies of the run, and yields its progress whenever the budget expires. */
@@ -140,10 +139,9 @@ export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generat
   const lasting = span?.episodes.filter((each) => each.isFault && each.end === undefined) ?? []
   const preceded = span && findEarlierTrouble(recorded, span)
   const phases = observed ? listPhases(observed, gestures) : []
-  const didHarm = ({ control }: Episode): boolean =>
+  const hadEffect = ({ control }: Episode): boolean =>
     phases.some(
-      ({ caused, gesture }) =>
-        gestures[gesture]?.control === control && caused.some(({ beat }) => beat.role === 'harm'),
+      ({ caused, gesture }) => gestures[gesture]?.control === control && caused.some((each) => !each.isRecovery),
     )
   const minor =
     span && observed && harm?.figure
@@ -152,7 +150,7 @@ export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generat
   // A fault that outlasts another's repair can be why the trouble goes on.
   const mayProlong = (each: Episode): boolean =>
     !harm?.calm && lasting.includes(each) && gestures.at(-1)?.kind === 'back'
-  const bystanders = minor.filter((each) => !didHarm(each) && !mayProlong(each))
+  const bystanders = minor.filter((each) => !hadEffect(each) && !mayProlong(each))
   const suspects = span?.episodes.filter(({ control }) => !bystanders.some((each) => each.control === control)) ?? []
   const turningPoint = span && harm && findTurningPoint(recorded, span, harm, gestures, observed?.sightings)
   const culprit = bystanders.length > 0 ? findCulprit(suspects, harm?.rises ?? []) : outline?.culprit

@@ -16,7 +16,12 @@ export interface Phase {
   readonly caused: readonly Sighting[]
   /** The sightings that a replay without the gesture has at the same instant. */
   readonly unrelated: readonly Sighting[]
+  /** Whether the gesture before had ended, and the run was healthy again after trouble, when this one began. */
+  readonly followsRecovery: boolean
 }
+
+/** A run is healthy again after this many healthy readings in a row. */
+const HEALTHY_READINGS = 3
 
 /** Selects each rule's first sighting, and orders them from the most important rule. */
 export const selectFirsts = (sightings: readonly Sighting[]): readonly Sighting[] =>
@@ -72,6 +77,12 @@ export function listPhases(observed: Observations, gestures: readonly Gesture[])
       ),
     ]
     const effects = [...new Set(ranked)].filter(({ isDetail }) => !isDetail)
-    return { gesture: gestures.indexOf(gesture!), sightings, effects, caused, unrelated }
+    const start = gesture?.positions[0]?.time ?? 0
+    const tones = observed.outcomes.filter(({ position }) => position.time < start).map(({ tone }) => tone)
+    const followsRecovery =
+      (deliberate[index - 1]?.endedAt ?? Infinity) < start &&
+      tones.some((tone) => tone !== 'fine' && tone !== 'idle') &&
+      tones.slice(-HEALTHY_READINGS).every((tone) => tone === 'fine')
+    return { gesture: gestures.indexOf(gesture!), sightings, effects, caused, unrelated, followsRecovery }
   })
 }

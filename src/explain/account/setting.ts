@@ -44,7 +44,10 @@ function canVary({ params }: AnyLab, name: string, isWhole: boolean): boolean {
 export const listChanged = (values: ParamValues, others: ParamValues): readonly string[] =>
   Object.keys(others).filter((name) => values[name] !== others[name])
 
-/** Returns the earlier values of the settings that the user changed, the latest change first. */
+/**
+ * Returns the earlier values of the settings that the user changed, the latest change first. A run that differs from
+ * every preset in many settings is a system of its own, in which a preset's value can be out of scale.
+ */
 function readEarlierValues({ history, lab }: RecordedRun, params: ParamValues): ParamValues {
   const preset = [PLAY, ...lab.presets.map(({ key }) => key)]
     .map((key) => presetScenario(lab, key).params)
@@ -52,7 +55,7 @@ function readEarlierValues({ history, lab }: RecordedRun, params: ParamValues): 
       listChanged(history.params, each).length < listChanged(history.params, best).length ? each : best,
     )
   const earlier = {
-    ...preset,
+    ...(listChanged(history.params, preset).length <= MAX_CANDIDATES && preset),
     ...Object.fromEntries(listChanged(params, history.params).map(withValueOf(history.params))),
   }
   const changedAt = (name: string): number => history.acts.findLastIndex(({ set }) => set?.[name] !== undefined)

@@ -3,16 +3,15 @@ import type { AnyLab } from '../../contract/lab.ts'
 import type { Episode } from '../../scenario/episodes.ts'
 import type { IncidentAccount } from '../account/index.ts'
 import type { Sighting } from '../account/observe.ts'
-import type { Trouble } from '../account/troubles.ts'
 import { comparePositions } from '../moments.ts'
 import type { Beat } from '../types.ts'
 import { type Action, fitsBeat } from './action-beat.ts'
 
-const RELAPSE_SENTENCE = 'That passed, but trouble returned.'
+const RECOVERY_SENTENCE = 'The run had recovered.'
 const UNRELATED_SENTENCE = 'That was not the cause of the next event.'
 const EARLIER_TROUBLE_SENTENCES = {
   trouble: 'The run had shown trouble even before any action.',
-  incident: 'This story leaves out an earlier incident, and its harm.',
+  incident: 'This story leaves out an earlier incident, also in its counts.',
 } as const
 
 /** Adds a sentence to a beat, if it fits. It takes the place of what an action's control stands for. */
@@ -22,17 +21,22 @@ function addSentence(beats: readonly Beat[], index: number, sentence: string): r
   return text && fitsBeat(text) ? beats.with(index, { ...beat, text }) : undefined
 }
 
-/** Says so if the run recovered between a beat and the one before it, which would otherwise read as its cause. */
-function markReturn(beat: Beat, previous: Beat | undefined, troubles: readonly Trouble[]): Beat {
-  if (!previous || beat.role === 'action' || previous.role === 'action' || previous.tone === 'fine') return beat
-  const hasRecovered = troubles.some(
-    ({ end }, index) =>
-      end && end.time > previous.position.time && (troubles[index + 1]?.start.time ?? Infinity) <= beat.position.time,
-  )
-  // A caution can also report a routine response, such as a scale-down.
-  const isTrouble = beat.role === 'harm' || beat.tone === 'failed'
-  const text = `${RELAPSE_SENTENCE} ${beat.text}`
-  return hasRecovered && isTrouble && fitsBeat(text) ? { ...beat, text } : beat
+/** Puts a recovery that has no beat before the action that followed it. `next` is the action after that one. */
+function addRecovery(
+  beats: readonly Beat[],
+  previous: Action,
+  action: Action,
+  next: Action | undefined,
+): readonly Beat[] {
+  const findFirstFrom = (each: Action): number =>
+    beats.findIndex(({ position }) => comparePositions(position, each.positions[0]!) >= 0)
+  const index = findFirstFrom(action)
+  const beat = beats[index]
+  const isOwnBeat =
+    beat?.role === 'action' && index > findFirstFrom(previous) && !(next && findFirstFrom(next) === index)
+  if (!isOwnBeat || beats.slice(0, index).findLast(({ tone }) => tone !== 'plain')?.tone === 'fine') return beats
+  const text = [beat.text, beat.title].map((each) => `${RECOVERY_SENTENCE} ${each}`).find(fitsBeat)
+  return text ? beats.with(index, { ...beat, text }) : beats
 }
 
 const labelOf = (lab: AnyLab, { control, kind }: Episode): string =>
@@ -45,14 +49,14 @@ function tellLasting(lab: AnyLab, fault: Episode): string {
     : `${labelOf(lab, fault)} has not been undone.`
 }
 
-/** Adds what a story's order would otherwise hide: earlier trouble, a lull, a harmless action and a lasting fault. */
+/** Adds what a story's order would otherwise hide: earlier trouble, a recovery, a bystander and a lasting fault. */
 export function addContext(
   lab: AnyLab,
   chosen: readonly Beat[],
   actions: readonly Action[],
-  { bystanders, harm, lasting, observed, phases, preceded }: IncidentAccount,
+  { bystanders, lasting, observed, phases, preceded }: IncidentAccount,
 ): readonly Beat[] {
-  let beats: readonly Beat[] = chosen.map((beat, index) => markReturn(beat, chosen[index - 1], harm?.troubles ?? []))
+  let beats = chosen
   /** Adds a sentence to the first of some beats that has room. */
   function add(sentence: string, ...indices: readonly number[]): void {
     beats = indices.map((index) => addSentence(beats, index, sentence)).find(Boolean) ?? beats
@@ -83,5 +87,7 @@ export function addContext(
   const fault = lasting.findLast(seemsOver)
   const lastAction = fault?.control === latest?.control ? -1 : beats.findLastIndex(({ role }) => role === 'action')
   if (fault) add(tellLasting(lab, fault), beats.length - 1, lastAction)
+  for (const { followsRecovery, gesture } of phases)
+    if (followsRecovery) beats = addRecovery(beats, actions[gesture - 1]!, actions[gesture]!, actions[gesture + 1])
   return beats
 }

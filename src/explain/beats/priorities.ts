@@ -80,10 +80,8 @@ export function listByPriority(parts: StoryParts): Priorities {
     return isCulprit && startOf(action).time <= culprit.worst.position.time
   })
   const deliberate = selectDeliberate(actions)
-  const firstAndLastUses = deliberate.filter((action) => {
-    const uses = deliberate.filter(({ control }) => control === action.control)
-    return action === uses[0] || action === uses.at(-1)
-  })
+  const usesOf = (action: Action) => deliberate.filter(({ control }) => control === action.control)
+  const firstAndLastUses = deliberate.filter((each) => each === usesOf(each)[0] || each === usesOf(each).at(-1))
   const response = main.find(isResponse)
   const turn = turningPoint?.response
   const isToldByTurn =
@@ -100,6 +98,7 @@ export function listByPriority(parts: StoryParts): Priorities {
     actions[worst?.gesture ?? -1],
     isToldByTurn ? undefined : response,
     main.find(isHarm),
+    ...deliberate.filter((action) => action.kind === 'cause' && action === usesOf(action)[0]),
     phases[0]?.effects[0],
     worst?.effects.find(isHarm) ?? worst?.caused.find(isHarm),
     worst?.effects[0],
