@@ -539,3 +539,11 @@ test('a total that rises without any action is not told after a harmless one', a
   const { moments } = askWhy(await open('push-or-pull', '1000:resyncEvery=6000', 30_000))
   expect(moments!.map(({ kind }) => kind)).toEqual(['action'])
 })
+
+test('a repair is not charged with the harm of the values that its drag passed', async () => {
+  const down =
+    '4580:ttl=1000;4910:ttl=900;5260:ttl=700;5610:ttl=500;5940:ttl=300;6620:ttl=250;6970:ttl=150;7550:ttl=100'
+  const up = '14620:ttl=150;14920:ttl=250;15550:ttl=300;15870:ttl=500;16220:ttl=900;16570:ttl=1000;17250:ttl=1500'
+  const { account } = askWhy(await open('distributed-lock', `${down};${up}`, 21_494))
+  expect(account!.join(' ')).toMatch(/that helped: the storage accepted \d+ valid writes instead of \d+\./)
+})

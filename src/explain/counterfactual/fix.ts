@@ -64,7 +64,10 @@ export function measureGain(
   // A stuck request's latency is counted only when the fault ends, so a higher peak is not a cost of the fix.
   const endsFault = listTakenBack(replays, replays.latest).some(({ isFault }) => isFault)
   const priced = figures.filter(([, figure]) => isHarm(figure) && !(endsFault && figure.isPeak))
-  const prices = compare(priced, total, unfixed.total).filter(({ isBetter }) => !isBetter)
+  const listPrices = (fixed: Amounts) => compare(priced, fixed.total, unfixed.total).filter(({ isBetter }) => !isBetter)
+  // The values that a drag passes can do harm that its last value does not.
+  const lasting = listPrices((replays.jump && replays.without(replays.jump)) ?? replays.actual)
+  const prices = listPrices(replays.actual).filter(({ key }) => lasting.some((each) => each.key === key))
   const [lead] = prefer(changes, ({ figure }) => isHarm(figure) || figure.isSymptom === true)
   return gain && lead?.isBetter ? [gain, ...prices.slice(0, 1)] : []
 }

@@ -21,6 +21,8 @@ export interface ReplaySet extends Inspected, Replays {
   readonly repeats: readonly Removal[]
   /** The latest action, which may be a fix. */
   readonly latest: ControlUses
+  /** If the latest action dragged a setting of the mechanism, the change that replaces it with its last value. */
+  readonly jump: Removal | undefined
   /** The causes that the lab offers. */
   readonly suspects: readonly (Cause & Removal)[]
   /** A recorded cause that no replay can remove. */
@@ -128,9 +130,18 @@ export function* runReplays(
   const latest = effect.caption ? findLatestAction(lab, history, episodes) : []
   const repeats = controls.flatMap((uses) => listRepeats(episodes, uses)).slice(-MAX_EPISODES)
   const removals = [[], ...controls].flatMap((acts) => [{ acts }, allBut({ ...inspected, controls, episodes }, acts)])
-  const results = yield* replayWithout(inspected, effect, [...removals, { acts: latest }, ...repeats, ...suspects])
+  const isTuning =
+    latest.length > 1 && episodes.some(({ acts, group }) => group === 'mechanism' && acts.includes(latest[0]!))
+  const jump = isTuning ? { acts: latest, restored: history.acts[latest.at(-1)!]!.set } : undefined
+  const results = yield* replayWithout(inspected, effect, [
+    ...removals,
+    { acts: latest },
+    ...(jump ? [jump] : []),
+    ...repeats,
+    ...suspects,
+  ])
   const actual = results.without({ acts: [] })
   const isComplete = all.length === controls.length && results.firstAct === 0
-  const tested = { episodes, controls, repeats, latest, suspects, untested: findUntested(candidates), isComplete }
+  const tested = { episodes, controls, repeats, latest, jump, suspects, untested: findUntested(candidates), isComplete }
   return actual && { ...inspected, ...results, ...tested, actual }
 }

@@ -30,7 +30,7 @@ export const without = defineWithout<typeof params, PressureWorld>({
   hint: ({ consumerState }) => (consumerState === 'up' ? 'Stop the consumers.' : ''),
   gains: {
     lost: {
-      label: 'Items lost or never served',
+      label: 'Items lost or overdue',
       causes: ['dropped'],
       text: '{n} {item was|items were} lost or overdue',
       read: (world, values, now) => probes.lost.read(world, values, now) + overdue.count(world, values, now),
