@@ -147,7 +147,10 @@ test.each([
   [
     'a later fault is told before the lesser effects of the first',
     'autoscaling',
-    'acts=100000:rate=1650;120000:rate=350;136000:rate=1450;165000:crashRate=320;184000:crashRate=0&at=300000',
+    'acts=97167:rate=650;99989:rate=1050;103339:rate=1450;106327:rate=1650;109152:rate=1300;111384:rate=650;' +
+      '113784:rate=350;117276:rate=600;119924:rate=1150;123142:rate=1450;159247:crashRate=20;162302:crashRate=80;' +
+      '165692:crashRate=160;168928:crashRate=240;170991:crashRate=300;173801:crashRate=320;176908:crashRate=270;' +
+      '179340:crashRate=160;181362:crashRate=50;183666:crashRate=0&at=220000',
     /“Crashes per hour” to 320/,
   ],
   [
@@ -192,12 +195,14 @@ test.each([
     'acts=20000:delay=60000;30000:more&at=200000',
     /keep causing repeated corrections/,
   ],
+  ['a healthy outcome does not count a young rumor', 'gossip', 'acts=4000:fanout=3&at=6500', /spread as usual/],
   [
-    'a healthy outcome does not count a young rumor',
-    'gossip',
-    'acts=4000:fanout=3&at=6500',
-    /next rumor is on its way/,
+    'a breaker that stays open without a fault gives its recovery timeout',
+    'circuit-breaker',
+    'openWait=180000&acts=3000:kill;8000:heal&at=20000',
+    /recovery timeout is 3 min/,
   ],
+  ['a restarted node ends up alive', 'gossip', 'acts=4443:crash;22664:restart&at=30000', /every running node as alive/],
 ])('%s', async (_, lab, query, told) => expect(await tell(lab, query)).toMatch(told))
 
 test.each([
@@ -241,7 +246,7 @@ test.each([
   [
     'a sender that waits for acknowledgements is not starved',
     'traffic-shaper',
-    'roundTrip=1200&target=300&interval=6000&acts=2000:mislabel&at=16000',
+    'roundTrip=1200&target=300&interval=6000&acts=175740:mislabel&at=190000',
     /“Mislabelled”/,
   ],
   [
@@ -276,9 +281,9 @@ test.each([
   ],
   [
     'a preset’s value is not tested in a run whose settings are all on another scale',
-    'rate-limiting',
-    'patternRate=0.333&background=0.033&window=180000&refill=0.067&userRate=0.067&latency=300' +
-      '&acts=43000:burst;70000:patternCalls=250&at=200000',
+    'without-consensus',
+    'rate=0.033&saleEvery=900000&gossipEvery=60000&latency=3000&slowDelay=60000&writeTime=6000' +
+      '&acts=461160:loss=0.76;610680:rate=0.65&at=1000620',
     /In a replay/,
   ],
   [
@@ -296,13 +301,13 @@ test.each([
   [
     'the end of a surge is not credited with a later fall of the load',
     'autoscaling',
-    'evaluatePeriod=60000&acts=92000:surge;110000:rate=2250;205000:rate=480&at=240000',
+    'policy=tracking&evaluatePeriod=60000&metricPeriod=60000&acts=92532:surge;110000:rate=2250;205000:rate=480&at=330000',
     /surge ended/,
   ],
   [
     'calls that also lose packets are not said to suffer from their wait alone',
     'traffic-shaper',
-    'acts=2048:lostOnWay=0.072;2930:mislabel&at=8965',
+    'scheduler=wfq&acts=2048:lostOnWay=0.072;2930:mislabel&at=8965',
     /waited up to/,
   ],
   [
@@ -311,5 +316,23 @@ test.each([
     'rate=3&moveEvery=100000&budget=40&reportEvery=10000' +
       '&acts=93680:cutAll;161750:heal;213770:reportEvery=100000&at=394080',
     /before any action/,
+  ],
+  [
+    'a fault that follows another’s repair and lasts is no bystander',
+    'health-checks',
+    'liveReads=none&acts=13000:hungShare=0.95;27600:hungShare=0;37300:hang;43500:dbDown&at=74000',
+    /database down” added little/,
+  ],
+  [
+    'an action that ended the harm is no bystander',
+    'hysteresis',
+    'acts=25000:wild;34000:level=0.94&at=62000',
+    /added little/,
+  ],
+  [
+    'finished waits are not counted beside readers that still wait',
+    'thundering-herd',
+    'acts=3000:stampede;5000:stampede&at=5100',
+    /had to wait/,
   ],
 ])('%s', async (_, lab, query, untold) => expect(await tell(lab, query)).not.toMatch(untold))

@@ -10,7 +10,7 @@ import type { Trouble } from './troubles.ts'
 
 /** At most this many sliders or buttons are tested, because each costs a replay. */
 const MAX_CONTROLS = 2
-/** An action that adds less than this share to every figure is a bystander. */
+/** An action that changes every figure by less than this share is a bystander. */
 const MIN_SHARE = 0.1
 
 /**
@@ -40,7 +40,7 @@ export function* findBystanders(
     const other = hadTimeToAct && (yield* measureReplay(recorded, start, position, { acts }))
     if (
       other &&
-      !figures.some(([key]) => run.recent[key]! - other.recent[key]! > MIN_SHARE * Math.abs(run.recent[key]!))
+      !figures.some(([key]) => Math.abs(run.recent[key]! - other.recent[key]!) > MIN_SHARE * Math.abs(run.recent[key]!))
     )
       bystanders.push(own[0]!)
   }

@@ -149,7 +149,9 @@ export function* accountFor(recorded: RecordedRun, query: AccountQuery): Generat
       : []
   // A fault that outlasts another's repair can be why the trouble goes on.
   const mayProlong = (each: Episode): boolean =>
-    !harm?.calm && lasting.includes(each) && gestures.at(-1)?.kind === 'back'
+    !harm?.calm &&
+    lasting.includes(each) &&
+    gestures.some(({ control, kind }) => kind === 'back' && control !== each.control)
   const bystanders = minor.filter((each) => !hadEffect(each) && !mayProlong(each))
   const suspects = span?.episodes.filter(({ control }) => !bystanders.some((each) => each.control === control)) ?? []
   const turningPoint = span && harm && findTurningPoint(recorded, span, harm, gestures, observed?.sightings)

@@ -91,7 +91,8 @@ const outcomes: Outcomes<typeof params, BreakerWorld, BreakerCondition> = {
       : [
           'Callers are rejected.',
           `The breaker is **open**${isDown ? ', and the backend is still down' : ''}. ` +
-            `Callers get ${rejection(run)} at once, until test calls succeed.`,
+            `Callers get ${rejection(run)} at once, until test calls succeed.` +
+            (isFaulty(run) ? '' : ` Its recovery timeout is ${formatDuration(run.params.openWait)}.`),
         ]
   },
   probeHangs: ({ probeTimeout }) => [

@@ -114,7 +114,7 @@ const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseCondition> = {
   releasing: (figures, run) =>
     withLosses(run, [
       'A release is under way.',
-      `A ${figures.isHealthy ? '' : 'faulty '}release is **under way**, ` +
+      `A ${figures.isHealthy ? 'healthy' : 'faulty'} release is **under way**, ` +
         `and gets ${describeShare(figures)}.${figures.failedCheck ? ' Its latest check failed.' : ''}`,
       `version${figures.canaryVersion}`,
     ]),

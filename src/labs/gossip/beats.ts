@@ -46,9 +46,9 @@ const SPLIT_WORDING: Wording = [
 ]
 
 /** Says how the incident has left the membership lists, as a further sentence. */
-function describeViews({ before, world: { detector, replicas, stats } }: Run): string {
+function describeViews({ before, follows, world: { detector, replicas, stats } }: Run): string {
   if (detector === 'off' || stats.stateCounts[0] !== replicas.up || stats.unknown.length > 0) return ''
-  if (stats.falseDeaths > before.stats.falseDeaths)
+  if (stats.falseDeaths > before.stats.falseDeaths || (follows('declared') && replicas.up === replicas.nodes.used))
     return ` Node n${stats.observer} counts every running node as alive again.`
   return replicas.up < replicas.nodes.used ? ' The remaining nodes all know who is down.' : ''
 }
@@ -74,7 +74,7 @@ const outcomes: Outcomes<typeof params, GossipWorld, GossipCondition> = {
     const loss = run.params.loss > 0 ? ' The network still loses messages.' : ''
     const rest = describeMisses(run) + (describeViews(run) || loss)
     // The count of a rumor that has only just begun would read as a failure.
-    if (phase === 'spreading') return ['Gossip goes on.', `The next rumor is **on its way**.${rest}`]
+    if (phase === 'spreading' && !loss) return ['Gossip goes on.', `Rumors **spread as usual**.${rest}`]
     return [informedNodes < up ? 'Gossip goes on.' : 'The newest rumor reached every node.', reach + rest]
   },
   missed: ({ missedNodes, obstacle, phase }) => [

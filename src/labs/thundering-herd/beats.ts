@@ -16,7 +16,10 @@ const countFailed = ({ before, world }: Run): number => world.reads.failed - bef
 function describeLosses(run: Run): string {
   if (countFailed(run) > 0) return `${formatCount(countFailed(run), 'reads')} failed along the way.`
   const waited = run.world.reads.waited - run.before.reads.waited
-  return waited > 0 ? `${formatCount(waited, 'reads')} had to wait, but none failed.` : 'No read failed.'
+  // A wait is counted only when it ends.
+  return waited > 0 && run.world.readers.used === 0
+    ? `${formatCount(waited, 'reads')} had to wait, but none failed.`
+    : 'No read failed.'
 }
 
 /** Tells who is waiting for the database or, if nobody is, the rest of the condition. */
