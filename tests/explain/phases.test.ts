@@ -301,7 +301,8 @@ test.each([
   [
     'the end of a surge is not credited with a later fall of the load',
     'autoscaling',
-    'policy=tracking&evaluatePeriod=60000&metricPeriod=60000&acts=92532:surge;110000:rate=2250;205000:rate=480&at=330000',
+    'policy=tracking&evaluatePeriod=60000&metricPeriod=60000' +
+      '&acts=92532:surge;110000:rate=2250;205000:rate=480&at=330000',
     /surge ended/,
   ],
   [
