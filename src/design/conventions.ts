@@ -84,6 +84,8 @@ export interface Conventions {
   readonly graphs?: readonly StateGraph[]
   /** Returns the role that its arrows give a state without a conventional name. */
   findRole?(entering: readonly InformalArrow[], leaving: readonly InformalArrow[]): string | undefined
+  /** The event that a new member waits for before it is used. A state that waits for it should say what it decides. */
+  readonly admittedBy?: string
   /** True if a flowchart whose paths all end in states classifies each result, whatever the state was before. */
   readonly classifies?: boolean
   /** Words in a flowchart node that make a decision, in matching order. */

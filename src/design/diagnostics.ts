@@ -74,6 +74,8 @@ export interface Remedy {
   readonly condition?: string
   /** True if the design cannot do its job at all, so that no saved result depends on this reading. */
   readonly defeats?: boolean
+  /** True if the warning only lists words, which may be harmless. */
+  readonly isMinor?: boolean
 }
 
 /** Maximum number of diagnostics for a design that cannot run. */
@@ -86,6 +88,8 @@ export class DiagnosticCollector {
   readonly all: Diagnostic[] = []
   /** True after a warning that `defeats` the design. */
   isDefeated = false
+  /** The messages of the minor warnings. */
+  readonly minor = new Set<string>()
   readonly source: string
   readonly #lines: readonly string[]
 
@@ -133,6 +137,7 @@ export class DiagnosticCollector {
   warn(line: number, message: string, remedy: Remedy = {}): void {
     const { completion, condition, parts, replacement, swap, words = condition ?? '' } = remedy
     this.isDefeated ||= remedy.defeats === true
+    if (remedy.isMinor) this.minor.add(message.replace(LINE_BREAK, ' '))
     const fix = completion ? this.#insertAfter(line, completion) : swap && this.#swap(line, swap)
     this.#note({
       ...this.#create('note', line, message, words, replacement),

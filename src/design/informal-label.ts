@@ -26,10 +26,16 @@ export interface Interpretation {
 type Ends = Omit<InformalArrow, 'words'>
 
 /** A task supplies no rule. Elsewhere, words that count, wait or deny may say more than the arrow's ends do. */
-function findImplied(arrow: InformalArrow, { conventions, isTask }: DesignVocabulary): readonly string[] | undefined {
+function findImplied(
+  arrow: InformalArrow,
+  { conventions, events, isTask }: DesignVocabulary,
+): readonly string[] | undefined {
   const { isThreshold, isTimer, outcome, quantities, text } = arrow.words
   const saysMore = isThreshold || isTimer || outcome === 'failure' || quantities.length > 0 || dropDenied(text) !== text
-  const rule = isTask || saysMore || !/[a-z]{3}/.test(text) ? undefined : conventions.implied?.(arrow)
+  if (isTask || saysMore || !/[a-z]{3}/.test(text)) return undefined
+  // In “restart, state is wiped”, a notification is followed by a remark.
+  const [, ...notifications] = Object.keys(events)
+  const rule = conventions.implied?.(arrow) ?? notifications.find((event) => text.startsWith(`${event},`))
   return rule === undefined ? undefined : [rule]
 }
 

@@ -35,10 +35,13 @@ export interface ParsedDesign {
   readonly parts: DesignParts | undefined
 }
 
-/** Sort order: errors, warnings and notes. Within each, those that the user can act on come first. */
-function getPriority({ fix, idle, isWarning, question, runsAs, severity }: Diagnostic): number {
-  if (isWarning || idle) return 2
-  if (severity === 'note') return runsAs ? 5 : fix?.lines.includes('\n') ? 3 : 4
+/** Sort order: errors, warnings, minor warnings and notes. Within each, those that the user can act on come first. */
+function getPriority(
+  { fix, idle, isWarning, message, question, runsAs, severity }: Diagnostic,
+  { minor }: DiagnosticCollector,
+): number {
+  if (isWarning || idle) return minor.has(message) ? 3 : 2
+  if (severity === 'note') return runsAs ? 6 : fix?.lines.includes('\n') ? 4 : 5
   return severity === 'stops' ? 0 : fix || question ? 1 : 2
 }
 
@@ -112,7 +115,7 @@ function parseAs(isInformal: boolean, text: string, vocabulary: DesignVocabulary
     reportUnreadWords(texts, outline, vocabulary, diagnostics)
     if (outline.flowchart) reportUnreadParts(design, outline, vocabulary, diagnostics)
   }
-  diagnostics.all.sort((a, b) => getPriority(a) - getPriority(b) || a.line - b.line)
+  diagnostics.all.sort((a, b) => getPriority(a, diagnostics) - getPriority(b, diagnostics) || a.line - b.line)
   const parts =
     design &&
     (isFlowchart

@@ -22,6 +22,9 @@ const EXTERNAL_EVENTS = anyOf(
 const REFUSAL = /fail|error|den[iy]|reject|held|busy|exists|block|conten|conflict|wait/
 /** A loop with these words changes the lock's holder. */
 const TAKEOVER = /reclaim|steal|take ?over|expired|stale/
+/** Words that start a timer again. Without an event before it, “reset timeout” is only the timer's name. */
+const RESTART =
+  /\b(?:restart|extend|refresh|resets)|(?:[,(/]|\band|\bfail\w*) ?reset\b|\breset (?:the|cool)|timer reset/
 
 class OutcomeCheck {
   readonly #design: Design
@@ -51,10 +54,10 @@ class OutcomeCheck {
   }
 
   run(): void {
-    const { flowchart, initial } = this.#design
+    const { flowchart } = this.#design
     for (const index of this.#reached)
       if (flowchart) this.#checkStep(index)
-      else if (!this.#checkDescription(index) && index !== initial) this.#checkState(index)
+      else if (!this.#checkDescription(index)) this.#checkState(index)
     for (const label of this.#outline.labels) {
       if (label.to === undefined || !this.#reached.has(this.#indexOf(label.from))) continue
       if (!label.inert) this.#checkDirection(label)
@@ -183,7 +186,7 @@ class OutcomeCheck {
     })
   }
 
-  /** Reports a state that nothing gave a decision, although trouble leads there. */
+  /** Reports a state that nothing gave a decision, although trouble leads there or it waits to be admitted. */
   #checkState(index: number): void {
     const { answers, conventions, events } = this.#vocabulary
     const { line, name, outer } = this.#design.states[index]!
@@ -197,17 +200,30 @@ class OutcomeCheck {
       if (outcome) return outcome === 'failure'
       return comparison?.[0] === '>' || /exceed|full\b/.test(text) || this.#interventionAt(arrow.from) !== undefined
     }
-    if (!this.#live.some((arrow) => arrow.to === index && arrow.from !== index && isTrouble(arrow))) return
+    const isAdmission = ({ from, to, trigger }: DesignRule): boolean =>
+      from === index &&
+      (Object.keys(events)[trigger] ?? '') === conventions.admittedBy &&
+      to !== index &&
+      this.#next(to!).length > 0
+    const isEntered = (arrow: DesignRule): boolean =>
+      index !== this.#design.initial && arrow.to === index && arrow.from !== index && isTrouble(arrow)
+    if (!this.#live.some((arrow) => isEntered(arrow) || isAdmission(arrow))) return
     const message = `${this.#labelOf(index)} has no rule and no conventional name, so it decides “${this.#usual}”.`
     this.#diagnostics.warn(line, message, this.#offerDecision(index, Object.keys(answers).at(-1)!))
   }
 
-  /** Reports an arrow that never fires, unless it stays in its state, or waits for something from outside the mechanism. */
+  /** Reports an arrow that never fires, unless it only stays in its state, or waits for an external event. */
   #checkIdleArrow({ from, line, text, to = from }: OutlineLabel): void {
     const source = this.#design.states[this.#indexOf(from)]!
     const target = this.#design.states[this.#indexOf(to)]!
     const { isManual, isThreshold, isTimer, outcome, text: words } = readWords(text)
     const isExternal = (isManual || EXTERNAL_EVENTS.test(words)) && !(isThreshold || isTimer || outcome === 'failure')
+    const isTimed = this.#live.some((arrow) => arrow.from === source.outer && arrow.trigger === AFTER)
+    if (from === to && isTimed && isTimer && RESTART.test(words)) {
+      const message = `“${text}” does not restart the timeout of ${source.label}. Choose its rule, or remove it.`
+      this.#diagnostics.warn(line, message, { parts: [{ from, to }] })
+      return
+    }
     const { lease } = this.#vocabulary
     const isRefusal = lease !== undefined && REFUSAL.test(words) && !/renew|exten|heartbeat/.test(words)
     const stays = source.outer === target.outer && !(lease && TAKEOVER.test(words))

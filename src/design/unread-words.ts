@@ -86,13 +86,14 @@ function listOwnRules({ kind, line, part, text }: DrawnText, rules: readonly Out
   return own.map((rule) => rule.text.trim()).filter((rule) => WAITS.test(text) || !/\[(?:else)?\]$/.test(rule))
 }
 
-/** Describes what a condition says beyond its rules. `upkeep` are the rules that maintain their variables. */
-function describeUncovered(
-  { part, text }: DrawnText,
+/** Warns about what a condition says beyond its rules. `upkeep` are the rules that maintain their variables. */
+function reportUncovered(
+  { line, part, text }: DrawnText,
   own: readonly string[],
   upkeep: readonly string[],
   { component }: DesignVocabulary,
-): string | undefined {
+  diagnostics: DiagnosticCollector,
+): void {
   const condition = readCondition(text)
   const names = part.to ? `${part.from} ${part.to}` : ''
   const computed = own.some((rule) => /[+*×-]/.test(rule))
@@ -103,10 +104,11 @@ function describeUncovered(
   const lost =
     computed ?? findUnused(condition.quantities, [...own, ...upkeep]) ?? findLostTest(condition, tests.join(' '))
   const words = lost ? [lost] : listUncovered(condition.text, own, component, names)
-  if (words.length === 0) return undefined
+  if (words.length === 0) return
   const quoted = joinWithAnd(words.map((word) => `“${word}”`))
   const rule = own[0]!.endsWith('[]') ? 'always' : own[0]
-  return `“${text}” runs as “${rule}”, which does not cover ${quoted}. Remove that, or choose another rule.`
+  const message = `“${text}” runs as “${rule}”, which does not cover ${quoted}. Remove that, or choose another rule.`
+  diagnostics.warn(line, message, { parts: [part], isMinor: !lost })
 }
 
 /** Describes a setting or a formula that none of the rules has. */
@@ -137,7 +139,8 @@ export function reportUnreadWords(
     if (diagnostics.hasFault(part, line, text)) continue
     const own = listOwnRules(drawn, sources ?? rules)
     if (own.includes(text) || resolveAlias(text.replace(/\?$/, ''), vocabulary)) continue
-    const message = describeUnused(drawn, all) ?? (own.length > 0 && describeUncovered(drawn, own, upkeep, vocabulary))
-    if (message) diagnostics.warn(line, message, { parts: [part] })
+    const unused = describeUnused(drawn, all)
+    if (unused) diagnostics.warn(line, unused, { parts: [part] })
+    else if (own.length > 0) reportUncovered(drawn, own, upkeep, vocabulary, diagnostics)
   }
 }

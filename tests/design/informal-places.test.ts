@@ -43,7 +43,7 @@ test('a health check says that the rule of unclear words is a guess', async () =
 })
 
 test('a state before the mechanism takes no time, and an arrow that leaves it for good never fires', async () => {
-  const started = ['[*] --> Listed', 'Probing --> Healthy : probe passes', ...cycle]
+  const started = ['[*] --> Listed', 'Probing : asked / out', 'Probing --> Healthy : probe passes', ...cycle]
   expect(await readLast('health-checks', ...started, 'Listed --> Probing : scheduled')).toEqual({
     rule: '[else]',
     faults: 0,

@@ -6,6 +6,8 @@ import { readProbe } from '../../src/experiment/condition.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { designed, play } from './running.ts'
 
+const breaker = (await loadLab('circuit-breaker'))!
+const check = (await loadLab('health-checks'))!
 const detector = (await loadLab('gossip'))!
 const limiter = (await loadLab('rate-limiting'))!
 const lock = (await loadLab('distributed-lock'))!
@@ -139,4 +141,65 @@ test('a lock repeats its lease from an initial state of any name', () => {
     )
   expect(faultsOf(lock, lease('Nobody'))).toEqual([])
   expect(measure(lock, lease('Nobody'), 'acquired')).toBe(measure(lock, lease('Free'), 'acquired'))
+})
+
+test('a label that starts with an event and goes on with a remark runs as that event', () => {
+  const text = states(
+    '[*] --> Free',
+    'Free --> Held : acquire',
+    'Held --> Free : lease expires',
+    'Held --> Free : restart, memory is wiped',
+  )
+  expect(lock.designSlot!.review(text).diagnostics).toContainEqual(expect.objectContaining({ runsAs: 'restart' }))
+})
+
+describe('a loop in a state with a timeout', () => {
+  const looping = (label: string) =>
+    states(
+      '[*] --> Closed',
+      'Closed --> Open : 4 errors in a row',
+      'Open --> Closed : after 9 s',
+      `Open --> Open : ${label}`,
+    )
+
+  test.each(['another error extends the wait', 'failure, reset timer'])('“%s” is said not to restart it', (label) => {
+    expect(faultsOf(breaker, looping(label))).toMatchObject([
+      { message: expect.stringContaining('does not restart the timeout of Open') },
+    ])
+  })
+
+  test.each([
+    'still cooling down',
+    'reset timeout not reached',
+    'within reset timeout',
+    'waiting for reset timer',
+    'reset timer running',
+  ])('“%s” only waits', (label) => {
+    expect(faultsOf(breaker, looping(label))).toEqual([])
+  })
+})
+
+test('a state that is in rotation while it waits for its first pass is offered the rule that keeps it out', () => {
+  const text = states(
+    '[*] --> Vetting',
+    'Vetting --> Healthy : probe passes',
+    'Healthy --> Unhealthy : 2 probes fail',
+    'Unhealthy --> Healthy : probe passes',
+  )
+  const faults = faultsOf(check, text)
+  expect(faults).toMatchObject([{ fix: { label: 'Add Vetting : asked / out' } }])
+  expect(faultsOf(check, applyQuickFix(text, faults[0]!))).toEqual([])
+})
+
+test('warnings that change the outcome come before those that only list words', () => {
+  const text = states(
+    '[*] --> Closed',
+    'Closed --> Open : 4 errors from the warehouse',
+    'Open --> HalfOpen : after 9 s',
+    'HalfOpen --> Open : probe fails',
+    'HalfOpen --> Done : probe succeeds',
+  )
+  const messages = faultsOf(breaker, text).map(({ message }) => message)
+  expect(messages[0]).toContain('can never leave it')
+  expect(messages.at(-1)).toContain('does not cover “warehouse”')
 })

@@ -99,6 +99,7 @@ export const conventions: Conventions = {
   implied: ({ from, to }) =>
     (to === 'Healthy' && from !== undefined) || (from === 'Unhealthy' && to === 'Degraded') ? 'pass' : undefined,
   impliedCaveat: 'If it takes several passes or a fast one, write that.',
+  admittedBy: 'pass',
   inTask: { transition: taskTransition },
   lifecycle,
   graphs: [lifecycle],
