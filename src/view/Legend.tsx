@@ -10,7 +10,7 @@ interface LegendProps {
 /** A one-line legend shown below a view. */
 export function Legend({ note, items }: LegendProps) {
   return (
-    <ul className="legend">
+    <ul className="legend" aria-label="Legend">
       {items.map(([symbol, label]) => (
         <li key={label}>
           {symbol}

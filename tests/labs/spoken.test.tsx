@@ -100,7 +100,7 @@ describe.each(labs)('$id', (lab) => {
       const track = lab.tracks?.find(({ key }) => key === row.getAttribute('data-chart'))
       const isEmpty = row.querySelector('.chart-empty') || (track?.kind === 'dots' && label.endsWith(track.empty))
       expect(label).not.toMatch(INCOMPLETE)
-      expect(label).toMatch(isEmpty ? /: \w/ : /(from|ends with .* at) \d+:\d\d|\. .* at \d+:\d\d|ages from \d/)
+      expect(label).toMatch(isEmpty ? /: \w/ : /(from|, and .* at) \d+:\d\d|\. .* at \d+:\d\d|ages from \d/)
     }
   })
 
@@ -131,6 +131,13 @@ describe.each(labs)('$id', (lab) => {
 test('the token chart says when the bucket emptied', async () => {
   const labels = listLabels(await hearCharts(labNamed('rate-limiting'), 20), '[role=img]')
   expect(labels.find((label) => label.startsWith('Tokens'))).toMatch(/(fell to 0|lowest 0\.\d+) at 00:\d\d/)
+})
+
+test('a track of dots tells its latest value and its course, and no dot twice', async () => {
+  const page = await hearCharts(labNamed('gossip'), 20)
+  const label = listLabels(page, '[role=img]').find((each) => each.startsWith('Time for a rumor'))
+  expect(label).toMatch(/latest (\d\.\d s)\. .*values: .*\1 (at|from)[^,]*\d\.$/)
+  expect(label).not.toMatch(/\. \d\.\d s at/)
 })
 
 test('the fencing view tells both timelines, with their tokens and the stale write', async () => {

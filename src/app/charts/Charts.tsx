@@ -15,7 +15,7 @@ import { listOvershoots } from './overshoot.ts'
 import { RedrawScheduler } from './redraw-scheduler.ts'
 import { listRestartMarkers } from './restart-markers.ts'
 import { trackDataOf } from './row-needs.ts'
-import { summarizeRow } from './row-summary.ts'
+import { describeRow } from './row-summary.ts'
 import { type QuantityRow, showsTotals } from './rows.ts'
 import { StateRow } from './StateRow.tsx'
 import { SubjectRing } from './SubjectRing.tsx'
@@ -75,7 +75,6 @@ export default function Charts(props: ChartsProps) {
           }
           samples={samples[source]}
           view={view}
-          at={at ?? ends.own}
         />
       )
     return (
@@ -137,7 +136,7 @@ const SLOW_SUMMARY_INTERVAL = 4000
 /** Returns a function that gives the spoken summary of a row. */
 function useSummaries(props: ChartsProps, timeline: Timeline): (id: string) => string {
   const lines = useSpokenLines(
-    () => timeline.layout.rows.map(({ row }) => `${row.id} ${summarizeRow(props, timeline, row).text}`),
+    () => timeline.layout.rows.map(({ row }) => `${row.id} ${describeRow(props, timeline, row)}`),
     props.playing && doChartsLag() ? SLOW_SUMMARY_INTERVAL : undefined,
   )
   return (id) => lines.find((line) => line.startsWith(`${id} `))?.slice(id.length + 1) ?? ''

@@ -1,26 +1,21 @@
 import { memo } from 'react'
-import type { Millis } from '../../base/units.ts'
 import type { Track } from '../../contract/track.ts'
 import { APART_GAP, type RowLayout } from './column-layout.ts'
 import { RowHeader } from './RowHeader.tsx'
-import { formatRowTitle } from './row-needs.ts'
 import { TimeAxis } from './TimeAxis.tsx'
-import { describeTrack } from './tracks/describe.ts'
 import type { TrackPlotProps } from './tracks/parts.tsx'
 import { TrackLegend } from './tracks/TrackLegend.tsx'
 import { TrackPlot } from './tracks/TrackPlot.tsx'
 
 interface TrackRowProps extends Omit<TrackPlotProps<Track>, 'height'> {
   readonly layout: RowLayout
-  /** What the track shows over the whole time range, for screen readers. */
+  /** What the track shows now and over the whole time range, for screen readers. */
   readonly summary: string
   readonly left: number
-  /** The time that a screen reader is told about. */
-  readonly at: Millis
 }
 
 /** A row of lanes, dots or curves with its legend. */
-export const TrackRow = memo(function TrackRow({ layout, left, at, summary, ...plot }: TrackRowProps) {
+export const TrackRow = memo(function TrackRow({ layout, left, summary, ...plot }: TrackRowProps) {
   const { data, track, width } = plot
   const { top, height } = layout
   return (
@@ -34,12 +29,7 @@ export const TrackRow = memo(function TrackRow({ layout, left, at, summary, ...p
       <RowHeader layout={layout}>
         <TrackLegend track={track} data={data} />
       </RowHeader>
-      <div
-        className="chart-plot"
-        role="img"
-        aria-label={`${describeTrack({ ...track, title: formatRowTitle(layout.row).name }, data, at)}. ${summary}`}
-        style={{ left, width, height }}
-      >
+      <div className="chart-plot" role="img" aria-label={summary} style={{ left, width, height }}>
         <TrackPlot {...plot} height={height} />
         {layout.hasAxis && <TimeAxis width={width} />}
       </div>

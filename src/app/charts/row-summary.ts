@@ -9,6 +9,7 @@ import type { QuantityRow, TimelineRow } from './rows.ts'
 import type { ChartPoint } from './samples.ts'
 import { listThresholdPieces } from './thresholds.ts'
 import { stateLabel } from './tones.ts'
+import { describeTrack } from './tracks/describe.ts'
 import { summarizeTrack } from './tracks/summary.ts'
 import type { Timeline } from './use-timeline.ts'
 import { formatChartValue, getChartUnitMultiplier } from './value-format.ts'
@@ -67,10 +68,18 @@ function summarizeStates(props: ChartsProps, row: TimelineRow): Summary {
 }
 
 /** Tells what a row shows over the time range in view, from its declaration and its samples. */
-export function summarizeRow(props: ChartsProps, timeline: Timeline, row: TimelineRow): Summary {
+function summarizeRow(props: ChartsProps, timeline: Timeline, row: TimelineRow): Summary {
   if (row.kind === 'chart') return summarizeChart(props, timeline, row)
   if (row.kind === 'state') return summarizeStates(props, row)
   return summarizeTrack(row.track, trackDataOf(props, row) ?? {}, props.view)
+}
+
+/** A row's summary. A track's opens with its present content, read from the same data so that the two agree. */
+export function describeRow(props: ChartsProps, timeline: Timeline, row: TimelineRow): string {
+  const { text } = summarizeRow(props, timeline, row)
+  if (row.kind !== 'track') return text
+  const at = props.cursor ?? (props.playing ? props.end : props.position)
+  return `${describeTrack({ ...row.track, title: formatRowTitle(row).name }, trackDataOf(props, row), at)}. ${text}`
 }
 
 /** Lists the actions and the landmarks of all rows in order of time, with one entry for each instant. */

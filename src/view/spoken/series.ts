@@ -47,6 +47,12 @@ function listCrossings(points: readonly Point[], { name, valueAt }: Level): read
   })
 }
 
+/** Keeps the first and the last crossings. The latter say so, or a series would seem to fall twice in a row. */
+const keepEnds = (all: readonly Landmark[], count: number): readonly Landmark[] => [
+  ...all.slice(0, count),
+  ...all.slice(-count).map(({ at, text }) => ({ at, text: `last ${text}` })),
+]
+
 /** Whether a series rests on a level and never exceeds it, as a bucket does with its capacity. */
 function isCeiling(points: readonly Point[], { valueAt }: Level): boolean {
   const gaps = points.map(([x, y]) => y - (valueAt(x) ?? Number.NaN))
@@ -74,12 +80,14 @@ export function summarizeSeries(name: string, all: readonly Point[], format: Ser
   const hasZero = levels.some(({ valueAt }) => valueAt(last[0]) === 0)
   const crossings = (hasZero ? levels : [...levels, ZERO_LEVEL]).map((level) => {
     const all = listCrossings(points, level)
+    if (all.length <= MAX_CROSSINGS) return { told: all }
     // Each small dip leaves a ceiling and returns to it, so only the first and the last crossing are told.
-    return { level, all: all.length > MAX_CROSSINGS && isCeiling(points, level) ? [all[0]!, all.at(-1)!] : all }
+    if (isCeiling(points, level)) return { told: keepEnds(all, 1) }
+    return { told: keepEnds(all, MAX_CROSSINGS / 2), total: `${all.length} crossings of ${level.name} in all` }
   })
   const dip = findFirstDip(points, low, high)
   const landmarks = [
-    ...crossings.flatMap(({ all }) => all.toSpliced(MAX_CROSSINGS / 2, all.length - MAX_CROSSINGS)),
+    ...crossings.flatMap(({ told }) => told),
     ...(dip ? [{ at: dip[0], text: `first fell near its lowest, to ${y(dip[1])}` }] : []),
     ...(low === first || low[1] === 0 ? [] : [{ at: low[0], text: `lowest ${y(low[1])}` }]),
     ...(high === first ? [] : [{ at: high[0], text: `highest ${y(high[1])}` }]),
@@ -87,10 +95,8 @@ export function summarizeSeries(name: string, all: readonly Point[], format: Ser
   const facts = [
     `${y(first[1])} at ${x(first[0])}`,
     ...landmarks.map(({ at, text }, index) => (landmarks[index + 1]?.at === at ? text : `${text} at ${x(at)}`)),
-    `ends with ${y(last[1])} at ${x(last[0])}`,
-    ...crossings.flatMap(({ all, level }) =>
-      all.length > MAX_CROSSINGS ? `${all.length} crossings of ${level.name} in all` : [],
-    ),
+    `and ${y(last[1])} at ${x(last[0])}`,
+    ...crossings.flatMap(({ total }) => total ?? []),
   ]
   return {
     text: `${name}: ${facts.join(', ')}.`,

@@ -89,7 +89,7 @@ test('each chart tells its course, with extremes and threshold crossings', () =>
   charts()
   expect(labels()[1]).toContain(
     'load: 0 at 00:00.1, rose above 0 at 00:00.2, rose to threshold 5 at 00:00.6, ' +
-      'highest 8 at 00:00.9, ends with 8 at 00:00.9.',
+      'highest 8 at 00:00.9, and 8 at 00:00.9.',
   )
   expect(page.querySelector('.chart-states [role=img]')?.getAttribute('aria-label')).toBe(
     'State: Closed from 00:00.0 for 400 ms, Open from 00:00.4 for 500 ms.',

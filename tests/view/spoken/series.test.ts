@@ -6,15 +6,17 @@ const tell = (values: readonly number[]): string => summarizeSeries('Tokens', [.
 
 test('a bucket tells when it first emptied, and not each return to its capacity', () => {
   expect(tell([12, 12, 11, 12, 11, 12, 11, 12, 6, 0.3, 0.9, 0.5, 0.04, 0.6])).toBe(
-    'Tokens: 12 at 0, fell below threshold 12 at 2, fell below threshold 12 at 8, ' +
-      'first fell near its lowest, to 0.3 at 9, lowest 0.04 at 12, ends with 0.6 at 13.',
+    'Tokens: 12 at 0, fell below threshold 12 at 2, last fell below threshold 12 at 8, ' +
+      'first fell near its lowest, to 0.3 at 9, lowest 0.04 at 12, and 0.6 at 13.',
   )
 })
 
 test('a single fall has only its lowest point', () => {
-  expect(tell([10, 5, 1.2, 1, 4])).toBe('Tokens: 10 at 0, lowest 1 at 3, ends with 4 at 4.')
+  expect(tell([10, 5, 1.2, 1, 4])).toBe('Tokens: 10 at 0, lowest 1 at 3, and 4 at 4.')
 })
 
 test('crossings of a threshold that is exceeded are counted', () => {
-  expect(tell([9, 14, 9, 14, 9, 14])).toContain('5 crossings of threshold 12 in all')
+  expect(tell([9, 14, 9, 14, 9, 14])).toContain(
+    'last fell below threshold 12 at 4, last rose above threshold 12 at 5, and 14 at 5, 5 crossings of threshold 12 in all',
+  )
 })

@@ -41,6 +41,7 @@ function summarizeDots({ markLooks, scale }: DotsTrack, dots: readonly TimedDot[
   const points = dots.map(({ at, value }) => [at, value] as const)
   const values = summarizeSeries('values', points, { y })
   const notable = dots
+    .map((dot) => (dot.text === y(dot.value) ? { ...dot, text: undefined } : dot))
     .filter(({ kind, text }) => text !== undefined || TROUBLE_TONES.includes(markLooks[kind]?.tone))
     .slice(-MAX_FACTS)
     .map(({ at, kind, text }) => ({ at, text: text ?? markLooks[kind]?.label ?? kind }))
