@@ -284,3 +284,30 @@ test('a focused arrow keeps its name while its timer runs, and gets the new valu
   await button(page, 'Pause').dispatchEvent('click')
   await expect(arrow).not.toHaveAttribute('aria-label', name)
 })
+
+test('Enter explains an arrow and leads to Make it happen, and the focus outlasts a change of diagram', async ({
+  page,
+}) => {
+  await openAt(page, '/gossip/play?acts=1000:crash', 18_600)
+  const diagram = page.locator('.overview-diagram .diagram')
+  await expect(diagram).toHaveAttribute('data-diagram', /member/)
+  await button(page, /^Alive to Suspect/).press('Enter')
+  await expect(page.locator('.announcer')).toContainText((await page.getByTestId('account').textContent())!)
+  await expect(page.getByTestId('recipe')).toContainText('Enter again leads to “Make it happen”')
+  await page.keyboard.press('Enter')
+  await expect(button(page, 'Make it happen')).toBeFocused()
+  await button(page, /^Alive to Suspect/).focus()
+  await button(page, 'Start over').dispatchEvent('click')
+  await expect(diagram).toHaveAttribute('data-diagram', /rumor/)
+  await expect(diagram.locator(':focus')).toBeVisible()
+})
+
+test('the home page’s run says nothing until the user acts on it', async ({ page }) => {
+  await page.goto('./')
+  const announcer = page.locator('.announcer')
+  await announcer.waitFor({ state: 'attached' })
+  await page.waitForTimeout(1000)
+  await expect(announcer).toBeEmpty()
+  await button(page, 'Take down (Backend)').press('Enter')
+  await expect(announcer).not.toBeEmpty()
+})

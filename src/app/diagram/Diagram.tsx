@@ -28,6 +28,7 @@ export default Diagram
 export const preloadDrawings = (): void => void fetchFirstDrawings()
 
 const LOADING_HEIGHT = 240
+const KEYS = 'Arrow keys move, Enter explains, and B sets a breakpoint.'
 
 function DiagramOfLab(props: DiagramProps) {
   const { lab, diagram, compact = false } = props
@@ -56,6 +57,7 @@ function DiagramOfLab(props: DiagramProps) {
       data-pickable={props.onPick ? '' : undefined}
       role="group"
       aria-label={definition.title}
+      aria-description={props.onPick && !props.editor ? KEYS : undefined}
     >
       <p className="diagram-words" ref={summary} />
       <div
@@ -144,6 +146,9 @@ function Zoom({
 
 type Ref<E> = { readonly current: E | null }
 
+/** Whether a drawing was removed with the focus in it. The next one takes it, whichever diagram or layout that is. */
+let hasLostFocus = false
+
 /** Mounts the layout and forwards settings and frames to it. */
 function useDrawing(
   props: DiagramProps,
@@ -158,7 +163,6 @@ function useDrawing(
   const latest = useRef(props)
   latest.current = props
   const pickable = props.onPick !== undefined
-  const hadFocus = useRef(false)
   useLayoutEffect(() => {
     if (!layout || !frame.current || !summary.current) return undefined
     const { lab, diagram } = layout
@@ -176,12 +180,13 @@ function useDrawing(
     mountedRef.current = result
     setMounted(result)
     latest.current.editor?.onDrawn(lab)
-    // Another layout replaces the focused element. An editor restores its own focus.
-    const element = frame.current
-    if (hadFocus.current && !latest.current.editor)
-      element.querySelector<SVGElement>('[tabindex="0"]')?.focus({ preventScroll: true })
+    const { svg } = result.graphics
+    // An editor restores its own focus.
+    if (hasLostFocus && document.activeElement === document.body && !latest.current.editor)
+      svg.querySelector<SVGElement>('[tabindex="0"]')?.focus({ preventScroll: true })
+    if (pickable) hasLostFocus = false
     return () => {
-      hadFocus.current = element.contains(document.activeElement)
+      hasLostFocus ||= svg.contains(document.activeElement)
       unsubscribe()
       result.dispose()
       setTarget(undefined)

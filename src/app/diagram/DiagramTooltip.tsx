@@ -21,7 +21,10 @@ export interface DiagramTooltipProps {
 /** Milliseconds between updates of an open tooltip. */
 const refresh = 250
 
-/** Describes the hovered or focused element, with how often and when a transition was last taken. */
+/**
+ * Describes the hovered or focused element, with how often and when a transition was last taken. A screen reader skips
+ * the states and the keys, which it has from the element's name and from the diagram.
+ */
 export function DiagramTooltip({ id, target, definition, toDrawn, offset, frame, playing }: DiagramTooltipProps) {
   const tip = useRef<HTMLDivElement>(null)
   const [, setTick] = useState(0)
@@ -37,13 +40,13 @@ export function DiagramTooltip({ id, target, definition, toDrawn, offset, frame,
   const description = part ? definition.partText(target.key).description : nodeInfo(definition, target.key).description
   return (
     <div className="diagram-tip" role="tooltip" id={id} ref={tip}>
-      <div className="diagram-tip-way">
+      <div className="diagram-tip-way" aria-hidden>
         {route ? (
           [...new Set(route.from.map(toDrawn))].map((key) => <Badge key={key} node={nodeInfo(definition, key)} />)
         ) : (
           <Badge node={nodeInfo(definition, target.key)} />
         )}
-        {route && <span aria-hidden="true">→</span>}
+        {route && <span>→</span>}
         {route && <Badge node={nodeInfo(definition, toDrawn(route.to))} />}
       </div>
       {description !== '' && <p>{description}</p>}
@@ -51,7 +54,7 @@ export function DiagramTooltip({ id, target, definition, toDrawn, offset, frame,
       {part && (
         <TransitionCount index={offset + definition.partKeys.indexOf(target.key)} frame={frame()} playing={playing} />
       )}
-      <div className="diagram-tip-keys">
+      <div className="diagram-tip-keys" aria-hidden>
         <span>
           <kbd>Enter</kbd> why
         </span>

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react'
+import { type RefObject, useEffect, useMemo, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Recipe, RecipeTarget } from '../../../../worker/protocol.ts'
@@ -52,12 +52,17 @@ function Offer(
   useEffect(() => {
     if (selection && useSession.getState().playing) pause()
   }, [selection])
+  const button = useRef<HTMLButtonElement>(null)
+  const action = recipe?.kind === 'scenario' ? 'Open scenario' : 'Make it happen'
+  const origin = recipe && recipe.kind !== 'none' ? selection?.element : undefined
+  useSecondEnter(origin, button)
   const status = playing ? 'Pause to find a way to make this happen.' : 'Looking for a way to make this happen…'
   return (
     <div className="recipe card" data-testid="recipe">
       <p aria-live="polite">
         {recipe?.kind === 'acts' && describeTarget(props, target)}
         <Emphasis text={recipe?.text ?? status} />
+        {origin?.matches(':focus-visible') && <span className="unseen">{` Enter again leads to “${action}”.`}</span>}
       </p>
       {canProlong && (
         <button type="button" className="button" onClick={() => prolong(target)}>
@@ -66,16 +71,32 @@ function Offer(
       )}
       {!playing && recipe?.kind !== 'none' && (
         <button
+          ref={button}
           type="button"
           className="button primary"
           disabled={!recipe}
           onClick={() => recipe && void makeItHappen(recipe, selection)}
         >
-          {recipe?.kind === 'scenario' ? 'Open scenario' : 'Make it happen'}
+          {action}
         </button>
       )}
     </div>
   )
+}
+
+/** The offer is many tab stops from the diagram, so Enter on the selected arrow or state leads to its button. */
+function useSecondEnter(origin: SVGElement | undefined, button: RefObject<HTMLElement | null>): void {
+  useEffect(() => {
+    const leadToButton = (event: KeyboardEvent): void => {
+      if (event.key !== 'Enter' || event.repeat) return
+      // The same key press would otherwise select the arrow again, and then press the button.
+      event.stopPropagation()
+      event.preventDefault()
+      button.current?.focus()
+    }
+    origin?.addEventListener('keydown', leadToButton)
+    return () => origin?.removeEventListener('keydown', leadToButton)
+  }, [origin, button])
 }
 
 /** Names the target where it differs from the pinned transition, which the panel's heading names. */

@@ -57,10 +57,12 @@ export default function WhyPanel({ lab, offersRecipe = false, isInPlay = false }
   const isTracing = useSession(({ frame }) => frame?.underway?.isQuery === true)
   // A system or a design has no account, so its details are the answer.
   const [hasDetails, setHasDetails] = useState(isSystem(lab) || lab.main === DESIGN)
+  const isSelected = useDiagramSelection(({ selection }) => selection !== undefined && selection.part === why?.part)
   const isAnswered = useSession(
-    ({ frame, playing }) => !playing && pinned === undefined && why?.subject?.time === frame?.position.time,
+    ({ frame, playing }) =>
+      !playing && (pinned === undefined ? why?.subject?.time === frame?.position.time : isSelected),
   )
-  useNarratedNote('why', isAnswered ? why?.account?.join(' ') : undefined)
+  useNarratedNote(`why ${pinned}`, isAnswered ? why?.account?.join(' ') : undefined)
   useExplanationRefresh()
   if (pinned === undefined || !labels)
     return (

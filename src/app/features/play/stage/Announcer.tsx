@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { usePage } from '../../../state/routing/navigation.ts'
 import { isMovePending } from '../../../state/run/simulation-connection.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { usePreferences } from '../../../state/storage/preferences.ts'
@@ -17,7 +18,9 @@ export default function Announcer() {
   useEffect(() => {
     const timer = setInterval(() => {
       const { frame, opened, playing } = useSession.getState()
-      const isQuiet = usePreferences.getState().announcesCaptions === false
+      // The home page's run would talk over the rest of that page, so it waits until the user acts on it.
+      const isUnasked = usePage.getState().page.kind === 'home' && frame?.scenario.acts.length === 0
+      const isQuiet = isUnasked || usePreferences.getState().announcesCaptions === false
       const at = performance.now()
       const situation = { isMoving: isMovePending(), isQuiet, notes: narratedNotes, opened, playing }
       const text = frame && narrator.look({ ...situation, frame }, at)

@@ -124,7 +124,8 @@ export class Narrator {
     this.#announcedRest = place
     if (isNew && !arrival) this.#hearCondition()
     // Stepping changes the notes too. Beside a step, only one that the user has just brought up is news.
-    const news = this.#listUnheard(notes).filter(([name]) => !arrival || !this.#heardNotes.has(name))
+    const isAskedFor = (name: string): boolean => name !== 'hint' && !this.#heardNotes.has(name)
+    const news = this.#listUnheard(notes).filter(([name]) => !arrival || isAskedFor(name))
     for (const note of news) this.#hearNote(note)
     return [...move, ...(isNew ? [arrival ?? place] : []), ...news.map(([, text]) => text)].join(' ') || undefined
   }

@@ -8,7 +8,7 @@ import { pause, play, showWholeRun, zoomTo } from '../../../state/run/playback.t
 import { setParam, triggerAction } from '../../../state/run/run.ts'
 import { startTuning } from '../../../state/run/tuning.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
-import { useSession, useSessionItems } from '../../../state/session/session.ts'
+import { selectOwner, useSession, useSessionItems } from '../../../state/session/session.ts'
 import { useLayout } from '../../../ui/layout.ts'
 import { useNarratedNote } from '../../../ui/narrated-notes.ts'
 import { Explained, useHeld } from '../../../ui/terms/Explained.tsx'
@@ -94,8 +94,9 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
   useEffect(() => {
     if (hasConcluded) preloadWalkthrough()
   }, [hasConcluded])
+  const isUsersTurn = useSession(selectOwner) !== 'recipe'
   // That the run is paused is no news to whoever paused it.
-  useNarratedNote('hint', action === 'resume' ? undefined : text)
+  useNarratedNote('hint', isUsersTurn && action !== 'resume' ? text : undefined)
   const purpose = isOpening && lab.play?.experiment?.purpose
   const asksForControl = action === 'gesture' || action === 'restore'
   // A laptop shows no button for a control that is in view. These buttons and their longer texts take the heading's room.

@@ -50,6 +50,12 @@ test('a step announces only where it arrived, even if that reads like the step b
   expect(hear(3, 'half-open', stepAt(9), paused({ hint: '1 of 2.', comparison: 'It helps more.' }))).toEqual([STEP])
 })
 
+test('a hint that has not been heard yet waits, and is not added to a step', () => {
+  const hear = listen()
+  expect(hear(3, 'open', stepAt(5), paused({ hint: '1 of 2.' }))).toEqual([STEP])
+  expect(hear(20, 'open', {}, { notes: new Map([['hint', '1 of 2.']]) })).toContain('1 of 2.')
+})
+
 test('a comparison that is turned on at a step is announced', () => {
   const hear = listen()
   hear(3, 'open', stepAt(5), paused())
