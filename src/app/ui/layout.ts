@@ -9,7 +9,8 @@ export type Layout = 'laptop' | 'tablet' | 'phone'
 /** Windows that are too small for three columns. */
 export const STACKED_LAYOUT_QUERY = '(width < 64rem), (height < 30rem)'
 export const NARROW_QUERY = '(width < 43.75rem)'
-export const PHONE_LAYOUT_QUERY = '(width < 43.75rem), (height < 30rem)'
+/** Below 37.5 rem, a tablet's stage would leave no control in view. */
+export const PHONE_LAYOUT_QUERY = '(width < 43.75rem), (height < 30rem), (width < 64rem) and (height < 37.5rem)'
 
 /** The layout that fits the window. Stylesheets read it from the workbench's `data-layout`. */
 export function useLayout(): Layout {
