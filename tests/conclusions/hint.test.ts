@@ -378,7 +378,7 @@ test.each([
   ['ignores a change after its last figure', 'gossip', 810_005, /in the fault/],
   ['does not blame the loss for a setting', 'gossip', 954_062, /^(?!.*loss)/],
   ['follows a missed press without waiting for an unrelated timer', 'distributed-lock', 830_021, /fencing rejected/],
-  ['tells the loss from a substitute', 'backpressure', 840_022, /lost 209/],
+  ['tells the loss from a substitute', 'backpressure', 840_022, /lost 225/],
   ['times no expiry by an earlier one', 'distributed-lock', 994_040, /the lock expired\.$/],
   ['does not blame the loss for another fault', 'gossip', 954_005, /^(?!.*loss)/],
   ['leaves earlier rejections out of its period', 'circuit-breaker', 954_057, /47 more calls/],

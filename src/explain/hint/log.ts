@@ -58,6 +58,8 @@ const OPENING: Entry = { time: -Infinity, seen: [], substituted: [], range: [Inf
 export interface ExperimentStatus extends StepStanding, Pick<Entry, 'seen'> {
   readonly done: number
   readonly isEnding?: boolean
+  /** Another control has produced the step's outcome, and only the time to watch it is missing. */
+  readonly isShown?: boolean
   /** Set while the step's press is still taking effect. */
   readonly isPending?: boolean
   readonly miss?: string | false | undefined
@@ -143,7 +145,7 @@ export class ExperimentLog {
     const step = this.experiment.steps[done]
     if (!step) return { done, seen }
     const status = { ...this.#judge(entry, now), done, seen, isEnding: this.#advance(entry, now).seen !== seen }
-    if (triedAt === undefined) return status
+    if (triedAt === undefined) return { ...status, isShown: this.#isShownByOther(entry, status, now) }
     const isSamePress = attempt && attempt.pressedAt === status.pressedAt
     const miss = isSamePress && step.explainMiss?.(this.#observe(entry, attempt.start, attempt.from, this.#read(now)))
     return {
@@ -152,6 +154,14 @@ export class ExperimentLog {
       isPending: status.pressedAt !== undefined && this.#read(now).value(step.pending ?? '') === 1,
       waited: (now - Math.max(triedAt, this.controls.findLastChange(step))) / playSpeedOf(this.lab),
     }
+  }
+
+  #isShownByOther(entry: Entry, { substitute }: StepStanding, time: Millis): boolean {
+    const { attempt, substituted } = entry
+    const step = this.experiment.steps[substituted.length]!
+    // The step's own slider may still be on its way to the wanted value.
+    if (!attempt || !substitute || ('set' in step && substitute === step.set)) return false
+    return step.until({ ...this.#observe(entry, attempt.start, attempt.from, this.#read(time)), lasted: Infinity })
   }
 
   #judge({ seen, substituted }: Entry, time: Millis): StepStanding {

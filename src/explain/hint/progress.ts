@@ -118,6 +118,7 @@ export function readProgress(log: ExperimentLog, outlineAt: (time: Millis) => In
   const watchFor = experiment.steps[done - 1]?.watchFor
   if (missing && waited === undefined && watchFor && log.now < seen.at(-1)!.start + watchFor) return { done: done - 1 }
   if (isEnding) return experiment.steps[done]!.watchFor ? { done } : { done, isEnding }
+  if (status.isShown) return { done }
   const obstacle = findObstacle(log, status)
   if (obstacle) return { done, gesture: toPlain(obstacle), isRestoring: true, isBlocked: true }
   const isLate = missing ? isPending : (waited ?? 0) > USUAL_STEP_TIME

@@ -139,3 +139,13 @@ test.each([
 ])('the hint tells whether a slider fell short if it %s', (_, acts, expected) => {
   expect(play(acts, { steps: [kill, raise] }, 7000).progress.isShort).toBe(expected)
 })
+
+test.each([
+  ['asks for its gesture until another fault has produced the outcome', 1100, { press: 'kill' }],
+  ['stops asking once only the time to watch that outcome is missing', 8000, undefined],
+])('a step %s', (_, time, gesture) => {
+  const until = ({ growth, lasted }: Observation) => lasted >= 10_000 && growth('machine.opens') > 0
+  const steps = [{ ...kill, or: ['connectionErrors'], until }]
+  const { progress } = play('1000:connectionErrors=1', { steps }, time)
+  expect([progress.done, progress.gesture]).toEqual([0, gesture])
+})
