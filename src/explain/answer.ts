@@ -127,10 +127,13 @@ function* choosePair(named: AnyLab, { keepUntil, removables }: LabComparison, pe
     const [withIt, withoutIt] = second.isRestored ? [other, own] : [own, other]
     return { lab, second, withIt: { ...withIt, name: second.name }, withoutIt, events: own.events + other.events }
   }
-  if (own.isOff) return yield* pairWith(restoreMechanism(lab, scenario, to))
+  const turnedOn = own.isOff && (yield* pairWith(restoreMechanism(lab, scenario, to)))
+  if (turnedOn && hasGain(turnedOn)) return turnedOn
   const restored = setting && restoreSetting(lab, scenario, to, setting)
   if (restored) {
-    const pair = yield* pairWith(restored)
+    const replayed = yield* pairWith(restored)
+    // The runs differ in the setting, even if both lack the mechanism.
+    const pair = { ...replayed, withIt: { ...replayed.withIt, isOff: false } }
     // A setting can also do harm that the mechanism is not meant to prevent.
     const charted = listChartedFigures(without)
     const effects = Object.entries(without.effects ?? {}).filter(([key]) => `without.${key}` in charted)
@@ -138,6 +141,7 @@ function* choosePair(named: AnyLab, { keepUntil, removables }: LabComparison, pe
     if (hasGain(pair)) return pair
     if (hasGain(wider) && (yield* gainsOnOtherSeeds(named, wider, period))) return wider
   }
+  if (turnedOn) return turnedOn
   const interventions = isBuiltIn && keepUntil?.(situation)
   const firstAction = scenario.acts.find(({ at }) => from <= at && at <= to)?.at ?? 0
   const at = interventions ? yield* findFirstChange(main, period, interventions) : firstAction
@@ -198,7 +202,7 @@ export function* findAnswer(named: AnyLab, comparison: LabComparison, period: Co
   const { gains, name, prices } = named.play!.without
   const isBuiltIn = designOf(scenario.params) === ''
   const isMain = isBuiltIn && second.name === name(situation.params as never)
-  const servesPurpose = isMain || (isBuiltIn && second.isRestored && beat.gain in gains)
+  const servesPurpose = isMain || (isBuiltIn && second.isRestored && !withoutIt.isOff && beat.gain in gains)
   const purpose = (servesPurpose && comparison.purpose?.(situation.params)) || ''
   // Fewer messages count as help, but are not the gain that the mechanism is for.
   const account: WithoutSummary = summary.kind === 'helps' && !summary.hasGain ? { ...summary, kind: 'same' } : summary

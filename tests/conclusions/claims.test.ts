@@ -46,7 +46,7 @@ test.each<[string, string, Numbers, Numbers]>([
   ['cascading-timeouts', 'no work was wasted', { wastedCalls: 1 }, { wastedCalls: 0 }],
   ['circuit-breaker', 'no failures opened it', { 'machine.opens': 1 }, { 'machine.opens': 0 }],
   ['deployment-controller', 'a bad release was promoted', {}, { '2:machine.completes': 1 }],
-  ['deployment-controller', 'pods were overloaded', {}, { overCapacity: 1 }],
+  ['deployment-controller', 'Too few pods were ready', {}, { overCapacity: 1 }],
   ['deployment-controller', 'healthy releases failed', { 'without.rolledBack': 1 }, { 'without.rolledBack': 2 }],
   ['feedback-loops', 'the storm was already ending', { recent: 0.9 }, { recent: 0.3 }],
   ['hierarchical-control', 'leases lost their lead', { byHanded: 900, questions: 9 }, { '3:byOwn': 1000 }],

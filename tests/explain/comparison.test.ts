@@ -178,6 +178,13 @@ test.each([
   expect(beat.text).toMatch(told)
 })
 
+test('a mechanism that is off but would not help leaves the comparison to the setting that decided', async () => {
+  const { text } = await concludeLink(
+    '#/deployment-controller/play?replicas=1&arrivalRate=10&strategy=rolling&unavailable=1&minReady=120000&acts=10000:release&at=13000',
+  )
+  expect(text).toMatch(/with “Max unavailable” at 0%, 0 users/)
+})
+
 test('a mechanism that did harm is told with its reason and the amount, and the Without switch has that reason', async () => {
   const { lab, scenario, time } = await openLink('#/health-checks/play?acts=7800:dbDown;31000:heal&at=52000')
   expect((await conclude(lab, scenario, time)).text).toMatch(/same database.* \d+ requests failed .* instead of \d+\.$/)

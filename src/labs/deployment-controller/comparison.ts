@@ -9,7 +9,8 @@ export const comparison: LabComparison<typeof params> = {
     own['overCapacity']! > 0 &&
     'Canary analysis should stop bad versions, but overload made it roll back a healthy one.',
   explainNoGain({ other, own }) {
-    if (own['overCapacity']! > own['hurt']! / 2) return 'The pods were overloaded, and a rollback adds no capacity.'
+    if (own['overCapacity']! > own['hurt']! / 2)
+      return 'Too few pods were ready for the load, and a rollback adds no capacity.'
     // A release that was rolled back has no duration.
     const isUnchanged = own['hurt'] === other['hurt'] && !Number.isNaN(own['duration'])
     return (
