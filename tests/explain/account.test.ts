@@ -174,7 +174,7 @@ test('a story says that it leaves out an earlier incident', async () => {
 
 test('a button’s fault is said to outlast another repair, and a repair names the slider that it resets', async () => {
   expect(await textOf('#/hierarchical-control/play?acts=3000:cutAll;9000:loss=0.5;15000:loss=0&at=18000')).toMatch(
-    /“Stop the parent” has not been undone/,
+    /“Stop the parent” is still in effect/,
   )
   expect(await textOf('#/circuit-breaker/play?acts=3000:connectionErrors=0.9;9000:heal&at=18000')).toContain(
     'also resets “Connection errors”',

@@ -25,5 +25,5 @@ export function tellSetting(lab: AnyLab, { difference, params, set, text }: Deci
     difference && describeDifference(lab, { ...difference, own: difference.other, other: difference.own }, params)
   const tested = amounts && `${opening}, ${amounts}.`
   const sentence = [text && tested && `${text} ${tested}`, text, tested].find((each) => each && fitsBeat(each))
-  return [`The setting ${label} decided.`, sentence ?? `${opening}, most of the harm was avoided.`]
+  return [`The cause was the setting ${label}.`, sentence ?? `${opening}, most of the harm was avoided.`]
 }

@@ -46,7 +46,7 @@ function tellLasting(lab: AnyLab, fault: Episode): string {
   const { control, kind, values } = fault
   return kind === 'setting'
     ? `${labelOf(lab, fault)} is still ${formatParamValue(lab.params[control], values!.last)}.`
-    : `${labelOf(lab, fault)} has not been undone.`
+    : `${labelOf(lab, fault)} is still in effect.`
 }
 
 /** Adds what a story's order would otherwise hide: earlier trouble, a recovery, a bystander and a lasting fault. */

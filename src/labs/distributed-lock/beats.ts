@@ -32,8 +32,12 @@ const hasOutlastedPause = (run: Run): boolean =>
 /** An expiry after a crash is the lock's remedy, and any other is a hazard, so each is a beat of its own. */
 const onExpiry = (isCrash: boolean) =>
   onEvent([life.expires], { key: 'expired', role: 'response', row: 'signal' }, ({ client }, run) => {
-    const [obstacle] = run.world.actors[client - 1]?.obstacles.lockLoss?.obstacles ?? []
-    const cause = (obstacle && setbacks[obstacle]) ?? 'did not renew its lock in time'
+    const loss = run.world.actors[client - 1]?.obstacles.lockLoss
+    const [obstacle] = loss?.obstacles ?? []
+    const isTtlTooShort = loss && loss.ttl > 0 && run.params.heartbeat >= loss.ttl
+    const cause =
+      (obstacle && setbacks[obstacle]) ??
+      (isTtlTooShort ? 'had a TTL that ended before its next heartbeat' : 'did not renew its lock in time')
     const effect = !isCrash && isPaused(run, client) ? 'It does not know that.' : 'That frees it for other clients.'
     return (
       (obstacle === 'crash') === isCrash && [
@@ -248,10 +252,10 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         'The leader cannot renew.',
         `Client ${leader} **cannot renew** its lease, the right to lead. It keeps working until its deadline.`,
       ]),
-      onEvent([clients.givesUp], { role: 'harm', row: 'response' }, ({ client, waited }) => [
+      onEvent([clients.givesUp], { role: 'harm', row: 'response' }, ({ client, waited }, run) => [
         'A client gave up.',
         `Client ${client} waited ${formatRoundedDuration(waited)} without getting the lock, and **gave up**. ` +
-          'Its work was not done.',
+          (holderOf(run) > 0 ? `Client ${holderOf(run)} held it at that moment.` : 'Its work was not done.'),
         `client-${client}`,
       ]),
       onState(
@@ -280,7 +284,7 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         ({ client, token }, run) =>
           holderOf(run) === client && [
             `Client ${client} got the lock.`,
-            `Client ${client} **got the lock**, so work continues.` +
+            `Client ${client} **got the lock** next.` +
               (run.params.fencing === 'none'
                 ? ''
                 : ` Each grant has a higher number, called a fencing token. This one is ${token}.`),

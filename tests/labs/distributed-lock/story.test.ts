@@ -20,3 +20,11 @@ test('a story that ends while a client works without its lock says so', async ()
     'Client 3 **thinks it holds** a lock that it has lost. No writes have conflicted so far.',
   )
 })
+
+test.each([
+  ['4580:ttl=200&at=9000', /a TTL that ended before its next heartbeat/],
+  ['4360:workTime=10000&at=16000', /gave up\*\*\. Client \d held it/],
+])('the story of %s names what cost a client its lock or its turn', async (acts, told) => {
+  const { beats } = await tellLink(`#/distributed-lock/play?acts=${acts}`)
+  expect(beats.map(({ text }) => text).join(' ')).toMatch(told)
+})
