@@ -75,7 +75,7 @@ test('a walkthrough points at each beat, is shared, and leaves the run as it was
   await expect(sentence).toContainText('backend')
   await expect(sentence).not.toContainText(/\byou/i)
   await expect(regionOf(page)).toContainText('1 of')
-  await expect(regionOf(page).locator('[aria-live="polite"]')).not.toBeEmpty()
+  await expect(regionOf(page).locator('[aria-live="polite"]')).toContainText('1 of')
   expect(errors).toEqual([])
 })
 

@@ -59,8 +59,7 @@ interface RowProps {
 function Row({ row, live, now }: RowProps) {
   const read = (bound: string, value: string): React.ReactNode => (
     <td>
-      {bound}
-      {live && now && <b>{value}</b>}
+      {bound} {live && now && <b>{value}</b>}
     </td>
   )
   return (

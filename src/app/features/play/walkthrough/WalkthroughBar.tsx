@@ -100,6 +100,7 @@ export default function WalkthroughBar() {
   const { index, text, titles } = useWalkthrough()
   const next = useRef<HTMLButtonElement>(null)
   const isAtEnd = index >= titles.length - 1 && text !== undefined
+  const place = `${index + 1} of ${titles.length}`
   useKeyboard(next)
   return (
     <section className="walkthrough" aria-label="Walkthrough">
@@ -109,7 +110,7 @@ export default function WalkthroughBar() {
         </p>
         {text === undefined && <Progress />}
       </div>
-      <BeatAnnouncer text={text} />
+      <BeatAnnouncer text={text && `${text} ${place}.${isAtEnd ? ' Done returns to your run.' : ''}`} />
       <div className="walkthrough-buttons">
         <button type="button" className="button" aria-disabled={index === 0} onClick={showPreviousBeat}>
           Back
@@ -123,7 +124,7 @@ export default function WalkthroughBar() {
         >
           Next
         </button>
-        <span>{titles.length > 0 && `${index + 1} of ${titles.length}`}</span>
+        <span>{titles.length > 0 && place}</span>
         {titles.length > 0 && (
           <button type="button" className="button" onClick={tryFromHere}>
             Try from here
