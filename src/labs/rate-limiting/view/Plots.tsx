@@ -1,6 +1,6 @@
 import { formatDuration, formatNumber } from '../../../base/units.ts'
 import { computeTimeTicks, type TimeScale } from '../../../view/time-scale.ts'
-import type { Amount } from './amounts.ts'
+import { type Amount, findLargestBurst } from './amounts.ts'
 import type { ComparedRow, SideBySideData } from './data.ts'
 
 /** Heights in CSS pixels. */
@@ -8,6 +8,8 @@ const HEAD = 40
 const MIN_BAR = 3
 const BRACKET_HEIGHT = 20
 const MIN_LEVEL_PLOT = 70
+/** The width in CSS pixels that a label needs beside a burst. */
+const LABEL_WIDTH = 80
 /** The fewest calls that fill a plot's height, so that single calls do not look like bursts. */
 const MIN_SCALE = 6
 
@@ -26,14 +28,20 @@ interface BarsProps extends PlotProps {
 
 const largest = (amounts: readonly Amount[]): number => Math.max(0, ...amounts.map(([, calls]) => calls))
 
-/** Draws calls as bars, with the number of the largest. Rejections hang below the base line. */
+/**
+ * Draws calls as bars. Rejections hang below the base line. The label counts the largest burst, or, where traffic
+ * leaves no room beside that, gives the height of the tallest bar.
+ */
 function Bars({ amounts, base, kind, side, unit, x }: BarsProps) {
   const direction = kind === 'rejected' ? 1 : -1
   const heightOf = (calls: number): number => Math.max(MIN_BAR, calls * unit)
   const width = Math.max(1, Math.min(12, x(side.from + side.interval) - x(side.from) - 1))
   const most = largest(amounts)
-  const left = x(amounts.findLast(([, calls]) => calls === most)?.[0] ?? 0)
-  const isBefore = left > x(side.now) / 2
+  const tallest = amounts.findLast(([, calls]) => calls === most)?.[0] ?? 0
+  const burst = findLargestBurst(amounts, side.interval)
+  const hasRoom = burst !== undefined && Math.max(x(burst.first), x(side.now) - x(burst.last)) >= LABEL_WIDTH
+  const [left, right] = hasRoom ? [x(burst.first), x(burst.last)] : [x(tallest), x(tallest)]
+  const isBefore = left > x(side.now) - right
   return (
     <g className={`amounts ${kind}`}>
       <path
@@ -43,11 +51,11 @@ function Bars({ amounts, base, kind, side, unit, x }: BarsProps) {
       />
       {most > 2 && (
         <text
-          x={isBefore ? left - 4 : left + width + 4}
+          x={isBefore ? left - 4 : right + width + 4}
           y={base + 4 + direction * Math.max(9, heightOf(most) - 5)}
           style={{ textAnchor: isBefore ? 'end' : 'start' }}
         >
-          {formatNumber(most)} {kind}
+          {hasRoom ? `${formatNumber(burst.calls)} ${kind}` : `up to ${formatNumber(most)}`}
         </text>
       )}
     </g>

@@ -42,3 +42,24 @@ export function countOutcomes(history: CallHistory, range: Intervals, lane: numb
     rejected: countCalls(history, range, (slot) => (decided[slot]! & ~admitted[slot]! & bit ? time[slot]! : NaN)),
   }
 }
+
+/** Adjacent amounts: when the first and the last of them start, and their calls in total. */
+export interface Burst {
+  readonly first: Millis
+  readonly last: Millis
+  readonly calls: number
+}
+
+/** Returns the burst with the most calls. Two empty intervals end a burst. */
+export function findLargestBurst(amounts: readonly Amount[], interval: Millis): Burst | undefined {
+  let largest: Burst | undefined
+  let burst: Burst | undefined
+  for (const [at, calls] of amounts) {
+    burst =
+      burst && at - burst.last < 2.5 * interval
+        ? { first: burst.first, last: at, calls: burst.calls + calls }
+        : { first: at, last: at, calls }
+    if (burst.calls >= (largest?.calls ?? 0)) largest = burst
+  }
+  return largest
+}
