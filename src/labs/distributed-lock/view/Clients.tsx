@@ -20,6 +20,9 @@ const looks: Readonly<Record<ClientData['status'], readonly [words: string, tone
 export const describeClient = ({ isPaused, status }: ClientData): string =>
   isPaused && status !== 'down' ? `paused${status === 'stale' ? ', stale' : ''}` : looks[status][0]
 
+/** The least width in pixels of a link to the storage. Narrower ones merge into a vertical line through its labels. */
+const MIN_STORAGE_LINK = 20
+
 /** A client's links to the lock service and the storage. Its late message stays on the first. */
 function Links({ index, layout, system }: LockPartProps & { readonly index: number }) {
   const { gate, hasHandles, hasLabels, isWide, labelWidth, servers } = layout
@@ -46,7 +49,9 @@ function Links({ index, layout, system }: LockPartProps & { readonly index: numb
           press={canCut && nth === middle ? { ...cut, name: `link of client ${number}` } : undefined}
         />
       ))}
-      <Link from={[at[0] + labelWidth, at[1]]} to={gate} state={hasLock ? undefined : 'unused'} />
+      {gate[0] - at[0] - labelWidth >= MIN_STORAGE_LINK && (
+        <Link from={[at[0] + labelWidth, at[1]]} to={gate} state={hasLock ? undefined : 'unused'} />
+      )}
       {late && (
         <Place box={[x - 50, y - 10, 100]} className="lock-late" object="late-message">
           <Chip icon={late.isRelease ? LockOpen : Heart} tone="failed">
