@@ -22,6 +22,8 @@ export function SlideBar({ lecture }: { readonly lecture: Lecture }) {
   const outer = useLecture(({ interrupted }) => interrupted.at(-1))
   const lab = useSession((state) => state.lab)
   const playing = useSession((state) => state.playing)
+  // Until the presenter has done something to the run, its lesson is the likelier talk.
+  const isUntouched = useSession(({ frame }) => frame?.scenario.acts.length === 0)
   const isLive = slide?.kind === 'run' && slide.isStepped
   const isScripted = slide?.kind === 'step' || slide?.kind === 'beat'
   const optionCount = slide?.kind === 'step' && slide.role === 'question' && slide.step.prediction?.options.length
@@ -53,7 +55,7 @@ export function SlideBar({ lecture }: { readonly lecture: Lecture }) {
       {isLive && !outer && lab && labIds.includes(lab.id) && (
         <button
           type="button"
-          className="button plain"
+          className={isUntouched ? 'button primary' : 'button plain'}
           data-hint="Show this lab’s lesson as slides"
           onClick={() => presentLink(`/${lab.id}?lesson=1`)}
         >
