@@ -25,6 +25,14 @@ test('the consumer has the speed that the question about a larger queue states',
   expect(await readOpening('backpressure', 'large-queue')).toMatchObject({ serviceRate: 50 })
 })
 
+test('every step of the autoscaling lesson opens after the CPU has been measured', async () => {
+  const lab = (await loadLab('autoscaling'))!
+  for (const step of (await loadLesson('autoscaling')).steps) {
+    const { probes } = runDemonstration(lab, { ...step, pauseAt: { at: step.from ?? 0 } })!.here
+    expect(probes['cpu'], step.key).toBeGreaterThan(0)
+  }
+})
+
 test('the title of the question about a healthy release does not say that it goes wrong', async () => {
   expect((await loadStep('deployment-controller', 'false-alarm')).title).not.toMatch(/mistake|limit|alarm|roll/i)
 })

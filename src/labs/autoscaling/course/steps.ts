@@ -41,6 +41,7 @@ export const lesson: Lesson<P> = {
         'Each fills up with its CPU use, and can serve {capacity} at 100%. Requests that they ' +
         'cannot serve at once wait in a [queue](queue).',
       scenario: ramp({ ...fixedCount, loadShape: 'steady', rate: 400 }),
+      from: 10_000,
       speed: 10,
       pauseAt: { at: 60_000 },
       screen: { diagram: false, metrics: ['servedShare'], ...loadAndCapacity },
@@ -58,6 +59,7 @@ export const lesson: Lesson<P> = {
         'Over {period}, the load grows from {rate} to five times as much, and there are still {maxInstances} ' +
         '[instances](instances). A request fails if the [queue](queue) is full or it waits for {patience}.',
       scenario: ramp(fixedCount),
+      from: 10_000,
       speed: 50,
       pauseAt: { at: 300_000 },
       screen: { diagram: false, metrics: ['servedShare'], ...loadAndCapacity },
@@ -107,6 +109,7 @@ export const lesson: Lesson<P> = {
         'instead of 15 s, and the autoscaler waits that long before it adds another. The load grows by one ' +
         'instance’s capacity about every minute.',
       scenario: ramp(slowStartup),
+      from: 10_000,
       speed: 50,
       pauseAt: { at: 300_000 },
       baseline: { title: 'with a 15 s startup', set: { startUp: 15_000, cooldownUp: 30_000 } },
@@ -145,6 +148,7 @@ export const lesson: Lesson<P> = {
         'start. It adds {addStep} above {upper} CPU and removes {removeStep} below {lower}. A constant load keeps ' +
         '{startInstances} instances just above {upper} CPU, and 6 would be below it.',
       scenario: steady(),
+      from: 10_000,
       speed: 50,
       pauseAt: { at: 480_000 },
       // Without a cooldown, the state machine is back in Stable at once. The flowchart is too tall for a laptop.
@@ -188,6 +192,7 @@ export const lesson: Lesson<P> = {
         'sees the effect of one action before it takes the next. An [instance](instances) still takes ' +
         'about {startUp} to start.',
       scenario: steady(),
+      from: 10_000,
       speed: 50,
       pauseAt: { at: 480_000 },
       screen: instanceCount,
@@ -230,6 +235,7 @@ export const lesson: Lesson<P> = {
         '[autoscaler](autoscaler) extends the recent trend by a **forecast horizon** of {lead}, and starts the ' +
         'instances that this future load will need.',
       scenario: ramp({ ...predictive, perInstance: 180 }),
+      from: 10_000,
       speed: 50,
       pauseAt: { at: 300_000 },
       baseline: { title: 'with thresholds', set: { policy: 'thresholds', ...slowStartup } },
@@ -257,6 +263,7 @@ export const lesson: Lesson<P> = {
         'The predictive autoscaler divides its forecast by the **load per instance**. An [instance](instances) can ' +
         'serve {capacity}, so planning for only {perInstance} leaves much of it idle.',
       scenario: ramp({ ...predictive, perInstance: 100 }),
+      from: 10_000,
       speed: 50,
       pauseAt: { at: 300_000 },
       screen: { pictureHeight: 220, diagram: 'machine', metrics: ['instanceHours', 'slowShare'], ...loadAndCapacity },

@@ -47,6 +47,7 @@ export const lesson: Lesson<P> = {
         'processes them in about {serviceTime} each. Items wait in a **[queue](queue)** that holds up to {capacity}. ' +
         'The number waiting is the queue **depth**.',
       scenario: { set: { ...regular, reaction: 'ignore' }, keepActs: false },
+      from: 1000,
       pauseAt: { at: 5000 },
       screen: queueOnly,
       controls: [{ param: 'offered', min: 20, max: 200, step: 10 }],
@@ -235,7 +236,8 @@ export const lesson: Lesson<P> = {
       title: 'Leave enough headroom',
       text:
         'The [signal](signal) takes {feedbackDelay} to arrive. Until then, the [queue](queue) grows by about 30 ' +
-        'items per second. A pause that starts too early has a cost too: the queue runs empty.',
+        'items per second. Here the pause starts too late, so items are lost. If it starts too early, the queue runs ' +
+        'empty.',
       scenario: slowdown({ feedbackDelay: 1000, high: 0.9 }),
       speed: 5,
       pauseAt: { at: 20_000 },

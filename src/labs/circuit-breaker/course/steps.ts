@@ -39,6 +39,7 @@ export const lesson: Lesson<P> = {
         '[workers](workers), or waits in the [queue](queue) until one is free. A call fails if it gets no response ' +
         'within the {callTimeout} **timeout**. If it is still queued then, it has **expired**.',
       scenario: { preset: 'overload', set: { retryAttempts: 0 }, keepActs: false, acts: [disable] },
+      from: 1000,
       pauseAt: { at: 6000 },
       screen: { diagram: false, pictureHeight: 220, metrics: ['answered', queued], chart: 'backend' },
       controls: [{ param: 'arrivalRate', min: 10, max: 400, step: 10 }],
@@ -208,7 +209,7 @@ export const lesson: Lesson<P> = {
       text:
         'An [open](machine.open) breaker cannot see the backend. After the {openWait} **recovery timeout** it ' +
         'becomes [Half-open](machine.halfOpen) and allows one probe at a time. A failed probe ' +
-        'reopens it, and {probesToClose} successful probes close it.',
+        '[reopens](machine.reopens) it, and {probesToClose} successful probes close it.',
       scenario: { preset: 'overload' },
       from: 9500,
       pauseAt: { part: 'machine.closes' },
@@ -283,6 +284,7 @@ export const lesson: Lesson<P> = {
         compare: 'With a threshold of 1',
         pictureHeight: 140,
         metrics: ['fallback'],
+        slide: 'chart',
         chart: 'outcomes',
         series: ['answered', 'fallback', 'failed'],
       },
@@ -309,7 +311,9 @@ export const lesson: Lesson<P> = {
     {
       key: 'tuning',
       title: 'Tune the trade-off',
-      text: 'Calls and [probes](machine.reopens) sent during the outage (10 s to 30 s) time out and are **wasted**.',
+      text:
+        'The threshold is still {failuresToOpen}. Calls and [probes](machine.reopens) that reach the backend during ' +
+        'its outage (10 s to 30 s) time out and are **wasted**.',
       scenario: {
         set: { arrivalRate: 20, callTimeout: 800, failuresToOpen: 1, openWait: 5000 },
         keepActs: false,

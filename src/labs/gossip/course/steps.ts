@@ -60,7 +60,13 @@ export const lesson: Lesson<P> = {
       speed: 2,
       pauseAt: { at: 12_000 },
       baseline: { title: 'with repeated gossip', set: { interest: 'kept' } },
-      screen: { pictureHeight: 280, metrics: ['informed', 'missed'], chart: 'informed', series: ['informed'] },
+      screen: {
+        pictureHeight: 280,
+        metrics: ['informed', 'missed'],
+        chart: 'informed',
+        series: ['informed'],
+        slide: 'picture',
+      },
       result:
         '**The rumor died, and [{missed} nodes](missed) never got it.** It travelled along a single chain, which ' +
         'ends as soon as one message is lost or reaches a node that already has the rumor.',
@@ -186,7 +192,8 @@ export const lesson: Lesson<P> = {
       title: 'Reach the rest with anti-entropy',
       text:
         '**Anti-entropy** is a background repair. At a fixed interval, each node in the [cluster](cluster) compares ' +
-        'its full state with a random peer and copies whatever it lacks. Each comparison costs a message.',
+        'its full state with a random peer and copies whatever it lacks. Each comparison costs a message. ' +
+        'Anti-entropy is still off here.',
       scenario: rumor(stopAfter(3)),
       speed: 2,
       pauseAt: { at: 9500 },
@@ -265,7 +272,13 @@ export const lesson: Lesson<P> = {
       scenario: members(hasty),
       speed: 5,
       pauseAt: { at: 17_500 },
-      screen: { metrics: ['falseDeaths'], pictureHeight: 230, chart: 'mistakes', series: ['falseDeaths'] },
+      screen: {
+        metrics: ['falseDeaths'],
+        pictureHeight: 230,
+        chart: 'mistakes',
+        series: ['falseDeaths'],
+        slide: 'picture',
+      },
       controls: [{ param: 'indirectProbes', min: 0, max: 2 }, 'suspicion'],
       turn: {
         goal: 'Change [how nodes probe](controls) so that no live node is declared dead.',

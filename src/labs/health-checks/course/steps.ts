@@ -102,6 +102,7 @@ export const lesson: Lesson<P> = {
         '**period**, here {readyPeriod}. After {readyFall} consecutive failures, the **failure threshold**, the pod ' +
         'becomes [NotReady](container.unready). A pod hangs at 3 s.',
       scenario: pods({ liveReads: 'none' }, hang),
+      from: 3500,
       speed: 5,
       pauseAt: { at: 50_000 },
       baseline: { title: 'without probes', set: { readyReads: 'none' } },

@@ -272,9 +272,9 @@ export const lesson: Lesson<P> = {
       isOptional: true,
       title: 'One bucket for each user',
       text:
-        'The backend has grown to serve {globalRate}. A **multi-tier** limiter has a [bucket per user](user-bucket), ' +
-        'one per IP address and a shared [global one](everyone-bucket). A call needs a token from all three. ' +
-        '[One](noisy-user) of {users} users now sends {patternCalls} calls in {patternSpread}.',
+        'The backend has grown to serve {globalRate}. A **multi-tier** limiter has a [bucket per user](user-bucket) ' +
+        'and a shared [global one](everyone-bucket). A call needs a token from both. The limit per IP address is ' +
+        'not reached here. [One](noisy-user) of {users} users now sends {patternCalls} calls in {patternSpread}.',
       scenario: flood(80),
       speed: 0.5,
       pauseAt: floodEnds,
