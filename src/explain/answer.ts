@@ -112,6 +112,12 @@ function summarize({ lab, second, withIt, withoutIt }: Pair, isOver: boolean): W
 
 const hasGain = (pair: Pair): boolean => summarize(pair, true).hasGain
 
+/** A figure of the last few seconds says nothing about an incident that is over. */
+function omitMomentaryPrices(lab: AnyLab): AnyLab {
+  const prices = Object.entries((lab.play!.without as Without).prices)
+  return redeclare(lab, { prices: Object.fromEntries(prices.filter(([, { isMomentary }]) => !isMomentary)) })
+}
+
 /** Chooses the second run: the mechanism or setting that the user took away, or else the mechanism that the incident tested. */
 function* choosePair(named: AnyLab, { keepUntil, removables }: LabComparison, period: ComparedPeriod): Replays<Pair> {
   const { from, scenario, setting, to } = period
@@ -119,7 +125,8 @@ function* choosePair(named: AnyLab, { keepUntil, removables }: LabComparison, pe
   const situation = readSituation(named, scenario, from, to)
   const isBuiltIn = designOf(scenario.params) === ''
   const removable = isBuiltIn && removables?.find(({ applies }) => applies(situation))
-  const lab = removable ? focusOn(main, removable) : main
+  const focused = removable ? focusOn(main, removable) : main
+  const lab = period.isOver ? omitMomentaryPrices(focused) : focused
   const without = lab.play!.without as Without
   const own = yield* replay(named, scenario, to, without)
   function* pairWith(second: SecondRun): Replays<Pair> {

@@ -60,8 +60,10 @@ function* findLesson(lab: AnyLab, comparison: LabComparison, period: ComparedPer
 function tellBoth(own: Answer, lesson: Answer): string {
   const contrast = own.kind === 'gain' || lesson.kind === 'gain' ? 'but ' : ''
   const openings = [`${contrast}in a replay with`, `${contrast}replayed with`, 'with']
+  // The harm may have occurred in the user's run too, without outweighing the gain.
+  const outweighed = lesson.kind === 'harm' ? [`With other timing, harm prevailed: ${lesson.effect}.`] : []
   const endings = hasEffect(lesson)
-    ? openings.map((opening) => `${capitalize(opening)} other timing, ${lesson.effect}.`)
+    ? [...outweighed, ...openings.map((opening) => `${capitalize(opening)} other timing, ${lesson.effect}.`)]
     : [`Replays with other timing rarely show that ${own.kind}.`]
   const texts = own.leads.flatMap((lead) => endings.map((ending) => `${lead} ${ending}`))
   return texts.find(fitsBeat) ?? texts.at(-1)!

@@ -245,3 +245,12 @@ test('of two faults in a row, the culprit is the one under which more harm was c
   expect(findCulprit(episodes, [riseAt(1500, 9), riseAt(4000, 2)])?.episode.control).toBe('kill')
   expect(findCulprit(episodes, [riseAt(1500, 2), riseAt(4000, 9)])?.episode.control).toBe('connectionErrors')
 })
+
+test('agents that wait for a change are not counted as victims of dying workers', async () => {
+  expect(
+    await textOf(
+      '#/push-or-pull/play?acts=6289:kill;7770:spread=9000;11816:changes=8;' +
+        '12016:changes=24;12231:changes=48;12569:changes=72;12884:changes=88;13160:changes=96&at=19502',
+    ),
+  ).toContain('a change is still on its way')
+})

@@ -185,6 +185,22 @@ test('a mechanism that is off but would not help leaves the comparison to the se
   expect(text).toMatch(/with “Max unavailable” at 0%, 0 users/)
 })
 
+test('a figure of the last few seconds is no gain in an incident that is over', async () => {
+  const { shown } = await concludeLink(
+    '#/backpressure/play?offered=0.083&serviceTime=6000&feedbackDelay=18000&acts=325380:burst(items=20)&at=1072920',
+  )
+  expect(shown).toBe('noGain')
+})
+
+test('harm that prevails only with other timing is not said to be absent from the user’s run', async () => {
+  const { text } = await concludeLink(
+    '#/oscillation/play?acts=50972:more;63680:delay=500;65097:delay=1000;66220:delay=1500;68798:delay=2000;' +
+      '70303:delay=2500;112782:delay=2000;114381:delay=1500;115526:delay=1000;116833:delay=500;118152:delay=0;' +
+      '150285:usual&at=236385',
+  )
+  expect(text).toContain('With other timing, harm prevailed')
+})
+
 test('a mechanism that did harm is told with its reason and the amount, and the Without switch has that reason', async () => {
   const { lab, scenario, time } = await openLink('#/health-checks/play?acts=7800:dbDown;31000:heal&at=52000')
   expect((await conclude(lab, scenario, time)).text).toMatch(/same database.* \d+ requests failed .* instead of \d+\.$/)

@@ -27,7 +27,7 @@ function describeReading({ params: { policy }, world }: Run, isUp: boolean): str
   if (policy === 'matrix') return 'Its metrics together matched a rule'
   if (measure === 'cpu' && measured > bound === isUp)
     return `CPU use read ${formatPercent(measured)}, too ${isUp ? 'high' : 'low'}`
-  return `Its metrics called for ${isUp ? 'more' : 'less'} capacity`
+  return `The metrics called for ${isUp ? 'more' : 'less'} capacity`
 }
 
 const onScaling = (isUp: boolean) =>

@@ -33,7 +33,11 @@ const outcomes: Outcomes<typeof params, FleetWorld, FleetCondition> = {
   controllerDown: (fleet) => conclude('The controller is still down.', fleet),
   losing: (fleet, { world }) => conclude(world.partitioned ? CUT_OFF : 'Messages are still being lost.', fleet),
   reconnecting: (fleet, { world }) => conclude(world.partitioned ? CUT_OFF : 'Some agents have no connection.', fleet),
-  dying: (fleet) => conclude('Workers keep dying.', fleet),
+  dying: (fleet, { now, world }) =>
+    conclude(
+      now <= world.changeArrivesAt ? 'Workers keep dying, and a change is still on its way.' : 'Workers keep dying.',
+      fleet,
+    ),
   drifting: (fleet) => conclude('Nothing detects the agents that run the wrong number.', fleet),
   repairing: (fleet) =>
     conclude(`Some agents wait for the next ${fleet.way === 'ack' ? 'retry' : 'reconciliation'}.`, fleet),
