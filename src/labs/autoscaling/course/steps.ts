@@ -235,7 +235,6 @@ export const lesson: Lesson<P> = {
         '[autoscaler](autoscaler) extends the recent trend by a **forecast horizon** of {lead}, and starts the ' +
         'instances that this future load will need.',
       scenario: ramp({ ...predictive, perInstance: 180 }),
-      from: 10_000,
       speed: 50,
       pauseAt: { at: 300_000 },
       baseline: { title: 'with thresholds', set: { policy: 'thresholds', ...slowStartup } },

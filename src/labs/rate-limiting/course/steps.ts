@@ -249,7 +249,7 @@ export const lesson: Lesson<P> = {
           {
             label: 'Twice its limit',
             claims: [{ value: 'admitted', equals: 'limit', factor: 2 }],
-            feedback: 'The reset erases the first burst from the counter, so the second burst gets a full quota.',
+            feedback: 'The reset erases the first burst, so the second gets a full quota.',
           },
           {
             label: 'All of them',
