@@ -66,7 +66,7 @@ test.each([
 ])('a deciding setting %s has the beat before the outcome', async (_, link, name) => {
   const { beats, facts } = await tellLink(link)
   expect(facts!.setting).toHaveProperty(name)
-  expect(beats.at(-2)!.title).toMatch(/^The setting “.+” decided\.$/)
+  expect(beats.at(-2)!.title).toMatch(/^The cause was the setting “.+”\.$/)
 })
 
 test('Why names a deciding setting that no action changed', async () => {
@@ -253,4 +253,11 @@ test('agents that wait for a change are not counted as victims of dying workers'
         '12016:changes=24;12231:changes=48;12569:changes=72;12884:changes=88;13160:changes=96&at=19502',
     ),
   ).toContain('a change is still on its way')
+})
+
+test.each([
+  ['acts=4099:recomputeTime=2000;5354:stampede&at=6508', false],
+  ['scope=shared&acts=3000:recomputeTime=2000&at=6000', true],
+])('after %s, a miss is put down to a slow refresh only if one was running', async (query, wasRunning) => {
+  expect((await textOf(`#/thundering-herd/play?${query}`)).includes('before its early refresh')).toBe(wasRunning)
 })

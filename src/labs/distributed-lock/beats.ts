@@ -284,7 +284,7 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         ({ client, token }, run) =>
           holderOf(run) === client && [
             `Client ${client} got the lock.`,
-            `Client ${client} **got the lock** next.` +
+            `Client ${client} **got the lock**.` +
               (run.params.fencing === 'none'
                 ? ''
                 : ` Each grant has a higher number, called a fencing token. This one is ${token}.`),

@@ -18,7 +18,7 @@ export const comparison: LabComparison<typeof params> = {
         ? 'Checking the same database removed every pod. Readiness scope “Process” prevents that.'
         : 'Checks should remove single broken pods, but all tested the same database and failed together.'
     if (own['falseRemovals']! > 0)
-      return 'Checks should remove broken pods, but healthy ones failed them too, until none was left.'
+      return 'Checks should remove broken pods, but healthy ones failed them too, which left too few.'
     return own['hung']! > 0 && 'Checks route requests around a broken pod, but here no healthy pod was left.'
   },
   explainNoGain({ did, other, own }) {

@@ -138,7 +138,8 @@ export const beats: LabBeats<typeof params, HerdWorld> = {
       onEvent([read.misses], { key: 'missed', role: 'harm', row: 'signal' }, (_, run) => [
         'Readers missed the cache.',
         (run.last(entry.renews) > run.now - run.params.ttl &&
-        run.params.recomputeTime > run.params.ttl - run.params.refreshAfter
+        run.world.cache.running[run.world.watched]! > 0 &&
+        run.last(read.queries) < run.now
           ? 'The value expired before its early refresh finished'
           : 'The cache has no valid value') +
           ', ' +

@@ -72,8 +72,8 @@ export const beats: LabBeats<typeof params, ShaperWorld> = {
       'router',
     ],
     repair: [
-      'restored the link speed and the labels',
-      'the link speed and the labels were restored',
+      'cleared the faults',
+      'the faults were cleared',
       'No more mislabelled traffic is sent, and the link has its full speed.',
       'link',
     ],
