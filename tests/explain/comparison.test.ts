@@ -180,7 +180,8 @@ test.each([
 
 test('a mechanism that is off but would not help leaves the comparison to the setting that decided', async () => {
   const { text } = await concludeLink(
-    '#/deployment-controller/play?replicas=1&arrivalRate=10&strategy=rolling&unavailable=1&minReady=120000&acts=10000:release&at=13000',
+    '#/deployment-controller/play?replicas=1&arrivalRate=10&strategy=rolling&unavailable=1' +
+      '&minReady=120000&acts=10000:release&at=13000',
   )
   expect(text).toMatch(/with “Max unavailable” at 0%, 0 users/)
 })
