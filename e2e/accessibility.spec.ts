@@ -306,7 +306,7 @@ test('the home page’s run says nothing until the user acts on it', async ({ pa
   await page.goto('./')
   const announcer = page.locator('.announcer')
   await announcer.waitFor({ state: 'attached' })
-  await page.waitForTimeout(1000)
+  await runFor(page, 1000)
   await expect(announcer).toBeEmpty()
   await button(page, 'Take down (Backend)').press('Enter')
   await expect(announcer).not.toBeEmpty()
