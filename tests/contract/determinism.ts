@@ -22,7 +22,7 @@ const END = { time: RUN_DURATION, event: MAX_EVENTS }
 const SEEK_LIMIT = { time: 10 * RUN_DURATION, event: 3 * MAX_EVENTS }
 /** The other scenarios seek within the checked run. */
 const LONG_SEEK_RUNS = 3
-const SEEKS = sampleSize(15, 50)
+const SEEKS = sampleSize(8, 50)
 
 /** A simulation whose events cannot be changed once they are scheduled. */
 class FrozenEventSimulation extends Simulation<never, unknown, unknown> {

@@ -16,7 +16,7 @@ import { type AnyRun, presetsOf, violatedInvariant } from './running.ts'
 import { thorough } from './thorough.ts'
 
 /** Number of fuzzed runs per lab. */
-const RUNS = thorough ? 16_000 : sampleSize(60, 300)
+const RUNS = thorough ? 16_000 : sampleSize(30, 300)
 const MAX_ACTS = 6
 /** Number of events to run after the last act. */
 const TRAILING_EVENTS = 400

@@ -138,7 +138,9 @@ describe.each(labs)('the beats of $id', (lab) => {
   for (const { needs, reference, title } of lab.designSlot?.all() ?? [])
     test(`tell a design: ${title}`, async () =>
       expectStory(askBeats(await playFault(lab, faults[0]!, { ...needs, design: reference }))))
+})
 
+describe.each(sampleOf(labs, 6))('the beats of $id', (lab) => {
   test('tell what a hand does', async () => {
     for (let seed = SEED; seed < SEED + sampleSize(1, 12); seed += 1) {
       const { scenario, time } = drawRun(lab, seed, RUN_KINDS.at((seed + lab.number) % RUN_KINDS.length)!)

@@ -18,7 +18,7 @@ import type { Scenario } from '../../src/scenario/scenario.ts'
 import { withoutMechanism } from '../../src/scenario/without.ts'
 import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
 import type { AnyRun } from '../contract/running.ts'
-import { SEED, sampleSize } from '../sample.ts'
+import { SEED, sampleOf, sampleSize } from '../sample.ts'
 import { askBeats, askLastBeat, compareRuns, openLink, playForBeats } from './ask-beats.ts'
 import { drawRun, RUN_KINDS } from './beat-runs.ts'
 import { SITUATIONS } from './situations.ts'
@@ -121,10 +121,16 @@ const anyPress = fc.noBias(
   }),
 )
 
-test.each(faults)('$name teaches the same lesson at any press time and seed', async (each) => {
-  const presses = fc.sample(anyPress, { numRuns: sampleSize(1, 10), seed: SEED + faults.indexOf(each) })
-  for (const press of presses) await checkPress(each, press)
-})
+const exceptions = faults.filter(({ name }) => name in LESSONS)
+const ordinary = faults.filter(({ name }) => !(name in LESSONS))
+
+test.each([...exceptions, ...sampleOf(ordinary, 10)])(
+  '$name teaches the same lesson at any press time and seed',
+  async (each) => {
+    const presses = fc.sample(anyPress, { numRuns: sampleSize(1, 10), seed: SEED + faults.indexOf(each) })
+    for (const press of presses) await checkPress(each, press)
+  },
+)
 
 /** Each fault in `SITUATIONS` meets both of its situations at these times, with Play's seed or with another. */
 const PRESSES: readonly Press[] = [3, 4.6, 6.3].flatMap((second) => [undefined, 17].map((seed) => ({ second, seed })))

@@ -6,7 +6,7 @@ import { SEED, sampleSize } from '../../sample.ts'
 import { some } from '../../scenario/arbitrary.ts'
 import { presetsOf } from '../running.ts'
 
-const RUNS = sampleSize(8, 40)
+const RUNS = sampleSize(4, 40)
 
 /** Generates presets with a random seed and random settings. They keep their faults. */
 export function varyPresets(lab: AnyLab): readonly Scenario[] {

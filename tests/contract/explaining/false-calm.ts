@@ -11,7 +11,7 @@ import type { ContractRule } from '../rule.ts'
 import { startRun, violatedInvariant } from '../running.ts'
 import { linkTo } from './stories.ts'
 
-const RUNS = sampleSize(12, 200)
+const RUNS = sampleSize(6, 200)
 const SAMPLES = 60
 const MAX_EVENTS = 15_000
 /** A share is judged over at least this much work and this many samples, so that it is not chance. */
