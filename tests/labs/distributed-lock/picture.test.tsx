@@ -14,6 +14,7 @@ import { readHolders } from '../../../src/labs/distributed-lock/view/data/timeli
 import { arrangeLock } from '../../../src/labs/distributed-lock/view/layout.ts'
 import { describeLock, Storage } from '../../../src/labs/distributed-lock/view/Services.tsx'
 import TimelineTab from '../../../src/labs/distributed-lock/view/TimelineTab.tsx'
+import { listMessages } from '../../../src/labs/distributed-lock/view/Traffic.tsx'
 import { presetScenario } from '../../../src/scenario/scenario.ts'
 import type { LabViewProps } from '../../../src/view/lab-view.ts'
 import { designed, play } from '../../design/running.ts'
@@ -71,6 +72,17 @@ test('the storage keeps an accepted stale write in red, and does not draw a reje
   const fenced = draw(runLab(settings, acts, 20_000))
   expect(fenced).toContain('1 rejected')
   expect(fenced).not.toContain('data-tone="failed"')
+})
+
+test('a paused picture without buttons keeps only the rejected write at the gate, and clear of the storage', () => {
+  const { now, params, world } = runLab(presetScenario(lab, PLAY).params, [{ at: 3000, do: 'pause' }], 6555)
+  const system = readLockSystem(world, params, now)
+  const layout = arrangeLock({ width: 700, height: 300, isNarrow: false }, system)
+  const messages = listMessages({ system, layout, speed: 1, isPaused: true }, false)
+  const delivered = messages.filter(({ arrivesAt }) => arrivesAt <= now)
+  expect(delivered).toMatchObject([{ isWide: true, content: { props: { tone: 'failed' } } }])
+  const rejection = messages.find(({ tone }) => tone === 'refused')!
+  expect(rejection.from[0]).toBeLessThan(layout.gate[0] - 20)
 })
 
 const watch = (...[set, acts]: Parameters<typeof runLab>) =>

@@ -7,6 +7,7 @@ import { thinMessages } from '../../../view/scene/Messages.tsx'
 import { Chip } from '../../../view/scene/Node.tsx'
 import { PressableMessages } from '../../../view/scene/PressableMessages.tsx'
 import type { Point } from '../../../view/system/LaneMarkers.tsx'
+import { usePictureControls } from '../../../view/touch/controls.ts'
 import { createMessageReader } from '../model/interception.ts'
 import * as kinds from '../model/message-kinds.ts'
 import type { LockPartProps } from './layout.ts'
@@ -43,7 +44,13 @@ const WRITE_REACH = 25
 type TrafficProps = LockPartProps & { readonly speed: number; readonly isPaused: boolean }
 
 /** The messages between the clients that are shown, the lock service and the storage. */
-export function Traffic({ isPaused, layout, speed, system }: TrafficProps) {
+export function Traffic(props: TrafficProps) {
+  const hasButtons = usePictureControls().action({ act: 'dropMessage', label: 'Drop' }) !== undefined
+  return <PressableMessages messages={listMessages(props, hasButtons)} now={props.system.now} speed={props.speed} />
+}
+
+/** `hasButtons` says whether a paused picture draws its messages as buttons. */
+export function listMessages({ isPaused, layout, speed, system }: TrafficProps, hasButtons: boolean) {
   const storage = system.clientCount + layout.servers.length
   const locate = (node: number, peer: number): Point | undefined => {
     if (node >= system.clientCount) {
@@ -56,19 +63,24 @@ export function Traffic({ isPaused, layout, speed, system }: TrafficProps) {
   const reader = createMessageReader(system.clientCount, layout.servers.length, system.service)
   const isHeld = ({ arrivesAt }: TracedMessage): boolean => isPaused && arrivesAt > system.now
   const needed = system.messages.filter((message) => message.isStale || isHeld(message))
-  const messages = [...new Set([...needed, ...thinMessages(system.messages, speed)])].flatMap((message) => {
+  // Delivered messages pile up at their receivers, so a paused picture keeps them only as buttons, which make room.
+  const others = thinMessages(system.messages, speed).filter(({ fate }) => !isPaused || hasButtons || isLost(fate))
+  return [...new Set([...needed, ...others])].flatMap((message) => {
     const { about, arrivesAt, fate, isStale, kind, number, sentAt, ...ends } = message
     const look = looks[kind] ?? (isHeld(message) ? {} : undefined)
-    const from = locate(ends.from, ends.to)
+    const start = locate(ends.from, ends.to)
     const end = locate(ends.to, ends.from)
-    if (!from || !end || !look) return []
+    if (!start || !end || !look) return []
     // A message stops short of the lock's ring, a client's badge or the fencing gate. An accepted stale write
     // crosses the gate and touches the storage.
     const isLockMessage = ends.from !== storage && ends.to !== storage
     const reach = isStale && system.staleWrite?.accepted ? WRITE_REACH / 2 : WRITE_REACH
     const gateGap = ends.to === storage && system.isFenced ? reach : 0
     const gap = !isLockMessage ? gateGap : ends.to < system.clientCount ? layout.clientSize : layout.serverSize * 0.4
-    const to = between(end, from, gap / Math.hypot(end[0] - from[0], end[1] - from[1]))
+    const length = Math.hypot(end[0] - start[0], end[1] - start[1])
+    const to = between(end, start, gap / length)
+    // On the gate itself, a rejection's token would lie behind the storage.
+    const from = kind === kinds.REJECTED ? between(start, end, Math.min(0.5, WRITE_REACH / length)) : start
     const { Icon, hasToken, hop, tone } = look
     // On a phone, a grant's token would lie under the same token on the client's badge.
     const showsToken = hasToken && system.isFenced && (layout.isWide || Icon !== Lock)
@@ -81,5 +93,4 @@ export function Traffic({ isPaused, layout, speed, system }: TrafficProps) {
     const read = () => readMessage(reader, system.messages, message, system.now)
     return [{ ...loss, key: number, from, to, sentAt, arrivesAt, hop, tone, content, isWide: showsToken, read }]
   })
-  return <PressableMessages messages={messages} now={system.now} speed={speed} />
 }
