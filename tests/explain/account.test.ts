@@ -69,6 +69,11 @@ test.each([
   expect(beats.at(-2)!.title).toMatch(/^The cause was the setting “.+”\.$/)
 })
 
+test('the beat of a deciding setting points at that setting’s object', async () => {
+  const { beats, facts } = await tellLink('#/distributed-lock/play?fencing=none&acts=3000:pause&at=12000')
+  expect([Object.keys(facts!.setting!), beats.at(-2)!.object]).toEqual([['fencing'], 'storage'])
+})
+
 test('Why names a deciding setting that no action changed', async () => {
   const { beats, why } = await tellBoth(
     '#/api-gateway/play?maxRequests=20&tryTimeout=30000&timeout=30000&acts=5000:backend2=silent&at=25000',

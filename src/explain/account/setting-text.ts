@@ -15,9 +15,14 @@ export function nameSetting(lab: AnyLab, name: string, value: ParamValue): strin
   return `“${qualifiedLabel(param)}” ${WORDS_BEFORE_VALUE[param.kind] ?? ''}${formatParamValue(param, value)}`
 }
 
+/** Returns the name and the replayed value of the setting that decided. */
+export const findDecidingChange = ({ params, set }: DecidingSetting): readonly [string, ParamValue] =>
+  Object.entries(set).find(([each]) => set[each] !== params[each]) ?? Object.entries(set)[0]!
+
 /** Names the setting that decided, in the lab's words or else with the result of its replay. */
-export function tellSetting(lab: AnyLab, { difference, params, set, text }: DecidingSetting): Wording {
-  const [name, value] = Object.entries(set).find(([each]) => set[each] !== params[each]) ?? Object.entries(set)[0]!
+export function tellSetting(lab: AnyLab, setting: DecidingSetting): Wording {
+  const { difference, params, text } = setting
+  const [name, value] = findDecidingChange(setting)
   const param: Param = lab.params[name]
   const label = `“${qualifiedLabel(param)}”`
   const opening = `In a replay ${difference ? '' : 'of the last part '}with ${nameSetting(lab, name, value)}`

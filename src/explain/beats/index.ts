@@ -6,7 +6,7 @@ import type { ParamValues } from '../../contract/param.ts'
 import { playSpeedOf } from '../../contract/play.ts'
 import { accountFor, type IncidentAccount } from '../account/index.ts'
 import type { Observations } from '../account/observe.ts'
-import { tellSetting } from '../account/setting-text.ts'
+import { findDecidingChange, tellSetting } from '../account/setting-text.ts'
 import type { IncidentSpan } from '../account/span.ts'
 import type { Scheduled } from '../action-text.ts'
 import { type RecordedRun, toActionSource } from '../moment-search.ts'
@@ -101,7 +101,9 @@ export function* tellIncident(
   if (!observed)
     return { beats: actions.map((action) => tellActions([action], undefined)), start, from: start, to: end }
   const [title, text] = account.setting ? tellSetting(lab, account.setting) : []
-  const setting = title && text ? { ...observed.purpose, title, text } : undefined
+  const [, object = observed.purpose.object] =
+    (account.setting && declared.settings[findDecidingChange(account.setting)[0]]) ?? []
+  const setting = title && text ? { ...observed.purpose, title, text, object } : undefined
   const relief = tellRelief(recorded, account, observed)
   const lulls = tellLulls(account, observed)
   const margin = MARGIN * playSpeedOf(lab)
