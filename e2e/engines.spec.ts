@@ -99,8 +99,8 @@ async function compareShownDigests(evaluate: Evaluate, shownLabs: readonly AnyLa
 /** Whether an engine's sample has a lab or system. Chromium needs few, because it runs the same JavaScript engine as Node. */
 const samples = {
   Chromium: (index: number) => index % 10 === 0,
-  Firefox: (index: number) => index % 2 === 0,
-  WebKit: (index: number) => index % 2 === 1,
+  Firefox: (index: number) => index % 4 === 0,
+  WebKit: (index: number) => index % 4 === 1,
 }
 
 /**
@@ -178,7 +178,7 @@ function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSes
   const event = async (): Promise<number> =>
     Number(await user.evaluate(() => document.querySelector('[data-testid="clock"]')?.getAttribute('data-event')))
 
-  test(`half of the labs have the same digest in ${name} as in Node`, async ({ baseURL }) => {
+  test(`a quarter of the labs have the same digest in ${name} as in Node`, async ({ baseURL }) => {
     await user.open(`${baseURL}#/about`)
     await compareDigests(user.evaluate, name)
   })

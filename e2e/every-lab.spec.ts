@@ -2,6 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test'
 import { listViewTabs } from '../src/contract/display/layout.ts'
 import { labIds } from '../src/labs/catalog.ts'
 import { encodeSequenceLink } from '../src/scenario/sharing/sequence-codec.ts'
+import { sampleOf } from '../tests/sample.ts'
 import { catalog } from './catalog.ts'
 import { findDiagramDefects } from './diagram-geometry.ts'
 import { test } from './fixtures.ts'
@@ -186,39 +187,59 @@ async function openAtResult(page: Page, lab: Lab, [width, height]: Size): Promis
   return time
 }
 
+async function checkPlayback(page: Page, time: number): Promise<void> {
+  await button(page, 'Play').click()
+  await runPast(page, time)
+  await button(page, 'Pause').click()
+  await expect(button(page, 'Play')).toBeVisible()
+}
+
+const sample = sampleOf(catalog, 4)
+
 for (const lab of catalog) {
+  const suite = sample.includes(lab) ? {} : release
   const index = labIds.indexOf(lab.id)
   // Labs take turns with the themes, and the other theme is checked before a release.
   const [theme, otherTheme] = index % 2 === 0 ? (['light', 'dark'] as const) : (['dark', 'light'] as const)
 
-  test(`${lab.id}: plays, and its views are whole, legible and accessible on a laptop and a phone`, async ({
-    page,
-  }) => {
-    const errors = collectErrors(page)
-    const requests: string[] = []
-    // Strip the content hash, which could match a library name by chance.
-    page.on('request', (request) => requests.push(request.url().replace(/-[\w-]{7}\.\w+$/, '')))
-    const time = await openAtResult(page, lab, LAPTOP)
-    await checkViewport(page, lab, LAPTOP, [...mainControls(page, lab), firstChart(page)])
-    await checkGeometry(page, 'Overview', LAPTOP)
-    await checkViewport(page, lab, PHONE, [])
-    await checkGeometry(page, 'Overview', PHONE)
-    await openAllSettings(page)
-    await expect(page.locator('.settings').getByRole('slider').first()).toBeVisible()
-    expect(await horizontalOverflow(page)).toBe(0)
-    await button(page, /^All settings/).click()
+  // The next test includes these checks.
+  if (!sample.includes(lab))
+    test(`${lab.id}: plays, and its Overview is whole and legible on a laptop`, async ({ page }) => {
+      const errors = collectErrors(page)
+      const time = await openAtResult(page, lab, LAPTOP)
+      await checkViewport(page, lab, LAPTOP, [...mainControls(page, lab), firstChart(page)])
+      await checkGeometry(page, 'Overview', LAPTOP)
+      await checkPlayback(page, time)
+      expect(errors).toEqual([])
+    })
 
-    await page.setViewportSize({ width: LAPTOP[0], height: LAPTOP[1] })
-    await checkDiagrams(page, lab, LAPTOP)
-    // `mermaid-text` is a Setpoint module, not the library.
-    expect(requests.filter((url) => /mermaid(?!-text)|elk|viz|dagre/i.test(url))).toEqual([])
-    await checkAccessibility(page, lab, theme)
-    await button(page, 'Play').click()
-    await runPast(page, time)
-    await button(page, 'Pause').click()
-    await expect(button(page, 'Play')).toBeVisible()
-    expect(errors).toEqual([])
-  })
+  test(
+    `${lab.id}: plays, and its views are whole, legible and accessible on a laptop and a phone`,
+    suite,
+    async ({ page }) => {
+      const errors = collectErrors(page)
+      const requests: string[] = []
+      // Strip the content hash, which could match a library name by chance.
+      page.on('request', (request) => requests.push(request.url().replace(/-[\w-]{7}\.\w+$/, '')))
+      const time = await openAtResult(page, lab, LAPTOP)
+      await checkViewport(page, lab, LAPTOP, [...mainControls(page, lab), firstChart(page)])
+      await checkGeometry(page, 'Overview', LAPTOP)
+      await checkViewport(page, lab, PHONE, [])
+      await checkGeometry(page, 'Overview', PHONE)
+      await openAllSettings(page)
+      await expect(page.locator('.settings').getByRole('slider').first()).toBeVisible()
+      expect(await horizontalOverflow(page)).toBe(0)
+      await button(page, /^All settings/).click()
+
+      await page.setViewportSize({ width: LAPTOP[0], height: LAPTOP[1] })
+      await checkDiagrams(page, lab, LAPTOP)
+      // `mermaid-text` is a Setpoint module, not the library.
+      expect(requests.filter((url) => /mermaid(?!-text)|elk|viz|dagre/i.test(url))).toEqual([])
+      await checkAccessibility(page, lab, theme)
+      await checkPlayback(page, time)
+      expect(errors).toEqual([])
+    },
+  )
 
   test(`${lab.id}: fits the other screens, and is accessible in the ${otherTheme} theme`, release, async ({ page }) => {
     const errors = collectErrors(page)

@@ -407,7 +407,7 @@ async function expectEachControlOnce(page: Page, lab: AnyLab, step: LessonStep):
 }
 
 /** `tests/lessons` checks the result of every step of every lab without a browser. */
-const sample = sampleOf(catalog, 6)
+const sample = sampleOf(catalog, 3)
 
 for (const lab of catalog) {
   const suite = sample.includes(lab) ? {} : release

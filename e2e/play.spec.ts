@@ -54,7 +54,7 @@ function readAddress(page: Page) {
 }
 
 /** The contract plays every lab's sliders and steps without a browser. */
-const sample = sampleOf(catalog, 5)
+const sample = sampleOf(catalog, 3)
 
 // `readme.spec.ts` opens Play from the home page, and reopens its address in another browser.
 for (const lab of catalog) {

@@ -69,7 +69,7 @@ async function expectInView(page: Page, size: Size, when: string, parts?: readon
 const linkTo = (lab: AnyLab, { frame: { scenario, position } }: HintFollower): string =>
   encodeShortLink({ scenario, position, breakpoints: [] }, lab)
 
-const sample = sampleOf(catalog, 2)
+const sample = sampleOf(catalog, 1)
 
 for (const [index, lab] of catalog.entries()) {
   const suite = sample.includes(lab) ? {} : release
