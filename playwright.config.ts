@@ -45,7 +45,8 @@ export default defineConfig({
   forbidOnly: true,
   // Workers and shards take single tests, so that one long file does not leave the others idle.
   fullyParallel: true,
-  workers: Math.min(4, availableParallelism()),
+  // A test often waits for a frame, a timer or its next poll, so one more worker than cores keeps them busy.
+  workers: Math.min(4, availableParallelism() + 1),
   // Slow machines get generous timeouts, but failed tests are never retried.
   timeout: 240_000,
   expect: { timeout: 15_000 },
