@@ -3,6 +3,7 @@ import type { Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
 import { STORAGE_VERSION } from './src/app/state/storage/storage-version.ts'
 import { chunks } from './src/tooling/chunks.mjs'
+import { compileHints } from './src/tooling/compile-hints.mjs'
 import { drawings } from './src/tooling/drawings.mjs'
 import { firstFiles } from './src/tooling/first-files.mjs'
 import { icons } from './src/tooling/icons.mjs'
@@ -90,6 +91,7 @@ export default defineConfig({
     shareWorkerChunks(),
     icons(),
     chunks(),
+    compileHints(),
     firstFiles(),
     contentSecurityPolicy(),
     licences(),
