@@ -1,5 +1,5 @@
 import './figure.css'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { listFirstMetrics } from '../../../../contract/display/first-screen.ts'
 import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
@@ -42,6 +42,11 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
   useEffect(() => choose(subjectFigure), [subjectFigure])
   const figures = [...listFigureParts(lab, tab), { key: 'results', label: 'Charts' } as const]
   const figure = narrow && !comparing ? (figures.find(({ key }) => key === chosen)?.key ?? 'diagram') : undefined
+  const body = useRef<HTMLDivElement>(null)
+  // The diagram scrolls the body to its current state. Another figure starts at its top.
+  useEffect(() => {
+    if (figure !== 'diagram' && body.current) body.current.scrollTop = 0
+  }, [figure])
   useViewData(lab, tab)
   return (
     <ReadOnlyContext value>
@@ -66,6 +71,7 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
           </div>
         ) : (
           <div
+            ref={body}
             id="figure"
             className="figure-body"
             data-figure={figure}
