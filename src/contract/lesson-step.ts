@@ -153,6 +153,11 @@ export interface LearnerMove<P extends Params = Params> {
   readonly faults?: readonly string[]
 }
 
+/** An instant of a step's run, after an optional move. */
+export interface Still<P extends Params = Params> extends LearnerMove<P> {
+  readonly at: Millis
+}
+
 /** One way to miss a goal. */
 export interface Miss {
   /** This explanation is shown if all of these hold at the end of the run and no earlier one applies. */
@@ -191,7 +196,7 @@ export interface Turn<P extends Params = Params> {
  * One step of a lesson. Each step opens its own scenario, so steps can be visited in any order. Length limits apply
  * after placeholders are filled, and keep the step and its controls within the left column. `result` may have 300
  * characters. In any text, `[queue](target)` marks a term that outlines its object when it is pointed at. The target is
- * a `data-object` of the picture, or a state or part of the diagram, such as `machine.open`.
+ * a `data-object` of the picture, `chart`, or a state or part of the diagram, such as `machine.open`.
  */
 export interface LessonStep<P extends Params = Params> extends Demonstration<P> {
   /** Unique within the lesson. */
@@ -207,6 +212,8 @@ export interface LessonStep<P extends Params = Params> extends Demonstration<P> 
   readonly isOptional?: true
   /** The virtual time at which playback starts. Defaults to 0. */
   readonly from?: Millis
+  /** What the slides show before the step plays, if `text` describes something that the run lacks at `from`. */
+  readonly still?: Still<P>
   /** Defaults to real time. Playback from `from` to the pause point must take between 2 s and 20 s. */
   readonly speed?: Speed
   readonly screen: LessonScreen<P>

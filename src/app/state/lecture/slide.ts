@@ -1,6 +1,6 @@
 // What a lecture is made from, and what it consists of.
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { Lesson, LessonStep, SlideFigure } from '../../../contract/lesson-step.ts'
+import type { Lesson, LessonStep, SlideFigure, Still } from '../../../contract/lesson-step.ts'
 import type { Bookmark } from '../../../scenario/sharing/bookmark.ts'
 
 export interface LessonTopic {
@@ -53,6 +53,8 @@ export interface StepSlide extends Placed {
   readonly figure: SlideFigure
   /** Whether it shows the run at its start, plays it to its pause point, or shows it there. */
   readonly shows: 'start' | 'motion' | 'end'
+  /** What it shows in place of the start. */
+  readonly still?: Still | undefined
   readonly hasControls: boolean
 }
 
@@ -61,6 +63,9 @@ export type Slide =
   | (Placed & { readonly kind: 'beat'; readonly beat: number })
   | (Placed & { readonly kind: 'run'; readonly isStepped: boolean })
   | (Placed & { readonly kind: 'handover' })
+
+/** The title of a beat that has none of its own. */
+export const INCIDENT_TITLE = 'What happened'
 
 /** Returns the letter that labels an option of a prediction. */
 export const optionLetter = (index: number): string => 'ABCD'.charAt(index)

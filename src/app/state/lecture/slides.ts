@@ -1,15 +1,16 @@
 import { specLabOf } from '../../../contract/derive.ts'
 import { fillTemplate } from '../../../contract/display/text.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
-import type { LessonStep } from '../../../contract/lesson-step.ts'
+import type { LessonStep, Still } from '../../../contract/lesson-step.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import { formatSettings } from '../../../course/model/claim.ts'
 import { buildScenario } from '../../../course/model/recipe.ts'
-import type { LessonTopic, Slide, StepSlide, Topic } from './slide.ts'
+import { INCIDENT_TITLE, type LessonTopic, type Slide, type StepSlide, type Topic } from './slide.ts'
 import { chooseFigure } from './step-figures.ts'
 import { splitThoughts } from './thoughts.ts'
 
-type Draft = Pick<StepSlide, 'role' | 'text' | 'shows'> & Partial<Pick<StepSlide, 'figure' | 'hasControls' | 'title'>>
+type Draft = Pick<StepSlide, 'role' | 'text' | 'shows'> &
+  Partial<Pick<StepSlide, 'figure' | 'hasControls' | 'still' | 'title'>>
 
 /** A slide whose section is counted within its topic. */
 type Unplaced<Each = Slide> = Each extends Slide ? Omit<Each, 'topic'> : never
@@ -46,7 +47,7 @@ function draftActivity(lab: AnyLab, step: LessonStep): readonly Draft[] {
   const { prediction, stepThrough, turn } = step
   if (prediction)
     return [
-      { role: 'question', text: prediction.question, shows: 'start' },
+      { role: 'question', text: prediction.question, shows: 'start', still: step.still },
       { role: 'question', text: prediction.question, shows: 'motion' },
       { role: 'answer', text: '', shows: 'end' },
     ]
@@ -61,17 +62,22 @@ function draftActivity(lab: AnyLab, step: LessonStep): readonly Draft[] {
         hasControls: true,
       },
     ]
-  if (stepThrough === undefined) return []
-  return [
-    { role: 'goal', text: stepThrough, shows: 'start', figure: 'diagram' },
-    { role: 'transitions', text: '', shows: 'start', figure: 'diagram' },
-  ]
+  // The instruction to step is left out, because going on does that.
+  return stepThrough === undefined ? [] : [{ role: 'transitions', text: '', shows: 'start', figure: 'diagram' }]
 }
+
+/** At time 0 a picture is empty, so a step that has no answer to hide shows its run after one second of playback. */
+const findStill = ({ from, speed = 1, still }: LessonStep, waits: boolean): Still | undefined =>
+  still ?? (waits || from !== undefined ? undefined : { at: 1000 * speed })
 
 function draftStep(lab: AnyLab, step: LessonStep): readonly Draft[] {
   const waits = step.prediction !== undefined || step.stepThrough !== undefined
+  const isPlayedLater = waits || (step.turn !== undefined && step.still !== undefined)
   const setup = splitThoughts(step.text).map(
-    (text, index, all): Draft => ({ role: 'setup', text, shows: waits || all[index + 1] ? 'start' : 'motion' }),
+    (text, index, all): Draft =>
+      isPlayedLater || all[index + 1]
+        ? { role: 'setup', text, shows: 'start', still: findStill(step, waits) }
+        : { role: 'setup', text, shows: 'motion' },
   )
   const offersControls = step.controls !== undefined && !step.turn
   const result = splitThoughts(step.result).map(
@@ -114,7 +120,7 @@ function listTopicSlides(topic: Topic): readonly Unplaced[] {
     case 'lesson':
       return listLessonSlides(topic)
     case 'incident': {
-      const titles = topic.titles.length > 0 ? topic.titles : ['What happened']
+      const titles = topic.titles.length > 0 ? topic.titles : [INCIDENT_TITLE]
       return titles.map((title, beat) => ({ kind: 'beat', section: beat, title, beat }))
     }
     case 'run':

@@ -44,6 +44,7 @@ export function chooseFigure(lab: AnyLab, step: LessonStep, stage: Stage, text: 
   const startsWithPart = [...text.matchAll(TERM_MARK)][0]?.[2]?.includes('.')
   const citesBaseline = text.includes('{against.')
   const wanted: readonly (SlideFigure | false | undefined)[] = [
+    objects.includes('chart') && 'chart',
     // A sentence that marks several states or arrows explains the diagram, whichever figure shows the step's run.
     stage !== 'start' && parts.length < 2 && step.screen.slide,
     citesBaseline && 'pair',

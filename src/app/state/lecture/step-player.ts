@@ -5,7 +5,7 @@ import { type DemonstrationResult, fillResultText, findCorrectOptions } from '..
 import { buildScenario } from '../../../course/model/recipe.ts'
 import { isSameScenario, recipeAfterMove } from '../../../course/model/step-move.ts'
 import { findStepDiagram } from '../../../course/model/step-screen.ts'
-import { reportStep } from '../../../course/model/step-text.ts'
+import { hasMoved, reportStep } from '../../../course/model/step-text.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Position } from '../../../worker/protocol.ts'
@@ -17,7 +17,7 @@ import { jumpTo, playTo } from '../run/travel.ts'
 import { NO_COMPARISON } from '../session/comparison.ts'
 import { NO_MOVE } from '../session/lesson.ts'
 import { useSession } from '../session/session.ts'
-import { optionLetter, type StepSlide } from './slide.ts'
+import { INCIDENT_TITLE, optionLetter, type StepSlide } from './slide.ts'
 import { type Thought, useLecture } from './store.ts'
 import { splitThoughts } from './thoughts.ts'
 
@@ -27,6 +27,12 @@ const SEARCH_TIME_BUDGET = 50
 export const toThoughts = (title: string, text: string): readonly Thought[] =>
   splitThoughts(text).map((part) => ({ title, text: part }))
 
+/** A beat's text can begin with its title, which a slide says only once. */
+export function toBeatThoughts(title: string, text: string): readonly Thought[] {
+  if (text === title) return toThoughts(INCIDENT_TITLE, text)
+  return toThoughts(title, text.startsWith(`${title} `) && title.endsWith('.') ? text.slice(title.length + 1) : text)
+}
+
 /** The scenario of a slide's step after a move. */
 export const buildSlideScenario = ({ lab, step }: StepSlide, move: LearnerMove): Scenario =>
   buildScenario(lab, move === NO_MOVE ? step.scenario : recipeAfterMove(labOfSlide({ lab, step }), step, move))
@@ -35,8 +41,10 @@ export const labOfSlide = ({ lab, step }: Pick<StepSlide, 'lab' | 'step'>) =>
   specLabOf(lab, buildScenario(lab, step.scenario).params)
 
 /** The move with which a slide opens. */
-export const findSlideMove = ({ role, step }: StepSlide): LearnerMove =>
-  ((role === 'solution' || role === 'result') && step.turn?.solution) || NO_MOVE
+export function findSlideMove({ role, step, still }: StepSlide): LearnerMove {
+  if (still && hasMoved(still)) return still
+  return ((role === 'solution' || role === 'result') && step.turn?.solution) || NO_MOVE
+}
 
 const startOf = ({ from = 0 }: LessonStep): Position => ({ time: from, event: LAST_EVENT })
 
@@ -116,10 +124,11 @@ export class StepPlayer {
 
   /** Shows a slide's run after a move. `motion` says where playback to the pause point starts, if it is played. */
   async show(slide: StepSlide, move: LearnerMove, motion: 'start' | 'here' | undefined, signal: AbortSignal) {
-    const { step } = slide
+    const { step, still } = slide
     const measuring = this.#measure(slide, move)
     const staysAtStart = slide.shows === 'start' && !motion
-    if (staysAtStart || motion === 'start') await this.#open(slide, move, startOf(step))
+    const start = staysAtStart && still ? { time: still.at, event: LAST_EVENT } : startOf(step)
+    if (staysAtStart || motion === 'start') await this.#open(slide, move, start)
     if (staysAtStart || signal.aborted) return true
     const result = await measuring
     if (motion && !(await playTo(result.position, useSession.getState().speed, signal))) return false

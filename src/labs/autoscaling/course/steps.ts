@@ -106,11 +106,12 @@ export const lesson: Lesson<P> = {
       title: 'New instances take time to start',
       text:
         'A new [instance](instances) serves nothing until it has started. Its **startup time** is now {startUp} ' +
-        'instead of 15 s, and the autoscaler waits that long before it adds another. The load grows by one ' +
+        'instead of 15 s. The autoscaler waits that long before it adds another, while the load grows by one ' +
         'instance’s capacity about every minute.',
       scenario: ramp(slowStartup),
       from: 10_000,
       speed: 50,
+      still: { at: 90_000 },
       pauseAt: { at: 300_000 },
       baseline: { title: 'with a 15 s startup', set: { startUp: 15_000, cooldownUp: 30_000 } },
       screen: { compare: 'With a 90 s startup', pictureHeight: 170, metrics: ['slowShare'], ...loadAndCapacity },
@@ -194,6 +195,7 @@ export const lesson: Lesson<P> = {
       scenario: steady(),
       from: 10_000,
       speed: 50,
+      still: { at: 30_000, set: { cooldownUp: 60_000 } },
       pauseAt: { at: 480_000 },
       screen: instanceCount,
       controls: [{ param: 'cooldownUp', min: 0, max: 180_000, step: 15_000 }],

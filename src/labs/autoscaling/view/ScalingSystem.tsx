@@ -14,7 +14,7 @@ import { Autoscaler, getMeterScale, Meter } from './Autoscaler.tsx'
 import type { ScalingSystemData } from './data/system.ts'
 import { Fleet } from './Fleet.tsx'
 import { arrangeScaling } from './layout.ts'
-import { describeAutoscaler, describeCapacity, formatTimeLeft } from './status.ts'
+import { describeAutoscaler, describeCapacity } from './status.ts'
 import './system.css'
 
 /** Requests per second that fill the crowd of users, and that one marker represents. */
@@ -27,7 +27,8 @@ function describePhases({ counts, startupLeft }: ScalingSystemData): string {
   const phases = [
     [counts.ready, 'ready'],
     [counts.warming, 'warming up'],
-    [counts.starting, `starting (${formatTimeLeft(startupLeft)})`],
+    // Minutes and seconds would not fit in the box.
+    [counts.starting, `starting (${formatNumber(Math.max(0, Math.ceil(startupLeft / 1000)))} s)`],
     [counts.pending, 'pending'],
     [counts.terminating, 'terminating'],
   ] as const

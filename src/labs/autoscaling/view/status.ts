@@ -7,7 +7,7 @@ import type { ScalingSystemData } from './data/system.ts'
 /** Instances count as mostly idle below this utilization. */
 const IDLE_BELOW = 0.4
 
-export const formatTimeLeft = (time: Millis): string => formatDuration(Math.max(0, Math.ceil(time / 1000) * 1000))
+const formatTimeLeft = (time: Millis): string => formatDuration(Math.max(0, Math.ceil(time / 1000) * 1000))
 
 /**
  * Returns the autoscaler's state, as its diagram names and colours it, and the figure behind that state.

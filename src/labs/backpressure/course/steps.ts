@@ -67,6 +67,7 @@ export const lesson: Lesson<P> = {
         'item that arrives at a full queue is lost.',
       scenario: { set: { ...regular, reaction: 'ignore', offered: 40 }, keepActs: false },
       speed: 5,
+      still: { at: 10_000, set: { offered: 70 }, faults: ['slowdown'] },
       pauseAt: { at: 15_000 },
       screen: queueOnly,
       controls: [{ param: 'offered', min: 20, max: 90, step: 10 }],
@@ -110,7 +111,7 @@ export const lesson: Lesson<P> = {
       text:
         'Someone raises the [queue’s](queue) capacity from 100 to {capacity}. The producers still send ' +
         '{offered} to a consumer that handles about 50/s. **Latency** is the time from sending an item until ' +
-        'it has been processed.',
+        'it has been processed, including its wait in the [queue](queue).',
       scenario: slowdown({ reaction: 'ignore', capacity: 1000 }),
       from: 2500,
       speed: 10,
@@ -172,6 +173,7 @@ export const lesson: Lesson<P> = {
         'The same slowdown runs for longer. Backpressure stops the losses, but the [producers](producers) ' +
         'now spend part of their time paused.',
       scenario: slowdown(),
+      from: 5400,
       speed: 5,
       pauseAt: { part: 'machine.slows', times: 9 },
       baseline: withoutBackpressure,
@@ -217,6 +219,7 @@ export const lesson: Lesson<P> = {
         'This **feedback delay** is now {feedbackDelay} instead of 200 ms. The high watermark is still {high}.',
       scenario: slowdown({ feedbackDelay: 2000 }),
       from: 1500,
+      still: { at: 5400 },
       pauseAt: { part: 'machine.fillsUp', times: 25 },
       baseline: { title: 'with a 200 ms delay', set: { feedbackDelay: 200 } },
       screen: withDiagram,
@@ -240,6 +243,7 @@ export const lesson: Lesson<P> = {
         'empty.',
       scenario: slowdown({ feedbackDelay: 1000, high: 0.9 }),
       speed: 5,
+      still: { at: 6100 },
       pauseAt: { at: 20_000 },
       screen: { ...withDiagram, metrics: ['lost', utilization] },
       controls: [{ param: 'high', min: 0.05, max: 0.95, step: 0.05 }],
@@ -277,9 +281,9 @@ export const lesson: Lesson<P> = {
       isOptional: true,
       title: 'Credit stops a burst at its source',
       text:
-        'No signal can stop a burst that has already been sent. With **[credit](credit)**, a producer needs ' +
-        'permission first: it may have only {prefetch} unprocessed items at a time. At 2 s, the producers generate ' +
-        'a burst of 200 items.',
+        'With **[credit](credit)**, a producer needs permission first: it may have only {prefetch} unprocessed items ' +
+        'at a time. At 2 s, the producers generate a burst of 200 items. No signal can stop a burst that has ' +
+        'already been sent.',
       scenario: burst(20),
       from: 1000,
       pauseAt: { at: 2100 },

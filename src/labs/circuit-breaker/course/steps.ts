@@ -61,6 +61,7 @@ export const lesson: Lesson<P> = {
       scenario: { preset: 'overload', acts: [disable] },
       from: 3000,
       speed: 2,
+      still: { at: 7500 },
       pauseAt: { at: 25_000 },
       screen: backendOnly,
       prediction: {
@@ -95,11 +96,12 @@ export const lesson: Lesson<P> = {
       key: 'tipping-point',
       title: 'Cause a retry storm',
       text:
-        'At full speed the backend handles about 250 calls/s, far more than it receives. Whether it recovers from a ' +
+        'At full speed the backend handles about 250 calls/s. Whether it recovers from a ' +
         'slowdown depends on how much load the retries add.',
       scenario: { preset: 'overload', set: { arrivalRate: 30 }, keepActs: false, acts: [disable] },
       from: 3000,
       speed: 5,
+      still: { at: 9500, set: { arrivalRate: 40 }, faults: ['slowdown'] },
       pauseAt: { at: 25_000 },
       screen: backendOnly,
       controls: [{ param: 'arrivalRate', min: 10, max: 120, step: 10 }],
@@ -241,6 +243,7 @@ export const lesson: Lesson<P> = {
         ],
       },
       from: 2000,
+      still: { at: 4100 },
       pauseAt: { at: 9000 },
       baseline: withoutBreaker,
       screen: {
@@ -277,6 +280,7 @@ export const lesson: Lesson<P> = {
         'Even a healthy [backend](backend) fails now and then: here, {connectionErrors} of calls. To react sooner, ' +
         'someone has lowered the failure threshold from 5 to {failuresToOpen}.',
       scenario: { set: { arrivalRate: 20, failuresToOpen: 1 }, keepActs: false },
+      from: 2000,
       speed: 5,
       pauseAt: { at: 50_000 },
       baseline: { title: 'with a threshold of 5', set: { failuresToOpen: 5 } },

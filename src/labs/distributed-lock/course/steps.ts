@@ -55,6 +55,7 @@ export const lesson: Lesson<P> = {
         'from one that is still working. A crashed client restarts after {restartTime} and remembers nothing.',
       scenario: clients(noExpiry),
       speed: 2,
+      still: { at: 2000, faults: ['idle'] },
       pauseAt: { at: 11_500 },
       screen: { diagram: false, metrics: [validWrites, 'longestWait'], chart: 'clients', pictureHeight: 280 },
       turn: {

@@ -84,6 +84,7 @@ export const lesson: Lesson<P> = {
         '[lost message](lost) no longer matters. The cluster has **converged** when all nodes are informed. With 100 ' +
         'nodes, that takes about 3 s.',
       scenario: rumor(),
+      from: 1200,
       speed: 0.5,
       pauseAt: converged,
       baseline: { title: 'with 100 nodes', set: { nodes: 100 } },
@@ -119,8 +120,8 @@ export const lesson: Lesson<P> = {
       },
       result:
         '**All {nodes} nodes were informed in {timeToAll}**, compared with {against.timeToAll} for {against.nodes} ' +
-        'nodes. The informed count nearly doubles in each early round. It then slows down, because random messages ' +
-        'rarely find the last few nodes.',
+        'nodes. The [informed count](chart) nearly doubles in each early round. It then slows down, because random ' +
+        'messages rarely find the last few nodes.',
       claims: [
         { value: 'informed', equals: 1 },
         { value: 'against.timeToAll', atLeast: 2000, atMost: 4000 },
@@ -149,7 +150,7 @@ export const lesson: Lesson<P> = {
       title: 'Stopping early saves messages',
       text:
         'A **stop rule** ends the traffic. With the Counter rule, each node sends the rumor {k} times and then ' +
-        '[stops spreading](rumor.tires) it. The cluster therefore sends at most {k} messages per node.',
+        '[stops spreading](rumor.tires) it. The cluster therefore sends [at most {k} messages](rumor.tires) per node.',
       scenario: rumor(stopAfter(3)),
       pauseAt: { at: 7000 },
       baseline: { title: 'without a stop rule', set: { interest: 'kept' } },
@@ -196,6 +197,7 @@ export const lesson: Lesson<P> = {
         'Anti-entropy is still off here.',
       scenario: rumor(stopAfter(3)),
       speed: 2,
+      still: { at: 9500 },
       pauseAt: { at: 9500 },
       baseline: { title: 'without anti-entropy', set: { antiEntropy: 0 } },
       screen: {
@@ -244,7 +246,7 @@ export const lesson: Lesson<P> = {
       key: 'membership',
       title: 'Gossip also reports failures',
       text:
-        'Clusters use gossip to track **membership**: which nodes are alive. In the SWIM protocol, each node ' +
+        'Clusters use gossip to track **membership**: which [nodes](cluster) are alive. In the SWIM protocol, each node ' +
         '**probes** one peer every {probeInterval}. If it gets no response, it gossips that the peer is ' +
         '[Suspect](members.suspect). Node n3 crashes at 2 s.',
       scenario: members({}, { at: 2000, do: 'crash', with: { node: 3 } }),
@@ -300,7 +302,7 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        '**No live node was declared dead.** Some probes still failed, but each suspect refuted the report in time. ' +
+        '**No live node was declared dead**, because each suspect refuted the report in time. ' +
         'The price is that a real crash takes longer to confirm.',
       claims: [
         { value: 'falseDeaths', equals: 0 },
@@ -315,6 +317,7 @@ export const lesson: Lesson<P> = {
         '{k} times, whatever the response (the **Blind** rule), and compares state every {antiEntropy}.',
       scenario: rumor({ ...stopAfter(3), antiEntropy: 2000 }),
       speed: 2,
+      still: { at: 9500 },
       pauseAt: { at: 9500 },
       baseline: { title: 'with gossip alone', set: { interest: 'kept', antiEntropy: 0 } },
       screen: {

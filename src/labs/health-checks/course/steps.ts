@@ -53,6 +53,7 @@ export const lesson: Lesson<P> = {
         '**crash**, which ends it, or **hang**, which leaves it running but unable to respond.',
       scenario: pods(noProbes),
       speed: 10,
+      still: { at: 3500, faults: ['crash', 'hang'] },
       pauseAt: { at: 40_000 },
       screen: {
         diagram: false,
@@ -159,7 +160,7 @@ export const lesson: Lesson<P> = {
       why: { question: 'Why was the pod killed?', part: 'container.livenessKills' },
       result:
         'Readiness took the pod out of rotation, and **[liveness](container.livenessKills) killed it at ' +
-        '{last.container.livenessKills}**. The restarted pod needs {startTime} to start, and gets ' +
+        '{last.container.livenessKills}**. The restarted pod needs {startTime} to [start](container.starting), and gets ' +
         'traffic only after it has passed a readiness probe.',
       claims: [
         { value: 'last.container.unreadies', below: 'last.container.livenessKills' },
@@ -249,7 +250,7 @@ export const lesson: Lesson<P> = {
         '[database](dependencies) that all pods share. The database goes down at 8 s. The pods themselves are ' +
         'healthy, and {cacheHits} of requests need only the cache.',
       scenario: { preset: 'restart-storm' },
-      from: 5000,
+      from: 8100,
       speed: 2,
       pauseAt: { part: 'container.livenessKills', times: 9 },
       screen: { metrics: ['failed', 'needless'], chart: 'requests', series: ['served', 'dependencyErrors', 'refused'] },
@@ -278,8 +279,8 @@ export const lesson: Lesson<P> = {
         ],
       },
       result:
-        'Readiness removed every pod, and liveness killed all nine: a **restart storm**. Of {failed} failed ' +
-        'requests, **{needless} were avoidable** because they did not need the database.',
+        'Readiness removed every pod, and liveness killed all nine: a **restart storm**. **{needless} of {failed} ' +
+        'failures were avoidable**: they did not need the database.',
       claims: [
         { value: 'available', equals: 0 },
         { value: 'falseRestarts', equals: 9 },

@@ -234,7 +234,8 @@ export const lesson: Lesson<P> = {
         'every {window}. A **[sliding log](sliding-log)** counts the calls of the last {window}. A client sends ' +
         '{patternCalls} calls just before a reset and {patternCalls} just after it.',
       scenario: { preset: 'boundary', set: { background: 0 } },
-      from: 2500,
+      from: 4700,
+      speed: 0.5,
       pauseAt: { at: 6200 },
       baseline: { title: 'with a sliding log', set: { focus: 'slidingLog' } },
       screen: { picture: 'side', pictureHeight: 300, metrics: [peak] },
@@ -298,6 +299,7 @@ export const lesson: Lesson<P> = {
         'refill rate is still only {userRate}. The [global bucket](everyone-bucket) holds one second of its ' +
         '{globalRate} limit. User 1 floods again.',
       scenario: flood(500),
+      from: 900,
       speed: 0.5,
       pauseAt: floodEnds,
       baseline: { title: 'with a user burst of 80', set: { userBurst: 80 } },

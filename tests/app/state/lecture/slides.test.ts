@@ -49,6 +49,23 @@ test('a prediction waits, then runs, and then gives its answer', async () => {
     'answer end',
     'result end',
   ])
+  expect(slides.map(({ still }) => still?.at).slice(0, 3)).toEqual([7500, 7500, undefined])
+})
+
+test('a text that hides no answer is shown over a run that has begun', async () => {
+  const [summary] = await listStepSlides('distributed-lock', 'summary')
+  const [prediction] = await listStepSlides('rate-limiting', 'bucket')
+  expect([summary?.still, prediction?.still]).toEqual([{ at: 20_000 }, undefined])
+})
+
+test('a step goes from its text straight to its transitions', async () => {
+  const slides = await listStepSlides('circuit-breaker', 'half-open')
+  expect(slides.map(({ role }) => role)).toEqual(['setup', 'setup', 'transitions', 'result'])
+})
+
+test('a sentence that marks the chart gets it', async () => {
+  const slides = await listStepSlides('gossip', 'scale')
+  expect(slides.slice(-2).map(({ figure }) => figure)).toEqual(['pair', 'chart'])
 })
 
 test('a sentence gets the figure that has its subject', async () => {

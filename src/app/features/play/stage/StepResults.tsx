@@ -49,7 +49,7 @@ export function StepCharts({
   const props = chart && { lab, chart, hasStrip: screen.diagram !== false }
   const isOneLine = chart?.kind === 'lines' && chart.series.length === 1
   return (
-    <section className="chart-area" aria-label="Charts">
+    <section className="chart-area" aria-label="Charts" data-object="chart">
       {props && !compared && <StepChart {...props} />}
       {props && compared && (isOneLine ? <Overlay {...props} {...titles} /> : <Pair {...props} {...titles} />)}
     </section>
