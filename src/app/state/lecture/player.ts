@@ -1,6 +1,9 @@
 import type { LearnerMove } from '../../../contract/lesson-step.ts'
+import type { PlannedAct } from '../../../contract/preset.ts'
 import { hasMoved } from '../../../course/model/step-text.ts'
+import { isSameAct } from '../../../scenario/scenario.ts'
 import { type Bookmark, parseDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import type { Beat } from '../../../worker/protocol.ts'
 import { openClip } from '../routing/clip.ts'
 import { nextTransition, previousTransition, suspendPlayback, togglePlayback } from '../run/playback.ts'
 import { sendCommand, steerPlayback } from '../run/simulation-connection.ts'
@@ -18,7 +21,7 @@ import { dismissAllNotices, selectWalkthrough, useSession } from '../session/ses
 import { toBookmark } from './address.ts'
 import type { IncidentTopic, Slide, StepSlide, Topic } from './slide.ts'
 import { listSlides } from './slides.ts'
-import { findSlideMove, StepPlayer, toThoughts } from './step-player.ts'
+import { findSlideMove, StepPlayer, toBeatThoughts } from './step-player.ts'
 import { type Deck, FRESH_SLIDE, findWaitingDeck, selectSlide, useLecture } from './store.ts'
 
 /** How a slide is reached. Only advancing to it (`on`) plays its run. */
@@ -40,13 +43,22 @@ export function describeOpenIncident(): IncidentTopic {
 /** Moves through the slides of a lecture, and brings the run to what each of them shows. */
 export class LecturePlayer {
   readonly #steps = new StepPlayer()
-  readonly #unsubscribe = useWalkthrough.subscribe(() => this.#followWalkthrough())
+  readonly #subscriptions = [
+    useWalkthrough.subscribe(() => this.#followWalkthrough()),
+    useSession.subscribe(({ frame }) => {
+      this.#beats = frame?.incident?.beats ?? this.#beats
+    }),
+  ]
   readonly #beforeOpening: () => void
   #task = new AbortController()
   /** The bookmark whose run is open. */
   #shown: Bookmark | undefined
   /** Chooses the beat to show, while an incident's beats are still unknown. */
   #chooseBeat: ((slides: readonly Slide[]) => number) | undefined
+  /** The beats of the incident that was last searched. */
+  #beats: readonly Beat[] = []
+  /** The acts that a slide's run already had when it went live. */
+  #scripted: readonly PlannedAct[] = []
   /** How many acts the live run had when its incident was last told. */
   #toldActs: number | undefined
   /** The presses that wait for a transition to be found. */
@@ -179,7 +191,7 @@ export class LecturePlayer {
     }
     if (choose && titles.length > 0) this.#show(choose(useLecture.getState().slides), 'jump')
     else if (text !== undefined && (choose || beat === slide.beat))
-      useLecture.setState({ status: 'ready', thoughts: toThoughts(titles[beat] ?? slide.title, text) })
+      useLecture.setState({ status: 'ready', thoughts: toBeatThoughts(titles[beat] ?? slide.title, text) })
   }
 
   /** Goes on or back by one press. */
@@ -281,7 +293,7 @@ export class LecturePlayer {
     else this.#stepping = this.#stepping.then(() => (isLatest() ? this.#play(slide, undefined) : undefined))
   }
 
-  #interrupt(topic: Topic): void {
+  #interrupt(topic: Topic, chooseBeat?: () => number): void {
     const { index, interrupted, slides, topics } = useLecture.getState()
     useLecture.setState({
       interrupted: [...interrupted, { index, slides, topics }],
@@ -289,7 +301,7 @@ export class LecturePlayer {
       slides: listSlides([topic]),
       index: 0,
     })
-    this.#show(0, 'jump')
+    this.#show(0, 'jump', chooseBeat)
   }
 
   /** Hands the slide's run to the presenter, with its faults and sliders. */
@@ -304,18 +316,26 @@ export class LecturePlayer {
     if (outer) this.#return(outer)
     else {
       this.#shown = undefined
+      this.#scripted = useSession.getState().frame?.scenario.acts ?? []
       this.#interrupt({ kind: 'run', bookmark: undefined, isStepped: true })
     }
     if (!useSession.getState().playing) togglePlayback()
   }
 
-  /** Tells the latest incident of the live run. */
+  /** Tells the latest incident of the live run, from the room's first action. Going back shows the beats before it. */
   tellIncident(): void {
     const topic = describeOpenIncident()
-    this.#toldActs = useSession.getState().frame?.scenario.acts.length
+    const { acts = [] } = useSession.getState().frame?.scenario ?? {}
+    const scripted = useLecture.getState().interrupted.length > 0 ? this.#scripted : acts
+    const own = acts.filter((act) => !scripted.some((each) => isSameAct(act, each)))
+    const last = own.at(-1)
+    // A later scripted fault could be an incident of its own.
+    const incident = last && last !== acts.at(-1) ? String(last.at) : topic.incident
+    const findOwnBeat = (): number => this.#beats.findIndex(({ position }) => position.time >= (own[0]?.at ?? 0))
+    this.#toldActs = acts.length
     dismissAllNotices()
     this.#shown = topic.bookmark
-    this.#interrupt(topic)
+    this.#interrupt({ ...topic, incident }, () => Math.max(0, findOwnBeat()))
   }
 
   /** Returns to the slide that a live run or its incident has interrupted. */
@@ -336,7 +356,7 @@ export class LecturePlayer {
 
   close(): void {
     this.#task.abort()
-    this.#unsubscribe()
+    for (const unsubscribe of this.#subscriptions) unsubscribe()
     this.#steps.close()
   }
 }

@@ -121,6 +121,39 @@ test('after the incident of a lesson’s live run, going on returns to the lesso
   await leave()
 })
 
+test('a text that defines a fault shows it, and the goal after it starts without', async () => {
+  await present(() => app.presentLink('/health-checks?lesson=2'))
+  const read = async () => [time(), (await readRun()).scenario.acts.map((act) => act.do)]
+  await press()
+  expect(await read()).toEqual([3500, ['kill', 'hang']])
+  await press()
+  expect(await read()).toEqual([40_000, []])
+  await leave()
+})
+
+test('the incident of a lesson’s live run opens at the room’s fault, after the lesson’s own', async () => {
+  await present(() => app.presentLink('/distributed-lock?lesson=4'))
+  lecture.player.goLive()
+  await settle(() => app.state().playing)
+  await advance(20, 50)
+  void app.triggerAction('crash')
+  await advance(5, 50)
+  const { acts } = (await readRun()).scenario
+  lecture.player.tellIncident()
+  await arrive()
+  expect(time()).toBe(acts.find((act) => act.do === 'crash')!.at)
+  expect(state().index).toBeGreaterThan(0)
+  await leave()
+})
+
+test('a beat’s sentence does not repeat its title', async () => {
+  const { toBeatThoughts } = await import('../../../../src/app/state/lecture/step-player.ts')
+  await present(() => follow(`#${OUTAGE}&walkthrough=true&slide=1`))
+  const { title, text } = state().thoughts[0]!
+  expect(`${title} ${text}`).toBe(app.useWalkthrough.getState().text)
+  expect(toBeatThoughts(title, title)).toEqual([{ title: 'What happened', text: title }])
+})
+
 test('a live run without a further transition goes on to its incident, and one without a fault to the last slide', async () => {
   for (const [acts, kind] of [
     ['acts=2000:part&', 'beat'],
