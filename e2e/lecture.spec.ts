@@ -108,6 +108,7 @@ test('a live run steps with the remote, and tells its incident without leaving P
   await page.keyboard.press('Escape')
   await expect(button(page, 'More faults and settings')).toHaveAttribute('aria-expanded', 'false')
   await page.locator('.slide .fault-button').click()
+  await expect(button(page, 'Present lesson')).not.toHaveClass(/primary/)
   await page.keyboard.press('PageDown')
   await expect(page.getByTestId('guard')).toContainText('failed at the backend')
   await page.keyboard.press('PageDown')
@@ -125,6 +126,7 @@ test('a live run steps with the remote, and tells its incident without leaving P
 test('a live run offers its lesson, and the remote dismisses the tooltip under a resting pointer', async ({ page }) => {
   await openAt(page, '/circuit-breaker/play', 3000)
   await openTool(page, 'Present')
+  await expect(button(page, 'Present lesson')).toHaveClass(/primary/)
   await button(page, 'Present lesson').click()
   await page.locator('.slide[data-kind="opening"]').waitFor()
   await waitForSlide(page)
@@ -133,6 +135,10 @@ test('a live run offers its lesson, and the remote dismisses the tooltip under a
   await press(page, 'PageDown')
   await expect(page.locator('.slide-title')).toHaveText('Users call a backend')
   await expect(page.locator('.hint')).toBeHidden()
+  // The progress of a slow seek stays within the bar, and so covers no sentence.
+  await page.goto('./#/circuit-breaker/play?at=10000000000&walkthrough=true&slide=1')
+  const progress = await page.locator('.underway').boundingBox()
+  expect(progress!.y).toBeGreaterThan((await page.locator('.slide-bar').boundingBox())!.y - 1)
 })
 
 test('on a 4:3 projector, each of two runs is at least as wide as a phone', async ({ page }) => {
@@ -140,4 +146,8 @@ test('on a 4:3 projector, each of two runs is at least as wide as a phone', asyn
   await waitForSlide(page)
   const widths = await page.locator('.slide-view').evaluateAll((views) => views.map((view) => view.clientWidth))
   expect(widths.map((width) => width >= PHONE.width)).toEqual([true, true])
+  // A legend of bars names its series, without the height of the latest bar.
+  await page.locator('.slide-progress select').selectOption({ label: '9. Tune the trade-off' })
+  await expect(page.locator('.chart-series-label').first()).toBeVisible()
+  await expect(page.locator('.chart-value').first()).toBeHidden()
 })

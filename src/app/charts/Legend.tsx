@@ -25,6 +25,7 @@ export const LegendEntry = memoByValue(function LegendEntry({
     <p
       className="chart-series"
       style={{ width }}
+      data-kind={kind}
       data-off={isOff || undefined}
       title={series.theory === undefined ? undefined : `${series.label}, ${series.theory}`}
     >
