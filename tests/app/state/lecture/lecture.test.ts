@@ -47,12 +47,16 @@ test.each([
   const { useProgress } = await import('../../../../src/app/state/storage/progress.ts')
   const read = async () => [await readRun(), app.state().past, useProgress.getState().labs]
   const before = await read()
+  const address = location.hash
   await present(() => app.presentLink('/circuit-breaker?lesson=3'))
   expect([owner(), app.state().lab?.id]).toEqual(['lecture', 'circuit-breaker'])
   lecture.player.jump(state().slides.findIndex((each) => each.kind === 'step' && each.role === 'goal'))
   lecture.player.tryMove({ set: { arrivalRate: 70 }, faults: ['slowdown'] })
   await arrive()
   expect(state().thoughts[0]?.title).toBe('Goal met')
+  // Back would reopen the lecture once the address names its slide, which takes a moment of real time.
+  await settle(() => location.hash.includes('slide='))
+  history.replaceState(history.state, '', address)
   await end()
   expect(owner()).toBe('user')
   expect(await read()).toEqual(before)
