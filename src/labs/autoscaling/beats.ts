@@ -223,11 +223,12 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
           ],
       ),
       onState({ role: 'recovery', object: 'instances' }, (run) => {
-        const { ready, warming } = readService(run)
+        const { isLate, ready, warming } = readService(run)
         return (
           hasCaughtUp(run) && [
-            'Capacity caught up with the load.',
-            `New instances became **ready**. With ${ready + warming} serving, the capacity covers the load again.`,
+            'More instances began to serve.',
+            `New instances became **ready**. With ${ready + warming} serving, the capacity covers the load again` +
+              (isLate ? ', but the queue has yet to drain.' : '.'),
           ]
         )
       }),

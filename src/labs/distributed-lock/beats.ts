@@ -145,8 +145,8 @@ export const beats: LabBeats<typeof params, LockWorld> = {
   buttons: {
     pause: [
       'paused a client',
-      'a client was paused',
-      'The pause is aimed at the holder of the lock, the only client that should write to the shared storage.',
+      'a pause was aimed at a client',
+      'The pause begins once a client holds the lock. Only that holder should write to the shared storage.',
       'clients',
     ],
     crash: [

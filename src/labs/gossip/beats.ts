@@ -115,7 +115,12 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
       'Nobody tells the other nodes, so they must find out for themselves.',
       'crashed',
     ],
-    restart: ['restarted the node', 'the node restarted', 'It has forgotten what it knew, and must rejoin.', 'cluster'],
+    restart: [
+      'restarted the node',
+      'the node restarted',
+      'It has forgotten what it knew, and must rejoin.',
+      'presumed-dead',
+    ],
     partition: [
       'split the network',
       'the network split',
@@ -225,6 +230,7 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
             'The verdict spread.',
             `A peer’s report that n${member} is dead **updates** another node’s list of members. ` +
               'So the verdict spreads, without every node having to check.',
+            `n${member}`,
           ],
       ),
       onEvent(
@@ -236,6 +242,7 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
             'The newer entry won.',
             `A peer reports n${member} as alive, at version ${version}. ` +
               'When nodes merge their lists of members, the **higher version wins**.',
+            `n${member}`,
           ],
       ),
     ],

@@ -11,7 +11,7 @@ test('the outcome and Why name a cooldown that blocks scaling', async () => {
 
 test('the story credits the new instances that ended an overload', async () => {
   const { outcome, story } = await readLinkTexts('#/autoscaling/play?acts=42000:rate=1500&at=200000')
-  expect(story).toMatch(/scaled up.*the capacity covers the load again/)
+  expect(story).toMatch(/scaled up.*the capacity covers the load again, but the queue has yet to drain/)
   expect(outcome.tone).toBe('fine')
 })
 

@@ -36,8 +36,7 @@ export const lesson: Lesson<P> = {
       title: 'Users call a backend',
       text:
         '[Users](users) send calls to a [backend](backend). Each call occupies one of its {workers} ' +
-        '[workers](workers), or waits in the [queue](queue) until one is free. A call fails if it gets no response ' +
-        'within the {callTimeout} **timeout**. If it is still queued then, it has **expired**.',
+        '[workers](workers), or waits in the [queue](queue) until one is free.',
       scenario: { preset: 'overload', set: { retryAttempts: 0 }, keepActs: false, acts: [disable] },
       from: 1000,
       pauseAt: { at: 6000 },
@@ -56,8 +55,9 @@ export const lesson: Lesson<P> = {
       key: 'no-breaker',
       title: 'A short slowdown',
       text:
-        'From 5 s to 10 s the [backend](backend) is {slowFactor} times slower, so calls wait in its [queue](queue) ' +
-        'and time out. Users **retry** each failed call up to {retryAttempts} times.',
+        'From 5 s to 10 s the [backend](backend) is {slowFactor} times slower, so calls wait in its [queue](queue). ' +
+        'A call fails after a {callTimeout} **timeout**, and has **expired** if still queued. ' +
+        'Users **retry** each failed call up to {retryAttempts} times.',
       scenario: { preset: 'overload', acts: [disable] },
       from: 3000,
       speed: 2,

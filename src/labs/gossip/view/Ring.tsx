@@ -34,6 +34,12 @@ export const badges: Readonly<Record<string, ReactNode>> = {
   slow: <Chip icon={Hourglass} tone="caution" />,
 }
 
+/** The names by which a lesson or a beat outlines a node. */
+function nameObjects(node: number, status: NodeStatus, overlay: string | undefined): string {
+  if (status === 'down') return `n${node} down crashed`
+  return `n${node}${status === 'missed' ? ' missed' : ''}${overlay === 'condemned' ? ' presumed-dead' : ''}`
+}
+
 const contents: Readonly<Record<number, ReactNode>> = {
   [FIRST_DELIVERY]: <Chip icon={Mail} />,
   [DUPLICATE_DELIVERY]: <Mail size={13} className="gossip-duplicate" />,
@@ -126,11 +132,7 @@ export function Ring({ frame, speed }: { readonly frame: PropagationFrame; reado
                   label={status === 'down' ? findInside(at(node), scene) : isNamed ? 'inside' : 'none'}
                   {...looks[status]}
                   ring={rumor > 0 && node === source ? { fraction: 1 } : undefined}
-                  object={
-                    status === 'down' || status === 'missed'
-                      ? `n${node} ${status === 'down' ? 'down crashed' : status}`
-                      : `n${node}`
-                  }
+                  object={nameObjects(node, status, overlay)}
                   badge={badges[overlay ?? (isNamed && rumor > 0 ? status : '')]}
                   press={isNamed || node === Math.max(0, source) ? pressNode(frame, node) : undefined}
                 />

@@ -274,8 +274,8 @@ export const lesson: Lesson<P> = {
       title: 'One bucket for each user',
       text:
         'The backend has grown to serve {globalRate}. A **multi-tier** limiter has a [bucket per user](user-bucket) ' +
-        'and a shared [global one](everyone-bucket). A call needs a token from both. The limit per IP address is ' +
-        'not reached here. [One](noisy-user) of {users} users now sends {patternCalls} calls in {patternSpread}.',
+        'and a shared [global one](everyone-bucket). A call needs a token from both. ' +
+        '[One](noisy-user) of {users} users now sends {patternCalls} calls in {patternSpread}.',
       scenario: flood(80),
       speed: 0.5,
       pauseAt: floodEnds,
