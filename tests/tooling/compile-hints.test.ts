@@ -39,6 +39,7 @@ test('a large chunk of the first picture starts with V8’s hint, and no other c
 })
 
 test('the source map of a chunk with the hint starts one line later', async () => {
-  const [plain, hinted] = [await buildSite([]), await buildSite([compileHints()])]
+  const plain = await buildSite([])
+  const hinted = await buildSite([compileHints()])
   expect(JSON.parse(hinted(/shell.*map$/)).mappings).toBe(`;${JSON.parse(plain(/shell.*map$/)).mappings}`)
 })
