@@ -61,3 +61,12 @@ test('a lesson gives the limit and the burst apart too', () => {
   const markup = renderToStaticMarkup(<Backend system={system} allowed={0} other={undefined} isShort={false} />)
   expect(markup).toMatch(/Peak.*limit <span>12 in.*burst 9/)
 })
+
+test('the clients have sent as many calls in a run whose limiter was turned off on the way', () => {
+  const countSent = (acts: Parameters<typeof begin>[1]): number => {
+    const run = play(begin({ focus: 'tokenBucket', users: 1 }, acts), 8000)
+    const { allowed, rejected } = readSystem(run.world, run.params, run.now).senders[0]!
+    return allowed + rejected
+  }
+  expect(countSent([{ at: 4000, set: { limiting: false } }])).toBe(countSent([]))
+})

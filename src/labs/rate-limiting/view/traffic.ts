@@ -53,7 +53,10 @@ function listDesignDecisions({ history }: LimiterWorld): readonly ActivityEntry[
   return found
 }
 
-/** A single user's counts restart with the limits, like the metrics. Those of several users cover the whole run. */
+/**
+ * A single user's counts restart with the limits, like the metrics. Those of several users cover the whole run. So do
+ * those without a limiter, which a comparison turns off in mid-run.
+ */
 export function readSenders(world: LimiterWorld, params: LimiterParams, now: Millis): readonly Sender[] {
   const { passing, stats, totals } = world
   const designStats = readDesignStats(world)
@@ -84,11 +87,9 @@ export function readSenders(world: LimiterWorld, params: LimiterParams, now: Mil
       { ...sender(true, designStats.admitted[0]!, designStats.refused[0]!, designStats.since), isUnderLimit: false },
     ]
   const lane = limiterIndex[params.focus]
-  if (params.users === 1) return [sender(true, stats.admitted[lane]!, stats.refused[lane]!, stats.since)]
-  return [
-    sender(true, totals.followedFirst, totals.droppedFirst, 0),
-    sender(false, totals.followedOthers, totals.droppedOthers, 0),
-  ]
+  const first = sender(true, totals.followedFirst, totals.droppedFirst, 0)
+  if (params.users > 1) return [first, sender(false, totals.followedOthers, totals.droppedOthers, 0)]
+  return [params.limiting ? sender(true, stats.admitted[lane]!, stats.refused[lane]!, stats.since) : first]
 }
 
 /**
