@@ -164,6 +164,7 @@ function Picture({ lab, tab, usual, title }: PictureProps) {
   return (
     <figure ref={root} className="without-picture" aria-busy={isBehind}>
       <figcaption>{title}</figcaption>
+      {isBehind && <p className="catching-up">Catching up…</p>}
       {/* The second picture has no controls or landmarks of its own, so its caption describes it. */}
       {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
       <div className="overview-system" data-compact={compact}>

@@ -80,6 +80,7 @@ export function Picture({ lab, tab, title, controls }: PictureProps) {
   return (
     <figure className="slide-picture" aria-busy={isBehind}>
       {title && <figcaption>{title}</figcaption>}
+      {isBehind && <p className="catching-up">Catching up…</p>}
       {/* The second picture has no controls or landmarks of its own, so its caption describes it. */}
       {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
       <div className="slide-view" inert={!isOwn}>
