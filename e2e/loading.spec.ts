@@ -31,6 +31,18 @@ test('Play draws its diagram from the first download, which precedes the columns
   await expect(page.locator('.overview-diagram .d-current')).toBeVisible()
 })
 
+test('Play’s fonts wait for the column of its charts', async ({ page }) => {
+  await page.addInitScript(() => {
+    new MutationObserver(() => {
+      const root = document.documentElement
+      if (root.hasAttribute('data-picture-first')) return
+      root.dataset['chartsAtRelease'] ??= String(document.querySelector('#root .chart-area') !== null)
+    }).observe(document, { subtree: true, attributeFilter: ['data-picture-first'] })
+  })
+  await page.goto('./#/circuit-breaker/play?at=3000')
+  await expect(page.locator('html')).toHaveAttribute('data-charts-at-release', 'true')
+})
+
 test('the frame appears in the user’s theme before the scripts, and reports if they fail', async ({ page }) => {
   const held: (() => Promise<void>)[] = []
   await page.route('**/assets/index-*.js', (route) => held.push(() => route.abort()))

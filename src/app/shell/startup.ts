@@ -1,5 +1,15 @@
 import { useSession } from '../state/session/session.ts'
-import { isPicturePending, releaseDownloads } from '../ui/first-picture.ts'
+import { isPicturePending, releaseColumns, releaseDownloads } from '../ui/first-picture.ts'
+
+const nextPaint = (): Promise<void> => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))
+
+/** The change of font lays the page out again, so it waits until the figures have been measured and painted. */
+async function releaseInOrder(): Promise<void> {
+  await nextPaint()
+  // The charts learn their size in one frame, and are drawn in the next.
+  if (await releaseColumns()) await nextPaint().then(nextPaint)
+  releaseDownloads()
+}
 
 /** Releases the other downloads once the run is drawn, or as soon as the user acts and may need them. */
 export function watchFirstPicture(): void {
@@ -7,8 +17,8 @@ export function watchFirstPicture(): void {
   const check = (): void => {
     if (!isPicturePending()) return
     const isDrawn = useSession.getState().frame && !document.querySelector('.poster, .starting, .picture-wait')
-    // The change of font lays the page out again, so it waits until the figures have been measured and painted.
-    requestAnimationFrame(isDrawn ? () => setTimeout(releaseDownloads) : check)
+    if (isDrawn) void releaseInOrder()
+    else requestAnimationFrame(check)
   }
   check()
 }

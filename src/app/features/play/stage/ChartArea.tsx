@@ -3,6 +3,7 @@ import { isFreePlay } from '../../../../contract/example.ts'
 import { useSameValue } from '../../../../view/memo-by-value.ts'
 import { useSize, useWidth } from '../../../../view/use-width.ts'
 import type { ChartsProps } from '../../../charts/chart-props.ts'
+import { Charts } from '../../../charts/lazy-charts.tsx'
 import { useSelectedScope } from '../../../state/page/scope.ts'
 import { setTimeCursor } from '../../../state/run/inspection.ts'
 import { seek, zoomTo } from '../../../state/run/playback.ts'
@@ -13,14 +14,8 @@ import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { useRunningStep } from '../../../state/session/lesson.ts'
 import { selectWalkthrough, useSession } from '../../../state/session/session.ts'
-import { afterFirstPicture } from '../../../ui/first-picture.ts'
-import { lazyComponent } from '../../../ui/lazy.tsx'
 import { useTextScale } from '../../../ui/text-scale.ts'
 import { useComparedRun, useReferenceStateHistory } from './use-compared-run.ts'
-
-const Charts = lazyComponent('The charts', () => afterFirstPicture(() => import('../../../charts/Charts.tsx')), {
-  fallback: <div className="diagram-wait" />,
-})
 
 /** A timeline that is as high as its rows need, in a column that scrolls. */
 export function ChartArea(props: Pick<LiveChartsProps, 'Handles' | 'firstScreen' | 'lab' | 'rows'>) {
