@@ -75,6 +75,7 @@ test('a teacher takes the room’s prediction and suggestion, and returns to the
   await openTool(page, 'Present')
   await waitForSlide(page)
   await press(page, 'PageDown')
+  await press(page, 'PageDown')
   await page.emulateMedia({ reducedMotion: 'no-preference' })
   await button(page, 'A Calls succeed as quickly as before').click()
   await runUntil(page, async () => (await clockOf(page)) > 3000)

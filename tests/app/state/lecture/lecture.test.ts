@@ -76,6 +76,7 @@ test('a screen reader hears a question with its lettered options, and then that 
   const { describeScreen } = await import('../../../../src/app/state/lecture/announcement.ts')
   await present(() => app.presentLink('/circuit-breaker?lesson=2'))
   await press()
+  await press()
   expect(describeScreen(state())).toMatch(/^A short slowdown\. .+ at 25 s\? A: .+\. B: .+\. C: Calls still time out\.$/)
   await press()
   expect(describeScreen(state())).toBe('The run shows the answer. Go on to hear it.')
@@ -84,6 +85,7 @@ test('a screen reader hears a question with its lettered options, and then that 
 
 test('going on during motion finishes it, and Space holds it', async () => {
   await present(() => app.presentLink('/circuit-breaker?lesson=2'))
+  await press()
   await press()
   await press()
   const { index } = state()

@@ -44,12 +44,13 @@ test('a prediction waits, then runs, and then gives its answer', async () => {
   const slides = await listStepSlides('circuit-breaker', 'no-breaker')
   expect(slides.map(({ role, shows }) => `${role} ${shows}`)).toEqual([
     'setup start',
+    'setup start',
     'question start',
     'question motion',
     'answer end',
     'result end',
   ])
-  expect(slides.map(({ still }) => still?.at).slice(0, 3)).toEqual([7500, 7500, undefined])
+  expect(slides.map(({ still }) => still?.at).slice(0, 4)).toEqual([7500, 7500, 7500, undefined])
 })
 
 test('a text that hides no answer is shown over a run that has begun', async () => {
