@@ -225,6 +225,20 @@ test.each([
     { gesture: { press: 'hang' }, miss: expect.stringContaining('recovering') },
   ],
   [
+    'says why a pause has missed',
+    'distributed-lock',
+    '2000:pause',
+    5600,
+    { gesture: { press: 'pause' }, miss: expect.stringContaining('already sent') },
+  ],
+  [
+    'reports no miss of a pause before the write',
+    'distributed-lock',
+    '3000:pause',
+    5600,
+    { done: 0, isOverdue: false },
+  ],
+  [
     'asks for no other crash while an old TTL runs',
     'distributed-lock',
     '4100:pause;12000:ttl=150000;19800:crash;25000:ttl=1500',

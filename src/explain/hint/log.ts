@@ -74,7 +74,8 @@ function createReaders(lab: AnyLab, run: AnySimulation): ReadonlyMap<string, (ti
     readers.set(name, (time) => read(run.world, run.params as never, time))
   for (const [name, { unfinished }] of Object.entries(lab.probes))
     if (unfinished) readers.set(`unfinished.${name}`, () => Number(unfinished(run.world, run.params as never)))
-  for (const [name, { read }] of Object.entries(figuresOf(lab.play!.without)))
+  const { without } = lab.play!
+  for (const [name, { read }] of Object.entries({ ...figuresOf(without), ...without.causes }))
     readers.set(`without.${name}`, (time) => read(run.world, run.params as never, time))
   for (const [part, name] of lab.partRegistry.names.entries()) readers.set(name, () => run.tally.counts[part]!)
   return readers
@@ -147,7 +148,8 @@ export class ExperimentLog {
     const status = { ...this.#judge(entry, now), done, seen, isEnding: this.#advance(entry, now).seen !== seen }
     if (triedAt === undefined) return { ...status, isShown: this.#isShownByOther(entry, status, now) }
     const isSamePress = attempt && attempt.pressedAt === status.pressedAt
-    const miss = isSamePress && step.explainMiss?.(this.#observe(entry, attempt.start, attempt.from, this.#read(now)))
+    // What a press hits is recorded at once, before the first sample of its attempt.
+    const miss = isSamePress && step.explainMiss?.(this.#observe(entry, attempt.start, attempt.before, this.#read(now)))
     return {
       ...status,
       miss,

@@ -15,10 +15,13 @@ export const experiment: Experiment<typeof params> = {
   steps: [
     {
       press: 'pause',
-      // A holder that has already sent its write is paused in vain.
       repeatAfter: 6000,
+      explainMiss: ({ growth }) =>
+        growth('without.pausesAfterWrite') > 0 &&
+        growth('life.expires') > 0 &&
+        'That holder had already sent its write.',
       or: ['faults', 'workTime'],
-      watch: 'fencing reject its late write',
+      watch: 'fencing reject any late write',
       until: ({ growth }) => growth('rejected') > growth('without.rejected'),
     },
     {

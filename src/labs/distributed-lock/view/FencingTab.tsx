@@ -5,7 +5,7 @@ import type { LockTimeline } from './data/timeline.ts'
 import { describeTimeline } from './describe-timeline.ts'
 
 const introductions: Readonly<Record<FencingTimeline['incident'], string>> = {
-  none: 'Compares the same writes with and without fencing. Pause the holder for longer than the TTL to see the difference.',
+  none: 'Compares the same writes with and without fencing. They differ if a holder pauses beyond its TTL before it writes.',
   paused: 'The holder is paused while its TTL keeps counting down.',
   staleWrite: 'The same stale write, without and with fencing.',
 }
