@@ -4,6 +4,7 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { deploymentController } from '../../src/labs/deployment-controller/lab.ts'
 import { distributedLock } from '../../src/labs/distributed-lock/lab.ts'
+import { gossip } from '../../src/labs/gossip/lab.ts'
 import { healthChecks } from '../../src/labs/health-checks/lab.ts'
 import { pushOrPull } from '../../src/labs/push-or-pull/lab.ts'
 import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
@@ -128,6 +129,13 @@ test('calm must last three seconds of playback, at the lab’s speed, to count a
   const tell = (time: number) => textOf(openPlay({ ...templateLab, presets, condition }, [], time))
   expect(tell(30_000)).not.toContain('returned to normal')
   expect(tell(45_000)).toContain('returned to normal')
+})
+
+test('a return to normal says so if the fault is still in force', () => {
+  expect(textOf(openPlay(gossip, [{ at: 2000, do: 'crash' }], 20_000))).toContain(
+    'With a fault still active, operation returned',
+  )
+  expect(textOf(openPlay(circuitBreaker, outage, 50_000))).toContain('Operation returned to normal.')
 })
 
 test('operation returns to normal only when the last pod is back', () => {
