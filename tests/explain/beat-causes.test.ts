@@ -29,6 +29,7 @@ test.each([
   ['autoscaling', '30000:surge', 70_000, /CPU use read 100%/, /after reading CPU 100%/],
   ['gossip', '3000:crash', 14_000, /n3 was not heard from.* it is down/, /n3 had gone down/],
   ['health-checks', '3000:hang', 14_000, /orders-1 .* because it was hung/, /orders-1 hung, so/],
+  ['health-checks', '3000:hang', 14_000, /orders-1 kept failing its liveness probes/, /liveness/],
   ['health-checks', '3000:dbDown', 14_000, /because the database was down/, /database was down, so/],
 ])('%s after %s: a beat gives the cause that Why has tested', async (id, text, time, inBeat, inWhy) => {
   const lab = (await loadLab(id))!

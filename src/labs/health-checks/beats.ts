@@ -53,11 +53,12 @@ const onRemoval = (isDependency: boolean) =>
 
 const onRestart = (isDependency: boolean) =>
   onEvent([flow.kills], { role: 'response' }, ({ replica }, { world }) => {
-    const cause = world.replicas[replica]!.restartCause
+    const { restartCause: cause, wasKilledByLiveness } = world.replicas[replica]!
+    const probes = wasKilledByLiveness ? 'liveness probes' : 'startup probes'
     return (
       (cause !== undefined && 'dependency' in cause) === isDependency && [
         isDependency ? 'A dependency’s fault got a pod restarted.' : 'Kubernetes is restarting a pod.',
-        `Pod ${hostName(replica)} kept failing its health tests${because(cause)}` +
+        `Pod ${hostName(replica)} kept failing its ${probes}${because(cause)}` +
           '. Kubernetes takes it for dead, and **kills it** for a restart.',
         hostName(replica),
       ]
@@ -135,8 +136,8 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
   settings: {
     arrivalRate: ['The pods, the running copies of each service, share that load.', 'users'],
     hungShare: ['A pod is one copy of a service. A hung one responds to nothing.', 'pods'],
-    readyFall: ['After that many failed health tests, a pod loses its traffic.', 'pods'],
-    liveFall: ['After that many failed health tests, a pod is restarted.', 'pods'],
+    readyFall: ['After that many failed readiness probes, a pod loses its traffic.', 'pods'],
+    liveFall: ['After that many failed liveness probes, a pod is restarted.', 'pods'],
   },
   mechanism: {
     object: 'pods',
