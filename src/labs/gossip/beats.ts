@@ -229,7 +229,7 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
           memberStates[state] === 'dead' && [
             'The verdict spread.',
             `A peer’s report that n${member} is dead **updates** another node’s list of members. ` +
-              'So the verdict spreads, without every node having to check.',
+              'The verdict spreads separately from the rumors in the picture.',
             `n${member}`,
           ],
       ),
