@@ -27,3 +27,8 @@ test('the tab of the buffers keeps a changed run, and offers the example that fi
   await button(page, 'Leave example').click()
   await expect.poll(() => clockOf(page)).toBe(9000)
 })
+
+test('watermarks that meet share a label that names both', async ({ page }) => {
+  await openAt(page, '/backpressure/play?high=0.3&low=0.3', 1000)
+  await expect(page.locator('.queue-mark')).toHaveText(['high = low'])
+})

@@ -194,5 +194,9 @@ function marksOf(view: QueueViewData): readonly (readonly [number, string])[] {
   if (pressureAt >= rejectAt) return []
   const gap = (pressureAt - 1 - resumeAt) / capacity
   // The state changes one item beyond each watermark.
-  return [[pressureAt - 1, 'high'], ...(gap > 0 ? [[resumeAt + 1, gap > LABEL_DISTANCE ? 'low' : ''] as const] : [])]
+  if (resumeAt + 1 >= pressureAt - 1) return [[pressureAt - 1, view.hasLowMark ? 'high = low' : 'high']]
+  return [
+    [pressureAt - 1, 'high'],
+    [resumeAt + 1, gap > LABEL_DISTANCE ? 'low' : ''],
+  ]
 }

@@ -69,6 +69,8 @@ export interface QueueViewData {
   /** Depths at which backpressure starts, backpressure ends and rejection starts. */
   readonly pressureAt: number
   readonly resumeAt: number
+  /** Whether the low watermark is what ends backpressure. */
+  readonly hasLowMark: boolean
   readonly rejectAt: number
   /** True while a design runs that has thresholds of its own instead of the watermarks. */
   readonly ignoresMarks: boolean
@@ -158,6 +160,7 @@ export function readQueueView(world: PressureWorld, params: PressureParams, now:
     capacity: effectiveCapacity(params),
     pressureAt: pressureThreshold(config),
     resumeAt: resumeThreshold(config),
+    hasLowMark: config.rule === 'watermarks' && config.hysteresis,
     rejectAt: rejectThreshold(config),
     ignoresMarks: ignoresWatermarks(world),
     ownMarks: listDesignThresholds(world, params, now),
