@@ -43,8 +43,8 @@ export const without = defineWithout<typeof params, LockWorld>({
   },
   prices: {
     rejected: {
-      label: 'Harmless writes rejected',
-      text: '{n} harmless {write was|writes were} rejected',
+      label: 'Non-conflicting writes rejected',
+      text: '{n} non-conflicting {write was|writes were} rejected',
       read: ({ totals }) => totals.harmlessRejections,
     },
   },

@@ -31,7 +31,7 @@ const readingEdges = {
   fails: {
     from: 'evaluate',
     to: 'unhealthy',
-    label: 'any critical fails',
+    label: 'a critical<br/>check fails',
     description: 'A critical check is failing, or the service is starting or stopping.',
     numbers: counted,
     rule: 'failing critical checks {critical} ≥ 1, or the service is starting or stopping',
@@ -41,7 +41,7 @@ const readingEdges = {
   degrades: {
     from: 'evaluate',
     to: 'degraded',
-    label: 'non-critical fails',
+    label: 'a non-critical<br/>check fails',
     description: 'All critical checks pass, but a non-critical check is failing.',
     numbers: counted,
     rule: 'failing critical checks {critical} = 0; non-critical {others} ≥ 1',
