@@ -152,3 +152,20 @@ test('on a 4:3 projector, each of two runs is at least as wide as a phone', asyn
   await expect(page.locator('.chart-series-label').first()).toBeVisible()
   await expect(page.locator('.chart-value').first()).toBeHidden()
 })
+
+test('a second run that is still behind says so, until both show the same time', async ({ page }) => {
+  await page.goto('./#/circuit-breaker?slide=1')
+  await waitForSlide(page)
+  // The label can come and go between two polls.
+  await page.evaluate(() => {
+    new MutationObserver(() => {
+      const label = document.querySelector('.slide-picture[aria-busy="true"] .catching-up')
+      if (label) document.body.dataset['seen'] = label.textContent
+    }).observe(document.body, { subtree: true, childList: true })
+  })
+  await page.goto('./#/circuit-breaker?slide=18')
+  await expect(page.locator('.slide-picture')).toHaveCount(2)
+  await expect(page.locator('body')).toHaveAttribute('data-seen', 'Catching up…')
+  await waitForSlide(page)
+  await expect(page.locator('.catching-up')).toHaveCount(0)
+})
