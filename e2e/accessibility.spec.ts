@@ -271,7 +271,7 @@ test('Tab enters the diagram at its current state, and a step announces only whe
   await expect(announcer).toContainText((await page.getByTestId('account').textContent())!)
 })
 
-test('a focused arrow keeps its name while its timer runs, and gets the new value at a pause', async ({ page }) => {
+test('a selected arrow keeps its name while its timer runs, and gets the new value at a pause', async ({ page }) => {
   await openAt(page, '/circuit-breaker/play?acts=3000:kill', 6000)
   const arrow = button(page, /^Open to Half-open.* left/)
   await button(page, 'Play').press('Enter')
@@ -300,6 +300,19 @@ test('Enter explains an arrow and leads to Make it happen, and the focus outlast
   await button(page, 'Start over').dispatchEvent('click')
   await expect(diagram).toHaveAttribute('data-diagram', /rumor/)
   await expect(diagram.locator(':focus')).toBeVisible()
+})
+
+test('a selected arrow keeps the focus when its diagram is drawn in another layout', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play', 3000)
+  const arrow = button(page, /^Open to Half-open/)
+  await arrow.press('Enter')
+  const drawn = (await arrow.elementHandle())!
+  await page.setViewportSize({ width: 960, height: 900 })
+  await expect.poll(() => drawn.evaluate((element) => element.isConnected)).toBe(false)
+  await expect(arrow).toBeFocused()
+  await expect(page.getByTestId('recipe')).toContainText('Enter again leads to')
+  await page.keyboard.press('Enter')
+  await expect(button(page, 'Make it happen')).toBeFocused()
 })
 
 test('the home page’s run says nothing until the user acts on it', async ({ page }) => {

@@ -6,6 +6,7 @@ import { toRem } from '../ui/text-scale.ts'
 import { DiagramTooltip } from './DiagramTooltip.tsx'
 import type { LiveDiagramSettings } from './diagram-frame.ts'
 import type { DiagramProps } from './diagram-props.ts'
+import { forgetFocus, rememberFocus, restoreFocus } from './focus.ts'
 import { moveToFreeCorner } from './free-corner.ts'
 import type { DiagramTarget } from './interaction.ts'
 import { fetchFirstDrawings } from './layouts.ts'
@@ -146,9 +147,6 @@ function Zoom({
 
 type Ref<E> = { readonly current: E | null }
 
-/** Whether a drawing was removed with the focus in it. The next one takes it, whichever diagram or layout that is. */
-let hasLostFocus = false
-
 /** Mounts the layout and forwards settings and frames to it. */
 function useDrawing(
   props: DiagramProps,
@@ -182,11 +180,10 @@ function useDrawing(
     latest.current.editor?.onDrawn(lab)
     const { svg } = result.graphics
     // An editor restores its own focus.
-    if (hasLostFocus && document.activeElement === document.body && !latest.current.editor)
-      svg.querySelector<SVGElement>('[tabindex="0"]')?.focus({ preventScroll: true })
-    if (pickable) hasLostFocus = false
+    if (!latest.current.editor) restoreFocus(svg, diagram.key)
+    if (pickable) forgetFocus()
     return () => {
-      hasLostFocus ||= svg.contains(document.activeElement)
+      rememberFocus(svg, diagram.key)
       unsubscribe()
       result.dispose()
       setTarget(undefined)
