@@ -17,9 +17,7 @@ export const experiment: Experiment<typeof params> = {
       press: 'pause',
       repeatAfter: 6000,
       explainMiss: ({ growth }) =>
-        growth('without.pausesAfterWrite') > 0 &&
-        growth('life.expires') > 0 &&
-        'That holder had already sent its write.',
+        growth('without.pausesAfterWrite') > 0 && growth('life.expires') > 0 && 'The client had already sent its data.',
       or: ['faults', 'workTime'],
       watch: 'fencing reject any late write',
       until: ({ growth }) => growth('rejected') > growth('without.rejected'),
