@@ -20,6 +20,8 @@ test('a failed lazy load is reported in place while the run continues, and retry
   await expect(failure).toContainText('This view could not be loaded.')
   await restoreStyles()
   await again.click()
+  // The error disappears when the retry starts, so only the view itself shows that it has succeeded.
+  await expect(page.locator('.gossip-picture')).toBeVisible()
   await expect(failure).toHaveCount(0)
   const styles = await page.evaluate(() => [...document.styleSheets].map(({ href }) => href ?? ''))
   expect(styles.filter((href) => /View-[^/]*css$/.test(href))).toHaveLength(1)
