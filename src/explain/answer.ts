@@ -5,6 +5,7 @@ import { designOf } from '../contract/design/design-slot.ts'
 import { findChartedGain, summarizeWithout, tellLoss, type WithoutSummary } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
+import { playSpeedOf } from '../contract/play.ts'
 import { figuresOf, listChartedFigures, type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
 import { startRun } from '../experiment/condition.ts'
 import { findReason, readSituation } from '../scenario/comparison.ts'
@@ -20,6 +21,8 @@ const OTHER_SEEDS = 2
 const SMALL_GAIN = 0.1
 /** The mechanism's first intervention is found to within this part of the incident. */
 const SEARCH_STEP = 1 / 500
+/** For this much playback after an action, a missing gain may only mean that the action has had no time to act. */
+const EARLY: Millis = 10_000
 
 /** An incident of a run. */
 export interface ComparedPeriod {
@@ -182,6 +185,13 @@ function* gainsOnOtherSeeds(named: AnyLab, pair: Pair, { scenario, to }: Compare
 const extend = (first: string, ...further: readonly string[]): string =>
   further.reduce((text, next) => (fitsBeat(`${text} ${next}`.trim()) ? `${text} ${next}`.trim() : text), first)
 
+/** Keeps the start of an incident from being read as its verdict, if the beat has room. */
+function adviseToPlayOn(lab: AnyLab, { from, isOver, scenario, to }: ComparedPeriod, text: string): string {
+  const lastAction = Math.max(from, scenario.acts.findLast(({ at }) => at <= to)?.at ?? 0)
+  if (isOver || to - lastAction >= EARLY * playSpeedOf(lab)) return text
+  return [`${text} Play on to see more.`, `${text} Play on.`].find(fitsBeat) ?? text
+}
+
 /** Tells which way the mechanism moved a figure: "backpressure reduced the items lost". */
 function tellDirection({ lab, second, withIt, withoutIt }: Pair, key: string): string {
   const { label } = figuresOf(lab.play!.without as Without)[key]!
@@ -246,7 +256,8 @@ export function* findAnswer(named: AnyLab, comparison: LabComparison, period: Co
     return { ...beat, kind: 'gain', text: extend(summary.text, purpose), leads, effect }
   }
   const noGain = `Here, ${second.name} brought no clear gain.`
-  if (reason) return { ...beat, kind: 'noGain', text: extend(why, purpose), leads: [why, reason.text, noGain] }
+  const tell = (...sentences: Parameters<typeof extend>): string => adviseToPlayOn(named, period, extend(...sentences))
+  if (reason) return { ...beat, kind: 'noGain', text: tell(why, purpose), leads: [why, reason.text, noGain] }
   const leads = loss ? [`With ${second.name}, ${loss.text}.`, noGain] : [noGain]
-  return { ...beat, kind: 'open', text: extend(loss ? summary.text : summary.lead, purpose || withIt.hint), leads }
+  return { ...beat, kind: 'open', text: tell(loss ? summary.text : summary.lead, purpose || withIt.hint), leads }
 }

@@ -38,6 +38,25 @@ test('an unfinished incident is told as unfinished', async () => {
   )
 })
 
+test.each([
+  { to: 5500, isOver: false, isAdvised: true },
+  { to: 5500, isOver: true, isAdvised: false },
+  { to: 30_000, isOver: false, isAdvised: false },
+])('a beat without a gain says to play on only while a fault is new: %o', async ({ isAdvised, isOver, to }) => {
+  const lock = labs.find(({ id }) => id === 'distributed-lock')!
+  const scenario = { ...presetScenario(lock, 'play'), acts: [{ at: 5000, do: 'crash' }] }
+  const { shown, text } = await compare(lock, { scenario, from: 4000, to, isOver })
+  expect(shown).toBe('noGain')
+  expect(text.includes('Play on')).toBe(isAdvised)
+})
+
+test('a beat with neither a gain nor a reason also says to play on', async () => {
+  const gossip = labs.find(({ id }) => id === 'gossip')!
+  const scenario = { ...presetScenario(gossip, 'play'), acts: [{ at: 3000, do: 'crash' }] }
+  const { text } = await compare(gossip, { scenario, from: 2000, to: 3500, isOver: false })
+  expect(text).toMatch(/^So far, .* no clear gain\..* Play on/)
+})
+
 test('a beat that quotes a momentary figure stands at that moment', async () => {
   const limiter = labs.find(({ id }) => id === 'rate-limiting')!
   const scenario = { ...presetScenario(limiter, 'play'), acts: [{ at: 5000, set: { background: 20 } }] }

@@ -6,8 +6,7 @@ export const comparison: LabComparison<typeof params> = {
   benefits: { lost: 'backpressure saved items by slowing the producers' },
   explainNoGain({ did, other, own, params }) {
     if (params.system !== 'queue' || !params.bounded) return false
-    if (other['lost'] === 0 && own['lost'] === 0)
-      return 'The queue had room for every item, so there was no loss to prevent.'
+    if (other['lost'] === 0 && own['lost'] === 0) return 'The queue had room for every item, so none was lost.'
     if (own['signals'] === 0 && own['sent'] === other['sent'])
       return 'The queue has sent no signal, so the producers never slowed down.'
     return (
