@@ -106,3 +106,16 @@ test('while paused, run B’s chart has values even when it is off screen', asyn
   const chart = page.getByRole('region', { name: 'Results of run B' }).getByRole('img', { name: /^Calls per second/ })
   await expect(chart).toHaveAccessibleName(/at 00:07.*succeeded \d/)
 })
+
+test('in a narrow stage, the diagram gives way to the second picture, and returns when there is room', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await openAt(page, '/health-checks/play?acts=5000:hang', 12_000)
+  await page.getByRole('switch', { name: 'Without health checks' }).click()
+  const diagram = page.locator('.without-diagram')
+  await expect(page.locator('.without-picture').last()).toBeInViewport({ ratio: 0.99 })
+  await expect(diagram).toHaveCount(0)
+  await page.setViewportSize({ width: 1280, height: 768 })
+  await expect(diagram).toBeInViewport({ ratio: 0.99 })
+})

@@ -77,8 +77,11 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
     design: diagram === DESIGN ? needed : undefined,
   }
   const arrangement = natural || !diagram ? 'column' : arrangeFigures(space)
-  const isStack =
+  const fitsAll =
     arrangement === 'row' || natural || height >= 2 * least + (diagram && arrangement === 'column' ? needed.min : 0)
+  // The diagram gives way if the second picture would otherwise be out of view. A phone's tabs choose between them.
+  const omitsDiagram = !fitsAll && !figure && width < TWO_PICTURES_WIDTH && height >= 2 * least
+  const isStack = fitsAll || omitsDiagram
   const rows = isStack && width < TWO_PICTURES_WIDTH ? 2 : 1
   const style = {
     '--diagram-height': toRem(needed.min),
@@ -115,7 +118,7 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
           ) : (
             <TabView lab={lab} tab={tab} natural={natural} offersExample />
           )}
-          {diagram && (
+          {diagram && !omitsDiagram && (
             <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: toRem(needed.min) }}>
               <div className="view-pane overview-diagram" data-kind="diagram">
                 <LiveDiagram
