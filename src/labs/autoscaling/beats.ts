@@ -154,7 +154,7 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
     kill: ['position', () => ['crashed an instance', 'an instance crashed', 'instances']],
   },
   settings: {
-    rate: ['The running servers, called instances, share that load.', 'users'],
+    rate: ['The running servers, called instances, normally share that load.', 'users'],
     crashRate: ['The servers, called instances, crash at random that often.', 'instances'],
     upper: ['The autoscaler adds instances above that CPU use.', 'autoscaler'],
     lower: ['The autoscaler removes instances below that CPU use.', 'autoscaler'],

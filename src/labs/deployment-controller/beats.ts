@@ -139,7 +139,7 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
     fixVersion: ['fixed version 2', 'version 2 was fixed', 'It no longer returns errors.', 'version2'],
   },
   settings: {
-    arrivalRate: ['The pods, the running copies of the service, share that load.', 'users'],
+    arrivalRate: ['The pods, the running copies of the service, normally share that load.', 'users'],
     newErrors: ['The new version fails that share of its requests.', 'version2'],
     limit: ['A check of the new version fails above that error rate.', 'checks'],
     pause: ['A release waits that long at each step.', 'controller'],

@@ -134,7 +134,7 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
     ],
   },
   settings: {
-    arrivalRate: ['The pods, the running copies of each service, share that load.', 'users'],
+    arrivalRate: ['The pods, the running copies of each service, normally share that load.', 'users'],
     hungShare: ['A pod is one copy of a service. A hung one responds to nothing.', 'pods'],
     readyFall: ['After that many failed readiness probes, a pod loses its traffic.', 'pods'],
     liveFall: ['After that many failed liveness probes, a pod is restarted.', 'pods'],
