@@ -18,6 +18,8 @@ export interface SecondRun {
   readonly name: string
   /** True if the second run has the mechanism or setting, and the user's run does not. */
   readonly isRestored: boolean
+  /** When it loses the mechanism, if it still had it for an earlier action, whose effects it therefore shares. */
+  readonly removedAt?: Millis
 }
 
 /** Returns the lab with another declaration of what is compared. */
@@ -42,7 +44,8 @@ export function removeMechanism(lab: AnyLab, scenario: Scenario, at: Millis, to:
     ...(act ? [{ at, do: act }] : []),
   ]
   const acts = [...scenario.acts.filter(isEarlier), ...removal, ...whole.acts.filter((each) => !isEarlier(each))]
-  return { ...run, scenario: { ...scenario, acts } }
+  const hasEarlierAction = scenario.acts.some((each) => each.at > 0 && isEarlier(each))
+  return { ...run, scenario: { ...scenario, acts }, ...(hasEarlierAction && { removedAt: at }) }
 }
 
 /** Returns the lab as if a further mechanism were its main one. */

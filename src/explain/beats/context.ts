@@ -11,7 +11,7 @@ const RECOVERY_SENTENCE = 'The run had recovered.'
 const UNRELATED_SENTENCE = 'That was not the cause of the next event.'
 const EARLIER_TROUBLE_SENTENCES = {
   trouble: 'The run had shown trouble even before any action.',
-  incident: 'This leaves out an earlier incident, except in the final comparison.',
+  incident: 'This leaves out an earlier incident, except in the final totals.',
 } as const
 
 /** Adds a sentence to a beat, if it fits. It takes the place of what an action's control stands for. */

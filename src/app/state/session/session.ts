@@ -118,7 +118,7 @@ export interface Session {
   /** In the run without the mechanism: the key of the figure that is charted as the gain. */
   readonly gain: string | undefined
   /** In a walkthrough's second run: how it differs from the user's. */
-  readonly variation: Pick<WithoutBeat['second'], 'isRestored' | 'name'> | undefined
+  readonly variation: Pick<WithoutBeat['second'], 'isRestored' | 'name' | 'removedAt'> | undefined
   /** True while a run that follows the main one shows another time or scenario. */
   readonly catchingUp: boolean
   /** The actual playback speed, if it is below the selected speed. */
