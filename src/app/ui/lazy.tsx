@@ -58,7 +58,7 @@ export function lazyComponent<Props extends object>(
 ): ComponentType<Props> & { readonly preload: () => Promise<void> } {
   const file: LazyModule<Props> = { load }
   const preload = async (): Promise<void> => {
-    file.component = (await load()).default
+    file.component = (await loadModule(load)).default
   }
   const render = (props: Props): ReactNode => (
     <ErrorBoundary what={what} frame={frame}>

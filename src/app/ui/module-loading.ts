@@ -16,6 +16,8 @@ export const isAssetLoadError = (failure: unknown): boolean =>
 
 /** Stylesheets that failed to load. Vite requests each only once, so they are retried here. */
 const failedStyles = new Set<HTMLLinkElement>()
+/** Retries in progress. Every load waits for them, because any module may need the stylesheet. */
+const retries = new Set<Promise<unknown>>()
 
 function recordFailedStyle({ target }: Event): void {
   if (target instanceof HTMLLinkElement && target.rel === 'stylesheet') failedStyles.add(target)
@@ -24,17 +26,18 @@ function recordFailedStyle({ target }: Event): void {
 /** Runs a dynamic import after retrying failed stylesheets. It can be called again after a failure. */
 export async function loadModule<Module>(load: () => Promise<Module>): Promise<Module> {
   document.addEventListener('error', recordFailedStyle, true)
-  await Promise.all([...failedStyles].map(retryStyle))
+  failedStyles.forEach(retryStyle)
+  await Promise.all(retries)
   return load()
 }
 
-async function retryStyle(link: HTMLLinkElement): Promise<void> {
+function retryStyle(link: HTMLLinkElement): void {
   const next = link.cloneNode() as HTMLLinkElement
-  const loading = new Promise((done, failed) => {
+  const retry: Promise<unknown> = new Promise((done, failed) => {
     next.onload = done
     next.onerror = () => failed(new Error(`Unable to preload CSS for ${link.href}`))
-  })
+  }).finally(() => retries.delete(retry))
+  retries.add(retry)
   failedStyles.delete(link)
   link.replaceWith(next)
-  await loading
 }
