@@ -14,6 +14,9 @@ const executablePath = installedBrowser()
 /** A test's page lives for seconds, so optimizing any but its hottest functions costs more CPU time than it saves. */
 const jsFlags = '--invocation-count-for-maglev=3000 --invocation-count-for-turbofan=50000'
 
+/** In milliseconds. A step may wait for simulations that share their cores with other tests. Benchmarks judge speed. */
+const STEP_TIMEOUT = 60_000
+
 /** `npm test` runs this file. The others belong to `npm run test:extended`, except the tests that are tagged `@release`. */
 const core = 'readme.spec.ts'
 const release = /@release/
@@ -47,13 +50,13 @@ export default defineConfig({
   fullyParallel: true,
   // A test often waits for a frame, a timer or its next poll, so one more worker than cores keeps them busy.
   workers: Math.min(4, availableParallelism() + 1),
-  // Slow machines get generous timeouts, but failed tests are never retried.
+  // Failed tests are never retried.
   timeout: 240_000,
-  expect: { timeout: 15_000 },
+  expect: { timeout: STEP_TIMEOUT },
   use: {
     baseURL,
     viewport: LAPTOP,
-    actionTimeout: 30_000,
+    actionTimeout: STEP_TIMEOUT,
     launchOptions: {
       // Scrollbars take space, as on Windows and Linux.
       ignoreDefaultArgs: ['--hide-scrollbars'],

@@ -19,7 +19,7 @@ test('the search finds and opens a violation without fencing, and finds none wit
   await openTool(page, 'Goals')
   const card = page.getByRole('article', { name: 'Find a violation' })
   await card.getByRole('button', { name: 'Search with these settings' }).click()
-  await card.getByText(/Found in run \d+, seed \d+/).waitFor({ timeout: 60_000 })
+  await card.getByText(/Found in run \d+, seed \d+/).waitFor()
   await card.getByRole('button', { name: 'Open this run' }).click()
   const why = page.getByRole('tabpanel', { name: 'Why' })
   await expect(why.getByText('Guard')).toBeVisible()
@@ -30,7 +30,7 @@ test('the search finds and opens a violation without fencing, and finds none wit
   await openTool(page, 'Goals')
   await card.getByLabel('Number of runs').fill('60')
   await card.getByRole('button', { name: 'Search with these settings' }).click()
-  await card.getByText(/No violation found in 60 runs. This is not a proof/).waitFor({ timeout: 60_000 })
+  await card.getByText(/No violation found in 60 runs. This is not a proof/).waitFor()
   expect(errors).toEqual([])
 })
 

@@ -282,15 +282,14 @@ function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSes
   )
 
   test(`in ${name} a user makes an arrow happen, and finds a setting’s catch`, release, async ({ baseURL }) => {
-    const patiently = { timeout: 60_000 }
     await user.open(`${baseURL}#/circuit-breaker/play?acts=3000:kill&at=8000`)
     await expect.poll(() => textOf('#view .d-current')).toContain('Open')
     await user.drag('#view .d-label[data-part$="closes"]', 0.1)
     await user.press('Make it happen')
-    await expect.poll(() => textOf('[data-testid="guard"]'), patiently).toContain('Half-open → Closed')
+    await expect.poll(() => textOf('[data-testid="guard"]')).toContain('Half-open → Closed')
     await user.drag('[data-param="openWait"] input[type="range"]', 0)
     await user.press('Replay with these settings')
-    await expect.poll(() => textOf('.trade-off[aria-busy="false"]'), patiently).toMatch(/Too low.*Too high/)
+    await expect.poll(() => textOf('.trade-off[aria-busy="false"]')).toMatch(/Too low.*Too high/)
     await expect.poll(() => textOf('.tuning-catch')).toContain('waited for a timeout')
   })
 

@@ -123,7 +123,7 @@ async function checkGeometry(page: Page, view: string, size: Size): Promise<void
   await page.setViewportSize({ width: size[0], height: size[1] })
   if (size === PHONE && view === 'Overview') await page.locator('#view-diagram').click()
   const svg = page.locator('#view .d-drawing')
-  await svg.waitFor({ timeout: 60_000 })
+  await svg.waitFor()
   await waitForStableDiagram(page)
   expect.soft(await findDiagramDefects(svg, size === PHONE), `${view} at ${size.join('x')}`).toEqual([])
 }
@@ -183,7 +183,7 @@ async function openAtResult(page: Page, lab: Lab, [width, height]: Size): Promis
   await page.setViewportSize({ width, height })
   await page.goto(`./#/${lab.id}?at=${time}`)
   // The Overview can switch diagrams while the run is still seeking.
-  await expect.poll(() => clockOf(page), { timeout: 60_000 }).toBe(time)
+  await expect.poll(() => clockOf(page)).toBe(time)
   return time
 }
 

@@ -20,7 +20,7 @@ test('with the server stopped, the page reloads and an unvisited lab plays, draw
   await waitForLab(page)
   await page.goto(`${address}#/about`)
   await page.getByRole('button', { name: 'Download the whole site' }).click()
-  await expect(page.getByTestId('offline')).toHaveText(/^Storing the site for offline use: \d+ of/, { timeout: 60_000 })
+  await expect(page.getByTestId('offline')).toHaveText(/^Storing the site for offline use: \d+ of/)
   await saveData.dispose()
   // A reload interrupts the download.
   await page.reload()

@@ -43,15 +43,14 @@ export async function showView(page: Page, lab: Lab, key: string): Promise<void>
   else await page.goto(`${address}?${[...fields, `picture=${key}`].join('&')}`)
   await expect(page.locator('#view')).toHaveAccessibleName(tab.label)
   const time = /(?:^|&)at=(\d+)/.exec(query)?.[1]
-  if (!isListed && time)
-    await expect.poll(() => clockOf(page), { timeout: 60_000 }).toBeGreaterThanOrEqual(Number(time) - 1)
+  if (!isListed && time) await expect.poll(() => clockOf(page)).toBeGreaterThanOrEqual(Number(time) - 1)
 }
 
 /** Opens a diagram's tab and waits until it is rendered. */
 export async function show(page: Page, diagram: Diagram): Promise<Locator> {
   await showView(page, diagrams.find((entry) => entry.diagram === diagram)!.lab, diagram.key)
   const root = page.locator(`[data-diagram="${diagram.key}"]`)
-  await root.locator('svg.d-drawing').waitFor({ timeout: 20_000 })
+  await root.locator('svg.d-drawing').waitFor()
   return root
 }
 

@@ -28,7 +28,7 @@ test('a drill’s answer link is kept, a second tab follows it, and the course o
   await page.getByRole('link', { name: 'Open earlier fix 1' }).click()
   await expect(button(page, 'Keep as my answer')).toBeVisible()
   await button(page, 'Check fix').click()
-  await expect(page.locator('.task-verdict')).toContainText('Solved', { timeout: 60_000 })
+  await expect(page.locator('.task-verdict')).toContainText('Solved')
   await button(page, 'Keep as my answer').click()
   await expect(other.getByRole('region', { name: 'Your fix', exact: true })).toBeVisible()
   await expectAccessible(page)

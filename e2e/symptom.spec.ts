@@ -52,7 +52,7 @@ for (const [screen, size] of screens) {
         await page.setViewportSize(size)
         await page.getByRole('link', { name: 'Open in the lab' }).click()
         await expect(comparedRun(page, 'B')).toBeVisible()
-        await expect.poll(() => clockOf(page), { timeout: 60_000 }).toBe(125_000)
+        await expect.poll(() => clockOf(page)).toBe(125_000)
         await openTab(page, 'Why')
         await button(page, 'Details').click()
         await page.getByRole('switch', { name: 'Show all transitions' }).click()
@@ -77,7 +77,6 @@ test('the selected system is simulated, and the lab shows the same result', asyn
   for (const [index, run] of ['A', 'B'].entries()) {
     await expect(page.getByRole('region', { name: `Results of run ${run}`, exact: true })).toContainText(
       counts[index] as string,
-      { timeout: 60_000 },
     )
   }
 })

@@ -20,15 +20,15 @@ test('an import ends in a downloaded review, whose answers give risks and whose 
   await button(page, 'Review').click()
   await expect(page.getByRole('progressbar', { name: 'Review' })).toBeVisible()
   await expect(page.getByLabel('web: Workers')).toHaveAttribute('placeholder', 'Guess: 64')
-  await page.getByRole('listitem').filter({ hasText: 'web has one replica' }).waitFor({ timeout: 60_000 })
+  await page.getByRole('listitem').filter({ hasText: 'web has one replica' }).waitFor()
   await expect(page.getByRole('heading', { level: 5 })).toHaveCount(0)
   expect(await findViolations(page, '.dialog')).toEqual([])
 
   await page.getByLabel('web → db: Timeout').fill('0')
   await button(page, 'Apply answers and review again').first().click()
-  await page.getByRole('heading', { name: /^1\. web → db has no timeout/ }).waitFor({ timeout: 60_000 })
+  await page.getByRole('heading', { name: /^1\. web → db has no timeout/ }).waitFor()
 
-  await button(page, 'Download Markdown').waitFor({ timeout: 60_000 })
+  await button(page, 'Download Markdown').waitFor()
   const download = page.waitForEvent('download')
   await button(page, 'Download Markdown').click()
   const markdown = readFileSync(await (await download).path(), 'utf8')

@@ -31,8 +31,8 @@ const links = [
 test('the system view fits above the diagram without scrolling', async ({ page }) => {
   for (const link of links) {
     await page.goto(`./#/${link}`)
-    await expect.poll(() => clockOf(page), { timeout: 30_000 }).toBe(Number(link.split('at=')[1]))
-    await page.locator('.overview-diagram .d-drawing').waitFor({ timeout: 30_000 })
+    await expect.poll(() => clockOf(page)).toBe(Number(link.split('at=')[1]))
+    await page.locator('.overview-diagram .d-drawing').waitFor()
     await expect(page.locator('.overview-system :is(.system, .view-frame)').first()).toBeVisible()
     const listScrolling = () =>
       page.locator('.overview-system *').evaluateAll((elements) =>

@@ -196,7 +196,7 @@ test('an incident’s challenge grades a mechanism that the user adds', async ({
   await page.getByRole('menuitem', { name: /^Autoscaling overloads/ }).click()
   await page.getByRole('link', { name: 'Fix this incident' }).click()
   await button(page, 'Check').click()
-  await expect(page.locator('.task-verdict')).toContainText('database is overloaded', { timeout: 60_000 })
+  await expect(page.locator('.task-verdict')).toContainText('database is overloaded')
   await button(page, 'Open in the builder').click()
   await expect(button(page, 'Check my settings')).toBeVisible()
   await part(page, 'Service database').click()
@@ -204,7 +204,7 @@ test('an incident’s challenge grades a mechanism that the user adds', async ({
   await expect(page.getByRole('menu', { name: 'Add mechanism' })).toBeInViewport({ ratio: 1 })
   await page.getByRole('menuitem', { name: /^Load shedding/ }).click()
   await button(page, 'Check my settings').click()
-  await expect(page.locator('.task-verdict')).toContainText('Solved', { timeout: 60_000 })
+  await expect(page.locator('.task-verdict')).toContainText('Solved')
   await expect(page.getByText('From the builder: with load shedding on database.')).toBeVisible()
 })
 
