@@ -79,6 +79,19 @@ test('a walkthrough points at each beat, is shared, and leaves the run as it was
   expect(errors).toEqual([])
 })
 
+test('the last beat says when the second run lost the mechanism, if it had it for an earlier fault', async ({
+  page,
+}) => {
+  await openAt(page, '/health-checks/play?acts=5000:hang;200000:dbDown;230000:heal', 270_000)
+  await button(page, OPEN).click()
+  await expect(sentenceOf(page)).not.toBeEmpty()
+  await page.keyboard.press('End')
+  await expect(page.locator('.without-picture[aria-busy="false"] > figcaption')).toHaveText([
+    'With health checks',
+    'Without health checks from 03:20.0',
+  ])
+})
+
 test.describe('on a phone', () => {
   test.use(TOUCH_PHONE)
 
