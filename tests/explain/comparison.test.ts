@@ -316,6 +316,19 @@ test('a mechanism that the user turned off returns with the value that the run b
   expect(second.scenario.params['fencing']).toBe('maxSeen')
 })
 
+test.each([
+  [4400, 'Fencing never frees a lock'],
+  [4900, 'Fencing never frees a lock'],
+  [9000, 'A crashed client writes nothing'],
+])('a crash at %i ms, after a longer TTL, does not credit fencing with the wait', async (at, reason) => {
+  const { lab, scenario, time } = await openLink(`#/distributed-lock/play?acts=4000:ttl=15000;${at}:crash&at=13000`)
+  const [outcome, other] = [scenario, withoutMechanism(scenario, lab)].map((each) =>
+    readOutcome(lab.play!.without, runUntil(lab, each, time) as never),
+  )
+  const own = { scenario, position: { time }, outcome: outcome! }
+  expect(explainWithout(lab, await loadComparison(lab.id), own, other!).text).toContain(reason)
+})
+
 test('a user’s design does not get the built-in mechanism’s reason', async () => {
   const { lab, scenario, time } = await openLink('#/health-checks/play?acts=7800:dbDown;31000:heal&at=52000')
   const [outcome, other] = [scenario, withoutMechanism(scenario, lab)].map((each) =>

@@ -1,12 +1,24 @@
-import type { LabComparison } from '../../contract/comparison.ts'
+import type { Millis } from '../../base/units.ts'
+import type { Evidence, LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params/index.ts'
+
+/** A shorter difference between two waits is hard to see in the pictures. */
+const VISIBLE_WAIT: Millis = 1000
+
+/** Whether a crash blocked one run's lock far longer, as when only that run had renewed it with a new TTL. */
+function hasUnequalWaits({ other, own }: Evidence<typeof params>): boolean {
+  const waits = [own, other].map((figures) => figures['crashWait'] || 0)
+  const shorter = Math.min(...waits)
+  return Math.max(...waits) - shorter > Math.max(shorter, VISIBLE_WAIT)
+}
 
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Fencing rejects late writes from a client whose lock expired.',
   benefits: { stale: 'fencing rejected a former holder’s late write' },
   // Fencing delays each grant, so random faults would otherwise meet different work in the two runs.
   keepUntil: ({ had }) => had(({ crashRate, pauseRate }) => crashRate + pauseRate > 0) && 'fenced',
-  explainNoGain({ did, had, other, own, params }) {
+  explainNoGain(evidence) {
+    const { did, had, other, own, params } = evidence
     if (other['stale']! > 0)
       return (
         own['stale']! > 0 &&
@@ -24,6 +36,8 @@ export const comparison: LabComparison<typeof params> = {
       return other['pausesAfterWrite']! >= other['lostLocks']!
         ? 'The holder had already sent its write when it paused, so nothing was stale.'
         : 'No former holder has written after its successor, so no write was stale.'
+    if (hasUnequalWaits(evidence))
+      return 'Fencing never frees a lock. The waits differ because it shifted the clients’ timing.'
     if (did('crash')) return 'A crashed client writes nothing, so fencing was not needed.'
     return did('pause') && other['lostLocks'] === 0
       ? 'No holder has paused beyond its TTL, so no write was stale.'
