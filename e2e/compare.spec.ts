@@ -12,7 +12,7 @@ import {
   playUntil,
   stepUntil,
 } from './page.ts'
-import { PHONE } from './windows.ts'
+import { HALF_SCREEN, LAPTOP, PHONE, PROJECTOR } from './windows.ts'
 
 test('one switch shows the same run without the mechanism, and Start over can be undone', async ({ page }) => {
   const errors = collectErrors(page)
@@ -110,7 +110,7 @@ test('while paused, run B’s chart has values even when it is off screen', asyn
 test('in a narrow stage, the diagram gives way to the second picture, and returns when there is room', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 1024, height: 768 })
+  await page.setViewportSize(PROJECTOR)
   await openAt(page, '/health-checks/play?acts=5000:hang', 12_000)
   await page.getByRole('switch', { name: 'Without health checks' }).click()
   const diagram = page.locator('.without-diagram')
@@ -118,4 +118,28 @@ test('in a narrow stage, the diagram gives way to the second picture, and return
   await expect(diagram).toHaveCount(0)
   await page.setViewportSize({ width: 1280, height: 768 })
   await expect(diagram).toBeInViewport({ ratio: 0.99 })
+})
+
+test('stacked pictures show their failures and every dependency whole', async ({ page }) => {
+  await openAt(page, '/health-checks/play?queue=slow&acts=5000:arrivalRate=500;9000:arrivalRate=8&without=true', 16_000)
+  const failed = page.locator('.without-picture .dropped-work > b')
+  await expect(failed).toHaveText([/\d{3} failed/, /\d{3} failed/])
+  const measureCover = () =>
+    failed.evaluateAll((labels) =>
+      labels.map((label) => {
+        const probes = label.closest('.health-scene')!.querySelector('.health-prober')!
+        return Math.max(0, label.getBoundingClientRect().bottom - probes.getBoundingClientRect().top)
+      }),
+    )
+  for (const size of [HALF_SCREEN, PROJECTOR, LAPTOP]) {
+    await page.setViewportSize(size)
+    await page.evaluate(async () => {
+      for (let frame = 0; frame < 3; frame += 1) await new Promise(requestAnimationFrame)
+    })
+    await expect.configure({ soft: true }).poll(measureCover, `${size.width}`).toEqual([0, 0])
+    await expect
+      .configure({ soft: true })
+      .poll(() => findCutParts(page, ['.without-picture [data-object="dependencies"] .scene-label']), `${size.width}`)
+      .toEqual([])
+  }
 })

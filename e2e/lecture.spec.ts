@@ -11,12 +11,11 @@ import { test } from './fixtures.ts'
 import { runUntil } from './lockstep.ts'
 import { button, clockOf, collectErrors, expectAccessible, openAt, openTool, release } from './page.ts'
 import { findSlideDefects, pressThrough, waitForSlide } from './slides.ts'
-import { PHONE } from './windows.ts'
+import { PHONE, PROJECTOR } from './windows.ts'
 
 const WIDE = { width: 1920, height: 1080 }
-const SQUARE = { width: 1024, height: 768 }
 
-test.use({ reducedMotion: 'reduce', viewport: SQUARE })
+test.use({ reducedMotion: 'reduce', viewport: PROJECTOR })
 
 /** A link to the walkthrough of a lab's main fault, which begins after 3 s of playback and ends after 12 s. */
 function toIncidentLink(lab: AnyLab): string {

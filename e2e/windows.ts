@@ -6,6 +6,7 @@ import { devices } from '@playwright/test'
 export const LAPTOP = { width: 1280, height: 620 }
 export const DESKTOP = { width: 1920, height: 950 }
 export const HALF_SCREEN = { width: 960, height: 900 }
+export const PROJECTOR = { width: 1024, height: 768 }
 export const TABLET = { width: 810, height: 1080 }
 
 const { viewport, hasTouch, isMobile } = devices['iPhone 13']

@@ -15,7 +15,7 @@ import { Gauge } from '../../../view/touch/Gauge.tsx'
 import { Options } from '../../../view/touch/Options.tsx'
 import { dependencies as dependencyParams, serviceNames } from '../model/topology.ts'
 import type { HealthSystemFrame, Pod, Traffic } from './data/system.ts'
-import { arrangePods, type PodLayout } from './layout.ts'
+import { arrangePods, type PodLayout, stackDependencies } from './layout.ts'
 import { conditions, PodNode } from './PodNode.tsx'
 import { Probes } from './Probes.tsx'
 
@@ -95,7 +95,7 @@ interface PartProps {
 /** The users, and the load balancer that leads each of their requests to a pod or turns it back. */
 function Requests({ frame, layout, speed }: PartProps & { readonly speed: number }) {
   const { failed, now, panics, pods, probeLoss, rate, total, unrouted } = frame
-  const { columnOf, left, right, road, row } = layout
+  const { columnOf, isLow, left, right, road, row } = layout
   const place = useTraffic(now, speed, rate, RATE_PER_MARKER)
   const rateOf = (events: Traffic['sent']): number => events.filter(([, , at]) => now - at < 2000).length / 2
   const drawTraffic = ({ failed: errors, sent, served }: Traffic, x: number, pod?: Pod) => {
@@ -125,7 +125,7 @@ function Requests({ frame, layout, speed }: PartProps & { readonly speed: number
   ]
   return (
     <>
-      <Place box={[0, road - 30, left - 12]} object="users">
+      <Place box={[0, road - 30, left - 12]} className={isLow ? 'health-low-users' : ''} object="users">
         <h2>Users</h2>
         <People />
         <DroppedWork count={failed} label="failed" object="failed" />
@@ -144,12 +144,11 @@ function Requests({ frame, layout, speed }: PartProps & { readonly speed: number
 
 /** What the pods share. A compact picture has only the database, the cache and whatever is in trouble. */
 function Dependencies({ compact, frame: { dependencies, probed }, layout }: PartProps & { readonly compact: boolean }) {
-  const { height, right, row, width } = layout
+  const { right, row, width } = layout
   const shown = [...dependencies.entries()].filter(
     ([index, state]) => !compact || ALWAYS_DRAWN.includes(names[index]!) || state !== 'up',
   )
-  const pitch = Math.min(66, height / shown.length)
-  const top = Math.max(pitch / 2 - 6, row - (pitch * (shown.length - 1)) / 2)
+  const { pitch, top } = stackDependencies(layout, shown.length, shown.at(-1)![1] === 'slow' ? 2 : 1)
   return shown.map(([index, state], position) => {
     const x = width - (layout.isNarrow ? 21 : 26)
     const y = top + position * pitch

@@ -29,3 +29,19 @@ export function arrangePods({ height, isNarrow, width }: SceneSize, pods: number
 }
 
 export type PodLayout = ReturnType<typeof arrangePods>
+
+/** In pixels: the room for a badge above a dependency, the gap above its label, and one line of the label. */
+const BADGE_ROOM = 8
+const LABEL_GAP = 4
+const LABEL_LINE = 15
+
+/**
+ * Returns the distance between the dependencies, which are half of it high, and the center of the first. They stand
+ * around the pods' row, unless the last one's label of `lines` lines would then leave the picture.
+ */
+export function stackDependencies({ height, row }: PodLayout, count: number, lines: number) {
+  const bottom = height - LABEL_GAP - lines * LABEL_LINE
+  const pitch = Math.min(66, (bottom - BADGE_ROOM) / (count - 0.5))
+  const span = pitch * (count - 1)
+  return { pitch, top: Math.max(BADGE_ROOM + pitch / 4, Math.min(row - span / 2, bottom - pitch / 4 - span)) }
+}
