@@ -41,7 +41,7 @@ describe('the sentence', () => {
   })
 
   test.each([
-    ['same', {}, {}, 'There is no clear difference yet. Take the backend down.'],
+    ['same', {}, {}, 'There is no clear gain yet. Take the backend down.'],
     [
       'helps',
       { timedOut: 12, succeeded: 45 },
@@ -189,7 +189,7 @@ describe('the sentence agrees with the runs', () => {
       14_000,
       'With the limiter, 55 calls were rejected. In return, the backend received 12 calls in the last 3 s instead of 30.',
     ],
-    ['distributed-lock', [at(3000, 'pause')], 6000, 'There is no clear difference yet.'],
+    ['distributed-lock', [at(3000, 'pause')], 6000, 'There is no clear gain yet.'],
     [
       'health-checks',
       [at(5000, 'dbDown')],
@@ -228,8 +228,8 @@ describe('the sentence agrees with the runs', () => {
       'The run with breakers, retries and limits does worse: 21 fewer legitimate requests succeeded, because ' +
         '64 requests found every backend ejected. Also, the backends received 11 retries.',
     ],
-    ['traffic-shaper', [at(2000, 'mislabel')], 3000, 'There is no clear difference yet.'],
-    ['feedback-loops', [at(4100, { arrivalRate: 300 })], 15_000, 'There is no clear difference yet.'],
+    ['traffic-shaper', [at(2000, 'mislabel')], 3000, 'There is no clear gain yet.'],
+    ['feedback-loops', [at(4100, { arrivalRate: 300 })], 15_000, 'There is no clear gain yet.'],
     [
       'hierarchical-control',
       [at(4100, 'cutAll')],

@@ -118,8 +118,7 @@ function weighMechanism(
   const { name, hint } = withIt
   const all = listAll(without, withIt, withoutIt, previous)
   const differences = all.filter(({ key }) => key in without.gains || key in without.prices)
-  if (differences.length === 0)
-    return { kind: 'same', text: `There is no clear difference yet. ${hint}`.trim(), figures: [] }
+  if (differences.length === 0) return { kind: 'same', text: `There is no clear gain yet. ${hint}`.trim(), figures: [] }
   const kind = decide(without, differences, previous)
   const tell = (each: Difference): string =>
     isToldAsGap(each.figure) ? tellGap(each) : tellValues(each, !(each.key in without.gains))
