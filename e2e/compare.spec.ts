@@ -9,6 +9,7 @@ import {
   compareSettings,
   expectAccessible,
   openAt,
+  openTool,
   playUntil,
   stepUntil,
 } from './page.ts'
@@ -122,7 +123,7 @@ test('in a narrow stage, the diagram gives way to the second picture, and return
 
 test('stacked pictures show their failures and every dependency whole', async ({ page }) => {
   await openAt(page, '/health-checks/play?queue=slow&acts=5000:arrivalRate=500;9000:arrivalRate=8&without=true', 16_000)
-  const failed = page.locator('.without-picture .dropped-work > b')
+  const failed = page.locator('.health-scene .dropped-work > b:visible')
   await expect(failed).toHaveText([/\d{3} failed/, /\d{3} failed/])
   const measureCover = () =>
     failed.evaluateAll((labels) =>
@@ -142,4 +143,8 @@ test('stacked pictures show their failures and every dependency whole', async ({
       .poll(() => findCutParts(page, ['.without-picture [data-object="dependencies"] .scene-label']), `${size.width}`)
       .toEqual([])
   }
+  await page.setViewportSize(PROJECTOR)
+  await openTool(page, 'Present')
+  await expect(button(page, 'Present lesson')).toBeVisible()
+  await expect.poll(measureCover).toEqual([0, 0])
 })
