@@ -317,16 +317,29 @@ test('a mechanism that the user turned off returns with the value that the run b
 })
 
 test.each([
-  [4400, 'Fencing never frees a lock'],
-  [4900, 'Fencing never frees a lock'],
-  [9000, 'A crashed client writes nothing'],
-])('a crash at %i ms, after a longer TTL, does not credit fencing with the wait', async (at, reason) => {
-  const { lab, scenario, time } = await openLink(`#/distributed-lock/play?acts=4000:ttl=15000;${at}:crash&at=13000`)
+  ['distributed-lock/play?acts=4000:ttl=15000;4400:crash&at=13000', 'one crashed holder still had an earlier TTL'],
+  ['distributed-lock/play?acts=4000:ttl=15000;4900:crash&at=13000', 'one crashed holder still had an earlier TTL'],
+  ['distributed-lock/play?acts=4000:ttl=15000;9000:crash&at=13000', 'A crashed client writes nothing'],
+  ['distributed-lock/play?heartbeat=0&ttl=3000&workTime=2500&acts=9000:crash&at=15000', 'waits differ by chance'],
+  ['health-checks/play?acts=5000:hang&at=5000', 'not removed the faulty pod yet'],
+  ['health-checks/play?acts=5000:arrivalRate=500;9000:arrivalRate=8&at=16000', /healthy pods left.* with no pod/],
+])('the Without switch explains %s', async (link, reason) => {
+  const { lab, scenario, time } = await openLink(`#/${link}`)
   const [outcome, other] = [scenario, withoutMechanism(scenario, lab)].map((each) =>
     readOutcome(lab.play!.without, runUntil(lab, each, time) as never),
   )
   const own = { scenario, position: { time }, outcome: outcome! }
-  expect(explainWithout(lab, await loadComparison(lab.id), own, other!).text).toContain(reason)
+  expect(explainWithout(lab, await loadComparison(lab.id), own, other!).text).toMatch(reason)
+})
+
+test.each([
+  ['acts=4000:ttl=15000;4400:crash', 'It still had the earlier TTL of 1.5'],
+  ['acts=1000:ttl=3000;4400:crash', 'That frees it'],
+  ['service=lease&ttl=1500&acts=4400:crash', 'That frees it'],
+])('the expiry in %s names a TTL only if the setting has changed since', async (query, effect) => {
+  const { lab, scenario, time } = await openLink(`#/distributed-lock/play?${query}&at=9000`)
+  const { beats } = askBeats(await playForBeats(lab, scenario, time))
+  expect(beats.map(({ text }) => text).join()).toContain(`**expired**. ${effect}`)
 })
 
 test('a user’s design does not get the built-in mechanism’s reason', async () => {

@@ -1,5 +1,6 @@
-import { formatCount, formatRoundedDuration } from '../../base/units.ts'
+import { formatCount, formatDuration, formatRoundedDuration, type Millis } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { grantedTtl } from '../../engines/lock/lease.ts'
 import { notRenewing, twoLeaders } from './captions/election.ts'
 import type { LockCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -29,6 +30,10 @@ const hasOutlastedPause = (run: Run): boolean =>
   run.world.totals.falseExpiries === run.before.totals.falseExpiries &&
   run.since(life.expires, life.forgets, life.snatches, clients.crashes) === 0
 
+/** Whether a new lock would get another TTL. etcd rounds it up, and a user's design sets its own, which is recorded as 0. */
+const isEarlierTtl = ({ params: { service, ttl }, world: { config } }: Run, granted: Millis): boolean =>
+  granted > 0 && service !== 'election' && granted !== (service === 'lease' ? grantedTtl(config.lease, ttl) : ttl)
+
 /** An expiry after a crash is the lock's remedy, and any other is a hazard, so each is a beat of its own. */
 const onExpiry = (isCrash: boolean) =>
   onEvent([life.expires], { key: 'expired', role: 'response', row: 'signal' }, ({ client }, run) => {
@@ -38,7 +43,12 @@ const onExpiry = (isCrash: boolean) =>
     const cause =
       (obstacle && setbacks[obstacle]) ??
       (isTtlTooShort ? 'had a TTL that ended before its next heartbeat' : 'did not renew its lock in time')
-    const effect = !isCrash && isPaused(run, client) ? 'It does not know that.' : 'That frees it for other clients.'
+    const effect =
+      loss && isEarlierTtl(run, loss.ttl)
+        ? `It still had the earlier TTL of ${formatDuration(loss.ttl)}.`
+        : !isCrash && isPaused(run, client)
+          ? 'It does not know that.'
+          : 'That frees it for other clients.'
     return (
       (obstacle === 'crash') === isCrash && [
         `Client ${client}’s lock expired.`,
@@ -187,7 +197,7 @@ export const beats: LabBeats<typeof params, LockWorld> = {
   settings: {
     workTime: ['Each client keeps the lock for that long, while the others wait.', 'clients'],
     pauseRate: ['Clients freeze at random that often, as in a garbage collection.', 'clients'],
-    ttl: ['A lock expires after that long, unless its holder renews it.', 'lock'],
+    ttl: ['A new lock expires after that long, unless its holder renews it.', 'lock'],
     heartbeat: ['That is how often a holder renews its lock.', 'lock'],
     thinkTime: ['A client is idle for about that long between two jobs.', 'clients'],
     fencing: ['That check lets the storage reject a former holder’s writes.', 'storage'],

@@ -37,7 +37,9 @@ export const comparison: LabComparison<typeof params> = {
         ? 'The holder had already sent its write when it paused, so nothing was stale.'
         : 'No former holder has written after its successor, so no write was stale.'
     if (hasUnequalWaits(evidence))
-      return 'Fencing never frees a lock. The waits differ because it shifted the clients’ timing.'
+      return Math.abs(own['crashTtl']! - other['crashTtl']!) > 0
+        ? 'Fencing frees no lock. By chance, one crashed holder still had an earlier TTL.'
+        : 'Fencing frees no lock. The two waits differ by chance of timing.'
     if (did('crash')) return 'A crashed client writes nothing, so fencing was not needed.'
     return did('pause') && other['lostLocks'] === 0
       ? 'No holder has paused beyond its TTL, so no write was stale.'

@@ -2,7 +2,7 @@ import type { Millis } from '../../base/units.ts'
 import { defineWithout } from '../../contract/without.ts'
 import { hasTokens } from './model/config.ts'
 import { NEVER } from './model/counters.ts'
-import { maxOrphanedLockTime } from './model/faults.ts'
+import { findOrphanedTtl, maxOrphanedLockTime } from './model/faults.ts'
 import type { LockWorld } from './model/world.ts'
 import type { LockParams, params } from './params/index.ts'
 
@@ -84,6 +84,12 @@ export const without = defineWithout<typeof params, LockWorld>({
       label: 'Rejected writes',
       text: '{n} {write was|writes were} rejected',
       read: ({ totals }) => totals.rejected,
+    },
+    crashTtl: {
+      label: 'TTL of a crashed holder',
+      text: 'a crashed holder’s lock had a TTL of {n}',
+      read: findOrphanedTtl,
+      unit: 'ms',
     },
     pausesAfterWrite: {
       label: 'Pauses after the last write',

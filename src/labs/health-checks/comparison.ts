@@ -18,11 +18,11 @@ export const comparison: LabComparison<typeof params> = {
         ? 'Checking the same database removed every pod. Readiness scope “Process” prevents that.'
         : 'Checks should remove single broken pods, but all tested the same database and failed together.'
     if (own['falseRemovals']! > 0)
-      return 'Checks should remove broken pods, but healthy ones failed them too, which left too few.'
+      return 'Checks should remove only broken pods. Removing healthy ones left some requests with no pod.'
     return own['hung']! > 0 && 'Checks route requests around a broken pod, but here no healthy pod was left.'
   },
   explainNoGain({ did, other, own }) {
-    if (other['hung'] === 0 && own['hung'] === 0)
+    if (other['hung'] === 0 && own['hung'] === 0 && own['hungPods'] === 0)
       return !did('kill') && 'No pod hung or crashed, and checks neither add capacity nor repair a dependency.'
     return (
       own['detection'] === other['detection'] &&

@@ -1,6 +1,6 @@
 import { defineWithout, successFigures } from '../../contract/without.ts'
 import { getMaxDetectionTime, measureHungTime } from './model/rotation.ts'
-import { type HealthWorld, NOT_FAULTY } from './model/world.ts'
+import { type HealthWorld, HUNG, NOT_FAULTY } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 /** The same pods when nothing takes one out of rotation or restarts one that is running. */
@@ -35,7 +35,7 @@ export const without = defineWithout<typeof params, HealthWorld>({
       label: 'Needless removals',
       isSymptom: true,
       isInternal: true,
-      text: 'a healthy pod left the rotation {n} {time|times}',
+      text: '{a healthy pod|healthy pods} left the rotation {n} {time|times}',
       read: ({ totals }) => totals.falseRemovals,
     },
   },
@@ -59,6 +59,11 @@ export const without = defineWithout<typeof params, HealthWorld>({
     },
   },
   causes: {
+    hungPods: {
+      label: 'Hung pods',
+      text: '{n} {pod is|pods are} hung',
+      read: ({ replicas }) => replicas.filter(({ fault }) => fault === HUNG).length,
+    },
     noPod: {
       label: 'Requests with no pod in rotation',
       text: '{n} {request|requests} found no pod in rotation',
