@@ -336,6 +336,7 @@ test.each([
   ['acts=4000:ttl=15000;4400:crash', 'It still had the earlier TTL of 1.5'],
   ['acts=1000:ttl=3000;4400:crash', 'That frees it'],
   ['service=lease&ttl=1500&acts=4400:crash', 'That frees it'],
+  ['seed=7896&service=lease&ttl=3000&acts=3605:crash', 'That frees it'],
 ])('the expiry in %s names a TTL only if the setting has changed since', async (query, effect) => {
   const { lab, scenario, time } = await openLink(`#/distributed-lock/play?${query}&at=9000`)
   const { beats } = askBeats(await playForBeats(lab, scenario, time))

@@ -1,11 +1,10 @@
-import { formatCount, formatDuration, formatRoundedDuration, type Millis } from '../../base/units.ts'
+import { formatCount, formatDuration, formatRoundedDuration } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
-import { grantedTtl } from '../../engines/lock/lease.ts'
 import { notRenewing, twoLeaders } from './captions/election.ts'
 import type { LockCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import type { Obstacle } from './model/obstacles.ts'
-import type { LockWorld } from './model/world.ts'
+import { type LockWorld, recordsRequestedTtl } from './model/world.ts'
 import type { params } from './params/index.ts'
 
 type Run = Instant<typeof params, LockWorld>
@@ -30,10 +29,6 @@ const hasOutlastedPause = (run: Run): boolean =>
   run.world.totals.falseExpiries === run.before.totals.falseExpiries &&
   run.since(life.expires, life.forgets, life.snatches, clients.crashes) === 0
 
-/** Whether a new lock would get another TTL. etcd rounds it up, and a user's design sets its own, which is recorded as 0. */
-const isEarlierTtl = ({ params: { service, ttl }, world: { config } }: Run, granted: Millis): boolean =>
-  granted > 0 && service !== 'election' && granted !== (service === 'lease' ? grantedTtl(config.lease, ttl) : ttl)
-
 /** An expiry after a crash is the lock's remedy, and any other is a hazard, so each is a beat of its own. */
 const onExpiry = (isCrash: boolean) =>
   onEvent([life.expires], { key: 'expired', role: 'response', row: 'signal' }, ({ client }, run) => {
@@ -43,12 +38,12 @@ const onExpiry = (isCrash: boolean) =>
     const cause =
       (obstacle && setbacks[obstacle]) ??
       (isTtlTooShort ? 'had a TTL that ended before its next heartbeat' : 'did not renew its lock in time')
-    const effect =
-      loss && isEarlierTtl(run, loss.ttl)
-        ? `It still had the earlier TTL of ${formatDuration(loss.ttl)}.`
-        : !isCrash && isPaused(run, client)
-          ? 'It does not know that.'
-          : 'That frees it for other clients.'
+    const hadEarlierTtl = loss && loss.ttl > 0 && recordsRequestedTtl(run.world) && loss.ttl !== run.params.ttl
+    const effect = hadEarlierTtl
+      ? `It still had the earlier TTL of ${formatDuration(loss.ttl)}.`
+      : !isCrash && isPaused(run, client)
+        ? 'It does not know that.'
+        : 'That frees it for other clients.'
     return (
       (obstacle === 'crash') === isCrash && [
         `Client ${client}’s lock expired.`,

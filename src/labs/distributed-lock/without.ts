@@ -3,7 +3,7 @@ import { defineWithout } from '../../contract/without.ts'
 import { hasTokens } from './model/config.ts'
 import { NEVER } from './model/counters.ts'
 import { findOrphanedTtl, maxOrphanedLockTime } from './model/faults.ts'
-import type { LockWorld } from './model/world.ts'
+import { type LockWorld, recordsRequestedTtl } from './model/world.ts'
 import type { LockParams, params } from './params/index.ts'
 
 const noGainReason = ({ guard, service }: LockParams): string =>
@@ -88,7 +88,7 @@ export const without = defineWithout<typeof params, LockWorld>({
     crashTtl: {
       label: 'TTL of a crashed holder',
       text: 'a crashed holder’s lock had a TTL of {n}',
-      read: findOrphanedTtl,
+      read: (world) => (recordsRequestedTtl(world) ? findOrphanedTtl(world) : NaN),
       unit: 'ms',
     },
     pausesAfterWrite: {

@@ -5,7 +5,7 @@ import type { RunState } from '../../../contract/run-state.ts'
 import { partRegistry } from '../diagrams/parts.ts'
 import { findSetback } from '../model/obstacles.ts'
 import { ringIndexes, STALE, STORED } from '../model/spans.ts'
-import { actorOf, type LockWorld } from '../model/world.ts'
+import { actorOf, type LockWorld, recordsRequestedTtl } from '../model/world.ts'
 import type { params } from '../params/index.ts'
 import { defineEvent, explainLockLoss, listCauses, sources } from './causes.ts'
 
@@ -73,7 +73,7 @@ const expiry = defineEvent([life.expires, life.invalid], {
   account({ values: { client } }, { params: { heartbeat }, present, world }) {
     const loss = actorOf(world, client).obstacles.lockLoss!
     // A queued etcd client gets the rest of its lease, which differs from the setting anyway.
-    const hasOtherTtl = world.nodes.length > 0 && present.params.ttl !== loss.ttl
+    const hasOtherTtl = recordsRequestedTtl(world) && present.params.ttl !== loss.ttl
     const rareHeartbeats: Cause<typeof params> = {
       blames: [{ setting: 'heartbeat', harmless: Math.ceil(loss.ttl / 3) }],
       text: `A heartbeat every ${formatDuration(heartbeat)} comes too late to renew the lock while its holder works.`,

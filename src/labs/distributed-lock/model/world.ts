@@ -199,3 +199,6 @@ export function createWorld(params: LockParams): LockWorld {
     tracking: createFaultAndCauseState(clients, resources),
   }
 }
+
+/** Whether a grant records the TTL that was requested. With etcd it records what remains of the client's lease. */
+export const recordsRequestedTtl = ({ nodes }: LockWorld): boolean => nodes.length > 0
