@@ -79,9 +79,7 @@ test('a walkthrough points at each beat, is shared, and leaves the run as it was
   expect(errors).toEqual([])
 })
 
-test('the last beat says when the second run lost the mechanism, if it had it for an earlier fault', async ({
-  page,
-}) => {
+test('the last beat says when the second run lost the mechanism', async ({ page }) => {
   await openAt(page, '/health-checks/play?acts=5000:hang;200000:dbDown;230000:heal', 270_000)
   await button(page, OPEN).click()
   await expect(sentenceOf(page)).not.toBeEmpty()

@@ -18,7 +18,7 @@ export interface SecondRun {
   readonly name: string
   /** True if the second run has the mechanism or setting, and the user's run does not. */
   readonly isRestored: boolean
-  /** When it loses the mechanism, if it still had it for an earlier action, whose effects it therefore shares. */
+  /** When it loses the mechanism, if that is after time 0. Until then, it is identical to the user's run. */
   readonly removedAt?: Millis
 }
 
@@ -44,8 +44,7 @@ export function removeMechanism(lab: AnyLab, scenario: Scenario, at: Millis, to:
     ...(act ? [{ at, do: act }] : []),
   ]
   const acts = [...scenario.acts.filter(isEarlier), ...removal, ...whole.acts.filter((each) => !isEarlier(each))]
-  const hasEarlierAction = scenario.acts.some((each) => each.at > 0 && isEarlier(each))
-  return { ...run, scenario: { ...scenario, acts }, ...(hasEarlierAction && { removedAt: at }) }
+  return { ...run, scenario: { ...scenario, acts }, removedAt: at }
 }
 
 /** Returns the lab as if a further mechanism were its main one. */

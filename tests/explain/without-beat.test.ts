@@ -57,10 +57,11 @@ test('a beat with neither a gain nor a reason also says to play on', async () =>
   expect(text).toMatch(/^So far, .* no clear gain\..* Play on/)
 })
 
-test('the second run says when it loses the mechanism, if an earlier incident still had it', async () => {
+test('the second run says when it loses the mechanism, unless it never had it', async () => {
   const acts = [...outage(3000, 8000), ...outage(60_000, 70_000)]
   expect((await compareBreaker(acts, 59_000, 80_000)).second.removedAt).toBe(60_000)
-  expect((await compareBreaker(acts, 2000, 20_000)).second.removedAt).toBeUndefined()
+  expect((await compareBreaker(acts, 2000, 20_000)).second.removedAt).toBe(3000)
+  expect((await compareBreaker(outage(0, 8000), 0, 20_000)).second.removedAt).toBeUndefined()
 })
 
 test('a beat that quotes a momentary figure stands at that moment', async () => {
