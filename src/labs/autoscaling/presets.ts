@@ -121,7 +121,7 @@ export const presets: readonly Preset<typeof params>[] = [
   },
   {
     key: 'resonance',
-    title: 'Cooldown resonance',
+    title: 'Scaling out of phase with the load',
     watch: 'Watch capacity rise just as the load falls.',
     description:
       'One load cycle lasts about two cooldowns, so the autoscaler adds instances as the load falls and removes ' +

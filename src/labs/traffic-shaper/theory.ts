@@ -132,7 +132,7 @@ const policed = {
 
 const policing = defineTheory({
   key: 'policing',
-  title: 'The burst that a policer needs',
+  title: 'Throughput under a policer, by burst size',
   law: 'throughput ÷ limit ≈ min(1, burst ÷ (rate × RTT)), for one upload policed to 5 Mbit/s',
   source: 'A rule of thumb: a sender without pacing sends its whole window at once',
   pitfall: 'The estimate is optimistic near rate × RTT. Use twice that burst size.',

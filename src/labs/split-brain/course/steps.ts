@@ -13,7 +13,7 @@ const partition = { keepActs: false, acts: partitionBetween(3000, 10_000) }
 const cutOff = (nodes: string) => partitionBetween(3000, 10_000, nodes).slice(0, 1)
 
 const writeQuorumOfOne: Baseline<P> = { title: 'when a leader commits alone', set: singleCopy }
-const majorities: Baseline<P> = { title: 'with both quorums at 3', set: { copiesNeeded: 3, votesNeeded: 3 } }
+const majorities: Baseline<P> = { title: 'with majority quorums', set: { copiesNeeded: 3, votesNeeded: 3 } }
 
 const leaders = { label: 'Leaders', probe: 'leaders', note: '' }
 const minority = { label: 'Committed by the minority', probe: 'smallSide', note: 'writes' }

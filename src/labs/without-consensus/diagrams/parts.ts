@@ -27,8 +27,8 @@ const buyer = defineFlow({
       shape: 'question',
     },
     answers: {
-      label: 'R or W<br/>responses?',
-      description: 'The price is replicated on three shops. A read needs R responses and a write needs W.',
+      label: 'Quorum<br/>reached?',
+      description: 'The price is replicated on three shops. The read quorum is R responses, and the write quorum W.',
       shape: 'question',
     },
     done: { label: 'Accepted', description: 'The shop accepts the request.', shape: 'end', tone: 'fine' },
