@@ -178,7 +178,7 @@ export function successFigures<P extends Params, World>({
   return {
     succeeded: {
       ...shared,
-      label: `${noun} not served`,
+      label: `${noun} failed or waiting`,
       read: (world) => offered(world) - served(world),
       isShortfall: true,
       shortfallText: `${counted} failed or {was|were} still waiting`,
