@@ -36,6 +36,17 @@ test('a restarted holder counts among the clients that wait for its old lock', (
   expect(readLockSystem(world, params, now).waiting).toBe(params.clients)
 })
 
+test('a client whose grant is on its way is not shown as waiting', () => {
+  const statuses = Array.from({ length: 80 }, (_, step) => {
+    const { now, params, world } = runLab({}, [], 50 * step)
+    const { clients, holder } = readLockSystem(world, params, now)
+    expect(clients.filter(({ number, status }) => status === 'granted' && number !== holder)).toEqual([])
+    return clients.find(({ number }) => number === holder)?.status
+  })
+  expect(statuses).toContain('granted')
+  expect(statuses.filter((status) => status === 'waiting' || status === 'asking')).toEqual([])
+})
+
 test('the picture’s summary names a client that is cut off', () => {
   const { now, params, world } = runLab({}, [{ at: 2000, do: 'cut', with: { client: 2 } }], 2100)
   const props = { data: readLockSystem(world, params, now), params, speed: 1 } as unknown as LabViewProps

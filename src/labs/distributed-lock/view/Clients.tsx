@@ -11,6 +11,7 @@ const looks: Readonly<Record<ClientData['status'], readonly [words: string, tone
   idle: ['idle', 'idle'],
   asking: ['acquiring', 'caution'],
   waiting: ['waiting', 'caution'],
+  granted: ['granted', 'caution'],
   holding: ['holding', 'fine'],
   stale: ['stale holder', 'suspect'],
   lost: ['lost the lock', 'failed'],

@@ -43,7 +43,10 @@ function readLeases(world: LockWorld, params: LockParams, now: Millis) {
 }
 
 function statusOf({ groundTruth }: LockWorld, { lock }: ClientActor) {
-  if (isHolding(lock)) return groundTruth.owner[lock.resource] === lock.owner ? 'holding' : 'stale'
+  const isOwner = groundTruth.owner[lock.resource] === lock.owner
+  if (isHolding(lock)) return isOwner ? 'holding' : 'stale'
+  // The service has granted the lock, but the client has not received the response.
+  if (isAcquiring(lock) && isOwner) return 'granted'
   if (lock.state === 'down' || lock.state === 'lost' || lock.state === 'asking') return lock.state
   return isAcquiring(lock) ? 'waiting' : 'idle'
 }
