@@ -317,8 +317,8 @@ test('a mechanism that the user turned off returns with the value that the run b
 })
 
 test.each([
-  ['distributed-lock/play?acts=4000:ttl=15000;4400:crash&at=13000', 'one crashed holder still had an earlier TTL'],
-  ['distributed-lock/play?acts=4000:ttl=15000;4900:crash&at=13000', 'one crashed holder still had an earlier TTL'],
+  ['distributed-lock/play?acts=4000:ttl=15000;4400:crash&at=13000', /TTL was 1.5\ss with fencing and 15\ss without/],
+  ['distributed-lock/play?acts=4000:ttl=15000;4900:crash&at=13000', /TTL was 15\ss with fencing and 1.5\ss without/],
   ['distributed-lock/play?acts=4000:ttl=15000;9000:crash&at=13000', 'A crashed client writes nothing'],
   ['distributed-lock/play?heartbeat=0&ttl=3000&workTime=2500&acts=9000:crash&at=15000', 'waits differ by chance'],
   ['health-checks/play?acts=5000:hang&at=5000', 'not removed the faulty pod yet'],
@@ -333,7 +333,7 @@ test.each([
 })
 
 test.each([
-  ['acts=4000:ttl=15000;4400:crash', 'It still had the earlier TTL of 1.5'],
+  ['acts=4000:ttl=15000;4400:crash', 'Its TTL was still 1.5 s, not 15 s.'],
   ['acts=1000:ttl=3000;4400:crash', 'That frees it'],
   ['service=lease&ttl=1500&acts=4400:crash', 'That frees it'],
   ['seed=7896&service=lease&ttl=3000&acts=3605:crash', 'That frees it'],

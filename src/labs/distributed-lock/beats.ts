@@ -40,7 +40,7 @@ const onExpiry = (isCrash: boolean) =>
       (isTtlTooShort ? 'had a TTL that ended before its next heartbeat' : 'did not renew its lock in time')
     const hadEarlierTtl = loss && loss.ttl > 0 && recordsRequestedTtl(run.world) && loss.ttl !== run.params.ttl
     const effect = hadEarlierTtl
-      ? `It still had the earlier TTL of ${formatDuration(loss.ttl)}.`
+      ? `Its TTL was still ${formatDuration(loss.ttl)}, not ${formatDuration(run.params.ttl)}.`
       : !isCrash && isPaused(run, client)
         ? 'It does not know that.'
         : 'That frees it for other clients.'

@@ -1,4 +1,4 @@
-import type { Millis } from '../../base/units.ts'
+import { formatDuration, type Millis } from '../../base/units.ts'
 import type { Evidence, LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params/index.ts'
 
@@ -10,6 +10,14 @@ function hasUnequalWaits({ other, own }: Evidence<typeof params>): boolean {
   const waits = [own, other].map((figures) => figures['crashWait'] || 0)
   const shorter = Math.min(...waits)
   return Math.max(...waits) - shorter > Math.max(shorter, VISIBLE_WAIT)
+}
+
+/** Names the TTLs of the two crashed holders if the longer one belongs to the longer wait. */
+function explainUnequalWaits({ other, own }: Evidence<typeof params>): string {
+  const [ttl, otherTtl] = [own['crashTtl']!, other['crashTtl']!]
+  return (ttl - otherTtl) * (own['crashWait']! - other['crashWait']!) > 0
+    ? `By chance, the crashed holder’s TTL was ${formatDuration(ttl)} with fencing and ${formatDuration(otherTtl)} without.`
+    : 'The two waits differ by chance of timing.'
 }
 
 export const comparison: LabComparison<typeof params> = {
@@ -36,10 +44,7 @@ export const comparison: LabComparison<typeof params> = {
       return other['pausesAfterWrite']! >= other['lostLocks']!
         ? 'The holder had already sent its write when it paused, so nothing was stale.'
         : 'No former holder has written after its successor, so no write was stale.'
-    if (hasUnequalWaits(evidence))
-      return Math.abs(own['crashTtl']! - other['crashTtl']!) > 0
-        ? 'Fencing frees no lock. By chance, one crashed holder still had an earlier TTL.'
-        : 'Fencing frees no lock. The two waits differ by chance of timing.'
+    if (hasUnequalWaits(evidence)) return `Fencing frees no lock. ${explainUnequalWaits(evidence)}`
     if (did('crash')) return 'A crashed client writes nothing, so fencing was not needed.'
     return did('pause') && other['lostLocks'] === 0
       ? 'No holder has paused beyond its TTL, so no write was stale.'
