@@ -14,7 +14,8 @@ function hasUnequalWaits({ other, own }: Evidence<typeof params>): boolean {
 
 /** Names the TTLs of the two crashed holders if the longer one belongs to the longer wait. */
 function explainUnequalWaits({ other, own }: Evidence<typeof params>): string {
-  const [ttl, otherTtl] = [own['crashTtl']!, other['crashTtl']!]
+  const ttl = own['crashTtl']!
+  const otherTtl = other['crashTtl']!
   return (ttl - otherTtl) * (own['crashWait']! - other['crashWait']!) > 0
     ? `By chance, the crashed holder’s TTL was ${formatDuration(ttl)} with fencing and ${formatDuration(otherTtl)} without.`
     : 'The two waits differ by chance of timing.'
