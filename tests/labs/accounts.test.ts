@@ -136,7 +136,7 @@ test('the lock’s picture does not count its holder as waiting', async () => {
   const read = () => readLockSystem(run.world, run.params, run.now)
   while (read().waiting === 0) run.advance({ time: Infinity, event: run.number + 1 })
   while (read().holder === 0) run.advance({ time: Infinity, event: run.number + 1 })
-  expect(read().clients.find(({ number }) => number === read().holder)!.status).toBe('asking')
+  expect(read().clients.find(({ number }) => number === read().holder)!.status).toBe('granted')
   expect(read().waiting).toBe(0)
 })
 
