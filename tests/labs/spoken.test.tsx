@@ -33,6 +33,8 @@ class FixedSize {
   disconnect = () => undefined
 }
 vi.stubGlobal('ResizeObserver', FixedSize)
+// This document would send a request for a prerendered drawing to whatever listens on localhost:3000.
+vi.stubGlobal('fetch', () => Promise.reject(new TypeError('no network')))
 // An embedded diagram waits for its font. The browser tests cover diagrams.
 Object.assign(document, { fonts: Object.assign(new EventTarget(), { load: () => new Promise(() => undefined) }) })
 
