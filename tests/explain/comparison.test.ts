@@ -332,6 +332,20 @@ test.each([
   expect(explainWithout(lab, await loadComparison(lab.id), own, other!).text).toMatch(reason)
 })
 
+test('a longer TTL is not named as the cause of the shorter wait', async () => {
+  const { explainNoGain } = await loadComparison('distributed-lock')
+  const explainWithTtl = (crashTtl: number) =>
+    explainNoGain!({
+      own: { crashWait: 500, crashTtl },
+      other: { crashWait: 4000, crashTtl: 5000 },
+      params: {},
+      did: () => true,
+      had: () => false,
+    } as never)
+  expect(explainWithTtl(1000)).toMatch(/TTL was 1\ss with fencing and 5\ss without/)
+  expect(explainWithTtl(9000)).not.toContain('TTL')
+})
+
 test.each([
   ['acts=4000:ttl=15000;4400:crash', 'Its TTL was still 1.5 s, not 15 s.'],
   ['acts=1000:ttl=3000;4400:crash', 'That frees it'],
