@@ -152,6 +152,19 @@ test('on a 4:3 projector, each of two runs is at least as wide as a phone', asyn
   await expect(page.locator('.chart-value').first()).toBeHidden()
 })
 
+test('two runs keep their sides when a slide changes from pictures to charts', async ({ page }) => {
+  await page.goto('./#/rate-limiting?slide=21')
+  await waitForSlide(page)
+  const showFigure = async (figure: string) => {
+    while ((await page.locator('.slide-figure').getAttribute('data-figure')) !== figure) await page.keyboard.press('v')
+  }
+  await showFigure('pair')
+  const titles = await page.locator('.slide-picture > figcaption').allTextContents()
+  expect(titles).toHaveLength(2)
+  await showFigure('chart')
+  await expect(page.locator('.step-chart > h3')).toHaveText(titles)
+})
+
 test('a second run that is still behind says so, until both show the same time', async ({ page }) => {
   await page.goto('./#/circuit-breaker?slide=1')
   await waitForSlide(page)

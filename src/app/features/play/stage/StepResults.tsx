@@ -36,13 +36,21 @@ export function StepResults(props: StepResultsProps) {
   )
 }
 
-/** The chart that a lesson step declares, with its baseline. `heading` names the step's own run. */
+interface StepChartsProps extends StepResultsProps {
+  /** Names the step's own run. */
+  readonly heading: string | undefined
+  /** Puts the step's own run before its baseline, where the pictures have that order. */
+  readonly isOwnFirst?: boolean
+}
+
+/** The chart that a lesson step declares, with its baseline. */
 export function StepCharts({
   lab,
   step: { screen, baseline },
   compared,
   heading,
-}: StepResultsProps & { readonly heading: string | undefined }) {
+  isOwnFirst = false,
+}: StepChartsProps) {
   const chart = useMemo(() => findStepChart(lab, screen), [lab, screen])
   const titles = { own: heading ?? 'This run', other: baseline?.title ?? '' }
   // The state strip belongs to the diagram, so it is left out with it.
@@ -51,7 +59,8 @@ export function StepCharts({
   return (
     <section className="chart-area" aria-label="Charts" data-object="chart">
       {props && !compared && <StepChart {...props} />}
-      {props && compared && (isOneLine ? <Overlay {...props} {...titles} /> : <Pair {...props} {...titles} />)}
+      {props && compared && isOneLine && <Overlay {...props} {...titles} />}
+      {props && compared && !isOneLine && <Pair {...props} {...titles} isOwnFirst={isOwnFirst} />}
     </section>
   )
 }
@@ -116,23 +125,27 @@ function useRunSamples(useRun: typeof useSession): ComparedRun | undefined {
   return useMemo(() => params && { params, samples }, [params, samples])
 }
 
-/** The baseline's chart above this run's, on the same scales. */
-function Pair({ own, other, ...rest }: ComparedProps) {
+/** The baseline's chart and this run's, on the same scales. */
+function Pair({ own, other, isOwnFirst, ...rest }: ComparedProps & { readonly isOwnFirst: boolean }) {
   const first = useRunSamples(useSession)
   const baseline = useRunSamples(useBaselineRun)
   const isBehind = useBaselineRun((state) => state.catchingUp)
+  const ownChart = (
+    <div className="step-chart">
+      <h3>{own}</h3>
+      <StepChart {...rest} hasStrip={false} beside={baseline} />
+    </div>
+  )
   return (
     <>
+      {isOwnFirst && ownChart}
       <div className="step-chart" aria-busy={isBehind}>
         <h3>{other}</h3>
         <DisplayedRunContext value={useBaselineRun}>
           <StepChart {...rest} hasStrip={false} beside={first} />
         </DisplayedRunContext>
       </div>
-      <div className="step-chart">
-        <h3>{own}</h3>
-        <StepChart {...rest} hasStrip={false} beside={baseline} />
-      </div>
+      {!isOwnFirst && ownChart}
     </>
   )
 }

@@ -103,6 +103,7 @@ export function StepSlide({ slide, player }: StepSlideProps) {
         step={{ ...step, screen: chartAlone }}
         compared={baseline !== undefined}
         heading={heading}
+        isOwnFirst
       />
     )
   }
