@@ -451,3 +451,15 @@ for (const lab of catalog) {
     },
   )
 }
+
+test('a step’s legend of bars gives a rate only under the pointer, so that it is not read as a total', async ({
+  page,
+}) => {
+  await page.goto('./#/rate-limiting?lesson=7')
+  await skipToResult(page, (await loadLesson('rate-limiting')).steps[6]!)
+  const row = page.locator('.step-plot .chart-row').first()
+  await expect(row.locator('.chart-value').first()).toHaveText(/\d/)
+  await expect(row.locator('.chart-value').first()).toBeHidden()
+  await page.getByRole('slider', { name: 'Chart cursor' }).hover()
+  await expect(row.locator('.chart-value').first()).toBeVisible()
+})
