@@ -107,7 +107,9 @@ export function describeSelected(run: LimiterRunState): CaptionOf<(typeof kinds)
   const lane = limiterIndex[settings.focus]
   if (now - world.rejectedAt[lane]! < noticeDuration(settings)) {
     const rejection = findDecision(run, 'rejects')
-    return rejecting({ rule, inOutage: rejection?.part === partRegistry.parts.algorithm['outageRejects'] }, rejection)
+    const inOutage = rejection?.part === partRegistry.parts.algorithm['outageRejects']
+    // Each limiter rejects for its own reason, so a switch between them is announced.
+    return { ...rejecting({ rule, inOutage }, rejection), variant: rule }
   }
   const event = findDecision(run, 'allows')
   if (getQuotaStatus(world, settings, lane, now).wait > REJECTION_WINDOW) return usedUp({}, event)

@@ -136,3 +136,17 @@ describe.each(labs)('$id', (lab) => {
     expect(Math.max(...heard.map(({ now }) => wordsFrom(now)))).toBeLessThan(150)
   })
 })
+
+test('a switch between two limiters that both reject announces the second one’s reason', () => {
+  const lab = labs.find(({ id }) => id === 'rate-limiting')!
+  const hear = listen()
+  for (const [focus, reason] of [
+    ['slidingCounter', 'The estimate'],
+    ['leakyQueue', 'The queue became full'],
+  ] as const) {
+    const scenario = playScenario(lab, { focus, background: 20 })
+    const position = { time: 9000, event: Infinity }
+    const { caption } = new Session([lab], () => 0).handle({ id: 0, kind: 'open', scenario, position })
+    expect(hear(10, '', { caption }).join()).toContain(reason)
+  }
+})
