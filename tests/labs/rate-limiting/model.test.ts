@@ -48,7 +48,7 @@ test('the example: 45 tokens, one second later one call leaves 54, and the capti
 test('the caption of the boundary burst has the numbers that were counted', () => {
   const run = play(beginPreset('boundary'), 8000)
   const counted = max(run, 'fixedWindow')
-  expect(caption(run)).toContain(`The fixed window allowed **${counted}** calls in the 5 s from 00:00.`)
+  expect(caption(run)).toContain(`The fixed window allowed **${counted}** calls in the 5 s up to 00:05.`)
   expect(caption(run)).toContain('exceeding its limit of 10: the counter reset at 00:05.0.')
 })
 

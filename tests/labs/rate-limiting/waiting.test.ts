@@ -92,7 +92,7 @@ test('local limits need no server, and the caption explains the excess', () => {
   const acts = [{ at: 1000, do: 'burst', with: { calls: 200 } }]
   const run = play(begin({ ...replicas, order: 'alone', server: 'away' }, acts), 1500)
   expect(selectCaption(rateLimiting, createRunState(rateLimiting as never, run as never) as never).text).toBe(
-    'The distributed window allowed **48** calls in the 5 s from 00:00.0, exceeding its limit of 12: ' +
+    'The distributed window allowed **48** calls in the 5 s up to 00:01.0, exceeding its limit of 12: ' +
       'each of 4 gateways counts independently.',
   )
 })

@@ -80,7 +80,7 @@ export const violation = inPast(
     const units = `**${formatNumber(peak)}**`
     return (
       `${capitalize(nameInSentence(limiter))} allowed ${cost === 1 ? `${units} calls` : `a total cost of ${units}`} in the ` +
-      `${formatDuration(window)} from ${formatEventTime(peakAt - window)}, ` +
+      `${formatDuration(window)} up to ${formatEventTime(peakAt)}, ` +
       `exceeding its limit of ${formatNumber(nominal)}${cause ? `: ${excessReasons[cause](figures)}` : ''}.`
     )
   }),
