@@ -273,7 +273,7 @@ export const lesson: Lesson<P> = {
       isOptional: true,
       title: 'One bucket for each user',
       text:
-        'The backend has grown to serve {globalRate}. A **multi-tier** limiter has a [bucket per user](user-bucket) ' +
+        'The service’s limit is now {globalRate}. A **multi-tier** limiter has a [bucket per user](user-bucket) ' +
         'and a shared [global one](everyone-bucket). A call needs a token from both. ' +
         '[One](noisy-user) of {users} users now sends {patternCalls} calls in {patternSpread}.',
       scenario: flood(80),
@@ -354,7 +354,7 @@ export const lesson: Lesson<P> = {
       screen: tiers,
       controls: [{ param: 'userBurst', min: 1, max: 500 }],
       turn: {
-        goal: 'Drag the rim of [user 1’s bucket](user-bucket) until no call from another user is rejected.',
+        goal: 'Drag the rim of [user 1’s bucket](user-bucket) to resize every user’s, until only user 1 is rejected.',
         hint: 'User 1 can spend its whole bucket at once. Ordinary users need a few spare tokens too.',
         solution: { set: { userBurst: 40 } },
         misses: [

@@ -30,9 +30,9 @@ const branches = {
     allow: ['Allow,<br/>add to count', 'The request is forwarded, and counts in the current window.'],
   },
   leakyQueue: {
-    update: ['Release at<br/>a constant rate', 'Queued requests leave at equal intervals, which frees their slots.'],
+    update: ['Count queued<br/>requests', 'Queued requests leave at equal intervals, which frees their slots.'],
     check: ['room in<br/>the queue?', 'Is the limiter idle, or does its queue have a free slot?'],
-    allow: ['Accept,<br/>forward in turn', 'The request is forwarded one interval after the one before it.'],
+    allow: ['Enqueue, then<br/>release in turn', 'The request is forwarded one interval after the one before it.'],
   },
   leakyMeter: {
     update: ['Drain<br/>elapsed × rate', 'The bucket’s level falls at a constant rate.'],
