@@ -74,6 +74,10 @@ test.each([1, 25, 100, 5000])('a pile of %i items fits its box', (capacity) => {
   expect(columns * Math.floor(90 / pitch) * itemsPerCell).toBeGreaterThanOrEqual(capacity)
 })
 
+test('a pile that is lower than its smallest cell still fills a row', () => {
+  expect(fitPile(60, 88, 7).itemsPerCell).toBe(6)
+})
+
 test('a marker keeps its element, and a new one takes over the element of one that has left', () => {
   const markers = (keys: string) => [...keys].map((key) => ({ key }))
   const first = assignElements(markers('abc'), new Map())

@@ -59,7 +59,9 @@ export default function View({ compact = false, compared, data, speed }: LabView
               <Backend
                 system={system}
                 allowed={allowed}
+                otherAllowed={beside?.senders.reduce((all, sender) => all + sender.allowed, 0)}
                 isShort={layout.isLow && system.limits.length > 0}
+                isSmall={layout.isLow && layout.isTight}
                 other={other}
               />
             </Place>

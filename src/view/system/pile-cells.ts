@@ -12,7 +12,8 @@ interface PileGrid {
 
 /** Returns the grid with the largest cells that holds `capacity` items, preferring one in which `limit` ends a row. */
 export function fitPile(capacity: number, width: number, height: number, limit = 0): PileGrid {
-  const places = Math.max(1, Math.min(MAX_CELLS, Math.floor(width / MIN_PITCH) * Math.floor(height / MIN_PITCH)))
+  const rows = Math.max(1, Math.floor(height / MIN_PITCH))
+  const places = Math.max(1, Math.min(MAX_CELLS, Math.floor(width / MIN_PITCH) * rows))
   const itemsPerCell = Math.max(1, Math.ceil(capacity / places))
   const cells = Math.ceil(capacity / itemsPerCell)
   const pitchOf = (columns: number): number => Math.min(MAX_PITCH, width / columns, height / Math.ceil(cells / columns))

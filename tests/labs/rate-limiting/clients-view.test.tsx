@@ -70,3 +70,13 @@ test('the clients have sent as many calls in a run whose limiter was turned off 
   }
   expect(countSent([{ at: 4000, set: { limiting: false } }])).toBe(countSent([]))
 })
+
+test.each([
+  { width: 320, height: 165, hasTiers: false },
+  { width: 420, height: 210, hasTiers: false },
+  { width: 700, height: 300, hasTiers: true },
+])('the backend’s pile has the same room with and without the limiter: %o', ({ hasTiers, ...size }) => {
+  const room = (hasLimiter: boolean) =>
+    arrangeLimiter({ ...size, isNarrow: size.width < 490 }, 1, hasLimiter, hasTiers).backend.slice(2)
+  expect(room(false)).toEqual(room(true))
+})

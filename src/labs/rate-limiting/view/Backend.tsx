@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber } from '../../../base/units.ts'
+import { formatDuration, formatNumber } from '../../../base/units.ts'
 import { ServiceBox } from '../../../view/system/Boxes.tsx'
 import { Pile } from '../../../view/system/Pile.tsx'
 import { growCapacity } from '../../../view/system/pile-cells.ts'
@@ -12,14 +12,18 @@ const MIN_PILE = 25
 interface BackendProps {
   readonly system: LimiterSystemData
   readonly allowed: number
+  /** The calls that the compared run has allowed, so that both totals are drawn on one scale. */
+  readonly otherAllowed?: number | undefined
   /** The compared run, which is drawn on the same scale and, in Play, against the same limit. */
   readonly other: LimiterSystemData['rows'][number] | undefined
   /** The box has room for only a count and its pile. */
   readonly isShort: boolean
+  /** The box has no room for both counts and the pile, so Play leaves out the peak. */
+  readonly isSmall?: boolean
 }
 
 /** Draws one window's calls against the backend's capacity or, if that is unknown, the limiter's own limit. */
-export function Backend({ allowed, isShort, other, system }: BackendProps) {
+export function Backend({ allowed, isShort, isSmall = false, other, otherAllowed = 0, system }: BackendProps) {
   // Play follows the latest window. A lesson or a task judges the busiest one.
   const showsPeak = !usePictureControls().hasSliders
   const { capacity, isLimiting, limits, now, received, rows, senders, window } = system
@@ -33,12 +37,12 @@ export function Backend({ allowed, isShort, other, system }: BackendProps) {
         title="Backend"
         note={
           <>
-            <Total>{formatCount(allowed, 'calls')}</Total> received
+            <Total>{formatNumber(allowed)}</Total> received
           </>
         }
         object="backend"
       >
-        <Pile groups={[['fine', allowed]]} capacity={growCapacity(MIN_PILE, allowed)} />
+        <Pile groups={[['fine', allowed]]} capacity={growCapacity(MIN_PILE, allowed, otherAllowed)} />
       </ServiceBox>
     )
   const count = showsPeak ? peak : received
@@ -74,7 +78,7 @@ export function Backend({ allowed, isShort, other, system }: BackendProps) {
           Last {formatDuration(window)}: {formatNumber(received)}
         </b>
       )}
-      {(showsPeak || limits.length === 0) && (
+      {(showsPeak || (limits.length === 0 && !isSmall)) && (
         <Total>
           <span>
             Peak: {formatNumber(peak)} in {formatDuration(window)}

@@ -8,6 +8,8 @@ export const FROM_GATE: Leg = [600, 1000]
 /** Positions in the limiter's picture, in pixels. */
 export interface LimiterLayout extends SceneSize {
   readonly isLow: boolean
+  /** The picture is so narrow that the backend's box is too. */
+  readonly isTight: boolean
   /** Where the roads start, and where calls stop at the gate. */
   readonly start: number
   readonly gate: number
@@ -26,12 +28,13 @@ export function arrangeLimiter(
   const { height, isNarrow, width } = size
   const isLow = height < 220
   const drop = senders > 1 ? (isLow ? 17 : 20) : isLow ? 21 : 44
-  const last = hasLimiter ? height - drop - (isLow ? 24 : height < 280 ? 34 : 46) : height / 2
+  const last = hasLimiter || hasTiers ? height - drop - (isLow ? 24 : height < 280 ? 34 : 46) : height / 2
   const roads = senders > 1 ? [height - (isLow ? 88 : 104), height - (isLow ? 38 : 44)] : [last]
-  // In a tight picture, the bucket's label reaches above the backend.
+  // In a tight picture, the bucket's label reaches above the backend. A run without the limiter leaves the same
+  // room, because the backend's size sets the scale of its pile.
   const isTight = width < 490
   const backendWidth = isTight ? 100 : 148
-  const headroom = hasLimiter && isTight ? 48 : 16
+  const headroom = isTight ? 48 : 16
   // The buckets of several tiers take the whole width above the backend.
   const belowTiers = height - roads[0]! + (senders > 1 ? 10 : 28)
   const backendHeight = hasTiers || senders > 1 ? belowTiers : Math.min(190, height - headroom)
@@ -41,6 +44,7 @@ export function arrangeLimiter(
   return {
     ...size,
     isLow,
+    isTight,
     start,
     gate: Math.round((start + end) / 2),
     roads,
