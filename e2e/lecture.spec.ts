@@ -165,6 +165,14 @@ test('two runs keep their sides when a slide changes from pictures to charts', a
   await expect(page.locator('.step-chart > h3')).toHaveText(titles)
 })
 
+test('both runs of a lesson’s slide draw the same measure', async ({ page }) => {
+  await page.goto('./#/rate-limiting?slide=21')
+  await waitForSlide(page)
+  const backends = page.locator('.slide-picture .limiter-backend')
+  await expect(backends).toContainText(['Peak', 'Peak'])
+  await expect(backends.filter({ hasText: 'Last' })).toHaveCount(0)
+})
+
 test('a second run that is still behind says so, until both show the same time', async ({ page }) => {
   await page.goto('./#/circuit-breaker?slide=1')
   await waitForSlide(page)

@@ -3,7 +3,7 @@ import { type ReactNode, useContext } from 'react'
 import type { ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { SlideFigure } from '../../../../contract/lesson-step.ts'
-import type { PictureControls } from '../../../../view/touch/controls.ts'
+import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { useLecture } from '../../../state/lecture/store.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
@@ -75,7 +75,6 @@ export function Picture({ lab, tab, title, controls }: PictureProps) {
   const isOwn = useContext(DisplayedRunContext) === useSession
   const isBehind = useDisplayedRun((state) => state.catchingUp)
   const caption = useDisplayedRun(({ frame }) => (isOwn ? undefined : frame?.caption.text))
-  const offered = isOwn ? controls : UNTOUCHABLE
   const isPicture = !workbenchOf(lab).hasGraph && (tab.kind === 'overview' || tab.kind === 'custom')
   return (
     <figure className="slide-picture" aria-busy={isBehind}>
@@ -86,7 +85,7 @@ export function Picture({ lab, tab, title, controls }: PictureProps) {
       <div className="slide-view" inert={!isOwn}>
         {isPicture ? (
           <div className="view-pane">
-            <LabView lab={lab} view={tab.key} maps compact paired={!!title} {...(offered && { controls: offered })} />
+            <LabView lab={lab} view={tab.key} maps compact paired={!!title} {...(controls && { controls })} />
           </div>
         ) : (
           <TabView lab={lab} tab={tab} compact />
@@ -105,11 +104,13 @@ interface PairProps extends PictureProps {
 /** The run beside another. */
 export function Pair({ other, otherTitle, ...own }: PairProps) {
   const otherLab = other((state) => state.lab) ?? own.lab
+  // A picture can draw other figures in a lesson than in Play, so the second must be of the same kind as the first.
+  const controls = own.controls && !own.controls.hasSliders ? NO_CONTROLS : UNTOUCHABLE
   return (
     <>
       <Picture {...own} />
       <DisplayedRunContext value={other}>
-        <Picture lab={otherLab} tab={own.tab} title={otherTitle} />
+        <Picture lab={otherLab} tab={own.tab} title={otherTitle} controls={controls} />
       </DisplayedRunContext>
     </>
   )
