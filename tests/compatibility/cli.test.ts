@@ -126,6 +126,7 @@ const CALLS = [
   `--system ${INPUTS}/incident.yaml --set web.calls.db.retry.attempts=2 --until 2s --json`,
   `${CHECK} --lab drill --json`,
   `${CHECK} --drill ${Object.values(drills)[0]!.id} --json`,
+  '--lab split-brain --preset play --act 5s:crash --until 5050 --seeds 2 --goal takeover:atMost:20000 --json',
   ...TABLES.flatMap((call) => [call, `${call} --json`, `${call} --csv`, `${call} --jsonl`]),
 ]
 

@@ -2,10 +2,14 @@
 import { describe, expect, test } from 'vitest'
 import { reflectionQuestions } from '../../src/app/features/course/notebook/reflection/questions.ts'
 import { symptoms } from '../../src/app/features/site/symptoms/catalog.ts'
+import { toAbsoluteUrl } from '../../src/app/state/page/address.ts'
 import { EMBED_PREFIX } from '../../src/app/state/session/embedded.ts'
 import { guideTabs, themes } from '../../src/app/state/storage/preferences.ts'
+import { toReviewLink } from '../../src/course/answers/task-link.ts'
+import { labIds } from '../../src/labs/catalog.ts'
 import { parseDisplayOptions, withDisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
 import { readLink } from '../../src/scenario/sharing/codec.ts'
+import { labOfFile, openingLink } from '../../src/scenario/sharing/lab-file.ts'
 import {
   encodeSequenceLink,
   readSequenceFile,
@@ -18,10 +22,15 @@ import { sampleDisplay, sampleSequence, sampleViews } from './samples.ts'
 const storyViews = [{ walkthrough: 'true' }, { walkthrough: '4000' }, { captionAt: 8200 }]
 
 const current = {
-  routes: ['/glossary', '/about', '/reflection', '/present', '/course', '/evening', '/drill'].filter(
+  routes: ['/glossary', '/about', '/reflection', '/present', '/course', '/evening', '/drill', '/teachers'].filter(
     (route) => readLink(route, []).kind === 'page',
   ),
   embedPrefix: EMBED_PREFIX,
+  labFiles: [...labIds, 'system'].map((id) => {
+    const file = new URL(toAbsoluteUrl(`/${id}`)).pathname
+    return `${file} opens ${openingLink(labOfFile(`https://example.org${file}`)!)}`
+  }),
+  reviewLink: toReviewLink('/circuit-breaker?task=1.1'),
   symptomFields: Object.fromEntries(
     Object.entries(symptoms)
       .map(([key, symptom]) => [`/why/${key}`, Object.keys(symptom.fields)] as const)

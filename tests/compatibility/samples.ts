@@ -139,3 +139,12 @@ export const sampleComparedRuns: Readonly<Record<string, SavedRun>> = {
     },
   },
 }
+
+/** A run that was rewound, in an example that was opened from another run. */
+export const sampleExampleRun: SavedRun = {
+  ...shownRun,
+  furthest: 12_000,
+  origin: { run: '/circuit-breaker?at=4000', speed: 2, furthest: 5000, view: 'machine', preset: 'play' },
+}
+
+export const sampleSpeech: Partial<Preferences> = { announcesCaptions: false }

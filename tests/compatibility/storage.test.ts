@@ -1,11 +1,14 @@
 // @vitest-environment happy-dom
 import { describe, expect, test, vi } from 'vitest'
 import { EVENING_STOPS } from '../../src/app/state/page/evening.ts'
+import { toScopedKey } from '../../src/app/state/storage/storage.ts'
+import { STORAGE_VERSION } from '../../src/app/state/storage/storage-version.ts'
 import { loadFixtures, missingLeaves } from './fixtures.ts'
 import legacy from './releases/cfa346f/legacy-storage.json' with { type: 'json' }
 import {
   sampleColumns,
   sampleComparedRuns,
+  sampleExampleRun,
   sampleLastRun,
   sampleLayout,
   sampleLesson,
@@ -15,6 +18,7 @@ import {
   samplePreferences,
   sampleProgress,
   sampleSequence,
+  sampleSpeech,
   sampleSystem,
   sampleTabRun,
   sampleVisits,
@@ -227,6 +231,29 @@ describe.each(await loadFixtures('saved-runs', writeComparisons))('saved runs of
   test('the stored index of the evening names the same lesson or task', async () => {
     expect((await loadPage(released)).loadedData()).toMatchObject({ preferences: { evening: true, eveningStop: 5 } })
     expect(EVENING_STOPS.slice(0, released.stops.length)).toEqual(released.stops)
+  })
+})
+
+async function writeExample(): Promise<BrowserData> {
+  const page = await loadPage()
+  page.saveExample()
+  flushWrites()
+  return { local: dump(localStorage), session: dump(sessionStorage), historyState: history.state }
+}
+
+describe.each(await loadFixtures('example-run', writeExample))('the stored example of %s', (_, released) => {
+  test('it keeps its furthest time and its origin, and captions stay silent', async () => {
+    expect((await loadPage(released)).loadedData()).toMatchObject({
+      tabRun: sampleExampleRun,
+      preferences: sampleSpeech,
+    })
+  })
+
+  test('nothing is overwritten if `setpoint.version` names a later layout', async () => {
+    const local = { [toScopedKey('setpoint.version')]: STORAGE_VERSION + 1 }
+    ;(await loadPage({ local })).saveExample()
+    flushWrites()
+    expect(dump(localStorage)).toEqual(local)
   })
 })
 

@@ -25,6 +25,7 @@ import {
   sampleColumns,
   sampleComparedRuns,
   sampleEarlierVersions,
+  sampleExampleRun,
   sampleGoals,
   sampleLastRun,
   sampleLayout,
@@ -35,6 +36,7 @@ import {
   samplePreferences,
   sampleProgress,
   sampleSequence,
+  sampleSpeech,
   sampleSteps,
   sampleSystem,
   sampleTabConflict,
@@ -149,6 +151,12 @@ export async function saveCourseRecord(system: string): Promise<void> {
 export function saveComparisons(): void {
   for (const [entry, run] of Object.entries(sampleComparedRuns)) saveRunForEntry(entry, run)
   setPreferences({ evening: true, eveningStop: 5 })
+}
+
+/** Saves the run of an example, and the choice not to hear captions. */
+export function saveExample(): void {
+  saveRunForEntry(getHistoryEntryId(), sampleExampleRun)
+  setPreferences(sampleSpeech)
 }
 
 export const loadedComparisons = (): object =>

@@ -1,0 +1,48 @@
+// @vitest-environment happy-dom
+import { describe, expect, test } from 'vitest'
+import { findOpeningSlide, readProgram } from '../../src/app/state/lecture/address.ts'
+import { listSlides } from '../../src/app/state/lecture/slides.ts'
+import { labIds } from '../../src/labs/catalog.ts'
+import { withDisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
+import { loadFixtures } from './fixtures.ts'
+
+/** The key of the lesson step at which a lab's link with this `slide` opens, or `handover` for the last slide. */
+async function findStepOfSlide(lab: string, slide: number): Promise<string> {
+  const program = await readProgram(`#/${lab}?slide=${slide}`)
+  const slides = listSlides(program.topics)
+  const opened = slides[findOpeningSlide(slides, program).index]!
+  return opened.kind === 'step' ? opened.step.key : opened.kind
+}
+
+/** The first and last slide of each step. */
+async function listSlideRanges(lab: string): Promise<Record<string, number[]>> {
+  const ranges: Record<string, number[]> = {}
+  for (let slide = 1; !ranges['handover']; slide++) {
+    const step = await findStepOfSlide(lab, slide)
+    ranges[step] = [ranges[step]?.[0] ?? slide, slide]
+  }
+  return ranges
+}
+
+const releases = await loadFixtures('lectures', async () => ({
+  incident: withDisplayOptions('/circuit-breaker/play?acts=4000:kill&at=9000', {
+    walkthrough: '4000',
+    since: '1000',
+    slide: 2,
+  }),
+  lessons: Object.fromEntries(await Promise.all(labIds.map(async (lab) => [lab, await listSlideRanges(lab)] as const))),
+}))
+
+describe.each(releases)('lectures of %s', (_, { incident, lessons }) => {
+  test('a link to an incident keeps its slide and the start of its comparison', async () => {
+    expect(await readProgram(`#${incident}`)).toMatchObject({
+      topics: [{ kind: 'incident', incident: '4000', since: '1000' }],
+      slide: '2',
+    })
+  })
+
+  test.each(Object.entries(lessons))('%s: a link to a slide opens in the same step', async (lab, ranges) => {
+    for (const [step, slides] of Object.entries(ranges))
+      for (const slide of slides) expect(await findStepOfSlide(lab, slide), `slide ${slide}`).toBe(step)
+  })
+})
