@@ -160,11 +160,24 @@ test('a window that is restarted by an assignment runs as a fixed window', async
   expect((await run('rate-limiting', statements, 60_000)).read('most')).toBe(18)
 })
 
-test('a queue stops its producers in a state whose arrow says so', async () => {
+test('a queue rejects items in a state whose arrow says so', async () => {
   const signalOf = async (statements: string) =>
     (await review('backpressure', draw(statements))).find(({ fix, runsAs }) => fix && !runsAs)!.fix!.label
   expect(await signalOf(QUEUE)).toContain('yellow')
-  expect(await signalOf(QUEUE.replace('80%', '80% (pause producers)'))).toContain('red')
+  expect(await signalOf(QUEUE.replace('80%', '80% (reject new items)'))).toContain('red')
+})
+
+test.each([
+  '[*] --> Flowing; Flowing --> Throttled : queue above high watermark, pause the producer; Throttled --> Flowing : queue below low watermark',
+  QUEUE.replace('80%', '80% (block producers)'),
+  QUEUE.replace('80%', '80% / suspend the sender'),
+  QUEUE.replaceAll('Throttled', 'Paused'),
+  'In --> Q{Above high watermark?}; Q -->|Yes| P[Pause producer]; Q -->|No| Accept',
+  'In --> Q{Above high watermark?}; Q -->|Yes| P[Wait for space]; Q -->|No| Accept',
+])('a paused producer waits, and loses nothing: %s', async (statements) => {
+  const { read } = await run('backpressure', statements, 60_000)
+  expect(read('lost')).toBe(0)
+  expect(read('served')).toBeGreaterThan(0)
 })
 
 test('a loop beside the first arrow is offered as the start', async () => {

@@ -96,7 +96,7 @@ test.each([
   ['after ttl', 'distributed-lock', lock('Held --> Free : heartbeat timeout')],
   ['after ttl', 'distributed-lock', lock('Held --> Free : holder stops renewing')],
   ['silent [silences >= 2]', 'gossip', detector('miss 2 pings', 'timeout')],
-  ['red', 'backpressure', ask('Queue full?', 'Wait until there is room', 'Enqueue')],
+  ['yellow', 'backpressure', ask('Queue full?', 'Wait until there is room', 'Enqueue')],
 ])('“%s” is read in %s (%#)', async (rule, id, text) => {
   expect((await review(id, text)).rules).toContain(rule)
 })

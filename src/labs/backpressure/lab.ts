@@ -26,7 +26,7 @@ const lab = defineLab({
   number: 4,
   title: 'Backpressure',
   question: 'What should a queue do when producers send faster than consumers can process?',
-  semantics: 7,
+  semantics: 8,
   corrections,
   digestKeys,
   params,

@@ -2,7 +2,7 @@ import type { Conventions, InformalArrow } from '../../../design/conventions.ts'
 import { anyOf, dropDenied } from '../../../design/plain-words.ts'
 import { readWords, type Words } from '../../../design/words.ts'
 
-const LEVELS = ['Accepting', 'Pressuring', 'Rejecting']
+const LEVELS = ['Accepting', 'Pressuring', 'Paused', 'Rejecting']
 
 /** Words for the free part of the queue, which shrinks as its depth grows. */
 const SPACE = anyOf(
@@ -66,12 +66,11 @@ function implied(arrow: InformalArrow): string | undefined {
   return isOfQueue ? transition({ ...arrow, words: readWords('') })?.[0] : undefined
 }
 
-/** The highest level stops the producers if the arrows into it say so, even if its name only slows them. */
+/** The highest level rejects items if the arrows into it say so, even if its name only slows the producers. */
 function findRole(entering: readonly InformalArrow[], leaving: readonly InformalArrow[]): string | undefined {
-  const stops = ({ words }: InformalArrow): boolean =>
-    /[,(/].*\b(?:pause|suspend|block|reject|wait\w* for)/.test(dropDenied(words.text))
+  const rejects = ({ words }: InformalArrow): boolean => /[,(/].*\breject/.test(dropDenied(words.text))
   const isHighest = leaving.every(({ to }) => to === 'Accepting')
-  return entering[0]?.to === 'Pressuring' && entering.every(stops) && isHighest ? 'Rejecting' : undefined
+  return entering[0]?.to === 'Pressuring' && entering.every(rejects) && isHighest ? 'Rejecting' : undefined
 }
 
 /** How people draw backpressure. */
@@ -80,10 +79,12 @@ export const conventions: Conventions = {
     Rejecting: {
       names: anyOf(
         /reject|dropping|shedding/,
-        /^(?:queue |buffer )?(?:full|red|critical|blocked|paused|overload(?:ed)?|overflow|drop|shed|saturated)$/,
+        /^(?:queue |buffer )?(?:full|red|critical|blocked|overload(?:ed)?|overflow|drop|shed|saturated)$/,
       ),
       rule: 'item / red',
     },
+    // A paused producer waits, and its items in flight are still queued. Red would reject them.
+    Paused: { names: /^(?:queue |buffer )?paused$/, rule: 'item / yellow' },
     Pressuring: {
       names: /(?<!no )pressur|throttl|slow|^(?:yellow|warning|congested|degraded)$/,
       rule: 'item / yellow',
@@ -110,11 +111,13 @@ export const conventions: Conventions = {
   },
   decisions: {
     red: anyOf(
-      /reject|\bdrop|discard|block|\bshed|pause|suspend|\bstop|\b(?:429|503)|\bred\b|\bnot (?:enqueue|queue|accept)/,
-      /^(?:producer )?waits?$|^return \w* ?(?:error|false|full)|overflow/,
+      /reject|\bdrop|discard|block|\bshed|\bstop|\b(?:429|503)|\bred\b|\bnot (?:enqueue|queue|accept)/,
+      /^return \w* ?(?:error|false|full)|overflow/,
+    ),
+    yellow: anyOf(
+      /slow|throttl|delay|back ?pressure|yellow|pause|suspend|^(?:producer )?waits?$/,
       /\bwait\w* (?:for|on|until) .*(?:space|room|slot|capacity|not full)/,
     ),
-    yellow: /slow|throttl|delay|back ?pressure|yellow/,
     green: /accept|enqueue|\badd\b|green|normal|continue|resume/,
   },
 }

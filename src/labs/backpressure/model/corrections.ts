@@ -6,6 +6,8 @@ import {
   proseCorrection,
   readingCorrection,
 } from '../../../contract/correction.ts'
+import { designOf } from '../../../contract/design/design-slot.ts'
+import { isCode } from '../../../contract/param.ts'
 import type { params } from '../params/index.ts'
 
 /** Model changes that can alter the results of older links, oldest first. */
@@ -27,4 +29,9 @@ export const corrections: readonly Correction<typeof params>[] = [
   codeCorrection(5, ['capacity', 'bounded', 'high', 'low']),
   readingCorrection(6),
   proseCorrection(7),
+  {
+    semantics: 8,
+    description: 'In an informal diagram, pausing a producer no longer rejects the items that it has already sent.',
+    affects: (run) => run.hasDesign && run.ever((values) => !isCode(designOf(values))),
+  },
 ]
