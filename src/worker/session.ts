@@ -197,7 +197,9 @@ export class Session {
     captionAt: Millis = Infinity,
   ): Work {
     // A variation reopens the run at its present time, where a step is told again.
-    const keepsStep = this.#running?.run.simulation.now === position.time && this.#openedAtTime?.time !== position.time
+    const isReopened = this.#running?.run.simulation.now === position.time
+    // An undo step names an event, also if the run had been opened at a time and told no step.
+    const isAtTime = isReopened ? this.#openedAtTime?.time === position.time : position.event >= LAST_EVENT
     const named = this.#labs.find((candidate) => candidate.id === scenario.lab)
     if (!named) throw new Error(`Unknown lab ${scenario.lab}`)
     const lab = labOf(named, scenario.params)
@@ -216,7 +218,7 @@ export class Session {
     this.#stopAt(breakpoints)
     if (furthest > position.time) yield* this.#seek({ time: furthest, event: Infinity })
     for (const step of stepsToPosition(position, run.simulation)) yield* this.#seek(position, step)
-    this.#openedAtTime = position.event >= LAST_EVENT && !keepsStep ? run.simulation.position : undefined
+    this.#openedAtTime = isAtTime ? run.simulation.position : undefined
     if (captionAt >= 0 && captionAt < run.simulation.now) {
       const { simulation } = (yield* this.#recordedAt(captionAt)).run
       shownCaption.hold({ caption: readCaption(lab, simulation), time: captionAt }, run.simulation)

@@ -58,7 +58,7 @@ async function waitForRun(open: () => unknown): Promise<void> {
 export async function reload(): Promise<void> {
   unload()
   app = await loadPage()
-  await settle(() => app.state().frame)
+  await settle(() => app.state().frame ?? app.kind() === 'present')
 }
 
 /** Opens a link in a browser tab that has stored nothing. */

@@ -261,3 +261,19 @@ test('a pause during Make it happen holds, although the run was playing before',
   await act(await borrowers.recipe())
   expect([owner(), app.state().playing]).toEqual(['user', false])
 })
+
+test('Undo and Redo return the caption that a pause kept', async () => {
+  await open('#/circuit-breaker/play?acts=4000:kill;12000:heal;22000:kill&at=24512.534~150&captionAt=23214.134')
+  const caption = () => app.state().frame?.caption.text
+  const held = caption()
+  expect(app.state().frame?.captionAt).toBe(23214.134)
+  void app.triggerAction('heal')
+  await settle(() => caption() !== held)
+  const healed = caption()
+  app.undo()
+  await settle()
+  expect(caption()).toBe(held)
+  app.redo()
+  await settle()
+  expect(caption()).toBe(healed)
+})

@@ -30,6 +30,17 @@ const readQuery = (link: string): URLSearchParams => new URLSearchParams(link.sp
 
 const withoutSlide = (link: string): string => link.replace(/([?&])slide=[^&]*&?/, '$1').replace(/[?&]$/, '')
 
+/** Returns the address of the page that this history entry showed before its lecture. It survives a reload. */
+export const readWayBack = (): string | undefined =>
+  typeof history.state?.wayBack === 'string' ? history.state.wayBack : undefined
+
+export const storeWayBack = (wayBack: string | undefined): void =>
+  history.replaceState({ ...history.state, wayBack }, '')
+
+/** Returns the page's address that a lecture replaces. A lecture that follows another inherits its way back. */
+export const findWayBack = (address: string): string =>
+  /[?&]slide=|^#\/present\b/.test(address) ? (readWayBack() ?? withoutSlide(address)) : address || '#/'
+
 const hasLab = ({ link }: Bookmark): boolean => [...labIds, SYSTEM].includes(labIdInLink(link) ?? '')
 
 async function readTopic(bookmark: Bookmark, isStepped: boolean): Promise<Topic> {

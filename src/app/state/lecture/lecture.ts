@@ -5,17 +5,26 @@ import { resumeStep } from '../lesson/lesson-player.ts'
 import {
   getHistoryEntryId,
   saveCurrentRun,
+  saveRunAs,
   setActiveHistoryEntry,
   toSharedScenario,
   updateUrl,
 } from '../page/history.ts'
-import { type Page, resumeRun, usePage } from '../routing/navigation.ts'
+import { type Page, resumeRun, showCurrentRoute, usePage } from '../routing/navigation.ts'
 import { type BorrowedRun, borrowRun } from '../run/lending.ts'
 import { setPausePoint } from '../run/playback.ts'
 import { leaveWalkthrough, useWalkthrough } from '../run/walkthrough/player.ts'
 import { useLesson } from '../session/lesson.ts'
 import { selectWalkthrough, showNotice, showTextNotice, useSession } from '../session/session.ts'
-import { createLectureLink, findOpeningSlide, type Program, readProgram } from './address.ts'
+import {
+  createLectureLink,
+  findOpeningSlide,
+  findWayBack,
+  type Program,
+  readProgram,
+  readWayBack,
+  storeWayBack,
+} from './address.ts'
 import { describeOpenIncident, LecturePlayer } from './player.ts'
 import type { Slide } from './slide.ts'
 import { selectSlide, useLecture } from './store.ts'
@@ -82,6 +91,9 @@ export class Lecture {
   /** The lesson's step is set aside with its run, so that its player neither follows the slides nor records them. */
   #borrow(): void {
     if (this.#loan) return
+    const { origin } = this.#page
+    if (origin?.kind === 'lab') saveRunAs(this.#entry)
+    if (origin) storeWayBack(findWayBack(this.#address))
     const lesson = useLesson.getState()
     this.#loan = borrowRun({ kind: 'lecture' })
     useLesson.setState({ active: undefined, pointed: undefined })
@@ -123,16 +135,25 @@ export class Lecture {
     else if (!this.#wasTelling) leaveWalkthrough()
   }
 
-  /** Returns to where the user was. After a link, it continues in the slide's lab, and Back returns to the slide. */
+  /**
+   * Returns to where the user was, also after a reload. After a link, it continues in the slide's lab, and Back returns
+   * to the slide.
+   */
   leave(): void {
     const { origin } = this.#page
+    const wayBack = origin ? findWayBack(this.#address) : readWayBack()
+    if (wayBack === undefined) {
+      this.#continueInLab()
+      return
+    }
+    this.close()
+    storeWayBack(undefined)
+    history.replaceState(history.state, '', wayBack)
     if (origin) this.#returnTo(origin)
-    else this.#continueInLab()
+    else void showCurrentRoute()
   }
 
   #returnTo(origin: Page): void {
-    this.close()
-    history.replaceState(history.state, '', this.#address || '#/')
     usePage.setState({ page: origin })
     if (origin.kind !== 'lab') return
     setActiveHistoryEntry(this.#entry)

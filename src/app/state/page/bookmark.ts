@@ -1,5 +1,5 @@
 import { formatRoundedDuration } from '../../../base/units.ts'
-import type { Bookmark, DisplayOptions } from '../../../scenario/sharing/bookmark.ts'
+import { type Bookmark, type DisplayOptions, withDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
 import { serializeScenarioFile } from '../../../scenario/sharing/file.ts'
 import { downloadText } from '../../ui/clipboard.ts'
 import { findPreset } from '../session/scenario-edits.ts'
@@ -27,8 +27,9 @@ export const getDisplayOptions = ({ lab, preset, speed, sentence }: Session): Di
 /** Bookmarks the current position with its caption. Returns undefined if the run does not fit in a link. */
 export function createBookmark(session: Session, viewKey: string | undefined): Bookmark | undefined {
   const { lab, frame, speed } = session
-  const link = createRunLink(session)
-  if (!lab || !frame || link === undefined) return undefined
+  const run = createRunLink(session)
+  if (!lab || !frame || run === undefined) return undefined
+  const link = withDisplayOptions(run, { edits: getViewEdits(lab.id, viewKey) })
   const title = `${lab.title}, ${formatRoundedDuration(frame.position.time)}`
   return { link, title, caption: frame.caption.text.replaceAll('**', ''), speed, ...(viewKey && { picture: viewKey }) }
 }

@@ -17,5 +17,6 @@ export function takeSnapshot(session = useSession.getState()): Snapshot | undefi
   const position = { time, event: Math.min(event, LAST_EVENT) }
   const view = usePreferences.getState().diagram[run.scenario.lab] ?? ''
   const furthest = Math.max(time, 'end' in run ? run.end.time : (run.furthest ?? 0))
-  return { scenario: run.scenario, position, furthest, preset, system, comparison, view, speed }
+  const captionAt = target ? undefined : run.captionAt
+  return { scenario: run.scenario, position, furthest, preset, system, comparison, view, speed, captionAt }
 }

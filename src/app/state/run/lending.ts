@@ -105,7 +105,8 @@ function restoreRun(run: Snapshot, lent: Session, use: Terms['use']): void {
   // These fields belong to the page around the run, which may have changed meanwhile.
   const { loan, scopes, labView, whole, notices, sentence } = useSession.getState()
   useSession.setState({ ...lent, loan, scopes, labView, whole, notices, sentence }, true)
-  if (!isCopy) replay(run.scenario, { position: run.position, furthest: run.furthest, budget: VARIATION_BUDGET })
+  const { scenario, position, furthest, captionAt } = run
+  if (!isCopy) replay(scenario, { position, furthest, captionAt, budget: VARIATION_BUDGET })
 }
 
 function restoreView(run: Snapshot, { view, zoomed, pinned, pinnedEvent, why }: Session): void {

@@ -86,7 +86,6 @@ export type OpenOptions = { readonly [Field in keyof Snapshot]?: Snapshot[Field]
   readonly guided?: boolean
   /** Preserves the undo history, even across labs. */
   readonly undoable?: boolean
-  readonly captionAt?: OpenCommand['captionAt']
 }
 
 /** Restores a snapshot, or opens a new run. Within a lab, that keeps the selected transition, goals and comparison. */
@@ -179,7 +178,7 @@ export function varyRun(change: string, vary: (shown: Snapshot) => Partial<OpenO
   const shown = takeSnapshot()
   if (!lab || !shown) return
   pushUndoStep(change, { separate })
-  void openSession({ ...shown, furthest: 0, lab, breakpoints, play: playing, ...vary(shown) })
+  void openSession({ ...shown, furthest: 0, captionAt: undefined, lab, breakpoints, play: playing, ...vary(shown) })
 }
 
 /** Pauses, and schedules acts at or after the current time as one undo step. Resolves once the run has them. */
@@ -289,7 +288,10 @@ function getRunBeforeChange({ position, scenario }: Frame, name: string): Scenar
  * Replaces the run with a variation of it, by default at the same position. It preserves the automatic pause and the
  * chart zoom.
  */
-export function replay(scenario: Scenario, options: Pick<OpenCommand, 'position' | 'furthest' | 'budget'> = {}): void {
+export function replay(
+  scenario: Scenario,
+  options: Pick<OpenCommand, 'position' | 'furthest' | 'captionAt' | 'budget'> = {},
+): void {
   const { breakpoints, pinned, frame } = useSession.getState()
   const position = (getPendingOpenCommand() ?? frame)?.position
   useSession.setState({ pinnedEvent: undefined, why: undefined })

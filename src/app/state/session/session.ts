@@ -34,6 +34,8 @@ export interface Snapshot {
   /** Key of the selected view. */
   readonly view: string
   readonly speed: number
+  /** The time of the caption on screen, if the run has moved on from it. */
+  readonly captionAt?: Millis | undefined
 }
 
 export interface UndoStep extends Snapshot {

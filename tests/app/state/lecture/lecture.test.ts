@@ -2,7 +2,7 @@
 import { afterEach, expect, test } from 'vitest'
 import type { Lecture } from '../../../../src/app/state/lecture/lecture.ts'
 import { encodeSequenceLink } from '../../../../src/scenario/sharing/sequence-codec.ts'
-import { advance, app, borrowers, interruptions, open, owner, readRun, settle, visit } from '../borrowers.ts'
+import { advance, app, borrowers, interruptions, open, owner, readRun, reload, settle, visit } from '../borrowers.ts'
 import { follow } from '../page.ts'
 
 const BURST = '#/rate-limiting/play?acts=4000:burst&at=12000'
@@ -60,6 +60,34 @@ test.each([
   await end()
   expect(owner()).toBe('user')
   expect(await read()).toEqual(before)
+})
+
+test('after a reload, Escape returns from a lesson’s slides to the run from which they were presented', async () => {
+  await open(BURST)
+  const before = await readRun()
+  await present(app.presentRun)
+  await settle(() => location.hash.includes('slide='))
+  lecture.close()
+  await present(() => app.presentLink('/rate-limiting'))
+  await settle(() => location.hash.includes('?slide='))
+  await reload()
+  await present(() => undefined)
+  lecture.player.goLive()
+  lecture.leave()
+  await settle(() => app.kind() === 'lab')
+  expect(await readRun()).toEqual(before)
+})
+
+test('a bookmark’s slide has the tables that were edited in its view', async () => {
+  const { createBookmark } = await import('../../../../src/app/state/page/bookmark.ts')
+  const { getViewEdits, setViewEdits } = await import('../../../../src/app/state/session/view-edits.ts')
+  await open('#/gossip/play?at=1000&picture=merge')
+  setViewEdits('gossip', 'merge', 'edited')
+  const moments = [createBookmark(app.state(), 'merge')!]
+  setViewEdits('gossip', 'merge', undefined)
+  await present(() => app.presentLink(encodeSequenceLink({ title: '', moments })))
+  expect(getViewEdits('gossip', 'merge')).toBe('edited')
+  await leave()
 })
 
 test('Tune has the run again after a lecture', async () => {

@@ -76,8 +76,11 @@ export function Picture({ lab, tab, title, controls }: PictureProps) {
   const isBehind = useDisplayedRun((state) => state.catchingUp)
   const caption = useDisplayedRun(({ frame }) => (isOwn ? undefined : frame?.caption.text))
   const isPicture = !workbenchOf(lab).hasGraph && (tab.kind === 'overview' || tab.kind === 'custom')
+  // Only a lesson's step has controls of its own. Any other slide shows a tab as Play does.
+  const isStep = controls !== undefined && controls !== UNTOUCHABLE
+  const compact = isStep || tab.kind === 'overview'
   return (
-    <figure className="slide-picture" aria-busy={isBehind}>
+    <figure className="slide-picture" aria-busy={isBehind} data-step={isStep}>
       {title && <figcaption>{title}</figcaption>}
       {isBehind && <p className="catching-up">Catching up…</p>}
       {/* The second picture has no controls or landmarks of its own, so its caption describes it. */}
@@ -85,7 +88,7 @@ export function Picture({ lab, tab, title, controls }: PictureProps) {
       <div className="slide-view" inert={!isOwn}>
         {isPicture ? (
           <div className="view-pane">
-            <LabView lab={lab} view={tab.key} maps compact paired={!!title} {...(controls && { controls })} />
+            <LabView lab={lab} view={tab.key} maps compact={compact} paired={!!title} {...(controls && { controls })} />
           </div>
         ) : (
           <TabView lab={lab} tab={tab} compact />
