@@ -124,6 +124,28 @@ export function listAffectedTests(changed) {
 }
 
 /**
+ * Lists the test files that load a source file, in the closest folder of `tests/` that mirrors its path. If there are
+ * none, lists those that import it, themselves or through a helper.
+ *
+ * @param {string} source
+ * @returns {readonly string[]}
+ */
+export function listNearestTests(source) {
+  const tests = listTestFiles()
+  const loadsSource = (/** @type {string} */ test) => listModules(test).includes(source)
+  /** @type {(folder: string) => readonly string[]} */
+  const listMirrored = (folder) => {
+    const found = folder.includes('/') ? tests.filter((test) => test.startsWith(`${folder}/`) && loadsSource(test)) : []
+    return found.length > 0 || !folder.includes('/') ? found : listMirrored(posix.dirname(folder))
+  }
+  const mirrored = listMirrored(posix.dirname(source).replace(/^src/, 'tests'))
+  return mirrored.length > 0 ? mirrored : tests.filter((test) => listModules(test, 'tests/').includes(source))
+}
+
+/** @param {string} test */
+export const loadsLab = (test) => listModules(test).some((path) => path.startsWith('src/labs/'))
+
+/**
  * Lists the test files that can have a case for a lab, besides those of any one lab: they load a catalog or the lab itself,
  * or they name the lab, as in a command or a route.
  *
@@ -131,9 +153,9 @@ export function listAffectedTests(changed) {
  * @returns {readonly string[]}
  */
 export function listSharedTestFiles(lab) {
-  const loadsLab = (/** @type {string} */ path) => CATALOGS.includes(path) || path.startsWith(`src/labs/${lab}/`)
+  const isOfLab = (/** @type {string} */ path) => CATALOGS.includes(path) || path.startsWith(`src/labs/${lab}/`)
   const hasCase = (/** @type {string} */ file) =>
-    listModules(file, 'tests/').some(loadsLab) || readFileSync(file, 'utf8').includes(lab)
+    listModules(file, 'tests/').some(isOfLab) || readFileSync(file, 'utf8').includes(lab)
   return listTestFiles().filter((file) => !file.includes(lab) && labOf(file) === undefined && hasCase(file))
 }
 

@@ -66,12 +66,20 @@ function readPackages(path) {
   return JSON.parse(readFileSync(path, 'utf8')).packages
 }
 
-async function install() {
+function install() {
   console.log('Installing dependencies from package-lock.json …')
-  const args = ['ci', '--include=dev', '--include=optional', '--no-audit', '--no-fund']
+  return runNpm(['ci', '--include=dev', '--include=optional', '--no-audit', '--no-fund'])
+}
+
+/**
+ * Runs an npm command, and throws if it fails.
+ *
+ * @param {readonly string[]} args
+ */
+export async function runNpm(args) {
   const npm = process.env['npm_execpath'] ?? ''
   const { code } = /npm-cli\.[cm]?js$/.test(npm)
     ? await run(process.execPath, [npm, ...args])
     : await run('npm', args, { shell: process.platform === 'win32' })
-  if (code !== 0) throw new Error(`npm ci failed with exit status ${code}. See the error above.`)
+  if (code !== 0) throw new Error(`npm ${args[0]} failed with exit status ${code}. See the error above.`)
 }

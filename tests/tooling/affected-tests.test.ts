@@ -3,7 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { listAffectedTests, listChangedFiles, listSharedTestFiles } from '../../src/tooling/affected-tests.mjs'
+import {
+  listAffectedTests,
+  listChangedFiles,
+  listNearestTests,
+  listSharedTestFiles,
+} from '../../src/tooling/affected-tests.mjs'
 
 const files = listSharedTestFiles('gossip')
 
@@ -32,6 +37,15 @@ test.each([
   ['is in a higher layer', 'src/cli/sim-command.ts', 'tests/golden.test.ts', false],
 ])('a change to a file that %s (%s) affects %s: %s', (_, changed, file, expected) => {
   expect(listAffectedTests([changed]).includes(file)).toBe(expected)
+})
+
+test.each([
+  ['is in the mirrored folder', 'src/engines/lock/service-operations.ts', 'tests/engines/lock/service.test.ts', true],
+  ['is in a folder above that', 'src/scenario/sharing/codec.ts', 'tests/scenario/codec.test.ts', true],
+  ['loads it from further away', 'src/engines/lock/service-operations.ts', 'tests/golden.test.ts', false],
+  ['does not load it', 'src/base/units.ts', 'tests/base/table.test.ts', false],
+])('a test that %s is among the nearest of %s (%s): %s', (_, source, file, expected) => {
+  expect(listNearestTests(source).includes(file)).toBe(expected)
 })
 
 test('the changes since a revision include later commits, edits, deletions and new files', () => {

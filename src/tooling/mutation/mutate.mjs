@@ -1,0 +1,109 @@
+// `npm run mutate`: makes small changes (mutants) to source files with StrykerJS, and lists those that no test notices.
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { parseArgs } from 'node:util'
+import { listNearestTests } from '../affected-tests.mjs'
+import { listFiles } from '../fingerprint.mjs'
+import { ensureInstalled, runNpm } from '../install.mjs'
+import { readTestSeed } from '../test-seed.mjs'
+import { listTestFiles } from '../tiers.mjs'
+import { run } from '../tool.mjs'
+import { formatReport } from './report.mjs'
+
+const USAGE =
+  'Usage: npm run mutate -- <file, file:first-last or folder>… [--sample <count>] [--jobs <count>] [--tests <part of a path>]…'
+
+/** Version 10 needs Node.js 22. */
+const STRYKER_VERSION = '9.6.1'
+/** Stryker has over 150 packages, so it is installed on first use, apart from the project's own. */
+const FOLDER = resolve(`node_modules/.setpoint/stryker-${STRYKER_VERSION}`)
+const PROGRAM = join(FOLDER, 'node_modules/@stryker-mutator/core/bin/stryker.js')
+const REPORT = resolve('node_modules/.setpoint/reports/mutation.json')
+
+async function installStryker() {
+  if (existsSync(PROGRAM)) return
+  console.log(`Installing StrykerJS ${STRYKER_VERSION} …`)
+  mkdirSync(FOLDER, { recursive: true })
+  const packages = ['core', 'vitest-runner'].map((name) => `@stryker-mutator/${name}@${STRYKER_VERSION}`)
+  // Without its peers, the runner finds the project's own Vitest.
+  await runNpm(['install', '--prefix', FOLDER, '--legacy-peer-deps', '--ignore-scripts', ...packages])
+}
+
+/** @param {string} target a file, possibly with a range of lines */
+const withoutLines = (target) => target.replace(/:\d+-\d+$/, '')
+
+/**
+ * Replaces a folder by its source files. Throws if the path does not exist.
+ *
+ * @param {string} target
+ */
+function expandTarget(target) {
+  const path = withoutLines(target)
+  if (!existsSync(path)) throw new Error(`${path} does not exist.\n${USAGE}`)
+  const files = statSync(path).isDirectory() ? listFiles(path).filter((file) => /\.tsx?$/.test(file)) : [target]
+  return files.map((file) => file.replaceAll('\\', '/').replace(/^\.\//, ''))
+}
+
+/**
+ * @param {readonly string[]} targets
+ * @param {boolean} isSampled
+ */
+const configureStryker = (targets, isSampled) => ({
+  mutate: targets,
+  testRunner: 'vitest',
+  vitest: { configFile: 'src/tooling/mutation/vitest.config.mjs', related: false },
+  plugins: [
+    join(FOLDER, 'node_modules/@stryker-mutator/vitest-runner/dist/src/index.js'),
+    resolve('src/tooling/mutation/sample.mjs'),
+    resolve('src/tooling/mutation/prose.mjs'),
+  ],
+  ignorers: ['prose'],
+  checkers: isSampled ? ['sample'] : [],
+  reporters: ['progress-append-only', 'json'],
+  jsonReporter: { fileName: REPORT },
+  ignorePatterns: ['/dist', '/build', '/test-results', '/screenshots'],
+  // These two steps need the compiler's JavaScript API, which TypeScript 7 lacks, and Vitest checks no types.
+  tsconfigFile: 'none',
+  disableTypeChecks: false,
+  cleanTempDir: 'always',
+  // A mutant that times out counts as caught, which a busy machine must not cause. Stryker stops endless loops sooner.
+  timeoutMS: 120_000,
+  dryRunTimeoutMinutes: 30,
+  logLevel: 'warn',
+  warnings: { slow: false },
+})
+
+async function main() {
+  const { positionals, values } = parseArgs({
+    allowPositionals: true,
+    options: { jobs: { type: 'string' }, sample: { type: 'string' }, tests: { type: 'string', multiple: true } },
+  })
+  const { jobs, sample, tests: filters } = values
+  if (positionals.length === 0 || !/^[1-9]\d*$/.test(sample ?? '1')) throw new Error(USAGE)
+  const targets = positionals.flatMap(expandTarget)
+  const tests = filters
+    ? listTestFiles().filter((test) => filters.some((filter) => test.includes(filter)))
+    : [...new Set(targets.map(withoutLines).flatMap(listNearestTests))]
+  if (tests.length === 0) throw new Error(`No test file was found. Name some with --tests.\n${USAGE}`)
+  console.log(`Tests:\n${tests.map((test) => `  ${test}`).join('\n')}`)
+
+  await ensureInstalled()
+  await installStryker()
+  const config = join(FOLDER, 'stryker.json')
+  writeFileSync(config, JSON.stringify(configureStryker(targets, sample !== undefined)))
+  rmSync(REPORT, { force: true })
+  const env = {
+    MUTATION_TESTS: JSON.stringify(tests),
+    MUTATION_SAMPLE: JSON.stringify({ size: Number(sample), seed: readTestSeed(), file: join(FOLDER, 'sample.json') }),
+  }
+  await run(process.execPath, [PROGRAM, 'run', config, ...(jobs ? ['--concurrency', jobs] : [])], { env })
+  if (!existsSync(REPORT)) throw new Error('Stryker failed. See the error above.')
+  console.log(formatReport(JSON.parse(readFileSync(REPORT, 'utf8'))))
+}
+
+try {
+  await main()
+} catch (error) {
+  console.error(error instanceof Error ? error.message : error)
+  process.exitCode = 2
+}
