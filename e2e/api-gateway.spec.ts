@@ -36,7 +36,7 @@ test('backend faults are toggled in the system view by pointer and keyboard', as
   await openAt(page, '/api-gateway', 6000)
   const faulty = page.locator('.gateway-backend', { hasText: 'fails in 2 ms' })
   await expect(faulty).toHaveText(/^Backend 3: gets [45]\d%/)
-  await page.getByRole('button', { name: 'Heal (Backend 3)' }).click()
+  await page.getByRole('button', { name: 'Restore (Backend 3)' }).click()
   await expect(faulty).toHaveCount(0)
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')

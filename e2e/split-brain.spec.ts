@@ -36,7 +36,7 @@ test('a link is cut by a click and restored by keyboard, and a double click cras
 
 test('the fault button heals an active partition', async ({ page }) => {
   await openAt(page, '/split-brain', 5000)
-  await page.locator('.fault-button:visible', { hasText: 'Heal the network' }).click()
+  await page.locator('.fault-button:visible', { hasText: 'Restore network' }).click()
   await expect(page.getByText('5 of 5: has quorum')).toBeVisible()
   await expect(page.locator('.fault-button').first()).toHaveText('Partition the network')
 })

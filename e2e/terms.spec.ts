@@ -72,7 +72,7 @@ test.describe('on a phone', () => {
     // A picture's labels take no pointer events.
     await expectNote(page.locator('.scene-name', { hasText: 'Storage' }), 'holds the shared data', true)
     await expectNote(page.locator('[data-param="ttl"] .control-label'), 'Time to live')
-    await expectNote(page.locator('[data-param="fencing"] .control-label'), 'Registered by service:')
+    await expectNote(page.locator('[data-param="fencing"] .control-label'), 'Latest token from service:')
     await expect(page.locator('.control[data-changed]')).toHaveCount(0)
     for (const isOpen of [true, false, true]) {
       await page.locator('.scene-link .press').first().tap()

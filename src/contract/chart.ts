@@ -33,6 +33,11 @@ export interface Metric<P extends Params> {
   readonly probe: string
   /** Text after the value: "of {calls} requests". `{name}` is replaced by a probe or parameter value. */
   readonly note: string
+  /**
+   * Replaces the label and the note where the value comes first, as on Play's first screen: "of nodes informed". It takes
+   * the note's placeholders, and `[read|reads]` agrees with the value.
+   */
+  readonly phrase?: string | undefined
   /** Shown instead of the note while the probe has no value. */
   readonly none?: string
   /** The awaited event does not happen in a healthy run, so an unfinished measurement counts as having no value. */

@@ -242,7 +242,7 @@ export const metric = <P extends Params>(
   label: string,
   probe: string,
   note: string,
-  extras: Pick<Metric<P>, 'tone' | 'none' | 'optional' | 'shownWhen'> = {},
+  extras: Pick<Metric<P>, 'phrase' | 'tone' | 'none' | 'optional' | 'shownWhen'> = {},
 ): Metric<P> => ({ label, probe, note, ...extras })
 
 /** Declares a labelled horizontal line. `value` returns undefined to hide it. */

@@ -60,7 +60,7 @@ export function retime({ acts }: Scenario, { end = Infinity, episode, start }: P
   return placed
 }
 
-/** A button such as the builder's Recover ends every fault by default, and one kind with each other value of its argument. */
+/** A button such as the builder's Restore ends every fault by default, and one kind with each other value of its argument. */
 function listNarrower({ acts }: AnyLab, ending: Gesture | undefined): readonly Gesture[] {
   const { args = {}, ends } = acts[ending?.do ?? ''] ?? {}
   return Object.entries(ends ? args : {}).flatMap(([name, { max, min }]) =>
@@ -69,7 +69,7 @@ function listNarrower({ acts }: AnyLab, ending: Gesture | undefined): readonly G
 }
 
 /**
- * Lists what could end an episode, its own ending first. That may not do, because a button such as Heal also
+ * Lists what could end an episode, its own ending first. That may not do, because a button such as Restore also
  * ends other faults.
  */
 export function listEndings(lab: AnyLab, scenario: Scenario, { episode, gesture }: Placement): readonly Gesture[] {

@@ -47,7 +47,7 @@ export interface Episode {
   readonly acts: readonly number[]
   /** The acts that begin or increase it. Each belongs to the `out` of only one episode. */
   readonly out: readonly number[]
-  /** The acts that reduce or end it. The last can also end other episodes, as Heal does, or begin the next. */
+  /** The acts that reduce or end it. The last can also end other episodes, as Restore does, or begin the next. */
   readonly back: readonly number[]
   /** Its presses and drags. With a start of 40, a whole drag from 80 to 20 is the first move of the episode below 40. */
   readonly moves: readonly EpisodeMove[]

@@ -61,6 +61,14 @@ export const brokenPlays: readonly RuleViolationCase[] = [
     lab: withPreset({ pauseAt: { at: 1000 }, params: { strict: false } }),
   },
   {
+    rule: 'a first metric reads as a phrase, and a button that ends a fault names what it restores',
+    message: /“Calls” has no phrase[\s\S]*“Heal” ends a fault/,
+    lab: {
+      ...withPlay({ metrics: ['calls'], buttons: [['fail', 'heal']] }),
+      acts: { ...toyLab.acts, fail: { group: 'faults' }, heal: { label: 'Heal' } },
+    },
+  },
+  {
     rule: 'Play stays healthy for ten minutes when it is left alone',
     message: /after \d+ s: .*refused/,
     lab: withPreset({ params: { ...preset.params, load: 'random' } }),

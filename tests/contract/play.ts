@@ -135,6 +135,22 @@ export const quickPlayRules: readonly ContractRule[] = [
     },
   },
   {
+    name: 'a first metric reads as a phrase, and a button that ends a fault names what it restores',
+    *violations({ lab }) {
+      for (const { label, phrase, probe } of lab.metrics)
+        if (!phrase && lab.play?.metrics.includes(probe)) yield `the metric “${label}” has no phrase`
+      const pairs = [
+        ...lab.presets.map(({ fault }) => fault ?? []),
+        ...(lab.play?.buttons ?? []),
+        ...Object.keys(lab.acts).map((name) => [name, lab.acts[name].endedBy]),
+      ]
+      for (const [fault, end] of pairs) {
+        if (end === undefined || end === fault || lab.acts[fault].group !== 'faults') continue
+        if (!/^Restore (?!all$)/.test(lab.acts[end].label)) yield `“${lab.acts[end].label}” ends a fault`
+      }
+    },
+  },
+  {
     name: 'Play’s diagram reacts to the load slider, the fault slider and each button within five seconds',
     *violations({ lab }) {
       for (const stress of listStresses(lab))

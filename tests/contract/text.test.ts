@@ -72,3 +72,9 @@ test('a metric’s note agrees with its value', () => {
   const notes = [1, 2].map((calls) => formatMetrics(lab, values, { calls })[0]?.note)
   expect(notes).toEqual(['call in total', 'calls in total'])
 })
+
+test('a metric’s phrase agrees with its value', () => {
+  const lab = { ...toyLab, metrics: [{ label: 'Retries', probe: 'calls', note: '', phrase: '[retry|retries] sent' }] }
+  const phrases = [1, 2, NaN].map((calls) => formatMetrics(lab, values, { calls })[0]?.phrase)
+  expect(phrases).toEqual(['retry sent', 'retries sent', undefined])
+})

@@ -169,7 +169,11 @@ export const toyLab = defineLab({
   charts,
   metrics: [
     metric('Calls', 'calls', 'so far', { tone: 'fine' }),
-    metric('Refused', 'refused', 'of {calls}', { tone: 'failed', none: 'no call yet' }),
+    metric('Refused', 'refused', 'of {calls}', {
+      phrase: 'of {calls} calls refused',
+      tone: 'failed',
+      none: 'no call yet',
+    }),
     metric('Recovery', 'calls', 'with {slots} slots'),
     metric('Cost', 'calls', 'calls'),
   ],

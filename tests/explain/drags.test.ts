@@ -150,9 +150,15 @@ test.each([
     'hierarchical-control',
     '8828:cutAll;14266:heal',
     19_182,
-    /^You pressed “Stop the parent”\..* At [\d:.]+, you pressed “Heal”/,
+    /^You pressed “Stop the parent”\..* At [\d:.]+, you pressed “Restore parent”/,
   ],
-  ['tells the recovery after the fix', 'api-gateway', '9400:break;14000:heal', 19_300, /Heal all.*available again/],
+  [
+    'tells the recovery after the fix',
+    'api-gateway',
+    '9400:break;14000:heal',
+    19_300,
+    /Restore backends.*available again/,
+  ],
   [
     'names a setting that did most of the harm earlier',
     'backpressure',
@@ -193,7 +199,7 @@ test.each([
     'traffic-shaper',
     '6300:mislabel;10700:repair',
     12_600,
-    /Clear faults”, and that helped:(?!.*, but)/,
+    /Restore labels and link”, and that helped:(?!.*, but)/,
   ],
   [
     'names a flood, and not only its end',
@@ -235,7 +241,7 @@ test.each([
     'gossip',
     '7067:crash;10501:restart;12927:partition;16096:k=2',
     21_752,
-    /^(?!.*Restart).*Partition/,
+    /^(?!.*Restore node).*Partition/,
   ],
   [
     'names the earlier of two actions that each suffice',
@@ -327,7 +333,7 @@ test.each([
     'oscillation',
     '61495:load=1460;116024:load=1000;121038:more;160924:usual',
     170_187,
-    /^(?!.*Reset load).*1,460/,
+    /^(?!.*Restore load).*1,460/,
   ],
   [
     'does not credit a small saving',

@@ -105,7 +105,7 @@ describe('a recipe', () => {
     ['autoscaling', [], 61_000, 'underuses', /^Set \*\*Request rate\*\* to 1\d\d\/s and/],
     ['distributed-lock', [], 3100, 'releases', /^Set \*\*Work time\*\* to 200 ms and/],
     ['circuit-breaker', [{ at: 5100, do: 'kill' }], 5600, 'closes', /^Wait 3 s, press \*\*Restore backend\*\* and/],
-    ['split-brain', [{ at: 3100, do: 'part' }], 3700, 'outdated', /^Wait 3 s, press \*\*Heal the network\*\* and/],
+    ['split-brain', [{ at: 3100, do: 'part' }], 3700, 'outdated', /^Wait 3 s, press \*\*Restore network\*\* and/],
   ])('in %s waits first or lowers the load, and adds no fault', (id, acts, time, key, text) => {
     const session = openPlay(labNamed(id), acts, time)
     const target = listArrowTargets(labNamed(id), inspect(session)).find((each) => each.key === key)!
@@ -131,7 +131,7 @@ describe('a recipe', () => {
       3700,
     )
     const { text } = askRecipe(session, { target: { ...arrow('falls', 'rumor'), from: 'telling' } })
-    expect(text).toBe('Press **Restart**, wait 10 s and press **Crash a node**.')
+    expect(text).toBe('Press **Restore node**, wait 10 s and press **Crash a node**.')
   })
 
   test('lowers the load', () => {

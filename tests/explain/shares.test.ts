@@ -125,7 +125,7 @@ test.each([
       '9387:offered=25;9667:offered=8;9921:offered=5;11403:stop;' +
       '13631:heal',
     17_828,
-    /^(?!.*Clear faults).*Offered load/,
+    /^(?!.*Restore consumers).*Offered load/,
   ],
   [
     'says what a past fault did',
@@ -217,7 +217,7 @@ test.each([
     1,
     '3000:stop;3050:start',
     3060,
-    /“Start C”\./,
+    /“Restore C”\./,
   ],
   ['tells the recovery if it blames no action', 'without-consensus', 1, '3000:cut;3050:heal', 3060, /healed, at/],
   [

@@ -83,7 +83,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?seed=8373&acts=4000:loss=0.8;5500:loss=0&at=8000',
     { why: /yet to refill/, never: /burst/ },
   ],
-  ['gossip', 'play?acts=2700:crash;11200:restart&at=14030', { why: /Restart.*Alive/ }],
+  ['gossip', 'play?acts=2700:crash;11200:restart&at=14030', { why: /Restore node.*Alive/ }],
   ['thundering-herd', 'play?at=500', { why: /^The cached value is fresh.*need not wait/ }],
   ['hysteresis', 'play?seed=65&acts=15200:level=0.8;17400:noise=0.16&at=32400', { why: /^You raised “Noise”/ }],
 ])('%s/%s names only what was recorded', async (id, path, expected) => {
@@ -109,7 +109,7 @@ test.each([
   [
     'deployment-controller',
     'acts=51000:breakVersion;92000:fixVersion&at=130000',
-    /Fix.*rolled back/,
+    /Restore version 2.*rolled back/,
     /normal.*rolled back/,
   ],
   ['push-or-pull', 'acts=3100:kill&at=20000', /out of sync for/, /never replaced/],

@@ -111,7 +111,7 @@ test('without consensus does not blame overselling on the healing of a partition
   const { text, causalActs } = await ask('without-consensus', 13_000, acts)
   expect(causalActs).toContain(0)
   expect(causalActs).not.toContain(2)
-  expect(text).toMatch(/“Heal the network”, and that helped: 57 tickets were oversold instead of 61\. Without quotas/)
+  expect(text).toMatch(/“Restore network”, and that helped: 57 tickets were oversold instead of 61\. Without quotas/)
 })
 
 test('hysteresis names the raised noise beside the changes of a single threshold', async () => {

@@ -98,7 +98,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'split-brain',
     'play?acts=2700:part;10200:heal&at=12030',
-    { why: /^You pressed “Partition the network”, and as.*At [\d:.]+, you pressed “Heal/ },
+    { why: /^You pressed “Partition the network”, and as.*At [\d:.]+, you pressed “Restore network/ },
   ],
   ['gossip', 'forgotten?at=70000', { why: /No node contacts a member that it has forgotten/ }],
   // Lowering the load serves no more requests.
@@ -157,14 +157,14 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'backpressure',
     'play?acts=2000:stop;3800:heal&at=9300',
-    { why: /^You pressed “Stop consumers”\. At [\d:.]+, you pressed “Clear faults”, and that helped:/ },
+    { why: /^You pressed “Stop consumers”\. At [\d:.]+, you pressed “Restore consumers”, and that helped:/ },
   ],
   // The hung pod changes only the event beside the condition.
   ['health-checks', 'play?acts=4000:hang;7800:dbDown&at=22800', { why: /database down/, never: /Hang/ }],
   [
     'health-checks',
     'play?acts=5400:dbDown;16400:heal&at=19030',
-    { why: /database down.*At [\d:.]+, you pressed “Restore all”/ },
+    { why: /database down.*At [\d:.]+, you pressed “Restore services”/ },
   ],
   [
     'health-checks',

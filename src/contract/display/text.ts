@@ -202,6 +202,8 @@ export function describeChange(lab: AnyLab, act: PlannedAct, values: ParamValues
   return `${action} at ${formatEventTime(act.at)}`
 }
 
+const NOUN_FORMS = /\[(\w+)\|(\w+)\]/
+
 /** Returns the headline metrics that are visible with these settings, with formatted values and notes. */
 export function formatMetrics(
   lab: AnyLab,
@@ -209,7 +211,7 @@ export function formatMetrics(
   readings: Readonly<Record<string, number>>,
   overdue = 0,
 ): readonly (Metric<Params> & { readonly value: string })[] {
-  const templates = lab.metrics.map(({ note, probe }) => `{${probe}} ${note}`).join()
+  const templates = lab.metrics.map(({ note, phrase = '', probe }) => `{${probe}} ${note} ${phrase}`).join()
   const texts = {
     ...formatParams(mentionedIn(templates, lab.params), params),
     ...formatProbes(mentionedIn(templates, lab.probes), readings),
@@ -219,12 +221,19 @@ export function formatMetrics(
     .map((metric) => {
       const isUnfinished = readings[metric.probe] === UNFINISHED
       const value = isUnfinished && metric.optional ? '–' : (texts[metric.probe] ?? '–')
-      if (isUnfinished && !metric.optional) return { ...metric, value, note: '' }
-      if (overdue > 0 && lab.overdue?.worstCases[metric.probe])
-        return { ...metric, value, note: `excluding ${formatNumber(overdue)} overdue` }
-      // The note follows the value, so they are filled together to make a leading noun agree with it.
-      const note = fillTemplate(`{value} ${metric.note}`, { ...texts, value }).slice(value.length + 1)
-      return { ...metric, value, note: value === '–' ? (metric.none ?? '') : note }
+      if (isUnfinished && !metric.optional) return { ...metric, value, note: '', phrase: undefined }
+      // A text follows the value, so they are filled together to make a leading noun agree with it.
+      const fill = (text: string): string =>
+        fillTemplate(`{value} ${text}`, { ...texts, value }).slice(value.length + 1)
+      const phrase =
+        value === '–'
+          ? undefined
+          : metric.phrase && fill(metric.phrase).replace(NOUN_FORMS, value === '1' ? '$1' : '$2')
+      if (overdue > 0 && lab.overdue?.worstCases[metric.probe]) {
+        const note = `excluding ${formatNumber(overdue)} overdue`
+        return { ...metric, value, note, phrase: phrase && `${phrase.replace(/ \(.*/, '')}, ${note}` }
+      }
+      return { ...metric, value, note: value === '–' ? (metric.none ?? '') : fill(metric.note), phrase }
     })
 }
 

@@ -78,7 +78,7 @@ export const breakerMachine = defineMachine({
     tolerates: {
       from: 'closed.counting',
       to: 'closed.monitoring',
-      label: 'no trip',
+      label: 'stay closed',
       description: 'The call failed, but the failure threshold or the minimum number of calls has not been reached.',
       reason: 'A call failed, which makes {failures} failures in {seen} calls. The threshold is {limit}',
       numbers: ['failures', 'seen', 'limit', 'missing'],

@@ -38,7 +38,7 @@ export const weigh = ({ actual, without }: ReplaySet, measure: Measure, removal:
   findRemovedShare(measure, actual, without(removal))
 
 /**
- * Lists the controls that can be blamed. Removing a button such as Heal makes its fault endless, which can hide any
+ * Lists the controls that can be blamed. Removing a button such as Restore makes its fault endless, which can hide any
  * other harm, so that button is a candidate only if a recorded cause blames it.
  */
 const listBlamable = (replays: ReplaySet): readonly ControlUses[] =>

@@ -64,7 +64,7 @@ export const replicaActs: Readonly<Record<ReplicaActName, ReplicaAct>> = {
     args: nodeArgument('Which node crashes.'),
     event: ({ node: requested = -1 }) => ({ type: 'crash', node: requested }),
   }),
-  restart: act('faults', 'Restart', 'Restarts the most recently stopped node.', {
+  restart: act('faults', 'Restore node', 'Restarts the most recently stopped node.', {
     icon: 'rotate-ccw',
     key: 'u',
     flag: 'restart',
@@ -113,7 +113,7 @@ export const replicaActs: Readonly<Record<ReplicaActName, ReplicaAct>> = {
     },
     event: ({ oneWay = 0 }) => ({ type: 'partition', sides: 0, oneWay: oneWay === 1 }),
   }),
-  heal: act('faults', 'Heal the network', 'Ends the partition and restores all connections.', {
+  heal: act('faults', 'Restore network', 'Ends the partition and restores all connections.', {
     icon: 'link-2',
     key: 'h',
     flag: 'healed',

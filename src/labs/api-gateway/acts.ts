@@ -11,7 +11,7 @@ export const acts: Readonly<Record<string, Act<typeof params, GatewayEvent>>> = 
     flag: 'backend 3 breaks',
     sets: { backend3: 'fails' },
   }),
-  heal: act('faults', 'Heal all', 'Sets every backend to Healthy.', {
+  heal: act('faults', 'Restore backends', 'Sets every backend to Healthy.', {
     icon: 'wrench',
     key: 'h',
     flag: 'all healed',
@@ -41,7 +41,7 @@ export const acts: Readonly<Record<string, Act<typeof params, GatewayEvent>>> = 
     flag: 'forged tokens',
     sets: { forgedRate: 1500 },
   }),
-  calm: act('load', 'Stop the floods', 'Stops the noisy user, forged-token and multi-account floods.', {
+  calm: act('load', 'Restore traffic', 'Stops the noisy user, forged-token and multi-account floods.', {
     icon: 'ban',
     key: 's',
     flag: 'floods end',

@@ -45,8 +45,11 @@ export const charts: readonly Chart<typeof params>[] = [
 ]
 
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Succeeded', 'answered', 'of {offered} from all clients', { tone: 'fine' }),
-  metric('Failed', 'hurt', 'legitimate requests', { tone: 'failed' }),
+  metric('Succeeded', 'answered', 'of {offered} from all clients', {
+    phrase: 'of {offered} requests succeeded',
+    tone: 'fine',
+  }),
+  metric('Failed', 'hurt', 'legitimate requests', { phrase: 'legitimate [request|requests] failed', tone: 'failed' }),
   metric('Recovery time', 'recovery', 'last incident', { none: 'no outage' }),
   metric('Backend attempts', 'cost', 'per request', { none: 'no attempts yet' }),
 ]

@@ -127,7 +127,7 @@ export const acts = {
     sets: { metricFault: 'gone' },
   },
   heal: {
-    label: 'Heal all',
+    label: 'Restore normal operation',
     help: 'Restores metrics and resets metric lag, work per request and the crash rate.',
     group: 'faults',
     icon: 'wrench',

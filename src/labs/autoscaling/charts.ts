@@ -31,8 +31,14 @@ function bound(values: ScalingParams, which: 'upper' | 'lower'): number | undefi
 /** Headline metrics for a run. */
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Served', 'servedShare', 'of {arrived}', { tone: 'fine', none: 'no requests yet' }),
-  metric('Slow or failed', 'slowShare', 'in the whole run', { tone: 'failed', none: 'no requests yet' }),
-  metric('Scaling actions', 'actions', 'instance starts: {started}'),
+  metric('Slow or failed', 'slowShare', 'in the whole run', {
+    phrase: 'of all requests were slow or failed',
+    tone: 'failed',
+    none: 'no requests yet',
+  }),
+  metric('Scaling actions', 'actions', 'instance starts: {started}', {
+    phrase: 'scaling [action|actions], with {started} instances started',
+  }),
   metric('Compute used', 'instanceHours', 'instance-hours'),
 ]
 

@@ -14,7 +14,7 @@ export const experiment: Experiment<typeof params> = {
       or: ['rate', 'surge'],
       isWarmUp: true,
       effect: 'send 1,500 requests/s',
-      watch: 'the instances follow',
+      watch: 'new instances start',
       steady: 'actions',
       until: ({ lasted, substitute, value }) =>
         lasted >= 40_000 && value('capacity') > value('offered') && (!substitute || value('machine.exceeds') > 0),
@@ -25,7 +25,7 @@ export const experiment: Experiment<typeof params> = {
       within: [0.74, 0.8],
       or: ['lower', 'upper'],
       effect: 'scale down below 75% CPU',
-      watch: 'the count flap',
+      watch: 'the count go up and down',
       until: ({ growth, params: { lower, upper } }) => growth('flaps') >= 4 && upper - lower < NARROW_GAP,
     },
     {

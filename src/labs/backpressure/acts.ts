@@ -48,12 +48,12 @@ export const acts = {
     sets: { consumerState: 'stopped' },
   },
   heal: {
-    label: 'Clear faults',
+    label: 'Restore consumers',
     help: 'Restores the consumers, makes every producer respect backpressure and stops signal loss.',
     group: 'faults',
     icon: 'power',
     key: 'h',
-    flag: 'faults cleared',
+    flag: 'consumers restored',
     sets: { consumerState: 'up', slowdown: 1, disobedient: 0, signalLoss: 0 },
   },
   defy: {

@@ -3,7 +3,7 @@ import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
 export const experiment: Experiment<typeof params> = {
-  purpose: 'Backpressure tells senders to slow down, so that work does not pile up and get lost.',
+  purpose: 'Backpressure tells senders to slow down, so that a queue does not fill and lose work.',
   steps: [
     {
       set: 'slowdown',

@@ -14,7 +14,7 @@ const serviceActs = (
     flag: `${name} stopped`,
     sets: { service: 'stopped' },
   }),
-  start: act('faults', `Start ${name}`, `${name} returns to normal speed.`, {
+  start: act('faults', `Restore ${name}`, `${name} returns to normal speed.`, {
     icon: 'play',
     key: 'u',
     flag: `${name} runs`,

@@ -30,10 +30,13 @@ function withSlowdown(values: ChainParams): ChainParams {
 }
 
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Succeeded', 'answered', '({inFlight} in flight)', { tone: 'fine' }),
+  metric('Succeeded', 'answered', '({inFlight} in flight)', {
+    phrase: '[request|requests] succeeded ({inFlight} in flight)',
+    tone: 'fine',
+  }),
   metric('Failed', 'failed', '({refused} rejected)', { tone: 'failed' }),
   metric('Recovery time', 'recovery', 'after restart', { none: 'no recovery yet' }),
-  metric('Wasted work', 'wasted', 'of C’s time', { none: 'C has finished no calls' }),
+  metric('Wasted work', 'wasted', 'of C’s time', { phrase: 'of C’s time wasted', none: 'C has finished no calls' }),
 ]
 
 type RuleParams = ReturnType<typeof deadlineParams> &

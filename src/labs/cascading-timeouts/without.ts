@@ -15,7 +15,7 @@ export const without = defineWithout<typeof params, ChainWorld>({
   },
   hint: ({ service, slowShare }) =>
     service === 'running' && slowShare === 0 ? 'Stop C for a few seconds, and then start it.' : '',
-  noGainReason: ({ service }) => (service === 'stopped' ? 'Start C again.' : ''),
+  noGainReason: ({ service }) => (service === 'stopped' ? 'Restore C.' : ''),
   hiddenHarm(setting, { cancels, passesDeadline, rules }) {
     if (rules !== 'own') return ''
     if (setting === 'callTimeout' && (cancels || passesDeadline))

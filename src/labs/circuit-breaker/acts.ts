@@ -84,8 +84,8 @@ export const acts = {
     sets: healed,
   },
   reset: {
-    label: 'Reset',
-    help: 'Closes the breaker and clears its counts.',
+    label: 'Restore breaker',
+    help: 'Resets the breaker, which closes it and clears its counts.',
     group: 'faults',
     icon: 'rotate-ccw',
     key: 'c',

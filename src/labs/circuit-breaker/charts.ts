@@ -9,8 +9,8 @@ const hasDeepQueue = ({ queueRoom }: BreakerParams): boolean => queueRoom >= 500
 
 /** Headline metrics of a run. */
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Succeeded', 'answered', 'of {calls} calls', { tone: 'fine' }),
-  metric('Failed', 'failed', 'calls', { tone: 'failed' }),
+  metric('Succeeded', 'answered', 'of {calls} calls', { phrase: 'of {calls} calls succeeded', tone: 'fine' }),
+  metric('Failed', 'failed', 'calls', { phrase: '[call|calls] failed', tone: 'failed' }),
   metric('Recovery time', 'timeToRecover', 'until Closed', {
     none: 'no recovery yet',
     shownWhen: (values) => !hasDeepQueue(values),
@@ -111,5 +111,5 @@ export const timeline: TimelineRows<typeof params> = {
     { key: 'rates', title: 'Share of calls counted' },
   ],
   response: [stateRow('Breaker')],
-  result: [{ key: 'outcomes', aside: '(those in flight still fail after it opens)', isMain: true }],
+  result: [{ key: 'outcomes', aside: '(calls sent before it opens can still fail)', isMain: true }],
 }

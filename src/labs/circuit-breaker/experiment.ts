@@ -13,7 +13,7 @@ const describeRejected = ({ growth, value }: Observation<typeof params>): string
   )
 
 export const experiment: Experiment<typeof params> = {
-  purpose: 'A circuit breaker stops calls to a failing service, so that callers do not wait in vain.',
+  purpose: 'A circuit breaker stops calls to a failing service, so that callers do not wait for it.',
   steps: [
     {
       press: 'kill',

@@ -51,7 +51,7 @@ export const acts: Readonly<Record<string, ReleaseAct>> = {
     flag: 'version 2 broken',
     sets: { newErrors: 0.3 },
   }),
-  fixVersion: act('faults', 'Fix version 2', 'Sets the error rate of version 2 to zero.', {
+  fixVersion: act('faults', 'Restore version 2', 'Sets the error rate of version 2 to zero.', {
     icon: 'wrench',
     key: 'f',
     flag: 'version 2 fixed',

@@ -8,8 +8,11 @@ import { hasRollingLimits } from './model/world.ts'
 import { hasCanaryAnalysis, type params } from './params/index.ts'
 
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Requests succeeded', 'good', 'of {calls}', { tone: 'fine' }),
-  metric('Affected users', 'hurt', 'beyond normal errors', { tone: 'failed' }),
+  metric('Requests succeeded', 'good', 'of {calls}', { phrase: 'of {calls} requests succeeded', tone: 'fine' }),
+  metric('Affected users', 'hurt', 'beyond normal errors', {
+    phrase: '[user|users] affected beyond normal errors',
+    tone: 'failed',
+  }),
   metric('Time to roll back', 'untilBack', 'after release', { none: 'not rolled back', optional: true }),
   metric('Extra pods', 'extraPods', 'at peak'),
 ]

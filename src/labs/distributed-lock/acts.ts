@@ -98,7 +98,7 @@ export const acts = {
     event: clientFault('cut'),
   },
   heal: {
-    label: 'Heal the network',
+    label: 'Restore network',
     help: 'Ends the partition and restores all connections.',
     group: 'faults',
     icon: 'link-2',

@@ -6,13 +6,13 @@ import type { params } from './params/index.ts'
 /** The headline metrics of a run. */
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Valid writes', 'rightWrites', 'of {acceptedSoFar} accepted', { tone: 'fine' }),
-  metric('Stale writes', 'conflictsSoFar', 'accepted', { tone: 'failed' }),
+  metric('Stale writes', 'conflictsSoFar', 'accepted', { phrase: 'stale [write|writes] accepted', tone: 'failed' }),
   metric('Longest lock wait', 'longestWait', 'granted or not', {
     none: 'no requests in the last 30 s',
     shownWhen: ({ service }) => service !== 'election',
   }),
   metric('Leaders', 'holding', 'acting now', { shownWhen: ({ service }) => service === 'election' }),
-  metric('Rejected writes', 'rejected', 'by fencing'),
+  metric('Rejected writes', 'rejected', 'by fencing', { phrase: '[write|writes] rejected by fencing' }),
 ]
 
 /** The lab's time series charts, in display order. */

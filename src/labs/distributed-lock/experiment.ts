@@ -19,7 +19,7 @@ export const experiment: Experiment<typeof params> = {
       explainMiss: ({ growth }) =>
         growth('without.pausesAfterWrite') > 0 && growth('life.expires') > 0 && 'The client had already sent its data.',
       or: ['faults', 'workTime'],
-      watch: 'fencing reject any late write',
+      watch: 'fencing reject a write that comes too late',
       until: ({ growth }) => growth('rejected') > growth('without.rejected'),
     },
     {

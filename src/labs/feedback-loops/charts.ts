@@ -7,9 +7,9 @@ import type { params } from './params.ts'
 /** Headline metrics for a run. */
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Success rate', 'share', '({pending} pending)', { tone: 'fine' }),
-  metric('Requests failed', 'late', 'in total', { tone: 'failed' }),
+  metric('Requests failed', 'late', 'in total', { phrase: '[request|requests] failed', tone: 'failed' }),
   metric('Recovery time', 'recovery', 'after the last collapse', { none: 'no collapse so far' }),
-  metric('Retries', 'repeated', 'additional attempts'),
+  metric('Retries', 'repeated', 'additional attempts', { phrase: '[retry|retries]' }),
 ]
 
 export const charts: readonly Chart<typeof params>[] = [

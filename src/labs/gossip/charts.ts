@@ -12,19 +12,27 @@ const hasNoRumors = ({ rumors }: GossipParams): boolean => !rumors
 
 /** Headline metrics: dissemination when rumors are enabled, otherwise failure detection. */
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Informed', 'informed', 'of nodes', { tone: 'fine', none: 'no rumor yet', shownWhen: hasRumors }),
+  metric('Informed', 'informed', 'of nodes', {
+    phrase: 'of nodes informed',
+    tone: 'fine',
+    none: 'no rumor yet',
+    shownWhen: hasRumors,
+  }),
   metric('Uninformed', 'missed', 'nodes', { tone: 'failed', none: 'no rumor yet', shownWhen: hasRumors }),
   metric('Convergence time', 'timeToAll', 'to all nodes', {
+    phrase: 'to reach all nodes',
     none: 'not converged',
     shownWhen: (values) => hasRumors(values) && !areIndependent(values),
   }),
   // Of independent rumors, the one that is drawn is usually still on its way.
   metric('Convergence time', 'lastTimeToAll', 'latest to reach all', {
+    phrase: 'for the last complete rumor to reach all nodes',
     none: 'not converged',
     shownWhen: (values) => hasRumors(values) && areIndependent(values),
   }),
   metric('Messages', 'messagesPerNode', 'per node', { none: 'no node is up', shownWhen: hasRumors }),
   metric('Agreement', 'agreement', 'of all views', {
+    phrase: 'of membership views agree',
     tone: 'fine',
     none: 'no views to compare',
     shownWhen: hasNoRumors,
@@ -33,7 +41,11 @@ export const metrics: readonly Metric<typeof params>[] = [
     tone: 'failed',
     shownWhen: hasNoRumors,
   }),
-  metric('Detection time', 'allKnew', 'until all nodes knew', { none: 'no failures yet', shownWhen: hasNoRumors }),
+  metric('Detection time', 'allKnew', 'until all nodes knew', {
+    phrase: 'until all nodes knew of a failure',
+    none: 'no failures yet',
+    shownWhen: hasNoRumors,
+  }),
   metric('Messages', 'memberTraffic', 'per node', { shownWhen: hasNoRumors }),
 ]
 

@@ -14,7 +14,7 @@ function describeScaling({ params: values, value }: Observation<typeof params>):
 }
 
 export const experiment: Experiment<typeof params> = {
-  purpose: 'Gossip spreads news to every machine with none in charge: each tells a few others.',
+  purpose: 'Gossip spreads news to every machine without a leader: each one tells a few others.',
   steps: [
     // This comes first because it restarts the run, which would replay the other steps.
     {

@@ -183,7 +183,7 @@ export const presets: readonly GossipPreset[] = [
   {
     key: 'merging',
     title: 'Membership tables merge',
-    watch: 'Press **Crash a node**, then **Restart**, and watch which entry wins.',
+    watch: 'Press **Crash a node**, then **Restore node**, and watch which entry wins.',
     description:
       'Five nodes gossip their membership entries. A restarted node overrides its death with a higher version.',
     example: {

@@ -150,7 +150,7 @@ export const acts = {
     sets: { probeLoss: 0.3 },
   },
   heal: {
-    label: 'Restore all',
+    label: 'Restore services',
     help: 'Restores all dependencies and connections, stops probe loss and clears the faults of running processes.',
     group: 'faults',
     icon: 'wrench',

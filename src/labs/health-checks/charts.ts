@@ -11,9 +11,9 @@ const oneTimeout = ({ apiTimeout, cacheTimeout, dbTimeout, queueTimeout }: Healt
 
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Served', 'served', 'of {requests} requests', { tone: 'fine' }),
-  metric('Failed', 'failed', 'requests', { tone: 'failed' }),
+  metric('Failed', 'failed', 'requests', { phrase: '[request|requests] failed', tone: 'failed' }),
   metric('Avoidable failures', 'needless', 'that a healthy pod could have served'),
-  metric('Restarts', 'restarts', 'in total'),
+  metric('Restarts', 'restarts', 'in total', { phrase: 'pod [restart|restarts]' }),
 ]
 
 export const charts: readonly Chart<typeof params>[] = [

@@ -5,7 +5,7 @@ import type { params } from './params/index.ts'
 const PODS = 6
 
 export const experiment: Experiment<typeof params> = {
-  purpose: 'Health checks find broken servers (pods), keep users away and restart them.',
+  purpose: 'Health checks find broken servers (pods), send them no requests, and restart them.',
   steps: [
     {
       press: 'hang',
@@ -16,7 +16,7 @@ export const experiment: Experiment<typeof params> = {
         growth('available') > 0 &&
         growth('removals') === 0 &&
         'Pods were still recovering, and none has left the rotation since.',
-      watch: 'a restart cure the pod',
+      watch: 'a restart fix the pod',
       // A pod that hung earlier can return first.
       until: ({ growth, params: { hungShare }, value }) =>
         hungShare === 0 &&
@@ -55,7 +55,7 @@ export const experiment: Experiment<typeof params> = {
       readyFall < liveFall
         ? 'Readiness isolates a hung pod, and liveness restarts it.'
         : 'Liveness restarts a hung pod.'
-    return `${rule} That cured one hang${duration}, but no recurring one.`
+    return `${rule} That fixed one hang${duration}, but no recurring one.`
   },
   notes: ({ end, start }, recurring) => [
     { row: 'response', text: `all ready in ${formatRoundedDuration(end - start)}`, start, end },

@@ -36,7 +36,7 @@ export const acts: Readonly<Record<string, Act<typeof params, BudgetEvent>>> = {
     endedBy: 'heal',
     event: () => ({ type: 'cuts', cells: CELL_COUNT }),
   }),
-  heal: act('faults', 'Heal', 'Reconnects all cells to the parent.', {
+  heal: act('faults', 'Restore parent', 'Reconnects all cells to the parent.', {
     icon: 'link-2',
     key: 'h',
     flag: 'healed',

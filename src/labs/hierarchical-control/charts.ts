@@ -11,9 +11,9 @@ const isCentralized = ({ way }: BudgetParams): boolean => way === 'central'
 /** Headline metrics for a run. */
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Throughput', 'served', 'of an ideal limiter’s', { tone: 'fine' }),
-  metric('Avoidable rejections', 'missed', 'requests', { tone: 'failed' }),
+  metric('Avoidable rejections', 'missed', 'requests', { phrase: 'avoidable [rejection|rejections]', tone: 'failed' }),
   metric('Over the budget', 'over', 'requests', { tone: 'failed', shownWhen: isLeased }),
-  metric('Control messages', 'messages', 'per second'),
+  metric('Control messages', 'messages', 'per second', { phrase: 'control messages per second' }),
 ]
 
 const none = 'No requests yet.'

@@ -6,9 +6,11 @@ import { type params, userSwitchRules } from './params.ts'
 /** Headline metrics for the user's switch. */
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Correct state', 'right', 'of the time', { tone: 'fine', none: 'no readings yet' }),
-  metric('Wrong state', 'wrong', 'total time', { tone: 'failed' }),
+  metric('Wrong state', 'wrong', 'total time', { phrase: 'in the wrong state', tone: 'failed' }),
   metric('Detection delay', 'delay', 'for the last load change', { none: 'no load change yet' }),
-  metric('State changes', 'changes', '(one threshold: {singleChanges})'),
+  metric('State changes', 'changes', '(one threshold: {singleChanges})', {
+    phrase: 'state [change|changes] ({singleChanges} with one threshold)',
+  }),
 ]
 
 export const charts: readonly Chart<typeof params>[] = [

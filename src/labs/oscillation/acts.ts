@@ -22,7 +22,7 @@ export const acts: Readonly<Record<string, Act<typeof params, LoopEvent>>> = {
     flag: 'less load',
     sets: { load: 800 },
   }),
-  usual: act('load', 'Reset load', 'Sets the load to 1,000 requests per second.', {
+  usual: act('load', 'Restore load', 'Sets the load to 1,000 requests per second.', {
     icon: 'rotate-ccw',
     key: '3',
     flag: 'load reset',

@@ -5,10 +5,17 @@ import type { LoopParams, params } from './params.ts'
 
 /** Headline metrics for a run. */
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Success rate', 'good', 'of all requests', { tone: 'fine', none: 'not available yet' }),
+  metric('Success rate', 'good', 'of all requests', {
+    phrase: 'of all requests succeeded',
+    tone: 'fine',
+    none: 'not available yet',
+  }),
   metric('Requests rejected', 'lostRequests', 'in total', { tone: 'failed', none: 'not available yet' }),
   metric('Settling time', 'recovery', 'after the load changed', { none: 'not settled' }),
-  metric('Idle capacity', 'waste', 'instances × seconds', { none: 'not available yet' }),
+  metric('Idle capacity', 'waste', 'instances × seconds', {
+    phrase: 'instance-seconds of idle capacity',
+    none: 'not available yet',
+  }),
 ]
 
 const open = ({ blind }: LoopParams): boolean => !blind

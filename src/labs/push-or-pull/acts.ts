@@ -27,13 +27,13 @@ export const acts: Readonly<Record<string, Act<typeof params, FleetEvent>>> = {
     'Each agent loses a worker about every 20 s. The random changes stop, because a new command would hide the drift.',
     { icon: 'zap', key: 'k', flag: 'workers die, changes stop', sets: { lifetime: 20_000, changes: 0 } },
   ),
-  spare: act('faults', 'Stop killing', 'Ends the worker failures, but replaces no dead worker.', {
+  spare: act('faults', 'Restore worker lifetime', 'Ends the worker failures, but replaces no dead worker.', {
     icon: 'rotate-ccw',
     key: 'h',
     flag: 'workers stop dying',
     sets: { lifetime: 0 },
   }),
-  resume: act('faults', 'Stop killing, resume changes', 'Ends the worker failures, and sets 24 changes per minute.', {
+  resume: act('faults', 'Restore normal operation', 'Ends the worker failures, and sets 24 changes per minute.', {
     icon: 'rotate-ccw',
     key: 'u',
     flag: 'deaths end, changes resume',

@@ -8,9 +8,9 @@ import type { FleetParams, params } from './params.ts'
 /** The headline metrics of a run. */
 export const metrics: readonly Metric<typeof params>[] = [
   metric('In sync', 'right', 'of {agents} agents', { tone: 'fine' }),
-  metric('Out of sync', 'wrong', 'agents', { tone: 'caution' }),
+  metric('Out of sync', 'wrong', 'agents', { phrase: '[agent|agents] out of sync', tone: 'caution' }),
   metric('Time to converge', 'reached', 'after the last change', { none: 'not converged yet' }),
-  metric('Message rate', 'messageRate', 'on average'),
+  metric('Message rate', 'messageRate', 'on average', { phrase: 'average message rate' }),
 ]
 
 const seriesByStrategy = (probe: string) => [

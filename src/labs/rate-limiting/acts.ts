@@ -132,7 +132,7 @@ export const acts = {
     sets: { pattern: 'steady', patternRate: 20 },
   },
   endFlood: {
-    label: 'End flood',
+    label: 'Restore normal rate',
     help: 'Sets user 1’s rate to one call every two seconds.',
     group: 'load',
     icon: 'wrench',

@@ -33,17 +33,28 @@ const comparesClassics = (settings: LimiterParams): boolean =>
 /** Headline metrics for the charted limiter. */
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Allowed', 'admitted', 'calls with these limits', {
+    phrase: '[call|calls] allowed with these limits',
     tone: 'fine',
     shownWhen: (settings) => !perUser(settings),
   }),
-  metric('Allowed', 'admitted', 'from user {watched}, with these limits', { tone: 'fine', shownWhen: perUser }),
+  metric('Allowed', 'admitted', 'from user {watched}, with these limits', {
+    phrase: '[call|calls] of user {watched} allowed',
+    tone: 'fine',
+    shownWhen: perUser,
+  }),
   metric('Allowed over limit', 'tooMany', 'calls within {window}', {
     tone: 'failed',
     none: 'no combined limit across users',
     shownWhen: (settings) => !isMultiTier(settings),
   }),
-  metric('Rejected', 'refused', 'calls with these limits', { shownWhen: (settings) => !perUser(settings) }),
-  metric('Rejected', 'refused', 'from user {watched}, with these limits', { shownWhen: perUser }),
+  metric('Rejected', 'refused', 'calls with these limits', {
+    phrase: '[call|calls] rejected with these limits',
+    shownWhen: (settings) => !perUser(settings),
+  }),
+  metric('Rejected', 'refused', 'from user {watched}, with these limits', {
+    phrase: '[call|calls] of user {watched} rejected',
+    shownWhen: perUser,
+  }),
   metric('Other users', 'droppedOthers', 'calls rejected', { tone: 'failed', shownWhen: isMultiTier }),
   metric('Memory', 'kept', 'values per user', {
     none: 'not measured for this limiter',

@@ -3,7 +3,7 @@ import type { Experiment } from '../../contract/experiment.ts'
 import type { params } from './params/index.ts'
 
 export const experiment: Experiment<typeof params> = {
-  purpose: 'A rate limiter turns away excess requests, so that a service is not overwhelmed.',
+  purpose: 'A rate limiter rejects extra requests, so that a service does not get too many.',
   steps: [
     {
       set: 'background',
@@ -11,14 +11,14 @@ export const experiment: Experiment<typeof params> = {
       within: [10, 1000],
       or: ['background', 'patternCalls', 'burst'],
       effect: 'send 20 calls a second',
-      watch: 'the bucket run empty',
+      watch: 'the bucket become empty',
       until: ({ growth, lasted }) => lasted >= 4000 && growth('refused') > 0,
     },
     {
       set: 'focus',
       to: 'slidingLog',
       effect: 'switch to a sliding window log',
-      watch: 'it limit the same calls',
+      watch: 'how it limits the same calls',
       until: ({ growth, lasted }) => lasted >= 4000 && growth('refused') > 0,
     },
   ],

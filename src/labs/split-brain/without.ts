@@ -10,7 +10,7 @@ export const without = defineWithout<typeof params, ClusterWorld>({
   set: { votesNeeded: 1, copiesNeeded: 1, checkQuorum: false },
   isOff: (values) => !hasSafeQuorums(values),
   hint: 'Partition the network, and then heal it.',
-  noGainReason: (_, { replicas }) => (replicas.partitioned ? 'Heal the partition.' : ''),
+  noGainReason: (_, { replicas }) => (replicas.partitioned ? 'Restore the network.' : ''),
   gains: {
     lost: {
       label: 'Lost writes',

@@ -5,9 +5,12 @@ import { type HerdParams, type params, resolveCacheSettings } from './params.ts'
 
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Served', 'served', 'reads', { tone: 'fine' }),
-  metric('Over 200 ms', 'slow', '({failed} failed)', { tone: 'failed' }),
+  metric('Over 200 ms', 'slow', '({failed} failed)', {
+    phrase: '[read|reads] over 200 ms ({failed} failed)',
+    tone: 'failed',
+  }),
   metric('Recovery time', 'recovery', 'to drain', { none: 'none yet' }),
-  metric('Database queries', 'queries', '({needed} needed)'),
+  metric('Database queries', 'queries', '({needed} needed)', { phrase: 'database [query|queries] ({needed} needed)' }),
 ]
 
 /** The TTL left below which a read refreshes the value, if that is the same for every value. */

@@ -5,7 +5,7 @@ import type { params } from './params.ts'
 const describeQueries = (count: number): string => (count === 1 ? '1 query' : `${formatNumber(count)} queries`)
 
 export const experiment: Experiment<typeof params> = {
-  purpose: 'Coalescing lets one request refill a cache, so that the rest spare the database.',
+  purpose: 'Coalescing lets one request refill a cache, so that the rest need no database query.',
   steps: [
     {
       set: 'clients',

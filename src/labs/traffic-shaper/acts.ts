@@ -44,7 +44,7 @@ export const acts: Readonly<Record<string, Act<typeof params, ShaperEvent>>> = {
   ),
   repair: act(
     'faults',
-    'Clear faults',
+    'Restore labels and link',
     'Restores full link speed and stops mislabelled traffic.',
     sets('f', 'wrench', 'faults cleared', healthy),
   ),

@@ -44,10 +44,13 @@ export const charts: readonly Chart<typeof params>[] = [
 
 export const metrics: readonly Metric<typeof params>[] = [
   metric('Throughput', 'served', 'of {lineRate} Mbit/s', { tone: 'fine' }),
-  metric('Packets dropped', 'dropped', 'of {sent}', { tone: 'failed' }),
+  metric('Packets dropped', 'dropped', 'of {sent}', { phrase: 'of {sent} packets dropped', tone: 'failed' }),
 
   metric('Recovery time', 'recovery', 'to good call quality', { none: 'never degraded' }),
-  metric('Voice delay, p99', 'callP99', 'last 1 s', { none: 'no voice packets' }),
+  metric('Voice delay, p99', 'callP99', 'last 1 s', {
+    phrase: 'p99 voice delay in the last second',
+    none: 'no voice packets',
+  }),
 ]
 
 export const timeline: TimelineRows<typeof params> = {

@@ -13,7 +13,7 @@ export const acts: Readonly<Record<string, Act<typeof params, ShopEvent>>> = {
     endedBy: 'heal',
     event: () => ({ type: 'partition', sides: 0, oneWay: false }),
   }),
-  heal: act('faults', 'Heal the network', 'Restores the connections between all shops.', {
+  heal: act('faults', 'Restore network', 'Restores the connections between all shops.', {
     icon: 'link-2',
     key: 'h',
     flag: 'healed',
@@ -27,7 +27,7 @@ export const acts: Readonly<Record<string, Act<typeof params, ShopEvent>>> = {
   },
   restart: {
     ...replicaActs.restart,
-    label: 'Reopen a shop',
+    label: 'Restore shop',
     help: 'The most recently closed shop restarts with its saved data.',
     args: { node: letterArgument('shops', 'Shop', 'Which shop opens.', 'the last to close') },
   },

@@ -17,17 +17,27 @@ export const metrics: readonly Metric<typeof params>[] = [
   metric('Counted', 'good', 'likes, once merged', { tone: 'fine', shownWhen: only('likes') }),
   metric('Correct', 'good', 'of 12 items', { tone: 'fine', shownWhen: only('basket') }),
   metric('Fresh', 'good', 'reads', { tone: 'fine', shownWhen: only('price') }),
-  metric('Oversold', 'bad', 'tickets', { tone: 'failed', shownWhen: only('tickets') }),
-  metric('Lost', 'bad', 'likes', { tone: 'failed', shownWhen: only('likes') }),
-  metric('Incorrect', 'bad', 'items', { tone: 'failed', shownWhen: only('basket') }),
-  metric('Stale', 'bad', 'reads', { tone: 'failed', shownWhen: only('price') }),
+  metric('Oversold', 'bad', 'tickets', {
+    phrase: '[ticket|tickets] oversold',
+    tone: 'failed',
+    shownWhen: only('tickets'),
+  }),
+  metric('Lost', 'bad', 'likes', { phrase: '[like|likes] lost', tone: 'failed', shownWhen: only('likes') }),
+  metric('Incorrect', 'bad', 'items', { phrase: 'incorrect [item|items]', tone: 'failed', shownWhen: only('basket') }),
+  metric('Stale', 'bad', 'reads', { phrase: 'stale [read|reads]', tone: 'failed', shownWhen: only('price') }),
   metric('Time to converge', 'agreed', 'after the last change', {
     none: differ,
     shownWhen: (all) => !only('price')(all),
   }),
   metric('Read latency', 'readTime', 'on average', { none: 'no reads yet', shownWhen: only('price') }),
-  metric('Buyers rejected', 'refused', 'with tickets still left', { shownWhen: only('tickets') }),
-  metric('Requests rejected', 'refused', 'in total', { shownWhen: (all) => !only('tickets')(all) }),
+  metric('Buyers rejected', 'refused', 'with tickets still left', {
+    phrase: '[buyer|buyers] rejected with tickets still left',
+    shownWhen: only('tickets'),
+  }),
+  metric('Requests rejected', 'refused', 'in total', {
+    phrase: '[request|requests] rejected',
+    shownWhen: (all) => !only('tickets')(all),
+  }),
 ]
 
 const nobody = 'No requests yet.'

@@ -72,7 +72,7 @@ function serviceActs(node: OperationNode, replicaActs: Acts): Acts {
       event: ({ rate, replicas }) => ({ type: 'errors', ...target, rate: rate!, ...(replicas && { replicas }) }),
     }),
     ...replicaActs,
-    recover: act('faults', 'Recover', `Ends the faults of this ${noun}. Queued requests and retries remain.`, {
+    recover: act('faults', 'Restore', `Ends the faults of this ${noun}. Queued requests and retries remain.`, {
       icon: 'wrench',
       key: '',
       flag: `${title} fault ends`,

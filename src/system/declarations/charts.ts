@@ -15,18 +15,26 @@ const NO_RESPONSE = 'No request has completed yet.'
 const MAX_CALLER_LENGTH = 18
 
 const clientMetrics: readonly Metric<Params>[] = [
-  metric('Succeeded', 'succeeded', 'of {requests} requests', { tone: 'fine' }),
-  metric('Failed', 'failed', 'requests', { tone: 'failed' }),
-  metric('Latency p99', 'p99', 'recently', { none: 'no recent responses' }),
+  metric('Succeeded', 'succeeded', 'of {requests} requests', {
+    phrase: 'of {requests} requests succeeded',
+    tone: 'fine',
+  }),
+  metric('Failed', 'failed', 'requests', { phrase: '[request|requests] failed', tone: 'failed' }),
+  metric('Latency p99', 'p99', 'recently', { phrase: 'recent p99 latency', none: 'no recent responses' }),
 ]
 
-const storedMetric = metric<Params>('In queues', 'messagesStored', 'messages')
+const storedMetric = metric<Params>('In queues', 'messagesStored', 'messages', {
+  phrase: '[message|messages] in queues',
+})
 
 export function createMetrics({ spec: { queues, traffic } }: System): readonly Metric<Params>[] {
   if (traffic.length > 0) return queues ? [...clientMetrics, storedMetric] : clientMetrics
   return [
-    metric('Processed', 'messagesProcessed', 'of {messages} messages', { tone: 'fine' }),
-    metric('Lost', 'messagesLost', 'messages', { tone: 'failed' }),
+    metric('Processed', 'messagesProcessed', 'of {messages} messages', {
+      phrase: 'of {messages} messages processed',
+      tone: 'fine',
+    }),
+    metric('Lost', 'messagesLost', 'messages', { phrase: '[message|messages] lost', tone: 'failed' }),
     storedMetric,
   ]
 }

@@ -89,7 +89,7 @@ describe('the caption of an open breaker says when it probes', () => {
   test('before the timeout, after it, and with a timer', () => {
     expect(called(opens, {})).toMatch(/Calls get the fallback for 5 s more\.$/)
     expect(called(opens, {}, 9000)).toMatch(/The recovery timeout has expired, so the next call is a probe\.$/)
-    expect(called(opens, { recovery: 'timer', fallback: false })).toMatch(/Calls fail fast for 5 s more\.$/)
+    expect(called(opens, { recovery: 'timer', fallback: false })).toMatch(/Calls are rejected for 5 s more\.$/)
   })
 })
 

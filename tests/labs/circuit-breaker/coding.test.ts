@@ -43,7 +43,11 @@ await describeCodingTask(circuitBreaker, {
       rule: 'late',
       says: /allowed before the state changed/,
     },
-    'Reset does nothing': { replace: ['{ this.restart(null) }', '{}'], rule: 'reset', says: /Reset called override/ },
+    'Reset does nothing': {
+      replace: ['{ this.restart(null) }', '{}'],
+      rule: 'reset',
+      says: /Restore breaker called override/,
+    },
     'Reset keeps the window of a closed breaker': {
       replace: ['override() {', "override() { if (this.state !== 'closed')"],
       rule: 'reset',

@@ -4,10 +4,13 @@ import type { params } from './params.ts'
 
 /** The four numbers that summarise a run. */
 export const metrics: readonly Metric<typeof params>[] = [
-  metric('Succeeded', 'succeeded', 'so far', { tone: 'fine' }),
-  metric('Rejected', 'rejected', 'so far', { tone: 'failed' }),
-  metric('Rejection rate', 'rejectionRate', 'of all requests', { none: 'no requests yet' }),
-  metric('In flight', 'inFlight', 'now'),
+  metric('Succeeded', 'succeeded', 'so far', { phrase: '[request|requests] succeeded', tone: 'fine' }),
+  metric('Rejected', 'rejected', 'so far', { phrase: '[request|requests] rejected', tone: 'failed' }),
+  metric('Rejection rate', 'rejectionRate', 'of all requests', {
+    phrase: 'of all requests rejected',
+    none: 'no requests yet',
+  }),
+  metric('In flight', 'inFlight', 'now', { phrase: '[request|requests] in flight' }),
 ]
 
 /** The time series below the diagram. */

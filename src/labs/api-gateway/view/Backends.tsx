@@ -118,7 +118,7 @@ function Backend(props: BackendsProps & { readonly row: number; readonly size: n
         press={
           condition === 'healthy'
             ? { param, value: 'fails', label: 'Break' }
-            : { param, value: 'healthy', label: 'Heal' }
+            : { param, value: 'healthy', label: 'Restore' }
         }
       >
         {condition === 'slow' ? <Snail size={size * 0.6} /> : undefined}

@@ -71,7 +71,11 @@ export const tolerating = defineCaption('tolerating', 'caution', (progress: Prog
 })
 
 export const unanswered = inPast(
-  defineCaption('unanswered', 'caution', () => 'The backend went **down**, so calls began to wait in vain.'),
+  defineCaption(
+    'unanswered',
+    'caution',
+    () => 'The backend went **down**, so calls began to wait for responses that never come.',
+  ),
 )
 
 const overflowing = defineCaption(

@@ -75,7 +75,7 @@ function describeWait({ earlyDecision, fallback, hasEarlierTimeout, isTimed, wai
   // Whole seconds keep the caption readable during playback.
   const left = formatDuration(Math.max(1, Math.ceil(waitLeft / 1000)) * 1000)
   if (hasEarlierTimeout) return `Its earlier timeout still runs, so a probe is allowed within ${left}.`
-  return `Calls ${fallback ? 'get the fallback' : 'fail fast'} for ${left} more.`
+  return `Calls ${fallback ? 'get the fallback' : 'are rejected'} for ${left} more.`
 }
 
 /** Half-open often ends before its caption is read, so that caption is in the past tense until there is more to tell. */

@@ -58,7 +58,7 @@ class ExpectedBreaker {
   }
 
   reset(now: Millis): void {
-    this.reason = 'Reset called override(), which must close the breaker and clear its counts.'
+    this.reason = 'Restore breaker called override(), which must close the breaker and clear its counts.'
     this.#enter('closed', now)
   }
 

@@ -44,9 +44,9 @@ export class CircuitBreaker {
   record(permit: number, outcome: Outcome, now: number): void {}
 
   /**
-   * The Reset action: closes the breaker and clears all counts.
+   * Restore breaker calls this. It closes the breaker and clears all counts.
    * It is a change of state, even if the breaker was closed.
-   * To leave Reset out, delete this method.
+   * To leave resetting out, delete this method.
    */
   override(state: 'closed', now: number): void {}
 }

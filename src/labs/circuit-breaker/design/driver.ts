@@ -59,7 +59,7 @@ export const designDriver: DesignDriver<BreakerWorld, BreakerParams> = new Desig
       call: { description: 'A call arrives at the breaker.', count: 'calls' },
       success: { description: 'A call allowed in this state succeeded.', count: 'successes', follows: 'allow' },
       failure: { description: 'A call allowed in this state failed.', count: 'failures', follows: 'allow' },
-      reset: { description: 'The Reset action is triggered.' },
+      reset: { description: 'Restore breaker is pressed.' },
     },
     answers: {
       allow: { description: 'Allow the call.', tone: 'fine', alias: 'pass' },

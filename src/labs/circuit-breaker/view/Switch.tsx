@@ -36,7 +36,7 @@ export function Switch({ layout, system }: { readonly layout: BreakerLayout; rea
       <div className="breaker-evidence" style={{ top: wire + 8 }}>
         <div aria-hidden>
           {waited >= 0 && <Timer elapsed={waited} />}
-          {tone === 'failed' && <b>{leaks ? 'still allows calls' : 'fails fast'}</b>}
+          {tone === 'failed' && <b>{leaks ? 'still allows calls' : 'rejects calls'}</b>}
           {[...results.entries()].map(([place, result]) => (
             <ToneShape key={place} tone={result} />
           ))}

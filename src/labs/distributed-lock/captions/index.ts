@@ -42,7 +42,7 @@ const expiry = inPast(
     'expiry',
     'caution',
     ({ client, wroteSafely }: Numbers<'client'> & { readonly wroteSafely: boolean }) =>
-      `The lease of client ${client} **expired** without renewal.` +
+      `The lock of client ${client} **expired** without renewal.` +
       (wroteSafely ? ' Its late write was safe: no other client had the lock.' : ''),
   ),
 )

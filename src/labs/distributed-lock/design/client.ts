@@ -82,7 +82,7 @@ const tasks: readonly DesignTask[] = [
     ...withRepeatedFault('delayWrite'),
     hints: [
       'No safety margin covers a delay that is longer than the TTL. Press Holding, and let it send its writes.',
-      'Only the storage can reject a delayed write. Set “Fencing token check” to “Registered by service”.',
+      'Only the storage can reject a delayed write. Set “Fencing token check” to “Latest token from service”.',
     ],
     solution: CHECK_FIRST,
     solvedWith: { fencing: 'published' },

@@ -11,12 +11,12 @@ export const holdingParams = group('mechanism', {
       none: ['Off', 'The storage accepts every write, so the lock is only advisory.', 'failed'],
       maxSeen: ['Highest token seen', 'The storage rejects a token once it has received a write with a higher one.'],
       stamped: [
-        'Registered by holder',
+        'Latest token from holder',
         'The new holder registers its token with the storage before it starts working.',
         'fine',
       ],
       published: [
-        'Registered by service',
+        'Latest token from service',
         'The lock service registers the new token with the storage before granting the lock.',
         'fine',
       ],

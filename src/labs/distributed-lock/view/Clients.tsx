@@ -36,7 +36,7 @@ function Links({ index, layout, system }: LockPartProps & { readonly index: numb
   const [x, y] = between(servers[middle]!, at, 0.55)
   const canCut =
     !late && (hasHandles || (hasLabels && number === (clients.find((each) => each.isCut)?.number ?? holder)))
-  const cut = isCut ? { act: 'heal', label: 'Heal' } : { act: 'cut', args: { client: number }, label: 'Cut' }
+  const cut = isCut ? { act: 'heal', label: 'Restore' } : { act: 'cut', args: { client: number }, label: 'Cut' }
   const tone = late || isOrphaned ? 'failed' : 'fine'
   return (
     <>

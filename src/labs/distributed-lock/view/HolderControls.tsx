@@ -79,7 +79,7 @@ export function TtlRuler({ heartbeat, timeline, top, x }: TtlRulerProps) {
         {start === renewal && ' from the last renewal'}
       </span>
       <i style={{ width: `${100 * Math.min(1, place(ttl.value))}%` }} />
-      <Grip param="ttl" label="End of the lease" place={place} />
+      <Grip param="ttl" label="End of the TTL" place={place} />
     </div>
   )
 }

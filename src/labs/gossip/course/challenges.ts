@@ -9,7 +9,7 @@ export const challenges: readonly Challenge<typeof params>[] = [
       'A rumor starts in a cluster of 1,000 nodes with 5% packet loss and no failure detection. Reach at least ' +
       '999 nodes within 20 s, using at most 8 messages per node.',
     background:
-      'A node stops after about as many messages as the **stop parameter k**. With **duplicate detection**, ' +
+      'A node stops after about as many messages as **k**, the repeats before stopping. With **duplicate detection**, ' +
       'peers reply and only duplicates count. Blind senders count every message.',
     fixed: { nodes: 1000, watch: 'off', rumorEvery: 0, loss: 0.05, latency: 40, latencyDistribution: 'constant' },
     acts: [],

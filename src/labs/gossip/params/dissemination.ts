@@ -44,7 +44,7 @@ export const disseminationParams = group('mechanism', {
   k: numberParam(
     3,
     '',
-    'Stop parameter k',
+    'Repeats before stopping (k)',
     'With Counter, a node stops after k counted messages. With Coin, it stops with probability 1/k ' +
       'after each. Feedback counts only duplicates, and Blind counts all.',
     { min: 1, max: 12, limits: { max: 65_535, reason: 'the duplicate counter has 16 bits' }, shownWhen: hasStopRule },

@@ -61,7 +61,7 @@ function lawsOf(table: TableDeclaration): readonly Theory[] {
     law: `${table.law}${column === 'last' ? '; this predicts the last arrival to within about two cycles' : ''}. ${NOTATION}`,
     source: `Demers et al., Epidemic Algorithms for Replicated Database Maintenance, PODC 1987, table ${table.table}`,
     pitfall: table.pitfall,
-    x: { name: 'k', label: 'Stop parameter k', min: 1, max: 5, whole: true },
+    x: { name: 'k', label: 'Repeats before stopping (k)', min: 1, max: 5, whole: true },
     y: { label: columns[column].label, log: columns[column].log ?? false },
     curves: [{ n: 1000 }],
     expected: (at) => table.predict(coordinate(at, 'n'), Math.round(coordinate(at, 'k')))[column],

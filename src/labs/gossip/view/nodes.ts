@@ -49,6 +49,6 @@ export function describeNode({ flags, observer, rumor }: PropagationFrame, node:
 export function pressNode({ flags }: PropagationFrame, node: number): PressRequest {
   const [status] = listMarks(flags[node]!)
   const action =
-    status === 'down' || status === 'away' ? { act: 'restart', label: 'Restart' } : { act: 'crash', label: 'Crash' }
+    status === 'down' || status === 'away' ? { act: 'restart', label: 'Restore' } : { act: 'crash', label: 'Crash' }
   return { ...action, object: `n${node}`, args: { node } }
 }

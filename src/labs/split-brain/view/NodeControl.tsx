@@ -131,7 +131,7 @@ function NodeMenu(props: NodeControlProps & { readonly close: () => void }) {
       </label>
       {left !== undefined && item('Move left', 'move', { node: id, side: left })}
       {right !== undefined && item('Move right', 'move', { node: id, side: right })}
-      {down ? item('Restart', 'restart', { node: id }) : item('Crash', 'crash', { node: id })}
+      {down ? item('Restore', 'restart', { node: id }) : item('Crash', 'crash', { node: id })}
       {!down &&
         (clock < 1
           ? item('Reset clock speed', 'clock', { node: id, rate: 1 })

@@ -60,7 +60,7 @@ const hasValue = (reading = NaN, optional = false): boolean =>
  * The lab's headline metrics. A metric is hidden until it or its baseline has a value. A checked run leads with the final
  * values, on which its verdict rests, and compares them with those of the moment shown.
  */
-export function Metrics({ lab }: { readonly lab: AnyLab }) {
+export function Metrics({ lab, asPhrases }: { readonly lab: AnyLab; readonly asPhrases?: boolean }) {
   const params = useDisplayedRun((state) => state.frame?.params)
   const compared = useBaseline()
   // Metrics show the instant of the charts beside them, unless they are compared with another run's.
@@ -72,6 +72,7 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
   const baseline: BaselineReadings | undefined = judged ? { title: 'now', readings: current } : compared
   const isFinal = (probe: string): boolean => judged !== undefined && probe in judged.readings
   if (!params) return <dl className="metrics" />
+  const isPhrased = asPhrases && !baseline
   const baselineTexts = baseline ? formatProbes(lab.probes, baseline.readings) : {}
   return (
     <dl className="metrics">
@@ -79,8 +80,8 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
         .filter(
           ({ probe, optional }) => hasValue(readings[probe], optional) || hasValue(baseline?.readings[probe], optional),
         )
-        .map(({ label, tone, probe, optional, value, note }) => (
-          <div key={label} className="metric">
+        .map(({ label, tone, probe, optional, value, note, phrase }) => (
+          <div key={label} className="metric" data-phrase={(isPhrased && phrase !== undefined) || undefined}>
             <dt>
               {tone && readings[probe] !== 0 && <ToneShape tone={tone} />}
               {label}
@@ -92,7 +93,7 @@ export function Metrics({ lab }: { readonly lab: AnyLab }) {
                   <span className="metric-final-note">{note.replace(/ ?so far$/, '')}</span> at the end
                 </span>
               ) : (
-                <span>{note}</span>
+                <span>{(isPhrased && phrase) || note}</span>
               )}
               {baseline && (!judged || isFinal(probe)) && hasValue(baseline.readings[probe], optional) && (
                 <small>
