@@ -1,6 +1,12 @@
 import type { Millis } from '../../base/units.ts'
 import type { BreakerConfig } from './policy.ts'
-import { type BreakerOptions, type BreakerProfile, type BreakerSettings, defaultBreakerOptions } from './profile.ts'
+import {
+  type BreakerOptions,
+  type BreakerProfile,
+  type BreakerSettings,
+  defaultBreakerOptions,
+  neutralBreakerSettings,
+} from './profile.ts'
 
 type Behaviour = Omit<BreakerConfig, keyof BreakerSettings>
 
@@ -229,20 +235,8 @@ function clampDependentSettings(config: BreakerConfig): BreakerConfig {
 }
 
 /** Copies only the numeric settings, because callers may pass a larger object. */
-const pickSettings = (settings: BreakerSettings): BreakerSettings => ({
-  failuresToOpen: settings.failuresToOpen,
-  failureRateToOpen: settings.failureRateToOpen,
-  slowRateToOpen: settings.slowRateToOpen,
-  slowAfter: settings.slowAfter,
-  windowCalls: settings.windowCalls,
-  windowTime: settings.windowTime,
-  windowBuckets: settings.windowBuckets,
-  minimumCalls: settings.minimumCalls,
-  openWait: settings.openWait,
-  openWaitGrowth: settings.openWaitGrowth,
-  openWaitLongest: settings.openWaitLongest,
-  openWaitJitter: settings.openWaitJitter,
-  probes: settings.probes,
-  probesToClose: settings.probesToClose,
-  halfOpenLongest: settings.halfOpenLongest,
-})
+function pickSettings(settings: BreakerSettings): BreakerSettings {
+  const picked = { ...neutralBreakerSettings }
+  for (const key of Object.keys(picked) as (keyof BreakerSettings)[]) picked[key] = settings[key]
+  return picked
+}

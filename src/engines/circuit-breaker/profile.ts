@@ -41,6 +41,25 @@ export interface BreakerSettings {
   readonly halfOpenLongest: Millis
 }
 
+/** A base for a breaker that uses only some settings. It has one probe, and no backoff, jitter or half-open timeout. */
+export const neutralBreakerSettings: BreakerSettings = {
+  failuresToOpen: 1,
+  failureRateToOpen: 1,
+  slowRateToOpen: 1,
+  slowAfter: 60_000,
+  windowCalls: 1,
+  windowTime: 0,
+  windowBuckets: 1,
+  minimumCalls: 0,
+  openWait: 0,
+  openWaitGrowth: 1,
+  openWaitLongest: 0,
+  openWaitJitter: 0,
+  probes: 1,
+  probesToClose: 1,
+  halfOpenLongest: 0,
+}
+
 /** Non-numeric breaker settings. Not every profile supports them. */
 export interface BreakerOptions {
   /** Trip on total failures, consecutive failures, failures in the window, or the failure rate. */

@@ -6,6 +6,7 @@ import { admitCall, hasWaitExpired, recordCallResult } from '../circuit-breaker/
 import { createBreakerConfig } from '../circuit-breaker/configuration.ts'
 import type { BreakerConfig } from '../circuit-breaker/policy.ts'
 import { hasFreePermit, isHalfOpen, reconfigureBreaker } from '../circuit-breaker/probing.ts'
+import { neutralBreakerSettings } from '../circuit-breaker/profile.ts'
 import {
   createOutlierDetector,
   type OutlierConfig,
@@ -50,21 +51,9 @@ export interface PassiveHealth {
   sweptAt: Millis
 }
 
-/** Placeholder values: a consecutive-failure breaker does not use the window or rate settings. */
-const noWindow = {
-  failureRateToOpen: 1,
-  slowRateToOpen: 1,
-  slowAfter: 0,
-  windowCalls: 1,
-  windowTime: 1000,
-  windowBuckets: 1,
-  minimumCalls: 1,
-}
-
 function rulesOf(config: PassiveHealthConfig) {
   const { errorsInRow, baseEjection, mostEjected: maxEjectionRatio, alwaysOne } = config
-  const recovery = { openWaitGrowth: 2, openWaitJitter: 0, probes: 1, halfOpenLongest: 0 }
-  const numbers = { ...config, ...noWindow, ...recovery, failuresToOpen: errorsInRow }
+  const numbers = { ...neutralBreakerSettings, ...config, failuresToOpen: errorsInRow, openWaitGrowth: 2 }
   // Envoy's default for max_ejection_time is the larger of 300 s and base_ejection_time.
   const maxEjectionTime = Math.max(outlierDefaults.maxEjectionTime, baseEjection)
   return {

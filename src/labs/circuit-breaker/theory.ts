@@ -5,7 +5,7 @@ import { admitCall, recordCallResult } from '../../engines/circuit-breaker/call.
 import { createBreakerConfig } from '../../engines/circuit-breaker/configuration.ts'
 import { resetBreaker } from '../../engines/circuit-breaker/manual.ts'
 import type { BreakerConfig } from '../../engines/circuit-breaker/policy.ts'
-import type { BreakerSettings } from '../../engines/circuit-breaker/profile.ts'
+import { type BreakerSettings, neutralBreakerSettings } from '../../engines/circuit-breaker/profile.ts'
 import { power } from '../../sim/exact.ts'
 import type { Random } from '../../sim/random.ts'
 
@@ -19,21 +19,14 @@ const coordinate = (at: At, name: string): number => {
 
 /** Fixed settings for the theory experiments, which exercise only the trip rule. */
 const numbers: BreakerSettings = {
+  ...neutralBreakerSettings,
   failuresToOpen: 5,
   failureRateToOpen: 0.5,
-  slowRateToOpen: 1,
-  slowAfter: 1000,
   windowCalls: 20,
   windowTime: 10_000,
   windowBuckets: 10,
   minimumCalls: 20,
   openWait: 5000,
-  openWaitGrowth: 1,
-  openWaitLongest: 5000,
-  openWaitJitter: 0,
-  probes: 1,
-  probesToClose: 1,
-  halfOpenLongest: 0,
 }
 
 /** Mean and two standard errors of repeated measurements. */

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { parseSync } from 'vite'
 import { describe, expect, test } from 'vitest'
 import { defaults, type Param } from '../../../src/contract/param.ts'
-import { breakerExporters } from '../../../src/kits/exporters/breaker/index.ts'
+import { breakerExporters, exportersBySetting } from '../../../src/kits/exporters/breaker/index.ts'
 import { type BreakerParams, params } from '../../../src/labs/circuit-breaker/params/index.ts'
 import { valid } from '../../scenario/arbitrary.ts'
 
@@ -40,6 +40,24 @@ describe.each(breakerExporters)('$label', (target) => {
     expect(target.text(defaultParams, 'payments')).toContain('payments')
   })
 })
+
+test.each(Object.entries(exportersBySetting))(
+  '%s changes the files of exactly the exporters that are listed',
+  (name, listed) => {
+    const bases: Partial<BreakerParams>[] = [
+      { trip: 'count', openWaitGrowth: 1 },
+      { trip: 'rate', window: 'calls', slow: true, openWaitGrowth: 2 },
+      { trip: 'rate', window: 'time', openWaitGrowth: 2 },
+      { profile: 'resilience4j' },
+    ]
+    const { min, max } = params[name]
+    const settingsOf = (key: string, set: Partial<BreakerParams>) =>
+      exported(key, set).replaceAll(/^ *(#|\/\/).*\n/gm, '')
+    const writes = (key: string) =>
+      bases.some((base) => settingsOf(key, { ...base, [name]: min }) !== settingsOf(key, { ...base, [name]: max }))
+    expect(breakerExporters.map(({ key }) => key).filter(writes)).toEqual(listed)
+  },
+)
 
 /** Returns lines with invalid YAML structure or indentation. */
 function unlikeYaml(text: string): readonly string[] {

@@ -8,6 +8,7 @@ import {
 import { type Breaker, createBreaker } from '../../../engines/circuit-breaker/breaker.ts'
 import { admitCall, recordCallResult } from '../../../engines/circuit-breaker/call.ts'
 import { createBreakerConfig } from '../../../engines/circuit-breaker/configuration.ts'
+import { libraryDefaults, neutralBreakerSettings } from '../../../engines/circuit-breaker/profile.ts'
 import { propagatedDeadline, timeoutAt } from '../../../engines/deadline.ts'
 import {
   acquireRetry,
@@ -29,21 +30,8 @@ import { createRetryLedger, isWithinBudget } from './audit.ts'
 
 /** Circuit breaker settings for every hop: the Hystrix defaults. */
 const breakerRules = createBreakerConfig('hystrix', {
-  failuresToOpen: 20,
-  failureRateToOpen: 0.5,
-  slowRateToOpen: 1,
-  slowAfter: 60_000,
-  windowCalls: 100,
-  windowTime: 10_000,
-  windowBuckets: 10,
-  minimumCalls: 20,
-  openWait: 5000,
-  openWaitGrowth: 1,
-  openWaitLongest: 5000,
-  openWaitJitter: 0,
-  probes: 1,
-  probesToClose: 1,
-  halfOpenLongest: 0,
+  ...neutralBreakerSettings,
+  ...libraryDefaults.hystrix,
 })
 
 /** K = 2 over two minutes, as in the SRE book. */

@@ -1,6 +1,11 @@
 import { createBreakerConfig } from '../../../engines/circuit-breaker/configuration.ts'
 import type { BreakerConfig } from '../../../engines/circuit-breaker/policy.ts'
-import { type BreakerOptions, type BreakerSettings, libraryDefaults } from '../../../engines/circuit-breaker/profile.ts'
+import {
+  type BreakerOptions,
+  type BreakerSettings,
+  libraryDefaults,
+  neutralBreakerSettings,
+} from '../../../engines/circuit-breaker/profile.ts'
 import type { BreakerSpec } from '../../format/types.ts'
 
 export type BreakerKey = Exclude<keyof BreakerSpec, 'profile'>
@@ -43,32 +48,13 @@ export function withLibraryDefaults(breaker: BreakerSpec): BreakerSpec {
   return { profile: breaker.profile, ...Object.fromEntries(entries) }
 }
 
-/** Values for the settings that a profile's library does not have, and which the engine therefore ignores. */
-const unusedBreakerSettings: BreakerSettings = {
-  failuresToOpen: 1,
-  failureRateToOpen: 1,
-  slowRateToOpen: 1,
-  slowAfter: 60_000,
-  windowCalls: 1,
-  windowTime: 0,
-  windowBuckets: 1,
-  minimumCalls: 0,
-  openWait: 0,
-  openWaitGrowth: 1,
-  openWaitLongest: 0,
-  openWaitJitter: 0,
-  probes: 1,
-  probesToClose: 1,
-  halfOpenLongest: 0,
-}
-
 /** Returns the engine's settings for a breaker: the library's defaults, overridden by the specification. */
 export function breakerSettingsOf(breaker: BreakerSpec): BreakerSettings {
   const declared = activeBreakerKeys(breaker.profile, breaker.window !== undefined).map((key) => [
     breakerSettingNames[key],
     breaker[key],
   ])
-  return { ...unusedBreakerSettings, ...libraryDefaults[breaker.profile], ...Object.fromEntries(declared) }
+  return { ...neutralBreakerSettings, ...libraryDefaults[breaker.profile], ...Object.fromEntries(declared) }
 }
 
 export const breakerOptionsOf = ({ window }: BreakerSpec): Pick<BreakerOptions, 'window'> => ({
