@@ -4,7 +4,7 @@ import { labIds } from '../../../labs/catalog.ts'
 import { quoteUntrusted } from '../../../scenario/notice.ts'
 import { findMatchingPreset, presetScenario } from '../../../scenario/scenario.ts'
 import { type DisplayOptions, parseDisplayOptions, WHY_SENTENCE } from '../../../scenario/sharing/bookmark.ts'
-import { labIdInLink, readLink } from '../../../scenario/sharing/codec.ts'
+import { type LinkTarget, labIdInLink, readLink } from '../../../scenario/sharing/codec.ts'
 import { parseScenarioFile } from '../../../scenario/sharing/file.ts'
 import type { ScenarioReadResult } from '../../../scenario/sharing/read.ts'
 import { repairLink } from '../../../scenario/sharing/repair.ts'
@@ -125,8 +125,46 @@ export function replaceRoute(link: string): void {
   dispatchEvent(new PopStateEvent('popstate'))
 }
 
+/** One attempt to show an address. */
+interface Visit {
+  readonly link: string
+  readonly entryId: string
+  /** The run that this tab has saved for the history entry. It is newer than the address. */
+  readonly saved: SavedRun | undefined
+  /** False once a later navigation has begun. */
+  readonly isCurrent: () => boolean
+}
+
 /** Shows the page for the current URL, restoring its saved run if there is one. */
 export async function showCurrentRoute(): Promise<void> {
+  const visit = beginVisit()
+  const { link, saved, isCurrent } = visit
+  const name = labIdInLink(link)
+  if (name !== undefined) preloadLab(name)
+  if (!isEmbedded && /[?&]slide=/.test(link) && (name === SYSTEM || labIds.includes(name ?? '')))
+    return usePage.setState({ page: { kind: 'present' } })
+  let openLesson: LessonOpener | undefined
+  try {
+    if (name !== undefined) openLesson = await loadLabOfVisit(name, visit)
+  } catch (failure) {
+    if (isCurrent()) usePage.setState({ page: { kind: 'missing', failure } })
+    return
+  }
+  if (!isCurrent()) return
+  const { labs } = useLoadedLabs.getState()
+  const before = saved && parseSavedRun(saved, labs)
+  const opened = before?.kind === 'lab' ? before : readLink(link, labs)
+  if (openLesson) {
+    usePage.setState({ page: { kind: 'lab' } })
+    void openLesson({ link, saved, opened }).then(() => activateEntry(visit))
+  } else if (opened.kind !== 'lab') showOtherPage(opened, link)
+  else if (!isEmbedded && /[?&](task|challenge)=/.test(link))
+    usePage.setState({ page: { kind: 'task', lab: opened.shared.scenario.lab } })
+  else showRun(visit, opened, opened === before)
+}
+
+/** Completes the address, and releases the run of the page that is being left. */
+function beginVisit(): Visit {
   navigationCount += 1
   const navigationId = navigationCount
   const entryId = getHistoryEntryId()
@@ -134,81 +172,68 @@ export async function showCurrentRoute(): Promise<void> {
   if (!isEmbedded) completeAddress()
   if (!getSavedRun(entryId)) redirectToPlay()
   const link = isEmbedded ? location.hash.slice(EMBED_PREFIX.length) : location.hash
-  const name = labIdInLink(link)
   setActiveHistoryEntry(undefined)
   interruptLoans('leave')
-  if (name !== undefined) preloadLab(name)
-  if (!isEmbedded && /[?&]slide=/.test(link) && (name === SYSTEM || labIds.includes(name ?? '')))
-    return usePage.setState({ page: { kind: 'present' } })
-  const saved = name === undefined ? undefined : getSavedRun(entryId)
-  const namesLesson = saved
-    ? saved.lessonStep !== undefined
-    : name === SYSTEM
-      ? /[?&]lesson=/.test(link)
-      : link === `#/${name}` || /[?&]lesson=/.test(link)
-  const wantsLesson = namesLesson && !isEmbedded
-  let openLesson: LessonOpener | undefined
-  try {
-    if (name !== undefined) {
-      const [lab, opener] = await Promise.all([
-        fetchLabFor(name, link + (saved?.run ?? '') + (saved?.origin?.run ?? '')),
-        wantsLesson ? loadLessonOpener(name) : undefined,
-      ])
-      openLesson = opener
-      if (!lab) await fetchLabs()
-    }
-  } catch (failure) {
-    if (navigationId === navigationCount) usePage.setState({ page: { kind: 'missing', failure } })
-    return
+  const saved = labIdInLink(link) === undefined ? undefined : getSavedRun(entryId)
+  return { link, entryId, saved, isCurrent: () => navigationId === navigationCount }
+}
+
+/** Loads the lab, and its lesson if the visit is to that. For an unknown name, it loads all labs to suggest one. */
+async function loadLabOfVisit(name: string, { link, saved }: Visit): Promise<LessonOpener | undefined> {
+  const isLessonAddress = /[?&]lesson=/.test(link) || (name !== SYSTEM && link === `#/${name}`)
+  const isLesson = !isEmbedded && (saved ? saved.lessonStep !== undefined : isLessonAddress)
+  const [lab, opener] = await Promise.all([
+    fetchLabFor(name, link + (saved?.run ?? '') + (saved?.origin?.run ?? '')),
+    isLesson ? loadLessonOpener(name) : undefined,
+  ])
+  if (!lab) await fetchLabs()
+  return opener
+}
+
+/** From now on, the address and the saved run follow the run. */
+function activateEntry({ entryId, saved, isCurrent }: Visit): void {
+  if (!isCurrent() || isEmbedded) return
+  setActiveHistoryEntry(entryId)
+  // The address of a restored run may be only the lab's, which opens the lesson.
+  if (saved) updateUrl()
+}
+
+/** Opens the visit's run, which is the saved one if `isRestored`, and otherwise the link's. */
+function showRun(visit: Visit, opened: ReadLab, isRestored: boolean): void {
+  const { link, saved } = visit
+  const { lab } = opened.shared.scenario
+  const isPlay = (saved ? `#${saved.run}` : link).split('?')[0] === `#/${lab}/${PLAY}`
+  if (isPlay && !saved && !link.includes('?')) {
+    selectView(lab, '')
+    closeSideTool()
+    setPreferences({ resultsTab: 'charts' })
   }
-  if (navigationId !== navigationCount) return
-  const { labs } = useLoadedLabs.getState()
-  const before = saved && parseSavedRun(saved, labs)
-  const opened = before?.kind === 'lab' ? before : readLink(link, labs)
-  const activate = (): void => {
-    if (navigationId !== navigationCount || isEmbedded) return
-    setActiveHistoryEntry(entryId)
-    // The address of a restored run may be only the lab's, which opens the lesson.
-    if (saved) updateUrl()
+  const options = { ...parseDisplayOptions(link), ...(saved && { speed: undefined, picture: undefined }) }
+  const play = saved?.playing ?? options.playing ?? opened.shared.position === undefined
+  const openOptions = { ...(isRestored && saved), play, captionAt: options.captionAt }
+  void showLab(opened, openOptions, isPlay ? PLAY : undefined).then(() => finishOpening(visit, options))
+  applyDisplayOptions(options)
+  setUndoHistory(saved && readUndoHistory(saved, useLoadedLabs.getState().labs))
+  const { lab: shown } = useSession.getState()
+  if (shown && !saved && options.playing) setLeadIn(describeLeadIn(shown, opened.shared, options.speed ?? 1))
+}
+
+/** Opens what needs the run's first frame: Why and the walkthrough. */
+async function finishOpening(visit: Visit, { since, walkthrough, why }: DisplayOptions): Promise<void> {
+  if (visit.isCurrent() && why !== undefined && !isEmbedded) openSharedWhy(why)
+  if (visit.isCurrent() && walkthrough) {
+    // The walkthrough's link stays in the address, but the user can leave before it has loaded.
+    if (!isEmbedded) saveRunAs(visit.entryId)
+    await openWalkthrough({ incident: walkthrough, since, isShared: true })
   }
-  if (openLesson) {
-    usePage.setState({ page: { kind: 'lab' } })
-    void openLesson({ link, saved, opened }).then(activate)
-  } else if (opened.kind === 'lab' && !isEmbedded && /[?&](task|challenge)=/.test(link)) {
-    usePage.setState({ page: { kind: 'task', lab: opened.shared.scenario.lab } })
-  } else if (opened.kind === 'lab') {
-    const { lab } = opened.shared.scenario
-    const isPlay = (saved ? `#${saved.run}` : link).split('?')[0] === `#/${lab}/${PLAY}`
-    if (isPlay && !saved && !link.includes('?')) {
-      selectView(lab, '')
-      closeSideTool()
-      setPreferences({ resultsTab: 'charts' })
-    }
-    // A run that this tab has saved is newer than its address.
-    const options = { ...parseDisplayOptions(link), ...(saved && { speed: undefined, picture: undefined }) }
-    const play = saved?.playing ?? options.playing ?? opened.shared.position === undefined
-    void showLab(
-      opened,
-      { ...(opened === before && saved), play, captionAt: options.captionAt },
-      isPlay ? PLAY : undefined,
-    ).then(async () => {
-      if (navigationId === navigationCount && options.why !== undefined && !isEmbedded) openSharedWhy(options.why)
-      if (navigationId === navigationCount && options.walkthrough) {
-        // The walkthrough's link stays in the address, but the user can leave before it has loaded.
-        if (!isEmbedded) saveRunAs(entryId)
-        await openWalkthrough({ incident: options.walkthrough, since: options.since, isShared: true })
-      }
-      activate()
-    })
-    applyDisplayOptions(options)
-    setUndoHistory(saved && readUndoHistory(saved, labs))
-    const { lab: shown } = useSession.getState()
-    if (shown && !saved && options.playing) setLeadIn(describeLeadIn(shown, opened.shared, options.speed ?? 1))
-  } else if (isEmbedded) usePage.setState({ page: { kind: 'unknown', name: link, near: [] } })
-  else if (opened.kind === 'home') void showHome()
-  else if (opened.kind === 'symptom') showSymptom(opened.name)
-  else if (opened.kind === 'page') usePage.setState({ page: { kind: opened.page } })
-  else usePage.setState({ page: opened })
+  activateEntry(visit)
+}
+
+function showOtherPage(target: Exclude<LinkTarget, { kind: 'lab' }>, link: string): void {
+  if (isEmbedded) usePage.setState({ page: { kind: 'unknown', name: link, near: [] } })
+  else if (target.kind === 'home') void showHome()
+  else if (target.kind === 'symptom') showSymptom(target.name)
+  else usePage.setState({ page: target.kind === 'page' ? { kind: target.page } : target })
 }
 
 /** Pages read their own fields from the address, so it is repaired in place. */

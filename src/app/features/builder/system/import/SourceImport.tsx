@@ -31,22 +31,18 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
   const [sampling, setSampling] = useState('')
   const [keepPaths, setKeepPaths] = useState(false)
   const { choices, setChoices } = useChoices(useMemo(() => ({ files, merges, text }), [files, merges, text]))
-  const percent = sampling.trim() === '' ? undefined : Number(sampling)
-  const isSamplingValid = percent === undefined || (percent > 0 && percent <= 100)
-  const { progress, read } = useSources({
-    files,
-    text,
-    keepPaths,
-    samplingRate: percent && isSamplingValid ? percent / 100 : undefined,
-  })
+  const { isValid: isSamplingValid, rate: samplingRate } = readSampling(sampling)
+  const { progress, read } = useSources({ files, text, keepPaths, samplingRate })
+  const sources = read && 'graphs' in read ? read : undefined
   const current = merges ? running : undefined
   const built = useMemo(
-    () => (read && 'graphs' in read ? buildSystem(read.graphs, { current, choices, name: read.name }) : undefined),
-    [read, current, choices],
+    () => sources && buildSystem(sources.graphs, { current, choices, name: sources.name }),
+    [sources, current, choices],
   )
   const system = built && 'text' in built ? built : undefined
   const { checks, problem, result } = useTraceCheck(system?.text, system?.evidence)
-  const skipped = (read && 'graphs' in read && read.skipped) || []
+  const skipped = sources?.skipped ?? []
+  const outline = built?.outline
   const failed =
     error ?? problem ?? (isSamplingValid ? undefined : 'The sampling rate must be above 0% and at most 100%.')
   const outcome = system ? { ...system, text: result ?? system.text } : read && 'failed' in read ? read : built
@@ -64,7 +60,7 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
         {(sampling !== '' || (read && 'kinds' in read && read.kinds.includes('traces'))) && (
           <SamplingField value={sampling} isValid={isSamplingValid} onChange={setSampling} />
         )}
-        {(keepPaths || (read && 'graphs' in read && read.graphs.some(({ hidesPaths }) => hidesPaths))) && (
+        {(keepPaths || sources?.graphs.some(({ hidesPaths }) => hidesPaths)) && (
           <PathsField keepsPaths={keepPaths} onChange={setKeepPaths} />
         )}
         {progress !== undefined && files.length > 0 && (
@@ -76,21 +72,17 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
       <ImportPreview
         outcome={failed === undefined ? outcome : { failed }}
         text={text}
-        graph={
-          built?.outline && (
-            <GraphReview text={system?.text} outline={built.outline} choices={choices} onChange={setChoices} />
-          )
-        }
+        graph={outline && <GraphReview text={system?.text} outline={outline} choices={choices} onChange={setChoices} />}
         findings={
           <>
             <List title={`Skipped ${formatCount(skipped.length, 'files')}`} items={skipped} />
-            {read && 'graphs' in read && <ScaleOffer graphs={read.graphs} onAccept={setSampling} />}
+            {sources && <ScaleOffer graphs={sources.graphs} onAccept={setSampling} />}
             <TraceChecks checks={checks} />
-            {built?.outline && <PossibleCalls outline={built.outline} choices={choices} onChange={setChoices} />}
+            {outline && <PossibleCalls outline={outline} choices={choices} onChange={setChoices} />}
           </>
         }
       >
-        {built?.outline && <OutlineEditor outline={built.outline} choices={choices} onChange={setChoices} />}
+        {outline && <OutlineEditor outline={outline} choices={choices} onChange={setChoices} />}
       </ImportPreview>
       <ImportButtons
         label={merges ? 'Merge' : 'Create system'}
@@ -100,6 +92,13 @@ export function SourceImport({ error, files, onClose, onImported, running, text 
       />
     </>
   )
+}
+
+/** Converts the typed percentage to a ratio. An empty or invalid field gives none. */
+function readSampling(text: string): { readonly isValid: boolean; readonly rate: number | undefined } {
+  const percent = Number(text)
+  const isInRange = percent > 0 && percent <= 100
+  return { isValid: isInRange || text.trim() === '', rate: isInRange ? percent / 100 : undefined }
 }
 
 /** The user's choices. Chosen entry points replace all others, so they last only as long as the `input` stays the same. */
