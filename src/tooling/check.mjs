@@ -36,7 +36,7 @@ const linters = (paths) => [
 
 /** @type {readonly Check[]} */
 const checks = [
-  { name: 'types', tool: 'typescript tsc', args: ['--project', 'tsconfig.src.json', '--checkers', '1'] },
+  { name: 'types', tool: 'typescript tsc', args: ['--checkers', '1'] },
   ...linters(),
   {
     name: 'layers',
