@@ -44,16 +44,25 @@ function expandTarget(target) {
   return files.map((file) => file.replaceAll('\\', '/').replace(/^\.\//, ''))
 }
 
+/** Whether a test needs more of Vitest than `runner.mjs` offers. */
+const needsVitest = (/** @type {string} */ test) =>
+  test.startsWith('tests/app/') ||
+  /@vitest-environment|\bvi\.|\b(before|after)(Each|All)\b|Snapshot\(/.test(readFileSync(test, 'utf8'))
+
 /**
  * @param {readonly string[]} targets
+ * @param {readonly string[]} tests
  * @param {boolean} isSampled
  */
-const configureStryker = (targets, isSampled) => ({
+const configureStryker = (targets, tests, isSampled) => ({
   mutate: targets,
-  testRunner: 'vitest',
+  testRunner: tests.some(needsVitest) ? 'vitest' : 'loaded',
+  // Node.js never frees a module, and some mutants load all of them again.
+  maxTestRunnerReuse: 100,
   vitest: { configFile: 'src/tooling/mutation/vitest.config.mjs', related: false },
   plugins: [
     join(FOLDER, 'node_modules/@stryker-mutator/vitest-runner/dist/src/index.js'),
+    resolve('src/tooling/mutation/runner.mjs'),
     resolve('src/tooling/mutation/sample.mjs'),
     resolve('src/tooling/mutation/prose.mjs'),
   ],
@@ -90,7 +99,7 @@ async function main() {
   await ensureInstalled()
   await installStryker()
   const config = join(FOLDER, 'stryker.json')
-  writeFileSync(config, JSON.stringify(configureStryker(targets, sample !== undefined)))
+  writeFileSync(config, JSON.stringify(configureStryker(targets, tests, sample !== undefined)))
   rmSync(REPORT, { force: true })
   const env = {
     MUTATION_TESTS: JSON.stringify(tests),
