@@ -8,9 +8,10 @@ import { labFiles } from '../src/tooling/new-lab.mjs'
 type Files = Readonly<Record<string, string>>
 
 /** Each module is either `name.ts` or a folder with `name/index.ts`. */
-const requiredModules = ['params', 'acts', 'model', 'probes', 'charts', 'diagrams', 'presets', 'captions', 'tools']
+const requiredModules = ['params', 'acts', 'model', 'probes', 'charts', 'diagrams', 'presets', 'captions']
 const modules = [
   ...requiredModules,
+  'tools',
   'play',
   'tracks',
   'experiment',
@@ -24,7 +25,7 @@ const modules = [
   'solution',
   'view/data',
 ]
-const requiredFiles = ['lab.ts', 'about.md', 'beats.ts', 'course/steps.ts', 'course/challenges.ts']
+const requiredFiles = ['lab.ts', 'about.md', 'beats.ts']
 const otherEntries = [...requiredFiles, 'comparison.ts', 'course', 'View.tsx', 'view']
 
 /** The module that defines each field of the lab contract. */
@@ -44,10 +45,9 @@ const fieldModules: Partial<Record<keyof AnyLab, string>> = {
   presets: 'presets',
   play: 'play',
   warnings: 'warnings',
-  caption: 'captions',
-  account: 'captions',
-  evidence: 'captions',
-  followUpStats: 'captions',
+  condition: 'captions',
+  news: 'captions',
+  explanations: 'captions',
   describeEvent: 'captions',
   solutions: 'solution',
   views: 'view/data',
@@ -85,7 +85,16 @@ function checkFields(source: string): readonly string[] {
   })
 }
 
-const checkLayout = (files: Files) => [...checkPaths(Object.keys(files)), ...checkFields(files['lab.ts'] ?? '')]
+const checkLesson = (files: Files): readonly string[] =>
+  'course/steps.ts' in files === files['lab.ts']?.includes('hasLesson: false')
+    ? ['hasLesson must be false exactly if course/steps.ts is missing']
+    : []
+
+const checkLayout = (files: Files) => [
+  ...checkPaths(Object.keys(files)),
+  ...checkFields(files['lab.ts'] ?? ''),
+  ...checkLesson(files),
+]
 
 function readLab(id: string): Files {
   const paths = readdirSync(`src/labs/${id}`, { recursive: true, encoding: 'utf8' }).filter((path) =>
@@ -123,7 +132,9 @@ test.each([
   ['theory/index.ts is missing', adding('theory/formulas.ts')],
   ['solution/index.ts is missing', adding('solution/bulkhead.ts')],
   ['acts.ts is missing', removing('acts.ts')],
-  ['course/steps.ts is missing', removing('course/steps.ts')],
+  ['hasLesson must be false exactly if course/steps.ts is missing', adding('course/steps.ts')],
+  ['hasLesson must be false exactly if course/steps.ts is missing', editing('hasLesson: false,', '')],
+  ['condition must be imported from captions', editing('  condition,', '  condition: () => calm,')],
   ['about.md is missing', removing('about.md')],
   ['probes must be imported from probes', editing('./probes.ts', './charts.ts')],
   ['acts must be imported from acts', editing('  acts,', '  acts: { burst },')],

@@ -271,9 +271,11 @@ export interface Lab<
   readonly interceptions?: (world: World) => readonly Interception[]
   /** Describes an event for the log and the causal chain: "Request 12 was sent". */
   readonly describeEvent: (event: Event) => string | undefined
-  /** Loads `tools.ts`. */
+  /** False if the lab has no `course/steps.ts`. The page then offers no lesson, without having to look for one. */
+  readonly hasLesson?: false
+  /** Loads `tools.ts`, if there is one. */
   readonly loadTools: () => Promise<LabTools<NoInfer<P>>>
-  /** Loads `course/challenges.ts`. The catalog finds the rest of the course by name. */
+  /** Loads `course/challenges.ts`, if there is one. The catalog finds the rest of the course by name. */
   readonly loadChallenges: () => Promise<readonly Challenge<NoInfer<P>>[]>
 }
 

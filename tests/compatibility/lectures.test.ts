@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest'
 import { findOpeningSlide, readProgram } from '../../src/app/state/lecture/address.ts'
 import { listSlides } from '../../src/app/state/lecture/slides.ts'
-import { labIds } from '../../src/labs/catalog.ts'
 import { withDisplayOptions } from '../../src/scenario/sharing/bookmark.ts'
+import { labsWithLesson } from '../lessons/load.ts'
 import { loadFixtures } from './fixtures.ts'
 
 /** The key of the lesson step at which a lab's link with this `slide` opens, or `handover` for the last slide. */
@@ -30,7 +30,9 @@ const releases = await loadFixtures('lectures', async () => ({
     since: '1000',
     slide: 2,
   }),
-  lessons: Object.fromEntries(await Promise.all(labIds.map(async (lab) => [lab, await listSlideRanges(lab)] as const))),
+  lessons: Object.fromEntries(
+    await Promise.all(labsWithLesson.map(async (lab) => [lab, await listSlideRanges(lab)] as const)),
+  ),
 }))
 
 describe.each(releases)('lectures of %s', (_, { incident, lessons }) => {

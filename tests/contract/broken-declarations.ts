@@ -69,7 +69,7 @@ export const brokenDeclarations: readonly RuleViolationCase[] = [
   },
   {
     rule: 'the lab has all required content',
-    message: /it has 0 presets, not 3 to 10/,
+    message: /it has 0 presets, not 1 to 10/,
     lab: { ...toyLab, presets: [] },
   },
   {

@@ -103,12 +103,12 @@ export const declarationRules: readonly ContractRule[] = [
     name: 'the lab has all required content',
     *violations({ lab }) {
       const counts: readonly (readonly [string, number, number, number])[] = [
-        ['presets', lab.presets.filter(({ key }) => !isFreePlay(lab, key)).length, 3, 10],
-        ['challenges', lab.challenges.length, 2, 4],
+        ['presets', lab.presets.filter(({ key }) => !isFreePlay(lab, key)).length, 1, 10],
+        ['challenges', lab.challenges.length, 0, 4],
         ['diagrams', lab.diagrams.length, 1, 6],
         ['charts at once', Math.max(...lab.presets.map((preset) => chartsShown(lab, preset))), 1, 9],
         ['invariants', lab.invariants.length, 1, 8],
-        ['exporters', lab.exporters.length, 1, 8],
+        ['exporters', lab.exporters.length, 0, 8],
         ['omissions', lab.omissions.length, 1, 8],
       ]
       for (const [what, count, min, max] of counts) {

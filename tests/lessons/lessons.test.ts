@@ -4,6 +4,7 @@ import { loadLesson } from './load.ts'
 import { checkOutline, checkStep } from './step-rules.ts'
 
 for (const lab of [...(await loadLabs()), await loadSystemLab()]) {
+  if (lab.hasLesson === false) continue
   const lesson = await loadLesson(lab.id)
   describe(lab.id, () => {
     test('the lesson has a valid outline', () => {

@@ -1,5 +1,9 @@
+import { existsSync } from 'node:fs'
 import type { Lesson } from '../../src/contract/lesson-step.ts'
-import { labFolder } from '../../src/labs/catalog.ts'
+import { labFolder, labIds } from '../../src/labs/catalog.ts'
+
+/** The labs that have a lesson. */
+export const labsWithLesson = labIds.filter((id) => existsSync(`src/labs/${id}/course/steps.ts`))
 
 /** Loads a lab's lesson by file name, as the page does. Rejects if the lab has none. */
 export async function loadLesson(id: string): Promise<Lesson> {

@@ -4,14 +4,14 @@ import { runDemonstration } from '../../src/course/check/demonstration.ts'
 import { claimHolds, fillResultText } from '../../src/course/model/claim.ts'
 import { buildScenario, withBaseline } from '../../src/course/model/recipe.ts'
 import { findMove, recipeAfterMove } from '../../src/course/model/step-move.ts'
-import { lesson as templateLesson } from '../tooling/lab-template/course/steps.ts'
 import { templateLab as lab } from '../tooling/lab-template/lab.ts'
+import { lesson as exampleLesson } from './example-lesson.ts'
 import { checkOutline, checkStep } from './step-rules.ts'
 
-const lesson: Lesson = templateLesson
+const lesson: Lesson = exampleLesson
 const [first, predicting, step] = lesson.steps as [LessonStep, LessonStep, LessonStep]
 
-test('the lesson of a generated lab is valid', () => {
+test('the example lesson for a generated lab is valid', () => {
   expect([...checkOutline(lab, lesson), ...lesson.steps.flatMap((each) => [...checkStep(lab, each)])]).toEqual([])
 })
 

@@ -45,6 +45,7 @@ test.each(diagrams.filter(({ file }) => file !== 'hysteresis.own.json'))(
   async ({ file, lab, diagram }) => {
     const drawings: PrerenderedDrawing[] = JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8'))
     const reserved = diagram.reserves ?? []
+    if (lab.hasLesson === false) return
     const { lesson }: { lesson: Lesson } = await import(`../../../src/labs/${lab.id}/course/steps.ts`)
     const layouts = lesson.steps.flatMap(({ scenario, screen }) => {
       const { params } = buildScenario(lab, scenario)

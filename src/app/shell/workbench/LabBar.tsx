@@ -110,9 +110,11 @@ export function LabBar({
           <RunTab lab={lab} tab="play" current={tab} href={playLink(lab.id)}>
             {workbenchOf(lab).tab}
           </RunTab>
-          <RunTab lab={lab} tab="lesson" current={tab} href={lessonLink(lab.id)}>
-            Lesson
-          </RunTab>
+          {lab.hasLesson !== false && (
+            <RunTab lab={lab} tab="lesson" current={tab} href={lessonLink(lab.id)}>
+              Lesson
+            </RunTab>
+          )}
           <PracticeTab lab={lab.id} place={place} />
         </nav>
       )}

@@ -9,8 +9,8 @@ import { exportResilience4j } from './resilience4j.ts'
 import type { BreakerExportSettings } from './translation.ts'
 
 /**
- * The exporters whose files each setting can change. The compiler asks for a new setting here, and a test compares the list with the
- * exported files. If an exporter cannot write a setting that matters, add a check to `limitations.ts`.
+ * The exporters whose files each setting can change. The compiler asks for a new setting here, and a test compares the
+ * list with the exported files. If an exporter cannot write a setting that matters, add a check to `limitations.ts`.
  *
  * @internal
  */

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import type { LessonTopic, Topic } from '../../../../src/app/state/lecture/slide.ts'
 import { fillSettings, listSlides } from '../../../../src/app/state/lecture/slides.ts'
 import { splitThoughts } from '../../../../src/app/state/lecture/thoughts.ts'
-import { labIds, loadLab } from '../../../../src/labs/catalog.ts'
-import { loadLesson } from '../../../lessons/load.ts'
+import { loadLab } from '../../../../src/labs/catalog.ts'
+import { labsWithLesson, loadLesson } from '../../../lessons/load.ts'
 
 const loadTopic = async (id: string): Promise<LessonTopic> => ({
   kind: 'lesson',
@@ -31,7 +31,7 @@ describe('a long text', () => {
   })
 })
 
-test.each(labIds)('the slides of %s have every word of its steps’ texts and results, in order', async (id) => {
+test.each(labsWithLesson)('the slides of %s have every word of its steps’ texts and results, in order', async (id) => {
   const { lab, lesson } = await loadTopic(id)
   for (const step of lesson.steps) {
     const slides = await listStepSlides(id, step.key)
@@ -86,7 +86,7 @@ test('a solution names its faults and settings', async () => {
   expect(texts).toEqual(['Crash client 1 at 2 s.', expect.stringMatching(/^Set .*TTL.* to \*\*6\ss\*\*\.$/)])
 })
 
-test.each(labIds)('no slide of %s names a figure or a button that it lacks', async (id) => {
+test.each(labsWithLesson)('no slide of %s names a figure or a button that it lacks', async (id) => {
   const absent = {
     picture: /[Tt]he (diagram|chart)/,
     pair: /[Tt]he (diagram|chart)/,

@@ -10,7 +10,7 @@ import {
   describeTime,
   isAt,
   isRequired,
-  listOutline,
+  listExercises,
   type OutlinePlace,
 } from './outline.ts'
 
@@ -19,7 +19,7 @@ const lastLinks = new Map<string, string>()
 
 /** The link to the task that the learner left, or to the first open one. */
 export function findPracticeLink(lab: string): string {
-  const [, ...items] = listOutline(lab, useProgress.getState())
+  const items = listExercises(lab, useProgress.getState())
   return lastLinks.get(lab) ?? (items.find(({ done }) => !done) ?? items[0])?.link ?? '#/course'
 }
 
@@ -31,8 +31,7 @@ export default function PracticeTab({
   readonly lab: string
   readonly place: OutlinePlace | undefined
 }) {
-  // The lesson has a tab of its own.
-  const [, ...items] = listOutline(lab, useProgress())
+  const items = listExercises(lab, useProgress())
   const current = place && items.find((item) => isAt(item, place))?.link
   useEffect(() => {
     if (current) lastLinks.set(lab, current)
@@ -50,6 +49,7 @@ export default function PracticeTab({
       </small>
     </>
   )
+  if (items.length === 0) return null
   if (!current) {
     return (
       <a className="lab-tab" href={findPracticeLink(lab)} aria-label={label}>

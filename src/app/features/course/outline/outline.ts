@@ -88,9 +88,16 @@ function toItem(lab: string, { tasks }: LabProgress, entry: OutlineEntry): Outli
 /** Lists a lab's lesson, and then its tasks and challenges in order of difficulty. */
 export function listOutline(lab: string, progress: Progress): readonly OutlineItem[] {
   const own = selectLabProgress(progress, lab)
-  const [lesson = { ...LESSON, title: 'Lesson', minutes: 0 }, ...exercises] = outline[lab] ?? []
-  return [toLessonItem(lab, own, lesson), ...exercises.map((entry) => toItem(lab, own, entry))]
+  return (outline[lab] ?? []).map((entry) => (isLesson(entry) ? toLessonItem : toItem)(lab, own, entry))
 }
+
+/** Lists a lab's tasks and challenges. */
+export const listExercises = (lab: string, progress: Progress): readonly OutlineItem[] =>
+  listOutline(lab, progress).filter((item) => !isLesson(item))
+
+const isLesson = ({ kind }: OutlineEntry): boolean => kind === LESSON.kind
+
+export const hasLesson = (lab: string): boolean => outline[lab]?.some(isLesson) ?? false
 
 /** Names an item's state, unless the learner has not touched it. */
 export const describeItem = ({ done, started }: OutlineItem): 'Done' | 'Started' | undefined =>
@@ -125,13 +132,15 @@ export function findNextStep(
 ): Pick<OutlineItem, 'label' | 'link'> {
   const items = listOutline(lab, progress)
   const index = items.findIndex((item) => isAt(item, place))
-  const open = [...items.slice(index + 1), ...items.slice(1, Math.max(0, index))].find(({ done }) => !done)
+  const open = [...items.slice(index + 1), ...items.slice(0, Math.max(0, index))].find(
+    (item) => !item.done && !isLesson(item),
+  )
   if (open?.kind === 'code') return { label: `Next: ${WRITE_THE_CODE}`, link: open.link }
   if (open) {
     const label = open.kind === 'task' ? `Next task: ${open.key}` : 'Next challenge:'
     return { label: `${label} ${open.title}`, link: open.link }
   }
-  const [lesson] = items
+  const lesson = items.find(isLesson)
   if (index > 0 && lesson?.started && !lesson.done) return { label: 'Next: Finish the lesson', link: lesson.link }
   return findNextLab(lab)
 }

@@ -21,6 +21,7 @@ export function getLabStatus(id: string, progress: Progress, notebook: Notebook)
   const items = listOutline(id, progress)
   if (!opened && tourStep < 0 && !items.some(({ done }) => done)) return { stage: 'new', label: 'Not started', items }
   const required = items.filter(isRequired)
+  if (required.length === 0) return { stage: 'finished', label: 'Opened', items }
   return { stage: required.every(({ done }) => done) ? 'finished' : 'started', label: describeOutline(required), items }
 }
 

@@ -1,10 +1,11 @@
 import { useState } from 'react'
 import { presentLink } from '../../sharing/present/present-run.ts'
 import { listLabs } from '../../site/catalog/lab-list.ts'
+import { hasLesson } from '../outline/outline.ts'
 
 /** Starts the lecture of any lesson. */
 export function PresentLesson() {
-  const labs = listLabs([])
+  const labs = listLabs([]).filter(({ id }) => hasLesson(id))
   const [lab, setLab] = useState(labs[0]?.id)
   return (
     <section aria-labelledby="present-lesson">

@@ -107,7 +107,8 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
         <h3 className="unseen">{lab.question}</h3>
       ) : (
         <h3 className="headline">
-          <Explained text={purpose || lab.question} /> {purpose && <a href={lessonLink(lab.id)}>Lesson</a>}
+          <Explained text={purpose || lab.question} />{' '}
+          {purpose && lab.hasLesson !== false && <a href={lessonLink(lab.id)}>Lesson</a>}
         </h3>
       )}
       <p id="play-hint-text" className={next && 'play-conclusion'}>

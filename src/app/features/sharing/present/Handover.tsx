@@ -12,7 +12,7 @@ import { playLink } from '../../../state/page/lab-links.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { useProgress } from '../../../state/storage/progress.ts'
 import { LocalLinkNote } from '../../../ui/LocalLinkNote.tsx'
-import { listOutline } from '../../course/outline/outline.ts'
+import { listExercises } from '../../course/outline/outline.ts'
 import { SlideTitle } from './SlideParts.tsx'
 
 /** A longer URL produces a QR code that is too dense to scan across a room. */
@@ -70,7 +70,7 @@ export function Handover({ slide }: { readonly slide: Slide }) {
   const isLoading = useLecture(({ status }) => status === 'loading')
   const open = useSession(({ lab }) => lab?.id ?? '')
   const lab = topic.kind === 'lesson' ? topic.lab.id : (labIdInLink(topic.bookmark?.link ?? '') ?? open)
-  const [, exercise] = listOutline(lab, useProgress.getState())
+  const [exercise] = listExercises(lab, useProgress.getState())
   const steps = [
     FIRST_STEPS[topic.kind],
     ...(topic.kind === 'lesson' ? [] : ['Change a setting, and see what that does.']),

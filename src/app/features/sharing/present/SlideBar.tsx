@@ -52,7 +52,7 @@ export function SlideBar({ lecture }: { readonly lecture: Lecture }) {
           {selectSlide(outer)?.kind === 'run' ? 'Back to the run' : 'Back to the slides'}
         </button>
       )}
-      {isLive && !outer && lab && labIds.includes(lab.id) && (
+      {isLive && !outer && lab && labIds.includes(lab.id) && lab.hasLesson !== false && (
         <button
           type="button"
           className={isUntouched ? 'button primary' : 'button plain'}

@@ -46,9 +46,11 @@ export function PlayPoster({ lab }: { readonly lab: AnyLab }) {
           <span className="lab-tab" aria-current="page">
             {workbenchOf(lab).tab}
           </span>
-          <a className="lab-tab" href={lessonLink(lab.id)}>
-            Lesson
-          </a>
+          {lab.hasLesson !== false && (
+            <a className="lab-tab" href={lessonLink(lab.id)}>
+              Lesson
+            </a>
+          )}
           <a className="lab-tab" href={`#/course?item=${lab.id}`}>
             Practice
           </a>

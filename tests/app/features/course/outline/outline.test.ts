@@ -12,6 +12,7 @@ import { tasks as titles } from '../../../../../src/app/features/course/practice
 import { EVENING_STOPS } from '../../../../../src/app/state/page/evening.ts'
 import { designOf } from '../../../../../src/contract/design/design-slot.ts'
 import type { AnyLab } from '../../../../../src/contract/lab.ts'
+import type { Lesson } from '../../../../../src/contract/lesson-step.ts'
 import { checkTask } from '../../../../../src/course/check/task-check.ts'
 import { withDesignChallenges } from '../../../../../src/course/model/design-challenge.ts'
 import type { CourseTask } from '../../../../../src/course/model/task-kinds.ts'
@@ -27,7 +28,7 @@ const NO_PROGRESS = { labs: {}, left: { lab: '', link: '', at: 0 } }
 const labs = await Promise.all(
   (await loadAllLabsWithTools()).map(async (lab) => ({
     lab,
-    lesson: await loadLesson(lab.id),
+    lesson: lab.hasLesson === false ? undefined : await loadLesson(lab.id),
     tasks: withDesignChallenges(lab, await loadAllTasks(lab.id)),
   })),
 )
@@ -53,6 +54,18 @@ function toEntry(lab: AnyLab, task: CourseTask): OutlineEntry {
   }
 }
 
+function toLessonEntry(lesson: Lesson): OutlineEntry {
+  const steps = lesson.steps.filter(({ isOptional }) => !isOptional)
+  const evening = { steps: steps.map(({ key }) => key).join(' '), minutes: estimateLesson({ ...lesson, steps }) }
+  return {
+    kind: 'lesson',
+    key: '',
+    title: 'Lesson',
+    minutes: estimateLesson(lesson),
+    ...(steps.length < lesson.steps.length && { evening }),
+  }
+}
+
 /** Orders a lab's items by difficulty: warm-ups, numbered tasks, challenges from short to long, and the code. */
 function outlineOf({ lab, lesson, tasks }: (typeof labs)[number]): readonly OutlineEntry[] {
   const entries = tasks.map((task) => toEntry(lab, task))
@@ -69,16 +82,8 @@ function outlineOf({ lab, lesson, tasks }: (typeof labs)[number]): readonly Outl
   // A design challenge starts from the solution of the one before it, so it cannot come earlier.
   const rankOf = (entry: OutlineEntry): number =>
     Math.max(entry.minutes, ...designs.slice(0, designs.indexOf(entry) + 1).map(({ minutes }) => minutes))
-  const steps = lesson.steps.filter(({ isOptional }) => !isOptional)
-  const evening = { steps: steps.map(({ key }) => key).join(' '), minutes: estimateLesson({ ...lesson, steps }) }
   return [
-    {
-      kind: 'lesson',
-      key: '',
-      title: 'Lesson',
-      minutes: estimateLesson(lesson),
-      ...(steps.length < lesson.steps.length && { evening }),
-    },
+    ...(lesson ? [toLessonEntry(lesson)] : []),
     ...ofKind('design').filter(isWarmUp),
     ...ofKind('task'),
     ...[...challenges, ...designs].sort((a, b) => rankOf(a) - rankOf(b)),

@@ -6,8 +6,7 @@ import { getLabStatus } from '../../../../../src/app/features/course/practice/pr
 import { recordGoalMet, recordStepVisit } from '../../../../../src/app/state/storage/lesson-progress.ts'
 import { useProgress } from '../../../../../src/app/state/storage/progress.ts'
 import type { LabProgress, Progress } from '../../../../../src/course/answers/progress.ts'
-import { labIds } from '../../../../../src/labs/catalog.ts'
-import { loadLesson } from '../../../../lessons/load.ts'
+import { labsWithLesson, loadLesson } from '../../../../lessons/load.ts'
 
 const progressOf = (lab: Partial<LabProgress>): Progress => ({
   labs: { 'circuit-breaker': lab },
@@ -86,6 +85,6 @@ test('the reflection is finished when all four questions have text', () => {
 })
 
 test('each lab’s goal is the goal of its lesson', async () => {
-  for (const id of labIds) expect(learningGoalOf(id), id).toBe((await loadLesson(id))?.goal)
+  for (const id of labsWithLesson) expect(learningGoalOf(id), id).toBe((await loadLesson(id))?.goal)
   expect(learningGoalOf('circuit-breaker')).toMatch(/breaker/)
 })

@@ -1,7 +1,7 @@
-import type { Lesson } from '../../../../src/contract/lesson-step.ts'
-import type { params } from '../params.ts'
+import type { Lesson } from '../../src/contract/lesson-step.ts'
+import type { params } from '../tooling/lab-template/params.ts'
 
-/** The stepped lesson. Print it with measured numbers by running `npm run lesson` with the lab's id. */
+/** A valid lesson for the lab that `npm run new-lab` generates. */
 export const lesson: Lesson<typeof params> = {
   goal: 'Explain how a concurrency limit contains a slow service, and choose a limit.',
   steps: [
@@ -58,7 +58,7 @@ export const lesson: Lesson<typeof params> = {
       key: 'cost',
       title: 'The cost: rejected bursts',
       text: 'The service is healthy and the load is low, but 10 requests arrive together at 2 s.',
-      scenario: { preset: 'burst' },
+      scenario: { set: { rate: 2 }, keepActs: false, acts: [{ at: 2000, do: 'burst' }] },
       pauseAt: { at: 4000 },
       screen: { metrics: ['rejected'] },
       prediction: {
