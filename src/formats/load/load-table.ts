@@ -1,10 +1,21 @@
+import { groupBy } from '../../base/group-by.ts'
 import type { ImportFailure } from '../../contract/tools.ts'
 import { parseNumberColumn } from '../syntax/numbers.ts'
 import type { Row } from '../syntax/table.ts'
+import { findLabelColumns } from './label-columns.ts'
 import { selectLoadColumns } from './load-columns.ts'
 import { parseRequestTable } from './load-log.ts'
 import { inferQuantity, statedTimeUnit } from './quantity-name.ts'
-import { type Column, describeLeftOut, filled, mostly, quoteNames, type RecordedSeries, type Series } from './series.ts'
+import {
+  type Column,
+  describeLeftOut,
+  filled,
+  mostly,
+  quoteNames,
+  type RecordedSeries,
+  type Series,
+  stepOf,
+} from './series.ts'
 import { findTimes } from './time-column.ts'
 
 /** Rows and column names. `names` is empty if there is no header. */
@@ -51,7 +62,7 @@ function readCloudWatchTable(rows: readonly Row[]): Table | undefined {
 
 /**
  * Splits rows into tables. Consecutive header rows are merged, a title row is skipped, and a later header starts a new
- * table, as in multi-panel exports.
+ * table, as in multi-panel exports. A table that was pasted twice counts once.
  */
 export function splitTables(rows: readonly Row[]): readonly Table[] {
   const download = readCloudWatchTable(rows)
@@ -70,7 +81,8 @@ export function splitTables(rows: readonly Row[]): readonly Table[] {
     else if (table) table.rows.push(row)
     else if (filled(row.cells).length > 1) tables.push({ names: [], rows: [row] })
   }
-  return tables
+  const contentOf = (table: Table): string => JSON.stringify([table.names, table.rows.map(({ cells }) => cells)])
+  return tables.length < 2 ? tables : [...groupBy(tables, contentOf).values()].map(([first]) => first!)
 }
 
 function columnsOf({ names, rows }: Table): readonly Column[] | ImportFailure {
@@ -90,11 +102,10 @@ function columnsOf({ names, rows }: Table): readonly Column[] | ImportFailure {
 
 const isText = ({ cells }: Column): boolean => filled(cells).length > 0 && !cells.some(looksNumeric)
 
-/** Returns each row's series name. If timestamps repeat, the text columns distinguish the interleaved series. */
-function seriesNames(columns: readonly Column[], seconds: readonly number[]): readonly string[] {
-  const texts = columns.filter(isText)
+/** Returns each row's series name. If timestamps repeat, the labels distinguish the interleaved series. */
+function seriesNames(labels: readonly Column[], seconds: readonly number[]): readonly string[] {
   const repeats = new Set(seconds).size < seconds.length
-  return seconds.map((_, i) => (repeats ? filled(texts.map(({ cells }) => cells[i] ?? '')).join(' ') : ''))
+  return seconds.map((_, i) => (repeats ? filled(labels.map(({ cells }) => cells[i] ?? '')).join(' ') : ''))
 }
 
 /** Whether a table is data, as opposed to configuration or source code that happens to contain a delimiter. */
@@ -132,12 +143,18 @@ function seriesIn(table: Table, separator: string, wanted: string | undefined): 
   if (log) return log
   const times = findTimes(columns, columns.filter(isText), separator)
   if ('failed' in times) return times
-  const rest = columns.filter((column) => !times.columns.includes(column))
+  const untimed = columns.filter((column) => !times.columns.includes(column))
+  const texts = untimed.filter(isText)
+  const codes = findLabelColumns(
+    untimed.filter((column) => !texts.includes(column) && column.name !== wanted),
+    seriesNames(texts, times.seconds).map((name, i) => `${times.seconds[i]} ${name}`),
+  )
+  const rest = untimed.filter((column) => !codes.includes(column))
   const numeric = rest.filter(({ cells }) => mostly(cells, (cell) => looksNumeric(cell) && !DATED.test(cell)))
   const selected = numeric.filter(({ name }) => name === wanted)
   const requests = selected.length > 0 ? selected : selectLoadColumns(numeric, separator)
   if ('failed' in requests) return requests
-  const names = seriesNames(rest, times.seconds)
+  const names = seriesNames([...texts, ...codes], times.seconds)
   const series = new Map<string, Series & { readonly points: Series['points'][number][] }>()
   const errors: string[] = []
   const notices = [...(table.notices ?? []), ...times.notices]
@@ -169,6 +186,7 @@ function seriesIn(table: Table, separator: string, wanted: string | undefined): 
       const item = series.get(name) ?? {
         name,
         quantity: quantityOf(column, name, perSecond),
+        ...(names[i] && { column: column.name }),
         points: [],
         raw: table.raw === true,
         isSelected: selected.length > 0 || name === wanted,
@@ -177,7 +195,18 @@ function seriesIn(table: Table, separator: string, wanted: string | undefined): 
       series.set(name, item)
     })
   }
-  return { series: [...series.values()], errors, notices }
+  return { series: withTableStep([...series.values()], codes.length > 0), errors, notices }
+}
+
+/** A series with fewer points does not show its own interval. */
+const MIN_POINTS_FOR_STEP = 3
+
+/** A rare label has no row at most times, and neither has a status code, so such series get their table's interval. */
+function withTableStep(series: readonly Series[], hasCodes: boolean): readonly Series[] {
+  const step = stepOf(series.flatMap(({ points }) => points).sort((a, b) => a.seconds - b.seconds))
+  const isSparse = ({ column, points }: Series): boolean =>
+    column !== undefined && (hasCodes || points.length < MIN_POINTS_FOR_STEP)
+  return series.map((item) => (isSparse(item) ? { ...item, step } : item))
 }
 
 /** A unit in the cells takes precedence over the column's name, which takes precedence over the series' name. */

@@ -140,7 +140,8 @@ function traceFrom({ points, errors, notices }: Rates): LoadResult {
   const start = points[0]?.seconds ?? 0
   const times: Millis[] = []
   const rates: number[] = []
-  for (const { seconds, value, location } of points) {
+  let isEmpty = true
+  for (const { seconds, value, location, isFiller } of points) {
     const time = Math.round((seconds - start) * 1000)
     const error = errorOf(value)
     if (error) bad.push(`${location}: ${error}`)
@@ -149,9 +150,10 @@ function traceFrom({ points, errors, notices }: Rates): LoadResult {
     else {
       times.push(time)
       rates.push(value)
+      if (!isFiller) isEmpty = false
     }
   }
-  if (times.length === 0) return { failed: `No point could be read. ${describeIgnored(bad)}`.trim() }
+  if (isEmpty) return { failed: `No point could be read. ${describeIgnored(bad)}`.trim() }
   if (bad.length > 0) messages.push(describeIgnored(bad))
   messages.push(...describeGap(times))
   return downsample({ times: times.map((time) => time - (times[0] as number)), rates }, messages)

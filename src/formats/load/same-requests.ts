@@ -9,14 +9,22 @@ interface Named {
 const STAGE_WORDS_BY_RANK: readonly (readonly [rank: number, words: RegExp])[] = [
   [0, /^(?:sent|offered|incoming|arriv\w+|received|issued|started|submitted|attempted|generated)$/],
   [1, /^(?:actual|observed|measured|real|true|achieved|raw)$/],
-  [3, /^(?:complete[d]?|finished|processed|served|handled|answered|delivered|responses?|goodput|throughput)$/],
+  [
+    3,
+    /^(?:complete[d]?|finished|processed|served|handled|answered|delivered|accepted|admitted|allowed|responses?|goodput|throughput)$/,
+  ],
   [4, /^(?:target|pred\w*|forecast\w*|expected|planned|desired|estimated?|baseline|smooth\w*|rolling|lag\d*|yhat)$/],
 ]
+const ARRIVED_RANK = 0
 const NO_STAGE_RANK = 2
+const COMPLETED_RANK = 3
 const PLANNED_RANK = 4
 /** Words for a part of the requests, which the whole includes. */
-const SUBSET_WORDS =
-  /^(?:(?:un)?cached|cache|hits?|miss(?:es)?|slow|throttled|rejected|dropped|blocked|limited|unique)$/
+const SUBSET_WORDS = /^(?:(?:un)?cached|cache|hits?|miss(?:es)?|slow|unique)$/
+/** Words for requests that arrived, but were not completed. */
+const REJECTION_WORDS = /^(?:throttled|rejected|dropped|blocked|limited)$/
+/** A later stage can catch up on a backlog, but with this multiple of the arrivals it counts other requests. */
+const MAX_CATCH_UP = 1.5
 /** Dashboards round each value to three digits. */
 export const ROUNDING = 0.01
 /** Words that name the load or its unit, and so do not tell two sources apart. */
@@ -54,11 +62,23 @@ const sourceOf = (item: Named): string =>
 const namesLoad = (item: Named): boolean =>
   listWords(item).some((word) => rankOf(word) !== undefined || GENERIC_LOAD_WORDS.test(word))
 
+const hasWord = (item: Named, words: RegExp): boolean => listWords(item).some((word) => words.test(word))
+
+/** Whether two names of one source count different traffic, as real and generated requests do, and not two stages. */
+function isOtherTraffic<Item extends Named>(item: Item, earliest: Item, sizeOf: (item: Item) => number): boolean {
+  if (stageOf(earliest) !== ARRIVED_RANK || stageOf(item) === PLANNED_RANK) return false
+  if (hasWord(earliest, /^generated$/) && hasWord(item, /^(?:real|true)$/)) return true
+  return sizeOf(item) > MAX_CATCH_UP * sizeOf(earliest)
+}
+
 /** Of the stages at which one source's requests were counted, keeps the one that is closest to their arrival. */
-function keepEarliestStage<Item extends Named>(items: readonly Item[]): readonly Item[] {
+function keepEarliestStage<Item extends Named>(
+  items: readonly Item[],
+  sizeOf: (item: Item) => number,
+): readonly Item[] {
   const later = [...groupBy(items.filter(namesLoad), sourceOf).values()].flatMap((group) => {
-    const best = group.reduce((rank, item) => Math.min(rank, stageOf(item)), Infinity)
-    return group.filter((item) => stageOf(item) > best)
+    const earliest = group.reduce((best, item) => (stageOf(item) < stageOf(best) ? item : best))
+    return group.filter((item) => stageOf(item) > stageOf(earliest) && !isOtherTraffic(item, earliest, sizeOf))
   })
   const dropped = new Set(later)
   return items.filter((item) => !dropped.has(item))
@@ -75,24 +95,33 @@ export function listForecastSeries<Item extends Named>(
 }
 
 /** True for a name of the whole load, such as “requests”. */
-export const namesWholeLoad = (item: Named): boolean => namesLoad(item) && sourceOf(item) === ''
+const namesWholeLoad = (item: Named): boolean => namesLoad(item) && sourceOf(item) === ''
+
+/** Whether `whole` counts completed requests and `item` rejected ones, so that the load is their sum. */
+const isRejectedBeside = (whole: Named, item: Named): boolean =>
+  (stageOf(whole) === COMPLETED_RANK || hasWord(whole, /^achieved$/)) && hasWord(item, REJECTION_WORDS)
+
+/** Whether one of the names could be that of a load which includes another. */
+export const mayIncludeAnother = (items: readonly Named[]): boolean =>
+  items.some((whole) => namesWholeLoad(whole) && items.some((item) => item !== whole && !isRejectedBeside(whole, item)))
 
 /** Returns the items that add up to the load. The whole load replaces the parts that add up to it or are named as its subsets. */
 export function selectDistinct<Item extends Named>(
   items: readonly Item[],
   sizeOf: (item: Item) => number,
 ): readonly Item[] {
-  const staged = keepEarliestStage(items)
+  const staged = keepEarliestStage(items, sizeOf)
   const [whole, second] = staged.filter(namesWholeLoad)
   if (!whole || second) return staged
   const size = sizeOf(whole)
   const isSubset = (item: Item): boolean =>
     sourceOf(item)
       .split(' ')
-      .every((word) => SUBSET_WORDS.test(word)) && sizeOf(item) <= size
-  const others = staged.filter((item) => item !== whole && !isSubset(item))
+      .every((word) => SUBSET_WORDS.test(word) || REJECTION_WORDS.test(word)) && sizeOf(item) <= size
+  const rejected = new Set(staged.filter((item) => isRejectedBeside(whole, item)))
+  const others = staged.filter((item) => item !== whole && !rejected.has(item) && !isSubset(item))
   const rest = others.reduce((sum, item) => sum - sizeOf(item), size)
   const isTotal = others.length > 1 && Math.abs(rest) <= ROUNDING * size
   const kept = new Set(isTotal ? [whole] : [whole, ...others])
-  return staged.filter((item) => kept.has(item))
+  return staged.filter((item) => kept.has(item) || rejected.has(item))
 }

@@ -1,14 +1,17 @@
+import { groupBy } from '../../base/group-by.ts'
 import { formatDuration, formatNumber } from '../../base/units.ts'
 import { formatList } from '../../base/word-list.ts'
 import type { ImportFailure } from '../../contract/tools.ts'
 import { type Quantity, statedInterval } from './quantity-name.ts'
-import { namesWholeLoad, selectDistinct } from './same-requests.ts'
+import { mayIncludeAnother, selectDistinct } from './same-requests.ts'
 
 /** A raw data point and its location in the input. */
 export interface Point {
   readonly seconds: number
   readonly value: number
   readonly location: string
+  /** It stands for a missing interval, and is not in the input. */
+  readonly isFiller?: boolean
 }
 
 export interface Series {
@@ -18,6 +21,10 @@ export interface Series {
   readonly raw?: boolean
   /** The user asked for it by name. */
   readonly isSelected?: boolean
+  /** The column that has its values, if it is named after its rows' labels. */
+  readonly column?: string
+  /** The seconds between its table's times, if it may have no row for some of them. */
+  readonly step?: number
   readonly points: readonly Point[]
 }
 
@@ -88,10 +95,10 @@ const decreasesIn = (points: readonly Point[]): readonly (readonly [Point, Point
   })
 
 /** Whether the values of a series that is named like a counter also behave like one. */
-function countsUp({ name, points, raw }: Series): boolean {
+function countsUp({ name, column = name, points, raw }: Series): boolean {
   const [first, ...more] = decreasesIn(points)
   // "request_count" is as likely to be a count per row, so it needs more evidence than "requests_total".
-  const isConventional = raw || !/_count$/i.test(name)
+  const isConventional = raw || !/_count$/i.test(column)
   if (!first) return isConventional || grows(points)
   if (more.length + 1 <= MAX_RESET_RATIO * (points.length - 1)) return true
   return isConventional && more.length === 0 && isReset(...first)
@@ -110,9 +117,9 @@ function growth(points: readonly Point[]): readonly Point[] {
   })
 }
 
-/** Returns the median interval between points, or Infinity for a single point. */
-function stepOf(points: readonly Point[]): number {
-  const gaps = points.slice(1).map(({ seconds }, i) => seconds - (points[i] as Point).seconds)
+/** Returns the median interval between points in time order, or Infinity if all have one time. */
+export function stepOf(points: readonly Pick<Point, 'seconds'>[]): number {
+  const gaps = points.slice(1).flatMap(({ seconds }, i) => seconds - points[i]!.seconds || [])
   return gaps.sort((a, b) => a - b)[gaps.length >> 1] ?? Infinity
 }
 
@@ -122,7 +129,7 @@ function perInterval(points: readonly Point[], step: number): readonly Point[] {
     const gap = (points[i + 1]?.seconds ?? point.seconds + step) - point.seconds
     const missing = gap > 1.5 * step
     const rate = { ...point, value: Number.isFinite(gap) ? point.value / (missing ? step : gap) : NaN }
-    return missing ? [rate, { ...point, seconds: point.seconds + step, value: 0 }] : [rate]
+    return missing ? [rate, { ...point, seconds: point.seconds + step, value: 0, isFiller: true }] : [rate]
   })
 }
 
@@ -146,54 +153,70 @@ function fromCounts(points: readonly Point[], reason = '', step = stepOf(points)
   return { points: perInterval(points, step), reading: `treated as a request count per interval${length}${reason}.` }
 }
 
-/** Converts a series to requests per second and describes any conversion or assumption. */
-function toRates(series: Series): Converted {
+/** Whether a series without a stated interval is a cumulative counter, by its name and its own values. */
+function looksCumulative(series: Series): boolean {
   const { name, points, quantity, raw = false } = series
+  if (quantity.kind === 'counter') return countsUp(series)
+  const isLong = points.length >= MIN_COUNTER_POINTS
+  const mayBeCounter = raw && !/^[^{]*:/.test(name)
+  if (mayBeCounter && (grows(points) || (isLong && countsUp(series) && decreasesIn(points).length > 0))) return true
+  return quantity.kind === 'count' && isLong && grows(points)
+}
+
+/** Returns the cumulative counters. A column has one meaning for all labels, so the series that vary decide by majority. */
+function findCounters(series: readonly Series[]): ReadonlySet<Series> {
+  const columns = groupBy(series, (item) => (item.column === undefined ? item : `${item.quantity.kind} ${item.column}`))
+  const isCumulative = (group: readonly Series[]): boolean => {
+    const varying = group.filter(({ points }) => points.some(({ value }) => value !== points[0]!.value))
+    const voters = varying.length > 0 ? varying : group
+    return 2 * voters.filter(looksCumulative).length > voters.length
+  }
+  return new Set([...columns.values()].filter(isCumulative).flat())
+}
+
+/** Converts a series to requests per second and describes any conversion or assumption. */
+function toRates({ column = '', name, points, quantity, step }: Series, isCounter: boolean): Converted {
   if (quantity.kind === 'count' && quantity.period) return fromCounts(points, '', quantity.period)
   const interval =
-    quantity.kind === 'rate' ? quantity.in : quantity.kind === 'counter' ? undefined : statedInterval(name)
+    quantity.kind === 'rate'
+      ? quantity.in
+      : quantity.kind === 'counter'
+        ? undefined
+        : (statedInterval(column) ?? statedInterval(name))
   if (interval === 1) return { points }
   if (interval !== undefined)
     return {
       points: points.map((point) => ({ ...point, value: point.value / interval })),
       reading: `divided by ${interval} to get requests per second.`,
     }
-  if (quantity.kind === 'counter')
-    return countsUp(series) ? fromCounter(points) : fromCounts(points, ', because its values do not keep increasing')
-  const isLong = points.length >= MIN_COUNTER_POINTS
-  const mayBeCounter = raw && !/^[^{]*:/.test(name)
-  if (mayBeCounter && (grows(points) || (isLong && countsUp(series) && decreasesIn(points).length > 0)))
-    return fromCounter(points)
-  if (quantity.kind === 'count') return isLong && grows(points) ? fromCounter(points) : fromCounts(points)
+  if (isCounter) return fromCounter(points)
+  if (quantity.kind === 'counter') return fromCounts(points, ', because its values do not keep increasing', step)
+  if (quantity.kind === 'count') return fromCounts(points, '', step)
   const advice =
-    isLong && grows(points)
+    points.length >= MIN_COUNTER_POINTS && grows(points)
       ? 'It never decreases: if it is a counter, import its rate() or name the column “requests_total”.'
       : 'If the values are counts per row, name the column “count”.'
   return { points, reading: `treated as requests per second, because no unit is given. ${advice}` }
 }
 
 /** Writes one notice for all series that were converted in the same way. */
-function describeReadings(series: readonly Series[], converted: readonly Converted[]): readonly string[] {
-  const groups = new Map<string, string[]>()
-  converted.forEach(({ reading }, i) => {
-    if (reading === undefined) return
-    const names = groups.get(reading) ?? []
-    names.push(series[i]?.name ?? '')
-    groups.set(reading, names)
+function describeReadings(series: readonly ReadSeries[]): readonly string[] {
+  return [...groupBy(series, ({ rates }) => rates.reading)].flatMap(([reading, group]) => {
+    const names = group.map(({ name }) => name)
+    const subject = `${quoteNames(names) || 'The unnamed series'} ${new Set(names).size > 1 ? 'were' : 'was'}`
+    return reading === undefined ? [] : `${subject} ${reading}`
   })
-  return [...groups].map(
-    ([reading, names]) =>
-      `${quoteNames(names) || 'The unnamed series'} ${new Set(names).size > 1 ? 'were' : 'was'} ${reading}`,
-  )
 }
+
+/** What adding and subtracting the same rates can leave over, in requests per second. */
+const ROUNDING_ERROR = 1e-7
 
 /**
  * Sums series with different timestamps. Each value applies until its series' next point, or for one median interval
  * before a gap.
  */
-function sumSeries(all: readonly (readonly Point[])[]): readonly Point[] {
-  const changes = all.flatMap((points) => {
-    const step = stepOf(points)
+function sumSeries(all: readonly Pick<Series, 'points' | 'step'>[]): readonly Point[] {
+  const changes = all.flatMap(({ points, step = stepOf(points) }) => {
     return points.flatMap((point, i) => {
       const next = points[i + 1]?.seconds ?? Infinity
       const end = next - point.seconds <= 1.5 * step ? next : point.seconds + step
@@ -209,9 +232,9 @@ function sumSeries(all: readonly (readonly Point[])[]): readonly Point[] {
   for (const { begins, ...point } of changes) {
     sum += point.value
     if (!begins) continue
-    const value = Math.max(0, Number(sum.toPrecision(12)))
-    if (sums.at(-1)?.seconds === point.seconds) sums.pop()
-    sums.push({ ...point, value })
+    const value = Math.abs(sum) < ROUNDING_ERROR ? 0 : Number(sum.toPrecision(12))
+    const earlier = sums.at(-1)?.seconds === point.seconds ? sums.pop() : undefined
+    sums.push({ ...(point.isFiller && earlier ? earlier : point), value })
   }
   return sums
 }
@@ -223,45 +246,64 @@ const isTotal = ({ name }: Series): boolean =>
 const inOrder = (points: readonly Point[]): boolean =>
   points.every(({ seconds }, i) => seconds >= (points[i - 1]?.seconds ?? -Infinity))
 
-const convert = (series: Series): Converted =>
-  toRates({ ...series, points: series.points.toSorted((a, b) => a.seconds - b.seconds) })
+/** Sorts a series, and keeps one point of each time: the first rate, or the last count. */
+function tidy(series: Series): Series {
+  const isCount = series.quantity.kind === 'count' || series.quantity.kind === 'counter'
+  const sorted = series.points.toSorted((a, b) => a.seconds - b.seconds)
+  return { ...series, points: sorted.filter(({ seconds }, i) => seconds !== sorted[isCount ? i + 1 : i - 1]?.seconds) }
+}
+
+/** A series with its rates, and the points that were dropped because another has their time. */
+interface ReadSeries extends Series {
+  readonly rates: Converted
+  readonly duplicates: readonly Point[]
+}
+
+function readAll(series: readonly Series[]): readonly ReadSeries[] {
+  const tidied = series.map(tidy)
+  const counters = findCounters(tidied)
+  return tidied.map((item, i) => {
+    const kept = new Set(item.points)
+    const duplicates = series[i]!.points.filter((point) => !kept.has(point))
+    return { ...series[i]!, rates: toRates(item, counters.has(item)), duplicates }
+  })
+}
 
 /** Returns the series that add up to the load. */
-function selectSeries(series: readonly Series[]): readonly Series[] {
+function selectSeries(series: readonly ReadSeries[]): readonly ReadSeries[] {
   const selected = series.filter(({ isSelected }) => isSelected)
   const totals = series.filter(isTotal)
   if (selected.length > 0 || totals.length === 1) return selected.length > 0 ? selected : totals
   // The AWS CLI returns each metric as a series. This one is an average of the requests that RequestCount counts.
   const counted = series.filter(({ name }) => !name.includes('RequestCountPerTarget'))
   if (series.length < 2) return series
-  const sizeOf = (item: Series): number => convert(item).points.reduce((sum, { value }) => sum + (value || 0), 0)
+  const sizeOf = ({ rates }: ReadSeries): number => rates.points.reduce((sum, { value }) => sum + (value || 0), 0)
   return selectDistinct(counted.length > 0 ? counted : series, sizeOf)
 }
 
 /** Whether their names leave open that series count the same requests, as a proxy and its service do under two metrics. */
 const mayCountSameRequests = (series: readonly Series[]): boolean =>
-  series.some(namesWholeLoad) || new Set(series.flatMap(({ name, raw }) => (raw ? name.split('{', 1) : []))).size > 1
+  mayIncludeAnother(series) || new Set(series.flatMap(({ name, raw }) => (raw ? name.split('{', 1) : []))).size > 1
 
 /** Whether most counts share their time with a different count, so that keeping one of each would lose most of the load. */
 function hasConflictingCounts({ points, quantity }: Series): boolean {
-  if (quantity.kind !== 'count') return false
+  if (quantity.kind !== 'count' && quantity.kind !== 'counter') return false
   const distinct = new Set(points.map(({ seconds, value }) => `${seconds} ${value}`)).size
   return distinct > 2 && 2 * new Set(points.map(({ seconds }) => seconds)).size <= distinct
 }
 
 /** Combines series into one request rate. */
 export function ratesOf({ errors, notices, series }: RecordedSeries): Rates | ImportFailure {
-  const all = series.filter(({ points }) => points.length > 0)
+  const all = readAll(series.filter(({ points }) => points.length > 0))
   const taken = selectSeries(all)
   if (taken.some(hasConflictingCounts))
     return {
       failed:
-        'Most rows have the same time as another. Add a column with the full time of each row, or a text column that ' +
+        'Most rows have the same time as another. Add a column with the full time of each row, or a column that ' +
         'names its series.',
     }
   const messages = [...notices]
   if (!taken.every(({ points }) => inOrder(points))) messages.push('Times were not in order: the points were sorted.')
-  const rates = taken.map(convert)
   const names = quoteNames(taken.map(({ name }) => name))
   if (taken.length < all.length && taken.length === 1 && isTotal(taken[0]!))
     messages.push(`Only ${names} was imported, as the total of the other series. Rename it to add them all up.`)
@@ -271,6 +313,12 @@ export function ratesOf({ errors, notices, series }: RecordedSeries): Rates | Im
     messages.push(
       `If they count the same requests, the load is too high. Select one, as in --import 'file#${taken[0]!.name.slice(0, 200)}'.`,
     )
-  const points = rates.length === 1 ? (rates[0]?.points ?? []) : sumSeries(rates.map((item) => item.points))
-  return { points, errors, notices: [...messages, ...describeReadings(taken, rates)] }
+  const points =
+    taken.length === 1
+      ? taken[0]!.rates.points
+      : sumSeries(taken.map((item) => ({ ...item, points: item.rates.points })))
+  const duplicates = new Set(
+    taken.flatMap((item) => item.duplicates.map(({ location }) => `${location}: duplicate timestamp`)),
+  )
+  return { points, errors: [...errors, ...duplicates], notices: [...messages, ...describeReadings(taken)] }
 }

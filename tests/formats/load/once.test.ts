@@ -28,6 +28,10 @@ test.each([
   ['offered load', 'throughput'],
   ['api_requests_received', 'api_requests_served'],
   ['requests', 'cached_requests'],
+  ['requests', 'rejected_requests'],
+  ['incoming_rps', 'accepted_rps'],
+  ['generated_rps', 'measured_rps'],
+  ['served_rps', 'cached_rps'],
 ])('%s is not added to %s', (first, second) => {
   expect(load(columns(first, second))).toBe(RIGHT)
   expect(load(columns(first, second).replace(/,([^,\n]*),(.*)/g, ',$2,$1'))).toBe(RIGHT)
@@ -70,6 +74,11 @@ const matrix = (...names: readonly string[]): string => {
 
 test.each([
   [columns('rps', 'qps'), ADDED],
+  [columns('served_rps', 'rejected_rps'), ADDED],
+  [columns('dropped', 'processed'), ADDED],
+  [columns('real_rps', 'generated_rps'), ADDED],
+  [columns('Generated traffic', 'Real traffic'), ADDED],
+  ['seconds,actual_rps,generated_rps\n0,90,10\n60,190,10\n120,90,10', RIGHT],
   [columns('requests', 'grpc_requests'), ADDED],
   [columns('weather', 'weather-forecast'), ADDED],
   [columns('/orders', '/orders/completed'), ADDED],
@@ -99,4 +108,60 @@ test.each([
 
 test('a table in which most counts share their time is refused', () => {
   expect(load('hour,count\n1,5\n1,6\n2,7\n2,8')).toContain('Most rows have the same time')
+})
+
+/** A table with a row for each minute and label. An undefined value has no row. */
+function labeled(header: string, series: Readonly<Record<string, readonly (number | undefined)[]>>): string {
+  const lines = [0, 1, 2, 3].flatMap((minute) =>
+    Object.entries(series).flatMap(([label, values]) =>
+      values[minute] === undefined ? [] : `2026-03-02 10:0${minute}:00,${label},${values[minute]}`,
+    ),
+  )
+  return [`time,${header}`, ...lines].join('\n')
+}
+
+const BY_STATUS = labeled('status_code,request_count', {
+  200: [5400, 10_800, 5400],
+  404: [450, 900, 450],
+  500: [150, 300, 150],
+})
+
+test.each([
+  BY_STATUS,
+  labeled('code,count', { 200: [6000, 11_400, 6000], 503: [undefined, 600] }),
+  labeled('status,request_count', { '2xx': [5700, 11_400, 2400], '4xx': [60, 360, 3360], '5xx': [240, 240, 240] }),
+  labeled('code,requests_total', { 200: [0, 6000, 18_000, 24_000], 500: [7, 7, 7, 7] }),
+  labeled('shard,orders', { 1: [60, 150, 70], 2: [40, 50, 30] }),
+  labeled('instance,orders_per_minute', { '10.0.0.1:80': [3000, 9000, 1200], '10.0.0.2:80': [3000, 3000, 4800] }),
+  labeled('method,code,port,rps', {
+    'GET,200,80': [50, 99, 70],
+    'GET,200,443': [30, 71, 5],
+    'GET,404,80': [20, 30, 25],
+  }),
+])('a numeric column that tells rows apart names a series: %j', (text) => {
+  expect(load(text)).toBe(RIGHT)
+})
+
+test('a status code selects its series', () => {
+  expect(load(BY_STATUS, '404')).toBe('0:7.5,60:15,120:7.5')
+})
+
+test('a measurement names no series', () => {
+  expect(load('seconds,latency,rps\n0,5,100\n0,6,101\n60,5,200\n60,6,201\n120,5,100\n120,6,99')).toBe(RIGHT)
+})
+
+test.each([BY_STATUS, 'seconds,count\n0,6000\n60,12000\n120,6000'])(
+  'an export that is pasted twice counts once: %j',
+  (text) => {
+    expect(load(`${text}\n${text}`)).toBe(RIGHT)
+    expect(load(text + text.slice(text.indexOf('\n')))).toBe(RIGHT)
+  },
+)
+
+test.each([
+  'seconds,count\n0,-1\n60,-2\n120,-3\n600,-4',
+  'seconds,web_rps,api_rps\n0,-1,-2\n60,-3,-4',
+  'seconds,count\n0,5\n0,5',
+])('an import that keeps no point is an error: %j', (text) => {
+  expect(load(text)).toContain('No point could be read')
 })
