@@ -65,6 +65,36 @@ describe('half-open', () => {
     expect(createBreakerConfig('gobreaker', { ...testSettings, probes: 0 }).probes).toBe(1)
   })
 
+  test.each([
+    ['fffff', 'open'],
+    ['ssfff', 'open'],
+    ['fffss', 'open'],
+    ['ffsss', 'closed'],
+    ['sssss', 'closed'],
+    ['ffff', 'halfOpen'],
+  ])('with a threshold of 60%%, resilience4j’s five probes %s leave it %s', (outcomes, state) => {
+    const driver = opened(new Driver('resilience4j', { probes: 5, minimumCalls: 5, failureRateToOpen: 0.6 }), 0)
+    driver.calls(outcomes, 5001)
+    expect(driver.state).toBe(state)
+  })
+
+  test.each([
+    [1, 'closed'],
+    [2, 'open'],
+  ])('with a slow-call threshold of 50%%, %i slow probes out of four leave resilience4j %s', (slow, state) => {
+    const driver = opened(new Driver('resilience4j', { probes: 4 }), 0)
+    const probes = Array.from({ length: 4 }, () => driver.start(5001))
+    for (const [i, probe] of probes.entries()) driver.end(probe, 'success', i < 4 - slow ? 5002 : 7000)
+    expect(driver.state).toBe(state)
+  })
+
+  test('a breaker that slow calls opened recovers after its wait is set to start at the last failure', () => {
+    const driver = new Driver('resilience4j')
+    for (const call of Array.from({ length: 4 }, () => driver.start(0))) driver.end(call, 'success', 2000)
+    driver.change({ ...driver.config, waitFrom: 'lastFailure' }, 3000)
+    expect([driver.admit(6999), driver.admit(7001)]).toEqual(['refused', 'probe'])
+  })
+
   test('resilience4j decides half-open early at min(permits, minimum)', () => {
     const driver = opened(new Driver('resilience4j', { probes: 10, minimumCalls: 4 }), 0)
     driver.calls('sss', 5001)
