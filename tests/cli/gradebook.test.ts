@@ -248,6 +248,16 @@ describe('a diagram or class that is handed in as text', () => {
     expect(rows).toMatchObject([{ task, verdict: 'failed' }, { verdict: 'unanswered' }])
   })
 
+  test.each([
+    ['ada-task-1.1.mmd', designOf(breaker.task.reference), { task: '1.1', verdict: 'solved' }],
+    ['Ada Task 3_2.mmd', designOf(lock.task.starter), { task: '3.2', verdict: 'failed' }],
+    ['ada-1.1.md', `\`\`\`mermaid\n${designOf(breaker.task.starter)}\n\`\`\``, { task: '1.1', verdict: 'failed' }],
+    ['ada.ts', designOf(bucket.task.starter), { lab: 'rate-limiting', verdict: 'failed' }],
+    ['lock-v1.1.mmd', designOf(lock.task.starter), { verdict: 'unreadable' }],
+  ])('takes its task from its name if none is assigned: %s', async (name, text, row) => {
+    expect(await checkAnswers([{ name, text }], { jobs: 1 })).toMatchObject([row])
+  })
+
   test('is unreadable if two assigned tasks could be meant', async () => {
     const rows = await checkAnswers(
       [{ name: 'form', text: `Name,Answer\nAda,${cell('stateDiagram-v2\n[*] --> A')}` }],

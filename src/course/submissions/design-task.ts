@@ -57,6 +57,14 @@ const byClassName: Clue = {
   score: ({ lab }, design) => Number(new RegExp(`\\bclass +${findCodeSlot(lab)!.className}\\b`).test(design)),
 }
 
+/** Whether a task needs no assignment, because a file's name has its number, or the code has its class. */
+export function isNamedTask(about: LabTask, design: string, fileName: string): boolean {
+  if (about.task.kind === 'code' && byClassName.score(about, design, fileName) > 0) return true
+  // Only a number after “task” may have lost its period, and one after “v” is a version.
+  const name = fileName.replace(/(task[ _-]*\d+)[ _,-](?=\d)/gi, '$1.').replace(/(?<![a-z])v[\d.]+/gi, '')
+  return /\d/.test(about.task.key) && hasKey(name, about.task.key, '\\.')
+}
+
 /** Each clue keeps the tasks that fit it best. Returns undefined if several remain. The tasks must be of one kind. */
 export function chooseTask(
   tasks: Course,

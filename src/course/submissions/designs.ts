@@ -2,7 +2,7 @@
 import { groupBy } from '../../base/group-by.ts'
 import { DESIGN } from '../../contract/design/design-slot.ts'
 import type { Course, LabTask } from '../model/task-kinds.ts'
-import { chooseTask } from './design-task.ts'
+import { chooseTask, isNamedTask } from './design-task.ts'
 import {
   asPasted,
   listFencedBlocks,
@@ -34,13 +34,16 @@ interface DesignOptions {
   readonly hasLinks?: boolean
 }
 
-const UNASSIGNED = 'To check a diagram or code, name its task with --task.'
+const UNASSIGNED = 'To check a diagram or code, put the task’s number in the file’s name, or name its task with --task.'
 const AMBIGUOUS =
   'This may answer several of the assigned tasks. Put the task’s number in the file’s name, or name one task with --task.'
 
-/** Each diagram or class answers an assigned task of its kind. Several for one task are attempts at it. */
+/**
+ * Each diagram or class answers an assigned task of its kind or, if none is assigned, the task that it names. Several for
+ * one task are attempts at it.
+ */
 export function readDesigns(
-  assigned: Course,
+  { assigned, course }: Readonly<Record<'assigned' | 'course', Course>>,
   origin: Origin,
   texts: readonly string[],
   options: DesignOptions,
@@ -52,8 +55,11 @@ export function readDesigns(
     return blocks.length > 0 ? blocks : text
   })
   const kinds = [...new Set(designs.flatMap(kindsOf))]
+  const isNamed = (about: LabTask): boolean => designs.some((design) => isNamedTask(about, design, fileName))
+  const offered =
+    assigned.length > 0 ? assigned : course.filter((about) => kinds.includes(about.task.kind) && isNamed(about))
   const listTasks = (kind: string): readonly LabTask[] =>
-    assigned.filter(({ task }) => task.kind === kind || (assigned.length === 1 && kinds.length === 1 && !hasLinks))
+    offered.filter(({ task }) => task.kind === kind || (assigned.length === 1 && kinds.length === 1 && !hasLinks))
   const hasOtherAnswer = hasLinks || kinds.some((kind) => listTasks(kind).length > 0)
   return kinds.flatMap((kind) => {
     const tasks = listTasks(kind)

@@ -67,7 +67,7 @@ export function readFile(context: FileContext, file: string, text: string): read
   if (binary) return fail(binary)
   const fileName = context.place?.ownPath ?? splitPath(file).at(-1) ?? ''
   const readDesign = (design: string): readonly Submission[] =>
-    readDesigns(context.assigned, { source: file, name: '' }, [design], { fileName })
+    readDesigns(context, { source: file, name: '' }, [design], { fileName })
   if (DESIGN_FILE.test(file)) return readDesign(text)
   // A rich-text file also starts with a brace.
   const backup = /^\s*\{(?!\\)/.test(text) ? text : listFencedBlocks(text, /"setpointBackup"/)[0]
@@ -96,6 +96,12 @@ export function readFile(context: FileContext, file: string, text: string): read
     const linked = links
       .filter((link) => !designs.includes(link))
       .flatMap((link) => readLink(context.course, origin, link))
-    return [...linked, ...readDesigns(context.assigned, origin, designs, { hasLinks: linked.length > 0 })]
+    return [
+      ...linked,
+      ...readDesigns(context, origin, designs, {
+        hasLinks: linked.length > 0,
+        fileName: entries.length === 1 ? fileName : '',
+      }),
+    ]
   })
 }
