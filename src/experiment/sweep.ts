@@ -7,7 +7,7 @@ import { readOutcome } from '../contract/without.ts'
 import { getSweepRunScenario, type Sweep, type SweepRunResult } from '../scenario/sweep/sweep.ts'
 import type { Budget } from '../sim/budget.ts'
 import { affordableDuration } from './affordable.ts'
-import { countOverdue, isProbeUnfinished, readWorstCase, watchGoals } from './condition.ts'
+import { countOverdue, isProbeUnfinished, readProbe, readWorstCase, watchGoals } from './condition.ts'
 import { recordCurves, releaseSweepRun, startSweepRun } from './curves.ts'
 import { explainExceededLimitSync } from './limit-diagnosis.ts'
 import { advanceResumably, type Resumable, runWithinBudget } from './resumable.ts'
@@ -63,9 +63,8 @@ export function* measureRunResumably(
   if (!hasEndedEarly && !(yield* advanceResumably(run, until, budget))) return failure(OUT_OF_TIME)
   if (run.halted) return { ...failure(run.halted.message), isCodeFailure: true }
   if (run.excess !== undefined) return failure(explainExceededLimitSync(lab, scenario, run, run.excess))
-  const values = probes.map((probe) =>
-    isProbeUnfinished(lab, run, probe) ? UNFINISHED : readWorstCase(lab, run, probe),
-  )
+  const read = sweep.ignoresOverdue ? readProbe : readWorstCase
+  const values = probes.map((probe) => (isProbeUnfinished(lab, run, probe) ? UNFINISHED : read(lab, run, probe)))
   const isTimed = (probe: string): boolean => lab.probes[probe]?.unit === 'ms'
   const unfinished = probes.filter((probe, i) => values[i] === UNFINISHED && isTimed(probe))
   const overdue = probes.some((probe) => lab.overdue?.worstCases[probe]) ? countOverdue(lab, run) : 0

@@ -40,6 +40,8 @@ export interface Sweep {
   readonly earlyEnd?: EarlyEnd
   /** After this time, ends a run once it has settled, even if it keeps failing. */
   readonly endsSettledAfter?: Millis
+  /** Reads the probes as the lab shows them, without counting overdue requests as failed. */
+  readonly ignoresOverdue?: true
   /** A run that is estimated to need more events than this fails without being simulated. */
   readonly maxEvents?: number
   /** A run fails once it has had this many events. Only for runs without goals or curves. */

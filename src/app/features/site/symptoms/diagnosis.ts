@@ -68,17 +68,19 @@ export async function measureVariant(
     goals: [],
     drawn: until,
     points,
+    ignoresOverdue: true,
     ...(isLarge && { maxEvents }),
   })
   const runs = results.map(({ values, curve: samples = [], failed, unfinished }, index): JudgedRun => {
     if (failed !== undefined) throw new Error(failed)
     const curve = isRate ? toRates([...samples], until / points / SECOND) : [...samples]
-    const readings = {
+    const sampled = {
       ...Object.fromEntries(
         probes.map((probe, i) => [probe, unfinished?.includes(probe) ? Infinity : (values[i] ?? NaN)]),
       ),
       peak: Math.max(0, ...curve.filter(Number.isFinite)),
     }
+    const readings = { ...sampled, peak: symptom.findPeak?.(sampled, inputs) ?? sampled.peak }
     return { seed: SEEDS[index] as number, curve, readings, verdict: symptom.judge(readings, inputs, scenario.params) }
   })
   const shown = runs.reduce((worst, run) => (SEVERITY[run.verdict] > SEVERITY[worst.verdict] ? run : worst))

@@ -69,6 +69,8 @@ export interface Symptom<Name extends string = string, Probe extends string = st
   readonly chart: { readonly probe: string; readonly title: string }
   /** The table rows, by probe. */
   readonly metrics: Readonly<Record<Probe, readonly [label: string, unit: Unit]>>
+  /** Returns the true peak where other readings give it, because the chart's samples can miss a brief one. */
+  findPeak?(readings: ProbeReadings<NoInfer<Probe>>, inputs: SymptomInputs<Name>): number
   /** Judges one run, with or without a fix. A time until an event that never happened is Infinity. */
   judge(readings: ProbeReadings<NoInfer<Probe>>, inputs: SymptomInputs<Name>, params: ParamValues): SymptomVerdict
   /** Explains `judge` to the user. */

@@ -12,7 +12,7 @@ import type { SymptomInputs } from '../../../../../src/app/features/site/symptom
 import { describeThreshold, findThreshold } from '../../../../../src/app/features/site/symptoms/threshold.ts'
 import { type SymptomKey, symptomKeys } from '../../../../../src/app/state/routing/symptom-routes.ts'
 import { roundToGrid } from '../../../../../src/contract/param.ts'
-import { isProbeUnfinished, readWorstCase, startRun } from '../../../../../src/experiment/condition.ts'
+import { isProbeUnfinished, readProbe, startRun } from '../../../../../src/experiment/condition.ts'
 import { describeEvidence } from '../../../../../src/scenario/config/export-evidence.ts'
 import { readLink } from '../../../../../src/scenario/sharing/codec.ts'
 import { sampleOf } from '../../../../sample.ts'
@@ -50,7 +50,7 @@ function expectLabToMatch(diagnosis: Diagnosis): void {
     const run = startRun(lab, { ...scenario, params: { ...scenario.params, ...changes } })
     run.advance(position)
     for (const probe of Object.keys(symptom.metrics).filter((name) => name !== 'peak')) {
-      expect(isProbeUnfinished(lab, run, probe) ? Infinity : readWorstCase(lab, run, probe), probe).toBe(
+      expect(isProbeUnfinished(lab, run, probe) ? Infinity : readProbe(lab, run, probe), probe).toBe(
         shown.readings[probe],
       )
     }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { measureVariant } from '../../../../../src/app/features/site/symptoms/diagnosis.ts'
+import { describeVerdict, measureVariant } from '../../../../../src/app/features/site/symptoms/diagnosis.ts'
 import type { SymptomInputs } from '../../../../../src/app/features/site/symptoms/symptom.ts'
 import { describeThreshold, findThreshold } from '../../../../../src/app/features/site/symptoms/threshold.ts'
 import type { SymptomKey } from '../../../../../src/app/state/routing/symptom-routes.ts'
@@ -17,6 +17,38 @@ test.each<[SymptomKey, SymptomInputs]>([
 ])('%s fails with %o and passes with the fix', async (key, inputs) => {
   const { current, fixed } = await diagnose(createCase(key, inputs))
   expect([current.verdict, fixed.verdict]).toEqual(['failed', 'fine'])
+})
+
+test.each<[SymptomInputs, string, object]>([
+  [
+    { sent: 120, finished: 100, room: 10_000 },
+    'No message is lost yet, but the queue grows to 2,555 and will be full after about 8 min 20 s.',
+    { lost: 0, peak: 2555 },
+  ],
+  [{ sent: 60, finished: 100, room: 12 }, 'keep up on average, but not with bursts. The queue fills', { peak: 12 }],
+])('a queue with %o loses messages only when it is full', async (inputs, sentence, readings) => {
+  const symptomCase = createCase('queue-grows', inputs)
+  const current = await measureVariant(symptomCase, runOneSeed)
+  expect(describeVerdict({ ...symptomCase, current })).toContain(sentence)
+  expect(current.shown.readings).toMatchObject(readings)
+})
+
+test.each<[SymptomKey, object, 'fine' | 'failed', string]>([
+  ['retries', { recovery: Infinity, forNobody: 1 }, 'failed', 'is still down: it is busy with abandoned requests'],
+  ['retries', { recovery: Infinity, forNobody: 0.1 }, 'failed', 'has not recovered.'],
+  ['retries', { recovery: 5000, forNobody: 1 }, 'failed', 'has failed again'],
+  ['retries', { recovery: NaN, forNobody: 0 }, 'fine', 'as soon as the outage ends'],
+  ['autoscaler', { actionsLastHour: 2 }, 'fine', 'stable, with 2 changes an hour'],
+  [
+    'cache-expires',
+    { queries: 900, failed: 40, slowest: 10_000 },
+    'failed',
+    '900 identical queries, and 40 reads fail',
+  ],
+  ['healthy-dead', { falseDeaths: 20 }, 'failed', 'declared dead 20 times'],
+])('the sentence of %s agrees with the readings %o', (key, readings, verdict, sentence) => {
+  const { symptom, inputs } = createCase(key)
+  expect(symptom.describe({ peak: 0, ...readings }, inputs)[verdict]).toContain(sentence)
 })
 
 test('a lock that outlasts a long job passes', async () => {

@@ -190,6 +190,8 @@ export const queueGrowth = defineSymptom({
     p99: ['Final latency, p99', 'ms'],
     peak: ['Peak queue depth', ''],
   },
+  // Only a full queue loses messages.
+  findPeak: ({ lost, peak }, { room }) => (lost > 0 ? room : peak),
   judge({ lost, peak }, { sent, finished }, params) {
     if (lost > 0) return 'failed'
     // Without more capacity, the backlog grows even if the run is too short to show it or it moves to the producers.
@@ -199,10 +201,13 @@ export const queueGrowth = defineSymptom({
   criteria:
     'A run passes if capacity exceeds demand and the queue stays below 200 messages. It fails if a message is lost.',
   describe: ({ lost, peak }, { sent, finished, room: capacity }) => ({
-    failed: `Consumers cannot keep up. The queue fills and loses ${formatCount(lost, 'messages')}.`,
+    failed:
+      `${sent < finished ? 'Consumers keep up on average, but not with bursts' : 'Consumers cannot keep up'}. ` +
+      `The queue fills and loses ${formatCount(lost, 'messages')}.`,
     caution:
       sent > finished
-        ? `The queue grows and will be full after about ${formatDuration(Math.ceil(capacity / (sent - finished)) * SECOND)}.`
+        ? `No message is lost yet, but the queue grows to ${formatNumber(peak)} and will be full after about ` +
+          `${formatDuration(Math.ceil(capacity / (sent - finished)) * SECOND)}.`
         : `The queue grows to ${formatCount(peak, 'messages')} and may fill.`,
     fine: 'The queue stays short, and no messages are lost.',
   }),

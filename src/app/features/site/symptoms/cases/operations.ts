@@ -126,7 +126,7 @@ export const autoscalerFlapping = defineSymptom({
   criteria: 'A run passes with at most two scaling actions in its second hour, and fails with ten or more.',
   describe: ({ actionsLastHour }) => ({
     failed: `The autoscaler changes the replica count ${actionsLastHour} times an hour.`,
-    fine: 'The replica count is stable.',
+    fine: `The replica count is stable${actionsLastHour > 0 ? `, with ${formatCount(actionsLastHour, 'changes')} an hour` : ''}.`,
   }),
   threshold: { field: 'window', phrase: 'a window of # s', lowerIsWorse: true },
   fixes({ period, window }) {

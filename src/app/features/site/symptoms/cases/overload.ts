@@ -1,4 +1,4 @@
-import { formatCount, formatDuration, formatNumber } from '../../../../../base/units.ts'
+import { formatCount, formatDuration, formatNumber, pluralize } from '../../../../../base/units.ts'
 import { defineField, defineSymptom, gradeValue, MINUTE, SECOND, type SymptomInputs } from '../symptom.ts'
 
 const FAULT_AT = 5 * SECOND
@@ -120,11 +120,15 @@ export const retryStorm = defineSymptom({
   judge: ({ recovery, forNobody }) => (forNobody > 0.95 ? 'failed' : gradeValue(recovery, 15 * SECOND, MINUTE)),
   criteria:
     'A run passes if 95% of requests succeed again within 15 s. It fails if the service is down after a minute.',
-  describe: ({ recovery }) => ({
-    failed: 'A minute after the outage, the service is still down: it is busy with abandoned requests.',
-    caution: `Recovery is slow: it takes ${formatDuration(recovery)} after the outage ends.`,
-    fine: `The service recovers ${formatDuration(recovery)} after the outage ends.`,
-  }),
+  describe({ recovery, forNobody }) {
+    const state = recovery < MINUTE ? 'has failed again' : 'is still down'
+    const isBusy = forNobody >= 0.5
+    return {
+      failed: `A minute after the outage, the service ${isBusy ? `${state}: it is busy with abandoned requests` : 'has not recovered'}.`,
+      caution: `Recovery is slow: it takes ${formatDuration(recovery)} after the outage ends.`,
+      fine: `The service recovers ${recovery > 0 ? `${formatDuration(recovery)} after` : 'as soon as'} the outage ends.`,
+    }
+  },
   threshold: { field: 'load', phrase: 'a utilization of #%' },
   fixes({ retries }) {
     const fix =
@@ -199,8 +203,12 @@ export const cacheStampede = defineSymptom({
   judge: ({ slowest, failed }, { compute }) => (failed > 0 ? 'failed' : gradeValue(slowest / compute, 2, 5)),
   criteria:
     'A run passes if every read takes less than twice the recompute time. It fails at five times, or on a timeout.',
-  describe: ({ queries, slowest }, { compute }) => ({
-    failed: `One expiry causes ${formatNumber(queries)} identical queries, and reads wait up to ${formatDuration(slowest)}.`,
+  describe: ({ failed, queries, slowest }, { compute }) => ({
+    failed:
+      `One expiry causes ${formatNumber(queries)} identical queries, and ` +
+      (failed > 0
+        ? `${formatCount(failed, 'reads')} ${pluralize(failed, 'fails', 'fail')}.`
+        : `reads wait up to ${formatDuration(slowest)}.`),
     caution: `The database slows briefly: reads take up to ${formatDuration(slowest)} instead of ${formatDuration(compute)}.`,
     fine: `The database absorbs the misses. The slowest read takes ${formatDuration(slowest)}.`,
   }),
