@@ -19,7 +19,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import type { Budget } from '../sim/budget.ts'
 import { watchEarlierMiss } from './earlier-misses.ts'
 import { watchLaterMiss } from './later-misses.ts'
-import { followRun, PERIODS, planLookAhead } from './look-ahead.ts'
+import { followRun, MIN_LOOK_AHEAD, PERIODS, planLookAhead } from './look-ahead.ts'
 import type { RunRequest } from './request.ts'
 import { extendUntilSettled } from './run-length.ts'
 import { limitReplay, reachWithin } from './story-replays.ts'
@@ -27,8 +27,6 @@ import type { GoalGap } from './types.ts'
 
 // What a passed goal did not cover. Gaps come from a replay, so a goal that covers its run has none.
 
-/** A bucket or a queue can take far longer to fill than any timer. A run with few events is followed for this long. */
-const MIN_LOOK_AHEAD: Millis = 24 * 3_600_000
 /** The time since a recovery is measured on the trial's seeds until they have had this many events. */
 const RECOVERY_EVENTS = 1_000_000
 
@@ -158,7 +156,7 @@ export function* findGoalGaps(
       gaps[i]!.push({ kind: 'unreached', at: run.now, value: timer.value, setting: timer.name })
   const load = utilization?.(run.params as never) ?? 0
   // An infinite load means no capacity. That needs no warning, because requests soon become overdue and count as failed.
-  if (load > 1 && load < Infinity && run.now < until)
+  if (load > 1 && load < Infinity)
     for (const i of open.keys()) gaps[i]!.push({ kind: 'overloaded', at: run.now, value: load })
   return gaps
 }

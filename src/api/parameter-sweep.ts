@@ -18,7 +18,7 @@ import type { Execution } from './execution.ts'
 import { describeGoalGap, findGoalGaps } from './goal-gaps.ts'
 import { type Notation, suggestionSuffix } from './notation.ts'
 import { type RunRequest, readParamValue, requireProbe } from './request.ts'
-import { describeUndecided, findDecidingLength } from './undecided-goals.ts'
+import { describeLongerRun, findLongerRun } from './undecided-goals.ts'
 import { countRuns } from './worker-protocol.ts'
 
 /** An axis as the client wrote it: a list of values, or a range to divide. */
@@ -51,15 +51,18 @@ export async function runParameterSweep(request: RunRequest, input: SweepInput, 
   const caveats = gaps.flatMap((own, i) =>
     own.map((gap) => `With the best setting, ${describeGoalGap(request, sweep.goals[i]!, gap)}`),
   )
+  const cells = groupByCell(sweep, results)
   for (const [i, goal] of sweep.goals.entries()) {
-    // Only one setting is replayed: the first that missed its goals only because the run ended too early.
-    const runs = groupByCell(sweep, results).find(
-      (cell) =>
-        cell.some(({ goals }) => goals[i]?.unfinished) &&
-        cell.every(({ goals }) => goals[i]?.passed || goals[i]?.unfinished),
-    )
-    const length = runs && (await execution.drive(findDecidingLength(lab, sweep, i, runs, execution.budget)))
-    if (length) caveats.push(`With some settings, ${describeUndecided(request, goal, length)}`)
+    // Only one setting is replayed: the first that missed its goals only by an unfinished time, or else the best.
+    const runs =
+      cells.find(
+        (cell) =>
+          cell.some(({ goals }) => goals[i]?.unfinished) &&
+          cell.every(({ goals }) => goals[i]?.passed || goals[i]?.unfinished),
+      ) ?? cells.find((cell) => cell.some(({ run }) => run === (best?.run ?? 0)))
+    const search = runs && findLongerRun(request, { sweep, results: runs }, i, shared.position.time, execution.budget)
+    const longer = search && (await execution.drive(search))
+    if (longer) caveats.push(`With some settings, ${describeLongerRun(request, goal, longer)}`)
   }
   return { sweep, results, analysis, caveats, table: sweepToTable(question, analysis) }
 }

@@ -9,7 +9,7 @@ import type { Execution } from './execution.ts'
 import { describeGoalGap, findGoalGaps } from './goal-gaps.ts'
 import { linkToRun } from './link.ts'
 import type { RunRequest } from './request.ts'
-import { describeUndecided, findDecidingLength } from './undecided-goals.ts'
+import { describeLongerRun, findLongerRun, type LongerRun } from './undecided-goals.ts'
 
 /** The number of runs needed for a scenario, its goals and its comparison. */
 export const countPlannedRuns = ({ shared: { goals, versus, trial } }: RunRequest): number =>
@@ -25,7 +25,7 @@ export async function runGoalTrial({ lab, shared }: RunRequest, execution: Execu
 
 export type GoalTrial = Awaited<ReturnType<typeof runGoalTrial>>
 
-/** Gives each goal's verdict, and replays a seed to find what a passed one did not cover. The fields of `json` are public. */
+/** Gives each goal's verdict, what a passed one did not cover, and a longer run for a missed one. The fields of `json` are public. */
 export async function checkGoals(request: RunRequest, measured: GoalTrial, execution: Execution, printedEnd: Millis) {
   if (!measured) return undefined
   const {
@@ -44,10 +44,10 @@ export async function checkGoals(request: RunRequest, measured: GoalTrial, execu
         findGoalGaps(request, sweep.scenarios, sweep.goals, printedEnd, await lab.loadTools(), execution.budget),
       )
     : []
-  const lengths: (Millis | undefined)[] = []
+  const longer: (LongerRun | undefined)[] = []
   for (const i of sweep.goals.keys())
-    lengths.push(
-      passes[i] ? undefined : await execution.drive(findDecidingLength(lab, sweep, i, results, execution.budget)),
+    longer.push(
+      passes[i] ? undefined : await execution.drive(findLongerRun(request, measured, i, printedEnd, execution.budget)),
     )
   const verdicts = sweep.goals.map((goal, i) => {
     const seeds = results.map(({ run, goals }) => ({
@@ -62,17 +62,17 @@ export async function checkGoals(request: RunRequest, measured: GoalTrial, execu
       goal: serializeCondition(goal),
       passed: passes[i]!,
       uncovered: passes[i] && gaps[i]?.length ? gaps[i] : undefined,
-      decidedBy: lengths[i],
+      decidedBy: longer[i]?.until,
       restsOnGuesses,
       restsOnMismatch: asSystem(lab)?.mismatches?.length ? (true as const) : undefined,
       seeds,
       link: firstMiss < 0 ? undefined : linkToRun(request, sweep, firstMiss),
     }
   })
-  const caveats = verdicts.flatMap(({ decidedBy, uncovered = [] }, i) =>
-    decidedBy === undefined
-      ? uncovered.map((gap) => describeGoalGap(request, sweep.goals[i]!, gap))
-      : describeUndecided(request, sweep.goals[i]!, decidedBy),
+  const caveats = verdicts.flatMap(({ uncovered = [] }, i) =>
+    longer[i]
+      ? describeLongerRun(request, sweep.goals[i]!, longer[i])
+      : uncovered.map((gap) => describeGoalGap(request, sweep.goals[i]!, gap)),
   )
   const notices = [...new Set(results.flatMap(({ failed }) => failed ?? [])), ...shortRunWarnings(sweep), ...caveats]
   return { sweep, results, caveats, notices, json: { trial, goals: verdicts } }

@@ -187,7 +187,7 @@ export interface GoalResult {
   readonly passed: boolean
   /** Present if the goal passed, but a longer run or a fuller probe misses it. */
   readonly uncovered?: readonly GoalGap[]
-  /** Present if the run ended before a timed event, such as recovery, was due: an `until` long enough to decide the goal. */
+  /** For a missed goal: an `until` that meets it on every seed, or that ends an unfinished time, such as a recovery. */
   readonly decidedBy?: number
   /** Present while the system has guessed values, so that `passed` may not hold for the real system. */
   readonly restsOnGuesses?: true

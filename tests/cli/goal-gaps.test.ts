@@ -210,6 +210,29 @@ describe('a short trial', () => {
     expect([long.status, long.stderr]).toEqual([status, expect.not.stringContaining('to decide it')])
   })
 
+  test.each([
+    `${play('circuit-breaker')} --set windowCalls=200 --set failuresToOpen=100 --act 5s:kill --goal opens:atLeast:1`,
+    `${play('health-checks')} --set livePeriod=60s --set liveFall=3 --act 5s:hang --goal available:atLeast:6`,
+  ])('names the --until that meets a missed goal on every seed: %s', async (options) => {
+    const short = await sim(`${options} --seeds 3 --json`)
+    const [, advice] = /is missed after .+, but met after .+\. Use (--until \w+)\./.exec(short.stderr) ?? []
+    expect([short.status, JSON.parse(short.stdout).goals[0].decidedBy]).toEqual([5, expect.any(Number)])
+    expect((await sim(`${options} --seeds 3 ${advice}`)).status).toBe(0)
+  })
+
+  test('names no --until for a goal that a longer run misses too', async () => {
+    const { status, stderr } = await sim(`${play('circuit-breaker')} --seeds 1 --goal opens:atLeast:1`)
+    expect([status, stderr]).toEqual([5, expect.not.stringContaining('--until')])
+  })
+
+  test('says that the load exceeds a rate limit', async () => {
+    const bucket = '--set capacity=6000 --set refill=100 --set background=105 --seeds 1 --goal runRefused:atMost:0'
+    expect(await sim(`${play('rate-limiting')} ${bucket}`)).toMatchObject({
+      status: 0,
+      stderr: expect.stringContaining('exceeds the capacity by at least 5'),
+    })
+  })
+
   test('gives no such advice for a time that is beyond its bound', async () => {
     expect((await sim(`${recovery} --goal timeToRecover:atMost:1000`)).stderr).not.toContain('to decide it')
   })

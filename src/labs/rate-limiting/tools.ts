@@ -2,6 +2,7 @@ import type { SweepMap } from '../../contract/map.ts'
 import type { LabTools } from '../../contract/tools.ts'
 import { exporters } from './exporters.ts'
 import { importers } from './importers/index.ts'
+import { getUtilization } from './model/utilization.ts'
 import type { params } from './params/index.ts'
 
 /** Parameter sweep of a token bucket's rejection rate under Poisson traffic, by refill rate and capacity. */
@@ -37,4 +38,5 @@ export const tools: LabTools<typeof params> = {
   importers,
   maps: sweepMaps,
   loadTheory: async () => (await import('./theory/index.ts')).limiterTheory,
+  utilization: getUtilization,
 }
