@@ -217,6 +217,7 @@ const featureImports = {
   'sharing/present': [
     'course/learn',
     'course/outline',
+    'play/compare',
     'play/parameters',
     'play/playback',
     'play/stage',

@@ -196,6 +196,7 @@ function powers(report: (offence: string) => void): VisitorObject {
 /** Modules that may be imported at runtime: they only read declarations, and compute, parse and format values. */
 const runtimeModules = [
   '/sim/exact.ts',
+  '/contract/display/comparison-table.ts',
   '/contract/display/differences.ts',
   '/contract/display/slider-stops.ts',
   '/contract/display/layout.ts',

@@ -145,6 +145,7 @@ export function* resolveRequest(
       trial,
       ...(shared.without && lab.play?.without && { without: true }),
       ...(shared.tuning && { tuning: shared.tuning }),
+      ...(shared.otherRun && { otherRun: shared.otherRun }),
     },
     preset,
     hasChosenEnd: position !== undefined,

@@ -79,6 +79,7 @@ const scenarioFields = {
     versus: settings,
     without: v.boolean('true or false'),
     tuning: text,
+    otherRun: settings,
   }),
 } satisfies Record<keyof Pick<ScenarioInput, ScenarioFileField>, v.GenericSchema>
 

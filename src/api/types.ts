@@ -41,8 +41,10 @@ export interface ScenarioInput {
   readonly versus?: Settings
   /** The page also shows the same run without the mechanism. It has no effect on results. */
   readonly without?: boolean
-  /** The page shows the `versus` run as Before, with the trade-off of this setting. It has no effect on results. */
+  /** The page shows the trade-off of this setting beside the `versus` run. It has no effect on results. */
   readonly tuning?: string
+  /** Another run that the page shows, such as `{ kind: 'action', episode: 'kill 1' }`. It has no effect on results. */
+  readonly otherRun?: Settings
 }
 
 /** The content of a system file. */

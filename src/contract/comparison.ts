@@ -19,7 +19,7 @@ export interface Evidence<P extends Params = Params> extends Situation<P> {
   readonly other: Numbers
 }
 
-/** A further mechanism of a lab, which the walkthrough takes away if the incident was about it. */
+/** A further mechanism of a lab, which a comparison can take away. The walkthrough does if it `applies`. */
 export interface Removable<P extends Params = Params> {
   /** As it reads after "with" or "without": "the failure detector". */
   readonly name: string
@@ -36,11 +36,6 @@ export interface Removable<P extends Params = Params> {
 export interface LabComparison<P extends Params = Params> {
   /** What the selected mechanism is for, in at most 11 words. It follows a gain or a reason. */
   purpose?(params: Values<P>): string
-  /**
-   * What the mechanism did if it improved a gain, by the gain's key, as a clause of at most eight words. It tells a replay
-   * with other timing. The default is made from the figure's label.
-   */
-  readonly benefits?: Readonly<Record<string, string>>
   readonly removables?: readonly Removable<P>[]
   /**
    * The key of a figure or cause that counts the mechanism's interventions, if the runs would otherwise meet different
@@ -51,8 +46,6 @@ export interface LabComparison<P extends Params = Params> {
   explainHarm?(evidence: Evidence<P>): string | false
   /** Like `explainHarm`, but for a price that dwarfs any gain, which is then told as harm. */
   explainPrice?(evidence: Evidence<P>): string | false
-  /** The reason for a harm as a clause like those in `benefits`, if the harm depends on timing. */
-  explainHarmBriefly?(evidence: Evidence<P>): string | false
   /** Why the mechanism could not help, if the evidence shows that, in at most 14 words. It explains no loss above 3%. */
   explainNoGain?(evidence: Evidence<P>): string | false
 }

@@ -36,6 +36,10 @@ export interface Figure<P extends Params = Params, World = unknown> {
   readonly isViolation?: true
   /** Set if it describes only the present or the last few seconds, and so cannot judge a whole incident. */
   readonly isMomentary?: true
+  /** Set for an amount that exists at present, such as wrong items. Unlike a momentary one, it outlasts an incident. */
+  readonly isLevel?: true
+  /** Set for a mean or a longest time over the whole run. Like a peak, it has no value for a part of the run. */
+  readonly isStatistic?: true
   /** Set if it describes the latest of a series, such as releases. That can be another in a replay, so Why ignores it. */
   readonly isOfLatest?: true
   /** Set if it counts attempts, including those that fail. More of them is no gain, so Tune does not judge by it. */
@@ -92,13 +96,13 @@ export interface Without<P extends Params = Params, World = unknown> {
   readonly terms?: (params: Values<P>) => Readonly<Record<string, string>>
   /** What the mechanism is for, most important first. The first that differs decides whether it helps. */
   readonly gains: Readonly<Record<string, Figure<P, World>>>
-  /** What the lab's further mechanisms are for. Only a walkthrough that takes one of them away reads and charts it. */
+  /** What the lab's further mechanisms are for. Only a comparison that takes one of them away tells it. */
   readonly furtherGains?: Readonly<Record<string, Figure<P, World>>>
   /** A gauge that shows what the gain means for one caller. It is only charted, below the gain. */
   readonly gauge?: Pick<Figure<P, World>, 'label' | 'read' | 'unit'>
   /** What the mechanism can cost, most important first. */
   readonly prices: Readonly<Record<string, Figure<P, World>>>
-  /** Further effects of the main settings, by which only runs with different settings are compared. */
+  /** Further effects. The sentence tells them only of runs with different settings or actions. */
   readonly effects?: Readonly<Record<string, Figure<P, World>>>
   /** A lasting fault that a main setting exists for, and that Play does not offer. `name` reads after "with". */
   readonly furtherFault?: { readonly name: string; readonly set: ParamValues }
@@ -241,7 +245,7 @@ export function readOutcome<P extends Params, World>(
 ): RunOutcome {
   const { awaits, gains, hint, isOff, name, noGainReason, offReason, set, terms } = without
   const figures: Record<string, number> = {}
-  for (const [key, { read }] of Object.entries({ ...figuresOf(without), ...without.causes }))
+  for (const [key, { read }] of Object.entries({ ...figuresOf(without), ...without.furtherGains, ...without.causes }))
     figures[key] = read(world, params, now)
   const off = isOff?.(params, world) ?? Object.entries(set(params)).every(([key, value]) => params[key] === value)
   const isHarmed =

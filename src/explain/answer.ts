@@ -2,16 +2,26 @@ import { capitalize, type Millis } from '../base/units.ts'
 import type { LabComparison } from '../contract/comparison.ts'
 import { labOf } from '../contract/derive.ts'
 import { designOf } from '../contract/design/design-slot.ts'
+import { toCompared } from '../contract/display/comparison-table.ts'
 import { findChartedGain, summarizeWithout, tellLoss, type WithoutSummary } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
-import { playSpeedOf } from '../contract/play.ts'
+import { PLAY, playSpeedOf } from '../contract/play.ts'
 import { figuresOf, listChartedFigures, type RunOutcome, readOutcome, type Without } from '../contract/without.ts'
 import { startRun } from '../experiment/condition.ts'
-import { findReason, readSituation } from '../scenario/comparison.ts'
-import type { Scenario } from '../scenario/scenario.ts'
+import { findReason, type Reason, readSituation } from '../scenario/comparison.ts'
+import {
+  focusOn,
+  listRemovable,
+  type ResolvedRun,
+  resolveOtherRun,
+  withFigures,
+  withPushedSettings,
+} from '../scenario/other-run.ts'
+import { paramsAt } from '../scenario/run.ts'
+import { type OtherRun, presetScenario, type Scenario } from '../scenario/scenario.ts'
+import { findStrategyChange, findStrategyEpisode } from '../scenario/strategy.ts'
 import { fitsBeat } from './beats/action-beat.ts'
-import { focusOn, redeclare, removeMechanism, restoreMechanism, restoreSetting, type SecondRun } from './second-run.ts'
 
 /** Progress is reported after this many events. */
 const SLICE = { events: 50_000 }
@@ -35,52 +45,50 @@ export interface ComparedPeriod {
   readonly setting?: ParamValues | undefined
 }
 
-/** What one incident and its second run show. */
+/** What one incident and its other run show. */
 export interface Answer {
   /**
    * `gain`: the mechanism or the restored setting helped. `harm` and `noGain`: it did not, for a reason that the text
    * gives. `open`: there is no gain, and no known reason.
    */
   readonly kind: 'gain' | 'harm' | 'noGain' | 'open'
+  readonly other: OtherRun
+  /** The other run's title. */
   readonly title: string
   readonly text: string
-  /** The text's main sentence in ever shorter forms, which leave room for another. */
-  readonly leads: readonly string[]
-  /** The gain or harm as a clause without figures. Empty for the other kinds. */
-  readonly effect: string
   /** The key of the figure to chart. */
   readonly gain: string
-  readonly pair: Pair
-}
-
-/** Thrown if a run reaches one of the simulation's limits, or its design fails. */
-export class StoppedRunError extends Error {}
-
-interface Replayed extends RunOutcome {
-  /** The number of events that the replay handled. */
-  readonly events: number
+  /** The keys of the figures that the text can quote, which the table must have. */
+  readonly figures: readonly string[]
 }
 
 /** Two runs at the end of an incident, and the lab whose declaration weighs them. */
 interface Pair {
   readonly lab: AnyLab
-  readonly second: SecondRun
+  readonly second: ResolvedRun
   readonly withIt: RunOutcome
   readonly withoutIt: RunOutcome
-  /** The number of events in both runs. */
-  readonly events: number
 }
 
 /** Yields the completed share of each replay, and 1 at its end. */
-export type Replays<Result> = Generator<number, Result>
+type Replays<Result> = Generator<number, Result>
 
-function* replay(lab: AnyLab, scenario: Scenario, to: Millis, without: Without): Replays<Replayed> {
-  const active = labOf(lab, scenario.params)
+/** Whether the other run has the mechanism or setting, and the user's run does not. */
+const isRestored = ({ other }: ResolvedRun): boolean => other.kind === 'restored' || other.kind === 'settings'
+
+/** Returns a run's outcome at `to`, with its totals from `since`. */
+function* replay(named: AnyLab, judged: AnyLab, scenario: Scenario, since: Millis, to: Millis): Replays<RunOutcome> {
+  const active = labOf(named, scenario.params)
   const run = startRun(active, scenario)
-  while (run.advance({ time: to, event: Infinity }, SLICE) === 'behind') yield run.now / (to + 1)
-  if (run.now < to) throw new StoppedRunError('One of the two runs stopped before the end of the incident.')
+  function* readAt(time: Millis): Replays<RunOutcome> {
+    while (run.advance({ time, event: Infinity }, SLICE) === 'behind') yield run.now / (to + 1)
+    if (run.now < time) throw new Error('One of the two runs stopped before the end of the incident.')
+    return readOutcome(judged.play!.without as Without, run as never, active.interceptions?.(run.world))
+  }
+  const start = since > 0 ? yield* readAt(since) : undefined
+  const outcome = yield* readAt(to)
   yield 1
-  return { ...readOutcome(without, run as never, active.interceptions?.(run.world)), events: run.number }
+  return toCompared(judged, outcome, start?.figures)
 }
 
 /** Returns a time just before a figure first changes in the incident, or else the incident's end. */
@@ -100,11 +108,12 @@ function* findFirstChange(lab: AnyLab, { from, scenario, to }: ComparedPeriod, k
 }
 
 function summarize({ lab, second, withIt, withoutIt }: Pair, isOver: boolean): WithoutSummary {
-  const opening = second.isRestored ? 'Replayed' : isOver ? 'Overall,' : 'So far,'
+  const period = second.since > 0 ? 'Since the switch,' : isOver ? 'Overall,' : 'So far,'
+  const opening = isRestored(second) ? `${second.since > 0 ? `${period} replayed` : 'Replayed'}` : period
   const tell = (other: RunOutcome, isBrief: boolean): WithoutSummary => {
     const summary = summarizeWithout(lab, withIt, other, opening, isBrief)
-    // A restored setting has a long name, which leaves no room for a price.
-    return second.isRestored ? { ...summary, text: summary.lead } : summary
+    // The long name of a setting can leave no room for a price, which the table still has.
+    return isBrief && isRestored(second) && !fitsBeat(summary.text) ? { ...summary, text: summary.lead } : summary
   }
   // A gain stands even if the latest fault has yet to harm the run without the mechanism.
   const { awaits, ...reached } = withoutIt
@@ -118,44 +127,69 @@ const hasGain = (pair: Pair): boolean => summarize(pair, true).hasGain
 /** A figure of the last few seconds says nothing about an incident that is over. */
 function omitMomentaryPrices(lab: AnyLab): AnyLab {
   const prices = Object.entries((lab.play!.without as Without).prices)
-  return redeclare(lab, { prices: Object.fromEntries(prices.filter(([, { isMomentary }]) => !isMomentary)) })
+  return withFigures(lab, { prices: Object.fromEntries(prices.filter(([, { isMomentary }]) => !isMomentary)) })
 }
 
-/** Chooses the second run: the mechanism or setting that the user took away, or else the mechanism that the incident tested. */
-function* choosePair(named: AnyLab, { keepUntil, removables }: LabComparison, period: ComparedPeriod): Replays<Pair> {
-  const { from, scenario, setting, to } = period
+/** Returns the other run that restores the setting that decided, unless the run has always had Play's value for it. */
+function restoreSetting(lab: AnyLab, { scenario, setting: set = {}, to }: ComparedPeriod): OtherRun | undefined {
+  const usual = presetScenario(lab, PLAY).params
+  const isChosen = (params: ParamValues): boolean =>
+    Object.keys(set).some((key) => params[key] !== usual[key] && params[key] !== set[key])
+  const params = [0, ...scenario.acts.flatMap(({ at }) => (at <= to ? at : []))]
+    .map((at) => paramsAt(lab, scenario, at))
+    .findLast(isChosen)
+  return params && { kind: 'settings', overrides: withPushedSettings(lab, params, set) }
+}
+
+/** Returns a pair in which the restored setting gains, if need be in harm that the mechanism is not meant to prevent. */
+function* weighSetting(named: AnyLab, replayed: Pair, period: ComparedPeriod): Replays<Pair | undefined> {
+  // The runs differ in the setting, even if both lack the mechanism.
+  const pair = { ...replayed, withIt: { ...replayed.withIt, isOff: false } }
+  if (hasGain(pair)) return pair
+  const without = pair.lab.play!.without as Without
+  const charted = listChartedFigures(without)
+  const effects = Object.entries(without.effects ?? {}).filter(([key]) => `without.${key}` in charted)
+  const wider = { ...pair, lab: withFigures(pair.lab, { gains: { ...without.gains, ...Object.fromEntries(effects) } }) }
+  return hasGain(wider) && (yield* gainsOnOtherSeeds(named, wider, period)) ? wider : undefined
+}
+
+/**
+ * Chooses the other run: with the mechanism or setting that the user took away, without a change of strategy during the
+ * incident, or else without the mechanism that the incident tested.
+ */
+function* choosePair(named: AnyLab, comparison: LabComparison, period: ComparedPeriod): Replays<Pair> {
+  const { from, scenario, to } = period
   const main = labOf(named, scenario.params)
   const situation = readSituation(named, scenario, from, to)
-  const isBuiltIn = designOf(scenario.params) === ''
-  const removable = isBuiltIn && removables?.find(({ applies }) => applies(situation))
-  const focused = removable ? focusOn(main, removable) : main
-  const lab = period.isOver ? omitMomentaryPrices(focused) : focused
-  const without = lab.play!.without as Without
-  const own = yield* replay(named, scenario, to, without)
-  function* pairWith(second: SecondRun): Replays<Pair> {
-    const other = yield* replay(named, second.scenario, to, without)
-    const [withIt, withoutIt] = second.isRestored ? [other, own] : [own, other]
-    return { lab, second, withIt: { ...withIt, name: second.name }, withoutIt, events: own.events + other.events }
+  const { keepUntil, removables = [] } = designOf(scenario.params) === '' ? comparison : {}
+  const part = listRemovable(removables, situation.params as never).find(({ applies }) => applies(situation))
+  const judge = (lab: AnyLab): AnyLab => (period.isOver ? omitMomentaryPrices(lab) : lab)
+  const lab = judge(part ? focusOn(main, part) : main)
+  const switched = findStrategyChange(main, scenario, to)
+  const ownRun = yield* replay(named, lab, scenario, switched, to)
+  function* pairWith(other: OtherRun): Replays<Pair> {
+    const second = resolveOtherRun(main, scenario, other, to, removables)
+    // Only the run without a further mechanism is judged by that mechanism's gain.
+    const judged = other.kind === 'without' ? lab : judge(main)
+    const isKnown = second.since === switched && (other.kind === 'without' || !part)
+    const own = isKnown ? ownRun : yield* replay(named, judged, scenario, second.since, to)
+    const theirs = yield* replay(named, judged, second.scenario, second.since, to)
+    const [withIt, withoutIt] = isRestored(second) ? [theirs, own] : [own, theirs]
+    return { lab: judged, second, withIt: { ...withIt, name: second.name }, withoutIt }
   }
-  const turnedOn = own.isOff && (yield* pairWith(restoreMechanism(lab, scenario, to)))
+  const turnedOn = ownRun.isOff && (yield* pairWith({ kind: 'restored' }))
   if (turnedOn && hasGain(turnedOn)) return turnedOn
-  const restored = setting && restoreSetting(lab, scenario, to, setting)
-  if (restored) {
-    const replayed = yield* pairWith(restored)
-    // The runs differ in the setting, even if both lack the mechanism.
-    const pair = { ...replayed, withIt: { ...replayed.withIt, isOff: false } }
-    // A setting can also do harm that the mechanism is not meant to prevent.
-    const charted = listChartedFigures(without)
-    const effects = Object.entries(without.effects ?? {}).filter(([key]) => `without.${key}` in charted)
-    const wider = { ...pair, lab: redeclare(lab, { gains: { ...without.gains, ...Object.fromEntries(effects) } }) }
-    if (hasGain(pair)) return pair
-    if (hasGain(wider) && (yield* gainsOnOtherSeeds(named, wider, period))) return wider
-  }
+  const setting = restoreSetting(main, period)
+  const restored = setting && (yield* weighSetting(named, yield* pairWith(setting), period))
+  if (restored) return restored
   if (turnedOn) return turnedOn
-  const interventions = isBuiltIn && keepUntil?.(situation)
   const firstAction = scenario.acts.find(({ at }) => from <= at && at <= to)?.at ?? 0
+  const episode = switched > firstAction && findStrategyEpisode(main, scenario, to)
+  const unswitched = episode && (yield* pairWith({ kind: 'action', episode }))
+  if (unswitched && hasGain(unswitched)) return unswitched
+  const interventions = keepUntil?.(situation)
   const at = interventions ? yield* findFirstChange(main, period, interventions) : firstAction
-  return yield* pairWith(removeMechanism(lab, scenario, at, to))
+  return yield* pairWith({ kind: 'without', ...(part && { part: part.gain }), ...(at > 0 && { from: at }) })
 }
 
 /** Returns the pair weighed by the first gain in which the mechanism is ahead, but by less than the margin for chance. */
@@ -164,18 +198,18 @@ function findSmallGain(pair: Pair): Pair | undefined {
   return Object.entries((lab.play!.without as Without).gains)
     .map(([key, { isNoisy: _, ...figure }]) => {
       const margin = Math.max(figure.margin ?? 1, SMALL_GAIN * withoutIt.figures[key]!)
-      return { ...pair, lab: redeclare(lab, { gains: { [key]: { ...figure, margin } } }) }
+      return { ...pair, lab: withFigures(lab, { gains: { [key]: { ...figure, margin } } }) }
     })
     .find(hasGain)
 }
 
 function* gainsOnOtherSeeds(named: AnyLab, pair: Pair, { scenario, to }: ComparedPeriod): Replays<boolean> {
   const { lab, second } = pair
-  const [first, other] = second.isRestored ? [second.scenario, scenario] : [scenario, second.scenario]
+  const [first, other] = isRestored(second) ? [second.scenario, scenario] : [scenario, second.scenario]
   for (let step = 1; step <= OTHER_SEEDS; step += 1) {
     const seed = scenario.seed > Number.MAX_SAFE_INTEGER - OTHER_SEEDS ? step : scenario.seed + step
-    const withIt = yield* replay(named, { ...first, seed }, to, lab.play!.without as Without)
-    const withoutIt = yield* replay(named, { ...other, seed }, to, lab.play!.without as Without)
+    const withIt = yield* replay(named, lab, { ...first, seed }, second.since, to)
+    const withoutIt = yield* replay(named, lab, { ...other, seed }, second.since, to)
     if (!hasGain({ ...pair, withIt, withoutIt })) return false
   }
   return true
@@ -192,72 +226,76 @@ function adviseToPlayOn(lab: AnyLab, { from, isOver, scenario, to }: ComparedPer
   return [`${text} Play on to see more.`, `${text} Play on.`].find(fitsBeat) ?? text
 }
 
-/** Tells which way the mechanism moved a figure: "backpressure reduced the items lost". */
-function tellDirection({ lab, second, withIt, withoutIt }: Pair, key: string): string {
-  const { label } = figuresOf(lab.play!.without as Without)[key]!
-  const verb = withIt.figures[key]! < withoutIt.figures[key]! ? 'reduced' : 'increased'
-  return `${second.name} ${verb} the ${label.charAt(0).toLowerCase()}${label.slice(1)}`
+/** A reason describes the run with the mechanism, which need not be the user's. */
+const introduce = ({ second }: Pair, { text }: Reason): string =>
+  isRestored(second) ? `The other run adds ${second.name}. ${text}` : text
+
+/** Gives the reason for a harm, and then its amount if the beat has room. */
+function tellHarm(
+  named: AnyLab,
+  pair: Pair,
+  summary: WithoutSummary,
+  reason: Reason,
+): Pick<Answer, 'text' | 'figures'> {
+  const { second, withIt, withoutIt } = pair
+  const { gains, prices } = named.play!.without
+  const [full, brief] = [false, true].map((isBrief) =>
+    tellLoss(reason.isPrice ? prices : gains, withIt, withoutIt, isBrief),
+  )
+  const losses = [!reason.isPrice && summary.kind === 'worse' && summary.charted, full, brief].flatMap(
+    (each) => each || [],
+  )
+  // Without the mechanism's name, a sentence gives the figures of the user's run.
+  const lost = [
+    ...losses.map(({ key, text }) => ({ key, text: `With ${second.name}, ${text}.` })),
+    ...losses.flatMap(({ key, text }) => (isRestored(second) ? [] : { key, text: `${capitalize(text)}.` })),
+  ].find(({ text }) => fitsBeat(`${reason.text} ${text}`))
+  const amount = lost?.text ?? (brief || reason.isPrice ? '' : 'That left no clear gain.')
+  const why = introduce(pair, reason)
+  const text = extend(fitsBeat(`${why} ${amount}`.trim()) ? why : reason.text, amount)
+  return { text, figures: [lost ?? brief].flatMap((each) => each?.key ?? []) }
 }
 
-/** Replays an incident and its second run, and tells the gain or the reason why there is none. */
-export function* findAnswer(named: AnyLab, comparison: LabComparison, period: ComparedPeriod): Replays<Answer> {
+/** Returns the lab's reason and its sentence on the mechanism's purpose. They apply only to its built-in main mechanism. */
+function explainPair(named: AnyLab, comparison: LabComparison, period: ComparedPeriod, pair: Pair, gain: string) {
   const { from, isOver, scenario, to } = period
-  const chosen = yield* choosePair(named, comparison, period)
-  const small = ['same', 'costs'].includes(summarize(chosen, isOver).kind) && findSmallGain(chosen)
-  const pair = small && (yield* gainsOnOtherSeeds(named, small, period)) ? small : chosen
   const { lab, second, withIt, withoutIt } = pair
-  const summary = summarize(pair, isOver)
-  const isCharted = summary.hasGain || summary.kind === 'worse'
-  const beat = {
-    title: `${second.isRestored ? 'With' : 'Without'} ${second.name}`,
-    gain: (isCharted && summary.charted?.key) || findChartedGain(lab, { ...summary, figures: [] }, withIt, withoutIt),
-    effect: '',
-    pair,
-  }
-  const situation = readSituation(named, second.isRestored ? second.scenario : scenario, from, to)
-  // The lab's explanations apply only to its built-in main mechanism. A restored setting can serve another purpose.
-  const { gains, name, prices } = named.play!.without
+  const { other } = second
+  const situation = readSituation(named, isRestored(second) ? second.scenario : scenario, from, to)
   const isBuiltIn = designOf(scenario.params) === ''
-  const isMain = isBuiltIn && second.name === name(situation.params as never)
-  const servesPurpose = isMain || (isBuiltIn && second.isRestored && !withoutIt.isOff && beat.gain in gains)
-  const purpose = (servesPurpose && comparison.purpose?.(situation.params)) || ''
+  const isMain = isBuiltIn && (other.kind === 'restored' || (other.kind === 'without' && !other.part))
+  // A restored setting can serve another purpose.
+  const isRelated = isBuiltIn && other.kind === 'settings' && !withoutIt.isOff && gain in named.play!.without.gains
+  const summary = summarize(pair, isOver)
   // Fewer messages count as help, but are not the gain that the mechanism is for.
   const account: WithoutSummary = summary.kind === 'helps' && !summary.hasGain ? { ...summary, kind: 'same' } : summary
-  const reason = isMain ? findReason(lab, comparison, situation, account, [withIt, withoutIt]) : undefined
-  const loss = summary.kind === 'worse' && summary.charted
-  // A reason describes the run with the mechanism, which need not be the user's.
-  const why = second.isRestored ? `The replay adds ${second.name}. ${reason?.text}` : (reason?.text ?? '')
+  return {
+    purpose: ((isMain || isRelated) && comparison.purpose?.(situation.params)) || '',
+    reason: isMain ? findReason(lab, comparison, situation, account, [withIt, withoutIt]) : undefined,
+  }
+}
+
+/** Replays an incident and its other run, and tells the gain or the reason why there is none. */
+export function* findAnswer(named: AnyLab, comparison: LabComparison, period: ComparedPeriod): Replays<Answer> {
+  const chosen = yield* choosePair(named, comparison, period)
+  const small = ['same', 'costs'].includes(summarize(chosen, period.isOver).kind) && findSmallGain(chosen)
+  const pair = small && (yield* gainsOnOtherSeeds(named, small, period)) ? small : chosen
+  const { lab, second, withIt, withoutIt } = pair
+  const summary = summarize(pair, period.isOver)
+  const isLoss = summary.kind === 'worse' && summary.charted !== undefined
+  const charted = summary.hasGain || isLoss ? summary.charted?.key : undefined
+  const gain = charted ?? findChartedGain(lab, { ...summary, figures: [] }, withIt, withoutIt)
+  const beat = { other: second.other, title: second.title, gain, figures: summary.figures }
+  const { purpose, reason } = explainPair(named, comparison, period, pair, gain)
   if (reason?.kind === 'harm' && (reason.isPrice || !summary.hasGain)) {
-    const [full, brief] = [false, true].map((isBrief) =>
-      tellLoss(reason.isPrice ? prices : gains, withIt, withoutIt, isBrief),
-    )
-    // The figures are those of the run with the mechanism. The title says so, and the sentence too if it has room.
-    const title = `With ${second.name}`
-    const losses = [!reason.isPrice && loss, full, brief].flatMap((each) => each || [])
-    const lost = [
-      ...losses.map(({ key, text }) => ({ key, text: `${title}, ${text}.` })),
-      ...losses.map(({ key, text }) => ({ key, text: `${capitalize(text)}.` })),
-    ].find(({ text }) => fitsBeat(`${reason.text} ${text}`))
-    const amount = lost?.text ?? (brief ? '' : 'That left no clear gain.')
-    const gain = (lost ?? brief)?.key ?? beat.gain
-    const evidence = { ...situation, own: withIt.figures, other: withoutIt.figures }
-    const effect =
-      comparison.explainHarmBriefly?.(evidence) || (brief ? tellDirection(pair, gain) : `${second.name} did not help`)
-    const told = extend(fitsBeat(`${why} ${amount}`) ? why : reason.text, amount)
-    const leads = [why, reason.text, `${capitalize(effect)}.`]
-    return { ...beat, kind: 'harm', title, gain, text: told, leads, effect }
+    const harm = tellHarm(named, pair, summary, reason)
+    return { ...beat, ...harm, kind: 'harm', gain: harm.figures[0] ?? gain }
   }
   // In a tie, one figure can improve at another's expense, as when slow reads fail instead.
-  if (summary.hasGain && !(loss && reason?.kind === 'noGain')) {
-    const effect = (isMain && comparison.benefits?.[beat.gain]) || tellDirection(pair, beat.gain)
-    const { awaits: _, ...reached } = withoutIt
-    const { lead } = summarizeWithout(lab, withIt, reached, 'Here,', true)
-    const leads = [lead, `Here, ${summary.charted!.text}.`, `Here, ${second.name} helped.`]
-    return { ...beat, kind: 'gain', text: extend(summary.text, purpose), leads, effect }
-  }
-  const noGain = `Here, ${second.name} brought no clear gain.`
+  if (summary.hasGain && !(isLoss && reason)) return { ...beat, kind: 'gain', text: extend(summary.text, purpose) }
   const tell = (...sentences: Parameters<typeof extend>): string => adviseToPlayOn(named, period, extend(...sentences))
-  if (reason) return { ...beat, kind: 'noGain', text: tell(why, purpose), leads: [why, reason.text, noGain] }
-  const leads = loss ? [`With ${second.name}, ${loss.text}.`, noGain] : [noGain]
-  return { ...beat, kind: 'open', text: tell(loss ? summary.text : summary.lead, purpose || withIt.hint), leads }
+  if (!reason)
+    return { ...beat, kind: 'open', text: tell(isLoss ? summary.text : summary.lead, purpose || withIt.hint) }
+  const figures = reason.figure ? [reason.figure] : []
+  return { ...beat, kind: 'noGain', figures, text: tell(introduce(pair, reason), purpose) }
 }

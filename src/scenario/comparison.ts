@@ -2,9 +2,17 @@ import type { Millis } from '../base/units.ts'
 import type { LabComparison, Situation } from '../contract/comparison.ts'
 import { designOf } from '../contract/design/design-slot.ts'
 import { listDifferences } from '../contract/display/differences.ts'
-import { describeAmount, describeWithout, type WithoutAccount } from '../contract/display/without-text.ts'
+import { inSentence } from '../contract/display/tuning-text.ts'
+import {
+  describeAmount,
+  describeChange,
+  describeWithout,
+  type WithoutAccount,
+} from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import { isHarm, type RunOutcome, type Without } from '../contract/without.ts'
+import { listEpisodes } from './episodes.ts'
+import { listRemovable, type ResolvedRun } from './other-run.ts'
 import { paramsAt } from './run.ts'
 import type { Scenario } from './scenario.ts'
 
@@ -25,6 +33,8 @@ export interface Reason {
   readonly text: string
   /** Set if the harm is one of the lab's prices. */
   readonly isPrice?: true
+  /** The key of the figure whose value the text quotes. */
+  readonly figure?: string
 }
 
 /** Whether the mechanism clearly raised a recorded cause of harm, which may have cancelled its gain. */
@@ -45,16 +55,18 @@ function tellLittleHarm(
   { params }: Situation,
   { name }: RunOutcome,
   { figures }: RunOutcome,
-): string | false {
+): Reason | undefined {
   const gains = Object.entries((lab.play!.without as Without).gains)
     .filter(([, { isBenefit, isInternal }]) => !isBenefit && !isInternal)
-    .map(([key, figure]) => ({ figure, value: figures[key]! }))
-  if (gains.some(({ figure, value }) => (figure.isViolation ? value > 0 : isHarm(figure, value)))) return false
+    .map(([key, figure]) => ({ figure, key, value: figures[key]! }))
+    .filter(({ value }) => !Number.isNaN(value))
+  if (gains.some(({ figure, value }) => (figure.isViolation ? value > 0 : isHarm(figure, value)))) return undefined
   const [first] = gains
-  if (!first) return false
-  const { figure, value } = first
+  if (!first) return undefined
+  const { figure, key, value } = first
   const clause = (figure.shortfallText ?? figure.text).replace('{n}', Math.round(value) > 0 ? 'only {n}' : '{n}')
-  return `Even without ${name}, ${describeAmount(lab, { ...figure, shortfallText: clause }, value, params as never)}.`
+  const amount = describeAmount(lab, { ...figure, shortfallText: clause }, value, params as never)
+  return { kind: 'noGain', text: `Even without ${name}, ${amount}.`, figure: key }
 }
 
 /**
@@ -80,18 +92,19 @@ export function findReason(
   const noGain =
     kind === 'pending'
       ? `The run ${withIt.awaits ? 'with' : 'without'} ${withIt.name} ${withIt.awaits ?? withoutIt.awaits}.`
-      : explainNoGain?.(evidence) || tellLittleHarm(lab, situation, withIt, withoutIt)
-  return noGain ? { kind: 'noGain', text: noGain } : undefined
+      : explainNoGain?.(evidence)
+  return noGain ? { kind: 'noGain', text: noGain } : tellLittleHarm(lab, situation, withIt, withoutIt)
 }
 
-interface MeasuredRun {
+/** A run at the instant that is compared. */
+export interface MeasuredRun {
   readonly scenario: Scenario
   readonly position: { readonly time: Millis }
   readonly outcome: RunOutcome
 }
 
-/** The Without switch's sentence. Once the user has acted, a reason for a missing gain replaces the fault to try. */
-export function explainWithout(
+/** Tells what the mechanism did for a run. Once the user has acted, a reason for a missing gain replaces the fault to try. */
+function explainWithout(
   lab: AnyLab,
   comparison: LabComparison,
   { outcome, position, scenario }: MeasuredRun,
@@ -105,5 +118,65 @@ export function explainWithout(
   if (!reason) return account
   const { text } = describeWithout(lab, { ...outcome, hint: '' }, withoutIt, previous)
   const purpose = (reason.kind === 'noGain' && comparison.purpose?.(situation.params)) || ''
-  return { ...account, text: `${text} ${reason.text} ${purpose}`.trim() }
+  const figures = [...account.figures, ...(reason.figure ? [reason.figure] : [])]
+  return { ...account, figures, text: `${text} ${reason.text} ${purpose}`.trim() }
+}
+
+/** An action changed little if at least this part of the harm occurs without it. */
+const MOST_HARM = 0.8
+
+const toPlainAccount = (text: string): WithoutAccount => ({ kind: 'same', text, figures: [] })
+
+/** Tells what one action did, and whether something else is enough to cause the harm. */
+function explainAction(
+  { lab, name }: ResolvedRun,
+  key: string,
+  { outcome, position, scenario }: MeasuredRun,
+  withoutIt: RunOutcome,
+  previous?: WithoutAccount,
+): WithoutAccount {
+  const episode = listEpisodes(lab, scenario).find((each) => each.key === key)
+  if (!episode) return toPlainAccount('This action is no longer in the run, so both runs are the same.')
+  if (episode.start > position.time) return toPlainAccount(`${name} comes later, so both runs are the same so far.`)
+  const account = describeChange(lab, outcome, withoutIt, { name, leadsWithGain: false }, previous)
+  const [harm] = Object.entries((lab.play!.without as Without).gains).filter(([each, figure]) =>
+    isHarm(figure, outcome.figures[each]!),
+  )
+  const remains = harm && withoutIt.figures[harm[0]]! >= MOST_HARM * outcome.figures[harm[0]]!
+  if (!remains || episode.group === 'mechanism' || account.kind === 'helps') return account
+  const text = `${account.text} Most of the harm also occurs without it, so something else is enough to cause that.`
+  return { ...account, text, figures: [...account.figures, harm[0]] }
+}
+
+function explainPair(
+  resolved: ResolvedRun,
+  comparison: LabComparison,
+  own: MeasuredRun,
+  outcome: RunOutcome,
+  previous?: WithoutAccount,
+): WithoutAccount {
+  const { lab, name, other, scenario } = resolved
+  if (other.kind === 'action') return explainAction(resolved, other.episode, own, outcome, previous)
+  if (other.kind === 'without' && other.part === undefined)
+    return explainWithout(lab, comparison, own, outcome, previous)
+  if (other.kind === 'without') {
+    const on = listRemovable(comparison.removables ?? [], paramsAt(lab, own.scenario, own.position.time))
+    const part = on.find(({ gain }) => gain === other.part)
+    return describeWithout(lab, { ...own.outcome, name, hint: part?.hint ?? '', isOff: !part }, outcome, previous)
+  }
+  if (other.kind === 'restored' && own.outcome.isOff)
+    return explainWithout(lab, comparison, { ...own, scenario, outcome }, own.outcome, previous)
+  if (name === '') return toPlainAccount('Both runs have the same settings. Drag a setting to change your run.')
+  const yours = designOf(own.scenario.params) === designOf(scenario.params) ? 'your settings' : 'your run’s design'
+  return describeChange(lab, own.outcome, outcome, { name: yours, leadsWithGain: true }, previous)
+}
+
+/**
+ * Returns the sentence of a comparison, from two outcomes of `toCompared` at one instant. Every figure that it quotes is
+ * among its `figures`. During playback, pass the `previous` one, which keeps a small difference from coming and going.
+ */
+export function explainComparison(...pair: Parameters<typeof explainPair>): WithoutAccount {
+  const account = explainPair(...pair)
+  const isPartial = pair[0].since > 0 && account.figures.length > 0
+  return isPartial ? { ...account, text: `Since the change of strategy, ${inSentence(account.text)}` } : account
 }

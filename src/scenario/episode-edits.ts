@@ -60,6 +60,12 @@ export function removeEpisode(lab: AnyLab, scenario: Scenario, key: string): Edi
   return findDisturbance(subject, [], readBack(subject, acts)) ?? { kind: 'edited', acts }
 }
 
+/** Returns the scenario without an episode, even where that changes another, which `removeEpisode` refuses. */
+export function withoutEpisode(lab: AnyLab, scenario: Scenario, key: string): Scenario {
+  const subject = findSubject(lab, scenario, key)
+  return subject ? { ...scenario, acts: listOtherActs(subject).map(({ act }) => act) } : scenario
+}
+
 /** Gives the episode with this key other times, or another value. */
 export function editEpisode(lab: AnyLab, scenario: Scenario, key: string, edit: EpisodeEdit): EditResult {
   const subject = findSubject(lab, scenario, key)

@@ -21,6 +21,7 @@ export interface RawScenario {
   readonly versus?: unknown
   readonly without?: unknown
   readonly tuning?: unknown
+  readonly otherRun?: unknown
 }
 
 /** Upgrades a raw scenario from one format version to the next, without validating it. */

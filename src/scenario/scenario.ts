@@ -31,6 +31,17 @@ export interface TrialConfig {
   readonly fromStart: boolean
 }
 
+/** The run that a comparison shows beside the user's. `resolveOtherRun` derives its scenario and its title. */
+export type OtherRun =
+  /** It lacks the mechanism, or the `part` with this gain. With `from`, it is the user's run until that time. */
+  | { readonly kind: 'without'; readonly part?: string | undefined; readonly from?: Millis | undefined }
+  /** It has the mechanism that is off in the user's run. */
+  | { readonly kind: 'restored' }
+  /** It lacks the episode with this key. */
+  | { readonly kind: 'action'; readonly episode: string }
+  /** It has these settings, or this design, from time 0. */
+  | { readonly kind: 'settings'; readonly overrides: ParamValues }
+
 /** The goals, trial and comparison attached to a scenario. They do not affect the run. */
 export interface Study {
   /** Probe conditions in the format of `serializeCondition`. */
@@ -40,8 +51,10 @@ export interface Study {
   readonly versus?: Scenario['params'] | undefined
   /** The page shows the same run without the lab's mechanism beside it. `versus` takes precedence. */
   readonly without?: true | undefined
-  /** The page shows the `versus` run as Before and this one as After, with the trade-off of this setting. */
+  /** The page shows the trade-off of this setting, in which the `versus` run differs. */
   readonly tuning?: string | undefined
+  /** An other run that neither `versus` nor `without` can express. `versus` takes precedence. */
+  readonly otherRun?: Exclude<OtherRun, { kind: 'settings' }> | undefined
 }
 
 /** The content of a link or file: a scenario with its position, breakpoints, goals, trial and comparison. */

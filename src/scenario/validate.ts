@@ -193,20 +193,34 @@ function validStudy(raw: RawScenario, lab: AnyLab, scenario: Scenario, report: E
   const versus = raw.versus !== undefined && validVersus(raw, lab, scenario, report)
   const without = validWithout(raw.without, lab, report)
   const tuning = validTuning(raw.tuning, lab, versus, report)
+  const otherRun = raw.otherRun !== undefined && validOtherRun(raw.otherRun, lab, report)
   return {
     ...(goals.length > 0 && { goals }),
     ...(trial && { trial }),
     ...(versus && { versus }),
     ...(without && { without }),
     ...(tuning && { tuning }),
+    ...(otherRun && { otherRun }),
   }
+}
+
+function validOtherRun(raw: unknown, { play }: AnyLab, report: ErrorReporter): Study['otherRun'] {
+  const { kind, episode, part, from }: Readonly<Record<string, unknown>> = { ...(raw as object) }
+  const isPart = part === undefined || Object.keys(play?.without.furtherGains ?? {}).includes(part as string)
+  const isTime = from === undefined || (typeof from === 'number' && from >= 0)
+  if (play && kind === 'restored') return { kind }
+  if (play && kind === 'action' && typeof episode === 'string') return { kind, episode }
+  if (play && kind === 'without' && isPart && isTime)
+    return { kind, ...(part !== undefined && { part: part as string }), ...(from !== undefined && { from }) }
+  report('“otherRun” must be of the kind without, restored or action, with a valid part, time or episode', IGNORED)
+  return undefined
 }
 
 function validTuning(raw: unknown, lab: AnyLab, versus: unknown, report: ErrorReporter): string | undefined {
   if (raw === undefined) return undefined
   if (typeof raw !== 'string' || !lab.play || !isTunable(lab, raw))
     report(`“tuning” must name a setting of the lab’s mechanism, not ${quoteUntrusted(raw)}`, IGNORED)
-  else if (!versus) report('“tuning” needs the settings of the Before run in “versus”', IGNORED)
+  else if (!versus) report('“tuning” needs the settings of the other run in “versus”', IGNORED)
   else return raw
   return undefined
 }

@@ -48,6 +48,10 @@ export function formatFigure({ unit }: Pick<Figure, 'unit'>, value: number): str
   return value < 100 ? formatDuration(Math.round(value)) : formatRoundedDuration(value)
 }
 
+/** Formats a value of a comparison's table and sentence as one number: "95 s" instead of "1 min 35 s". */
+export const formatCell: typeof formatFigure = (figure, value) =>
+  figure.unit === 'ms' && value > 60_000 ? `${formatNumber(Math.round(value / 1000))} s` : formatFigure(figure, value)
+
 /** Formats a mean. A small count keeps a decimal, so that one event in three runs does not read as none. */
 export function formatMean(figure: Pick<Figure, 'unit'>, value: number): string {
   if (!Number.isFinite(value)) return '–'

@@ -1,11 +1,11 @@
-import { formatNumber, pluralize } from '../../base/units.ts'
+import { pluralize } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
 import type { ParamValues } from '../param.ts'
 import { type Figure, figuresOf, type RunOutcome, type Without } from '../without.ts'
 import {
   type Difference,
+  formatCell,
   formatFigure,
-  formatMean,
   listDifferences,
   type Selection,
   selectDifferences,
@@ -38,17 +38,21 @@ const fillClause = ({ figure }: Pick<Difference, 'figure'>, count: number, value
 const isToldAsGap = ({ isBenefit, isShortfall }: Figure): boolean => Boolean(isBenefit ?? isShortfall)
 
 /** "5 fewer calls succeeded" */
-function tellGap(difference: Difference, format = formatFigure): string {
+function tellGap(difference: Difference): string {
   const { figure, gap, other, own } = difference
   const isMore = figure.isShortfall ? own < other : own > other
-  return fillClause(difference, Number(format(figure, gap)), `${format(figure, gap)} ${isMore ? 'more' : 'fewer'}`)
+  return fillClause(
+    difference,
+    Number(formatCell(figure, gap)),
+    `${formatCell(figure, gap)} ${isMore ? 'more' : 'fewer'}`,
+  )
 }
 
 /** "12 calls failed instead of 96". A price leaves out "instead of 0". */
-function tellValues(difference: Difference, omitsZero: boolean, format = formatFigure): string {
+function tellValues(difference: Difference, omitsZero: boolean): string {
   const { figure, other, own } = difference
-  const clause = fillClause(difference, Number(format(figure, own)), format(figure, own))
-  return omitsZero && other === 0 ? clause : `${clause} instead of ${format(figure, other)}`
+  const clause = fillClause(difference, Number(formatCell(figure, own)), formatCell(figure, own))
+  return omitsZero && other === 0 ? clause : `${clause} instead of ${formatCell(figure, other)}`
 }
 
 /** Joins a selection into one or two sentences that follow `opening`. `link` opens the second. */
@@ -165,6 +169,36 @@ export function describeWithout(
   return complete(weighMechanism(withoutOf(lab), withIt, withoutIt, previous), withIt, withoutIt)
 }
 
+/** What the sentence about two runs with different settings or actions is about. */
+export interface Change {
+  /** As it reads after "with": "your settings". */
+  readonly name: string
+  /** Whether the change was meant to help, so that its gain is told before its price. */
+  readonly leadsWithGain: boolean
+}
+
+/** Tells how the run with a change differs from the other one, with both values of each figure. */
+export function describeChange(
+  lab: AnyLab,
+  own: RunOutcome,
+  other: RunOutcome,
+  { leadsWithGain, name }: Change,
+  previous?: WithoutAccount,
+): WithoutAccount {
+  const without = withoutOf(lab)
+  const differences = listAll(without, own, other, previous).filter(
+    ({ figure, key }) => !without.causes?.[key] && !figure.countsAttempts,
+  )
+  const [first] = differences
+  if (!first) return { kind: 'same', text: `With ${name}, there is no clear difference so far.`, figures: [] }
+  const hasGain = differences.some(({ figure, isBetter }) => isBetter && figure.isInternal === first.figure.isInternal)
+  const leadsBetter = leadsWithGain ? hasGain : first.isBetter
+  const selection = selectDifferences(differences, leadsBetter)
+  const link = leadsBetter ? 'In return' : 'However'
+  const tell = (each: Difference): string => tellCharted(each, false)
+  return complete(compose(leadsBetter ? 'helps' : 'worse', `With ${name},`, link, selection, tell), own, other)
+}
+
 /** Returns the differences that an account reports, in its order. */
 function listReported(lab: AnyLab, account: WithoutAccount, own: RunOutcome, other: RunOutcome): readonly Difference[] {
   const all = listAll(withoutOf(lab), own, other, account)
@@ -178,24 +212,20 @@ export function findChartedGain(lab: AnyLab, account: WithoutAccount, own: RunOu
   return reported?.key ?? gains.find((key) => !Number.isNaN(own.figures[key])) ?? gains[0]!
 }
 
-/** Writes "95 s" for "1 min 35 s". */
-const formatAsOneNumber: typeof formatFigure = (figure, value) =>
-  figure.unit === 'ms' && value > 60_000 ? `${formatNumber(Math.round(value / 1000))} s` : formatFigure(figure, value)
-
 /** Tells a price with one number. */
 function tellBriefly(difference: Difference): string {
   const { figure, gap, other } = difference
   const brief = { ...difference, figure: { ...figure, text: figure.briefText ?? figure.text } }
   if (isToldAsGap(figure)) return tellGap(difference)
-  if (other === 0) return tellValues(brief, true, formatAsOneNumber)
-  return figure.unit ? fillClause(brief, gap, `${formatAsOneNumber(figure, gap)} longer`) : tellGap(brief)
+  if (other === 0) return tellValues(brief, true)
+  return figure.unit ? fillClause(brief, gap, `${formatCell(figure, gap)} longer`) : tellGap(brief)
 }
 
 /** Tells both values of a figure, as its chart shows them. */
 function tellCharted(difference: Difference, isBrief: boolean): string {
   const { figure } = difference
   const text = (isBrief ? figure.briefText : undefined) ?? figure.shortfallText ?? figure.text
-  return tellValues({ ...difference, figure: { ...figure, text } }, false, isBrief ? formatAsOneNumber : formatFigure)
+  return tellValues({ ...difference, figure: { ...figure, text } }, false)
 }
 
 /** Tells both values of the first figure that is worse with the mechanism, even within the margin for chance. */
@@ -250,13 +280,9 @@ export function summarizeWithout(
   }
 }
 
-/** Tells a difference of means as a clause with both values, or with their gap if the text counts good things. */
-export function describeMeanDifference(lab: AnyLab, difference: Difference, params: ParamValues): string {
-  const clause = isToldAsGap(difference.figure)
-    ? tellGap(difference, formatMean)
-    : tellValues(difference, false, formatMean)
-  return fillTerms(clause, withoutOf(lab).terms?.(params as never))
-}
+/** Tells both values of a figure, as a comparison's table shows them. */
+export const describeValues = (lab: AnyLab, difference: Difference, params: ParamValues): string =>
+  fillTerms(tellCharted(difference, false), withoutOf(lab).terms?.(params as never))
 
 /** Tells one difference between runs whose loads can differ, so that a smaller shortfall need not mean more successes. */
 export function describeDifference(lab: AnyLab, { figure, other, own }: Difference, params: ParamValues): string {

@@ -1,10 +1,21 @@
+import { formatList } from '../../base/word-list.ts'
+import type { Values } from '../../contract/param.ts'
 import { defineWithout, successFigures } from '../../contract/without.ts'
 import type { GatewayWorld } from './model/world.ts'
 import type { params } from './params/index.ts'
 
+/** Lists the gateway's protections that are on. */
+export function listProtections({ addressRate, globalRate, guard, tries, userRate }: Values<typeof params>) {
+  const isOn = { breakers: guard !== 'none', retries: tries > 1, limits: addressRate + userRate + globalRate > 0 }
+  return (['breakers', 'retries', 'limits'] as const).filter((name) => isOn[name])
+}
+
 /** The same requests through a gateway that only authenticates and balances them. */
 export const without = defineWithout<typeof params, GatewayWorld>({
-  name: 'breakers, retries and limits',
+  name(values) {
+    const on = listProtections(values)
+    return on.length > 0 ? formatList(on) : 'breakers, retries and limits'
+  },
   set: { guard: 'none', tries: 1, addressRate: 0, userRate: 0, globalRate: 0 },
   hint: ({ flaky }, { backends }) =>
     flaky === 0 && backends.every(({ condition }) => condition === 'healthy') ? 'Break a backend.' : '',

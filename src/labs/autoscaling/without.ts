@@ -7,7 +7,11 @@ import { probes } from './probes.ts'
 /** The same load on as many instances as the run started with. */
 export const without = defineWithout<typeof params, ScalingWorld>({
   name: 'autoscaling',
-  set: ({ startInstances }) => ({ minInstances: startInstances, maxInstances: startInstances }),
+  set({ maxInstances, minInstances, startInstances }) {
+    // The autoscaler's limits also apply to its first instances.
+    const count = Math.min(maxInstances, Math.max(minInstances, startInstances))
+    return { minInstances: count, maxInstances: count }
+  },
   omittedActs: ['setByHand'],
   isOff: ({ minInstances, maxInstances }) => minInstances >= maxInstances,
   hint: ({ beneath, capacity, policy, rate, startInstances }) => {

@@ -3,7 +3,6 @@ import type { params } from './params/index.ts'
 
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Backpressure slows the producers before lasting overload overflows the queue.',
-  benefits: { lost: 'backpressure saved items by slowing the producers' },
   explainNoGain({ did, other, own, params }) {
     if (params.system !== 'queue' || !params.bounded) return false
     if (other['lost'] === 0 && own['lost'] === 0) return 'The queue had room for every item, so none was lost.'

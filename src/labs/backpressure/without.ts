@@ -68,6 +68,7 @@ export const without = defineWithout<typeof params, PressureWorld>({
     },
     meanLatency: {
       label: 'Mean latency',
+      isStatistic: true,
       text: 'the mean latency was {n}',
       read: (world, _, now) => measureMeanLatency(world, now),
       unit: 'ms',

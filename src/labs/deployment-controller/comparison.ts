@@ -3,7 +3,6 @@ import type { params } from './params/index.ts'
 
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Canary analysis rolls back a version with too many errors.',
-  explainHarmBriefly: () => 'overload got a healthy version rolled back',
   explainHarm: ({ other, own }) =>
     own['rolledBack']! > other['rolledBack']! &&
     own['overCapacity']! > 0 &&

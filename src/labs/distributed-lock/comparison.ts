@@ -1,4 +1,4 @@
-import { formatDuration, type Millis } from '../../base/units.ts'
+import type { Millis } from '../../base/units.ts'
 import type { Evidence, LabComparison } from '../../contract/comparison.ts'
 import type { params } from './params/index.ts'
 
@@ -12,20 +12,22 @@ function hasUnequalWaits({ other, own }: Evidence<typeof params>): boolean {
   return Math.max(...waits) - shorter > Math.max(shorter, VISIBLE_WAIT)
 }
 
-/** Names the TTLs of the two crashed holders if the longer one belongs to the longer wait. */
-function explainUnequalWaits({ other, own }: Evidence<typeof params>): string {
-  const ttl = own['crashTtl']!
-  const otherTtl = other['crashTtl']!
-  return (ttl - otherTtl) * (own['crashWait']! - other['crashWait']!) > 0
-    ? `By chance, the crashed holder’s TTL was ${formatDuration(ttl)} with fencing and ${formatDuration(otherTtl)} without.`
+/** Blames the TTLs of the two crashed holders if the longer one belongs to the longer wait. */
+const explainUnequalWaits = ({ other, own }: Evidence<typeof params>): string =>
+  (own['crashTtl']! - other['crashTtl']!) * (own['crashWait']! - other['crashWait']!) > 0
+    ? 'By chance, the two crashed holders had different TTLs.'
     : 'The two waits differ by chance of timing.'
-}
 
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Fencing rejects late writes from a client whose lock expired.',
-  benefits: { stale: 'fencing rejected a former holder’s late write' },
   // Fencing delays each grant, so random faults would otherwise meet different work in the two runs.
   keepUntil: ({ had }) => had(({ crashRate, pauseRate }) => crashRate + pauseRate > 0) && 'fenced',
+  explainPrice({ other, own, params }) {
+    if (own['writes']! + own['stale']! > 0 || own['fenced']! <= other['fenced']!) return false
+    return params.workTime > params.ttl && params.heartbeat === 0
+      ? 'Fencing rejected every write, because the work outlasts the TTL.'
+      : 'Fencing rejected every write, so no work was stored.'
+  },
   explainNoGain(evidence) {
     const { did, had, other, own, params } = evidence
     if (other['stale']! > 0)

@@ -57,6 +57,7 @@ export const without = defineWithout<typeof params, LockWorld>({
     },
     crashWait: {
       label: 'Wait after a crash',
+      isStatistic: true,
       text: 'a crashed holder blocked the lock for up to {n}',
       // A crash can find the lock free in one run, which says nothing about that run's TTL.
       read: (world, _, now) => maxOrphanedLockTime(world, now) || NaN,
@@ -87,6 +88,7 @@ export const without = defineWithout<typeof params, LockWorld>({
     },
     crashTtl: {
       label: 'TTL of a crashed holder',
+      isLevel: true,
       text: 'a crashed holder’s lock had a TTL of {n}',
       read: (world) => (recordsRequestedTtl(world) ? findOrphanedTtl(world) : NaN),
       unit: 'ms',

@@ -14,10 +14,6 @@ export const comparison: LabComparison<typeof params> = {
       ? 'Capacity feedback changes the capacity when requests have to wait.'
       : 'Retries hide brief faults while the service has spare capacity.'
   },
-  explainHarmBriefly: ({ other, own }) =>
-    own['throttled']! > other['throttled']!
-      ? 'throttling held back useful requests'
-      : 'retries added load to an overloaded service',
   explainHarm({ other, own }) {
     if (own['throttled']! > other['throttled']!)
       return 'Throttling relieves an overloaded service, but it also held back useful requests.'

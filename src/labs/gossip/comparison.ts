@@ -6,7 +6,6 @@ export const comparison: LabComparison<typeof params> = {
     rumors
       ? 'Gossip’s repeated messages make up for random message loss.'
       : 'A failure detector declares a silent node dead.',
-  benefits: { missed: 'gossip reached nodes that direct messages missed' },
   removables: [
     {
       name: 'the failure detector',

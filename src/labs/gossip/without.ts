@@ -100,6 +100,7 @@ export const without = defineWithout<typeof params, GossipWorld>({
   effects: {
     wait: {
       label: 'Mean wait for a rumor',
+      isStatistic: true,
       text: 'the average node waited {n} for a rumor',
       read: measureMeanWait,
       unit: 'ms',
@@ -117,6 +118,7 @@ export const without = defineWithout<typeof params, GossipWorld>({
     },
     detection: {
       label: 'Time to detect a failure',
+      isStatistic: true,
       text: 'detecting a failure took up to {n}',
       read: (world, values, now) => (values.rumors ? NaN : probes.firstKnew.read(world, values, now)),
       unit: 'ms',

@@ -3,7 +3,6 @@ import type { params } from './params/index.ts'
 
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Health checks route requests around a hung or crashed pod.',
-  explainHarmBriefly: ({ own }) => own['falseRemovals']! > 0 && 'the checks took healthy pods out of rotation',
   explainHarm({ did, other, own, params }) {
     if (own['noPod']! <= other['noPod']!) {
       if (own['falseRemovals']! > 0)

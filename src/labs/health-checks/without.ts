@@ -51,6 +51,7 @@ export const without = defineWithout<typeof params, HealthWorld>({
     },
     detection: {
       label: 'Time to remove a faulty pod',
+      isStatistic: true,
       text: 'a faulty pod stayed in rotation for up to {n}',
       read: (world, _, now) => getMaxDetectionTime(world, now),
       unit: 'ms',
@@ -61,6 +62,7 @@ export const without = defineWithout<typeof params, HealthWorld>({
   causes: {
     hungPods: {
       label: 'Hung pods',
+      isLevel: true,
       text: '{n} {pod is|pods are} hung',
       read: ({ replicas }) => replicas.filter(({ fault }) => fault === HUNG).length,
     },

@@ -6,8 +6,6 @@ export const comparison: LabComparison<typeof params> = {
     way === 'central'
       ? 'Centralized limiting lets a busy cell use the others’ spare budget.'
       : 'Leased quotas help when one cell needs more than its share.',
-  explainHarmBriefly: ({ own, params }) =>
-    params.way === 'handed' && own['cutOff']! > 0 && 'leases expired, so cells rejected requests',
   explainHarm({ had, other, own, params }) {
     if (params.way === 'handed' && own['cutOff'] === 0 && other['missed'] === 0)
       return 'Leases follow reported demand, which left cells short where equal static quotas sufficed.'

@@ -10,7 +10,6 @@ const FAR_LONGER = 5
 export const comparison: LabComparison<typeof params> = {
   purpose: ({ band }) =>
     `${band > 0 ? 'Hysteresis' : 'Filtering'} stops flapping when noisy readings stay near the threshold.`,
-  explainHarmBriefly: () => 'hysteresis kept the switch in the wrong state',
   explainPrice({ did, had, other, own, params }) {
     const hasOnlyBand = params.band > 0 && params.hold === 0 && params.inARow === 1 && params.averaged === 1
     if (!hasOnlyBand) return false

@@ -6,11 +6,6 @@ export const comparison: LabComparison<typeof params> = {
     way === 'ack'
       ? 'Acknowledgements let the controller resend a lost push.'
       : 'Reconciliation repairs agents that would stay out of sync between pushes.',
-  benefits: { outOfSync: 'reconciliation repaired agents sooner than pushes alone' },
-  explainHarmBriefly: ({ params }) =>
-    params.way === 'pull'
-      ? 'waiting for polls made agents lag longer'
-      : 'waiting for retransmissions made watchers lag longer',
   explainHarm({ had, other, own, params }) {
     if (params.way === 'pull') return 'Polling repairs drift, but each change waits for the next poll.'
     return (

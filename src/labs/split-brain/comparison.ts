@@ -3,10 +3,6 @@ import type { params } from './params.ts'
 
 export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Quorums stop two simultaneous leaders from committing conflicting writes.',
-  benefits: {
-    lost: 'quorums kept rival leaders from losing writes',
-    conflicts: 'quorums prevented rival leaders’ conflicting commits',
-  },
   explainNoGain({ did, other }) {
     if (other['lost']! > 0 || other['conflicts']! > 0) return false
     if (other['rivals']! > 0)

@@ -41,11 +41,17 @@ export const without = defineWithout<typeof params, ShopWorld>({
     },
     forgotten: {
       label: 'Sales that a merge would lose',
+      isLevel: true,
       text: 'combining the shops’ counts would lose {n} {sale|sales}',
       read: total('forgotten'),
     },
     likes: { label: 'Lost likes', text: '{n} {like was|likes were} lost', read: incorrect('likes') },
-    items: { label: 'Wrong items', text: '{n} {item is|items are} wrong in the basket', read: incorrect('basket') },
+    items: {
+      label: 'Wrong items',
+      isLevel: true,
+      text: '{n} {item is|items are} wrong in the basket',
+      read: incorrect('basket'),
+    },
     stale: { label: 'Stale reads', text: '{n} {read was|reads were} stale', read: incorrect('price'), isNoisy: true },
   },
   prices: {

@@ -91,7 +91,16 @@ function actPairs(acts: Scenario['acts'], maxLength: number): Pairs {
   return [text.length > maxLength ? ['packed', compressText(text)] : ['acts', text]]
 }
 
-const studyPairs = ({ position, breakpoints, goals = [], trial, versus, without, tuning }: SharedScenario): Pairs =>
+const studyPairs = ({
+  position,
+  breakpoints,
+  goals = [],
+  trial,
+  versus,
+  without,
+  tuning,
+  otherRun,
+}: SharedScenario): Pairs =>
   pairsOf({
     ...(position && { at: positionText(position) }),
     ...(breakpoints.length > 0 && { stop: breakpoints.join(',') }),
@@ -100,6 +109,7 @@ const studyPairs = ({ position, breakpoints, goals = [], trial, versus, without,
     ...(versus && { versus: serializeRecord(withPackedText(versus)) }),
     ...(without && { without }),
     ...(tuning && { tuning }),
+    ...(otherRun && { otherRun: serializeRecord(otherRun as Scenario['params']) }),
   })
 
 const pairsOf = (values: Scenario['params']): Pairs =>

@@ -28,6 +28,7 @@ const fields = [
   'versus',
   'without',
   'tuning',
+  'otherRun',
 ] as const
 
 /** The top-level fields of a scenario file. */

@@ -26,6 +26,7 @@ export const RESERVED_LINK_KEYS: readonly string[] = [
   'versus',
   'without',
   'tuning',
+  'otherRun',
   'say',
   'picture',
   'edits',
@@ -141,6 +142,7 @@ function toRawScenario(path: string, values: ReadonlyMap<string, string>, report
     versus: value('versus', (text) => withUnpackedText(parseRecord(text), report)),
     without: value('without'),
     tuning: value('tuning'),
+    otherRun: value('otherRun', parseRecord),
   }
 }
 

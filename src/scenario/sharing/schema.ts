@@ -69,7 +69,8 @@ const fields: Readonly<Record<Exclude<ScenarioFileField, 'lab'>, Schema>> = {
   ),
   versus: { description: 'The settings in which a second run differs.', type: 'object' },
   without: { description: 'The page also shows the same run without the mechanism.', type: 'boolean' },
-  tuning: { description: 'The setting whose trade-off the page shows, with the versus run as Before.', type: 'string' },
+  tuning: { description: 'The setting whose trade-off the page shows beside the versus run.', type: 'string' },
+  otherRun: { description: 'Another run that the page shows, such as one without an action.', type: 'object' },
 }
 
 function paramSchema(param: Setting): Schema {

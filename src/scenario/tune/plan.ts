@@ -28,25 +28,20 @@ function settingsAfter(lab: AnyLab, initial: ParamValues, acts: readonly Planned
 }
 
 /**
- * Returns the After run, which has the settings of `time` from the start, and its comparison with the settings that
- * applied when the trouble began. Undefined unless they differ.
+ * Returns the run with the settings of `time` from the start, and the earlier settings for the other run: those that
+ * applied when the trouble began, or else the first ones. Undefined unless they differ.
  */
 export function planTuning(lab: AnyLab, scenario: Scenario, time: Millis): TunedRun | undefined {
   const acts = scenario.acts.map((act) => asChange(lab, act))
   const past = acts.filter(({ at }) => at <= time)
-  const trouble = findTrouble(lab, past)
-  if (trouble < 0 || !lab.play) return undefined
   const current = settingsAfter(lab, scenario.params, past)
-  const before = differingFrom(settingsAfter(lab, scenario.params, past.slice(0, trouble)), current)
+  const overrides = [Math.max(0, findTrouble(lab, past)), 0]
+    .map((count) => differingFrom(settingsAfter(lab, scenario.params, past.slice(0, count)), current))
+    .find((each) => Object.keys(each).length > 0)
+  if (!overrides) return undefined
   const changed = past.toReversed().flatMap(({ set = {} }) => Object.keys(set))
   const params = { ...scenario.params, ...current }
-  const moved = listOwnChanges(lab, params, { ...params, ...before })
+  const moved = listOwnChanges(lab, params, { ...params, ...overrides })
   const setting = changed.find((name) => moved.includes(name)) ?? moved[0]
-  if (setting === undefined) return undefined
-  const changes = acts.flatMap(({ at, set = {} }) => {
-    const own = pick(set, (name) => name in current)
-    return Object.keys(own).length > 0 ? { at, set: own } : []
-  })
-  const replaced = { params: pick(scenario.params, (name) => name in current), acts: changes }
-  return { after: withSettings({ ...scenario, acts }, current), tuning: { before, setting, replaced } }
+  return { after: withSettings({ ...scenario, acts }, current), tuning: { overrides, setting } }
 }

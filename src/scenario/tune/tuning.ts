@@ -7,22 +7,19 @@ import {
   paramsImpliedBy,
   withImpliedChanges,
 } from '../../contract/param.ts'
-import type { PlannedAct } from '../../contract/preset.ts'
-import { isTunable, type Scenario, sortActs, withSettings } from '../scenario.ts'
+import { isTunable, type Scenario, withSettings } from '../scenario.ts'
 
-/** The comparison of a run, which is the After run, with the Before run. A link carries `before` and `setting`. */
+/** The settings of a comparison's other run. A link carries `overrides` as `versus`, and `setting` as `tuning`. */
 export interface Tuning {
-  /** The settings in which the Before run differs. */
-  readonly before: ParamValues
-  /** The key of the setting in use. */
-  readonly setting: string
+  readonly overrides: ParamValues
+  /** The key of the setting in use, whose trade-off is shown. */
+  readonly setting?: string | undefined
   /** The mechanism's settings before that one was moved, so that moving it back restores those that it has limited. */
   readonly base?: ParamValues | undefined
-  /** The user's own initial settings and timed changes, which the After run has replaced. */
-  readonly replaced?: { readonly params: ParamValues; readonly acts: readonly PlannedAct[] } | undefined
 }
 
 export interface TunedRun {
+  /** The user's run, with its settings from the start. */
   readonly after: Scenario
   readonly tuning: Tuning
 }
@@ -34,12 +31,6 @@ export const pick = (values: ParamValues, isWanted: (name: string) => boolean): 
 /** Returns the values that differ from the others. */
 export const differingFrom = (values: ParamValues, others: ParamValues): ParamValues =>
   pick(values, (name) => values[name] !== others[name])
-
-/** Returns the run that a tuning replaced, or else its Before run, with the load and faults that the After run has now. */
-export function withoutTuning(after: Scenario, { before, replaced }: Tuning): Scenario {
-  const restored = withSettings(after, replaced?.params ?? before)
-  return { ...restored, acts: sortActs([...restored.acts, ...(replaced?.acts ?? [])]) }
-}
 
 /** Returns all settings after one has been moved, including those that it implies or limits. */
 export function withSettingAt(lab: AnyLab, values: ParamValues, name: string, value: ParamValue): ParamValues {
@@ -69,23 +60,22 @@ export function withoutMove(lab: AnyLab, after: ParamValues, before: ParamValues
   return applyDependentBounds(lab.params, { ...after, ...pick(before, (other) => moved.includes(other)) })
 }
 
-/** Returns the settings from which the one in use is moved. */
-const baseOf = (lab: AnyLab, { params }: Scenario, { base, before, setting }: Tuning): ParamValues =>
-  base ? { ...params, ...base } : withoutMove(lab, params, { ...params, ...before }, setting)
-
-/** Rewrites the After run with other settings, and leaves the Before run as it is. `values` starts with the one in use. */
+/** Rewrites the user's run with other settings, and leaves the other run as it is. `values` starts with the one in use. */
 export function retune(lab: AnyLab, after: Scenario, tuning: Tuning, values: ParamValues): TunedRun {
-  const [setting = tuning.setting] = Object.keys(values)
-  const value = values[setting]!
-  const params = setting === tuning.setting ? baseOf(lab, after, tuning) : after.params
+  const [setting, value] = Object.entries(values)[0]!
+  const other = { ...after.params, ...tuning.overrides }
+  const base = tuning.base ? { ...after.params, ...tuning.base } : withoutMove(lab, after.params, other, setting)
+  const params = setting === tuning.setting ? base : after.params
   // An option brings the settings that it implies, whereas a button that only applies those names them all.
   const isMove =
     lab.params[setting].kind === 'choice' ? value !== after.params[setting] : Object.keys(values).length === 1
   const next = isMove
     ? withSettingAt(lab, params, setting, value)
     : applyDependentBounds(lab.params, { ...after.params, ...values })
-  const change = differingFrom(next, after.params)
-  const before = differingFrom({ ...after.params, ...tuning.before }, next)
-  const base = isMove ? pick(params, (name) => isTunable(lab, name)) : undefined
-  return { after: withSettings(after, change), tuning: { ...tuning, before, setting, base } }
+  const change = { ...differingFrom(next, after.params), [setting]: next[setting]! }
+  const overrides = pick(other, (name) => (name in change ? other[name] !== next[name] : name in tuning.overrides))
+  return {
+    after: withSettings(after, change),
+    tuning: { overrides, setting, base: isMove ? pick(params, (name) => isTunable(lab, name)) : undefined },
+  }
 }

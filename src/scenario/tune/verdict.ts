@@ -1,4 +1,5 @@
 import type { Millis } from '../../base/units.ts'
+import { meanOf } from '../../contract/display/differences.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import type { Scenario } from '../scenario.ts'
 import { findLongestTimer, type Incident, postpone } from './incidents.ts'
@@ -23,8 +24,8 @@ export interface Verdict {
   readonly symptom?: Price | undefined
   /** The incidents that could be simulated to their end. */
   readonly tried: readonly Incident[]
-  /** The most typical of the runs that show the catch. */
-  readonly example?: { readonly after: Scenario; readonly until: Millis }
+  /** The most typical of the runs that show the catch, with its own figures. */
+  readonly example?: { readonly after: Scenario; readonly until: Millis; readonly own: number; readonly other: number }
 }
 
 /** Whether a timer that starts as the fault ends is still running at the end of an incident. */
@@ -112,9 +113,13 @@ export async function findVerdict(judge: Judge, after: ParamValues, before: Para
   const { gap: mean, incident, runs } = price
   const gaps = await listGaps(judge, price, after, before)
   const distances = gaps.map((gap) => (gap > 0 ? Math.abs(gap - mean) : Infinity))
-  const typical = incident.runs[runs[distances.indexOf(Math.min(...distances))]!]!
+  const typical = runs[distances.indexOf(Math.min(...distances))]!
+  const measureTypical = async (params: ParamValues): Promise<number> =>
+    meanOf(await measurePrice(judge, { ...price, runs: [typical] }, params), price.key)
+  const figures = { own: await measureTypical(after), other: await measureTypical(before) }
+  const example = { after: { ...incident.runs[typical]!, params: after }, until: incident.until, ...figures }
   const symptom = prices.find(
     (each) => each.figure.isSymptom && each.incident === prices[0]!.incident && !hasSameFigure(each, price),
   )
-  return { gain, price, symptom, tried, example: { after: { ...typical, params: after }, until: incident.until } }
+  return { gain, price, symptom, tried, example }
 }

@@ -5,7 +5,7 @@ import {
   promoteRunB,
   setRunBParam,
   stopComparing,
-  useRunB,
+  useOtherRun,
 } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, play, seek, zoomTo } from '../../../src/app/state/run/playback.ts'
@@ -52,7 +52,7 @@ async function advanceFrames(count: number): Promise<void> {
 }
 
 const first = () => useSession.getState()
-const second = () => useRunB.getState()
+const second = () => useOtherRun.getState()
 const [name = '', param] = Object.entries(lab.params as Params).find(([, { kind }]) => kind === 'number') ?? []
 const other = param?.kind === 'number' ? (param.default === param.max ? param.min : param.max) : 0
 const [deed = ''] = Object.keys(lab.acts)

@@ -9,7 +9,7 @@ import {
   promoteRunB,
   selectOverrides,
   stopComparing,
-  useRunB,
+  useOtherRun,
 } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, play, seek } from '../../../src/app/state/run/playback.ts'
@@ -182,7 +182,7 @@ test('a comparison follows an edit and keeps the settings that still exist', asy
   await settle()
   expect(state().comparison.kind).toBe('settings')
   expect(selectOverrides(state())).toEqual({ 'order-db.workers': 9 })
-  expect(useRunB.getState().frame?.params).toEqual({ ...specScenario(small).params, 'order-db.workers': 9 })
+  expect(useOtherRun.getState().frame?.params).toEqual({ ...specScenario(small).params, 'order-db.workers': 9 })
 })
 
 test('continuing with a second system leaves no parameter of the first', async () => {

@@ -13,7 +13,6 @@ import {
 import { startBaselineRun } from '../../../src/app/state/lesson/baseline-run.ts'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
 import { takeSnapshot } from '../../../src/app/state/page/snapshot.ts'
-import { useBaselineRun } from '../../../src/app/state/run/baseline-store.ts'
 import { resetStudy, setWithout, stopComparing } from '../../../src/app/state/run/compare.ts'
 import { dragParam } from '../../../src/app/state/run/drag.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
@@ -32,6 +31,7 @@ import { connectSimulation } from '../../../src/app/state/run/simulation-connect
 import { canTune, keepTuning, startTuning } from '../../../src/app/state/run/tuning.ts'
 import { returnToOwnRun } from '../../../src/app/state/run/tuning-exit.ts'
 import { useDrag } from '../../../src/app/state/session/dragged.ts'
+import { useOtherRun } from '../../../src/app/state/session/other-run.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import type { Param } from '../../../src/contract/param.ts'
@@ -250,7 +250,7 @@ test('playback waits until the second run has opened, and never leaves it behind
   const responses: (() => void)[] = []
   held = responses
   const release = followSlowerRun()
-  const second = new SecondaryRun(useBaselineRun, {
+  const second = new SecondaryRun(useOtherRun, {
     name: 'Second',
     vary: (scenario) => scenario,
     ended: () => undefined,

@@ -4,7 +4,7 @@ import {
   selectCompared,
   setRunBParam,
   stopComparing,
-  useRunB,
+  useOtherRun,
 } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, seek } from '../../../src/app/state/run/playback.ts'
@@ -60,7 +60,7 @@ test('changing the observed subject in the second run applies to both runs', asy
   setRunBParam('watched', 7)
   await settle()
   expect(selectCompared(state())?.overrides).toEqual({})
-  expect([state(), useRunB.getState()].map(({ frame }) => frame?.params['watched'])).toEqual([7, 7])
+  expect([state(), useOtherRun.getState()].map(({ frame }) => frame?.params['watched'])).toEqual([7, 7])
 })
 
 test('a write targets the observed key, even after another key is selected', async () => {

@@ -7,7 +7,7 @@ import { presentRun } from '../../features/sharing/present/present-run.ts'
 import { selectCurrentSequence, useSequences } from '../../features/sharing/present/store.ts'
 import { openDialog } from '../../state/page/dialogs.ts'
 import { showResultsTab, showSideTool } from '../../state/page/panels.ts'
-import { compareSettings, stopComparing, useIsComparing } from '../../state/run/compare.ts'
+import { compareWith, stopComparing, useIsComparing } from '../../state/run/compare.ts'
 import { redo, undo } from '../../state/run/run.ts'
 import { fetchTools, useLoadedLabs } from '../../state/session/loaded-labs.ts'
 import { selectWalkthrough, useSession } from '../../state/session/session.ts'
@@ -88,14 +88,11 @@ function useImports(lab: AnyLab): readonly MenuItem[] {
 
 function useTools(lab: AnyLab): readonly MenuItem[] {
   const comparing = useIsComparing()
+  const toggle = comparing ? stopComparing : () => compareWith({})
   return [
     ...inGroup('Analyse', [
-      {
-        key: 'compare',
-        label: 'Compare settings',
-        checked: comparing,
-        onSelect: comparing ? stopComparing : compareSettings,
-      },
+      // Play has this among its settings.
+      ...(lab.play ? [] : [{ key: 'compare', label: 'Compare settings', checked: comparing, onSelect: toggle }]),
       { key: 'sweep', label: 'Sweep', onSelect: () => openDialog({ shown: 'sweep' }) },
       { key: 'goals', label: 'Goals', onSelect: () => showSideTool('goals') },
       { key: 'details', label: 'Run details', onSelect: () => showResultsTab('details') },

@@ -2,8 +2,6 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import { isSystem } from '../../../contract/system/lab.ts'
 import { ComparisonResults } from '../../features/play/compare/Comparison.tsx'
 import { RunDetails } from '../../features/play/inspect/RunDetails.tsx'
-import { BandHandles } from '../../features/play/plan/lazy-handles.ts'
-import { ChartArea } from '../../features/play/stage/ChartArea.tsx'
 import { ComparedCharts } from '../../features/play/stage/ComparedCharts.tsx'
 import { MainChart, PlayResults } from '../../features/play/stage/PlayResults.tsx'
 import { TimelineButtons } from '../../features/play/stage/TimelineButtons.tsx'
@@ -34,14 +32,12 @@ interface ResultsColumnProps {
 /** The results of the run: Charts, Why and Log. */
 export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
   const { tab, tabs } = useResultsTabs()
-  const tuned = useSession((session) =>
-    tab === 'charts' && !selectWalkthrough(session) ? getTuning(session)?.setting : undefined,
-  )
+  const tuning = useSession((session) => (selectWalkthrough(session) ? undefined : getTuning(session)))
   const hasCourseItem = usePanels(({ course }) => course !== undefined)
   const isExpanded = usePanels((state) => state.isExpanded)
   const comparing = useIsComparing()
   // Without tabs, the buttons lie over the line of the metrics, which a comparison does not have.
-  const hasButtons = isInStage ? tab === 'charts' && !tuned && !comparing : tab === 'charts' || isExpanded
+  const hasButtons = isInStage ? tab === 'charts' && !comparing : tab === 'charts' || isExpanded
   // A phone or a tablet has no room for the chart and the answer at once, so the answer comes first.
   const isShort = useLayout() !== 'laptop'
   const mainChart = (tab === 'why' || tab === 'details') && <MainChart lab={lab} />
@@ -57,13 +53,13 @@ export default function ResultsColumn({ lab, isInStage }: ResultsColumnProps) {
       <ScrollPane key={tab} id="results" className="column-body" role="tabpanel" aria-labelledby={`results-${tab}`}>
         {tab === 'charts' && comparing && isInStage && <ComparisonResults lab={lab} />}
         {tab === 'charts' && comparing && <ComparedCharts lab={lab} />}
-        {tab === 'charts' && !comparing && !tuned && (
+        {tab === 'charts' && !comparing && (
           <PlayResults lab={lab} isInStage={isInStage}>
             {isSystem(lab) && <ServiceTable />}
+            {tuning?.setting && <TradeOff lab={lab} setting={tuning.setting} />}
+            {tuning && isExpanded && <ComparisonResults lab={lab} />}
           </PlayResults>
         )}
-        {tuned && <TradeOff lab={lab} setting={tuned} />}
-        {tuned && <ChartArea lab={lab} Handles={BandHandles} rows={isExpanded ? 'all' : 'story'} />}
         {tab === 'why' && <WhyPanel lab={lab} offersRecipe={!hasCourseItem} isInPlay />}
         {tab === 'log' && <EventLog lab={lab} />}
         {tab === 'details' && <RunDetails />}

@@ -10,7 +10,6 @@ import { closeSideTool, type SideTool, usePanels } from '../../state/page/panels
 import { useIsComparing } from '../../state/run/compare.ts'
 import { withInterpreter } from '../../state/session/loaded-labs.ts'
 import { useIsInWalkthrough } from '../../state/session/session.ts'
-import { workbenchOf } from '../../state/session/workbench.ts'
 import { afterFirstPicture } from '../../ui/first-picture.ts'
 import { IconButton } from '../../ui/IconButton.tsx'
 import { useLayout } from '../../ui/layout.ts'
@@ -72,7 +71,7 @@ export default function SettingsColumn({ lab }: { readonly lab: AnyLab }) {
         </div>
         <EditedRunSelector
           label="Editing"
-          note={tool === 'goals' ? 'Goals check run A.' : `${workbenchOf(lab).sharedByRuns} apply to both runs.`}
+          note={tool === 'goals' ? 'Goals check run A.' : 'Faults, services and calls apply to both runs.'}
         />
         {isSystem(lab) ? <Builder lab={lab} /> : <Settings lab={lab} featured={taskControls} />}
       </ScrollPane>

@@ -9,7 +9,6 @@ import { useIsCapturing } from '../../state/page/dialogs.ts'
 import { EVENING_STOPS } from '../../state/page/evening.ts'
 import { usePanels } from '../../state/page/panels.ts'
 import { continueInPlay, detachFromLesson } from '../../state/routing/lab-tabs.ts'
-import { useIsComparing } from '../../state/run/compare.ts'
 import { startPresetPlayback } from '../../state/run/preset-playback.ts'
 import { useLesson } from '../../state/session/lesson.ts'
 import { useIsInWalkthrough, useSession } from '../../state/session/session.ts'
@@ -42,7 +41,7 @@ export default function Workbench() {
   const isExpanded = usePanels((state) => state.isExpanded)
   const isStepScreen = useLesson((state) => state.active !== undefined)
   const isCapturing = useIsCapturing()
-  const comparing = useIsComparing()
+  const comparing = useSession(({ comparison }) => comparison.kind === 'settings')
   const isInWalkthrough = useIsInWalkthrough()
   useEffect(startPresetPlayback, [])
   // Only Play has room for a comparison.

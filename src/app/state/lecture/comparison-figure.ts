@@ -1,7 +1,7 @@
 import type { SlideFigure } from '../../../contract/lesson-step.ts'
 import type { Session } from '../session/session.ts'
 
-type SecondRun = Pick<Session, 'catchingUp' | 'frame' | 'gain'>
+type SecondRun = Pick<Session, 'catchingUp' | 'frame'> & { readonly gain: string | undefined }
 
 /**
  * Returns the figure for the end of a comparison. Once the system has recovered, only the chart still shows what the runs

@@ -1,7 +1,6 @@
 import { withBaseline } from '../../../course/model/recipe.ts'
-import { useBaselineRun } from '../run/baseline-store.ts'
+import { claimOtherRun } from '../run/other-run.ts'
 import { followSlowerRun } from '../run/pace.ts'
-import { SecondaryRun } from '../run/secondary-run.ts'
 import { useLesson } from '../session/lesson.ts'
 import { showNotice } from '../session/session.ts'
 
@@ -11,7 +10,7 @@ const getActiveBaseline = () => useLesson.getState().active?.step.baseline
 export function startBaselineRun(getBaseline = getActiveBaseline): () => void {
   // A baseline that trails would still look healthy when the fault begins.
   const release = followSlowerRun()
-  const run = new SecondaryRun(useBaselineRun, {
+  const stop = claimOtherRun({
     name: 'The run for comparison',
     vary(scenario) {
       const baseline = getBaseline()
@@ -24,6 +23,6 @@ export function startBaselineRun(getBaseline = getActiveBaseline): () => void {
   })
   return () => {
     release()
-    run.close()
+    stop()
   }
 }

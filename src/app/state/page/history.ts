@@ -28,18 +28,25 @@ import { takeSnapshot } from './snapshot.ts'
 import { atIncidentStart, describeView } from './view-link.ts'
 
 const values = v.record(v.string(), v.union([v.number(), v.string(), v.boolean()]))
-const replaced = v.object({ params: values, acts: v.array(v.object({ at: v.number(), set: values })) })
-const tuning = v.object({
-  before: values,
-  setting: v.string(),
-  base: v.optional(values),
-  replaced: v.optional(replaced),
-})
 const furthest = v.optional(v.number())
-const comparisonSchema = v.variant('kind', [
-  v.object({ kind: v.picklist(['none', 'without']) }),
-  v.object({ kind: v.literal('settings'), overrides: values, editing: v.picklist(['first', 'second']) }),
-  v.object({ kind: v.literal('tuning'), tuning, ownRun: v.optional(v.string()), furthest }),
+const text = v.optional(v.string())
+const tuning = { setting: text, base: v.optional(values) }
+const wayBack = { ownRun: text, furthest }
+const editing = v.optional(v.picklist(['first', 'second']))
+const comparisonSchema = v.union([
+  v.object({ kind: v.picklist(['none', 'without', 'restored']), part: text, from: v.optional(v.number()) }),
+  v.object({ kind: v.literal('action'), episode: v.string() }),
+  v.object({ kind: v.literal('settings'), overrides: values, editing, ...tuning, ...wayBack }),
+  // Releases up to 0.12.0 stored a comparison of settings that had a trade-off in this form.
+  v.pipe(
+    v.object({ kind: v.literal('tuning'), tuning: v.object({ before: values, ...tuning }), ...wayBack }),
+    v.transform(({ tuning: { before, ...tuned }, ...rest }) => ({
+      ...rest,
+      ...tuned,
+      kind: 'settings' as const,
+      overrides: before,
+    })),
+  ),
 ])
 
 /** A snapshot as it is stored. Releases up to 0.8.0 stored no view, preset or comparison, and up to 0.11.0 no `furthest`. */

@@ -34,7 +34,7 @@ export function selectResultsTab({ resultsTab, guideTab }: Preferences): Results
 
 // An answer is about one instant of one run.
 subscribeToRun(({ playing, opened, comparison }, before) => {
-  const isRetuned = comparison !== before.comparison && comparison.kind === 'tuning'
+  const isRetuned = comparison !== before.comparison && comparison.kind === 'settings'
   if ((playing && !before.playing) || opened !== before.opened || isRetuned) usePanels.setState({ isWhyOpen: false })
 })
 

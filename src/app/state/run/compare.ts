@@ -1,85 +1,86 @@
-import { create } from 'zustand'
+// Opens, changes and ends the comparison. `comparison-run.ts` runs it.
 import type { Millis } from '../../../base/units.ts'
 import { type ParamValue, type ParamValues, withImpliedChanges } from '../../../contract/param.ts'
 import { PLAY } from '../../../contract/play.ts'
-import type { Scenario } from '../../../scenario/scenario.ts'
+import { isTunable, withSettings } from '../../../scenario/scenario.ts'
+import { differingFrom, pick } from '../../../scenario/tune/tuning.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
-import { withVersus } from '../../../scenario/variation.ts'
-import type { RunPair } from '../../../worker/protocol.ts'
-import { createRetryActions } from '../page/history.ts'
-import { type Comparison, type EditedRun, NO_COMPARISON } from '../session/comparison.ts'
+import type { RunPair, WithoutBeat } from '../../../worker/protocol.ts'
+import { parseSavedRun } from '../page/history.ts'
+import { takeSnapshot } from '../page/snapshot.ts'
+import { type Comparison, type EditedRun, NO_COMPARISON, type SettingsComparison } from '../session/comparison.ts'
 import { isEmbedded } from '../session/embedded.ts'
-import { type Session, selectWalkthrough, showNotice, useSession } from '../session/session.ts'
-import { openScenario, pushUndoStep, setParam } from './run.ts'
-import { SecondaryRun } from './secondary-run.ts'
-import { returnToOwnRun } from './tuning-exit.ts'
+import { useLoadedLabs } from '../session/loaded-labs.ts'
+import { useOtherRun } from '../session/other-run.ts'
+import { getTuning, type Session, selectWalkthrough, useSession } from '../session/session.ts'
+import { seek } from './playback.ts'
+import { openScenario, pushUndoStep, setParam, showVariation } from './run.ts'
 
-/** Session store of Compare's run B, which the user can edit. Speed, time range and cursor mirror run A. */
-export const useRunB = create<Session>()(() => ({ ...useSession.getInitialState() }))
+/** Selects the last beat that a walkthrough or a clip is showing. */
+export const selectEnding = ({ loan }: Session): WithoutBeat | undefined =>
+  loan && 'ending' in loan.borrower ? loan.borrower.ending : undefined
 
-/** Selects Compare's settings. An embed shows one run, and has a comparison only for its link to the full lab. */
-export function selectCompared(session: Session): Extract<Comparison, { kind: 'settings' }> | undefined {
-  const { comparison } = session
-  return comparison.kind === 'settings' && !isEmbedded && !selectWalkthrough(session) ? comparison : undefined
+/** Selects the comparison that the view shows. An embed shows one run, and has a comparison only for its link to the lab. */
+export function selectShownComparison(session: Session): Comparison {
+  if (selectWalkthrough(session)) return selectEnding(session)?.other ?? NO_COMPARISON
+  return isEmbedded ? NO_COMPARISON : session.comparison
+}
+
+/** Whether Play shows two runs. */
+export const useIsPaired = (): boolean =>
+  useSession((session) => session.lab?.play !== undefined && selectShownComparison(session).kind !== 'none')
+
+/** Selects the builder's comparison, whose run B the user can edit. */
+export function selectCompared(session: Session): SettingsComparison | undefined {
+  const comparison = selectShownComparison(session)
+  return comparison.kind === 'settings' && !session.lab?.play ? comparison : undefined
 }
 
 const NO_OVERRIDES: ParamValues = {}
 
 export const selectOverrides = (session: Session): ParamValues => selectCompared(session)?.overrides ?? NO_OVERRIDES
 
+/** Whether the builder shows runs A and B. */
 export const useIsComparing = (): boolean => useSession((session) => selectCompared(session) !== undefined)
 
-/** The run that the settings edit, during Compare. */
+/** The run that the builder's forms edit, during a comparison. */
 export const useEditedRun = (): EditedRun | undefined => useSession((session) => selectCompared(session)?.editing)
 
 /** Run B's overrides, while the settings edit that run. */
 export const useEditedOverrides = (): ParamValues | undefined =>
   useSession((session) => (selectCompared(session)?.editing === 'second' ? selectOverrides(session) : undefined))
 
-let runB: { readonly lab: string; readonly run: SecondaryRun } | undefined
+/** Replaces one of Tune's incidents, if it is shown, by the user's own run with the present settings. */
+function returnToOwnRun(): void {
+  const session = useSession.getState()
+  const { ownRun, furthest } = getTuning(session) ?? {}
+  const own = ownRun === undefined ? undefined : parseSavedRun({ run: ownRun }, useLoadedLabs.getState().labs)
+  if (own?.kind !== 'lab') return
+  const { position, scenario } = own.shared
+  const changed = differingFrom(takeSnapshot()!.scenario.params, scenario.params)
+  const settings = pick(changed, (name) => isTunable(session.lab!, name))
+  showVariation(withSettings(scenario, settings), NO_COMPARISON, position?.time, furthest)
+}
 
-// Run B has a worker for as long as the session compares settings in one lab.
-useSession.subscribe((session) => {
-  const lab = selectCompared(session) && session.lab
-  if (lab?.id === runB?.lab) return
-  runB?.run.close()
-  const name = 'The second run of the comparison'
-  runB = lab && { lab: lab.id, run: new SecondaryRun(useRunB, { name, vary, ended }) }
-})
-
-const vary = (scenario: Scenario): Scenario =>
-  withVersus(useSession.getState().lab!, scenario, selectOverrides(useSession.getState()))
-
-/** The run that Play shows beside the user's, if any. The view that shows it also runs it. */
-export type Pairing = 'without' | 'before'
-
-const pairings: Partial<Record<Comparison['kind'], Pairing>> = { without: 'without', tuning: 'before' }
-
-export const usePairing = (): Pairing | undefined =>
-  useSession((session) => {
-    const walkthrough = selectWalkthrough(session)
-    if (walkthrough) return walkthrough.showsWithout ? 'without' : undefined
-    return isEmbedded ? undefined : pairings[session.comparison.kind]
-  })
-
-/** Replaces the comparison as the undo step `change`. A tuning gives way to the user's own run. */
+/** Replaces the comparison as the undo step `change`. */
 function changeComparison(comparison: Comparison, change: string, separate = true): void {
-  if (comparison === useSession.getState().comparison) return
   pushUndoStep(change, { separate })
   returnToOwnRun()
   useSession.setState({ comparison })
 }
 
-/** Shows or hides the run without the mechanism, in place of any other comparison. */
-export const setWithout = (on: boolean): void =>
-  on ? changeComparison({ kind: 'without' }, 'comparing') : stopComparing()
+/** Shows another run beside the user's, in place of any other comparison. With a `time`, both pause there. */
+export function compare(other: Comparison, time?: Millis): void {
+  changeComparison(other, 'comparing')
+  if (time !== undefined) seek(time)
+}
 
-/** Starts a comparison with identical settings and selects the second run for editing. */
-export const compareSettings = (): void => compareWith({})
+/** Compares the run with one that lacks the episode with this key. */
+export const compareWithout = (episode: string, time?: Millis): void => compare({ kind: 'action', episode }, time)
 
 /** Starts a comparison with these setting overrides, replacing any current one. */
 export const compareWith = (overrides: ParamValues, editing: EditedRun = 'second'): void =>
-  changeComparison({ kind: 'settings', overrides, editing }, 'comparing')
+  compare({ kind: 'settings', overrides, editing })
 
 /** Opens two runs side by side, paused at `time`, with the first selected for editing. */
 export function openComparison({ scenario, versus }: RunPair, time: Millis): void {
@@ -87,7 +88,10 @@ export function openComparison({ scenario, versus }: RunPair, time: Millis): voi
   openScenario(scenario, false, { position: { time, event: LAST_EVENT }, comparison })
 }
 
-export const stopComparing = (): void => changeComparison(NO_COMPARISON, 'ending the comparison')
+/** Ends the comparison. The user's run keeps its settings. */
+export function stopComparing(): void {
+  if (useSession.getState().comparison.kind !== 'none') changeComparison(NO_COMPARISON, 'ending the comparison')
+}
 
 /** Clears the goals and the comparison without an undo step, for a page that opens runs of its own. */
 export const resetStudy = (): void => useSession.setState({ study: {}, comparison: NO_COMPARISON })
@@ -115,7 +119,7 @@ export function setRunBParam(name: string, value: ParamValue): void {
 
 /** Ends the comparison and continues with the second run at its current position. */
 export function promoteRunB(): void {
-  const { frame } = useRunB.getState()
+  const { frame } = useOtherRun.getState()
   if (!frame) return
   const { playing, preset, system } = useSession.getState()
   openScenario(frame.scenario, playing, {
@@ -124,11 +128,4 @@ export function promoteRunB(): void {
     system,
     comparison: NO_COMPARISON,
   })
-}
-
-function ended(failure?: string): void {
-  const overrides = selectOverrides(useSession.getState())
-  useSession.setState({ comparison: NO_COMPARISON })
-  const again = createRetryActions(() => compareWith(overrides))
-  if (failure !== undefined) showNotice('The second run failed, so the comparison ended.', [failure], again)
 }

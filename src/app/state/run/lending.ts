@@ -35,7 +35,6 @@ const LOAN_TERMS: Readonly<Record<Borrower['kind'], Terms>> = {
   clip: { use: 'copies' },
   band: { use: 'drafts', yieldsTo: ['edit'] },
   recipe: { use: 'changes' },
-  tune: { use: 'changes', survivedInterruptions: ['edit', 'takeover', 'failure', 'borrow'] },
   lecture: { use: 'replaces', survivedInterruptions: ['edit', 'takeover', 'open', 'failure', 'borrow'] },
 }
 

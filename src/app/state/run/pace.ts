@@ -1,6 +1,6 @@
 import type { Millis } from '../../../base/units.ts'
+import { useOtherRun } from '../session/other-run.ts'
 import { selectPlayingSpeed, useSession } from '../session/session.ts'
-import { useBaselineRun } from './baseline-store.ts'
 import { holdPlaybackWhile, wakeScheduler } from './simulation-connection.ts'
 
 /** How much wall-clock playback the run beside the user's may trail. */
@@ -9,7 +9,7 @@ const MAX_LAG: Millis = 150
 function isTrailing(): boolean {
   const { frame: first } = useSession.getState()
   const speed = selectPlayingSpeed(useSession.getState())
-  const { frame: second } = useBaselineRun.getState()
+  const { frame: second } = useOtherRun.getState()
   if (!first || !second) return true
   return second.stop?.by !== 'limit' && first.position.time - second.position.time > MAX_LAG * speed
 }
@@ -21,7 +21,7 @@ export function followSlowerRun(): () => void {
     isWaiting = isTrailing()
     return isWaiting
   })
-  const unsubscribe = useBaselineRun.subscribe(() => isWaiting && !isTrailing() && wakeScheduler())
+  const unsubscribe = useOtherRun.subscribe(() => isWaiting && !isTrailing() && wakeScheduler())
   return () => {
     unsubscribe()
     release()

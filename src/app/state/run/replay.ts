@@ -1,15 +1,14 @@
-import { flushSync } from 'react-dom'
+import './comparison-run.ts'
 import type { Millis } from '../../../base/units.ts'
 import { LAST_EVENT } from '../../../scenario/valid-values.ts'
 import type { Command, WithoutBeat } from '../../../worker/protocol.ts'
 import { releaseDisplayClock, stepDisplayClock } from '../../ui/display-clock.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
-import { type Session, useSession } from '../session/session.ts'
+import { useComparison, useOtherRun } from '../session/other-run.ts'
+import { useSession } from '../session/session.ts'
 import type { TimeRange } from '../session/time-range.ts'
-import { useBaselineRun } from './baseline-store.ts'
-import { useRunB } from './compare.ts'
+import { selectEnding } from './compare.ts'
 import { borrowRun, updateBorrower } from './lending.ts'
-import { startSecondRun } from './paired-run.ts'
 import { divertCommands, refreshFrameDetail, sendCommand } from './simulation-connection.ts'
 
 /** Wall-clock time that the worker may simulate before it reports back. */
@@ -20,7 +19,7 @@ const SETTLING_TIME: Millis = 2000
 /** Shows the run at a time, and resolves once every run on screen is there. Showing a time again lets diagrams settle. */
 type ShowAt = (time: Millis, charted?: TimeRange) => Promise<void>
 
-/** Shows the second run of a last beat until the replay ends, in place of the Without switch's. */
+/** Shows the other run of a last beat until the replay ends, in place of the user's comparison. */
 type CompareWith = (beat: WithoutBeat) => void
 
 /**
@@ -68,14 +67,11 @@ export async function replayRun(
     shown = time
     const frame = await Promise.race([sendCommand(command), ended])
     if (frame.error !== undefined) throw new Error(frame.error)
-    await Promise.race([waitForFollowers(frame.position.time, loan.signal), ended])
+    await Promise.race([waitForOtherRun(frame.position.time, loan.signal), ended])
   }
   const compareWith: CompareWith = (beat) => {
     loan.signal.throwIfAborted()
-    // The Without switch's run uses the same store, so React must close that run before the clip starts its own.
-    flushSync(() => updateBorrower({ kind: 'clip', hasSecondRun: true }))
-    const run = startSecondRun(beat)
-    loan.signal.addEventListener('abort', () => run.close())
+    updateBorrower({ kind: 'clip', ending: beat })
   }
   useSession.setState({ playing: true, speed, stop: undefined, cursor: undefined })
   if (range) useSession.setState({ view: range, zoomed: true })
@@ -86,18 +82,22 @@ export async function replayRun(
   }
 }
 
-/** Resolves when the second run of a comparison, if there is one, has reached a time. */
-function waitForFollowers(time: Millis, signal: AbortSignal): Promise<void> {
-  const followers = [useRunB, useBaselineRun]
-  const hasArrived = ({ lab, frame }: Session): boolean =>
-    !lab || frame?.stop?.by === 'limit' || (frame?.position.time === time && !frame.underway)
+/** Resolves when the other run, if there is one, has reached a time, and the comparison has its figures. */
+function waitForOtherRun(time: Millis, signal: AbortSignal): Promise<void> {
+  const hasArrived = (): boolean => {
+    const { lab, frame } = useOtherRun.getState()
+    const { resolved, result } = useComparison.getState()
+    if (!lab) return selectEnding(useSession.getState()) === undefined
+    const isThere = frame?.position.time === time && !frame.underway
+    return frame?.stop?.by === 'limit' || (isThere && (!resolved || result?.time === time))
+  }
   return new Promise((resolve) => {
     const check = (): void => {
-      if (!signal.aborted && !followers.every((run) => hasArrived(run.getState()))) return
+      if (!signal.aborted && !hasArrived()) return
       for (const unsubscribe of subscriptions) unsubscribe()
       resolve()
     }
-    const subscriptions = followers.map((run) => run.subscribe(check))
+    const subscriptions = [useOtherRun.subscribe(check), useComparison.subscribe(check)]
     check()
   })
 }

@@ -46,6 +46,7 @@ import {
   pickDifferentSeed,
 } from '../session/scenario-edits.ts'
 import {
+  getTuning,
   initialRunState,
   interruptLoans,
   type Session,
@@ -154,10 +155,14 @@ const withSupportedGoals = (lab: AnyLab, study: Session['study']): Session['stud
     ? { ...study, goals: study.goals.filter((goal) => parseGoal(lab, goal)) }
     : study
 
-/** A tuning ends with its run. In an edited system, run B keeps the settings that still exist, unless it has its own text. */
+/**
+ * Returns the comparison for another run of the same lab. One that refers to the previous run's actions ends. In an edited
+ * system, run B keeps the settings that still exist, unless it has its own text.
+ */
 function carryComparison(lab: AnyLab, { comparison, lab: before }: Session): Comparison {
-  if (lab.id !== before?.id || comparison.kind === 'tuning') return NO_COMPARISON
-  if (comparison.kind !== 'settings' || !isSystem(lab) || lab === before) return comparison
+  if (lab.id !== before?.id || comparison.kind === 'action') return NO_COMPARISON
+  if (comparison.kind !== 'settings') return comparison
+  if (!isSystem(lab) || lab === before) return { ...comparison, base: undefined, ownRun: undefined }
   const kept = Object.entries(comparison.overrides).filter(([name]) => Object.hasOwn(lab.params, name))
   return SPEC in comparison.overrides ? NO_COMPARISON : { ...comparison, overrides: Object.fromEntries(kept) }
 }
@@ -224,9 +229,9 @@ export function pushUndoStep(change: string, { lab = useSession.getState().lab, 
  * remaining scheduled actions, and Undo restores them. Otherwise later acts stay, as `withAct` describes.
  */
 function intervene(action: Omit<PlannedAct, 'at'>): Promise<Frame> {
-  const { lab, pauseAt, frame, breakpoints, comparison } = useSession.getState()
-  // An After run that is still being replayed has not reached the instant at which the user acts.
-  if (comparison.kind === 'tuning' && getPendingOpenCommand())
+  const { lab, pauseAt, frame, breakpoints } = useSession.getState()
+  // A run that is still being replayed with new settings has not reached the instant at which the user acts.
+  if (getTuning(useSession.getState()) && getPendingOpenCommand())
     return sendCommand({ kind: 'resume' }).then(() => intervene(action))
   if (pauseAt && frame && !isSystem(lab) && !useLesson.getState().active) {
     const { scenario, position } = frame
@@ -311,22 +316,24 @@ export function showVariation(
   useSession.setState({ comparison })
 }
 
-/** Whether a change to a setting rewrites the whole After run, instead of acting from now on. */
+/** Whether a change to a setting rewrites the whole run, instead of acting from now on. */
 export function isTuned(name: string): boolean {
-  const { lab, comparison } = useSession.getState()
-  return comparison.kind === 'tuning' && lab !== undefined && isTunable(lab, name)
+  const session = useSession.getState()
+  return getTuning(session) !== undefined && isTunable(session.lab!, name)
 }
 
-/** Rewrites the After run with these settings. Returns false, and does nothing, unless they are being tuned. */
+/** Rewrites the run with these settings. Returns false, and does nothing, unless they are being tuned. */
 function tune(values: ParamValues): boolean {
   const { lab } = useSession.getState()
   const { scenario, comparison } = takeSnapshot() ?? {}
   const [name = ''] = Object.keys(values)
-  if (!lab || !scenario || comparison?.kind !== 'tuning' || !isTuned(name)) return false
-  if (Object.entries(values).every(([key, value]) => scenario.params[key] === value)) return true
+  if (!lab || !scenario || comparison?.kind !== 'settings' || !isTuned(name)) return false
+  const isHeld = ([key, value]: [string, ParamValue]): boolean =>
+    scenario.params[key] === value && scenario.acts.every(({ set }) => set?.[key] === undefined)
+  if (Object.entries(values).every(isHeld)) return true
   pushUndoStep(lab.params[name].label)
-  const { after, tuning } = retune(lab, scenario, comparison.tuning, values)
-  showVariation(after, { ...comparison, tuning })
+  const { after, tuning } = retune(lab, scenario, comparison, values)
+  showVariation(after, { ...comparison, ...tuning })
   return true
 }
 

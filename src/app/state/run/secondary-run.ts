@@ -55,7 +55,7 @@ function isScenarioPrefix(known: Scenario, wanted: Scenario): boolean {
   )
 }
 
-interface SecondaryRunOptions {
+export interface SecondaryRunOptions {
   /** The run's name in notices. */
   readonly name: string
   /** Derives this run's scenario from the primary run's. */

@@ -1,33 +1,23 @@
+// Compares the settings of a run in Play.
 import { rememberLast } from '../../../base/remember.ts'
 import type { Millis } from '../../../base/units.ts'
+import { DESIGN } from '../../../contract/design/design-slot.ts'
+import { paramsAt } from '../../../scenario/run.ts'
 import { type Scenario, withSettings } from '../../../scenario/scenario.ts'
 import { planTuning } from '../../../scenario/tune/plan.ts'
-import { withoutTuning } from '../../../scenario/tune/tuning.ts'
-import { encodeRun, parseSavedRun } from '../page/history.ts'
+import { pick } from '../../../scenario/tune/tuning.ts'
+import { LAST_EVENT } from '../../../scenario/valid-values.ts'
+import { encodeRun } from '../page/history.ts'
 import { takeSnapshot } from '../page/snapshot.ts'
-import { NO_COMPARISON } from '../session/comparison.ts'
-import { useLoadedLabs } from '../session/loaded-labs.ts'
-import { getTuning, type Session, subscribeToRun, useSession } from '../session/session.ts'
-import { type BorrowedRun, borrowRun } from './lending.ts'
-import { pushUndoStep, showVariation } from './run.ts'
+import { getTuning, type Session, useSession } from '../session/session.ts'
+import { compareWith } from './compare.ts'
+import { play } from './playback.ts'
+import { pushUndoStep, showVariation, varyRun } from './run.ts'
 import { getPendingOpenCommand } from './simulation-connection.ts'
-import { findOwnEnd } from './tuning-exit.ts'
 
 const lastPlan = rememberLast(planTuning)
 
-let loan: BorrowedRun | undefined
-
-/** Tune has the run for as long as the comparison is a tuning, which a link, a reload or Undo can also restore. */
-function followComparison(session: Session, before = session): void {
-  if (getTuning(session)) {
-    if (!session.loan) loan = borrowRun({ kind: 'tune' }, false)
-  } else if (getTuning(before)) loan?.release()
-}
-
-followComparison(useSession.getState())
-subscribeToRun(followComparison)
-
-/** Whether a mechanism's setting has changed since a fault or a change of load. It is called for every frame. */
+/** Whether a setting of the mechanism has changed during the run. It is called for every frame. */
 export function canTune({ lab, frame }: Session): boolean {
   if (!lab || !frame) return false
   const { scenario, position } = getPendingOpenCommand() ?? frame
@@ -35,43 +25,45 @@ export function canTune({ lab, frame }: Session): boolean {
   return latest !== undefined && lastPlan(lab, scenario, latest.at) !== undefined
 }
 
-/** Replays the run with its current settings from the start, beside the run with those that it had when the trouble began. */
-export function startTuning(): void {
-  const { lab } = useSession.getState()
+/** Gives the run its present settings from the start, beside a run with the earlier ones. Without any, both runs are alike. */
+export function compareSettings(): void {
+  const { lab, playing } = useSession.getState()
   const run = takeSnapshot()
-  const tuned = lab && run && planTuning(lab, run.scenario, run.position.time)
-  if (!tuned) return
-  pushUndoStep('replaying', { separate: true })
-  loan = borrowRun({ kind: 'tune' })
-  showVariation(tuned.after, { kind: 'tuning', tuning: tuned.tuning, furthest: run.furthest })
-}
-
-/** Shows another incident as Before and After, paused at `time`, as one undo step. `after` has After's settings. */
-export function showIncident(after: Scenario, time: Millis): void {
-  const shown = takeSnapshot()
-  if (shown?.comparison.kind !== 'tuning') return
-  const { scenario, position, comparison } = shown
-  const own = { scenario: withoutTuning(scenario, comparison.tuning), position, breakpoints: [] }
-  pushUndoStep('showing the incident', { separate: true })
-  const ownRun = comparison.ownRun ?? encodeRun(own)
-  showVariation(after, { ...comparison, ownRun, furthest: findOwnEnd(comparison, shown) }, time)
-}
-
-/** Leaves Tune and keeps the After run's settings. If Tune was showing a test incident, the user's own incident returns. */
-export function keepTuning(): void {
-  pushUndoStep('keeping the settings', { separate: true })
-  const shown = takeSnapshot()
-  if (shown?.comparison.kind === 'tuning' && shown.comparison.ownRun !== undefined) {
-    const { comparison, scenario } = shown
-    const own = parseSavedRun({ run: comparison.ownRun! }, useLoadedLabs.getState().labs)
-    const settings = Object.fromEntries(
-      Object.keys(comparison.tuning.before).map((name) => [name, scenario.params[name]!]),
-    )
-    if (own.kind === 'lab') {
-      const { position, scenario: played } = own.shared
-      showVariation(withSettings(played, settings), NO_COMPARISON, position?.time, findOwnEnd(comparison, shown))
-      return
-    }
+  const tuned = lab?.play && run && planTuning(lab, run.scenario, run.position.time)
+  if (!tuned) {
+    compareWith({})
+    return
   }
-  useSession.setState({ comparison: NO_COMPARISON })
+  pushUndoStep('comparing', { separate: true })
+  showVariation(tuned.after, { kind: 'settings', ...tuned.tuning }, run.position.time, run.furthest)
+  if (playing) play()
+}
+
+/** Gives each run the settings of the other. */
+export function swapRuns(): void {
+  const session = useSession.getState()
+  const tuning = getTuning(session)
+  if (!tuning) return
+  varyRun('swapping the runs', ({ furthest, position, scenario }) => {
+    const own = { [DESIGN]: '', ...paramsAt(session.lab!, scenario, position.time) }
+    const overrides = pick(own, (name) => name in tuning.overrides)
+    const swapped = withSettings(scenario, tuning.overrides)
+    const params = pick(swapped.params, (name) => name !== DESIGN || swapped.params[name] !== '')
+    return {
+      scenario: { ...swapped, params },
+      position: { ...position, event: LAST_EVENT },
+      furthest,
+      comparison: { ...tuning, overrides, base: undefined },
+    }
+  })
+}
+
+/** Shows one of Tune's incidents in both runs, paused at `time`, as one undo step. It has the user's settings. */
+export function showIncident(incident: Scenario, time: Millis): void {
+  const shown = takeSnapshot()
+  if (shown?.comparison.kind !== 'settings') return
+  const { scenario, position, comparison, furthest } = shown
+  pushUndoStep('showing the incident', { separate: true })
+  const wayBack = comparison.ownRun ? {} : { ownRun: encodeRun({ scenario, position, breakpoints: [] }), furthest }
+  showVariation(incident, { ...comparison, ...wayBack }, time)
 }

@@ -1,38 +1,34 @@
 import type { Millis } from '../../../base/units.ts'
-import type { ParamValues } from '../../../contract/param.ts'
-import type { Study } from '../../../scenario/scenario.ts'
+import type { OtherRun, Study } from '../../../scenario/scenario.ts'
 import type { Tuning } from '../../../scenario/tune/tuning.ts'
 
 export type EditedRun = 'first' | 'second'
 
-/** The run that Play shows beside the current one. */
-export type Comparison =
-  | { readonly kind: 'none' | 'without' }
-  /** Run B has these overrides from time 0. */
-  | { readonly kind: 'settings'; readonly overrides: ParamValues; readonly editing: EditedRun }
-  | TuningComparison
+/** The run that is shown beside the user's, if any. */
+export type Comparison = { readonly kind: 'none' } | Exclude<OtherRun, { kind: 'settings' }> | SettingsComparison
 
-/** The current run is the After run. The way back to the user's own is part of every undo step and saved run. */
-export interface TuningComparison {
-  readonly kind: 'tuning'
-  readonly tuning: Tuning
-  /** The user's run as a link or file, while the After run shows another incident. */
+export interface SettingsComparison extends Tuning {
+  readonly kind: 'settings'
+  /** The run that the builder's forms edit. In Play, the settings always edit the user's run. */
+  readonly editing?: EditedRun | undefined
+  /** The user's run as a link or file, while one of Tune's incidents stands in its place. */
   readonly ownRun?: string | undefined
-  /** How far the user's run had been played. */
+  /** How far that run had been played. */
   readonly furthest?: Millis | undefined
 }
 
 export const NO_COMPARISON: Comparison = { kind: 'none' }
 
 /** Reads the comparison of a link or file. */
-export function readComparison({ versus, without, tuning }: Study): Comparison {
-  if (versus && tuning) return { kind: 'tuning', tuning: { before: versus, setting: tuning } }
-  if (versus) return { kind: 'settings', overrides: versus, editing: 'second' }
-  return without ? { kind: 'without' } : NO_COMPARISON
+export function readComparison({ otherRun, tuning, versus, without }: Study): Comparison {
+  if (versus) return { kind: 'settings', overrides: versus, ...(tuning ? { setting: tuning } : { editing: 'second' }) }
+  return otherRun ?? (without ? { kind: 'without' } : NO_COMPARISON)
 }
 
 export function toLinkFields(comparison: Comparison): Study {
-  if (comparison.kind === 'tuning') return { versus: comparison.tuning.before, tuning: comparison.tuning.setting }
-  if (comparison.kind === 'settings') return { versus: comparison.overrides }
-  return comparison.kind === 'without' ? { without: true } : {}
+  if (comparison.kind === 'none') return {}
+  if (comparison.kind === 'settings')
+    return { versus: comparison.overrides, ...(comparison.setting && { tuning: comparison.setting }) }
+  const isPlain = comparison.kind === 'without' && !comparison.part && !comparison.from
+  return isPlain ? { without: true } : { otherRun: comparison }
 }

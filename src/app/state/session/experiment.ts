@@ -4,7 +4,7 @@ import { type Session, useSession } from './session.ts'
 
 /** Returns the progress of the lab's experiment, if the page is following it. */
 export function selectExperiment({ comparison, design, frame, lab, preset }: Session): ExperimentProgress | undefined {
-  if (preset !== PLAY || design || comparison.kind === 'tuning' || !lab?.play?.experiment) return undefined
+  if (preset !== PLAY || design || comparison.kind === 'settings' || !lab?.play?.experiment) return undefined
   return frame?.scenario.lab === lab.id ? frame.experiment : { done: 0, gesture: lab.play.experiment.steps[0] }
 }
 

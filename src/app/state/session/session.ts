@@ -4,10 +4,9 @@ import type { Millis } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { ParamValues } from '../../../contract/param.ts'
 import type { Scenario, Study } from '../../../scenario/scenario.ts'
-import type { Tuning } from '../../../scenario/tune/tuning.ts'
 import type { Beat, Frame, FrameDetail, StopReason, WhyExplanation, WithoutBeat } from '../../../worker/protocol.ts'
 import type { NoticeAction } from '../../ui/recovery.ts'
-import { type Comparison, NO_COMPARISON } from './comparison.ts'
+import { type Comparison, NO_COMPARISON, type SettingsComparison } from './comparison.ts'
 import type { TimeRange } from './time-range.ts'
 
 /** Names a notice that the page withdraws by itself. */
@@ -52,15 +51,15 @@ export interface Walkthrough {
   readonly since?: string | undefined
   /** What the present beat points at. */
   readonly subject?: Pick<Beat, 'object' | 'part' | 'row'> | undefined
-  readonly showsWithout?: boolean
+  /** The last beat while it is shown. Its comparison takes the place of the user's. */
+  readonly ending?: WithoutBeat | undefined
 }
 
 /** A feature that takes over the run. `recipe` is Make it happen, and `band` is a drag on the timeline. */
 export type Borrower =
   | Walkthrough
-  /** A clip's second run takes the place of the Without switch's. */
-  | { readonly kind: 'clip'; readonly hasSecondRun?: boolean }
-  | { readonly kind: 'tune' | 'recipe' | 'band' | 'lecture' }
+  | ({ readonly kind: 'clip' } & Pick<Walkthrough, 'ending'>)
+  | { readonly kind: 'recipe' | 'band' | 'lecture' }
 
 export type Owner = Borrower['kind'] | 'user'
 
@@ -117,10 +116,6 @@ export interface Session {
   readonly playing: boolean
   /** Set while a feature has borrowed the run. Only `run/lending.ts` changes it. */
   readonly loan: Loan | undefined
-  /** In the run without the mechanism: the key of the figure that is charted as the gain. */
-  readonly gain: string | undefined
-  /** In a walkthrough's second run: how it differs from the user's. */
-  readonly variation: Pick<WithoutBeat['second'], 'isRestored' | 'name' | 'removedAt'> | undefined
   /** True while a run that follows the main one shows another time or scenario. */
   readonly catchingUp: boolean
   /** The actual playback speed, if it is below the selected speed. */
@@ -188,8 +183,6 @@ export const initialRunState = {
   leadIn: undefined,
   incidentStart: undefined,
   playing: false,
-  gain: undefined,
-  variation: undefined,
   catchingUp: false,
   actualSpeed: undefined,
   since: undefined,
@@ -236,9 +229,9 @@ export const isSeeking = ({ underway }: Frame): boolean => underway !== undefine
 export const updateStudy = (change: Session['study']): void =>
   useSession.setState(({ study }) => ({ study: { ...study, ...change } }))
 
-/** Returns the comparison with the Before run, while the user's run is its After run. */
-export const getTuning = ({ comparison }: Session): Tuning | undefined =>
-  comparison.kind === 'tuning' ? comparison.tuning : undefined
+/** Returns Play's comparison of settings, during which a change of the mechanism applies from the start. */
+export const getTuning = ({ comparison, lab }: Session): SettingsComparison | undefined =>
+  comparison.kind === 'settings' && lab?.play ? comparison : undefined
 
 let lastNoticeId = 0
 

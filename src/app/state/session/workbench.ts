@@ -6,8 +6,6 @@ interface Workbench {
   /** The name of its tab, and how a sentence refers to it. */
   readonly tab: string
   readonly name: string
-  /** What acts on both runs of a comparison. */
-  readonly sharedByRuns: string
   /** The field of a preset that introduces its run. */
   readonly presetText: 'watch' | 'title'
   /** The lab has a number and production notes. */
@@ -25,7 +23,6 @@ interface Workbench {
 const PLAY: Workbench = {
   tab: 'Play',
   name: 'Play',
-  sharedByRuns: 'Action buttons',
   presetText: 'watch',
   isCourseLab: true,
   hasGraph: false,
@@ -37,7 +34,6 @@ const PLAY: Workbench = {
 const BUILDER: Workbench = {
   tab: 'Build',
   name: 'the builder',
-  sharedByRuns: 'Faults, services and calls',
   presetText: 'title',
   isCourseLab: false,
   hasGraph: true,

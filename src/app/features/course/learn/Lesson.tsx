@@ -3,8 +3,8 @@ import './lesson-step.css'
 import { specLabOf } from '../../../../contract/derive.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { usePanels } from '../../../state/page/panels.ts'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { type ActiveStep, useLesson } from '../../../state/session/lesson.ts'
+import { useOtherRun } from '../../../state/session/other-run.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { StepCard } from './StepCard.tsx'
 
@@ -13,7 +13,7 @@ const ReadMore = lazyComponent('The lesson', () => import('./ReadMore.tsx'))
 /** The Lesson tab: the current step and further reading. */
 export function Lesson({ lab }: { readonly lab: AnyLab }) {
   const current = useLesson((state) => state.active)
-  const isBehind = useBaselineRun((state) => state.catchingUp)
+  const isBehind = useOtherRun((state) => state.catchingUp)
   // The result also describes the baseline, so it waits for that run.
   const active: ActiveStep | undefined =
     isBehind && current?.phase === 'at' ? { ...current, phase: 'before', reached: false } : current

@@ -6,19 +6,17 @@ import { formatParamValue, qualifiedLabel } from '../../../../contract/display/t
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValue } from '../../../../contract/param.ts'
 import { listStructureChanges } from '../../../../contract/structure-changes.ts'
-import { isSystem } from '../../../../contract/system/lab.ts'
 import {
   promoteRunB,
   selectEditedRun,
   selectOverrides,
   stopComparing,
   useEditedRun,
-  useRunB,
 } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
+import { useOtherRun } from '../../../state/session/other-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
-import { labelFirstRun } from './run-label.ts'
 
 export const ComparisonResults = lazyComponent('The comparison', () => import('./ComparisonResults.tsx'))
 
@@ -75,12 +73,10 @@ interface ComparedRunsProps {
   readonly children: (lab: AnyLab) => React.ReactNode
 }
 
-/** Runs A and B side by side, with the same traffic and clock. */
+/** The builder's runs A and B side by side, with the same traffic and clock. */
 export function ComparedRuns({ lab, inTurn = false, children }: ComparedRunsProps) {
   const editing = useEditedRun()
-  const overrides = useSession(selectOverrides)
-  const design = useSession((state) => state.design)
-  const second = useRunB((state) => state.lab) ?? lab
+  const second = useOtherRun((state) => state.lab) ?? lab
   return (
     <>
       {!inTurn && <ComparisonResults lab={lab} />}
@@ -94,7 +90,7 @@ export function ComparedRuns({ lab, inTurn = false, children }: ComparedRunsProp
         >
           <header className="run-head">
             <h2>A</h2>
-            <p>{labelFirstRun(design, overrides)}</p>
+            <p>Baseline</p>
             {editing === 'first' && (
               <span className="editing-badge" data-picture="out">
                 Editing
@@ -136,17 +132,18 @@ export function ComparedRuns({ lab, inTurn = false, children }: ComparedRunsProp
               <X size={16} strokeWidth={1.75} aria-hidden />
             </button>
           </header>
-          <DisplayedRunContext value={useRunB}>{children(second)}</DisplayedRunContext>
+          <DisplayedRunContext value={useOtherRun}>{children(second)}</DisplayedRunContext>
         </section>
       </div>
     </>
   )
 }
 
-function Differences({ lab }: { readonly lab: AnyLab }) {
+/** Names what run B has in place of run A's values. */
+export function Differences({ lab }: { readonly lab: AnyLab }) {
   const other = useSession(selectOverrides)
   const first = useSession((state) => state.frame?.params)
-  const isShared = (name: string): boolean => !isSystem(lab) || (name !== SPEC && Object.hasOwn(lab.params, name))
+  const isShared = (name: string): boolean => name !== SPEC && Object.hasOwn(lab.params, name)
   const names = Object.keys(other).filter((name) => isShared(name) && other[name] !== first?.[name])
   const structure = SPEC in other ? listStructureChanges(lab, labOf(lab, other)).join(', ') || 'edited system' : ''
   if (names.length === 0 && structure === '') return <p>Same as A. Change a setting.</p>

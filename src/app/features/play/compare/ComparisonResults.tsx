@@ -11,7 +11,7 @@ import type { JobResult, RunDifference, RunPair } from '../../../../worker/proto
 import { SWEEP_DEBOUNCE, useAutoSweep } from '../../../state/jobs/sweep.ts'
 import { useBackgroundJob } from '../../../state/jobs/use-job.ts'
 import { encodeLinkIfShort } from '../../../state/page/history.ts'
-import { openComparison, selectOverrides } from '../../../state/run/compare.ts'
+import { openComparison } from '../../../state/run/compare.ts'
 import { seek } from '../../../state/run/playback.ts'
 import { useStudy } from '../../../state/run/study.ts'
 import { showNotice, useSession } from '../../../state/session/session.ts'
@@ -24,14 +24,17 @@ interface PairProps {
   readonly pair: RunPair
 }
 
+const nameRuns = ({ play }: AnyLab): readonly [string, string] =>
+  play ? ['Your run', 'Other run'] : ['Run A', 'Run B']
+
 /** Shows where two runs first diverge, and their metrics over several seeds. */
 export default function ComparisonResults({ lab }: { readonly lab: AnyLab }) {
   const scenario = useSession((state) => state.frame?.scenario)
-  const versus = useSession(selectOverrides)
-  const pair = useMemo(() => scenario && { scenario, versus }, [scenario, versus])
+  const versus = useSession(({ comparison }) => (comparison.kind === 'settings' ? comparison.overrides : undefined))
+  const pair = useMemo(() => scenario && versus && { scenario, versus }, [scenario, versus])
   const [open, setOpen] = useState(true)
   const Chevron = open ? ChevronUp : ChevronDown
-  if (!pair || Object.keys(versus).length === 0) return null
+  if (!pair || Object.keys(pair.versus).length === 0) return null
   return (
     <div className="findings" data-open={open}>
       <FirstDifference lab={lab} pair={pair} />
@@ -50,6 +53,7 @@ export default function ComparisonResults({ lab }: { readonly lab: AnyLab }) {
 }
 
 function FirstDifference({ lab, pair }: PairProps) {
+  const [first, second] = nameRuns(lab)
   const job = useBackgroundJob()
   const { trial } = useStudy(lab)
   // The search horizon doubles as the run advances, so that playback does not restart the search on every frame.
@@ -84,22 +88,22 @@ function FirstDifference({ lab, pair }: PairProps) {
             </button>
           </h2>
           <p>
-            <b>Run A:</b> {found.decision.a?.says ?? 'No corresponding transition at this time.'}
+            <b>{first}:</b> {found.decision.a?.says ?? 'No corresponding transition at this time.'}
           </p>
           <p>
-            <b>Run B:</b> {found.decision.b?.says ?? 'No corresponding transition at this time.'}
+            <b>{second}:</b> {found.decision.b?.says ?? 'No corresponding transition at this time.'}
           </p>
           {found.effect && (
             <p>
-              First effect <ComparisonTimeLink pair={pair} time={found.effect.time} /> {found.effect.a?.says} in A.{' '}
-              {found.effect.b?.says} in B.
+              First effect <ComparisonTimeLink pair={pair} time={found.effect.time} /> {first}: {found.effect.a?.says}.{' '}
+              {second}: {found.effect.b?.says}.
             </p>
           )}
         </>
       ) : (
         <p>
           {found
-            ? `A and B make the same decisions for the first ${formatDuration(until)}.`
+            ? `Both runs make the same decisions for the first ${formatDuration(until)}.`
             : 'Looking for the first difference…'}
         </p>
       )}
@@ -167,7 +171,7 @@ function Outcomes({ lab, pair: { scenario, versus } }: PairProps) {
         <tbody>
           {summarizeCells(sweep, results).map(({ passed, played }, cell) => (
             <tr key={'AB'.charAt(cell)}>
-              <th scope="row">{'AB'.charAt(cell)}</th>
+              <th scope="row">{lab.play ? nameRuns(lab)[cell] : 'AB'.charAt(cell)}</th>
               {metrics.map(({ label, probe }, i) => (
                 <CellOutcome
                   key={label}

@@ -2,6 +2,7 @@ import { useLabTools } from '../../../state/session/lab-tools.ts'
 import './design.css'
 import { useEffect } from 'react'
 import { DESIGN } from '../../../../contract/design/design-slot.ts'
+import { findOverviewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { useBackgroundJob } from '../../../state/jobs/use-job.ts'
 import { compareWith } from '../../../state/run/compare.ts'
@@ -9,6 +10,7 @@ import { seekEvent } from '../../../state/run/playback.ts'
 import { openScenario } from '../../../state/run/run.ts'
 import { selectDesignReport } from '../../../state/session/reference.ts'
 import { showTextNotice, useSession } from '../../../state/session/session.ts'
+import { selectView } from '../../../state/storage/preferences.ts'
 import { LoadError } from '../../../ui/LoadError.tsx'
 import { describeDifference } from './difference-text.ts'
 import { referenceSettings, runDesign, startReferenceRun } from './store.ts'
@@ -31,6 +33,10 @@ export function ReferenceComparison({ lab }: { readonly lab: AnyLab }) {
       else showTextNotice(`No difference in ${runs} short runs with random faults. This is not a proof.`)
     })
   }
+  const compare = (): void => {
+    compareWith(referenceSettings())
+    selectView(lab.id, findOverviewTab(lab).key)
+  }
   return (
     <div className="design-beside">
       <p role="status">{known && summary}</p>
@@ -39,12 +45,7 @@ export function ReferenceComparison({ lab }: { readonly lab: AnyLab }) {
           Go to difference
         </button>
       )}
-      <button
-        type="button"
-        className="button small"
-        aria-label="Compare with the reference"
-        onClick={() => compareWith(referenceSettings(), 'first')}
-      >
+      <button type="button" className="button small" aria-label="Compare with the reference" onClick={compare}>
         Compare
       </button>
       {lab.main === DESIGN && (

@@ -3,7 +3,6 @@ import { CODE } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValues } from '../../../../contract/param.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
-import { setRunBParam, useEditedRun } from '../../../state/run/compare.ts'
 import { play } from '../../../state/run/playback.ts'
 import { restartWithSettings, setParams, triggerAction } from '../../../state/run/run.ts'
 import { useSelectedTab } from '../../../state/run/use-view-tab.ts'
@@ -15,7 +14,6 @@ import { useSettings } from './use-settings.ts'
 export default function OffNotice({ lab }: { readonly lab: AnyLab }) {
   const { values } = useSettings(lab)
   const tab = useSelectedTab(lab)
-  const editsRunB = useEditedRun() === 'second'
   const state = useSession(({ frame }) => frame?.highlight[lab.main ?? '']?.current[0]?.split('.')[0])
   // A user's design takes the place of the mechanism.
   const off = lab.main === DESIGN ? undefined : lab.play?.off?.(values as never, state)
@@ -25,7 +23,6 @@ export default function OffNotice({ lab }: { readonly lab: AnyLab }) {
   const set = off.set as ParamValues
   const turnOn = (): void => {
     if (off.act) void triggerAction(off.act).then(play)
-    else if (editsRunB) for (const entry of Object.entries(set)) setRunBParam(...entry)
     else if (Object.keys(set).some((name) => set[name] !== values[name] && lab.params[name]?.restarts))
       restartWithSettings(set, off.label)
     else

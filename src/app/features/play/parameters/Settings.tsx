@@ -6,13 +6,12 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { FaultButtons } from '../playback/FaultButton.tsx'
 import { SendOne } from '../tracking/SendOne.tsx'
-import { TuningSwitch } from '../tuning/TuningSwitch.tsx'
 import { AllSettings } from './AllSettings.tsx'
+import { CompareSettingsSwitch, WithoutSwitch } from './ComparisonSwitches.tsx'
 import { SettingNotes } from './Controls.tsx'
 import { Scenarios } from './Scenarios.tsx'
 import { SettingsGroup } from './SettingsGroup.tsx'
 import { useSettings } from './use-settings.ts'
-import { WithoutSwitch } from './WithoutSwitch.tsx'
 
 /** Controls that a task needs, by key. They are listed first. */
 export interface FeaturedControls {
@@ -55,7 +54,7 @@ export function Settings({ lab, featured }: SettingsProps) {
       <SettingsGroup lab={lab} title={lab.title} params={main} isMain />
       <div className="comparison-row">
         <WithoutSwitch lab={lab} />
-        <TuningSwitch />
+        <CompareSettingsSwitch />
       </div>
       <div className="more-settings">
         <AllSettings lab={lab} listed={[...params, ...main, ...load]} />

@@ -24,9 +24,9 @@ export function WarningNote({ lab, warning: { param, text, message }, values }: 
     if (result.kind !== 'proof') return
     openComparison(result.proof, result.proof.time)
     const whose = result.own
-      ? 'Run A uses your settings.'
-      : 'Run A uses example settings, because yours did not reproduce the failure in this test.'
-    showNotice(message, [`${whose} Run B applies a fix. Undo restores your run.`])
+      ? 'The first run uses your settings.'
+      : 'The first run uses example settings, because yours did not reproduce the failure in this test.'
+    showNotice(message, [`${whose} The other run applies a fix. Undo restores your run.`])
   }
   const prove = (): void =>
     void loadUserSettings(lab, values).then(

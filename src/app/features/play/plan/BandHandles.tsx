@@ -87,7 +87,7 @@ function BandHandle({ handle, view }: { readonly handle: Handle; readonly view: 
         className="band-whole"
         aria-label={`Action at ${formatEventTime(at)}: ${text}`}
         aria-keyshortcuts="ArrowLeft ArrowRight Delete"
-        data-hint="Drag it or its ends, and the run follows. Press it to change or remove it."
+        data-hint="Drag it or its ends, and the run follows. Press it to change it, remove it or compare without it."
         onClick={({ detail }) => detail === 0 && openDialog({ shown: 'plan', episode })}
       />
     )

@@ -11,6 +11,7 @@ import { listEpisodes } from '../../../../scenario/episodes.ts'
 import { isSameAct } from '../../../../scenario/scenario.ts'
 import type { Frame } from '../../../../worker/protocol.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
+import { compareWithout } from '../../../state/run/compare.ts'
 import { pauseAndWait, play } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
 import { createTargetedAction } from '../../../state/session/scenario-edits.ts'
@@ -94,6 +95,10 @@ function Plan({ lab, frame, act, episode: pressed, onClose }: PlanDialogProps & 
     onClose()
     void showWalkthrough({ incident: String(episode!.start) })
   }
+  const leaveOut = (): void => {
+    onClose()
+    compareWithout(key, episode!.start < frame.position.time ? undefined : frame.end.time)
+  }
   const remove = (removed: string): void => {
     setRefusal(removeAction(removed))
     setKey('')
@@ -120,6 +125,11 @@ function Plan({ lab, frame, act, episode: pressed, onClose }: PlanDialogProps & 
               <button type="button" className="button" onClick={() => closeUnless(removeAction(key))}>
                 Remove
               </button>
+              {lab.play && (
+                <button type="button" className="button" onClick={leaveOut}>
+                  Compare without it
+                </button>
+              )}
               <button type="button" className="button" onClick={() => setKey('')}>
                 Add another instead
               </button>

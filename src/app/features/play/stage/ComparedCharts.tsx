@@ -4,8 +4,8 @@ import { qualifiedLabel } from '../../../../contract/display/text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { listVisibleCharts } from '../../../charts/rows.ts'
 import { useSelectedScope } from '../../../state/page/scope.ts'
-import { useRunB } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
+import { useOtherRun } from '../../../state/session/other-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { FittedCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
@@ -17,8 +17,8 @@ interface ComparedChartsProps {
 /** Metrics and one selectable chart for each run, at full column width and on the same scales. */
 export function ComparedCharts({ lab }: ComparedChartsProps) {
   const params = useSession((state) => state.frame?.params)
-  const paramsB = useRunB((state) => state.frame?.params)
-  const labB = useRunB((state) => state.lab) ?? lab
+  const paramsB = useOtherRun((state) => state.frame?.params)
+  const labB = useOtherRun((state) => state.lab) ?? lab
   const [selected, setSelected] = useState<string>()
   const scope = useSelectedScope()
   const visible = new Set([...listVisibleCharts(lab, params), ...listVisibleCharts(lab, paramsB ?? params)])
@@ -46,7 +46,7 @@ export function ComparedCharts({ lab }: ComparedChartsProps) {
         ))}
       </select>
       {renderRun('A', lab)}
-      <DisplayedRunContext value={useRunB}>{renderRun('B', labB)}</DisplayedRunContext>
+      <DisplayedRunContext value={useOtherRun}>{renderRun('B', labB)}</DisplayedRunContext>
     </div>
   )
 }

@@ -1,3 +1,4 @@
+import '../../../state/run/comparison-run.ts'
 import type { ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
@@ -13,7 +14,7 @@ interface ComparedViewsProps {
   readonly figure: PhoneFigure | undefined
 }
 
-/** The selected view and the caption of both runs of a comparison. */
+/** The selected view and the caption of both runs of the builder's comparison. */
 export default function ComparedViews({ lab, tab, natural, figure }: ComparedViewsProps) {
   return (
     <ComparedRuns lab={lab} inTurn={figure !== undefined}>

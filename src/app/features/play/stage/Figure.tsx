@@ -5,21 +5,20 @@ import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { type PhoneFigure, usePanels } from '../../../state/page/panels.ts'
-import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
+import { useIsPaired } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useDisplayedParams } from '../../../state/session/displayed-run.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
 import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { useIsNarrow } from '../../../ui/layout.ts'
 import { Tabs } from '../../../ui/Tabs.tsx'
-import { ComparedRuns } from '../compare/Comparison.tsx'
 import { Headline } from '../summary/Headline.tsx'
 import { PausePointActions } from '../summary/PausePointActions.tsx'
 import { WalkthroughBar } from '../walkthrough/WalkthroughButton.tsx'
 import { CaptionBar } from './CaptionBar.tsx'
 import { FittedCharts } from './ChartArea.tsx'
 import { listFigureParts } from './figure-parts.ts'
-import { PairedViews } from './lazy-views.tsx'
+import { ComparisonTable, PairedViews } from './lazy-views.tsx'
 import { Metrics } from './Metrics.tsx'
 import { TabView } from './Views.tsx'
 
@@ -33,15 +32,14 @@ function FigureMetrics({ lab }: { readonly lab: AnyLab }) {
 /** A run on a slide or in an embed: headline, view, caption, metrics and timeline. Children go in the header. */
 export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly children: ReactNode }) {
   const tab = useSelectedTab(lab)
-  const comparing = useIsComparing()
-  const pairing = usePairing()
+  const isPaired = useIsPaired()
   const narrow = useIsNarrow()
   const [chosen, choose] = useState<PhoneFigure>()
   const isInWalkthrough = useIsInWalkthrough()
   const subjectFigure = usePanels((state) => (isInWalkthrough ? state.figure : undefined))
   useEffect(() => choose(subjectFigure), [subjectFigure])
   const figures = [...listFigureParts(lab, tab), { key: 'results', label: 'Charts' } as const]
-  const figure = narrow && !comparing ? (figures.find(({ key }) => key === chosen)?.key ?? 'diagram') : undefined
+  const figure = narrow ? (figures.find(({ key }) => key === chosen)?.key ?? 'diagram') : undefined
   const body = useRef<HTMLDivElement>(null)
   // The diagram scrolls the body to its current state. Another figure starts at its top.
   useEffect(() => {
@@ -57,47 +55,33 @@ export function RunFigure({ lab, children }: { readonly lab: AnyLab; readonly ch
           {children}
         </header>
         {figure && <Tabs label="Views" panel="figure" tabs={figures} selected={figure} onSelect={choose} />}
-        {comparing ? (
-          <div className="stage-body">
-            <ComparedRuns lab={lab}>
-              {(runLab) => (
-                <>
-                  <TabView lab={runLab} tab={tab} natural={narrow} compact />
-                  <CaptionBar tab={tab} />
-                  <Metrics lab={runLab} />
-                </>
-              )}
-            </ComparedRuns>
-          </div>
-        ) : (
-          <div
-            ref={body}
-            id="figure"
-            className="figure-body"
-            data-figure={figure}
-            data-follows-state
-            {...(figure && { role: 'tabpanel', 'aria-labelledby': `figure-${figure}`, tabIndex: 0 })}
-          >
-            <div id="view" className="figure-view">
-              {pairing ? (
-                <PairedViews pairing={pairing} lab={lab} tab={tab} natural={false} figure={figure} />
-              ) : (
-                <TabView lab={lab} tab={tab} figure={figure} compact={isEmbedded} />
-              )}
-              {!isInWalkthrough && (
-                <CaptionBar tab={tab} withSummary>
-                  <PausePointActions />
-                </CaptionBar>
-              )}
-            </div>
-            {(!figure || figure === 'results') && (
-              <div className="figure-results">
-                <FigureMetrics lab={lab} />
-                <FittedCharts lab={lab} rows="story" />
-              </div>
+        <div
+          ref={body}
+          id="figure"
+          className="figure-body"
+          data-figure={figure}
+          data-follows-state
+          {...(figure && { role: 'tabpanel', 'aria-labelledby': `figure-${figure}`, tabIndex: 0 })}
+        >
+          <div id="view" className="figure-view">
+            {isPaired ? (
+              <PairedViews lab={lab} tab={tab} natural={false} figure={figure} />
+            ) : (
+              <TabView lab={lab} tab={tab} figure={figure} compact={isEmbedded} />
+            )}
+            {!isInWalkthrough && (
+              <CaptionBar tab={tab} withSummary>
+                <PausePointActions />
+              </CaptionBar>
             )}
           </div>
-        )}
+          {(!figure || figure === 'results') && (
+            <div className="figure-results">
+              {isPaired ? <ComparisonTable /> : <FigureMetrics lab={lab} />}
+              <FittedCharts lab={lab} rows="story" />
+            </div>
+          )}
+        </div>
         {isInWalkthrough && <WalkthroughBar />}
       </main>
     </ReadOnlyContext>

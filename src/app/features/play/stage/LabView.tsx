@@ -9,14 +9,14 @@ import { NO_CONTROLS, type PictureControls, PictureControlsContext } from '../..
 import { LiveDiagram, ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { showResultsTab } from '../../../state/page/panels.ts'
 import { createPictureControls } from '../../../state/page/picture-controls.ts'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
-import { setRunBParam, useRunB } from '../../../state/run/compare.ts'
+import { setRunBParam } from '../../../state/run/compare.ts'
 import { dragHandle } from '../../../state/run/drag.ts'
 import { explainTransitionAt, followNode } from '../../../state/run/inspection.ts'
 import { seek } from '../../../state/run/playback.ts'
 import { triggerAction } from '../../../state/run/run.ts'
 import { DisplayedRunContext, useDisplayedParams, useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useDrag } from '../../../state/session/dragged.ts'
+import { useOtherRun } from '../../../state/session/other-run.ts'
 import { getPresetParams } from '../../../state/session/scenario-edits.ts'
 import { selectPlayingSpeed, useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { getViewEdits, setViewEdits, useViewEdits } from '../../../state/session/view-edits.ts'
@@ -72,11 +72,11 @@ export function LabView({ lab, view, maps, compact = false, paired = false, cont
   const followed = useSession((state) => state.followed)
   const run = useContext(DisplayedRunContext)
   const first = run === useSession
-  const baselineView = useBaselineRun((state) => (first ? state.frame?.view : undefined))
-  const mainView = useSession((state) => (run === useBaselineRun ? state.frame?.view : undefined))
+  const baselineView = useOtherRun((state) => (first ? state.frame?.view : undefined))
+  const mainView = useSession((state) => (run === useOtherRun ? state.frame?.view : undefined))
   const other = paired ? (baselineView ?? mainView) : undefined
   const readOnly = useContext(ReadOnlyContext)
-  const onSet = run === useRunB ? setRunBParam : dragHandle
+  const onSet = run === useOtherRun && !lab.play ? setRunBParam : dragHandle
   const params = useDisplayedParams()
   const handle = useDrag(({ dragged }) => (first && dragged?.isInPicture ? dragged : undefined))
   const values = useMemo(

@@ -2,12 +2,11 @@ import { formatMetrics, formatProbes } from '../../../../contract/display/text.t
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { Frame } from '../../../../worker/protocol.ts'
-import { useBaselineRun, usePeerName } from '../../../state/run/baseline-store.ts'
-import { usePairing } from '../../../state/run/compare.ts'
 import { isAtPausePoint, usePresetPlayback } from '../../../state/run/preset-playback.ts'
 import { useChartedRun } from '../../../state/session/charted-run.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { selectStepResult, useLesson } from '../../../state/session/lesson.ts'
+import { useOtherRun } from '../../../state/session/other-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
 import { useSession } from '../../../state/session/session.ts'
 
@@ -31,7 +30,7 @@ interface BaselineReadings {
 
 /**
  * Returns the metrics to compare with: the built-in mechanism's while a design is edited, or else the
- * baseline of the lesson step, or of the preset at its pause point. The run beside the user's comes before all.
+ * baseline of the lesson step, or of the preset at its pause point.
  */
 function useBaseline(): BaselineReadings | undefined {
   const playback = usePresetPlayback()
@@ -40,12 +39,10 @@ function useBaseline(): BaselineReadings | undefined {
   const designing = useReferenceRun((state) => state.lab !== undefined)
   const stepTitle = useLesson((state) => state.active?.step.baseline?.title)
   const measured = useLesson((state) => selectStepResult(state)?.against?.probes)
-  const live = useReadings(useBaselineRun)
-  const isLive = useBaselineRun((state) => state.frame !== undefined)
-  const isBehind = useBaselineRun((state) => state.catchingUp)
+  const live = useReadings(useOtherRun)
+  const isLive = useOtherRun((state) => state.frame !== undefined)
+  const isBehind = useOtherRun((state) => state.catchingUp)
   const stepReadings = isLive ? live : measured
-  const pairing = usePeerName(usePairing())
-  if (pairing && isLive) return { title: pairing, readings: live, isBehind }
   if (designing) return { title: 'with the reference', readings: reference }
   if (stepTitle !== undefined && stepReadings) return { title: stepTitle, readings: stepReadings, isBehind }
   const { preset, result } = playback

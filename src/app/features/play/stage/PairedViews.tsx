@@ -1,24 +1,20 @@
 import './without.css'
-import { useContext, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { ShowsTotalsContext } from '../../../../view/Total.tsx'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
-import type { Pairing } from '../../../state/run/compare.ts'
-import { useRunWithout } from '../../../state/run/paired-run.ts'
-import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
-import { useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
-import { Quantities } from '../../../ui/Emphasis.tsx'
-import { useNarratedNote } from '../../../ui/narrated-notes.ts'
+import { useComparison } from '../../../state/session/other-run.ts'
+import { getTuning, useIsInWalkthrough, useSession } from '../../../state/session/session.ts'
 import { toRem, useScaledSize } from '../../../ui/text-scale.ts'
 import { useScrollCue } from '../../../ui/use-scroll-cue.ts'
+import { ComparisonSentence } from '../compare/ComparisonSentence.tsx'
+import ComparisonTable from '../compare/ComparisonTable.tsx'
+import { OtherRunMenu } from '../compare/OtherRunMenu.tsx'
+import { Pair, RunPicture, useIsOwnRun } from '../compare/Pair.tsx'
 import { ActorMarker, TrackedMarker } from '../tracking/TrackedMarker.tsx'
 import { Catch } from '../tuning/Catch.tsx'
-import { RunTitle } from '../tuning/RunTitle.tsx'
-import { KeepButton } from '../tuning/TuningSwitch.tsx'
 import {
   arrangeFigures,
   COMPACT_HEIGHT,
@@ -28,7 +24,6 @@ import {
 } from './arrangement.ts'
 import { LabView, UNTOUCHABLE } from './LabView.tsx'
 import { USUAL_DIAGRAM } from './Overview.tsx'
-import { usePairTitles } from './use-pair-titles.ts'
 import { TabView } from './Views.tsx'
 
 /** The height in pixels of a view other than the system's picture. */
@@ -39,7 +34,6 @@ const TWO_PICTURES_WIDTH = 621
 const MIN_CAPTION_HEIGHT = 570
 
 export interface PairedViewsProps {
-  readonly pairing: Pairing
   readonly lab: AnyLab
   readonly tab: ViewTab
   /** The views set their own height, for a page that scrolls. */
@@ -51,8 +45,7 @@ export interface PairedViewsProps {
 }
 
 /** The pictures of the user's run and the one beside it, what they show, and the mechanism's diagram. */
-export default function PairedViews({ pairing, lab, tab, natural, figure, caption }: PairedViewsProps) {
-  const { name, own: ownTitle, other: otherTitle } = usePairTitles(lab)
+export default function PairedViews({ lab, tab, natural, figure, caption }: PairedViewsProps) {
   // A walkthrough has its own sentence, which is about the two pictures.
   const isInWalkthrough = useIsInWalkthrough()
   const diagram = useSession(({ frame }) =>
@@ -89,16 +82,11 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
     '--least-height': toRem(least),
     '--usual-height': toRem(rows * (usual + TITLE_HEIGHT)),
   } as React.CSSProperties
-  const isTuning = pairing === 'before'
   const isShort = !natural && stageHeight < MIN_CAPTION_HEIGHT
-  const own = (
-    <Picture lab={lab} tab={tab} usual={usual} title={isTuning ? <RunTitle lab={lab} run="After" /> : ownTitle} />
-  )
-  const other = (
-    <DisplayedRunContext value={useBaselineRun}>
-      <Picture lab={lab} tab={tab} usual={usual} title={isTuning ? <RunTitle lab={lab} run="Before" /> : otherTitle} />
-    </DisplayedRunContext>
-  )
+  const hasMenu = !isInWalkthrough && caption !== undefined
+  // A phone, and a view without pictures, may not show the other run's title.
+  const isMenuInTitle = hasMenu && hasPictures && !figure && arrangement !== 'diagram'
+  const picture = { lab, tab, usual }
   return (
     <div
       ref={root}
@@ -108,68 +96,69 @@ export default function PairedViews({ pairing, lab, tab, natural, figure, captio
       style={style}
     >
       <div ref={figures} className="paired-figures" data-arrangement={arrangement}>
-        <ShowsTotalsContext value={!isTuning}>
-          {hasPictures ? (
-            <div className="without-pictures" data-wraps={isStack}>
-              {isTuning && other}
-              {own}
-              {!isTuning && other}
-            </div>
-          ) : (
-            <TabView lab={lab} tab={tab} natural={natural} offersExample />
-          )}
-          {diagram && !omitsDiagram && (
-            <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: toRem(needed.min) }}>
-              <div className="view-pane overview-diagram" data-kind="diagram">
-                <LiveDiagram
-                  lab={lab}
-                  name={diagram}
-                  compact
-                  natural={natural}
-                  steady={figure !== undefined}
-                  onHeights={setNeeded}
-                />
-              </div>
-            </div>
-          )}
-        </ShowsTotalsContext>
-      </div>
-      {/* A caption can cite the run's totals, so Tune's verdict always takes its place. */}
-      {!isInWalkthrough && (
-        <div className="paired-footer" data-short={isShort} data-replaces-caption={isShort || isTuning}>
-          <div className="paired-verdict">
-            {isTuning ? (
-              <Catch lab={lab}>{caption && <KeepButton />}</Catch>
-            ) : (
-              <Account lab={lab} waiting={`Replaying your run without ${name}`} />
-            )}
+        {hasPictures ? (
+          <div className="without-pictures" data-wraps={isStack}>
+            <Pair
+              own={<Picture {...picture} />}
+              other={<Picture {...picture} menu={isMenuInTitle && <OtherRunMenu lab={lab} />} />}
+            />
           </div>
-          {caption && <div className="paired-caption">{caption}</div>}
-        </div>
-      )}
+        ) : (
+          <TabView lab={lab} tab={tab} natural={natural} offersExample />
+        )}
+        {diagram && !omitsDiagram && (
+          <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: toRem(needed.min) }}>
+            <div className="view-pane overview-diagram" data-kind="diagram">
+              <LiveDiagram
+                lab={lab}
+                name={diagram}
+                compact
+                natural={natural}
+                steady={figure !== undefined}
+                onHeights={setNeeded}
+              />
+            </div>
+          </div>
+        )}
+      </div>
+      {hasMenu && !isMenuInTitle && <OtherRunMenu lab={lab} />}
+      {figure && figure !== 'results' && <ComparisonTable />}
+      {!isInWalkthrough && <Footer lab={lab} isShort={isShort} caption={caption} />}
     </div>
+  )
+}
+
+/** The sentence, Tune's catch and the caption. */
+function Footer({ lab, isShort, caption }: Pick<PairedViewsProps, 'lab' | 'caption'> & { readonly isShort: boolean }) {
+  const isTuning = useSession((session) => getTuning(session)?.setting !== undefined)
+  return (
+    <>
+      <div className="paired-footer" data-short={isShort} data-replaces-caption={isShort || isTuning}>
+        <div className="paired-verdict">
+          <ComparisonSentence />
+        </div>
+        {caption && <div className="paired-caption">{caption}</div>}
+      </div>
+      {isTuning && <Catch lab={lab} />}
+    </>
   )
 }
 
 interface PictureProps extends Pick<PairedViewsProps, 'lab' | 'tab'> {
   /** The height, in pixels, below which the picture takes its compact form. */
   readonly usual: number
-  readonly title: React.ReactNode
+  /** Replaces the run's plain title. */
+  readonly menu?: React.ReactNode
 }
 
-function Picture({ lab, tab, usual, title }: PictureProps) {
+function Picture({ lab, tab, usual, menu }: PictureProps) {
   const root = useRef<HTMLElement>(null)
   const [, height] = useScaledSize(root)
   const compact = tab.kind === 'overview' && height < usual + TITLE_HEIGHT
-  const isOwn = useContext(DisplayedRunContext) === useSession
-  const isBehind = useDisplayedRun((state) => state.catchingUp)
-  const caption = useDisplayedRun(({ frame }) => (isOwn ? undefined : frame?.caption.text))
+  const isOwn = useIsOwnRun()
+  const title = useComparison(({ resolved }) => (isOwn ? resolved?.ownTitle : resolved?.title))
   return (
-    <figure ref={root} className="without-picture" aria-busy={isBehind}>
-      <figcaption>{title}</figcaption>
-      {isBehind && <p className="catching-up">Catching up…</p>}
-      {/* The second picture has no controls or landmarks of its own, so its caption describes it. */}
-      {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
+    <RunPicture ref={root} className="without-picture" heading={menu || (title ?? (isOwn ? 'Your run' : 'Other run'))}>
       <div className="overview-system" data-compact={compact}>
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
         <div className="view-pane scaled" tabIndex={0} inert={!isOwn}>
@@ -185,24 +174,6 @@ function Picture({ lab, tab, usual, title }: PictureProps) {
         {isOwn && <ActorMarker />}
         {isOwn && lab.play?.sendOne && <TrackedMarker noun={lab.play.sendOne.noun} />}
       </div>
-    </figure>
-  )
-}
-
-/** Screen readers hear the sentence at a pause. Its figures change during playback, so then they hear each new verdict. */
-function Account({ lab, waiting }: { readonly lab: AnyLab; readonly waiting: string }) {
-  const account = useRunWithout(lab)
-  const share = useBaselineRun(({ frame }) => frame?.underway?.share)
-  const playing = useSession((state) => state.playing)
-  const [verdict, setVerdict] = useState(account)
-  if (account?.kind !== verdict?.kind) setVerdict(account)
-  useNarratedNote('comparison', (playing ? verdict : account)?.text)
-  return (
-    <p className="without-account" data-kind={account?.kind}>
-      <span>
-        <Quantities text={account?.text ?? `${waiting}…`} />
-      </span>
-      {!account && share !== undefined && <progress aria-label={waiting} value={share} />}
-    </p>
+    </RunPicture>
   )
 }

@@ -9,6 +9,7 @@ import { findSelector } from '../../../../contract/timeline.ts'
 import { markAnswer } from '../../../charts/answer-markers.ts'
 import { listTimelineRows, showsTotals } from '../../../charts/rows.ts'
 import { usePanels } from '../../../state/page/panels.ts'
+import { useIsPaired } from '../../../state/run/compare.ts'
 import { useTimelineMarkers } from '../../../state/run/timeline-markers.ts'
 import { useDisplayedParams } from '../../../state/session/displayed-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
@@ -17,6 +18,7 @@ import { getTextScale } from '../../../ui/text-scale.ts'
 import { useRoomBelowHeader } from '../../../ui/use-room-below-header.ts'
 import { BandHandles } from '../plan/lazy-handles.ts'
 import { ChartArea, FittedCharts } from './ChartArea.tsx'
+import { ComparisonTable } from './lazy-views.tsx'
 import { Metrics } from './Metrics.tsx'
 
 /** The actions, one row and the axis need this many pixels. */
@@ -40,13 +42,18 @@ interface PlayResultsProps {
   readonly children?: ReactNode
 }
 
-/** The headline metrics above the timeline. Expand adds all others, and so does a guided scenario, whose text may cite any. */
+/**
+ * The headline metrics, or a comparison's table, above the timeline. Expand adds all others, and so does a guided
+ * scenario, whose text may cite any.
+ */
 export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
   const params = useDisplayedParams()
   const isGuided =
     useSession((run) => !selectWalkthrough(run) && run.preset !== undefined && !isFreePlay(lab, run.preset)) &&
     !isSystem(lab)
-  const showsAll = usePanels((state) => state.isExpanded) || isGuided
+  const isPaired = useIsPaired()
+  const isExpanded = usePanels((state) => state.isExpanded)
+  const showsAll = isExpanded || isGuided
   // The totals have no counterpart for a design's reference run.
   const hasReference = useReferenceRun((state) => state.lab !== undefined)
   const results = useRef<HTMLDivElement>(null)
@@ -55,7 +62,7 @@ export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
   const metrics = showsAll ? lab.metrics : (hasReference ? listFirstMetrics : listHeadlines)(lab, params)
   return (
     <div ref={results} className="play-results" data-compact={!showsAll || undefined}>
-      <Metrics lab={{ ...lab, metrics }} asPhrases={!showsAll} />
+      {isPaired ? <ComparisonTable showsAll={isExpanded} /> : <Metrics lab={{ ...lab, metrics }} asPhrases={!showsAll} />}
       {showsAll ? (
         <ChartArea lab={lab} Handles={BandHandles} firstScreen={firstScreen} />
       ) : (

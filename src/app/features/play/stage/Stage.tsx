@@ -4,7 +4,7 @@ import { isFreePlay } from '../../../../contract/example.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { useIsCapturing } from '../../../state/page/dialogs.ts'
 import { selectFigure, useLeadsWithPicture, usePanels } from '../../../state/page/panels.ts'
-import { useIsComparing, usePairing } from '../../../state/run/compare.ts'
+import { useIsComparing, useIsPaired } from '../../../state/run/compare.ts'
 import { openTab } from '../../../state/run/examples.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useIsInWalkthrough, useSession, useSessionItems } from '../../../state/session/session.ts'
@@ -44,12 +44,12 @@ export function Stage({ lab, layout, results, children }: StageProps) {
   )
   const isGuided = useSession(({ preset }) => preset !== undefined && !isFreePlay(lab, preset))
   const comparing = useIsComparing()
-  const pairing = usePairing()
+  const isPaired = useIsPaired()
   const isInWalkthrough = useIsInWalkthrough()
-  const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !pairing && !isInWalkthrough
+  const showAll = usePreferences((state) => state.sideBySide) && tab.kind !== 'design' && !isPaired && !isInWalkthrough
   const hasColumn = usePreferences((state) => state.controlsOpen || layout === 'tablet')
   const hasSummary = usePanels(({ tool }) => tool === undefined) && hasColumn && layout !== 'phone'
-  const opening = useLeadsWithPicture() && tab.kind === 'overview' ? 'picture' : 'diagram'
+  const opening = (useLeadsWithPicture() || isPaired) && tab.kind === 'overview' ? 'picture' : 'diagram'
   const chosen = usePanels((panels) => selectFigure(panels, opening))
   const isCapturing = useIsCapturing()
   const figure = results && !isCapturing ? chosen : undefined
@@ -100,10 +100,10 @@ export function Stage({ lab, layout, results, children }: StageProps) {
         {!comparing && showAll && (
           <ViewGrid lab={lab} tabs={[tab, ...tabs.filter(({ key, kind }) => kind === 'diagram' && key !== tab.key)]} />
         )}
-        {pairing && <PairedViews {...view} pairing={pairing} caption={caption} />}
-        {isSingle && !pairing && <TabView {...view} offersExample />}
+        {isPaired && <PairedViews {...view} caption={caption} />}
+        {isSingle && !isPaired && <TabView {...view} offersExample />}
       </ScrollPane>
-      {isInWalkthrough ? <WalkthroughBar /> : !comparing && !pairing && caption}
+      {isInWalkthrough ? <WalkthroughBar /> : !comparing && !isPaired && caption}
     </section>
   )
 }

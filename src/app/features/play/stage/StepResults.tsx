@@ -7,9 +7,9 @@ import { findStepChart, listStepMetrics } from '../../../../course/model/step-sc
 import { useSize } from '../../../../view/use-width.ts'
 import type { ComparedRun } from '../../../charts/chart-props.ts'
 import { overlayChart, overlayGauges, overlaySamples } from '../../../charts/overlay.ts'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { useWatchedScope } from '../../../state/run/watched-scopes.ts'
 import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { useOtherRun } from '../../../state/session/other-run.ts'
 import { type Session, useSession } from '../../../state/session/session.ts'
 import { LiveCharts } from './ChartArea.tsx'
 import { Metrics } from './Metrics.tsx'
@@ -109,13 +109,13 @@ interface ComparedProps extends ChartProps {
 /** One line for this run and one for the baseline, in the same plot. */
 function Overlay({ chart, own, other, ...rest }: ComparedProps) {
   const detail = useSession((state) => state.detail)
-  const baseline = useBaselineRun((state) => state.detail?.samples)
+  const baseline = useOtherRun((state) => state.detail?.samples)
   const both = useMemo(() => overlayChart(chart, own, other), [chart, own, other])
   const merged = useMemo(
     () => detail && { ...detail, samples: overlaySamples(chart, detail.samples, baseline) },
     [chart, detail, baseline],
   )
-  const gauges = overlayGauges(chart, useSession(selectGauges), useBaselineRun(selectGauges))
+  const gauges = overlayGauges(chart, useSession(selectGauges), useOtherRun(selectGauges))
   return <StepChart {...rest} chart={both} detail={merged} readings={{ levels: gauges, totals: {} }} />
 }
 
@@ -128,8 +128,8 @@ function useRunSamples(useRun: typeof useSession): ComparedRun | undefined {
 /** The baseline's chart and this run's, on the same scales. */
 function Pair({ own, other, isOwnFirst, ...rest }: ComparedProps & { readonly isOwnFirst: boolean }) {
   const first = useRunSamples(useSession)
-  const baseline = useRunSamples(useBaselineRun)
-  const isBehind = useBaselineRun((state) => state.catchingUp)
+  const baseline = useRunSamples(useOtherRun)
+  const isBehind = useOtherRun((state) => state.catchingUp)
   const ownChart = (
     <div className="step-chart">
       <h3>{own}</h3>
@@ -141,7 +141,7 @@ function Pair({ own, other, isOwnFirst, ...rest }: ComparedProps & { readonly is
       {isOwnFirst && ownChart}
       <div className="step-chart" aria-busy={isBehind}>
         <h3>{other}</h3>
-        <DisplayedRunContext value={useBaselineRun}>
+        <DisplayedRunContext value={useOtherRun}>
           <StepChart {...rest} hasStrip={false} beside={first} />
         </DisplayedRunContext>
       </div>

@@ -1,6 +1,6 @@
 import { workbenchOf } from '../../../state/session/workbench.ts'
 import './step-stage.css'
-import { useContext, useEffect, useState } from 'react'
+import { useEffect, useState } from 'react'
 import { formatTimestamp } from '../../../../base/units.ts'
 import type { ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
@@ -8,12 +8,12 @@ import type { StepDisplay } from '../../../../contract/lesson-step.ts'
 import { findStepDiagram } from '../../../../course/model/step-screen.ts'
 import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
-import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
+import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { lazyComponent } from '../../../ui/lazy.tsx'
 import { toRem } from '../../../ui/text-scale.ts'
+import { Pair, RunPicture, useIsOwnRun } from '../compare/Pair.tsx'
 import { DEFAULT_SYSTEM_HEIGHT } from './arrangement.ts'
 import { LabView } from './LabView.tsx'
 import { useStepHeading } from './use-step-heading.ts'
@@ -61,12 +61,11 @@ export function StepPictures({ lab, step, tab, compared, only, controls }: StepP
   const style = { '--picture-height': toRem(getPictureHeight(lab, step, tab)), '--pictures': other && !only ? 2 : 1 }
   return (
     <div className="step-pictures" style={style as React.CSSProperties}>
-      {other !== undefined && only !== 'run' && (
-        <DisplayedRunContext value={useBaselineRun}>
-          <Picture lab={lab} tab={tab} title={other} />
-        </DisplayedRunContext>
-      )}
-      {only !== 'baseline' && <Picture lab={lab} tab={tab} title={other && heading} controls={controls} />}
+      <Pair
+        own={only !== 'baseline' && <Picture lab={lab} tab={tab} title={other && heading} controls={controls} />}
+        other={other !== undefined && only !== 'run' && <Picture lab={lab} tab={tab} title={other} />}
+        isOtherFirst
+      />
     </div>
   )
 }
@@ -77,19 +76,13 @@ interface PictureProps extends Pick<StepPicturesProps, 'lab' | 'tab' | 'controls
 
 function Picture({ lab, tab, title, controls = NO_CONTROLS }: PictureProps) {
   const pausedAt = useDisplayedRun(({ frame, playing }) => (playing ? undefined : frame?.position.time))
-  const isBaseline = useContext(DisplayedRunContext) !== useSession
-  const caption = useDisplayedRun((state) => (isBaseline ? state.frame?.caption.text : undefined))
-  const isBehind = useDisplayedRun((state) => state.catchingUp)
+  const isBaseline = !useIsOwnRun()
   return (
-    <figure
+    <RunPicture
       className="step-picture"
-      aria-busy={isBehind}
+      heading={title}
       data-time={pausedAt === undefined ? undefined : formatTimestamp(pausedAt)}
     >
-      {title && <figcaption>{title}</figcaption>}
-      {isBehind && <p className="catching-up">Catching up…</p>}
-      {/* The baseline's picture has no controls or landmarks of its own, so its caption describes it. */}
-      {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
       {workbenchOf(lab).hasGraph ? (
         <StepGraph view={tab.key} />
       ) : tab.kind === 'overview' || tab.kind === 'custom' ? (
@@ -100,7 +93,7 @@ function Picture({ lab, tab, title, controls = NO_CONTROLS }: PictureProps) {
       ) : (
         <TabView lab={lab} tab={tab} />
       )}
-    </figure>
+    </RunPicture>
   )
 }
 

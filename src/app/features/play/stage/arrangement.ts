@@ -28,7 +28,7 @@ interface Space {
 
 /** In pixels: the least width of a picture, its title, and the space around a diagram beside it. */
 const MIN_PICTURE_WIDTH = 300
-export const TITLE_HEIGHT = 22
+export const TITLE_HEIGHT = 26
 const DIAGRAM_PADDING = 16
 
 /**

@@ -5,6 +5,8 @@ import type { PairedViewsProps } from './PairedViews.tsx'
 
 export const ComparedViews = lazyComponent('The comparison', () => import('./ComparedViews.tsx'))
 
+export const ComparisonTable = lazyComponent('The figures', () => import('../compare/ComparisonTable.tsx'))
+
 const LoadedPairedViews = lazyComponent('The comparison', () => import('./PairedViews.tsx'))
 
 /** Playback waits from the first render, so that a link does not start playing before both runs are ready. */

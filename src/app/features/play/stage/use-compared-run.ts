@@ -1,24 +1,21 @@
 import { useContext, useMemo } from 'react'
 import type { ComparedRun, StateHistory } from '../../../charts/chart-props.ts'
 import { getMainStateMachine } from '../../../charts/tones.ts'
-import { useBaselineRun, usePeerName } from '../../../state/run/baseline-store.ts'
-import { useIsComparing, usePairing, useRunB } from '../../../state/run/compare.ts'
+import { useIsComparing } from '../../../state/run/compare.ts'
 import { DisplayedRunContext } from '../../../state/session/displayed-run.ts'
+import { selectOtherName, useComparison, useOtherRun } from '../../../state/session/other-run.ts'
 import { useReferenceRun } from '../../../state/session/reference.ts'
 import { useSession } from '../../../state/session/session.ts'
 
 /** Returns the other run of a comparison, if there is one. */
 export function useComparedRun(): ComparedRun | undefined {
   const on = useIsComparing()
-  // A clip's timeline ends with a second run, even if its view shows one run.
-  const hasSecondRun = useBaselineRun((state) => state.variation !== undefined)
-  const name = usePeerName(usePairing() ?? (hasSecondRun ? 'without' : undefined))
-  const second = name ? useBaselineRun : useRunB
-  const useOther = useContext(DisplayedRunContext) === useSession ? second : useSession
+  const name = useComparison(selectOtherName)
+  const gain = useComparison((state) => state.gain)
+  const useOther = useContext(DisplayedRunContext) === useSession ? useOtherRun : useSession
   const params = useOther((state) => state.frame?.params)
   const samples = useOther((state) => state.detail?.samples)
   const tracks = useOther((state) => state.detail?.tracks)
-  const gain = useOther((state) => (name && name !== 'before' ? state.gain : undefined))
   const figures = useOther((state) => (gain === undefined ? undefined : state.detail?.figures))
   return useMemo(
     () => ((on || name) && params ? { params, samples, tracks, name, gain, figures } : undefined),

@@ -6,7 +6,7 @@ import { startOver } from '../../../state/routing/choose-preset.ts'
 import { useBandDrag } from '../../../state/run/band-drag.ts'
 import { pause, play, showWholeRun, zoomTo } from '../../../state/run/playback.ts'
 import { setParam, triggerAction } from '../../../state/run/run.ts'
-import { startTuning } from '../../../state/run/tuning.ts'
+import { compareSettings } from '../../../state/run/tuning.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
 import { selectOwner, useSession, useSessionItems } from '../../../state/session/session.ts'
 import { useLayout } from '../../../ui/layout.ts'
@@ -62,7 +62,7 @@ function follow(suggestion: Suggestion): void {
   else if (suggestion.kind === 'without') showIncident('without')
   else if (suggestion.kind === 'walkthrough') showIncident(0)
   else if (suggestion.kind === 'edit') pointAtBands()
-  else startTuning()
+  else compareSettings()
 }
 
 /**

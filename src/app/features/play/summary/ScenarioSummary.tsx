@@ -11,7 +11,7 @@ import { PlayHint } from './PlayHint.tsx'
 /** The lab's question and what to try. Any other scenario says what to watch, and its result at the pause point. */
 export function ScenarioSummary({ lab }: { readonly lab: AnyLab }) {
   const preset = useSession((state) => (state.design ? undefined : findPreset(lab, state.preset)))
-  const isTuning = useSession(({ comparison }) => comparison.kind === 'tuning')
+  const isTuning = useSession(({ comparison }) => comparison.kind === 'settings')
   const isGuided = preset !== undefined && !isFreePlay(lab, preset.key)
   const [headline, text] = useScenarioSummary() ?? (isGuided ? [preset.watch, preset.description] : [])
   return (

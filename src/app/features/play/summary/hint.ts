@@ -15,7 +15,7 @@ export type HintStage = 'experiment' | 'without' | 'tune' | 'done'
 export function nextHintStage(stage: HintStage, { comparison, frame }: Session): HintStage {
   if (!frame || frame.underway) return stage
   if (frame.scenario.acts.length === 0) return 'experiment'
-  if (stage === 'done' || (stage !== 'experiment' && comparison.kind === 'tuning')) return 'done'
+  if (stage === 'done' || (stage !== 'experiment' && comparison.kind === 'settings')) return 'done'
   if (!frame.experiment?.conclusion) return 'experiment'
   return stage === 'tune' || comparison.kind === 'without' ? 'tune' : 'without'
 }
@@ -129,8 +129,8 @@ function hasActedSince({ period }: ExperimentProgress, { frame }: Session): bool
 
 /** Says what to do next or what the experiment showed. Returns undefined if the page is not following an experiment. */
 export function describeHint(stage: HintStage, lab: AnyLab, session: Session, isStacked = false): string | undefined {
-  if (session.comparison.kind === 'tuning')
-    return 'Try other values and watch the trade-off. **Keep** continues with the After run.'
+  if (session.comparison.kind === 'settings')
+    return 'Drag a setting. Your run takes it from the start, and keeps it when you end the comparison.'
   const progress = selectExperiment(session)
   if (!progress) return undefined
   if (stage === 'done') return 'Try another fault and ask **Why?**, or **Share** this run.'
@@ -154,13 +154,13 @@ export function suggestNext(
   session: Session,
   knowsEditing: boolean,
 ): Suggestion | undefined {
-  if (stage === 'done' || session.comparison.kind === 'tuning' || !selectExperiment(session)?.conclusion)
+  if (stage === 'done' || session.comparison.kind === 'settings' || !selectExperiment(session)?.conclusion)
     return undefined
   const { params } = session.frame!
   if (stage !== 'tune' && selectExperiment(session)?.isMissed)
     return { kind: 'walkthrough', label: 'Show me what happened' }
   if (stage !== 'tune') return { kind: 'without', label: `See it without ${lab.play!.without.name(params as never)}` }
-  if (canTune(session)) return { kind: 'replay', label: 'Replay your change' }
+  if (canTune(session)) return { kind: 'replay', label: 'Compare your change' }
   if (!knowsEditing) return { kind: 'edit', label: 'Drag an action in the charts' }
   const setting = settingToTune(lab, params)
   return setting === undefined ? undefined : { kind: 'tune', setting, label: `Tune ${lab.params[setting].label}` }

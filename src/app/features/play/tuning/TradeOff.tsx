@@ -13,7 +13,7 @@ const SIDES = { low: 'Too low', high: 'Too high' } as const
 /** What goes wrong at each end of a setting, or with each of its options. `Catch` has it measured. */
 export default function TradeOff({ lab, setting }: { readonly lab: AnyLab; readonly setting: string }) {
   const { change, charts, failure, isDone } = useTradeOff()
-  const title = `Trade-off of ${lab.params[setting].label}`
+  const title = `Other incidents: trade-off of ${lab.params[setting].label}`
   const isCurrent = change?.setting === setting
   const hidden = isCurrent && lab.play?.without.hiddenHarm?.(setting, change.after as never)
   const note = isDone ? 'Means of three whole incidents' : 'Simulating whole incidents…'

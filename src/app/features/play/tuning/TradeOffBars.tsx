@@ -8,9 +8,9 @@ import type { PlotProps } from './TradeOffLine.tsx'
 export function TradeOffBars({ param, change: { setting, before, after }, chart, figure }: PlotProps<Param>) {
   const highest = Math.max(...chart.points.map(({ mean }) => mean || 0))
   function nameRun(value: ParamValue, mean: number): string {
-    if (value === after[setting]) return 'After'
-    // A Before run that differs in other settings too is not one of the rows.
-    return value === before[setting] && Object.is(mean, chart.before) ? 'Before' : ''
+    if (value === after[setting]) return 'Your run'
+    // If the other run differs in further settings, it is not one of the rows.
+    return value === before[setting] && Object.is(mean, chart.before) ? 'Other run' : ''
   }
   return (
     <table className="trade-off-bars" aria-label={figure.label}>

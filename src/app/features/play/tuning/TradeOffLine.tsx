@@ -125,8 +125,8 @@ function Marks({ before, after }: { readonly before: number; readonly after: num
   const clamp = (x: number, margin: number): number => Math.min(1 - margin, Math.max(margin, x))
   const middle = clamp((before + after) / 2, 0.14)
   const isClose = Math.abs(after - before) < CLOSE
-  const mark = (name: string, x: number, isLeft: boolean) => (
-    <g className={name.toLowerCase()}>
+  const mark = (name: string, x: number, isLeft: boolean, className?: string) => (
+    <g className={className}>
       <line x1={percent(x)} x2={percent(x)} y1={TOP - 4} y2={TOP + HEIGHT} />
       <text
         x={percent(isClose ? middle : clamp(x, 0.05))}
@@ -140,8 +140,8 @@ function Marks({ before, after }: { readonly before: number; readonly after: num
   )
   return (
     <>
-      {mark('Before', before, before <= after)}
-      {mark('After', after, before > after)}
+      {mark('Other', before, before <= after)}
+      {mark('Yours', after, before > after, 'after')}
     </>
   )
 }

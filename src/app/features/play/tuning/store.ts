@@ -9,10 +9,11 @@ import { type Judge, measure } from '../../../../scenario/tune/prices.ts'
 import { chartTradeOff, type SettingChange, type TradeOffChart } from '../../../../scenario/tune/trade-off.ts'
 import { findVerdict, type Verdict } from '../../../../scenario/tune/verdict.ts'
 import { keepIdleWorkersAlive } from '../../../../worker/client.ts'
+import { runInTurn } from '../../../state/jobs/figures.ts'
 import { getPendingOpenCommand } from '../../../state/run/simulation-connection.ts'
 import { showIncident } from '../../../state/run/tuning.ts'
+import { useComparison } from '../../../state/session/other-run.ts'
 import { getTuning, useSession } from '../../../state/session/session.ts'
-import { runInTurn } from './trade-off-worker.ts'
 
 /** What is known so far of the change that is being tuned. */
 interface TradeOffState {
@@ -41,6 +42,7 @@ export function showCatch(): void {
   const example = useTradeOff.getState().verdict?.example
   if (!example) return
   opened = example.after
+  useComparison.setState({ caught: useTradeOff.getState().verdict!.price?.key })
   showIncident(example.after, example.until)
 }
 
@@ -50,7 +52,7 @@ const createJudge = (lab: AnyLab, before: Scenario, signal: AbortSignal): Judge 
   run: (sweep) => runInTurn(sweep, signal),
 })
 
-/** A slider must rest this long before the sweeps start again, because they would slow the redrawing of After. */
+/** A slider must rest this long before the sweeps start again, because they would slow the redrawing of the run. */
 const REST: Millis = 250
 
 async function judgeChange(judge: Judge, change: SettingChange): Promise<void> {
@@ -78,10 +80,10 @@ export function followTuning(lab: AnyLab): () => void {
     const session = useSession.getState()
     const tuning = getTuning(session)
     const after = (getPendingOpenCommand() ?? session.frame)?.scenario
-    if (!tuning || after?.lab !== lab.id || (seen[0] === after && seen[1] === tuning)) return
+    if (!tuning?.setting || after?.lab !== lab.id || (seen[0] === after && seen[1] === tuning)) return
     seen = [after, tuning]
     if (!own || !opened || !hasSameFaults(after, opened)) own = after
-    const before = withSettings({ ...own, params: after.params }, tuning.before)
+    const before = withSettings({ ...own, params: after.params }, tuning.overrides)
     const change = { setting: tuning.setting, before: before.params, after: after.params }
     const question = JSON.stringify([before, change])
     if (question === judged) return
@@ -110,13 +112,13 @@ export function followTuning(lab: AnyLab): () => void {
   }
 }
 
-/** Starts the worker, and measures Before's incidents, while tuning is only offered. */
+/** Starts the worker, and measures the incidents with the earlier settings, before they are compared. */
 export async function prepareTuning(signal: AbortSignal): Promise<void> {
   const { lab, frame } = useSession.getState()
   const tuned = lab && frame && planTuning(lab, frame.scenario, frame.position.time)
   if (!tuned || signal.aborted) return
   signal.addEventListener('abort', keepIdleWorkersAlive())
-  const before = withSettings(tuned.after, tuned.tuning.before)
+  const before = withSettings(tuned.after, tuned.tuning.overrides)
   const judge = createJudge(lab, before, signal)
   for (const incident of judge.incidents) await measure(judge, incident, before.params)
 }

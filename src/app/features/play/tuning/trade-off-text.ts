@@ -2,7 +2,7 @@ import { formatRoundedDuration } from '../../../../base/units.ts'
 import { formatList } from '../../../../base/word-list.ts'
 import { formatParamValue } from '../../../../contract/display/text.ts'
 import { describeSetting, inSentence } from '../../../../contract/display/tuning-text.ts'
-import { describeMeanDifference } from '../../../../contract/display/without-text.ts'
+import { describeValues } from '../../../../contract/display/without-text.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { ParamValue } from '../../../../contract/param.ts'
 import type { Incident } from '../../../../scenario/tune/incidents.ts'
@@ -55,36 +55,23 @@ export function describeLimit(lab: AnyLab, setting: string, chart: TradeOffChart
   return `${side ? UNTESTED_END : 'Other faults may show harm.'} Tried: ${faults}.`
 }
 
-/** One line of the band. */
-export type VerdictLine = readonly [heading: string, text: string]
-
-/** Tells the gain and the catch of After's settings. It never recommends a value. */
-export function describeVerdict(
-  lab: AnyLab,
-  { gain, price, symptom, tried }: Verdict,
-  { after, before }: SettingChange,
-): readonly VerdictLine[] {
-  if (listOwnChanges(lab, after, before).length === 0) return [['', 'Both runs have the same settings.']]
-  if (tried.length === 0) return [['Untested.', TOO_LARGE]]
-  function tell(told: Price): string {
-    // After a gain with another fault, a catch that names none would seem to be from the same runs.
-    const followsOther = told === price && gain?.incident.fault !== undefined
-    const runs = describeRuns(lab, told, [gain, price]) || (followsOther && `with ${nameFault(lab, told.incident)}`)
-    // Runs that were extended for a long timer count far more than the user has seen.
-    const length = !tried.includes(told.incident) && `over ${formatRoundedDuration(told.incident.until)}`
-    const clauses = [[length, runs].filter(Boolean).join(' '), describeMeanDifference(lab, told, after)]
-    return `${clauses.filter(Boolean).join(', ')}.`
-  }
+/** Tells the catch of the user's settings, with the figures of the run that Show me opens. It never recommends a value. */
+export function describeCatch(lab: AnyLab, verdict: Verdict, { after, before }: SettingChange): string {
+  const { example, price, symptom, tried } = verdict
+  if (listOwnChanges(lab, after, before).length === 0) return 'Both runs have the same settings.'
+  if (tried.length === 0) return `Untested. ${TOO_LARGE}`
+  if (!price || !example) return 'No downside is clear, but other values or faults may show one.'
+  const runs = describeRuns(lab, price, []) || `with ${nameFault(lab, price.incident)}`
+  const values = describeValues(lab, { ...price, own: example.own, other: example.other }, after)
   const further = symptom ? ` ${symptom.figure.label} also rose.` : ''
-  return [
-    ['Gain:', gain ? tell({ ...gain, own: gain.other, other: gain.own }) : 'none is clear with these faults.'],
-    ['Catch:', price ? tell(price) + further : 'none is clear, but other values or faults may show one.'],
-  ]
+  return `Downside: over ${formatRoundedDuration(example.until)} ${runs}, ${values}.${further}`
 }
 
 /** Says which run Show me opens. */
 export function describeExample({ incident, isOutlier }: Price): string {
   const runs = `three runs of ${formatRoundedDuration(incident.until)}`
-  const action = isOutlier ? `Open the worst of ${runs}` : `The catch is the mean of ${runs}. Open the most typical`
-  return `${action} as Before and After. Undo returns to your run.`
+  const action = isOutlier
+    ? `Open the worst of ${runs}`
+    : `The downside holds on average over ${runs}. Open the most typical`
+  return `${action}. Undo returns to your run.`
 }

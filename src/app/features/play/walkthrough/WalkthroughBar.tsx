@@ -12,6 +12,7 @@ import {
 import { isEmbedded } from '../../../state/session/embedded.ts'
 import { type Session, useSession } from '../../../state/session/session.ts'
 import { Explained } from '../../../ui/terms/Explained.tsx'
+import { GainExample } from './GainExample.tsx'
 
 const KEYS: Readonly<Record<string, () => void>> = {
   ArrowRight: showNextBeat,
@@ -108,7 +109,7 @@ export default function WalkthroughBar() {
         <p role="status" aria-live="off">
           {text && <Explained text={text} />}
         </p>
-        {text === undefined && <Progress />}
+        {text === undefined ? <Progress /> : <GainExample />}
       </div>
       <BeatAnnouncer text={text && `${text} ${place}.${isAtEnd ? ' Done returns to your run.' : ''}`} />
       <div className="walkthrough-buttons">

@@ -4,9 +4,8 @@ import { useState } from 'react'
 import { formatNumber, type Millis } from '../../../../base/units.ts'
 import { MAX_RUN_DURATION } from '../../../../scenario/valid-values.ts'
 import type { Frame, Incident } from '../../../../worker/protocol.ts'
-import { usePairing } from '../../../state/run/compare.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { getTuning, useSession } from '../../../state/session/session.ts'
 import type { TimeRange } from '../../../state/session/time-range.ts'
 import { convertUnit, QuantityField } from '../../../ui/controls/QuantityField.tsx'
 import { findClipRange, fitSpeed } from './clip-plan.ts'
@@ -27,7 +26,7 @@ export function CaptureControls({ frame: { position, end }, incident, disabled }
   // What a lesson has not played yet may be the answer to its question.
   const limit = useLesson(({ active }) => (active ? end.time : MAX_RUN_DURATION))
   const [speed] = useState(() => useSession.getState().speed)
-  const isTuning = usePairing() === 'before'
+  const isTuning = useSession(getTuning) !== undefined
   const [range, setRange] = useState<TimeRange>(() => findClipRange(incident, position.time, speed, isTuning))
   const { clipStatus, imageStatus, saveClip, saveImage, cancel } = useCapture()
   const isRecording = clipStatus.kind === 'recording'

@@ -1,5 +1,6 @@
 import type { WithoutBeat } from '../../../../worker/protocol.ts'
 import { requestIncident, requestLastBeat } from '../../../state/run/walkthrough/incident.ts'
+import { toLinkFields } from '../../../state/session/comparison.ts'
 import { useLesson } from '../../../state/session/lesson.ts'
 import { useSession } from '../../../state/session/session.ts'
 import type { TimeRange } from '../../../state/session/time-range.ts'
@@ -7,11 +8,11 @@ import { findClipRange } from './clip-plan.ts'
 
 /**
  * Returns the last beat of the walkthrough that a range belongs to. A range that ends before the incident's last beats is
- * compared only that far. There is none in a lesson, during Tune or Compare, or if the range has no incident.
+ * compared only that far. There is none in a lesson, if the user chose another run, or if the range has no incident.
  */
 export async function requestClipEnding(range: TimeRange, signal: AbortSignal): Promise<WithoutBeat | undefined> {
   const { comparison, frame, lab, speed } = useSession.getState()
-  const hasOtherRun = comparison.kind === 'tuning' || comparison.kind === 'settings'
+  const hasOtherRun = comparison.kind !== 'none' && !toLinkFields(comparison).without
   if (!frame || !lab?.play || hasOtherRun || useLesson.getState().active) return undefined
   const now = Math.max(frame.position.time, range.to)
   const latest = await requestIncident({ until: now }, true)

@@ -1,7 +1,7 @@
 import type { WithoutBeat } from '../../../../worker/protocol.ts'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { replayRun } from '../../../state/run/replay.ts'
 import { requestIncident } from '../../../state/run/walkthrough/incident.ts'
+import { useOtherRun } from '../../../state/session/other-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import type { TimeRange } from '../../../state/session/time-range.ts'
 import { requestClipEnding } from './clip-ending.ts'
@@ -23,9 +23,7 @@ function listCaptions(
   ending: WithoutBeat | undefined,
 ): readonly ClipCaption[] {
   const frame = times.length - 1
-  const sentence =
-    ending?.text ??
-    view.querySelector('.without-account, .tuning-catch[aria-busy="false"] > [role="status"]')?.textContent
+  const sentence = ending?.text ?? view.querySelector('.without-account')?.textContent
   if (hasEnding && !sentence) return keepThreeSentences(captions)
   const last = sentence ? ({ text: sentence, tone: 'plain' } as const) : useSession.getState().frame?.caption
   return keepThreeSentences(last ? [...captions, { frame, text: last.text, tone: last.tone }] : captions)
@@ -43,7 +41,7 @@ async function film(
   const frames: ImageData[] = []
   // Until the last frame, the present closing sentence keeps the room for the one that the clip will have.
   let captions = listCaptions(plan, view, ending)
-  const samples = [useSession.getState().detail?.samples, useBaselineRun.getState().detail?.samples] as const
+  const samples = [useSession.getState().detail?.samples, useOtherRun.getState().detail?.samples] as const
   let sheet: Sheet | undefined
   view.toggleAttribute('data-recording', true)
   try {

@@ -43,7 +43,7 @@ export default function Embed({ page }: { readonly page: Page }) {
   return (
     <div className="embed" data-walkthrough={isInWalkthrough || undefined}>
       <RunFigure key={lab.id} lab={lab}>
-        {compared && <span className="embed-note">Run A only</span>}
+        {compared && <span className="embed-note">First run only</span>}
         <ShareButton />
         <OpenLink />
       </RunFigure>

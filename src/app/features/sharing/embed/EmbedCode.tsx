@@ -3,7 +3,6 @@ import { useState } from 'react'
 import { withDisplayOptions } from '../../../../scenario/sharing/bookmark.ts'
 import { toAbsoluteUrl } from '../../../state/page/address.ts'
 import { createRunLink, getDisplayOptions } from '../../../state/page/bookmark.ts'
-import { toLinkFields } from '../../../state/session/comparison.ts'
 import { EMBED_PREFIX } from '../../../state/session/embedded.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { CopyField } from '../../../ui/CopyField.tsx'
@@ -35,7 +34,6 @@ export function EmbedCode(props: EmbedCodeProps) {
 function Html({ paused, walkthrough }: EmbedCodeProps) {
   const session = useSession()
   const { goals } = session.study
-  const { versus, without, tuning } = toLinkFields(session.comparison)
   const link = createRunLink({ ...session, study: { goals } }, paused ? 'position' : 'start')
   if (link === undefined) return <p>This run is too long for a link, so it cannot be embedded.</p>
   // Omit the speed for an embed that plays from the start, so that the preset's speed applies.
@@ -54,8 +52,7 @@ function Html({ paused, walkthrough }: EmbedCodeProps) {
         {paused
           ? 'The embed opens paused at the current time. Turn off the switch above to play from the start.'
           : 'The embed plays from the start when the reader scrolls to it.'}
-        {versus && ` It shows ${tuning ? 'the After run' : 'run A'} only; its link opens both runs.`}
-        {without && ' It shows only the run with the mechanism; its link opens both runs.'}
+        {session.comparison.kind !== 'none' && ' It shows only the first run; its link opens both runs.'}
       </p>
       <CopyField label="Code" text={html} />
     </>

@@ -5,12 +5,11 @@ import { chooseComparisonFigure } from '../../../state/lecture/comparison-figure
 import type { Slide } from '../../../state/lecture/slide.ts'
 import { useLecture } from '../../../state/lecture/store.ts'
 import { type PhoneFigure, usePanels } from '../../../state/page/panels.ts'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
+import { useComparison, useOtherRun } from '../../../state/session/other-run.ts'
 import { selectWalkthrough, useSession } from '../../../state/session/session.ts'
 import { FittedCharts } from '../../play/stage/ChartArea.tsx'
-import { usePairTitles } from '../../play/stage/use-pair-titles.ts'
-import { Diagram, Pair, Picture, TitledFigure } from './Figures.tsx'
+import { Diagram, Picture, PictureOfBoth, TitledFigure } from './Figures.tsx'
 import { Sentence, useThought } from './SlideParts.tsx'
 
 /** The walkthrough has chosen the figure that has the beat's subject. */
@@ -43,14 +42,13 @@ export function BeatSlide({ slide }: { readonly slide: Slide }) {
 
 function BeatFigure({ lab, title }: { readonly lab: AnyLab; readonly title: string }) {
   const tab = useSelectedTab(lab)
-  const isPair = useSession((session) => selectWalkthrough(session)?.showsWithout === true)
+  const isPair = useSession((session) => selectWalkthrough(session)?.ending !== undefined)
   const row = useSession((session) => selectWalkthrough(session)?.subject?.row)
   const diagram = useSession(({ frame }) => findTabDiagram(lab, tab, frame?.params, frame?.highlight))
   const subject = SLIDE_FIGURE_BY_PHONE_FIGURE[usePanels((state) => state.figure) ?? 'picture']
-  const titles = usePairTitles(lab)
-  const hasGain = useBaselineRun(({ gain }) => isPair && gain !== undefined)
+  const gain = useComparison((state) => state.gain)
   const frame = useSession((state) => (isPair ? state.frame : undefined))
-  const ofEnd = useBaselineRun((second) => chooseComparisonFigure(frame, second))
+  const ofEnd = useOtherRun((second) => chooseComparisonFigure(frame, { ...second, gain }))
   const hasArrived = useLecture(({ status }) => status === 'ready')
   const chart = lab.charts.some(({ key }) => key === row) ? row : undefined
   useViewData(lab, tab)
@@ -64,8 +62,8 @@ function BeatFigure({ lab, title }: { readonly lab: AnyLab; readonly title: stri
       {(figure) => {
         if (figure === 'picture') return <Picture lab={lab} tab={tab} />
         if (figure === 'diagram') return <Diagram lab={lab} name={diagram} />
-        if (figure === 'chart') return <FittedCharts lab={lab} rows={hasGain ? 'gain' : chart ? [chart] : 'story'} />
-        return <Pair lab={lab} tab={tab} title={titles.own} other={useBaselineRun} otherTitle={titles.other} />
+        if (figure === 'chart') return <FittedCharts lab={lab} rows={gain ? 'gain' : chart ? [chart] : 'story'} />
+        return <PictureOfBoth lab={lab} tab={tab} />
       }}
     </TitledFigure>
   )

@@ -1,14 +1,15 @@
 // The one figure of a slide.
-import { type ReactNode, useContext } from 'react'
+import type { ReactNode } from 'react'
 import type { ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { SlideFigure } from '../../../../contract/lesson-step.ts'
 import { NO_CONTROLS, type PictureControls } from '../../../../view/touch/controls.ts'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import { useLecture } from '../../../state/lecture/store.ts'
-import { DisplayedRunContext, useDisplayedRun } from '../../../state/session/displayed-run.ts'
-import { dismissAllNotices, useSession } from '../../../state/session/session.ts'
+import { useComparison, useOtherRun } from '../../../state/session/other-run.ts'
+import { dismissAllNotices } from '../../../state/session/session.ts'
 import { workbenchOf } from '../../../state/session/workbench.ts'
+import { Pair, RunPicture, useIsOwnRun } from '../../play/compare/Pair.tsx'
 import { LabView, UNTOUCHABLE } from '../../play/stage/LabView.tsx'
 import { TabView } from '../../play/stage/Views.tsx'
 import { ActorMarker } from '../../play/tracking/TrackedMarker.tsx'
@@ -72,19 +73,13 @@ interface PictureProps {
 
 /** The picture of the displayed run, or its view if that is no picture. */
 export function Picture({ lab, tab, title, controls }: PictureProps) {
-  const isOwn = useContext(DisplayedRunContext) === useSession
-  const isBehind = useDisplayedRun((state) => state.catchingUp)
-  const caption = useDisplayedRun(({ frame }) => (isOwn ? undefined : frame?.caption.text))
+  const isOwn = useIsOwnRun()
   const isPicture = !workbenchOf(lab).hasGraph && (tab.kind === 'overview' || tab.kind === 'custom')
   // Only a lesson's step has controls of its own. Any other slide shows a tab as Play does.
   const isStep = controls !== undefined && controls !== UNTOUCHABLE
   const compact = isStep || tab.kind === 'overview'
   return (
-    <figure className="slide-picture" aria-busy={isBehind} data-step={isStep}>
-      {title && <figcaption>{title}</figcaption>}
-      {isBehind && <p className="catching-up">Catching up…</p>}
-      {/* The second picture has no controls or landmarks of its own, so its caption describes it. */}
-      {caption && <p className="unseen">{caption.replaceAll('**', '')}</p>}
+    <RunPicture className="slide-picture" heading={title}>
       <div className="slide-view" inert={!isOwn}>
         {isPicture ? (
           <div className="view-pane">
@@ -95,27 +90,22 @@ export function Picture({ lab, tab, title, controls }: PictureProps) {
         )}
         {isOwn && <ActorMarker />}
       </div>
-    </figure>
+    </RunPicture>
   )
 }
 
-interface PairProps extends PictureProps {
-  readonly other: typeof useSession
-  readonly otherTitle: ReactNode
-}
-
-/** The run beside another. */
-export function Pair({ other, otherTitle, ...own }: PairProps) {
-  const otherLab = other((state) => state.lab) ?? own.lab
+/** The run beside another. Without titles, they have those of Play's comparison. */
+export function PictureOfBoth({ otherTitle, ...own }: PictureProps & { readonly otherTitle?: ReactNode }) {
+  const otherLab = useOtherRun((state) => state.lab) ?? own.lab
+  const title = useComparison(({ resolved }) => own.title ?? resolved?.ownTitle)
+  const heading = useComparison(({ resolved }) => otherTitle ?? resolved?.title)
   // A picture can draw other figures in a lesson than in Play, so the second must be of the same kind as the first.
   const controls = own.controls && !own.controls.hasSliders ? NO_CONTROLS : UNTOUCHABLE
   return (
-    <>
-      <Picture {...own} />
-      <DisplayedRunContext value={other}>
-        <Picture lab={otherLab} tab={own.tab} title={otherTitle} controls={controls} />
-      </DisplayedRunContext>
-    </>
+    <Pair
+      own={<Picture {...own} title={title} />}
+      other={<Picture lab={otherLab} tab={own.tab} title={heading} controls={controls} />}
+    />
   )
 }
 

@@ -1,3 +1,4 @@
+import '../../../state/run/comparison-run.ts'
 import { SlidersHorizontal } from 'lucide-react'
 import { useEffect } from 'react'
 import { findTabDiagram, listMainSettings } from '../../../../contract/display/layout.ts'
@@ -6,22 +7,20 @@ import type { SlideFigure } from '../../../../contract/lesson-step.ts'
 import type { LecturePlayer } from '../../../state/lecture/player.ts'
 import type { Slide } from '../../../state/lecture/slide.ts'
 import { toggleCover, useLecture } from '../../../state/lecture/store.ts'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
-import { useIsComparing, usePairing, useRunB } from '../../../state/run/compare.ts'
-import { useRunWithout } from '../../../state/run/paired-run.ts'
+import { useIsComparing, useIsPaired } from '../../../state/run/compare.ts'
 import { useSelectedTab, useViewData } from '../../../state/run/use-view-tab.ts'
 import { useShownParams } from '../../../state/session/displayed-run.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { useComparison } from '../../../state/session/other-run.ts'
+import { getTuning, useSession } from '../../../state/session/session.ts'
 import { Quantities } from '../../../ui/Emphasis.tsx'
+import { Differences } from '../../play/compare/Comparison.tsx'
 import { ActButtons } from '../../play/parameters/ActButtons.tsx'
 import { Controls, LoadAndFaultSliders } from '../../play/parameters/Controls.tsx'
 import { FaultButton, useFaultOffer } from '../../play/playback/FaultButton.tsx'
 import { CaptionBar } from '../../play/stage/CaptionBar.tsx'
 import { FittedCharts } from '../../play/stage/ChartArea.tsx'
-import { usePairTitles } from '../../play/stage/use-pair-titles.ts'
 import { Catch } from '../../play/tuning/Catch.tsx'
-import { RunTitle } from '../../play/tuning/RunTitle.tsx'
-import { Diagram, Pair, Picture, TitledFigure } from './Figures.tsx'
+import { Diagram, Picture, PictureOfBoth, TitledFigure } from './Figures.tsx'
 
 interface RunSlideProps {
   readonly slide: Slide
@@ -42,27 +41,34 @@ export function RunSlide(props: RunSlideProps) {
 function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
   const tab = useSelectedTab(lab)
   const isComparing = useIsComparing()
-  const pairing = usePairing()
-  const titles = usePairTitles(lab)
+  const isPaired = useIsPaired()
+  const isTuning = useSession((session) => getTuning(session)?.setting !== undefined)
   const sentence = useSession((state) => state.sentence)
   const diagram = useSession(({ frame }) => findTabDiagram(lab, tab, frame?.params, frame?.highlight))
   const showsSettings = useLecture(({ cover }) => cover === 'settings')
   useEffect(() => closeSettings, [])
   useViewData(lab, tab)
   useFaultOffer(lab)
-  const own = isComparing || pairing ? 'pair' : 'picture'
+  const own = isComparing || isPaired ? 'pair' : 'picture'
   const hasDiagram = tab.kind === 'overview' && diagram !== undefined
   const figures: readonly SlideFigure[] = hasDiagram ? [own, 'diagram', 'chart'] : [own, 'chart']
   const draw = (figure: SlideFigure): React.ReactNode => {
     if (figure === 'picture') return <Picture lab={lab} tab={tab} />
     if (figure === 'diagram') return <Diagram lab={lab} name={diagram} />
     if (figure === 'chart') return <FittedCharts lab={lab} rows="story" />
-    if (isComparing) return <Pair lab={lab} tab={tab} title="Run A" other={useRunB} otherTitle="Run B" />
-    const [title, otherTitle] =
-      pairing === 'before'
-        ? (['After', 'Before'] as const).map((run) => <RunTitle key={run} lab={lab} run={run} />)
-        : [titles.own, titles.other]
-    return <Pair lab={lab} tab={tab} title={title} other={useBaselineRun} otherTitle={otherTitle} />
+    if (!isComparing) return <PictureOfBoth lab={lab} tab={tab} />
+    return (
+      <PictureOfBoth
+        lab={lab}
+        tab={tab}
+        title="Run A"
+        otherTitle={
+          <>
+            Run B: <Differences lab={lab} />
+          </>
+        }
+      />
+    )
   }
   return (
     <>
@@ -70,9 +76,8 @@ function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
         {draw}
       </TitledFigure>
       <div className="slide-text">
-        {pairing === 'without' && <WithoutSentence lab={lab} />}
-        {pairing === 'before' && <Catch lab={lab} />}
-        {!pairing && <CaptionBar tab={tab} prefersStep />}
+        {isPaired ? <PairSentence /> : <CaptionBar tab={tab} prefersStep />}
+        {isTuning && <Catch lab={lab} />}
         <div className="slide-controls">
           <FaultButton lab={lab} />
           <LoadAndFaultSliders lab={lab} />
@@ -98,12 +103,12 @@ function Run({ lab, slide, player }: RunSlideProps & { readonly lab: AnyLab }) {
   )
 }
 
-function WithoutSentence({ lab }: { readonly lab: AnyLab }) {
-  const account = useRunWithout(lab)
+function PairSentence() {
+  const text = useComparison(({ result }) => result?.account.text)
   const playing = useSession((state) => state.playing)
   return (
     <p className="slide-sentence" role="status" aria-live={playing ? 'off' : 'polite'}>
-      <Quantities text={account?.text ?? 'Comparing the two runs…'} />
+      <Quantities text={text ?? 'Comparing the two runs…'} />
     </p>
   )
 }

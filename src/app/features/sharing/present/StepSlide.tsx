@@ -16,13 +16,12 @@ import { findMarkedSubjects, listStepFigures } from '../../../state/lecture/step
 import { buildSlideScenario, labOfSlide } from '../../../state/lecture/step-player.ts'
 import { useLecture } from '../../../state/lecture/store.ts'
 import { createStepControls, type MovableStep } from '../../../state/lesson/step-controls.ts'
-import { useBaselineRun } from '../../../state/run/baseline-store.ts'
 import { useViewData } from '../../../state/run/use-view-tab.ts'
 import { NO_MOVE, useLesson } from '../../../state/session/lesson.ts'
 import { useSession } from '../../../state/session/session.ts'
 import { StepControls } from '../../course/learn/StepControls.tsx'
 import { StepCharts } from '../../play/stage/StepResults.tsx'
-import { Diagram, Pair, Picture, TitledFigure } from './Figures.tsx'
+import { Diagram, Picture, PictureOfBoth, TitledFigure } from './Figures.tsx'
 import { Sentence, useThought } from './SlideParts.tsx'
 
 interface StepSlideProps {
@@ -93,8 +92,7 @@ export function StepSlide({ slide, player }: StepSlideProps) {
     if (!lab) return null
     const picture = { lab, tab, controls }
     if (figure === 'picture') return <Picture {...picture} />
-    if (figure === 'pair')
-      return <Pair {...picture} title={heading} other={useBaselineRun} otherTitle={baseline?.title} />
+    if (figure === 'pair') return <PictureOfBoth {...picture} title={heading} otherTitle={baseline?.title} />
     if (figure === 'diagram')
       return <Diagram lab={lab} name={findStepDiagram(lab, screen, params)} nested={screen.nested} />
     return (

@@ -140,7 +140,7 @@ export function buildLabLink(measured: MeasuredCase, fix?: FixOption): string {
   const versus = changes.length > 0 ? Object.fromEntries(changes) : undefined
   const position = { time: symptom.setUp(inputs).until, event: LAST_EVENT }
   const trial = { seeds: SEEDS.length, until: position.time, fromStart: false }
-  const subject = fix && versus ? `A: Your settings. B: ${fix.name}.` : 'Your settings.'
+  const subject = fix && versus ? `Your settings, beside a run with the fix: ${fix.name}.` : 'Your settings.'
   const link = encodeShortLink({ scenario, position, trial, breakpoints: [], versus }, lab)
   return `#${withDisplayOptions(link, { say: `${subject} Rewind the timeline to watch.` })}`
 }

@@ -1,5 +1,6 @@
 import { withDisplayOptions } from '../../../../scenario/sharing/bookmark.ts'
 import { encodeLinkIfShort } from '../../page/history.ts'
+import { toLinkFields } from '../../session/comparison.ts'
 import { type Session, selectWalkthrough } from '../../session/session.ts'
 
 /**
@@ -7,8 +8,9 @@ import { type Session, selectWalkthrough } from '../../session/session.ts'
  * has been played, so its position is the furthest one.
  */
 export function createWalkthroughLink(session: Session): string | undefined {
-  const { frame, sentence, speed } = session
+  const { comparison, frame, sentence, speed } = session
   const { incident = 'true', since } = selectWalkthrough(session) ?? {}
-  const link = frame && encodeLinkIfShort({ scenario: frame.scenario, position: frame.end, breakpoints: [] })
+  const shared = { breakpoints: [], ...toLinkFields(comparison) }
+  const link = frame && encodeLinkIfShort({ ...shared, scenario: frame.scenario, position: frame.end })
   return link && withDisplayOptions(link, { say: sentence, speed, walkthrough: incident, since })
 }

@@ -1,3 +1,4 @@
+import '../comparison-run.ts'
 import { create } from 'zustand'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { quoteUntrusted } from '../../../../scenario/notice.ts'
@@ -10,11 +11,9 @@ import { rangeBetween } from '../../session/time-range.ts'
 import { useVisibleDiagram } from '../../session/visible-diagram.ts'
 import { requestStep } from '../inspection.ts'
 import { type BorrowedRun, borrowRun } from '../lending.ts'
-import { startSecondRun } from '../paired-run.ts'
 import { suspendPlayback, zoomTo } from '../playback.ts'
 import { getPresetSpeed } from '../playback-rate.ts'
 import { pushUndoStep } from '../run.ts'
-import type { SecondaryRun } from '../secondary-run.ts'
 import { getPendingOpenCommand, refreshFrameDetail, sendCommand } from '../simulation-connection.ts'
 import { jumpTo } from '../travel.ts'
 import { requestIncident, requestLastBeat } from './incident.ts'
@@ -58,7 +57,6 @@ class Player {
   #incident: Incident | undefined
   /** The last beat, or the reason why there is none. */
   #comparison: Promise<WithoutBeat | string> | undefined
-  #runWithout: SecondaryRun | undefined
   /** Whether the latest move is played, and not a jump. */
   isPlayingToBeat = false
 
@@ -126,12 +124,11 @@ class Player {
   }
 
   async #showBeat(beat: Beat, start: Beat | undefined, signal: AbortSignal): Promise<string> {
-    this.#closeRunWithout()
-    pointAt(beat, false)
+    pointAt(beat)
     await this.#travel(start, beat.position, signal)
     if (signal.aborted) return beat.text
     // The Overview may have changed to another diagram on the way.
-    pointAt(beat, false)
+    pointAt(beat)
     if (beat.part) requestStep(useVisibleDiagram.getState().diagram)
     return beat.text
   }
@@ -140,15 +137,9 @@ class Player {
     const beat = await this.#compare(incident, useSession.getState().frame!)
     if (typeof beat === 'string') return beat
     if (signal.aborted) return beat.text
-    this.#runWithout ??= startSecondRun(beat)
-    pointAt({ row: 'gain' }, true)
+    pointAt({ row: 'gain' }, beat)
     await this.#travel(start && { ...start, position: { time: incident.from, event: Infinity } }, beat.position, signal)
     return beat.text
-  }
-
-  #closeRunWithout(): void {
-    this.#runWithout?.close()
-    this.#runWithout = undefined
   }
 
   /** Seeks back first, which is faster than the replay with which the loan would otherwise end. */
@@ -164,7 +155,6 @@ class Player {
 
   close(): void {
     this.#move.abort()
-    this.#closeRunWithout()
     refreshFrameDetail()
   }
 }

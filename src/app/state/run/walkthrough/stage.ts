@@ -35,22 +35,21 @@ function isNested(diagram: Drawable | undefined, key: string): boolean {
   )
 }
 
-function findFigure({ subject = {}, showsWithout }: Walkthrough): PhoneFigure {
+function findFigure({ subject = {}, ending }: Walkthrough): PhoneFigure {
   const { frame, lab } = useSession.getState()
   const diagram = lab && findTabDiagram(lab, findOverviewTab(lab), frame?.params, frame?.highlight)
   const [owner, key = ''] = subject.part?.split('.') ?? []
   if (diagram && owner === diagram && !isNested(lab.partRegistry.diagrams[diagram], key)) return 'diagram'
-  return subject.object || showsWithout || !subject.row ? 'picture' : 'results'
+  return subject.object || ending || !subject.row ? 'picture' : 'results'
 }
 
 /** Points at a beat's subject. A phone shows the figure that has it. */
-export function pointAt(subject: Walkthrough['subject'], showsWithout: boolean): void {
+export function pointAt(subject: Walkthrough['subject'], ending?: Walkthrough['ending']): void {
   const { lab, preset } = useSession.getState()
   const current = selectWalkthrough(useSession.getState())
   if (!lab || !current) return
-  if (showsWithout !== Boolean(current.showsWithout))
-    selectView(lab.id, showsWithout ? findOverviewTab(lab).key : findView(lab, preset))
-  const walkthrough = { ...current, subject, showsWithout }
+  if (ending !== current.ending) selectView(lab.id, ending ? findOverviewTab(lab).key : findView(lab, preset))
+  const walkthrough = { ...current, subject, ending }
   useSession.setState({ pinned: undefined })
   updateBorrower(walkthrough)
   showFigure(findFigure(walkthrough))

@@ -1,6 +1,9 @@
-import { listRunIndexes, type Sweep, type SweepRunResult } from '../../../../scenario/sweep/sweep.ts'
-import type { JobProgress } from '../../../../worker/protocol.ts'
-import { runBackgroundJob } from '../../../state/run/simulation-connection.ts'
+import type { Millis } from '../../../base/units.ts'
+import type { RunOutcome } from '../../../contract/without.ts'
+import type { Scenario } from '../../../scenario/scenario.ts'
+import { listRunIndexes, type Sweep, type SweepRunResult } from '../../../scenario/sweep/sweep.ts'
+import type { JobProgress } from '../../../worker/protocol.ts'
+import { runBackgroundJob } from '../run/simulation-connection.ts'
 
 /** Enough for the charts of every main setting and a long drag. Each entry holds a few kilobytes. */
 const MAX_CACHED = 400
@@ -38,4 +41,17 @@ export function runInTurn(sweep: Sweep, signal: AbortSignal): Promise<readonly S
   })
   latest = turn.catch(() => undefined)
   return turn
+}
+
+/** Returns the lab's figures for some runs at one time. Rejects if a run does not get there. */
+export async function measureFigures(
+  scenarios: readonly Scenario[],
+  until: Millis,
+  signal: AbortSignal,
+): Promise<readonly RunOutcome['figures'][]> {
+  const results = await runInTurn({ scenarios, cells: [{}], until, probes: [], goals: [], hasFigures: true }, signal)
+  return results.map(({ figures }) => {
+    if (!figures) throw new Error('A run stopped before the time that is compared.')
+    return figures
+  })
 }

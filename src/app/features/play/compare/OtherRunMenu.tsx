@@ -1,0 +1,87 @@
+import { ChevronDown, X } from 'lucide-react'
+import { useEffect, useMemo, useState } from 'react'
+import type { Removable } from '../../../../contract/comparison.ts'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { loadComparison } from '../../../../labs/comparison-catalog.ts'
+import { listEpisodes } from '../../../../scenario/episodes.ts'
+import { listRemovable, resolveOtherRun } from '../../../../scenario/other-run.ts'
+import type { OtherRun } from '../../../../scenario/scenario.ts'
+import { compare, stopComparing } from '../../../state/run/compare.ts'
+import { canTune, compareSettings, swapRuns } from '../../../state/run/tuning.ts'
+import { useComparison } from '../../../state/session/other-run.ts'
+import { type Session, useSession } from '../../../state/session/session.ts'
+import { IconButton } from '../../../ui/IconButton.tsx'
+import { Menu, type MenuItem } from '../../../ui/Menu.tsx'
+
+/** The menu lists the latest actions. Any other is left out from its band. */
+const MAX_ACTIONS = 6
+
+/** Lists the runs that the user's run can be compared with. `shown` is the title of the present one. */
+function listAlternatives(lab: AnyLab, session: Session, removables: readonly Removable[], shown: string): MenuItem[] {
+  const { comparison, frame } = session
+  if (!frame) return []
+  const { outcome, params, position, scenario } = frame
+  const actions = listEpisodes(lab, scenario).filter(({ start }) => start <= position.time)
+  const others: readonly OtherRun[] = [
+    { kind: outcome?.isOff ? 'restored' : 'without' },
+    ...listRemovable(removables, params).map(({ gain }) => ({ kind: 'without', part: gain }) as const),
+    ...actions.slice(-MAX_ACTIONS).map(({ key }) => ({ kind: 'action', episode: key }) as const),
+  ]
+  const items = others.map((other) => ({
+    label: resolveOtherRun(lab, scenario, other, position.time, removables).title,
+    onSelect: () => compare(other),
+  }))
+  if (comparison.kind !== 'settings')
+    items.push({ label: `With ${canTune(session) ? 'your earlier' : 'other'} settings`, onSelect: compareSettings })
+  if (!items.some(({ label }) => label === shown)) items.unshift({ label: shown, onSelect: () => undefined })
+  return items.map((item, index) => ({ ...item, key: String(index), checked: item.label === shown }))
+}
+
+/** The buttons disappear with the comparison, so the focus moves to the switch that opens one. */
+function close(): void {
+  const opener = document.querySelector<HTMLElement>('.without-switch :checked') ?? document.getElementById('main')
+  stopComparing()
+  opener?.focus({ preventScroll: true })
+}
+
+/** The other run's title, which is a menu of the alternatives, with Swap and the button that ends the comparison. */
+export function OtherRunMenu({ lab }: { readonly lab: AnyLab }) {
+  const title = useComparison(({ resolved }) => resolved?.title ?? 'Other run')
+  const kind = useSession(({ comparison }) => comparison.kind)
+  const [removables, setRemovables] = useState<readonly Removable[]>([])
+  useEffect(() => {
+    loadComparison(lab.id).then((declared) => setRemovables(declared.removables ?? []), console.warn)
+  }, [lab.id])
+  // The alternatives change only with the actions, and not with every frame.
+  const played = useSession(({ frame }) =>
+    JSON.stringify([frame?.outcome?.isOff, frame?.scenario.acts.filter(({ at }) => at <= frame.position.time)]),
+  )
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `played` and `kind` stand for the session
+  const items = useMemo(
+    () => listAlternatives(lab, useSession.getState(), removables, title),
+    [lab, removables, title, played, kind],
+  )
+  return (
+    <div className="other-run">
+      <Menu
+        label={`Other run: ${title}`}
+        className="button small plain"
+        items={items}
+        button={
+          <>
+            <span>{title}</span>
+            <ChevronDown size={14} aria-hidden data-picture="out" />
+          </>
+        }
+      />
+      <span data-picture="out">
+        {kind === 'settings' && (
+          <button type="button" className="button small" data-hint="Continue with the other run" onClick={swapRuns}>
+            Swap
+          </button>
+        )}
+        <IconButton label="End comparison" icon={X} onClick={close} />
+      </span>
+    </div>
+  )
+}

@@ -1,0 +1,52 @@
+import { useEffect } from 'react'
+import type { AnyLab } from '../../../../contract/lab.ts'
+import { compare, stopComparing } from '../../../state/run/compare.ts'
+import { canTune, compareSettings } from '../../../state/run/tuning.ts'
+import { useSession } from '../../../state/session/session.ts'
+import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
+import { useAfterRelease } from '../../../ui/use-after-release.ts'
+import { useSettings } from './use-settings.ts'
+
+/** Shows the same run without the lab's mechanism beside the user's, or with it if the user's has it off. */
+export function WithoutSwitch({ lab }: { readonly lab: AnyLab }) {
+  const { values } = useSettings(lab)
+  const shown = useSession(({ comparison: { kind } }) => (kind === 'without' || kind === 'restored' ? kind : undefined))
+  const fitting = useSession(({ frame }) => (frame?.outcome?.isOff ? 'restored' : 'without'))
+  const kind = shown ?? fitting
+  const { label, name } = lab.play?.without ?? {}
+  if (!label || !name) return null
+  return (
+    <div className="without-switch">
+      <SwitchControl
+        label={kind === 'restored' ? `With ${name(values as never)}` : label(values as never)}
+        help="Replays what you have done in a second run, with the same traffic and faults, and shows both."
+        on={shown !== undefined}
+        onChange={(on) => (on ? compare({ kind }) : stopComparing())}
+      />
+    </div>
+  )
+}
+
+/** Prepares the trade-off until the returned function is called. A failure recurs, and is reported, once tuning starts. */
+function startWorker(): () => void {
+  const controller = new AbortController()
+  import('../tuning/store.ts').then(({ prepareTuning }) => prepareTuning(controller.signal)).catch(() => undefined)
+  return () => controller.abort()
+}
+
+/** Shows the run with its earlier settings beside the user's. */
+export function CompareSettingsSwitch() {
+  const on = useSession(({ comparison }) => comparison.kind === 'settings')
+  const hasChange = useAfterRelease(useSession(canTune))
+  useEffect(() => (hasChange ? startWorker() : undefined), [hasChange])
+  return (
+    <div className="without-switch">
+      <SwitchControl
+        label="Compare settings"
+        help="Gives your run its current settings from the start, and shows it beside a run with the earlier ones."
+        on={on}
+        onChange={on ? stopComparing : compareSettings}
+      />
+    </div>
+  )
+}

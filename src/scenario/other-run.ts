@@ -1,0 +1,182 @@
+// Derives the scenario and the title of a comparison's other run from its value.
+import { formatEventTime, type Millis } from '../base/units.ts'
+import { formatList } from '../base/word-list.ts'
+import type { Removable } from '../contract/comparison.ts'
+import { DESIGN, designOf } from '../contract/design/design-slot.ts'
+import { describeSetting } from '../contract/display/tuning-text.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { applyDependentBounds, isCode, type ParamValues } from '../contract/param.ts'
+import { PLAY } from '../contract/play.ts'
+import type { Without } from '../contract/without.ts'
+import { withoutEpisode } from './episode-edits.ts'
+import { nameEpisode } from './episode-text.ts'
+import { listEpisodes } from './episodes.ts'
+import { paramsAt } from './run.ts'
+import { type OtherRun, presetScenario, type Scenario, withSettings } from './scenario.ts'
+import { findStrategyChange } from './strategy.ts'
+import { differingFrom, withSettingAt } from './tune/tuning.ts'
+import { withVersus } from './variation.ts'
+import { withoutMechanism } from './without.ts'
+
+/** The other run of a comparison at one time. */
+export interface ResolvedRun {
+  readonly other: OtherRun
+  readonly scenario: Scenario
+  /** What only one of the runs has, as it reads after "with": "fencing". Empty if nothing differs. */
+  readonly name: string
+  readonly title: string
+  /** The title of the user's run. */
+  readonly ownTitle: string
+  /** The lab, with the figures that judge this comparison. */
+  readonly lab: AnyLab
+  /** The totals count from this time, when either run last changed its strategy. */
+  readonly since: Millis
+}
+
+type Derived = Pick<ResolvedRun, 'scenario' | 'name' | 'title'> & Partial<ResolvedRun>
+
+const OWN_TITLE = 'Your run'
+
+/** Returns the lab with some of its figures, or its way to turn the mechanism off, replaced. */
+export const withFigures = (lab: AnyLab, changes: Partial<Without>): AnyLab =>
+  ({ ...lab, play: { ...lab.play, without: { ...lab.play!.without, ...changes } } }) as AnyLab
+
+/** Returns the lab as if a further mechanism were its main one. */
+export function focusOn(lab: AnyLab, { gain, hint, name, set }: Removable): AnyLab {
+  const { furtherGains, prices, terms } = lab.play!.without as Without
+  const without: Without = {
+    label: () => `Without ${name}`,
+    name: () => name,
+    set: () => set,
+    hint: () => hint,
+    gains: { [gain]: furtherGains![gain]! },
+    prices: {},
+    effects: prices,
+    ...(terms && { terms }),
+  }
+  return { ...lab, play: { ...lab.play, without } } as AnyLab
+}
+
+/** Lists the further mechanisms that are on, and so can be taken away. */
+export const listRemovable = (removables: readonly Removable[], params: ParamValues): readonly Removable[] =>
+  removables.filter(({ set }) => Object.entries(set).some(([key, value]) => params[key] !== value))
+
+/**
+ * Keeps the mechanism until `from`, so that what happens then meets the same state in both runs. A design, or a setting
+ * that restarts the run, cannot change on the way, and is taken away from time 0.
+ */
+function removeMechanism(lab: AnyLab, scenario: Scenario, from: Millis, time: Millis): Derived {
+  const { act, name: nameOf } = lab.play!.without
+  const name = nameOf(paramsAt(lab, scenario, time) as never)
+  const whole = withoutMechanism(scenario, lab, time)
+  const run = { scenario: whole, name, title: `Without ${name}`, lab }
+  if (from === 0 || designOf(whole.params) !== designOf(scenario.params)) return run
+  const isEarlier = ({ at }: { readonly at: Millis }): boolean => at < from
+  const [own, off] = [scenario, whole].map((each) =>
+    paramsAt(lab, { ...each, acts: each.acts.filter(isEarlier) }, from),
+  )
+  const set = differingFrom(off!, own!)
+  if (Object.keys(set).some((key) => lab.params[key].restarts || lab.params[key].replays)) return run
+  const removal = [...(Object.keys(set).length > 0 ? [{ at: from, set }] : []), ...(act ? [{ at: from, do: act }] : [])]
+  const acts = [...scenario.acts.filter(isEarlier), ...removal, ...whole.acts.filter((each) => !isEarlier(each))]
+  return { ...run, scenario: { ...scenario, acts }, title: `${run.title} from ${formatEventTime(from)}` }
+}
+
+/** Returns some settings together with those that they push along. */
+export const withPushedSettings = (lab: AnyLab, params: ParamValues, set: ParamValues): ParamValues => ({
+  ...set,
+  ...differingFrom(applyDependentBounds(lab.params, { ...params, ...set }), params),
+})
+
+/** Turns the mechanism back on for the whole run, with the values that the run began with if the user changed them. */
+function restoreMechanism(lab: AnyLab, scenario: Scenario, time: Millis): Derived {
+  const { name: nameOf, omittedActs = [], set } = lab.play!.without
+  const params = paramsAt(lab, scenario, time)
+  const usual = presetScenario(lab, PLAY).params
+  const offered = (lab.play!.off?.(params as never) as { readonly set?: ParamValues } | undefined)?.set
+  const on = offered ?? Object.fromEntries(Object.keys(set(params as never)).map((key) => [key, usual[key]!]))
+  const acts = scenario.acts.filter((act) => !omittedActs.includes(act.do ?? ''))
+  const earlier = Object.entries(differingFrom(scenario.params, params)).filter(([key]) => key in on)
+  const settings = withPushedSettings(lab, params, { ...on, ...Object.fromEntries(earlier) })
+  const restored = withSettings({ ...scenario, acts }, settings)
+  const name = nameOf(paramsAt(lab, restored, time) as never)
+  return { scenario: restored, name, title: `With ${name}` }
+}
+
+function leaveOut(lab: AnyLab, scenario: Scenario, key: string): Derived {
+  const episodes = listEpisodes(lab, scenario)
+  const episode = episodes.find((each) => each.key === key)
+  if (!episode) return { scenario, name: '', title: 'With the same actions' }
+  const name = `“${nameEpisode(lab, scenario, episode)}”`
+  const isRepeated = episodes.some((each) => each !== episode && each.control === episode.control)
+  const title = `Without ${name}${isRepeated ? ` at ${formatEventTime(episode.start)}` : ''}`
+  return { scenario: withoutEpisode(lab, scenario, key), name, title }
+}
+
+/** Lists the settings that differ, except those that only follow from a choice that differs, such as a library's defaults. */
+function listDiffering(lab: AnyLab, own: ParamValues, other: ParamValues): readonly string[] {
+  const names = Object.keys(differingFrom({ ...own, ...other }, own)).filter((name) => Object.hasOwn(lab.params, name))
+  const follows = (name: string, choice: string): boolean =>
+    name !== choice &&
+    lab.params[choice].kind === 'choice' &&
+    (withSettingAt(lab, own, choice, other[choice]!)[name] === other[name] ||
+      withSettingAt(lab, other, choice, own[choice]!)[name] === own[name])
+  const chosen = names.filter((name) => !names.some((choice) => follows(name, choice)))
+  return (chosen.length > 0 ? chosen : names).filter((name) => name !== DESIGN)
+}
+
+function nameDesign(design: string, rival: string, isOwn: boolean): string {
+  if (design === '') return 'the reference'
+  return `${isOwn || rival === '' ? 'your' : 'other'} ${isCode(design) ? 'code' : 'design'}`
+}
+
+/** Names what one of two runs has where they differ. */
+function nameSettings(lab: AnyLab, names: readonly string[], run: ParamValues, rival: ParamValues, isOwn = false) {
+  const design = designOf(run) === designOf(rival) ? [] : [nameDesign(designOf(run), designOf(rival), isOwn)]
+  const named = [...design, ...names.map((name) => describeSetting(lab, name, run[name]!))]
+  return named.length > 0 ? formatList(named) : ''
+}
+
+function changeSettings(lab: AnyLab, scenario: Scenario, overrides: ParamValues, time: Millis): Derived {
+  const varied = withVersus(lab, scenario, overrides)
+  const other = paramsAt(lab, varied, time)
+  const own = paramsAt(lab, scenario, time)
+  const names = listDiffering(lab, own, other)
+  // The user's run may have had other values for a while, and the same ones now.
+  const wasChanged = (key: string): boolean =>
+    scenario.params[key] !== other[key] || scenario.acts.some(({ at, set }) => at <= time && set?.[key] !== undefined)
+  const held = Object.keys(overrides).filter(
+    (key) => key !== DESIGN && Object.hasOwn(lab.params, key) && own[key] === other[key] && wasChanged(key),
+  )
+  const name = nameSettings(lab, [...names, ...held], other, own)
+  const ownName = nameSettings(lab, names, own, other, true)
+  return {
+    scenario: varied,
+    name,
+    title: `With ${name || 'the same settings'}`,
+    ownTitle: ownName ? `${OWN_TITLE}: ${ownName}` : OWN_TITLE,
+  }
+}
+
+function derive(lab: AnyLab, scenario: Scenario, other: OtherRun, time: Millis, removables: readonly Removable[]) {
+  if (other.kind === 'settings') return changeSettings(lab, scenario, other.overrides, time)
+  if (other.kind === 'action') return leaveOut(lab, scenario, other.episode)
+  if (other.kind === 'restored') return restoreMechanism(lab, scenario, time)
+  const part = removables.find(({ gain }) => gain === other.part)
+  return removeMechanism(part ? focusOn(lab, part) : lab, scenario, other.from ?? 0, time)
+}
+
+/** Returns the other run of a scenario in Play, as it stands at `time`. A `part` needs the lab's `removables`. */
+export function resolveOtherRun(
+  lab: AnyLab,
+  scenario: Scenario,
+  other: OtherRun,
+  time: Millis,
+  removables: readonly Removable[] = [],
+): ResolvedRun {
+  const derived = derive(lab, scenario, other, time, removables)
+  // The removal of the mechanism is the difference under test, and no change of strategy.
+  const runs = other.kind === 'without' ? [scenario] : [scenario, derived.scenario]
+  const since = Math.max(...runs.map((run) => findStrategyChange(lab, run, time)))
+  return { other, lab, ownTitle: OWN_TITLE, since, ...derived }
+}

@@ -1,0 +1,40 @@
+import type { Millis } from '../base/units.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import type { ParamValues } from '../contract/param.ts'
+import { findSelector } from '../contract/timeline.ts'
+import { listEpisodes } from './episodes.ts'
+import { applyAct } from './run.ts'
+import type { Scenario } from './scenario.ts'
+
+/** Whether two sets of settings select different algorithms, or differ in which parts of the mechanism are on. */
+function isOtherStrategy(lab: AnyLab, before: ParamValues, after: ParamValues): boolean {
+  const { name, set } = lab.play!.without
+  const switches = Object.keys(set(after as never)).filter((key) => lab.params[key].kind !== 'number')
+  return (
+    name(before as never) !== name(after as never) ||
+    [findSelector(lab) ?? '', ...switches].some((key) => before[key] !== after[key])
+  )
+}
+
+/** Returns the index of the last act up to `time` that changed the strategy of a run under way, or −1. */
+function findSwitch(lab: AnyLab, { acts, params }: Scenario, time: Millis): number {
+  let found = -1
+  let values = params
+  for (const [index, act] of acts.entries()) {
+    if (act.at > time) break
+    const next = applyAct(lab, values, act)
+    if (act.at > 0 && isOtherStrategy(lab, values, next)) found = index
+    values = next
+  }
+  return found
+}
+
+/** Returns the time from which a run's totals belong to the strategy that it has at `time`. */
+export const findStrategyChange = (lab: AnyLab, scenario: Scenario, time: Millis): Millis =>
+  scenario.acts[findSwitch(lab, scenario, time)]?.at ?? 0
+
+/** Returns the key of the episode that began with the last change of strategy, if one did. */
+export function findStrategyEpisode(lab: AnyLab, scenario: Scenario, time: Millis): string | undefined {
+  const index = findSwitch(lab, scenario, time)
+  return listEpisodes(lab, scenario).find(({ out }) => out.includes(index))?.key
+}
