@@ -1,6 +1,6 @@
 import { createContext, type ReactNode, useContext } from 'react'
 
-/** False beside Tune's verdict. It gives the means of whole incidents, which one run's totals would seem to contradict. */
+/** False in a comparison that counts from a change of strategy, which the whole run's totals would seem to contradict. */
 export const ShowsTotalsContext = createContext(true)
 
 export const useShowsTotals = (): boolean => useContext(ShowsTotalsContext)

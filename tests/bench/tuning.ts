@@ -31,7 +31,8 @@ function addressOf(lab: AnyLab): string {
 
 const openPage = (browser: Browser) =>
   browser.newPage({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' })
-const replaySwitch = (page: Page) => page.getByRole('switch', { name: 'Replay with these settings' })
+const replaySwitch = (page: Page) =>
+  page.getByRole('switch', { name: /^(Compare settings|Replay with these settings)$/ })
 
 /** Presses the switch, and returns the milliseconds until the verdict is told, and until the charts are finished. */
 const timeCurve = (page: Page): Promise<number[]> =>
@@ -61,7 +62,7 @@ const timeMove = (page: Page, setting: string): Promise<number> =>
     return performance.now() - start
   })
 
-/** Prints how long Replay with these settings takes in each lab, and its frame rate. */
+/** Prints how long Compare settings takes in each lab, and its frame rate. */
 export async function reportTuning(ids: readonly string[]): Promise<void> {
   const rows = [['Lab', 'Verdict, ms', 'Charts, ms', 'Next verdict, ms', 'Frames/s']]
   await onSite(async (browser, site) => {
@@ -81,5 +82,5 @@ export async function reportTuning(ids: readonly string[]): Promise<void> {
       rows.push([id, ...[...curve, median(moves), frames].map(plain)])
     }
   })
-  printTable('Replay with these settings', rows)
+  printTable('Compare settings', rows)
 }

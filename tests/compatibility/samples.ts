@@ -128,14 +128,11 @@ export const sampleComparedRuns: Readonly<Record<string, SavedRun>> = {
   tuning: {
     ...shownRun,
     comparison: {
-      kind: 'tuning',
+      kind: 'settings',
       ownRun: LINK,
-      tuning: {
-        before: { openWait: 5000 },
-        setting: 'openWait',
-        base: { openWait: 4000 },
-        replaced: { params: { openWait: 4000 }, acts: [{ at: 900, set: { openWait: 1000 } }] },
-      },
+      overrides: { openWait: 5000 },
+      setting: 'openWait',
+      base: { openWait: 4000 },
     },
   },
 }

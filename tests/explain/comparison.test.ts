@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { formatFigure } from '../../src/contract/display/differences.ts'
+import { formatCell } from '../../src/contract/display/differences.ts'
 import { listGainCharts } from '../../src/contract/display/layout.ts'
 import { tellLoss } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
@@ -8,14 +8,14 @@ import { listChartedFigures, readOutcome, type Without } from '../../src/contrac
 import { startRun } from '../../src/experiment/condition.ts'
 import { type Answer, findAnswer } from '../../src/explain/answer.ts'
 import { fitsBeat } from '../../src/explain/beats/action-beat.ts'
-import { retime } from '../../src/explain/retiming.ts'
 import type { WithoutBeat } from '../../src/explain/without-beat.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { loadComparison } from '../../src/labs/comparison-catalog.ts'
-import { explainWithout } from '../../src/scenario/comparison.ts'
+import { explainComparison } from '../../src/scenario/comparison.ts'
+import { resolveOtherRun } from '../../src/scenario/other-run.ts'
 import { listPlayFaults } from '../../src/scenario/play-faults.ts'
 import type { Scenario } from '../../src/scenario/scenario.ts'
-import { withoutMechanism } from '../../src/scenario/without.ts'
+import { compareAt } from '../contract/comparison.ts'
 import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
 import type { AnyRun } from '../contract/running.ts'
 import { SEED, sampleOf, sampleSize } from '../sample.ts'
@@ -28,7 +28,7 @@ const labs = (await loadLabs()).filter(({ play }) => play)
 const conclude = async (lab: AnyLab, scenario: Scenario, time: number): Promise<WithoutBeat> =>
   askLastBeat(lab, scenario, time, askBeats(await playForBeats(lab, scenario, time)))
 
-/** Compares only the two runs on screen. The account and the replays with other timing are slow for a long run. */
+/** Compares the whole run, since the account is slow for a long run. */
 async function compareWholeRun(lab: AnyLab, scenario: Scenario, to: number): Promise<Answer> {
   const work = findAnswer(lab, await loadComparison(lab.id), { scenario, from: 0, to, isOver: false })
   for (;;) {
@@ -48,21 +48,28 @@ function runUntil(lab: AnyLab, scenario: Scenario, time: number) {
   return run
 }
 
+/** Replays the other run of a last beat. */
+async function runOther(lab: AnyLab, scenario: Scenario, { other }: Answer, time: number) {
+  const { removables } = await loadComparison(lab.id)
+  return runUntil(lab, resolveOtherRun(lab, scenario, other, time, removables).scenario, time)
+}
+
+/** Returns the sentence of the Without switch. */
+async function explainWithout(link: string): Promise<string> {
+  const { lab, scenario, time } = await openLink(link)
+  return compareAt(lab, await loadComparison(lab.id), scenario, { kind: 'without' }, time)!.account.text
+}
+
 /** Matches a sentence that gives the values at which the beat's chart ends. */
-function quoteChart(
-  lab: AnyLab,
-  { gain, second }: Pick<WithoutBeat, 'gain' | 'second'>,
-  own: AnyRun,
-  other: AnyRun,
-): RegExp {
+function quoteChart(lab: AnyLab, { gain, other: { kind } }: Answer, own: AnyRun, other: AnyRun): RegExp {
   const figure = listChartedFigures(lab.play!.without as never)[`without.${gain}`]!
-  const [withIt, withoutIt] = (second.isRestored ? [other, own] : [own, other]).map(({ now, params, world }) =>
-    formatFigure(figure, figure.read(world, params as never, now)).replace(/\s/g, '\\s'),
+  const [withIt, withoutIt] = (kind === 'restored' || kind === 'settings' ? [other, own] : [own, other]).map(
+    ({ now, params, world }) => formatCell(figure, figure.read(world, params as never, now)).replace(/\s/g, '\\s'),
   )
   return new RegExp(`\\s${withIt}\\s.*instead of ${withoutIt}\\.`)
 }
 
-/** The faults whose lesson is not a gain. */
+/** The faults whose usual lesson is not a gain. */
 const LESSONS: Readonly<Record<string, WithoutBeat['kind']>> = {
   'backpressure burst': 'noGain',
   'distributed-lock crash': 'noGain',
@@ -93,24 +100,22 @@ const faults = labs.flatMap((lab) =>
   listPlayFaults(lab, playParams(lab)).map((fault) => ({ lab, fault, name: `${lab.id} ${fault.key}` })),
 )
 
-/** Checks that a press ends with its fault's lesson, and with the figures of the runs on screen. */
-async function checkPress({ fault, lab, name }: (typeof faults)[number], { second, seed }: Press) {
+/** Checks that a press ends with a gain or a reason, and with the figures of the runs on screen. */
+async function checkPress({ fault, lab }: (typeof faults)[number], { second, seed }: Press) {
   const played = playScenario(lab, {}, [second, fault.start], ...(fault.end ? [[second + 9, fault.end] as const] : []))
   const scenario = { ...played, seed: seed ?? played.seed }
   const beat = await conclude(lab, scenario, virtualTime(lab, second + 19))
-  const { gain, kind, position, shown, text } = beat
+  const { gain, kind, position, text } = beat
   const context = `at ${second} s with seed ${scenario.seed}: ${text}`
-  expect.soft(kind, context).toBe(LESSONS[name] ?? 'gain')
-  expect.soft(text.includes('other timing'), context).toBe(shown !== kind)
+  expect.soft(kind, context).not.toBe('open')
   expect.soft(fitsBeat(text), context).toBe(true)
   expect.soft(listGainCharts(lab, gain)[0]?.key, context).toBe('gain')
-  const [own, other] = [scenario, beat.second.scenario].map((each) => runUntil(lab, each, position.time))
+  const [own, other] = [runUntil(lab, scenario, position.time), await runOther(lab, scenario, beat, position.time)]
   const { gains } = lab.play!.without as Without
   if (text.endsWith('That left no clear gain.')) {
     const [withIt, withoutIt] = [own, other].map((run) => readOutcome(lab.play!.without, run as never))
     expect.soft(tellLoss(gains, withIt!, withoutIt!, true), context).toBeUndefined()
-  } else if (shown === 'gain' || (shown === 'harm' && kind === 'harm'))
-    expect.soft(text, context).toMatch(quoteChart(lab, beat, own!, other!))
+  } else if (kind === 'gain' || kind === 'harm') expect.soft(text, context).toMatch(quoteChart(lab, beat, own!, other!))
   return { beat, context, runs: { own: own!, other: other!, scenario } }
 }
 
@@ -125,10 +130,13 @@ const exceptions = faults.filter(({ name }) => name in LESSONS)
 const ordinary = faults.filter(({ name }) => !(name in LESSONS))
 
 test.each([...exceptions, ...sampleOf(ordinary, 10)])(
-  '$name teaches the same lesson at any press time and seed',
+  '$name teaches its lesson at any press time and seed, unless that press can meet another situation',
   async (each) => {
     const presses = fc.sample(anyPress, { numRuns: sampleSize(1, 10), seed: SEED + faults.indexOf(each) })
-    for (const press of presses) await checkPress(each, press)
+    for (const press of presses) {
+      const { beat, context } = await checkPress(each, press)
+      if (!(each.name in SITUATIONS)) expect.soft(beat.kind, context).toBe(LESSONS[each.name] ?? 'gain')
+    }
   },
 )
 
@@ -136,33 +144,20 @@ test.each([...exceptions, ...sampleOf(ordinary, 10)])(
 const PRESSES: readonly Press[] = [3, 4.6, 6.3].flatMap((second) => [undefined, 17].map((seed) => ({ second, seed })))
 
 test.each(faults.filter(({ name }) => name in SITUATIONS))('$name also says what its press met', async (each) => {
-  const met = new Set<WithoutBeat['shown']>()
+  const met = new Set<WithoutBeat['kind']>()
   for (const press of PRESSES) {
     const { beat, context, runs } = await checkPress(each, press)
     const [shown, reason] = SITUATIONS[each.name]!({ ...runs, at: (time) => runUntil(each.lab, runs.scenario, time) })
-    expect(beat.shown, context).toBe(shown)
+    expect(beat.kind, context).toBe(shown)
     if (reason) expect(beat.text, context).toContain(reason)
     if (met.add(shown).size === sampleSize(2, Infinity)) break
   }
   expect(met.size).toBe(2)
 })
 
-test('replays with other timing keep the gaps between actions, and forget the seed and the wait before the first', async () => {
-  async function retimeLink(query: string) {
-    const { lab, scenario, time } = await openLink(`#/circuit-breaker/play?${query}`)
-    return retime(lab, { scenario, from: scenario.acts[0]!.at, to: time, isOver: true })
-  }
-  const early = await retimeLink('acts=3000:kill;8000:heal&at=12000')
-  expect(await retimeLink('seed=5&acts=61234:kill;66234:heal&at=72000')).toEqual(early)
-  for (const { scenario } of early) expect(scenario.acts[1]!.at - scenario.acts[0]!.at).toBe(5000)
-  // Other settings keep their time to warm up.
-  for (const { from } of await retimeLink('arrivalRate=1&acts=61234:kill&at=72000'))
-    expect(from).toBeGreaterThan(61_234)
-})
-
 test('a switch that an outlier left stuck gets no credit for missing the noise', async () => {
   const { beat } = await checkPress(faults.find(({ name }) => name === 'hysteresis wild')!, { second: 8.3, seed: 105 })
-  expect(beat.shown).toBe('harm')
+  expect(beat.kind).toBe('harm')
 })
 
 test('both runs are the same until the first action, although fencing delays each grant', async () => {
@@ -175,12 +170,12 @@ test.each([
   ['distributed-lock/play?acts=2700:fencing=none;6400:pause&at=15000', /with fencing, .* 0 stale writes instead of/],
   [
     'autoscaling/play?acts=29000:cooldownUp=600000;71000:rate=2000&at=270000',
-    /with “[^”]*ooldown[^”]*” at [1-9].* requests failed instead of/,
+    /with .*cooldown at [1-9].* requests failed instead of/,
   ],
   ['circuit-breaker/play?acts=2000:disable;3000:kill&at=15000', /with the breaker, .* instead of/],
 ])('%s is compared with what the user took away', async (link, told) => {
   const beat = await concludeLink(`#/${link}`)
-  expect(beat).toMatchObject({ kind: 'gain', second: { isRestored: true } })
+  expect(beat).toMatchObject({ kind: 'gain', title: expect.stringMatching(/^With /) })
   expect(beat.text).toMatch(told)
 })
 
@@ -189,39 +184,26 @@ test('a mechanism that is off but would not help leaves the comparison to the se
     '#/deployment-controller/play?replicas=1&arrivalRate=10&strategy=rolling&unavailable=1' +
       '&minReady=120000&acts=10000:release&at=13000',
   )
-  expect(text).toMatch(/with “Max unavailable” at 0%, 0 users/)
+  expect(text).toMatch(/with max unavailable at 0%, 0 users/)
 })
 
 test('a figure of the last few seconds is no gain in an incident that is over', async () => {
-  const { shown } = await concludeLink(
+  const { kind } = await concludeLink(
     '#/backpressure/play?offered=0.083&serviceTime=6000&feedbackDelay=18000&acts=325380:burst(items=20)&at=1072920',
   )
-  expect(shown).toBe('noGain')
-})
-
-test('harm that prevails only with other timing is not said to be absent from the user’s run', async () => {
-  const { text } = await concludeLink(
-    '#/oscillation/play?acts=50972:more;63680:delay=500;65097:delay=1000;66220:delay=1500;68798:delay=2000;' +
-      '70303:delay=2500;112782:delay=2000;114381:delay=1500;115526:delay=1000;116833:delay=500;118152:delay=0;' +
-      '150285:usual&at=236385',
-  )
-  expect(text).toContain('With other timing, harm prevailed')
+  expect(kind).toBe('noGain')
 })
 
 test('a mechanism that did harm is told with its reason and the amount, and the Without switch has that reason', async () => {
   const { lab, scenario, time } = await openLink('#/health-checks/play?acts=7800:dbDown;31000:heal&at=52000')
   expect((await conclude(lab, scenario, time)).text).toMatch(/same database.* \d+ requests failed .* instead of \d+\.$/)
-  const [outcome, other] = [scenario, withoutMechanism(scenario, lab)].map((each) =>
-    readOutcome(lab.play!.without, runUntil(lab, each, time) as never),
-  )
-  const own = { scenario, position: { time }, outcome: outcome! }
-  expect(explainWithout(lab, await loadComparison(lab.id), own, other!).text).toContain('same database')
+  expect(await explainWithout('#/health-checks/play?acts=7800:dbDown;31000:heal&at=52000')).toContain('same database')
 })
 
 test.each([
   [
     'feedback-loops/play?acts=9000:tries=0&at=14000',
-    /^The replay adds retries\. Even without retries, only \d requests? failed.* Retries hide brief faults/,
+    /^The other run adds retries\. Even without retries, only \d requests? failed.* Retries hide brief faults/,
   ],
   ['health-checks/play?acts=16000:hang&at=17500', /have not removed the faulty pod yet.* Health checks route/],
 ])('%s ends with the reason and the mechanism’s purpose', async (link, told) => {
@@ -249,9 +231,9 @@ test.each([
   const { scenario, time } = drawRun(lab, seed, kind)
   const beat = await compareWholeRun(lab, scenario, time)
   expect(beat).toMatchObject({ kind: 'harm', text: expect.stringMatching(told) })
-  const { second } = beat.pair
-  const [own, other] = [scenario, second.scenario].map((each) => runUntil(lab, each, time))
-  expect(beat.text).toMatch(quoteChart(lab, { gain: beat.gain, second }, own!, other!))
+  expect(beat.text).toMatch(
+    quoteChart(lab, beat, runUntil(lab, scenario, time), await runOther(lab, scenario, beat, time)),
+  )
 })
 
 test.each([
@@ -305,31 +287,27 @@ test('a restored setting that improves only a further effect charts that effect'
   expect(beat).toMatchObject({ kind: 'gain', gain: 'crashWait' })
   expect(listGainCharts(lab, beat.gain)[0]?.key).toBe('gain')
   expect(beat.text).toMatch(
-    quoteChart(lab, beat, runUntil(lab, scenario, time), runUntil(lab, beat.second.scenario, time)),
+    quoteChart(lab, beat, runUntil(lab, scenario, time), await runOther(lab, scenario, beat, time)),
   )
 })
 
 test('a mechanism that the user turned off returns with the value that the run began with', async () => {
-  const { second } = await concludeLink(
+  const { lab, scenario, time } = await openLink(
     '#/distributed-lock/play?fencing=maxSeen&acts=2700:fencing=none;6400:pause&at=15000',
   )
-  expect(second.scenario.params['fencing']).toBe('maxSeen')
+  const other = await runOther(lab, scenario, await conclude(lab, scenario, time), time)
+  expect(other.params['fencing']).toBe('maxSeen')
 })
 
 test.each([
-  ['distributed-lock/play?acts=4000:ttl=15000;4400:crash&at=13000', /TTL was 1.5\ss with fencing and 15\ss without/],
-  ['distributed-lock/play?acts=4000:ttl=15000;4900:crash&at=13000', /TTL was 15\ss with fencing and 1.5\ss without/],
+  ['distributed-lock/play?acts=4000:ttl=15000;4400:crash&at=13000', 'different TTLs'],
+  ['distributed-lock/play?acts=4000:ttl=15000;4900:crash&at=13000', 'different TTLs'],
   ['distributed-lock/play?acts=4000:ttl=15000;9000:crash&at=13000', 'A crashed client writes nothing'],
   ['distributed-lock/play?heartbeat=0&ttl=3000&workTime=2500&acts=9000:crash&at=15000', 'waits differ by chance'],
   ['health-checks/play?acts=5000:hang&at=5000', 'not removed the faulty pod yet'],
   ['health-checks/play?acts=5000:arrivalRate=500;9000:arrivalRate=8&at=16000', /healthy pods left.* with no pod/],
 ])('the Without switch explains %s', async (link, reason) => {
-  const { lab, scenario, time } = await openLink(`#/${link}`)
-  const [outcome, other] = [scenario, withoutMechanism(scenario, lab)].map((each) =>
-    readOutcome(lab.play!.without, runUntil(lab, each, time) as never),
-  )
-  const own = { scenario, position: { time }, outcome: outcome! }
-  expect(explainWithout(lab, await loadComparison(lab.id), own, other!).text).toMatch(reason)
+  expect(await explainWithout(`#/${link}`)).toMatch(reason)
 })
 
 test('a longer TTL is not named as the cause of the shorter wait', async () => {
@@ -342,7 +320,7 @@ test('a longer TTL is not named as the cause of the shorter wait', async () => {
       did: () => true,
       had: () => false,
     } as never)
-  expect(explainWithTtl(1000)).toMatch(/TTL was 1\ss with fencing and 5\ss without/)
+  expect(explainWithTtl(1000)).toMatch('different TTLs')
   expect(explainWithTtl(9000)).not.toContain('TTL')
 })
 
@@ -359,17 +337,11 @@ test.each([
 
 test('a user’s design does not get the built-in mechanism’s reason', async () => {
   const { lab, scenario, time } = await openLink('#/health-checks/play?acts=7800:dbDown;31000:heal&at=52000')
-  const [outcome, other] = [scenario, withoutMechanism(scenario, lab)].map((each) =>
-    readOutcome(lab.play!.without, runUntil(lab, each, time) as never),
-  )
   const comparison = await loadComparison(lab.id)
+  const { other, own, resolved } = compareAt(lab, comparison, scenario, { kind: 'without' }, time)!
   function explainWith(design: string): string {
-    const own = {
-      scenario: { ...scenario, params: { ...scenario.params, design } },
-      position: { time },
-      outcome: outcome!,
-    }
-    return explainWithout(lab, comparison, own, other!).text
+    const designed = { ...scenario, params: { ...scenario.params, design } }
+    return explainComparison(resolved, comparison, { scenario: designed, position: { time }, outcome: own }, other).text
   }
   expect(explainWith('')).toContain('same database')
   expect(explainWith('stateDiagram-v2\n[*] --> Healthy')).not.toContain('same database')

@@ -21,7 +21,7 @@ interface Runs {
 }
 
 /** Reads from the runs' records, and not from the figures that are compared, what the last beat must say of them. */
-type Judge = (runs: Runs) => readonly [shown: WithoutBeat['shown'], reason?: string]
+type Judge = (runs: Runs) => readonly [kind: WithoutBeat['kind'], reason?: string]
 
 /** Fencing helps if a former holder's write reached the storage after its successor's. */
 const judgeLock: Judge = ({ own }) => {

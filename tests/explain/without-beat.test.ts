@@ -45,8 +45,8 @@ test.each([
 ])('a beat without a gain says to play on only while a fault is new: %o', async ({ isAdvised, isOver, to }) => {
   const lock = labs.find(({ id }) => id === 'distributed-lock')!
   const scenario = { ...presetScenario(lock, 'play'), acts: [{ at: 5000, do: 'crash' }] }
-  const { shown, text } = await compare(lock, { scenario, from: 4000, to, isOver })
-  expect(shown).toBe('noGain')
+  const { kind, text } = await compare(lock, { scenario, from: 4000, to, isOver })
+  expect(kind).toBe('noGain')
   expect(text.includes('Play on')).toBe(isAdvised)
 })
 
@@ -59,9 +59,9 @@ test('a beat with neither a gain nor a reason also says to play on', async () =>
 
 test('the second run says when it loses the mechanism, unless it never had it', async () => {
   const acts = [...outage(3000, 8000), ...outage(60_000, 70_000)]
-  expect((await compareBreaker(acts, 59_000, 80_000)).second.removedAt).toBe(60_000)
-  expect((await compareBreaker(acts, 2000, 20_000)).second.removedAt).toBe(3000)
-  expect((await compareBreaker(outage(0, 8000), 0, 20_000)).second.removedAt).toBeUndefined()
+  expect((await compareBreaker(acts, 59_000, 80_000)).other).toEqual({ kind: 'without', from: 60_000 })
+  expect((await compareBreaker(acts, 2000, 20_000)).title).toBe('Without the breaker from 00:03.0')
+  expect((await compareBreaker(outage(0, 8000), 0, 20_000)).title).toBe('Without the breaker')
 })
 
 test('a beat that quotes a momentary figure stands at that moment', async () => {
@@ -100,7 +100,7 @@ test('a harm says whose figures it gives, and its remedy removes it', async () =
   const scenario = { ...presetScenario(lab, 'play'), acts: [{ at: 5000, do: 'dbDown' }] }
   const period = { from: 4000, to: 60_000, isOver: false }
   const { text, title } = await compare(lab, { ...period, scenario })
-  expect(title).toBe('With health checks')
+  expect(title).toBe('Without health checks from 00:05.0')
   expect(text).toMatch(/Readiness scope “Process”.* With health checks, \d+ requests .* instead of/)
   const params = { ...scenario.params, readyReads: 'own' }
   expect((await compare(lab, { ...period, scenario: { ...scenario, params } })).kind).not.toBe('harm')

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { describeLimit, describeVerdict } from '../../src/app/features/play/tuning/trade-off-text.ts'
+import { describeCatch, describeLimit } from '../../src/app/features/play/tuning/trade-off-text.ts'
 import { sum } from '../../src/base/math.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { ParamValues } from '../../src/contract/param.ts'
@@ -150,33 +150,25 @@ test.each([
 })
 
 test.each([
-  ['circuit-breaker', '5100:kill;11450:heal;14950:openWait=1000', /^Gain: .*more calls succeeded\. Catch: .*timeout/],
-  [
-    'deployment-controller',
-    '51000:breakVersion;120000:pause=0',
-    /Catch: in one of three runs .* 945 users .* of 62\.$/,
-  ],
+  ['circuit-breaker', '5100:kill;11450:heal;14950:openWait=1000', /^Downside: .*timeout/],
+  ['deployment-controller', '51000:breakVersion;120000:pause=0', /in one of three runs .* 945 users .* of 62\.$/],
   [
     'circuit-breaker',
     '5000:kill;13000:heal;24000:openWait=600000',
-    /Catch: over 1\d min.* with your load and faults, /,
+    /Downside: over 1\d min.* with your load and faults, /,
   ],
-  ['circuit-breaker', '5000:kill;32000:openWait=1500', /Catch: in a separate test with arrival rate at 70\/s, /],
-  ['backpressure', '3100:slowdown=6;16450:slowdown=1;20200:high=1', /^Gain: none .* items were lost/],
-  [
-    'distributed-lock',
-    '3100:pause;9950:crash;12700:ttl=10000',
-    /^Gain: 0 locks were lost while in use instead of 1\. Catch: a crashed/,
-  ],
+  ['circuit-breaker', '5000:kill;32000:openWait=1500', /in a separate test with arrival rate at 70\/s, /],
+  ['backpressure', '3100:slowdown=6;16450:slowdown=1;20200:high=1', / items were lost/],
+  ['distributed-lock', '3100:pause;9950:crash;12700:ttl=10000', /^Downside: .* a crashed/],
   [
     'distributed-lock',
     '0:service=election;3100:pause;12700:leaseDuration=5000',
-    /Catch: .*other values or faults may show one/,
+    /^No downside .*other values or faults may show one/,
   ],
 ])('%s, %s: the band and the charts give one verdict', async (id, acts, text) => {
   const { change, drawCharts, findVerdict } = tune(labNamed(id), acts)
   const verdict = await findVerdict()
-  expect(describeVerdict(labNamed(id), verdict, change).flat().join(' ')).toMatch(text)
+  expect(describeCatch(labNamed(id), verdict, change)).toMatch(text)
   expectVerdictDrawn(verdict, await drawCharts())
 })
 
@@ -248,7 +240,7 @@ test.each([110_000, 130_000])('a flapping autoscaler gains nothing for callers f
   const { change, findVerdict } = tune(lab, `${at}:rate=1500;250000:lower=0.75`)
   const verdict = await findVerdict()
   expect([verdict.gain?.key, verdict.price?.key]).toEqual(['billed', 'failed'])
-  expect(describeVerdict(lab, verdict, change).join()).toContain('Flaps also rose.')
+  expect(describeCatch(lab, verdict, change)).toContain('Flaps also rose.')
 })
 
 test('a window is not judged by the calls per window', async () => {

@@ -11,7 +11,7 @@ import { findVerdict } from '../../src/scenario/tune/verdict.ts'
 
 const results = new Map<string, readonly SweepRunResult[]>()
 
-/** Turns on Replay with these settings after the last of a user's gestures, which can be written as in a link. */
+/** Presses Compare settings after the last of a user's gestures, which can be written as in a link. */
 export function tune(lab: AnyLab, gestures: Scenario | string) {
   const scenario =
     typeof gestures === 'string'
@@ -19,7 +19,7 @@ export function tune(lab: AnyLab, gestures: Scenario | string) {
       : gestures
   const now = scenario.acts.at(-1)!.at
   const { after, tuning } = planTuning(lab, scenario, now)!
-  const before = withSettings(after, tuning.before)
+  const before = withSettings(after, tuning.overrides)
   const judge: Judge = {
     lab,
     incidents: listIncidents(lab, before),
@@ -33,7 +33,7 @@ export function tune(lab: AnyLab, gestures: Scenario | string) {
       return Promise.resolve(results.get(key)!)
     },
   }
-  const change = { setting: tuning.setting, before: before.params, after: after.params }
+  const change = { setting: tuning.setting!, before: before.params, after: after.params }
   return {
     after,
     before,

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { listDifferences } from '../../src/contract/display/differences.ts'
 import { listMainSettings } from '../../src/contract/display/layout.ts'
-import { titleRun } from '../../src/contract/display/tuning-text.ts'
 import { measureRun } from '../../src/experiment/sweep.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { parseActs, serializeActs } from '../../src/scenario/act-text.ts'
+import { resolveOtherRun } from '../../src/scenario/other-run.ts'
 import { isTunable, presetScenario, withSettings } from '../../src/scenario/scenario.ts'
 import { readLink } from '../../src/scenario/sharing/codec.ts'
 import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
@@ -24,11 +24,11 @@ const breaker = labNamed('circuit-breaker')
 const scenarioOf = (lab, acts: string) => ({ ...presetScenario(lab, 'play'), acts: parseActs(acts) }) as never
 
 function titleAfter(lab, acts: string) {
-  const { after, before } = tune(lab, acts)
-  return titleRun(lab, 'After', listOwnChanges(lab, after.params, before.params), after.params)
+  const { after, tuning } = tune(lab, acts)
+  return resolveOtherRun(lab, after, { kind: 'settings', ...tuning }, 0).ownTitle
 }
 
-test('Before has the settings of the first fault, and After has the current ones from the start', () => {
+test('the other run has the settings of the first fault, and yours has the current ones from the start', () => {
   const scenario = scenarioOf(
     breaker,
     '1000:openWait=8000;2000:sendOne;3000:kill;5000:openWait=3000;6000:heal;7000:openWait=2000',
@@ -36,26 +36,26 @@ test('Before has the settings of the first fault, and After has the current ones
   const { after, tuning } = planTuning(breaker, scenario, 9000)!
   expect(after.params['openWait']).toBe(2000)
   expect(after.acts.map((act) => act.do)).toEqual(['sendOne', 'kill', 'heal'])
-  expect(tuning).toMatchObject({ before: { openWait: 8000 }, setting: 'openWait' })
+  expect(tuning).toMatchObject({ overrides: { openWait: 8000 }, setting: 'openWait' })
 })
 
 test.each([
   ['circuit-breaker', '1000:kill;2000:openWait=600000', 'recovery timeout at 10 min'],
-  ['distributed-lock', '1000:pause;2000:ttl=6000;3000:heartbeat=100', 'TTL at 6 s, heartbeat interval at 100 ms'],
+  ['distributed-lock', '1000:pause;2000:ttl=6000;3000:heartbeat=100', 'TTL at 6 s and heartbeat interval at 100 ms'],
   [
     'distributed-lock',
     '1000:pause;2000:ttl=6000;3000:heartbeat=100;4000:fencing=none',
-    'TTL at 6 s, fencing token check set to Off and 1 more',
+    'TTL at 6 s, fencing token check set to Off and heartbeat interval at 100 ms',
   ],
-])('a title names the user’s changes, and nothing that followed: %s, %s', (id, acts, text) => {
-  expect(titleAfter(labNamed(id), acts)).toBe(`After: ${text}`)
+])('a title names every setting that differs: %s, %s', (id, acts, text) => {
+  expect(titleAfter(labNamed(id), acts)).toBe(`Your run: ${text}`)
 })
 
 test('choosing an option is one change, whatever it implies', () => {
   const lab = labNamed('autoscaling')
   const choose = { name: 'policy', set: changeOf(lab, 'policy', 'tracking', playParams(lab)) }
   const { after, before, tuning } = tune(lab, playScenario(lab, {}, [1, press(lab, 'surge')], [2, choose]))
-  expect(Object.keys(tuning.before).length).toBeGreaterThan(1)
+  expect(Object.keys(tuning.overrides).length).toBeGreaterThan(1)
   expect([tuning.setting, listOwnChanges(lab, after.params, before.params)]).toEqual(['policy', ['policy']])
 })
 
@@ -63,7 +63,7 @@ test('a button that changes the mechanism counts as that change', () => {
   const shaper = labNamed('traffic-shaper')
   const scenario = scenarioOf(shaper, '0:scheduler=fifo;1000:uploads=6;2000:separate')
   const { after, tuning } = planTuning(shaper, scenario, 3000)!
-  expect(tuning.before).toEqual({ scheduler: 'fifo' })
+  expect(tuning.overrides).toEqual({ scheduler: 'fifo' })
   expect(after.acts).toEqual([{ at: 1000, set: { uploads: 6 } }])
 })
 
@@ -75,7 +75,7 @@ test('a link and a file carry the comparison, and one that cannot be shown is re
   expect(parseScenarioFile(serializeScenarioFile(shared), labs)).toMatchObject({
     shared: { versus: { openWait: 5000 }, tuning: 'openWait' },
   })
-  expect(read('tuning=openWait').notices.join()).toContain('needs the settings of the Before run')
+  expect(read('tuning=openWait').notices.join()).toContain('needs the settings of the other run')
   for (const name of ['arrivalRate', 'constructor', '7'])
     expect(read(`versus=openWait=2000&tuning=${name}`).notices.join()).toContain('must name a setting')
 })
@@ -140,7 +140,7 @@ describe.each(labs.map((lab) => [lab.id, lab] as const))('%s', (_, lab) => {
     const fault = { name: 'fault', do: playPreset(lab).fault![0] }
     const until = virtualTime(lab, 4)
     const { after, tuning } = planTuning(lab, playScenario(lab, {}, [1, fault], [3, change!]), until)!
-    expect(withSettings(after, tuning.before)).toEqual(playScenario(lab, {}, [1, fault]))
+    expect(withSettings(after, tuning.overrides)).toEqual(playScenario(lab, {}, [1, fault]))
     const value = other!.set![setting]!
     const base = withoutMove(lab, after.params, params, setting)
     expect(base).toEqual(params)

@@ -59,10 +59,12 @@ export function listComparisonRows(
   const applying = Object.keys(figures).filter((key) => !valuesOf(key).every(Number.isNaN))
   const isWork = (key: string): boolean => figures[key]!.isBenefit === true && !figures[key]!.countsAttempts
   const harms = applying.filter((key) => key in gains && !isWork(key))
+  const costs = applying.filter((key) => !(key in gains) && !figures[key]!.isBenefit && !causes?.[key])
+  const findFirstCounted = (keys: readonly string[]) => keys.find((key) => valuesOf(key).some(Boolean)) ?? keys[0]
   const shown = [
-    harms.find((key) => valuesOf(key).some(Boolean)) ?? harms[0],
+    findFirstCounted(harms),
     applying.find(isWork),
-    applying.find((key) => !(key in gains) && !figures[key]!.isBenefit && !causes?.[key]),
+    findFirstCounted(costs),
     ...quoted,
     ...applying.filter((key) => showsAll && !causes?.[key]),
   ]

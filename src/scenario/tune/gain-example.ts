@@ -16,7 +16,11 @@ type Measure = (scenarios: readonly Scenario[], until: Millis) => Promise<readon
  */
 export async function findGainExample(lab: AnyLab, own: Scenario, measure: Measure) {
   const isUsed = ({ acts: [first] }: Scenario): number =>
-    Number(own.acts.some((act) => act.do === first?.do && Object.keys(first?.set ?? {}).every((key) => key in (act.set ?? {}))))
+    Number(
+      own.acts.some(
+        (act) => act.do === first?.do && Object.keys(first?.set ?? {}).every((key) => key in (act.set ?? {})),
+      ),
+    )
   const candidates = listIncidents(lab, presetScenario(lab, PLAY))
     .flatMap(({ runs, until }) => runs.map((scenario) => ({ scenario, until })))
     .sort((a, b) => isUsed(b.scenario) - isUsed(a.scenario))

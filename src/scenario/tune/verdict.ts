@@ -112,7 +112,8 @@ export async function findVerdict(judge: Judge, after: ParamValues, before: Para
   const price = await followToEnd(judge, prices[0], after, before)
   const { gap: mean, incident, runs } = price
   const gaps = await listGaps(judge, price, after, before)
-  const distances = gaps.map((gap) => (gap > 0 ? Math.abs(gap - mean) : Infinity))
+  // A run with a far smaller loss than the mean would hardly show it.
+  const distances = gaps.map((gap) => (gap >= mean / 2 ? Math.abs(gap - mean) : Infinity))
   const typical = runs[distances.indexOf(Math.min(...distances))]!
   const measureTypical = async (params: ParamValues): Promise<number> =>
     meanOf(await measurePrice(judge, { ...price, runs: [typical] }, params), price.key)

@@ -103,12 +103,6 @@ export const borrowers: Readonly<Record<Exclude<Owner, 'user' | 'lecture'>, () =
     await settle(() => app.state().frame?.position.time === 2000)
     return () => controller.abort()
   },
-  async tune() {
-    app.startTuning()
-    app.setParam('capacity', 33)
-    await settle()
-    return app.stopComparing
-  },
   async recipe() {
     const arrival = { position: { time: app.takeSnapshot()!.position.time + 60_000, event: Infinity }, part: '' }
     void app.followRecipe({ kind: 'acts', acts: [], arrival, text: '' })

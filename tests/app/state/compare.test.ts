@@ -1,17 +1,13 @@
 import { beforeEach, expect, test } from 'vitest'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
-import {
-  compareSettings,
-  promoteRunB,
-  setRunBParam,
-  stopComparing,
-  useOtherRun,
-} from '../../../src/app/state/run/compare.ts'
+import { promoteRunB, setRunBParam, stopComparing } from '../../../src/app/state/run/compare.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, play, seek, zoomTo } from '../../../src/app/state/run/playback.ts'
 import { replayRun } from '../../../src/app/state/run/replay.ts'
 import { openPreset, setParam, triggerAction } from '../../../src/app/state/run/run.ts'
 import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
+import { compareSettings } from '../../../src/app/state/run/tuning.ts'
+import { useOtherRun } from '../../../src/app/state/session/other-run.ts'
 import { subscribeToRun, useSession } from '../../../src/app/state/session/session.ts'
 import type { Params } from '../../../src/contract/param.ts'
 import type { Command, Frame } from '../../../src/worker/protocol.ts'

@@ -51,10 +51,10 @@ async function navigate(go: () => unknown): Promise<void> {
 
 /** What Play shows, read without the snapshot that is under test. */
 function readScreen() {
-  const { scenario, position, versus, without } = app.toSharedScenario(app.state())!
+  const { scenario, position, versus, without, tuning, otherRun } = app.toSharedScenario(app.state())!
   const { speed, preset } = app.state()
   const view = findViewTab(lab(), app.usePreferences.getState().diagram[lab().id]).key
-  return { scenario, position, preset, versus, without, tuning: app.getTuning(app.state()), view, speed }
+  return { scenario, position, preset, versus, without, tuning, otherRun, view, speed }
 }
 
 const BREAKER = {
@@ -75,7 +75,6 @@ type Start = Omit<typeof BREAKER | typeof BACKPRESSURE, 'link'> & { readonly lin
 
 const drag = ([name, value]: readonly [string, number]) =>
   app.setParam(name, frame().params[name] === value ? 2 * value : value)
-const isComparing = () => readScreen().versus !== undefined && !readScreen().tuning
 
 /** Each of these is one undo step if it changes the run or the comparison. */
 const edits = {
@@ -84,12 +83,10 @@ const edits = {
   fault: ({ fault }: Start) => app.triggerAction(fault),
   'delete an act': () =>
     frame().scenario.acts.length > 0 && app.removeAction(listEpisodes(lab(), frame().scenario).at(-1)!.key),
-  Replay: () => (readScreen().tuning ? app.stopComparing() : app.startTuning()),
-  Keep: () => readScreen().tuning && app.keepTuning(),
-  Without: () => app.setWithout(!readScreen().without),
-  Compare: () => (isComparing() ? app.stopComparing() : app.compareSettings()),
-  'setting of B': ({ setting: [name, value] }: Start) => isComparing() && app.setRunBParam(name, value),
-  'Keep B': () => isComparing() && app.promoteRunB(),
+  Compare: () => (readScreen().versus ? app.stopComparing() : app.compareSettings()),
+  Swap: () => app.swapRuns(),
+  Without: () => (readScreen().without ? app.stopComparing() : app.compare({ kind: 'without' })),
+  'without an action': () => app.compareWithout(listEpisodes(lab(), frame().scenario)[0]?.key ?? ''),
   'Start over': () => app.startOver(lab()),
   view: ({ view }: Start) => app.openView(lab(), readScreen().view === view ? '' : view),
   speed: () => app.setSpeed(app.state().speed === 5 ? 1 : 5),
@@ -114,8 +111,8 @@ type Gesture = keyof typeof edits | keyof typeof detours | 'Undo' | 'Redo'
 type Screen = ReturnType<typeof readScreen>
 
 const isDetour = (gesture: Gesture): gesture is keyof typeof detours => gesture in detours
-const describeRun = ({ scenario, versus, without, tuning }: Screen) =>
-  JSON.stringify([scenario, versus, without, tuning])
+const describeRun = ({ scenario, versus, without, tuning, otherRun }: Screen) =>
+  JSON.stringify([scenario, versus, without, tuning, otherRun])
 
 /** Performs gestures, and checks each Undo, Redo and detour against the screens that were seen. Returns those. */
 async function perform(start: Start, gestures: readonly Gesture[]): Promise<Screen[]> {
@@ -159,7 +156,7 @@ test.each<[string, Gesture[], number]>([
   ['a reload restores', ['reload'], sampleSize(3, 30)],
 ])('after any gestures, %s what Play showed', { timeout: 300_000 }, async (_, restoring, numRuns) => {
   // Tuning needs two gestures in a row, which chance alone would seldom draw.
-  const phrases: Gesture[][] = [...editNames.map((name) => [name]), ['setting', 'Replay'], ['Compare', 'setting of B']]
+  const phrases: Gesture[][] = [...editNames.map((name) => [name]), ['setting', 'Compare'], ['Compare', 'setting']]
   const round = fc.tuple(fc.array(fc.constantFrom(...phrases), { maxLength: 5 }), fc.constantFrom(...restoring))
   const sequence = fc.array(round, { minLength: 1, maxLength: 2 * restoring.length }).map((rounds) => rounds.flat(3))
   const property = fc.asyncProperty(
@@ -173,29 +170,29 @@ test.each<[string, Gesture[], number]>([
 })
 
 test.each<[Gesture[], Start]>([
-  [['setting', 'Replay', 'Without', 'Without', 'Undo', 'Undo'], BREAKER],
-  [['setting', 'Without', 'Replay', 'Undo'], BREAKER],
+  [['setting', 'Compare', 'Without', 'Without', 'Undo', 'Undo'], BREAKER],
+  [['setting', 'Without', 'Compare', 'Undo'], BREAKER],
   [['setting', 'Lesson and Play', 'Undo'], BREAKER],
-  [['Compare', 'setting of B', 'Keep B', 'Lesson and Play'], BREAKER],
+  [['Compare', 'setting', 'Swap', 'Lesson and Play'], BREAKER],
   [['setting', 'view', 'Lesson and Back'], BREAKER],
   [['setting', 'speed', 'Start over', 'Undo'], BREAKER],
-  [['setting', 'Replay', 'view', 'Undo'], BACKPRESSURE],
-  [['fault', 'Compare', 'setting of B', 'Undo'], BACKPRESSURE],
-  [['fault', 'setting', 'Without', 'Replay', 'Undo'], BACKPRESSURE],
+  [['setting', 'Compare', 'view', 'Undo'], BACKPRESSURE],
+  [['fault', 'Compare', 'setting', 'Undo'], BACKPRESSURE],
+  [['fault', 'setting', 'Without', 'Compare', 'Undo'], BACKPRESSURE],
 ])('%j restores what Play showed', async (gestures, start) => {
   expect(await perform(start, gestures)).toHaveLength(gestures.length + 1)
   expect(app.state().notices).toEqual([])
 })
 
 test.each<[Gesture[], Start]>([
-  [['Lesson and Play', 'Replay'], BREAKER],
-  [['reload', 'Replay'], BREAKER],
+  [['Lesson and Play', 'Compare'], BREAKER],
+  [['reload', 'Compare'], BREAKER],
   [['Without', 'Without'], BREAKER],
-  [['Compare', 'Compare'], BREAKER],
-  [['fault', 'delete an act', 'Replay'], BREAKER],
-  [['view', 'Replay'], BACKPRESSURE],
-])('only Keep replaces the user’s run, and %j returns to it', async (gestures, start) => {
-  const [, own] = await perform(start, ['setting', 'Replay', ...gestures])
+  [['without an action', 'Compare', 'Compare'], BREAKER],
+  [['fault', 'delete an act', 'Compare'], BREAKER],
+  [['view', 'Compare'], BACKPRESSURE],
+])('the run keeps its new settings when %j ends their comparison', async (gestures, start) => {
+  const [, , own] = await perform(start, ['setting', 'Compare', ...gestures])
   expect(readScreen()).toMatchObject({ scenario: own?.scenario, tuning: undefined })
 })
 
@@ -212,8 +209,8 @@ test.each<[Gesture[]]>([[[]], [['Undo', 'Redo']], [['reload']]])(
   },
 )
 
-test('Undo, and turning Replay off after a reload, return from another incident', async () => {
-  const [, own, tuned] = await perform(BREAKER, ['setting', 'Replay'])
+test('Undo, and ending the comparison after a reload, return from another incident', async () => {
+  const [, , tuned] = await perform(BREAKER, ['setting', 'Compare'])
   const incident = { ...frame().scenario, acts: [{ at: 1000, do: 'kill' }] }
   app.showIncident(incident, 6000)
   await showFrames(4)
@@ -224,17 +221,19 @@ test('Undo, and turning Replay off after a reload, return from another incident'
   await detours.reload()
   app.stopComparing()
   await showFrames(4)
-  expect(readScreen()).toEqual(own)
+  expect(readScreen()).toEqual({ ...tuned, versus: undefined, tuning: undefined })
 })
 
-test('Keep returns from another incident to the user’s own, with After’s settings', async () => {
-  await perform(BREAKER, ['setting', 'Replay'])
+test('closing returns from another incident to the user’s own, with the settings chosen meanwhile', async () => {
+  await perform(BREAKER, ['setting', 'Compare'])
   const after = frame().scenario
   app.showIncident({ ...after, acts: [{ at: 1000, do: 'burst' }] }, 6000)
   await showFrames(4)
-  app.keepTuning()
+  app.setParam('openWait', 1000)
   await showFrames(4)
-  expect(frame().scenario).toEqual(after)
+  app.stopComparing()
+  await showFrames(4)
+  expect(frame().scenario).toEqual({ ...after, params: { ...after.params, openWait: 1000 } })
 })
 
 test('several timed acts are one undo step', async () => {
@@ -253,7 +252,7 @@ test.each<[Gesture[], boolean]>([
   [['Without', 'go to 9 s'], true],
   [['play or pause'], false],
   [['Start over'], false],
-  [['setting', 'Replay'], false],
+  [['setting', 'Compare'], false],
   [['Lesson and Play'], false],
 ])('after %j, a link’s Why is still open: %s', async (gestures, isOpen) => {
   await perform({ ...BREAKER, link: `${BREAKER.link}&why=caption` }, gestures)

@@ -59,11 +59,6 @@ describe.each(BORROWERS)('while the owner is %s', (kind) => {
       expect(owner()).toBe(kind)
       expect(await readRun()).not.toEqual(own)
       await interrupt()
-      // Tune is part of what is saved, so it stays until the user turns it off.
-      if (kind === 'tune') {
-        expect(owner()).toBe('tune')
-        await act(app.stopComparing)
-      }
       await expectOwnRun(own)
     },
   )
@@ -79,32 +74,41 @@ describe.each(BORROWERS)('while the owner is %s', (kind) => {
     const own = await openOwnRun()
     await borrowers[kind]()
     await act(() => app.seek(13_000))
-    expect(owner()).toBe(kind === 'tune' ? 'tune' : 'user')
+    expect(owner()).toBe('user')
     await act(app.stopComparing)
     expect(await readRun()).toEqual({ ...own, time: 13_000 })
   })
 })
 
-test.each(['walkthrough', 'clip', 'tune', 'band'] as const)(
-  'a run that was playing resumes after the %s',
+test.each(['walkthrough', 'clip', 'band'] as const)('a run that was playing resumes after the %s', async (kind) => {
+  await openOwnRun()
+  app.play()
+  await act(await borrowers[kind]())
+  expect([owner(), app.state().playing]).toEqual(['user', true])
+})
+
+async function tune(): Promise<void> {
+  await act(app.compareSettings)
+  await act(() => app.setParam('capacity', 33))
+}
+
+test.each(['walkthrough', 'clip', 'recipe', 'band'] as const)(
+  'a comparison of settings outlasts the %s',
   async (kind) => {
     await openOwnRun()
-    app.play()
+    await tune()
     await act(await borrowers[kind]())
-    expect([owner(), app.state().playing]).toEqual(['user', true])
+    expect(app.takeSnapshot()).toMatchObject({
+      scenario: { params: { capacity: 33 } },
+      comparison: { kind: 'settings' },
+    })
   },
 )
 
-test.each(['walkthrough', 'clip', 'recipe', 'band'] as const)('Tune has the run again after the %s', async (kind) => {
-  await openOwnRun()
-  await borrowers.tune()
-  await act(await borrowers[kind]())
-  expect([owner(), app.takeSnapshot()?.scenario.params['capacity']]).toEqual(['tune', 33])
-})
-
 test('Tune returns from another incident to the user’s run, even after a reload', async () => {
-  const own = await openOwnRun()
-  await borrowers.tune()
+  await openOwnRun()
+  await tune()
+  const own = await readRun()
   await act(() => app.showIncident({ ...app.takeSnapshot()!.scenario, acts: [] }, 30_000))
   await reload()
   await act(app.stopComparing)
@@ -208,7 +212,7 @@ test('a random walk through the borrowers and interruptions loses no run', { tim
       /** Whether the user has moved the run since `own` was read. */
       let hasMoved = false
       const isInExample = () => app.takeSnapshot()?.preset === 'side-by-side'
-      const endLoan = () => act(() => owner() === 'user' || owner() === 'tune' || end())
+      const endLoan = () => act(() => owner() === 'user' || end())
       async function check(): Promise<void> {
         await endLoan()
         if (isInExample()) await leaveExample()
@@ -224,8 +228,7 @@ test('a random walk through the borrowers and interruptions loses no run', { tim
         if (step in borrowers) {
           // The page offers a borrower only while its controls are shown.
           await endLoan()
-          const needsFault = step === 'tune' || step === 'band'
-          if ((needsFault && isInExample()) || (step === 'tune' && !app.canTune(app.state()))) continue
+          if (step === 'band' && isInExample()) continue
           end = await borrowers[step as Borrower]()
           hasMoved ||= step === 'recipe'
         } else if (step in interruptions) {

@@ -13,7 +13,7 @@ import {
 import { startBaselineRun } from '../../../src/app/state/lesson/baseline-run.ts'
 import { toSharedScenario } from '../../../src/app/state/page/history.ts'
 import { takeSnapshot } from '../../../src/app/state/page/snapshot.ts'
-import { resetStudy, setWithout, stopComparing } from '../../../src/app/state/run/compare.ts'
+import { compare, resetStudy, stopComparing } from '../../../src/app/state/run/compare.ts'
 import { dragParam } from '../../../src/app/state/run/drag.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { followSlowerRun } from '../../../src/app/state/run/pace.ts'
@@ -28,8 +28,7 @@ import {
 } from '../../../src/app/state/run/run.ts'
 import { SecondaryRun } from '../../../src/app/state/run/secondary-run.ts'
 import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
-import { canTune, keepTuning, startTuning } from '../../../src/app/state/run/tuning.ts'
-import { returnToOwnRun } from '../../../src/app/state/run/tuning-exit.ts'
+import { canTune, compareSettings, swapRuns } from '../../../src/app/state/run/tuning.ts'
 import { useDrag } from '../../../src/app/state/session/dragged.ts'
 import { useOtherRun } from '../../../src/app/state/session/other-run.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
@@ -110,21 +109,19 @@ afterEach(() => {
   workerTick = 0
 })
 
-test('a replay is offered only after a fault and then a change to the mechanism', async () => {
-  await act(() => setParam('high', lowered))
-  expect(canTune(session())).toBe(false)
+test('a run has earlier settings once its mechanism has changed, with or without a fault', async () => {
   await act(() => triggerAction('stop'))
   await act(() => setParam('offered', 20))
   expect(canTune(session())).toBe(false)
-  await act(() => setParam('high', high))
+  await act(() => setParam('high', lowered))
   expect(canTune(session())).toBe(true)
   await act(() => seek(2000))
   expect(canTune(session())).toBe(false)
 })
 
-test('a slider rewrites the After run at the same instant, and leaves the Before run as it is', async () => {
+test('a slider rewrites your run at the same instant, and leaves the other run as it is', async () => {
   await breakAndChange()
-  await act(startTuning)
+  await act(compareSettings)
   expect(frame().scenario).toMatchObject({ params: { high: lowered }, acts: [{ at: 3000, do: 'stop' }] })
   play()
   await act(() => dragParam('capacity', 77))
@@ -140,7 +137,7 @@ test('a slider rewrites the After run at the same instant, and leaves the Before
 
 test('a quick drag replays its first and last values, and restores a setting that it limited on the way', async () => {
   await breakAndChange()
-  await act(startTuning)
+  await act(compareSettings)
   opens = 0
   for (const value of [low, low / 2, low, high]) dragParam('high', value)
   await advanceFrames()
@@ -154,7 +151,7 @@ test('a fault during a long replay happens at the instant that was on screen', a
   await breakAndChange()
   await act(() => triggerAction('heal'))
   await act(() => seek(200_000))
-  await act(startTuning)
+  await act(compareSettings)
   workerTick = 500
   setParam('capacity', 77)
   await advanceFrames(1)
@@ -166,39 +163,51 @@ test('a fault during a long replay happens at the instant that was on screen', a
   expect(frame().scenario.acts.at(-1)).toMatchObject({ at: 200_000, do: 'stop' })
 })
 
-test('Keep continues with the After run, Undo takes that back, and turning the replay off restores the own run', async () => {
+test('closing keeps the new settings, and Undo leads back to the run as it was', async () => {
   await breakAndChange()
   const { scenario, digest } = frame()
-  await act(startTuning)
-  await act(keepTuning)
-  expect(toSharedScenario(session())?.tuning).toBeUndefined()
+  await act(compareSettings)
+  await act(stopComparing)
+  expect(toSharedScenario(session())?.versus).toBeUndefined()
   expect(frame().scenario.params['high']).toBe(lowered)
   await act(undo)
   expect(toSharedScenario(session())).toMatchObject({ versus: { high }, tuning: 'high' })
-  await act(() => setParam('capacity', 77))
-  await act(stopComparing)
+  await act(undo)
   expect(frame()).toMatchObject({ scenario, digest })
   expect(toSharedScenario(session())?.versus).toBeUndefined()
 })
 
-test('a link opens the same comparison, and another scenario ends it', async () => {
+test('if nothing differs yet, the first drag changes your run from the start, and Swap exchanges the runs', async () => {
+  await act(compareSettings)
+  expect(toSharedScenario(session())?.versus).toEqual({})
+  await act(() => setParam('high', lowered))
+  expect(toSharedScenario(session())).toMatchObject({
+    scenario: { params: { high: lowered }, acts: [] },
+    versus: { high },
+  })
+  await act(swapRuns)
+  expect(toSharedScenario(session())).toMatchObject({ scenario: { params: { high } }, versus: { high: lowered } })
+  expect(frame().position.time).toBe(3000)
+})
+
+test('a link opens the same comparison, and closing it changes no setting', async () => {
   await breakAndChange()
-  await act(startTuning)
+  await act(compareSettings)
   const { digest } = frame()
   const read = readLink(encodeShortLink(toSharedScenario(session())!, lab), [lab])
   if (read.kind !== 'lab') throw new Error('the link is unreadable')
+  resetStudy()
   await act(() => openPreset(lab, 'play'))
-  expect(toSharedScenario(session())?.tuning).toBeUndefined()
   await act(() => {
     void openSharedScenario(lab, read.shared, { play: false })
   })
   expect(frame().digest).toBe(digest)
   expect(toSharedScenario(session())).toMatchObject({ versus: { high }, tuning: 'high' })
   await act(stopComparing)
-  expect(frame().params['high']).toBe(high)
+  expect(frame().digest).toBe(digest)
 })
 
-test('the hint leads through the experiment, Without and the replay, and starts over with the run', async () => {
+test('the hint leads through the experiment, Without and Compare settings, and starts over with the run', async () => {
   let stage: HintStage = 'experiment'
   const unsubscribe = useSession.subscribe((state) => {
     stage = nextHintStage(stage, state)
@@ -209,11 +218,11 @@ test('the hint leads through the experiment, Without and the replay, and starts 
     () => seek(15_000),
     () => setParam('slowdown', 1),
     () => seek(25_000),
-    () => setWithout(true),
-    () => setWithout(false),
+    () => compare({ kind: 'without' }),
+    stopComparing,
     () => setParam('high', lowered),
-    startTuning,
-    keepTuning,
+    compareSettings,
+    stopComparing,
     restartRun,
   ]) {
     await act(gesture)
@@ -229,8 +238,8 @@ test('the hint leads through the experiment, Without and the replay, and starts 
     'See it without backpressure',
     'Drag an action in the charts',
     'Tune Capacity',
-    'Replay your change',
-    'Keep',
+    'Compare your change',
+    undefined,
     'Why?',
     'Consumer slowdown',
   ])
@@ -279,16 +288,10 @@ test('Make it happen travels fast, and a run that is saved on the way has the us
   expect(session().travelSpeed).toBeUndefined()
 })
 
-test.each([
-  ['Keep', true, keepTuning],
-  ['Keep', false, keepTuning],
-  ['turning Replay off', true, returnToOwnRun],
-])('after %s, the run plays if it did before: %s', async (_, wasPlaying, end) => {
+test.each([true, false])('during Compare settings, the run plays if it did before: %s', async (wasPlaying) => {
   await breakAndChange()
   if (wasPlaying) play()
-  await act(startTuning)
-  expect(session().playing).toBe(false)
-  await act(end)
+  await act(compareSettings)
   await advanceFrames(30)
   expect(frame().position.time > 8000).toBe(wasPlaying)
 })

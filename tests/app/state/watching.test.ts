@@ -1,15 +1,11 @@
 import { beforeEach, expect, test } from 'vitest'
-import {
-  compareSettings,
-  selectCompared,
-  setRunBParam,
-  stopComparing,
-  useOtherRun,
-} from '../../../src/app/state/run/compare.ts'
+import { compareWith, selectCompared, setRunBParam, stopComparing } from '../../../src/app/state/run/compare.ts'
+import '../../../src/app/state/run/comparison-run.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, seek } from '../../../src/app/state/run/playback.ts'
 import { openPreset, setParam, triggerAction } from '../../../src/app/state/run/run.ts'
 import { connectSimulation } from '../../../src/app/state/run/simulation-connection.ts'
+import { useOtherRun } from '../../../src/app/state/session/other-run.ts'
 import { useSession } from '../../../src/app/state/session/session.ts'
 import { thunderingHerd as lab } from '../../../src/labs/thundering-herd/lab.ts'
 import { findMatchingPreset } from '../../../src/scenario/scenario.ts'
@@ -56,7 +52,7 @@ test('changing the observed subject preserves the position, pause point, zoom an
 })
 
 test('changing the observed subject in the second run applies to both runs', async () => {
-  compareSettings()
+  compareWith({})
   setRunBParam('watched', 7)
   await settle()
   expect(selectCompared(state())?.overrides).toEqual({})

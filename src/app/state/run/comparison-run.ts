@@ -155,7 +155,9 @@ class PairedRun {
     const previous = session.playing ? useComparison.getState().result?.account : undefined
     const account = explainComparison(resolved, this.#declared, { ...first, outcome: own }, other, previous)
     const result = { time, own, other, account, unfinished: describeUnfinished(lab, first, second) }
-    const gain = selectEnding(session)?.gain ?? findChartedGain(lab, account, own, other)
+    // Runs with other settings or actions need the room for their own charts.
+    const isOfMechanism = resolved.other.kind === 'without' || resolved.other.kind === 'restored'
+    const gain = selectEnding(session)?.gain ?? (isOfMechanism ? findChartedGain(lab, account, own, other) : undefined)
     // A chart of totals would cross the change of strategy.
     useComparison.setState({ resolved, result, gain: since > 0 ? undefined : gain })
   }

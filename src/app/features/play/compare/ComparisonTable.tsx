@@ -21,7 +21,7 @@ function describeTable(
 }
 
 /** The lab's figures for both runs at the cursor. It has every figure that a sentence about the two runs quotes. */
-export default function ComparisonTable({ showsAll = false }: { readonly showsAll?: boolean }) {
+export default function ComparisonTable({ showsAll = false }: { readonly showsAll?: boolean | undefined }) {
   const ending = useSession(selectEnding)
   const name = useComparison(selectOtherName) ?? 'other run'
   const current = describeTable(useComparison(), ending?.figures, showsAll)

@@ -3,6 +3,7 @@ import { useRef, useState } from 'react'
 import { DESIGN } from '../../../../contract/design/design-slot.ts'
 import { findTabDiagram, type ViewTab } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
+import { ShowsTotalsContext } from '../../../../view/Total.tsx'
 import { LiveDiagram } from '../../../diagram/LiveDiagram.tsx'
 import type { PhoneFigure } from '../../../state/page/panels.ts'
 import { useComparison } from '../../../state/session/other-run.ts'
@@ -53,6 +54,7 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
       ? findTabDiagram(lab, tab, frame?.params, frame?.highlight)
       : undefined,
   )
+  const isWhole = useComparison(({ resolved }) => !resolved?.since)
   const [needed, setNeeded] = useState(USUAL_DIAGRAM)
   const root = useRef<HTMLDivElement>(null)
   const figures = useRef<HTMLDivElement>(null)
@@ -96,30 +98,32 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
       style={style}
     >
       <div ref={figures} className="paired-figures" data-arrangement={arrangement}>
-        {hasPictures ? (
-          <div className="without-pictures" data-wraps={isStack}>
-            <Pair
-              own={<Picture {...picture} />}
-              other={<Picture {...picture} menu={isMenuInTitle && <OtherRunMenu lab={lab} />} />}
-            />
-          </div>
-        ) : (
-          <TabView lab={lab} tab={tab} natural={natural} offersExample />
-        )}
-        {diagram && !omitsDiagram && (
-          <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: toRem(needed.min) }}>
-            <div className="view-pane overview-diagram" data-kind="diagram">
-              <LiveDiagram
-                lab={lab}
-                name={diagram}
-                compact
-                natural={natural}
-                steady={figure !== undefined}
-                onHeights={setNeeded}
+        <ShowsTotalsContext value={isWhole}>
+          {hasPictures ? (
+            <div className="without-pictures" data-wraps={isStack}>
+              <Pair
+                own={<Picture {...picture} />}
+                other={<Picture {...picture} menu={isMenuInTitle && <OtherRunMenu lab={lab} />} />}
               />
             </div>
-          </div>
-        )}
+          ) : (
+            <TabView lab={lab} tab={tab} natural={natural} offersExample />
+          )}
+          {diagram && !omitsDiagram && (
+            <div className="tab-view without-diagram" data-natural={natural} style={{ minHeight: toRem(needed.min) }}>
+              <div className="view-pane overview-diagram" data-kind="diagram">
+                <LiveDiagram
+                  lab={lab}
+                  name={diagram}
+                  compact
+                  natural={natural}
+                  steady={figure !== undefined}
+                  onHeights={setNeeded}
+                />
+              </div>
+            </div>
+          )}
+        </ShowsTotalsContext>{' '}
       </div>
       {hasMenu && !isMenuInTitle && <OtherRunMenu lab={lab} />}
       {figure && figure !== 'results' && <ComparisonTable />}

@@ -62,7 +62,11 @@ export function PlayResults({ lab, isInStage, children }: PlayResultsProps) {
   const metrics = showsAll ? lab.metrics : (hasReference ? listFirstMetrics : listHeadlines)(lab, params)
   return (
     <div ref={results} className="play-results" data-compact={!showsAll || undefined}>
-      {isPaired ? <ComparisonTable showsAll={isExpanded} /> : <Metrics lab={{ ...lab, metrics }} asPhrases={!showsAll} />}
+      {isPaired ? (
+        <ComparisonTable showsAll={isExpanded} />
+      ) : (
+        <Metrics lab={{ ...lab, metrics }} asPhrases={!showsAll} />
+      )}
       {showsAll ? (
         <ChartArea lab={lab} Handles={BandHandles} firstScreen={firstScreen} />
       ) : (
