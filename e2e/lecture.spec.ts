@@ -54,9 +54,10 @@ const sample = sampleOf(catalog, 1)
 
 for (const lab of catalog) {
   const suite = sample.includes(lab) ? {} : release
-  test(`${lab.id}: a remote goes through the lesson and back, and every slide is legible`, suite, ({ page }) =>
-    expectLegibleBothWays(page, `/${lab.id}?slide=1`),
-  )
+  if (lab.hasLesson !== false)
+    test(`${lab.id}: a remote goes through the lesson and back, and every slide is legible`, suite, ({ page }) =>
+      expectLegibleBothWays(page, `/${lab.id}?slide=1`),
+    )
   test(`${lab.id}: a remote goes through an incident and back, and every slide is legible`, suite, ({ page }) =>
     expectLegibleBothWays(page, toIncidentLink(lab)),
   )

@@ -407,9 +407,10 @@ async function expectEachControlOnce(page: Page, lab: AnyLab, step: LessonStep):
 }
 
 /** `tests/lessons` checks the result of every step of every lab without a browser. */
-const sample = sampleOf(catalog, 3)
+const taught = catalog.filter(({ hasLesson }) => hasLesson !== false)
+const sample = sampleOf(taught, 3)
 
-for (const lab of catalog) {
+for (const lab of taught) {
   const suite = sample.includes(lab) ? {} : release
   testUncached(`${lab.id}: loads within its budget, and a goal is met on the picture`, suite, async ({ page }) => {
     const errors = collectErrors(page)
