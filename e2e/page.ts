@@ -159,7 +159,7 @@ export async function runPast(page: Page, time: number): Promise<void> {
   await runUntil(page, async () => (await clockOf(page)) > Math.max(start, time))
 }
 
-/** Presses the shortcut of Next transition until an element appears. Steps also stop at actions and new captions. */
+/** Presses the shortcut of Next transition until an element appears. */
 export async function stepUntil(page: Page, target: Locator): Promise<void> {
   const position = async (): Promise<string> => `${await clockOf(page)} ${await eventOf(page)}`
   for (let steps = 0; steps < 10 && !(await target.isVisible()); steps += 1) {

@@ -59,7 +59,7 @@ export interface Highlight {
   readonly since?: Millis
   /** Main diagram only: overrides the preset's `fault` button while this state is active. */
   readonly act?: string
-  /** Set while an incident makes this diagram the Overview's, in place of `layout.overviewDiagram`. */
+  /** The present value of the diagram's `takesOverview`. */
   readonly takesOverview?: boolean
   /** States that cannot be reached with the current settings. */
   readonly unreachable?: readonly string[]
@@ -99,6 +99,11 @@ export interface Diagram<P extends Params, World> extends Scoped {
   /** For a flowchart with several kinds of traffic: whether a part that the model's `event` took is of the kind shown. */
   readonly follows?: (params: Values<P>, part: string, event: unknown) => boolean
   readonly highlight: (world: World, params: Values<P>, now: Millis) => Highlight
+  /**
+   * Whether an incident makes this diagram the Overview's, in place of `layout.overviewDiagram`. Its highlight must say
+   * the same. Keep it cheap: stepping asks after every event.
+   */
+  readonly takesOverview?: (world: World, params: Values<P>, now: Millis) => boolean
   /**
    * Edge labels with current parameter values, by part key. Layout is computed ahead of time, so each must be about as
    * long as the declared label.

@@ -1,17 +1,22 @@
 import { LateBinding } from '../base/lazy.ts'
-import type * as Moments from './moment-search.ts'
-import type * as Steps from './step.ts'
-import type * as Transitions from './transition-search.ts'
+import type { describeStep } from './step.ts'
+import type { trackStepParts } from './step-parts.ts'
+import type { planStep } from './stepping.ts'
 
-type Stepper = Pick<typeof Moments, 'findNextMoment' | 'findPreviousMoment'> &
-  Pick<typeof Steps, 'describeStep'> &
-  Pick<typeof Transitions, 'findNextStep' | 'findPreviousStep'>
+interface Stepper {
+  readonly describeStep: typeof describeStep
+  readonly planStep: typeof planStep
+  readonly trackStepParts: typeof trackStepParts
+}
 
 export const stepper = new LateBinding<Stepper>('The script that steps through a run')
 
 /** Loads the code for stepping. It must have finished before a session gets a `step` or `transition` command. */
 export async function loadStepper(): Promise<void> {
-  const [{ findNextMoment, findPreviousMoment }, { describeStep }, { findNextStep, findPreviousStep }] =
-    await Promise.all([import('./moment-search.ts'), import('./step.ts'), import('./transition-search.ts')])
-  stepper.provide({ describeStep, findNextMoment, findNextStep, findPreviousMoment, findPreviousStep })
+  const [{ describeStep }, { planStep }, { trackStepParts }] = await Promise.all([
+    import('./step.ts'),
+    import('./stepping.ts'),
+    import('./step-parts.ts'),
+  ])
+  stepper.provide({ describeStep, planStep, trackStepParts })
 }

@@ -1,8 +1,10 @@
+import { DESIGN } from '../contract/design/design-slot.ts'
 import { findDefaultDiagram, listVisibleParts, type VisibleDiagram } from '../contract/display/visible-parts.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
 import type { Flow } from '../machine/flow.ts'
 import type { Drawable } from '../machine/part.ts'
+import type { AnySimulation } from '../sim/simulation.ts'
 
 /** The parts that the steps of a diagram consist of, by index. */
 export interface StepParts {
@@ -11,6 +13,39 @@ export interface StepParts {
   readonly drawn: ReadonlySet<number>
   /** Those that complete a step: all arrows, except in a flowchart, where a step is a whole path. */
   readonly final: ReadonlySet<number>
+  /** Whether a part that the model's `event` took belongs to the kind of traffic that a flowchart shows. */
+  readonly isFollowed: (part: number, event: unknown) => boolean
+}
+
+/** Returns the parts that are on screen at a simulation's present instant. */
+export type ShownParts = (simulation: AnySimulation) => StepParts
+
+function findOverviewDiagram(lab: AnyLab, { world, params, now }: AnySimulation): VisibleDiagram | undefined {
+  const incident = lab.diagrams.find(({ takesOverview }) => takesOverview?.(world, params as never, now))
+  return incident && lab.main !== DESIGN
+    ? { key: incident.key, compact: true }
+    : findDefaultDiagram(lab, params as ParamValues)
+}
+
+/**
+ * Follows the diagram that is visible at `start`. The Overview's changes with the settings and during an incident, unless
+ * it `isFixed`, as in a lesson.
+ */
+export function trackStepParts(
+  lab: AnyLab,
+  start: AnySimulation,
+  visible: VisibleDiagram | undefined,
+  isFixed = false,
+): ShownParts {
+  const isOverview = !isFixed && (!visible || (visible.compact && visible.key === findOverviewDiagram(lab, start)?.key))
+  let latest: { readonly params: unknown; readonly key: string | undefined; readonly parts: StepParts } | undefined
+  return (simulation) => {
+    const { params } = simulation
+    const diagram = isOverview ? findOverviewDiagram(lab, simulation) : visible
+    if (!latest || latest.params !== params || latest.key !== diagram?.key)
+      latest = { params, key: diagram?.key, parts: listStepParts(lab, params as ParamValues, diagram) }
+    return latest.parts
+  }
 }
 
 /** Returns the parts of the visible diagram or, if there is none, of the Overview's. */
@@ -19,10 +54,16 @@ export function listStepParts(lab: AnyLab, params: ParamValues, visible: Visible
   const indices = new Map(lab.partRegistry.names.map((name, index) => [name, index]))
   const names = listVisibleParts(lab, params, diagram)
   const drawable: Drawable | undefined = diagram && lab.partRegistry.diagrams[diagram.key]
-  const isFinal = (name: string): boolean =>
-    drawable?.kind !== 'flow' || endsPath(drawable as Flow, name.slice(diagram!.key.length + 1))
+  const keyOf = (name: string): string => name.slice(diagram!.key.length + 1)
+  const isFinal = (name: string): boolean => drawable?.kind !== 'flow' || endsPath(drawable as Flow, keyOf(name))
+  const follows = lab.diagrams.find(({ key }) => key === diagram?.key)?.follows
   const toIndices = (parts: readonly string[]): ReadonlySet<number> => new Set(parts.map((name) => indices.get(name)!))
-  return { diagram, drawn: toIndices(names), final: toIndices(names.filter(isFinal)) }
+  return {
+    diagram,
+    drawn: toIndices(names),
+    final: toIndices(names.filter(isFinal)),
+    isFollowed: (part, event) => follows?.(params as never, keyOf(lab.partRegistry.names[part]!), event) ?? true,
+  }
 }
 
 /** Whether an edge leads to an outcome. A data store is none, and in a flowchart without outcomes every edge is a step. */

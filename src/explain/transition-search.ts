@@ -3,7 +3,7 @@ import type { Budget } from '../sim/budget.ts'
 import type { Observer, Position } from '../sim/model.ts'
 import type { AnySeekableRun } from '../sim/seekable-run.ts'
 import type { AnySimulation } from '../sim/simulation.ts'
-import type { StepParts } from './step-parts.ts'
+import type { ShownParts, StepParts } from './step-parts.ts'
 
 /** The search for the next step ends after this much virtual time. */
 const MAX_LOOKAHEAD_TIME: Millis = 3_600_000
@@ -23,6 +23,7 @@ interface Stop {
   readonly position: Position
   /** The parts that it took. Two steps with the same parts are repeats. */
   readonly signature: string
+  readonly diagram: StepParts['diagram']
 }
 
 /** Where a search for a step ended. */
@@ -32,50 +33,60 @@ export interface SearchResult {
   readonly position: Position
   /** The number of repeats that were passed over. */
   readonly skipped: number
+  /** Going forward: the diagram that is on screen there. */
+  readonly diagram?: StepParts['diagram']
 }
 
 /** Returns an observer that reports each event that completes a step. */
-function watchSteps(copy: AnySimulation, { drawn, final }: StepParts, onStop: (stop: Stop) => void): Observer<unknown> {
-  let taken: number[] = []
+function watchSteps(copy: AnySimulation, shown: ShownParts, onStop: (stop: Stop) => void): Observer<unknown> {
+  const taken: number[] = []
+  let modelEvent: unknown
   return {
+    handling(_number, _now, _cause, event) {
+      modelEvent = event
+    },
     onPart(part) {
-      if (drawn.has(part) && !taken.includes(part)) taken.push(part)
+      if (!taken.includes(part)) taken.push(part)
     },
     handled() {
       if (taken.length === 0) return
-      if (taken.some((part) => final.has(part))) onStop({ position: copy.position, signature: taken.toSorted().join() })
-      taken = []
+      const { diagram, drawn, final, isFollowed } = shown(copy)
+      if (taken.some((part) => final.has(part) && isFollowed(part, modelEvent)))
+        onStop({ position: copy.position, signature: toSignature(taken.filter((part) => drawn.has(part))), diagram })
+      taken.length = 0
     },
   }
 }
 
+const toSignature = (parts: readonly number[]): string => parts.toSorted().join()
+
 /** Returns the signature of the step at which the run is paused, if it is at one. */
-function findCurrentSignature({ tally, number, now }: AnySimulation, { drawn, final }: StepParts): string | undefined {
+export function findSignature({ tally, number, now }: AnySimulation, { drawn, final }: StepParts): string | undefined {
   const taken = [...drawn].filter((part) => tally.lastEvent[part] === number && tally.lastTime[part] === now)
-  return taken.some((part) => final.has(part)) ? taken.toSorted().join() : undefined
+  return taken.some((part) => final.has(part)) ? toSignature(taken) : undefined
 }
 
 /** Finds the next step. Repeats of the current one are passed over for `reach` of virtual time. */
 export function* findNextStep(
   run: AnySeekableRun,
-  parts: StepParts,
+  shown: ShownParts,
   reach: Millis,
   budget: Budget,
 ): Search<SearchResult> {
   const from = run.simulation.position
-  const current = reach > 0 ? findCurrentSignature(run.simulation, parts) : undefined
+  const current = reach > 0 ? findSignature(run.simulation, shown(run.simulation)) : undefined
   const copy = yield* copyAt(run, from.event, budget)
-  let firstRepeat: Position | undefined
+  let firstRepeat: Stop | undefined
   let skipped = 0
   let isOver = false
-  let different: Position | undefined
-  copy.observer = watchSteps(copy, parts, ({ position, signature }) => {
-    const isRepeat = signature === current
+  let different: Stop | undefined
+  copy.observer = watchSteps(copy, shown, (stop) => {
+    const isRepeat = stop.signature === current
     if (isRepeat) {
-      firstRepeat ??= position
+      firstRepeat ??= stop
       skipped += 1
-    } else different = position
-    isOver = !isRepeat || position.time > from.time + reach
+    } else different = stop
+    isOver = !isRepeat || stop.position.time > from.time + reach
     if (isOver) copy.stop()
   })
   const last = { time: from.time + MAX_LOOKAHEAD_TIME, event: from.event + MAX_LOOKAHEAD_EVENTS }
@@ -90,48 +101,42 @@ export function* findNextStep(
       yield Math.max((copy.now - from.time) / MAX_LOOKAHEAD_TIME, (copy.number - from.event) / MAX_LOOKAHEAD_EVENTS)
   }
   // Stepping to a failure of the user's code reports it.
-  if (different || copy.halted) return { found: 'step', position: different ?? copy.position, skipped }
-  return { found: firstRepeat ? 'repeat' : 'nothing', position: firstRepeat ?? copy.position, skipped: 0 }
+  if (different || copy.halted) return { found: 'step', position: copy.position, ...different, skipped }
+  return { found: firstRepeat ? 'repeat' : 'nothing', position: copy.position, ...firstRepeat, skipped: 0 }
 }
 
 /** Finds the previous step. Repeats of the current one are passed over for `reach` of virtual time. */
 export function* findPreviousStep(
   run: AnySeekableRun,
-  parts: StepParts,
+  shown: ShownParts,
   reach: Millis,
   budget: Budget,
 ): Search<SearchResult> {
   const here = run.simulation.position
-  const current = findCurrentSignature(run.simulation, parts)
-  if (current === undefined) return toResult(findLatest(run.simulation, parts), here)
-  const copy = run.replay(Math.max(0, here.event - (reach > 0 ? MAX_LOOKBACK_EVENTS : 1)))
-  const stops: Stop[] = []
-  copy.observer = watchSteps(copy, parts, (stop) => {
-    if (here.time - stop.position.time < reach) stops.push(stop)
-  })
-  while (copy.advance({ time: here.time, event: here.event - 1 }, budget) === 'behind') yield 0
+  const current = findSignature(run.simulation, shown(run.simulation))
+  const latest: Stop[] = []
+  for (let last = here.event - (current === undefined ? 0 : 1); last > 0 && latest.length === 0; ) {
+    const copy = run.replay(Math.max(0, last - (reach > 0 && current !== undefined ? MAX_LOOKBACK_EVENTS : 1)))
+    const end = { time: here.time, event: last }
+    // If these events hold no step, the search continues where one of the diagram's arrows last fired.
+    last = findLatestEvent(copy, shown(copy))
+    copy.observer = watchSteps(copy, shown, (stop) => latest.push(stop))
+    while (copy.advance(end, budget) === 'behind') yield 0
+  }
+  const nearest = latest.at(-1)
+  if (!nearest) return { found: 'nothing', position: here, skipped: 0 }
+  const stops = latest.filter(({ position }) => current !== undefined && here.time - position.time < reach)
   const different = stops.findLastIndex(({ signature }) => signature !== current)
-  if (different < 0) return toResult(findLatest(copy, parts), here)
+  if (different < 0)
+    return { found: nearest.signature === current ? 'repeat' : 'step', position: nearest.position, skipped: 0 }
   // Next transition stops at the first of a series of repeats, so going back does too.
   const { signature } = stops[different]!
   const first = stops.findLastIndex((stop, index) => index < different && stop.signature !== signature) + 1
   return { found: 'step', position: stops[first]!.position, skipped: stops.length - 1 - first }
 }
 
-const toResult = (position: Position | undefined, here: Position): SearchResult => ({
-  found: position ? 'step' : 'nothing',
-  position: position ?? here,
-  skipped: 0,
-})
-
-function findLatest({ tally }: AnySimulation, { final }: StepParts): Position | undefined {
-  let latest: Position | undefined
-  for (const part of final) {
-    const event = tally.lastEvent[part] ?? 0
-    if (event > (latest?.event ?? 0)) latest = { time: tally.lastTime[part] ?? 0, event }
-  }
-  return latest
-}
+const findLatestEvent = ({ tally }: AnySimulation, { final }: StepParts): number =>
+  [...final].reduce((latest, part) => Math.max(latest, tally.lastEvent[part] ?? 0), 0)
 
 /** Returns a copy of the run at an event that it has passed. */
 export function* copyAt(run: AnySeekableRun, event: number, budget: Budget): Search<AnySimulation> {

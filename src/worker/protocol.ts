@@ -78,16 +78,13 @@ export type Command =
       /** Whether this is playback, which keeps a caption until it is read. By default, a move to a time without `jump` is. */
       readonly holdsCaption?: boolean
     }
-  /**
-   * Moves to the next transition of the visible diagram or moment of the run or, with `back`, the previous one. Stays
-   * if there is none.
-   */
+  /** Moves to the next transition of the visible diagram or, with `back`, the previous one. Stays if there is none. */
   | {
       readonly kind: 'transition'
       readonly budget: Millis
       readonly back?: boolean
       readonly diagram?: VisibleDiagram | undefined
-      /** For a lesson: stops at every transition, including repeats of the current one, and at nothing else. */
+      /** For a lesson: stops at every transition, including repeats of the current one. */
       readonly stopsAtRepeats?: boolean
     }
   /** Goes to a moment of the run. Frames carry it until the run moves. */
@@ -237,6 +234,8 @@ export interface StopReason {
   readonly stays?: true
   /** Set if a fault would give the diagram something new to show. */
   readonly offersFault?: true
+  /** With `offersFault`: that diagram. */
+  readonly diagram?: VisibleDiagram | undefined
   /** The line at which the user's code failed, if it is known. */
   readonly line?: number | undefined
 }
@@ -304,7 +303,7 @@ export interface Frame {
   readonly captionAt?: Millis
   /** The step at which the run is paused, after a `transition` or `step` command. */
   readonly step?: Step
-  /** The moment at which the run is paused, after a `transition` or `moment` command. */
+  /** The moment at which the run is paused, after a `moment` command. */
   readonly moment?: Moment
   /** When the latest incident began. In responses to `act` and `cancel` that have `detail`. */
   readonly incidentStart?: Millis

@@ -1,9 +1,8 @@
-import { formatDuration, formatNumber, formatTimestamp, type Millis } from '../base/units.ts'
+import { formatNumber, formatTimestamp, type Millis } from '../base/units.ts'
 import { labOf, specOf } from '../contract/derive.ts'
 import type { VisibleDiagram } from '../contract/display/visible-parts.ts'
 import type { AnyLab } from '../contract/lab.ts'
-import type { Param, ParamValues } from '../contract/param.ts'
-import { playSpeedOf } from '../contract/play.ts'
+import type { Param } from '../contract/param.ts'
 import type { PlannedAct } from '../contract/preset.ts'
 import { formatStepResult, type Step } from '../contract/step.ts'
 import { asSystem, isSystem } from '../contract/system/lab.ts'
@@ -13,8 +12,7 @@ import { findIncidentSpan } from '../explain/account/span.ts'
 import { readCaption } from '../explain/caption.ts'
 import type { RecordedRun } from '../explain/moment-search.ts'
 import { stepper } from '../explain/step-loader.ts'
-import { listStepParts, type StepParts } from '../explain/step-parts.ts'
-import type { SearchResult } from '../explain/transition-search.ts'
+import type { StepParts } from '../explain/step-parts.ts'
 import { explainer } from '../explain/why-loader.ts'
 import { stepsToPosition } from '../scenario/position.ts'
 import { simulationSetup, toIntervention, toInterventions } from '../scenario/run.ts'
@@ -39,25 +37,6 @@ const START: Position = { time: 0, event: 0 }
 const staysBecause = (what: string): CommandOutcome => ({ digest: false, stop: { by: 'limit', what, stays: true } })
 
 const NOTHING_LEFT = 'This run has no more scheduled events.'
-
-const noPreviousStep = staysBecause('No previous transition. This diagram took none earlier in the run.')
-
-const needsFault = (what: string): StopReason => ({ by: 'limit', what, stays: true, offersFault: true })
-
-const noNextStep = (searched: Millis): CommandOutcome => ({
-  digest: false,
-  stop: needsFault(
-    `No next transition. This diagram takes none in the next ${formatDuration(searched)} of simulated time. ` +
-      'Change a setting or inject a fault to cause one.',
-  ),
-})
-
-const onlyRepeats = needsFault(
-  'The next steps only repeat this one. Change a setting or inject a fault to see another.',
-)
-
-/** Repeats of a step are passed over for this much playback at Play's speed. */
-const REPEAT_REACH: Millis = 60_000
 
 const findingCause: CommandProgress = { what: 'Looking for the setting that makes this run too large' }
 
@@ -138,7 +117,7 @@ export class Session {
         return this.#begin(this.#toMoment(command.moment))
       case 'step':
         if (this.#showsTraffic(command.diagram)) return { digest: true }
-        return this.#ask('step', this.#tellStep(command.diagram, this.#currentStep?.skipped))
+        return this.#ask('step', this.#tellStep(this.#stepParts(command.diagram), this.#currentStep?.skipped))
       case 'act':
         return this.#act(command.act, command.grid)
       case 'breakpoints':
@@ -275,42 +254,39 @@ export class Session {
 
   #stepParts(diagram: VisibleDiagram | undefined): StepParts {
     const { lab, run } = this.#current
-    return listStepParts(lab, run.simulation.params as ParamValues, diagram)
+    return stepper.value.trackStepParts(lab, run.simulation, diagram)(run.simulation)
   }
 
-  *#toTransition({ back, diagram, stopsAtRepeats }: Extract<Command, { kind: 'transition' }>): Work {
+  *#toTransition(command: Extract<Command, { kind: 'transition' }>): Work {
+    const { back, diagram } = command
     const { lab, run } = this.#current
     const { simulation } = run
-    if (!back && simulation.next === Infinity) return { digest: false, stop: needsFault(NOTHING_LEFT) }
     const from = simulation.position
-    const reach = stopsAtRepeats ? 0 : REPEAT_REACH * playSpeedOf(lab)
-    const { findNextStep, findPreviousStep } = stepper.value
-    const search = (back ? findPreviousStep : findNextStep)(run, this.#stepParts(diagram), reach, this.#budget)
-    const result = yield* mapProgress(search, findingTransition)
-    const moment = stopsAtRepeats ? undefined : yield* this.#findMoment(result, back === true)
-    if (result.found === 'nothing' && !moment)
-      return back ? noPreviousStep : noNextStep(result.position.time - from.time)
-    const isSooner = moment !== undefined && !isSamePosition(moment.position, result.position)
-    const { found, position, skipped } = isSooner ? { found: 'step', position: moment.position, skipped: 0 } : result
-    if (!back && skipped > 0 && !this.#currentStep) yield* this.#tellStep(diagram, undefined)
+    const shown = stepper.value.trackStepParts(lab, simulation, diagram, command.stopsAtRepeats)
+    // A path that is not told is no step, so the nearest one is no repeat.
+    const request = this.#showsTraffic(diagram) ? { back, stopsAtRepeats: true } : command
+    const { notice, position, skipped } =
+      !back && simulation.next === Infinity
+        ? { notice: NOTHING_LEFT, position: undefined, skipped: 0 }
+        : yield* mapProgress(stepper.value.planStep(lab, run, shown, request, this.#budget), findingTransition)
+    const toStop = (what: string): StopReason => ({
+      by: 'limit',
+      what,
+      stays: true,
+      ...(!back && { offersFault: true, diagram: shown(simulation).diagram }),
+    })
+    const needsStep = position ? !back && skipped > 0 : request === command
+    if (needsStep && !this.#currentStep) yield* this.#tellStep(shown(simulation), undefined)
+    if (!position) return { digest: false, stop: toStop(notice!) }
     const left = back ? undefined : this.#currentStep
     const repeats = skipped > 0 ? { count: skipped, of: left && formatStepResult(left) } : undefined
     if (back) yield* this.#seek(position)
     while (!back && this.#play(position) === 'behind') {
       yield { what: 'Advancing to the next transition', share: progressRatio(from, simulation.position, position) }
     }
-    const done = yield* this.#finish({ digest: true, ...(found === 'repeat' && { stop: onlyRepeats }) })
-    yield* this.#tellStep(diagram, simulation.number === position.event ? repeats : undefined)
-    // Where the diagram has an arrow, the step tells it.
-    this.#moment = this.#currentStep ? undefined : moment
+    const done = yield* this.#finish({ digest: true, ...(notice && { stop: toStop(notice) }) })
+    yield* this.#tellStep(shown(simulation), simulation.number === position.event ? repeats : undefined)
     return done
-  }
-
-  /** Finds the nearest moment on the way to the result of a search for a step. */
-  *#findMoment({ found, position }: SearchResult, back: boolean): Generator<CommandProgress, Moment | undefined> {
-    const { findNextMoment, findPreviousMoment } = stepper.value
-    if (back) return findPreviousMoment(this.#recorded, found === 'nothing' ? START : position)
-    return yield* mapProgress(findNextMoment(this.#recorded, position), findingTransition)
   }
 
   *#toMoment(moment: Moment): Work {
@@ -335,10 +311,10 @@ export class Session {
     return { ...recorded, run }
   }
 
-  *#tellStep(diagram: VisibleDiagram | undefined, skipped: Step['skipped']): Work {
+  *#tellStep(parts: StepParts, skipped: Step['skipped']): Work {
     const { lab, run } = this.#current
     const { describeStep } = stepper.value
-    const step = yield* mapProgress(describeStep(lab, run, this.#stepParts(diagram), this.#budget), findingTransition)
+    const step = yield* mapProgress(describeStep(lab, run, parts, this.#budget), findingTransition)
     this.#step = step && skipped ? { ...step, skipped } : step
     return { digest: true }
   }

@@ -3,6 +3,7 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import { templateLab } from '../tooling/lab-template/lab.ts'
 import { facts } from '../tooling/lab-template-facts.ts'
 import type { RuleViolationCase } from './broken.ts'
+import { playableToyLab } from './broken-play.ts'
 
 const IN_PLAY = 'captions in Play have the run’s figures and do not hide harm'
 const IN_PRESETS = 'captions of presets and under random settings have the run’s figures and do not hide harm'
@@ -45,6 +46,18 @@ const cases: readonly RuleViolationCase[] = [
     rule: 'captions in Play keep their kind long enough to be read',
     message: /captions last less than 1.5 s/,
     lab: withCaption(({ world }) => say('It changes.', {}, world.state)),
+  },
+  {
+    rule: 'stepping stops only where a drawn arrow fires, and Previous transition undoes Next transition',
+    message: /is not drawn/,
+    // Its highlight does not tell the page that the second diagram takes the Overview.
+    lab: {
+      ...playableToyLab,
+      diagrams: playableToyLab.diagrams.map((diagram, index) => ({
+        ...diagram,
+        takesOverview: (_world: unknown, _params: unknown, now: number) => index > 0 && now > 2301,
+      })),
+    },
   },
   { rule: STEPS, message: /its reason is a formula/, lab: withReason('4 ≥ 4') },
   { rule: STEPS, message: /above 80%/, lab: withReason('The load is 80%, above 80%.') },

@@ -189,24 +189,6 @@ test('the list is the same after a rewind, a live action and in JSON', async () 
   expect(JSON.parse(stdout).moments).toEqual(linked.map(({ position, text }) => ({ at: position.time, text })))
 })
 
-test('stepping stops at every moment in both directions, also at a rejected write, which has no arrow', () => {
-  const wanted = momentsOf(openPlay(distributedLock, pause, 20_000))
-  expect(wanted.map(({ part }) => part)).toContain('storage.rejects')
-  const session = openPlay(distributedLock, pause, 2900)
-  const walk = (back: boolean, isDone: (time: number) => boolean) => {
-    const stops = [session.handle({ id: 0, kind: 'transition', back, budget: Infinity })]
-    while (!isDone(stops.at(-1)!.position.time))
-      stops.push(session.handle({ id: 0, kind: 'transition', back, budget: Infinity }))
-    return stops
-  }
-  for (const stops of [walk(false, (time) => time > 18_000), walk(true, (time) => time < 3000)]) {
-    expect(stops.map(({ position }) => position)).toEqual(
-      expect.arrayContaining(wanted.map(({ position }) => position)),
-    )
-    expect(stops.find(({ moment }) => moment?.part === 'storage.rejects')?.moment?.text).toContain('rejected')
-  }
-})
-
 test('pressing a moment goes there, and Why explains its event', () => {
   const session = openPlay(distributedLock, pause, 20_000)
   const moment = momentsOf(session).find(({ part }) => part === 'storage.rejects')!

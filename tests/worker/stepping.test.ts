@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest'
 import type { VisibleDiagram } from '../../src/contract/display/visible-parts.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
+import { gossip } from '../../src/labs/gossip/lab.ts'
+import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import type { Frame } from '../../src/worker/protocol.ts'
 import { Session } from '../../src/worker/session.ts'
@@ -19,8 +23,8 @@ const stateOf = (frame: Frame): string | undefined => frame.highlight[key]?.curr
 
 test('Next transition skips nested transitions unless the diagram draws them', () => {
   const step = openedAt(1000)
-  const steps = Array.from({ length: 6 }, () => step(false)).filter(({ moment }) => !moment)
-  expect(steps.slice(0, 2).map(stateOf)).toEqual(['open', 'halfOpen'])
+  const steps = [step(false), step(false)]
+  expect(steps.map(stateOf)).toEqual(['open', 'halfOpen'])
   const nested = openedAt(1000)(false, { key, compact: false })
   expect(stateOf(nested)).toBe('closed')
   expect(nested.position.time).toBeLessThan(2000)
@@ -40,7 +44,7 @@ test.each([true, false])('Previous transition retraces Next transition (compact:
 
 test('between transitions, Previous transition goes to the latest one', () => {
   const step = openedAt(1000)
-  const opening = Array.from({ length: 4 }, () => step(false)).find((frame) => frame.step)!.position
+  const opening = step(false).position
   expect(openedAt(opening.time + 500)(true).position).toEqual(opening)
 })
 
@@ -67,4 +71,43 @@ test('the frame that describes a step keeps the paused run’s digest', () => {
   session.handle({ id: 0, kind: 'open', scenario: presetScenario(circuitBreaker, 'outage'), position })
   const { digest } = session.handle({ id: 0, kind: 'inspect' })
   expect(session.handle({ id: 0, kind: 'step', diagram: overview })).toHaveProperty('digest', digest)
+})
+
+function openPlay(lab: AnyLab, acts: readonly PlannedAct[], time: number) {
+  const session = new Session([lab], () => 0)
+  const scenario = { ...presetScenario(lab, 'play'), acts }
+  session.handle({ id: 0, kind: 'open', scenario, position: { time, event: Infinity } })
+  const press = (back = false): Frame => session.handle({ id: 0, kind: 'transition', back, budget: Infinity })
+  const findWay = ({ step, stop }: Frame) => {
+    const target = {
+      diagram: stop!.diagram!,
+      kind: 'step',
+      key: '',
+      except: step?.arrows.map(({ key }) => key),
+    } as const
+    return session.handle({ id: 0, kind: 'recipe', search: 1, target, budget: Infinity }).recipe?.result?.text
+  }
+  return { press, findWay }
+}
+
+test('once a crashed node is dead to all, the clock stays, and Make it happen finds a way on', () => {
+  const { press, findWay } = openPlay(gossip, [{ at: 5000, do: 'crash' }], 20_000)
+  const frame = press()
+  expect([frame.position.time, frame.stop?.what]).toEqual([20_000, expect.stringContaining('No next transition')])
+  expect(findWay(frame)).toMatch(/^Press \*\*/)
+})
+
+test('stepping follows the Overview when an incident changes its diagram', () => {
+  const { press } = openPlay(gossip, [{ at: 5000, do: 'crash' }], 4900)
+  expect([press().step?.diagram, press(true).step?.diagram]).toEqual(['members', 'rumor'])
+})
+
+test('a flowchart whose paths all repeat keeps the clock, unless a later action brings another path', () => {
+  const { press, findWay } = openPlay(rateLimiting, [], 1100)
+  const { position } = press()
+  for (const back of [true, false]) expect(press(back)).toMatchObject({ position, stop: { stays: true } })
+  expect(findWay(press())).toMatch(/^(Press|Set) \*\*/)
+  const later = openPlay(rateLimiting, [{ at: 200_000, do: 'burst' }], 1100)
+  later.press()
+  expect(later.press().position.time).toBe(200_000)
 })

@@ -170,6 +170,7 @@ export function* findRecipe(recorded: RecordedRun, question: RecipeQuestion): Se
   if (recipe) return recipe
   const isCutShort = trials.isOutOfTime
   const text = isCutShort ? OUT_OF_TIME : NO_WAY
-  const scenario = yield* findScenario(present, question.target, recorded.budget)
+  const { target } = question
+  const scenario = target.kind === 'step' ? undefined : yield* findScenario(present, target, recorded.budget)
   return scenario ? { ...scenario, text: `${text} ${scenario.text}`, isCutShort } : { kind: 'none', text, isCutShort }
 }

@@ -4,6 +4,7 @@ import type { ParamValues } from '../../contract/param.ts'
 import type { Flow } from '../../machine/flow.ts'
 import { type Machine, topLevelState } from '../../machine/machine.ts'
 import type { Simulation } from '../../sim/simulation.ts'
+import { trackStepParts } from '../step-parts.ts'
 import type { Arrival, RecipeTarget } from './types.ts'
 
 export type AnySimulation = Simulation<unknown, unknown, unknown>
@@ -50,8 +51,27 @@ export function staysVisible(lab: AnyLab, { diagram }: RecipeTarget, before: Par
   return lab.layout.inactive?.[diagram.key]?.when(after as never) !== true
 }
 
+function watchSteps(lab: AnyLab, { diagram, except = [] }: RecipeTarget, simulation: AnySimulation): Arrivals {
+  const shown = trackStepParts(lab, simulation, diagram)
+  const { names } = lab.partRegistry
+  const excluded = except.map((key) => names.indexOf(`${diagram.key}.${key}`))
+  const arrivals: Arrivals = {}
+  const taken: number[] = []
+  simulation.observer = {
+    onPart: (part) => void taken.push(part),
+    handled() {
+      const part = taken.splice(0).find((each) => !excluded.includes(each) && shown(simulation).final.has(each))
+      if (part === undefined) return
+      arrivals.exact = { position: simulation.position, part: names[part]! }
+      simulation.stop()
+    },
+  }
+  return arrivals
+}
+
 /** Makes a simulation stop after the event that reaches the target. The result is filled in as it advances. */
 export function watchTarget(lab: AnyLab, target: RecipeTarget, simulation: AnySimulation): Arrivals {
+  if (target.kind === 'step') return watchSteps(lab, target, simulation)
   const name = target.diagram.key
   const definition: Machine | Flow = lab.partRegistry.diagrams[name]
   const diagram = lab.diagrams.find(({ key }) => key === name)

@@ -6,9 +6,11 @@ import type { Position } from '../../sim/model.ts'
 /** An arrow or a state of a diagram, which the user wants to reach. */
 export interface RecipeTarget {
   readonly diagram: VisibleDiagram
-  readonly kind: 'part' | 'state'
-  /** The key within the diagram. */
+  /** `step` is any arrow at which stepping stops, apart from those in `except`. */
+  readonly kind: 'part' | 'state' | 'step'
+  /** The key within the diagram. It is empty for a `step`. */
   readonly key: string
+  readonly except?: readonly string[] | undefined
   /** Selects one arrow of a transition that has several source states. */
   readonly from?: string | undefined
 }

@@ -11,7 +11,7 @@ async function loadPage() {
   frames.length = 0
   return {
     ...(await page((call) => void frames.push(call))),
-    ...(await import('../../../src/app/features/play/inspect/recipe.ts')),
+    ...(await import('../../../src/app/state/run/recipe.ts')),
     ...(await import('../../../src/app/features/play/plan/episode-drag.ts')),
     ...(await import('../../../src/app/features/sharing/capture/clip-ending.ts')),
     ...(await import('../../../src/app/features/sharing/present/present-run.ts')),

@@ -1,6 +1,5 @@
 import '../../load-on-demand.ts'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { followRecipe } from '../../../src/app/features/play/inspect/recipe.ts'
 import { describeDesignHint } from '../../../src/app/features/play/summary/design-hint.ts'
 import {
   describeHint,
@@ -18,6 +17,7 @@ import { dragParam } from '../../../src/app/state/run/drag.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { followSlowerRun } from '../../../src/app/state/run/pace.ts'
 import { pause, play, seek } from '../../../src/app/state/run/playback.ts'
+import { followRecipe } from '../../../src/app/state/run/recipe.ts'
 import {
   openPreset,
   openSharedScenario,

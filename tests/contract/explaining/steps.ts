@@ -1,6 +1,12 @@
-import { isTabInactive, listViewTabs } from '../../../src/contract/display/layout.ts'
+import {
+  findOverviewTab,
+  findTabDiagram,
+  isTabInactive,
+  listViewTabs,
+  type ViewTab,
+} from '../../../src/contract/display/layout.ts'
 import { formatGuard } from '../../../src/contract/display/text.ts'
-import type { VisibleDiagram } from '../../../src/contract/display/visible-parts.ts'
+import { listVisibleParts, type VisibleDiagram } from '../../../src/contract/display/visible-parts.ts'
 import type { AnyLab } from '../../../src/contract/lab.ts'
 import type { ParamValues } from '../../../src/contract/param.ts'
 import { formatStepTitle, type Step } from '../../../src/contract/step.ts'
@@ -9,14 +15,15 @@ import type { Flow } from '../../../src/machine/flow.ts'
 import type { Machine } from '../../../src/machine/machine.ts'
 import type { Sequence } from '../../../src/machine/sequence.ts'
 import type { Scenario } from '../../../src/scenario/scenario.ts'
+import type { Frame } from '../../../src/worker/protocol.ts'
 import { Session } from '../../../src/worker/session.ts'
-import { sampleSize } from '../../sample.ts'
+import { SEED, sampleSize } from '../../sample.ts'
 import { findTextFaults } from '../captions/figures.ts'
 import { virtualTime } from '../play-session.ts'
 import type { ContractRule } from '../rule.ts'
 import { presetsOf, startRun } from '../running.ts'
 import { findFalseComparisons } from './comparisons.ts'
-import { linkTo, listGestureStories, listOptionStories, STORY_LENGTH } from './stories.ts'
+import { ACTS_AT, linkTo, listGestureStories, listOptionStories, STORY_LENGTH } from './stories.ts'
 
 const MAX_EVENTS = 15_000
 /** Each arrow is checked in this many runs. */
@@ -87,6 +94,57 @@ export const listSteppedRuns = (lab: AnyLab) => [
   ...presetsOf(lab).map(({ scenario }) => ({ scenario, until: Infinity })),
 ]
 
+/** The presses of Next transition in one walk, and the runs in which each view is walked. */
+const PRESSES = 5
+const WALKS = sampleSize(1, 8)
+
+/** Returns the diagram that a tab shows in a frame. */
+function findShown(lab: AnyLab, tab: ViewTab, { highlight, params }: Frame): VisibleDiagram | undefined {
+  const key = findTabDiagram(lab, tab, params, highlight)
+  return key === undefined || isTabInactive(lab, tab.key, params)
+    ? undefined
+    : { key, compact: tab.kind === 'overview' }
+}
+
+function* findStopFaults(lab: AnyLab, tab: ViewTab, frame: Frame): Generator<string> {
+  const { step, params, position, lastEvent } = frame
+  const shown = findShown(lab, tab, frame) ?? findShown(lab, findOverviewTab(lab), frame)!
+  const drawn = listVisibleParts(lab, params, shown)
+  const named = step?.arrows.map(({ key }) => `${step.diagram}.${key}`) ?? []
+  const hasFired = (name: string): boolean => lastEvent[lab.partRegistry.names.indexOf(name)] === position.event
+  if (!named.some(hasFired)) yield 'the caption names no arrow that has just fired'
+  for (const name of named) if (!drawn.includes(name)) yield `${name} is not drawn`
+}
+
+/** Presses Next transition from just after a run's first action, and then Previous transition as often. */
+function* walk(lab: AnyLab, scenario: Scenario, tab: ViewTab): Generator<string> {
+  const session = new Session([lab], () => 0)
+  const open = (position: Frame['position']): Frame => session.handle({ id: 0, kind: 'open', scenario, position })
+  let frame = open({ time: virtualTime(lab, ACTS_AT), event: Infinity })
+  const faults: string[] = []
+  const report = (fault: string): number =>
+    faults.push(`${tab.label}: ${fault} in ${linkTo(lab, scenario, frame.position)}`)
+  /** Returns whether the run moved. */
+  const press = (back: boolean): boolean => {
+    const before = frame.position
+    frame = session.handle({ id: 0, kind: 'transition', back, diagram: findShown(lab, tab, frame), budget: Infinity })
+    const hasMoved = frame.position.event !== before.event || frame.position.time !== before.time
+    if (hasMoved) for (const fault of findStopFaults(lab, tab, frame)) report(fault)
+    else if (!frame.stop?.stays) report('the run stayed without saying so')
+    return hasMoved
+  }
+  const stops: Frame['position'][] = []
+  // A violated invariant pauses the run on the way, as a breakpoint does.
+  while (stops.length < PRESSES && press(false) && frame.stop?.by !== 'violation') stops.push(frame.position)
+  if (frame.stop?.by === 'violation') return yield* faults
+  for (const { event } of stops.toReversed().slice(1))
+    if (!press(true) || frame.position.event !== event) report('Previous transition did not undo Next transition')
+  // A run that a link has opened knows no earlier presses.
+  frame = open(stops.at(-1) ?? frame.position)
+  press(true)
+  yield* faults
+}
+
 export const stepRules: readonly ContractRule[] = [
   {
     name: 'steps name their actor, drawn states and a reason that is true as printed',
@@ -100,6 +158,19 @@ export const stepRules: readonly ContractRule[] = [
           reported.add(step.part)
           yield `${step.part}, “${formatStepTitle(step)}. ${step.reason}”: ` +
             `${faults.join('; ')} in ${linkTo(lab, scenario, step.position)}`
+        }
+    },
+  },
+  {
+    name: 'stepping stops only where a drawn arrow fires, and Previous transition undoes Next transition',
+    *violations({ lab }) {
+      const stories = [...listGestureStories(lab), ...listOptionStories(lab)]
+      const tabs = listViewTabs(lab).filter(({ key, kind }) => kind === 'overview' || key in lab.partRegistry.diagrams)
+      for (const [index, tab] of tabs.entries())
+        for (let round = 0; round < WALKS; round += 1) {
+          const { scenario } = stories[(SEED + index + 7 * round) % stories.length]!
+          const activating = isTabInactive(lab, tab.key, scenario.params) && lab.layout.inactive![tab.key]!.set
+          yield* walk(lab, { ...scenario, params: { ...scenario.params, ...(activating as ParamValues) } }, tab)
         }
     },
   },

@@ -99,6 +99,7 @@ export const diagrams: readonly Diagram<typeof params, GossipWorld>[] = [
       guards: memberGuards(world, values, now),
       takesOverview: hasMembershipIncident(world, values, now),
     }),
+    takesOverview: hasMembershipIncident,
     omits: membersOmits,
     describeMove: describeMemberMove,
     reserves: ['suspects', 'refutes', 'accuses', 'confirms', 'drops', 'rejoins', 'renews'],

@@ -7,11 +7,11 @@ import { type DiagramSelection, useDiagramSelection } from '../../../state/page/
 import { showFigure, usePanels } from '../../../state/page/panels.ts'
 import { explainTransition } from '../../../state/run/inspection.ts'
 import { pause } from '../../../state/run/playback.ts'
+import { followRecipe, requestRecipe } from '../../../state/run/recipe.ts'
 import { isSeeking, type Session, useSession } from '../../../state/session/session.ts'
 import { useVisibleDiagram } from '../../../state/session/visible-diagram.ts'
 import { Emphasis } from '../../../ui/Emphasis.tsx'
 import { getPartLabels, listSources, plain } from './part-labels.ts'
-import { followRecipe, requestRecipe } from './recipe.ts'
 
 /** How many times longer a search may take on request. */
 const LONG_EFFORT = 20

@@ -1,9 +1,7 @@
 import { useContext, useEffect } from 'react'
 import { formatCount } from '../../../../base/units.ts'
-import { designOf } from '../../../../contract/design/design-slot.ts'
 import { listViewTabs } from '../../../../contract/display/layout.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { isCode } from '../../../../contract/param.ts'
 import { formatStepTitle, type Step } from '../../../../contract/step.ts'
 import { ReadOnlyContext } from '../../../diagram/LiveDiagram.tsx'
 import { requestStep } from '../../../state/run/inspection.ts'
@@ -33,19 +31,15 @@ function useStep(): Step | undefined {
   return useSession(({ frame }) => (event === undefined ? undefined : frame?.step))
 }
 
-/** Names the tab that shows a diagram. The design tab has the Mermaid editor, so the diagram of code is on the Overview. */
-function findTabLabel(lab: AnyLab, diagram: string, design: string): string | undefined {
-  const home = listViewTabs(lab).find(({ key }) => key === diagram)
-  return home?.kind === 'design' && isCode(design) ? 'Overview' : home?.label
-}
+/** Names the tab that shows a diagram. Without a diagram on screen, the steps are the Overview's, except in a system. */
+const findTabLabel = (lab: AnyLab, diagram: string): string | undefined =>
+  lab.play ? 'Overview' : listViewTabs(lab).find(({ key }) => key === diagram)?.label
 
 /** Tells the step at which the run is paused: who moved, between which states, and why. Without one, it tells the moment. */
 export function StepLine({ diagram }: { readonly diagram: string | undefined }) {
   const step = useStep()
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined) || diagram !== undefined
-  const tab = useSession(({ lab, frame }) =>
-    lab && step && !hasDiagram ? findTabLabel(lab, step.diagram, designOf(frame?.params)) : undefined,
-  )
+  const tab = useSession(({ lab }) => (lab && step && !hasDiagram ? findTabLabel(lab, step.diagram) : undefined))
   const readOnly = useContext(ReadOnlyContext)
   const lessonStep = useLesson((state) => state.active?.step)
   const moment = useSession(({ frame, playing }) => (playing ? undefined : frame?.moment))

@@ -52,16 +52,38 @@ function currentFaultAction(
 const findMainAction = (lab: AnyLab, { frame, preset }: Session, selection?: string): string | undefined =>
   frame?.highlight[lab.main ?? '']?.act ?? currentFaultAction(lab, findMainFault(lab, preset), frame, selection)
 
-/** When stepping finds nothing new, says so and offers the main fault, until the run moves on. */
+/** When stepping finds nothing new, says so until the run changes. A lab offers a tested way on, and a system its main fault. */
 export function useFaultOffer(lab: AnyLab): void {
   const stop = useSession((state) => (state.stop?.offersFault ? state.stop : undefined))
   useEffect(() => {
     if (!stop) return undefined
-    const name = useLesson.getState().active ? undefined : findMainAction(lab, useSession.getState())
+    const isLesson = useLesson.getState().active !== undefined
+    const name = isLesson || lab.play ? undefined : findMainAction(lab, useSession.getState())
     const act = lab.acts[name ?? '']
     const run = (): void => void triggerAction(name!).then(nextTransition)
-    showTextNotice(stop.what, act ? [{ label: qualifiedLabel(act), run }] : [], 'fault-offer')
-    return () => dismissNotice('fault-offer')
+    const text = `${stop.what} Change a setting or inject a fault to see another.`
+    showTextNotice(text, act ? [{ label: qualifiedLabel(act), run }] : [], 'fault-offer')
+    let isCurrent = true
+    let cancelSearch: (() => void) | undefined
+    const withdraw = (): void => {
+      isCurrent = false
+      cancelSearch?.()
+      dismissNotice('fault-offer')
+    }
+    if (lab.play && !isLesson)
+      import('../../../state/run/recipe.ts').then(
+        ({ offerStep }) => {
+          if (isCurrent) cancelSearch = offerStep(stop.what, stop.diagram!)
+        },
+        // Without the download, the general advice stands.
+        () => undefined,
+      )
+    const acts = useSession.getState().frame?.scenario.acts.length
+    const unsubscribe = useSession.subscribe(({ frame }) => frame?.scenario.acts.length === acts || withdraw())
+    return () => {
+      unsubscribe()
+      withdraw()
+    }
   }, [lab, stop])
 }
 

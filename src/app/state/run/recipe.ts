@@ -1,11 +1,12 @@
-import type { Millis } from '../../../../base/units.ts'
-import type { Position, Recipe, RecipeQuestion } from '../../../../worker/protocol.ts'
-import { borrowRun } from '../../../state/run/lending.ts'
-import { PLAYBACK_SPEEDS, pause, setPausePoint } from '../../../state/run/playback.ts'
-import { addActs, openScenario, pushUndoStep } from '../../../state/run/run.ts'
-import { sendCommand } from '../../../state/run/simulation-connection.ts'
-import { playTo } from '../../../state/run/travel.ts'
-import { getTuning, useSession } from '../../../state/session/session.ts'
+import type { Millis } from '../../../base/units.ts'
+import type { VisibleDiagram } from '../../../contract/display/visible-parts.ts'
+import type { Position, Recipe, RecipeQuestion } from '../../../worker/protocol.ts'
+import { getTuning, showTextNotice, useSession } from '../session/session.ts'
+import { borrowRun } from './lending.ts'
+import { PLAYBACK_SPEEDS, pause, setPausePoint } from './playback.ts'
+import { addActs, openScenario, pushUndoStep } from './run.ts'
+import { sendCommand } from './simulation-connection.ts'
+import { playTo } from './travel.ts'
 
 /** Wall-clock time of one slice of the search, for which other commands may have to wait. */
 const SLICE: Millis = 100
@@ -53,4 +54,15 @@ export async function followRecipe(recipe: FoundRecipe): Promise<boolean> {
   release()
   if (hasArrived) pause()
   return hasArrived
+}
+
+/** Adds a way to another step of a diagram to the notice that it has none. Returns the function that cancels the search. */
+export function offerStep(notice: string, diagram: VisibleDiagram): () => void {
+  const except = useSession.getState().frame?.step?.arrows.map(({ key }) => key)
+  return requestRecipe({ target: { diagram, kind: 'step', key: '', except } }, (recipe) => {
+    if (recipe.kind !== 'acts') return
+    const way = recipe.text.replace(/\*\*(.+?)\*\*/g, '“$1”').replace(/^./, (first) => first.toLowerCase())
+    const run = (): void => void followRecipe(recipe)
+    showTextNotice(`${notice} To see another, ${way}`, [{ label: CHANGE, run }], 'fault-offer')
+  })
 }

@@ -1,0 +1,91 @@
+import { formatDuration, type Millis } from '../base/units.ts'
+import type { AnyLab } from '../contract/lab.ts'
+import { playSpeedOf } from '../contract/play.ts'
+import { isSystem } from '../contract/system/lab.ts'
+import type { Budget } from '../sim/budget.ts'
+import type { Position } from '../sim/model.ts'
+import type { AnySeekableRun } from '../sim/seekable-run.ts'
+import type { ShownParts } from './step-parts.ts'
+import { findNextStep, findPreviousStep, findSignature, type SearchResult } from './transition-search.ts'
+
+/** Repeats of a step are passed over for this much playback at Play's speed. */
+const REPEAT_REACH: Millis = 60_000
+
+/** One press of Next transition or Previous transition. */
+export interface StepRequest {
+  readonly back?: boolean | undefined
+  /** Stops at every transition, including repeats of the current one. */
+  readonly stopsAtRepeats?: boolean
+}
+
+export interface StepPlan {
+  /** Absent if the run stays where it is. */
+  readonly position?: Position
+  /** The number of repeats on the way. */
+  readonly skipped: number
+  /** Says why the run stays, or why the step is a repeat. */
+  readonly notice?: string
+}
+
+interface ForwardStep {
+  readonly from: Position
+  readonly to: Position
+  readonly skipped: number
+  /** Identifies the diagram that was on screen on arrival. */
+  readonly view: string
+}
+
+/** The steps that led to each run's position. A search could return to another of several repeats than the one that was left. */
+const trails = new WeakMap<AnySeekableRun, ForwardStep[]>()
+
+const NO_PREVIOUS = 'No previous transition.'
+const NO_NEXT = 'No next transition.'
+
+function toPlan(
+  { found, position, skipped }: SearchResult,
+  from: Position,
+  back: boolean,
+  mustDiffer: boolean,
+): StepPlan {
+  if (found === 'step' || (found === 'repeat' && back && !mustDiffer)) return { position, skipped }
+  if (back) {
+    const reason =
+      found === 'repeat' ? 'The latest steps only repeat this one.' : 'This diagram took none earlier in the run.'
+    return { skipped, notice: `${NO_PREVIOUS} ${reason}` }
+  }
+  const repeats = 'The next steps only repeat this one.'
+  if (found === 'repeat')
+    return mustDiffer ? { skipped, notice: `${NO_NEXT} ${repeats}` } : { position, skipped, notice: repeats }
+  const searched = formatDuration(position.time - from.time)
+  return { skipped, notice: `${NO_NEXT} This diagram takes none in the next ${searched} of simulated time.` }
+}
+
+/** Decides where a press leads. It does not move the run. */
+export function* planStep(
+  lab: AnyLab,
+  run: AnySeekableRun,
+  shown: ShownParts,
+  { back = false, stopsAtRepeats }: StepRequest,
+  budget: Budget,
+): Generator<number, StepPlan> {
+  const from = run.simulation.position
+  const parts = shown(run.simulation)
+  const latest = trails.get(run)?.at(-1)
+  const hasTrail =
+    latest?.to.event === from.event && latest.to.time === from.time && latest.view === JSON.stringify(parts.diagram)
+  const trail = hasTrail ? trails.get(run)! : []
+  trails.set(run, trail)
+  const retraced = back ? trail.pop() : undefined
+  if (retraced) return { position: retraced.from, skipped: retraced.skipped }
+
+  // In a state machine, a repeat is still news: another pod or node has moved.
+  const mustDiffer =
+    !stopsAtRepeats && !isSystem(lab) && lab.partRegistry.diagrams[parts.diagram!.key]?.kind !== 'machine'
+  let reach = stopsAtRepeats ? 0 : REPEAT_REACH * playSpeedOf(lab)
+  if (mustDiffer) reach += back ? Infinity : Math.max(0, (run.acts.at(-1)?.at ?? 0) - from.time)
+  const result = yield* (back ? findPreviousStep : findNextStep)(run, shown, reach, budget)
+  const plan = toPlan(result, from, back, mustDiffer)
+  if (!back && plan.position && findSignature(run.simulation, parts) !== undefined)
+    trail.push({ from, to: plan.position, skipped: plan.skipped, view: JSON.stringify(result.diagram) })
+  return plan
+}
