@@ -168,10 +168,12 @@ test('a queue rejects items in a state whose arrow says so', async () => {
 })
 
 test.each([
-  '[*] --> Flowing; Flowing --> Throttled : queue above high watermark, pause the producer; Throttled --> Flowing : queue below low watermark',
+  `[*] --> Flowing; Flowing --> Throttled : queue above high watermark, pause the producer
+    Throttled --> Flowing : queue below low watermark`,
   QUEUE.replace('80%', '80% (block producers)'),
   QUEUE.replace('80%', '80% / suspend the sender'),
   QUEUE.replaceAll('Throttled', 'Paused'),
+  QUEUE.replaceAll('Throttled', 'Waiting').replace('depth > 80%', 'above the high mark, pause until there is space'),
   'In --> Q{Above high watermark?}; Q -->|Yes| P[Pause producer]; Q -->|No| Accept',
   'In --> Q{Above high watermark?}; Q -->|Yes| P[Wait for space]; Q -->|No| Accept',
 ])('a paused producer waits, and loses nothing: %s', async (statements) => {

@@ -9,10 +9,8 @@ interface Named {
 const STAGE_WORDS_BY_RANK: readonly (readonly [rank: number, words: RegExp])[] = [
   [0, /^(?:sent|offered|incoming|arriv\w+|received|issued|started|submitted|attempted|generated)$/],
   [1, /^(?:actual|observed|measured|real|true|achieved|raw)$/],
-  [
-    3,
-    /^(?:complete[d]?|finished|processed|served|handled|answered|delivered|accepted|admitted|allowed|responses?|goodput|throughput)$/,
-  ],
+  [3, /^(?:complete[d]?|finished|processed|served|handled|answered|delivered|responses?|goodput|throughput)$/],
+  [3, /^(?:accepted|admitted|allowed)$/],
   [4, /^(?:target|pred\w*|forecast\w*|expected|planned|desired|estimated?|baseline|smooth\w*|rolling|lag\d*|yhat)$/],
 ]
 const ARRIVED_RANK = 0
@@ -24,7 +22,7 @@ const SUBSET_WORDS = /^(?:(?:un)?cached|cache|hits?|miss(?:es)?|slow|unique)$/
 /** Words for requests that arrived, but were not completed. */
 const REJECTION_WORDS = /^(?:throttled|rejected|dropped|blocked|limited)$/
 /** A later stage can catch up on a backlog, but with this multiple of the arrivals it counts other requests. */
-const MAX_CATCH_UP = 1.5
+const MAX_CATCH_UP = 1.2
 /** Dashboards round each value to three digits. */
 export const ROUNDING = 0.01
 /** Words that name the load or its unit, and so do not tell two sources apart. */
@@ -64,11 +62,15 @@ const namesLoad = (item: Named): boolean =>
 
 const hasWord = (item: Named, words: RegExp): boolean => listWords(item).some((word) => words.test(word))
 
+const countsCompleted = (item: Named): boolean => stageOf(item) === COMPLETED_RANK || hasWord(item, /^achieved$/)
+
 /** Whether two names of one source count different traffic, as real and generated requests do, and not two stages. */
 function isOtherTraffic<Item extends Named>(item: Item, earliest: Item, sizeOf: (item: Item) => number): boolean {
-  if (stageOf(earliest) !== ARRIVED_RANK || stageOf(item) === PLANNED_RANK) return false
-  if (hasWord(earliest, /^generated$/) && hasWord(item, /^(?:real|true)$/)) return true
-  return sizeOf(item) > MAX_CATCH_UP * sizeOf(earliest)
+  const stage = stageOf(item)
+  if (stage === PLANNED_RANK) return false
+  if (hasWord(earliest, /^generated$/) && !countsCompleted(item)) return true
+  const isLater = stage === COMPLETED_RANK || stageOf(earliest) === ARRIVED_RANK
+  return isLater && sizeOf(item) > MAX_CATCH_UP * sizeOf(earliest)
 }
 
 /** Of the stages at which one source's requests were counted, keeps the one that is closest to their arrival. */
@@ -99,7 +101,7 @@ const namesWholeLoad = (item: Named): boolean => namesLoad(item) && sourceOf(ite
 
 /** Whether `whole` counts completed requests and `item` rejected ones, so that the load is their sum. */
 const isRejectedBeside = (whole: Named, item: Named): boolean =>
-  (stageOf(whole) === COMPLETED_RANK || hasWord(whole, /^achieved$/)) && hasWord(item, REJECTION_WORDS)
+  countsCompleted(whole) && hasWord(item, REJECTION_WORDS)
 
 /** Whether one of the names could be that of a load which includes another. */
 export const mayIncludeAnother = (items: readonly Named[]): boolean =>

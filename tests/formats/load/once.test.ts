@@ -30,7 +30,7 @@ test.each([
   ['requests', 'cached_requests'],
   ['requests', 'rejected_requests'],
   ['incoming_rps', 'accepted_rps'],
-  ['generated_rps', 'measured_rps'],
+  ['generated_rps', 'completed_rps'],
   ['served_rps', 'cached_rps'],
 ])('%s is not added to %s', (first, second) => {
   expect(load(columns(first, second))).toBe(RIGHT)
@@ -78,7 +78,8 @@ test.each([
   [columns('dropped', 'processed'), ADDED],
   [columns('real_rps', 'generated_rps'), ADDED],
   [columns('Generated traffic', 'Real traffic'), ADDED],
-  ['seconds,actual_rps,generated_rps\n0,90,10\n60,190,10\n120,90,10', RIGHT],
+  [columns('generated_rps', 'observed_rps'), ADDED],
+  ['seconds,served_rps,sent_rps\n0,90,10\n60,190,10\n120,90,10', RIGHT],
   [columns('requests', 'grpc_requests'), ADDED],
   [columns('weather', 'weather-forecast'), ADDED],
   [columns('/orders', '/orders/completed'), ADDED],

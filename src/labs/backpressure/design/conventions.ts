@@ -28,7 +28,9 @@ function spaceGuard({ comparison, count, percent, text }: Words): string {
 
 /** Returns the comparison of the queue depth that a label describes. `rises` is the direction if the label has none. */
 function depthGuard(words: Words, rises: boolean | undefined): string | undefined {
-  const { comparison, count, percent, text } = words
+  const { comparison, count, percent } = words
+  // What the producer then waits for is the opposite of the arrow's condition.
+  const text = words.text.replace(/[,(/].*\b(?:wait\w* for|until)\b.*/, '')
   if (OTHER_SIGNALS.test(text)) return undefined
   const [, least, most, unit] = /(\d+)%? ?(?:-|to) ?(\d+)(%?)/.exec(text) ?? []
   const scale = unit ? '% * capacity' : ''
@@ -66,11 +68,14 @@ function implied(arrow: InformalArrow): string | undefined {
   return isOfQueue ? transition({ ...arrow, words: readWords('') })?.[0] : undefined
 }
 
-/** The highest level rejects items if the arrows into it say so, even if its name only slows the producers. */
+/** The highest level rejects items, and an unknown state pauses the producers, if the arrows into it say so. */
 function findRole(entering: readonly InformalArrow[], leaving: readonly InformalArrow[]): string | undefined {
-  const rejects = ({ words }: InformalArrow): boolean => /[,(/].*\breject/.test(dropDenied(words.text))
+  const allSay = (action: RegExp): boolean =>
+    entering.length > 0 && entering.every(({ words }) => action.test(dropDenied(words.text)))
+  const named = entering[0]?.to
+  if (!named) return allSay(/[,(/].*\b(?:pause|suspend|block|wait\w* for)/) ? 'Paused' : undefined
   const isHighest = leaving.every(({ to }) => to === 'Accepting')
-  return entering[0]?.to === 'Pressuring' && entering.every(rejects) && isHighest ? 'Rejecting' : undefined
+  return named !== 'Accepting' && allSay(/[,(/].*\breject/) && isHighest ? 'Rejecting' : undefined
 }
 
 /** How people draw backpressure. */
@@ -79,12 +84,12 @@ export const conventions: Conventions = {
     Rejecting: {
       names: anyOf(
         /reject|dropping|shedding/,
-        /^(?:queue |buffer )?(?:full|red|critical|blocked|overload(?:ed)?|overflow|drop|shed|saturated)$/,
+        /^(?:queue |buffer )?(?:full|red|critical|overload(?:ed)?|overflow|drop|shed|saturated)$/,
       ),
       rule: 'item / red',
     },
     // A paused producer waits, and its items in flight are still queued. Red would reject them.
-    Paused: { names: /^(?:queue |buffer )?paused$/, rule: 'item / yellow' },
+    Paused: { names: /^(?:queue |buffer )?(?:paused|blocked)$/, rule: 'item / yellow' },
     Pressuring: {
       names: /(?<!no )pressur|throttl|slow|^(?:yellow|warning|congested|degraded)$/,
       rule: 'item / yellow',

@@ -45,7 +45,7 @@ function getBusiestRate(params: LimiterParams, by: TierLimit['by']): number {
   return (params.background * weight) / cumulative.at(-1)! + getPatternRate(params)
 }
 
-/** Returns the load on the selected limiter's tightest limit, as a multiple of its sustained rate. That of a design is unknown. */
+/** Returns the load as a multiple of the selected limiter's tightest sustained rate. That of a design is unknown. */
 export function getUtilization(params: LimiterParams): number {
   if (!params.limiting || designOf(params) !== '') return 0
   return Math.max(...listSustainedLimits(params).map(([by, rate]) => (params.cost * getBusiestRate(params, by)) / rate))

@@ -1,4 +1,4 @@
-import { formatCount, formatNumber } from '../../../../../base/units.ts'
+import { formatCount } from '../../../../../base/units.ts'
 import { defineField, defineSymptom, gradeValue, SECOND } from '../symptom.ts'
 
 const PAUSES = 60
@@ -142,7 +142,7 @@ export const falseFailureDetection = defineSymptom({
   judge: ({ falseDeaths }) => gradeValue(falseDeaths, 1),
   criteria: 'A run fails when any node declares a running node dead.',
   describe: ({ falseDeaths }, { silence }) => ({
-    failed: `An interruption of ${silence} s gets a healthy node declared dead ${falseDeaths === 1 ? 'once' : `${formatNumber(falseDeaths)} times`}.`,
+    failed: `An interruption of ${silence} s gets a healthy node declared dead ${formatCount(falseDeaths, 'times')}.`,
     fine: 'The network recovers before any node is declared dead.',
   }),
   threshold: { field: 'silence', phrase: 'an interruption of # s' },

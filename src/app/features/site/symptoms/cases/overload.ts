@@ -122,9 +122,9 @@ export const retryStorm = defineSymptom({
     'A run passes if 95% of requests succeed again within 15 s. It fails if the service is down after a minute.',
   describe({ recovery, forNobody }) {
     const state = recovery < MINUTE ? 'has failed again' : 'is still down'
-    const isBusy = forNobody >= 0.5
+    const outcome = forNobody >= 0.5 ? `${state}: it is busy with abandoned requests` : 'has not recovered'
     return {
-      failed: `A minute after the outage, the service ${isBusy ? `${state}: it is busy with abandoned requests` : 'has not recovered'}.`,
+      failed: `A minute after the outage, the service ${outcome}.`,
       caution: `Recovery is slow: it takes ${formatDuration(recovery)} after the outage ends.`,
       fine: `The service recovers ${recovery > 0 ? `${formatDuration(recovery)} after` : 'as soon as'} the outage ends.`,
     }
