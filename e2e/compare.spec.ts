@@ -3,15 +3,14 @@ import { test } from './fixtures.ts'
 import { findCutParts } from './in-view.ts'
 import {
   button,
+  cellsOf,
   clockOf,
   collectErrors,
-  comparedRun,
   compareSettings,
   expectAccessible,
   openAt,
   openTool,
-  playUntil,
-  stepUntil,
+  otherRun,
 } from './page.ts'
 import { HALF_SCREEN, LAPTOP, PHONE, PROJECTOR } from './windows.ts'
 
@@ -28,6 +27,7 @@ test('one switch shows the same run without the mechanism, and Start over can be
   const other = await failed('outcomes-other').textContent()
   expect(Number(other)).toBeGreaterThan(Number(own))
   await expect(account).toContainText(new RegExp(`${own} calls .* instead of ${other}\\b`))
+  await expect(cellsOf(page, 'Failures at the backend')).toHaveText([own!, other!, /^\d+ fewer, better$/])
   await expect(page.locator('.without .d-drawing')).toHaveCount(1)
   await expect(page.locator('[data-chart="outcomes-other"]')).toContainText('Calls/s, without')
   await expectAccessible(page)
@@ -42,70 +42,79 @@ test('one switch shows the same run without the mechanism, and Start over can be
   expect(errors).toEqual([])
 })
 
-test('two runs share their traffic and chart scales, and run B can be kept', async ({ page }) => {
+test('Compare settings asks for a drag, the sliders edit your run, and Swap and closing keep it', async ({ page }) => {
   const errors = collectErrors(page)
-  await openAt(page, '/circuit-breaker?stop=at:7000', 1000)
+  await openAt(page, '/circuit-breaker/play?acts=3000:kill', 9000)
   await compareSettings(page)
-  const second = comparedRun(page, 'B')
-  await expect(second.getByText('Same as A')).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Run B' })).toHaveAttribute('aria-pressed', 'true')
-  await page.locator('[data-param="failuresToOpen"]').getByRole('slider').focus()
-  await page.keyboard.press('End')
-  const chosen = await page.locator('[data-param="failuresToOpen"]').getByRole('slider').inputValue()
-  await expect(second.getByText(/Failures to open/)).toBeVisible()
-  await playUntil(page, 7000)
-  await stepUntil(page, comparedRun(page, 'A').locator('.caption', { hasText: /the breaker opened|probing/ }))
-  await expect(second.locator('.caption')).not.toContainText('opened')
-  const scales = (run: string): Promise<readonly string[]> =>
-    page
-      .getByRole('region', { name: `Results of run ${run}` })
-      .locator('.chart-scale')
-      .allTextContents()
-  // Run B never opens, so it counts more failures than run A and would otherwise have a larger scale.
-  await page.getByRole('combobox', { name: 'Chart' }).selectOption('failures')
-  await expect(async () => {
-    expect(await scales('A')).toEqual([expect.stringMatching(/\d/)])
-    expect(await scales('A')).toEqual(await scales('B'))
-  }).toPass({ timeout: 15_000 })
-  await second.getByRole('button', { name: 'Keep B' }).click()
-  await expect(second).toBeHidden()
-  await expect(page.locator('[data-param="failuresToOpen"]').getByRole('slider')).toHaveValue(chosen)
+  const sentence = page.locator('.without-account')
+  await expect(sentence).toContainText('Drag a setting')
+  const slider = page.locator('[data-param="failuresToOpen"]').getByRole('slider')
+  const earlier = await slider.inputValue()
+  await slider.press('End')
+  await expect(otherRun(page)).toHaveText(/^With failures to open at 5\scalls/)
+  await expect(sentence).toContainText(/^With your settings, \d+\scallers waited for a timeout instead of \d+/)
+  const [own, other] = (await sentence.textContent())!.match(/\d+/g)!
+  await expect(cellsOf(page, 'Timed-out calls')).toContainText([own!, other!])
+  const scaleOf = (row: string) => page.locator(`[data-chart="${row}"] .chart-scale`).allTextContents()
+  await expect.poll(() => scaleOf('outcomes-other')).toEqual(await scaleOf('outcomes'))
+  await button(page, 'Swap').click()
+  await expect(slider).toHaveValue(earlier)
+  await expect(cellsOf(page, 'Timed-out calls')).toContainText([other!, own!])
+  await button(page, 'Swap').click()
+  await expect(slider).not.toHaveValue(earlier)
+  await button(page, 'End comparison').press('Enter')
+  await expect(page.getByRole('switch', { name: 'Compare settings' })).toBeFocused()
+  await expect(sentence).toBeHidden()
+  await expect(slider).not.toHaveValue(earlier)
   expect(errors).toEqual([])
 })
 
-test('a comparison links to its first difference, can be shrunk, and survives a reload', async ({ page }) => {
+test('an action is left out from its band or the menu, and links and Undo carry that', async ({ page }) => {
+  const errors = collectErrors(page)
+  await openAt(page, '/traffic-shaper/play?acts=1500:uploads=8;3100:mislabel;6600:scheduler=fqCodel', 12_000)
+  await page.getByRole('button', { name: /^Action at 00:01.5/ }).press('Enter')
+  await button(page, 'Compare without it').press('Enter')
+  await expect(otherRun(page)).toHaveText(/^Without “Uploads/)
+  await expect(page.locator('.without-account')).toContainText(/^Since the change of strategy, with “Uploads/)
+  await expect(page.locator('.comparison-table')).toContainText('Since 00:06.6')
+  await expect(page).toHaveURL(/otherRun=kind=action/)
+  await page.reload()
+  await expect(otherRun(page)).toHaveText(/^Without “Uploads/)
+  await otherRun(page).click()
+  await page.getByRole('menuitemradio', { name: 'Without fair queueing' }).click()
+  await expect(page.getByRole('switch', { name: 'Without fair queueing' })).toBeChecked()
+  await button(page, 'Undo comparing').click()
+  await expect(otherRun(page)).toHaveText(/^Without “Uploads/)
+  expect(errors).toEqual([])
+})
+
+test('expanded, a comparison links to its first difference and can be shrunk, and it fits a phone', async ({
+  page,
+}) => {
   const errors = collectErrors(page)
   await openAt(page, '/circuit-breaker?versus=failuresToOpen=10;openWait=1000', 1000)
+  await expect(otherRun(page)).toHaveText(/^With failures to open at 10\scalls and recovery timeout at 1\ss$/)
+  await button(page, 'Expand').click()
   const difference = page.getByRole('region', { name: 'First difference' })
   await expect(difference).toContainText('(threshold 5): the breaker opened')
   await difference.getByRole('link').first().click()
   await expect.poll(() => clockOf(page)).toBeGreaterThan(7000)
-  await expect(comparedRun(page, 'A').locator('.caption')).toContainText('opened')
   await difference.getByRole('button', { name: 'Shrink' }).click()
   await expect(page).toHaveURL(/versus=failuresToOpen=10&/)
   await page.reload()
-  await expect(comparedRun(page, 'B').getByText(/Failures to open/)).toBeVisible()
   await expect(page.getByRole('region', { name: 'Outcomes' })).toContainText('of 10 seeds')
   await page.getByRole('button', { name: 'Comparison details' }).click()
   await expect(page.getByRole('region', { name: 'Outcomes' })).toBeHidden()
 
   await page.setViewportSize(PHONE)
-  for (const run of ['A', 'B'] as const) {
-    await page.getByRole('group', { name: 'Shown run' }).getByRole('button', { name: run }).click()
-    const parts = ['.run-head', '.d-drawing', '.caption-text'].map((part) => `[aria-label="Run ${run}"] ${part}`)
-    await expect.poll(() => findCutParts(page, parts)).toEqual([])
-  }
-  expect(await findCutParts(page, ['[data-param="arrivalRate"] .slider'])).toEqual([])
-  await page.getByRole('tab', { name: 'Charts' }).click()
-  await expect(difference).toBeInViewport()
+  await page.goto(
+    './#/circuit-breaker/play?failuresToOpen=2&acts=5000:kill&at=14000&versus=failuresToOpen=5&tuning=failuresToOpen',
+  )
+  await expect(page.locator('.without-picture').first()).toContainText(/^Your run: failures to open at 2/)
+  await page.locator('.tuning-catch[aria-busy="false"]').waitFor()
+  const parts = ['.lab-bar', '.without-picture:first-child', '.comparison-table', '.without-account', '.tuning-catch']
+  await expect.poll(() => findCutParts(page, [...parts, '[data-param="arrivalRate"] .slider'])).toEqual([])
   expect(errors).toEqual([])
-})
-
-test('while paused, run B’s chart has values even when it is off screen', async ({ page }) => {
-  await openAt(page, '/circuit-breaker?versus=failuresToOpen=10', 1000)
-  await page.getByRole('region', { name: 'First difference' }).getByRole('link').first().click()
-  const chart = page.getByRole('region', { name: 'Results of run B' }).getByRole('img', { name: /^Calls per second/ })
-  await expect(chart).toHaveAccessibleName(/at 00:07.*succeeded \d/)
 })
 
 test('in a narrow stage, the diagram gives way to the second picture, and returns when there is room', async ({

@@ -2,7 +2,7 @@ import { expect, type Page, type Route } from '@playwright/test'
 import { catalog } from './catalog.ts'
 import { drawn, fillIn, finish } from './drawing.ts'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, comparedRun, findViolations, openAt, openView, release } from './page.ts'
+import { button, clockOf, collectErrors, findViolations, openAt, openView, release } from './page.ts'
 import { LAPTOP, PHONE } from './windows.ts'
 
 const { empty, tasks } = catalog[0]!.designSlot!
@@ -119,8 +119,12 @@ test('a design link shows the first difference and a comparison, and renders its
   await expect(page.getByText('your design decides “reject”, the reference “allow”')).toBeVisible()
   expect(await findViolations(page, '.design')).toEqual([])
   await button(page, 'Compare with the reference').click()
+  await expect(page.locator('.without-picture > figcaption')).toHaveText([
+    'Your run: your design',
+    /^With the reference/,
+  ])
+  await button(page, 'Expand').click()
   await page.getByText(/Decides “reject” for call/).waitFor()
-  await expect(comparedRun(page, 'B').locator('.d-drawing')).toContainText(/Half-open/i)
   await page.goto('./#/circuit-breaker')
   await button(page, 'Open in Play').click()
   await expect(page.getByRole('tabpanel', { name: 'Overview' })).toBeVisible()

@@ -125,10 +125,10 @@ test('the smallest embed is accessible, shares its position, and reports a URL w
   await expect(page.getByText('does not name a lab')).toBeVisible()
 })
 
-test('an embedded comparison shows run A with its sliders and links to both runs', async ({ page }) => {
+test('an embedded comparison shows its first run with its sliders and links to both runs', async ({ page }) => {
   await page.goto('./#/embed/circuit-breaker?at=1000&versus=arrivalRate=5')
   await expect.poll(() => clockOf(page)).toBe(1000)
-  await expect(page.getByText('Run A only')).toBeVisible()
+  await expect(page.getByText('First run only')).toBeVisible()
   await expect(page.locator('.dials .number-field input').first()).toHaveValue('10')
   await page.getByRole('button', { name: 'Share' }).click()
   await expect(page.getByLabel('Link')).toHaveValue(/versus=arrivalRate=5/)

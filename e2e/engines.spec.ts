@@ -288,7 +288,7 @@ function journeys(name: keyof typeof starters, start: () => Promise<WebDriverSes
     await user.press('Make it happen')
     await expect.poll(() => textOf('[data-testid="guard"]')).toContain('Half-open → Closed')
     await user.drag('[data-param="openWait"] input[type="range"]', 0)
-    await user.press('Replay with these settings')
+    await user.press('Compare settings')
     await expect.poll(() => textOf('.trade-off[aria-busy="false"]')).toMatch(/Too low.*Too high/)
     await expect.poll(() => textOf('.tuning-catch')).toContain('waited for a timeout')
   })

@@ -131,17 +131,15 @@ test('the system view collapses before the diagram and can be reopened', async (
   await expect(page.locator('.overview-system .view-pane')).toBeVisible()
 })
 
-test('Compare marks the edited run, and Export uses its settings', async ({ page }) => {
+test('during Compare settings, Export uses the settings of your run', async ({ page }) => {
   await openAt(page, '/circuit-breaker', 9000)
   await compareSettings(page)
   await page.locator('[data-param="openWait"]').getByRole('textbox').fill('17')
   await page.keyboard.press('Enter')
-  await expect(page.getByRole('region', { name: 'Run B', exact: true })).toContainText('Editing')
+  await expect(page.locator('.without-picture').first()).toContainText(/recovery timeout at 17\ss/)
   await openTool(page, 'Export')
   const dialog = page.getByRole('dialog', { name: 'Export' })
   await expect(dialog.locator('.code')).toContainText('17s')
-  await dialog.getByRole('button', { name: 'Run A' }).click()
-  await expect(dialog.locator('.code')).not.toContainText('17s')
   const download = page.waitForEvent('download')
   await dialog.getByRole('button', { name: 'Charts as CSV: Download' }).click()
   expect((await download).suggestedFilename()).toBe('circuit-breaker-charts.csv')

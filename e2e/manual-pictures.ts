@@ -75,7 +75,7 @@ async function recordRecipe(page: Page): Promise<void> {
 
 async function recordTune(page: Page): Promise<void> {
   await open(page, 'circuit-breaker/play?acts=3000:kill;14000:openWait=30000&at=14000')
-  await page.getByRole('switch', { name: 'Replay with these settings' }).click()
+  await page.getByRole('switch', { name: 'Compare settings' }).click()
   await page.locator('.trade-off[aria-busy="false"]').waitFor()
   await page.locator('.without-picture[aria-busy="true"]').first().waitFor({ state: 'detached' })
   await button(page, 'Show me').waitFor()

@@ -20,7 +20,7 @@ export const screens = Object.entries({
 
 export const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true })
 
-/** One side of a comparison in the centre column. */
+/** One side of the builder's comparison. */
 export const comparedRun = (page: Page, run: 'A' | 'B'): Locator =>
   page.getByRole('region', { name: `Run ${run}`, exact: true })
 
@@ -49,10 +49,16 @@ export async function openTool(page: Page, name: string): Promise<void> {
   await tool.click()
 }
 
-/** Compares the run with a second one that starts with the same settings. */
-export async function compareSettings(page: Page): Promise<void> {
-  await openTool(page, 'Compare settings')
-}
+/** Turns Play's comparison of settings on or off. */
+export const compareSettings = (page: Page): Promise<void> =>
+  page.getByRole('switch', { name: 'Compare settings' }).click()
+
+/** The menu that is the title of a comparison's other run. */
+export const otherRun = (page: Page): Locator => page.getByRole('button', { name: /^Other run: / })
+
+/** The values of one row of a comparison's table: your run, the other run and their difference. */
+export const cellsOf = (page: Page, figure: string): Locator =>
+  page.locator('.comparison-table[aria-busy="false"]').getByRole('row', { name: figure }).getByRole('cell')
 
 /** Shows one of a phone's figures. */
 export const showFigure = (page: Page, name: 'Diagram' | 'System' | 'Charts'): Promise<void> =>

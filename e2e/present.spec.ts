@@ -115,7 +115,7 @@ test('a sequence skips an invalid bookmark, shows both compared runs, and offers
   ]
   await page.goto(`./#${encodeSequenceLink({ title: 'Week 3', moments })}`)
   await expect(page.getByText('Skipped “Lost” because its lab is unknown.')).toBeVisible()
-  await expect(page.getByRole('figure', { name: 'Run B' })).toBeVisible()
+  await expect(page.getByRole('figure', { name: /^With arrival rate at 5/ })).toBeVisible()
   await page.keyboard.press('ArrowRight')
   await expect(page.locator('.slide-title')).toHaveText('Long')
   await page.keyboard.press('ArrowRight')

@@ -49,6 +49,7 @@ test('the README’s steps: break, step, ask why, compare, recover, walk through
   await runFor(page, 10_000 / 5)
   const [waited, waitedWithout] = await readCounts(comparison, /(\d+)\scallers waited for a timeout instead of (\d+)/)
   expect(waitedWithout).toBeGreaterThan(2 * waited)
+  await expect(page.getByRole('table', { name: 'Both runs' })).toContainText('Timed-out calls')
   await expect(page.locator('[data-chart="gain"]')).toContainText('Timed-out calls')
   await expect(page.locator('[data-chart="outcomes-other"]')).toContainText('without')
   await expect(chart).toBeInViewport({ ratio: 1 })
@@ -86,24 +87,24 @@ test('the README’s steps: break, step, ask why, compare, recover, walk through
   await expect.poll(readRejected).toBeLessThan(rejected)
 
   await dragSlider(page, 'openWait', 0)
-  await page.getByRole('switch', { name: 'Replay with these settings' }).click()
+  await page.getByRole('switch', { name: 'Compare settings' }).click()
   const verdict = page.locator('.tuning-catch')
-  await expect(page.getByRole('figure', { name: 'Trade-off of Recovery timeout' })).toHaveAttribute(
+  await expect(page.getByRole('figure', { name: 'Other incidents: trade-off of Recovery timeout' })).toHaveAttribute(
     'aria-busy',
     'false',
     { timeout: 120_000 },
   )
-  for (const part of [verdict, page.locator('.trade-off')]) await expect(part).toBeInViewport({ ratio: 1 })
-  await expect(verdict).toContainText(/^Gain:.*(more\scalls succeeded|calls were rejected)/)
+  for (const part of [comparison, verdict, page.locator('.comparison-table'), page.locator('.trade-off > figcaption')])
+    await expect(part).toBeInViewport({ ratio: 1 })
+  await expect(comparison).toContainText(/^With your settings, .*calls (succeeded|were rejected) instead of/)
   const [timedOut, timedOutBefore] = await readCounts(
     verdict,
-    /Catch:.* ([\d.]+)\scallers waited for a timeout instead of (\d+(?:\.\d+)?)/,
+    /Downside:.* (\d+)\scallers waited for a timeout instead of (\d+)/,
   )
   expect(timedOut).toBeGreaterThan(timedOutBefore)
   await expect(page.locator('.trade-off')).toContainText(
     /Too low: Timed-out.*Too high: (Drop in successful|Rejected) calls/,
   )
-  await expect(page.locator(':is(.chart-lead, .chart-row[data-pointed] .chart-value):visible')).toHaveCount(0)
   const sentence = await verdict.textContent()
 
   expect(await scrolled.jsonValue()).toEqual([])

@@ -113,7 +113,7 @@ test.describe('on a phone', () => {
     await expectWhole(diagram, '.without-account')
     await expect(page.locator(diagram)).toHaveAttribute('viewBox', viewBox!)
     await showFigure(page, 'System')
-    await expectWhole('.without-picture:first-child', '.without-account')
+    await expectWhole('.without-picture:first-child', '.comparison-table', '.without-account')
     await showFigure(page, 'Diagram')
     await page.locator('.overview-diagram .d-label', { hasText: 'succeed' }).tap()
     await expect(page.locator('.term-note strong')).toHaveText('probe')
@@ -128,11 +128,12 @@ test.describe('on a phone', () => {
     await page.getByRole('slider', { name: 'End of Backend down' }).tap({ trial: true })
 
     await page.getByRole('slider', { name: 'Recovery timeout' }).tap({ position: { x: 2, y: 22 } })
-    await page.getByRole('switch', { name: 'Replay with these settings' }).tap()
+    await page.getByRole('switch', { name: 'Compare settings' }).tap()
     await page.locator('.tuning-catch[data-found="true"]').waitFor({ timeout: 120_000 })
     await expectWhole('.tuning-catch', '[data-param="openWait"] .slider')
     await showFigure(page, 'Charts')
-    await expect(page.locator('.trade-off')).toBeInViewport()
+    await expect(page.locator('#results .comparison-table')).toBeInViewport()
+    await expect(page.locator('.trade-off')).toBeVisible()
 
     // A clip is taken from the stage, so Share uncovers it.
     await button(page, 'Share').tap()

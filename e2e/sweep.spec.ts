@@ -81,8 +81,10 @@ test('a warning beside a setting opens a comparison of the failure and its fix',
   await openAt(page, '/circuit-breaker?profile=polly&minimumCalls=100&arrivalRate=2', 1000)
   await expect(page.getByText('The breaker opens late or never.')).toBeVisible()
   await button(page, 'Show the failure').click()
-  await expect(page.getByText('Run A uses your settings.')).toBeVisible()
-  await expect(page.getByRole('region', { name: 'First difference' })).toContainText(/Run B: .*opened/)
+  await expect(page.getByText('The first run uses your settings.')).toBeVisible()
+  await expect(page.locator('.without-account')).toContainText(/^With your settings, .* instead of/)
+  await button(page, 'Expand').click()
+  await expect(page.getByRole('region', { name: 'First difference' })).toContainText(/Other run: .*opened/)
   expect(await findViolations(page, '.findings, .control-warning')).toEqual([])
 })
 

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, comparedRun, findViolations, openTab, screens, suiteFor } from './page.ts'
+import { button, clockOf, collectErrors, findViolations, openTab, otherRun, screens, suiteFor } from './page.ts'
 
 for (const [screen, size] of screens) {
   test(
@@ -51,7 +51,7 @@ for (const [screen, size] of screens) {
       await test.step('the lab compares both runs and explains a transition', async () => {
         await page.setViewportSize(size)
         await page.getByRole('link', { name: 'Open in the lab' }).click()
-        await expect(comparedRun(page, 'B')).toBeVisible()
+        await expect(otherRun(page)).toBeVisible()
         await expect.poll(() => clockOf(page)).toBe(125_000)
         await openTab(page, 'Why')
         await button(page, 'Details').click()

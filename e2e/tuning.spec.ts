@@ -1,21 +1,21 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, expectAccessible, openAt, showFigure } from './page.ts'
+import { button, cellsOf, clockOf, collectErrors, expectAccessible, openAt, showFigure } from './page.ts'
 import { PHONE } from './windows.ts'
 
-test('on a phone, the trade-off is in Charts, follows the keyboard, and returns when Keep is undone', async ({
+test('on a phone, the trade-off is in Charts, follows the keyboard, and returns when closing is undone', async ({
   page,
 }) => {
   const errors = collectErrors(page)
   await page.setViewportSize(PHONE)
   await openAt(page, '/circuit-breaker/play?acts=3000:kill;12000:heal;25000:openWait=2000', 25_000)
-  await page.getByRole('switch', { name: 'Replay with these settings' }).click()
+  await page.getByRole('switch', { name: 'Compare settings' }).click()
   const setting = page.locator('[data-param="openWait"]')
   const band = page.locator('.tuning-catch')
   await showFigure(page, 'Charts')
-  const curve = page.getByRole('figure', { name: 'Trade-off of Recovery timeout' })
+  const curve = page.getByRole('figure', { name: 'Other incidents: trade-off of Recovery timeout' })
   await expect(curve).toHaveAttribute('aria-busy', 'false')
-  await expect(curve).toBeInViewport()
+  await curve.scrollIntoViewIfNeeded()
   await expect(curve).toContainText(/at 100\sms, .* at 10\smin/)
   await expect(curve).toContainText(/Too low: Timed-out calls.*Too high: (Drop in successful|Rejected) calls/)
   await expectAccessible(page)
@@ -29,25 +29,26 @@ test('on a phone, the trade-off is in Charts, follows the keyboard, and returns 
     }),
   }))
   await setting.getByRole('slider').press('Home')
-  expect(await next.evaluate(({ seen }) => seen)).toEqual([height, 'Simulating whole incidents…'])
-  await expect(band).toContainText(/^Gain: .*Catch: .*waited for a timeout/)
+  expect(await next.evaluate(({ seen }) => seen)).toEqual([height, 'Other incidents. Simulating whole incidents…'])
+  await expect(band).toContainText(/Downside: .*waited for a timeout/)
   expect(await clockOf(page)).toBe(25_000)
 
   await setting.getByRole('slider').press('End')
-  await expect(page.locator('.without-picture > figcaption')).toHaveText([/^Before: .* 5\ss$/, /^After: .* 10\smin$/])
-  await expect(band).toContainText(/fewer\scalls succeeded/)
+  await expect(page.locator('.without-picture > figcaption')).toHaveText([/^Your run: .* 10\smin$/, /^With .* 5\ss$/])
+  await expect(band).toContainText(/calls succeeded instead of/)
   await button(page, 'Show me').press('Enter')
   await expect(button(page, 'Shown')).toBeFocused()
   expect(await clockOf(page)).toBeGreaterThan(600_000)
+  const quoted = /([\d,]+)\scalls succeeded instead of ([\d,]+)/.exec((await band.textContent())!)!
+  await expect(cellsOf(page, 'Successful calls')).toContainText(quoted.slice(1))
   await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(() => clockOf(page)).toBe(25_000)
 
-  await button(page, 'Keep').press('Enter')
-  await expect(setting.getByRole('slider')).toBeFocused()
+  await button(page, 'End comparison').press('Enter')
   await expect(band).toBeHidden()
   await page.keyboard.press('ControlOrMeta+z')
   await expect(curve).toBeVisible()
-  const replay = page.getByRole('switch', { name: 'Replay with these settings' })
+  const replay = page.getByRole('switch', { name: 'Compare settings' })
   await replay.press('Space')
   await expect(band).toBeHidden()
   await expect(replay).toBeFocused()
@@ -61,11 +62,11 @@ test('on a phone, the trade-off is in Charts, follows the keyboard, and returns 
   await expect(page.getByTestId('guard')).toContainText(/held 9,9\d\d\stokens/)
   expect(await band.evaluate((box) => box.clientHeight)).toBe(height)
   await showFigure(page, 'System')
-  await expect(page.locator('.without-pictures')).toContainText('allowed')
-  await expect(page.locator('.without-pictures')).not.toContainText(/\d\s(allowed|rejected)/)
+  await expect(page.locator('.without-pictures')).toContainText(/\d\sallowed/)
 
-  await page.goto('./#/traffic-shaper/play?acts=500:mislabel&at=2000&versus=shapedTo=0.5&tuning=shapedTo')
-  await page.getByText(/^After: shaper rate/).waitFor({ state: 'attached' })
+  // The table counts from a change of strategy, so the diagram has no totals of the whole run.
+  await page.goto('./#/traffic-shaper/play?acts=500:mislabel;1000:scheduler=htb&at=2000&without=true')
+  await page.getByText('Since 00:01.0').waitFor()
   await showFigure(page, 'Diagram')
   await expect(page.locator('.without-diagram .d-drawing')).toContainText(/\d\sMbit/)
   await expect(page.locator('.without-diagram .d-drawing')).not.toContainText(/\d\spacket/)

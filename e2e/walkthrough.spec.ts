@@ -32,10 +32,7 @@ test('a walkthrough points at each beat, is shared, and leaves the run as it was
   await expectAccessible(page)
   await page.keyboard.press('End')
   await expect(sentence).toContainText(/waited for a timeout instead of .* In return/)
-  await expect(page.locator('.without-picture[aria-busy="false"]')).toHaveText([
-    /With the breaker/,
-    /Without the breaker/,
-  ])
+  await expect(page.locator('.without-picture[aria-busy="false"]')).toHaveText([/Your run/, /Without the breaker/])
   await expect(page.locator('[data-chart="gauge"]')).toContainText('Longest current wait')
   await button(page, 'Share').click()
   const link = await page.getByRole('dialog').getByLabel('Link', { exact: true }).inputValue()
@@ -85,9 +82,12 @@ test('the last beat says when the second run lost the mechanism', async ({ page 
   await expect(sentenceOf(page)).not.toBeEmpty()
   await page.keyboard.press('End')
   await expect(page.locator('.without-picture[aria-busy="false"] > figcaption')).toHaveText([
-    'With health checks',
+    'Your run',
     'Without health checks from 03:20.0',
   ])
+  // This incident shows the checks' harm, so the beat offers a run with their gain.
+  await button(page, 'Show a run where it helps').click()
+  await expect(page.locator('.without-account')).toHaveAttribute('data-kind', 'helps')
 })
 
 test.describe('on a phone', () => {
@@ -100,12 +100,12 @@ test.describe('on a phone', () => {
     await expect(page.locator('[data-object="consumer"]')).toBeInViewport()
   })
 
-  test('the hint plays to both pictures, and a quiet run says that nothing happened', async ({ page }) => {
+  test('the hint plays to the comparison, and a quiet run says that nothing happened', async ({ page }) => {
     await openAt(page, OUTAGE, 24_000)
     await button(page, 'See it without the breaker').tap()
     await regionOf(page).waitFor()
     await runUntil(page, sentenceOf(page).getByText(/In return/))
-    for (const part of [regionOf(page), page.locator('.without-picture').last()])
+    for (const part of [regionOf(page), page.locator('.without-picture').first(), page.locator('.comparison-table')])
       await expect(part).toBeInViewport({ ratio: 0.99 })
     await regionOf(page).getByRole('button', { name: 'Back' }).tap()
     expect(await page.evaluate(() => scrollY)).toBe(0)

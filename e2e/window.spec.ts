@@ -146,12 +146,12 @@ for (const [index, lab] of catalog.entries()) {
     const before = await input.getAttribute('aria-valuetext')
     const isAtEnd = (await input.inputValue()) === (await input.getAttribute('max'))
     await input.press(isAtEnd ? 'ArrowLeft' : 'ArrowRight')
-    // Until the run has this value, Replay would tune a setting that the experiment changed.
+    // Until the run has this value, Compare settings would tune a setting that the experiment changed.
     await expect(input).not.toHaveAttribute('aria-valuetext', before!)
-    await page.getByRole('switch', { name: 'Replay with these settings' }).click()
+    await page.getByRole('switch', { name: 'Compare settings' }).click()
     await page.locator('.tuning-catch[aria-busy="false"]').waitFor({ timeout: 120_000 })
     for (const size of [LAPTOP, HALF_SCREEN, PHONE]) {
-      await expectInView(page, size, 'Tune', [...VERDICT, '.tuning-buttons', slider])
+      await expectInView(page, size, 'Tune', [...VERDICT, '.tuning-catch', slider])
       await expectStill(size, 'with Tune')
     }
     expect(errors).toEqual([])

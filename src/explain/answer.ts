@@ -3,6 +3,7 @@ import type { LabComparison } from '../contract/comparison.ts'
 import { labOf } from '../contract/derive.ts'
 import { designOf } from '../contract/design/design-slot.ts'
 import { toCompared } from '../contract/display/comparison-table.ts'
+import { inSentence } from '../contract/display/tuning-text.ts'
 import { findChartedGain, summarizeWithout, tellLoss, type WithoutSummary } from '../contract/display/without-text.ts'
 import type { AnyLab } from '../contract/lab.ts'
 import type { ParamValues } from '../contract/param.ts'
@@ -226,9 +227,12 @@ function adviseToPlayOn(lab: AnyLab, { from, isOver, scenario, to }: ComparedPer
   return [`${text} Play on to see more.`, `${text} Play on.`].find(fitsBeat) ?? text
 }
 
-/** A reason describes the run with the mechanism, which need not be the user's. */
-const introduce = ({ second }: Pair, { text }: Reason): string =>
-  isRestored(second) ? `The other run adds ${second.name}. ${text}` : text
+/** A reason describes the run with the mechanism, which need not be the user's, and only the time that the totals cover. */
+function introduce({ second }: Pair, { kind, text }: Reason): string {
+  const reason = second.since > 0 && kind === 'noGain' ? `Since the switch, ${inSentence(text)}` : text
+  const introduced = `Another run adds ${second.name}. ${reason}`
+  return isRestored(second) && fitsBeat(introduced) ? introduced : reason
+}
 
 /** Gives the reason for a harm, and then its amount if the beat has room. */
 function tellHarm(
@@ -261,7 +265,12 @@ function explainPair(named: AnyLab, comparison: LabComparison, period: ComparedP
   const { from, isOver, scenario, to } = period
   const { lab, second, withIt, withoutIt } = pair
   const { other } = second
-  const situation = readSituation(named, isRestored(second) ? second.scenario : scenario, from, to)
+  const situation = readSituation(
+    named,
+    isRestored(second) ? second.scenario : scenario,
+    Math.max(from, second.since),
+    to,
+  )
   const isBuiltIn = designOf(scenario.params) === ''
   const isMain = isBuiltIn && (other.kind === 'restored' || (other.kind === 'without' && !other.part))
   // A restored setting can serve another purpose.

@@ -105,7 +105,7 @@ export interface MeasuredRun {
 
 /** Tells what the mechanism did for a run. Once the user has acted, a reason for a missing gain replaces the fault to try. */
 function explainWithout(
-  lab: AnyLab,
+  { lab, since }: ResolvedRun,
   comparison: LabComparison,
   { outcome, position, scenario }: MeasuredRun,
   withoutIt: RunOutcome,
@@ -113,7 +113,7 @@ function explainWithout(
 ): WithoutAccount {
   const account = describeWithout(lab, outcome, withoutIt, previous)
   if (account.kind === 'pending' || !scenario.acts.some(({ at }) => at <= position.time)) return account
-  const situation = readSituation(lab, scenario, 0, position.time)
+  const situation = readSituation(lab, scenario, since, position.time)
   const reason = findReason(lab, comparison, situation, account, [outcome, withoutIt])
   if (!reason) return account
   const { text } = describeWithout(lab, { ...outcome, hint: '' }, withoutIt, previous)
@@ -125,7 +125,7 @@ function explainWithout(
 /** An action changed little if at least this part of the harm occurs without it. */
 const MOST_HARM = 0.8
 
-const toPlainAccount = (text: string): WithoutAccount => ({ kind: 'same', text, figures: [] })
+const toPlainAccount = (text: string): WithoutAccount => ({ kind: 'pending', text, figures: [] })
 
 /** Tells what one action did, and whether something else is enough to cause the harm. */
 function explainAction(
@@ -158,14 +158,14 @@ function explainPair(
   const { lab, name, other, scenario } = resolved
   if (other.kind === 'action') return explainAction(resolved, other.episode, own, outcome, previous)
   if (other.kind === 'without' && other.part === undefined)
-    return explainWithout(lab, comparison, own, outcome, previous)
+    return explainWithout(resolved, comparison, own, outcome, previous)
   if (other.kind === 'without') {
     const on = listRemovable(comparison.removables ?? [], paramsAt(lab, own.scenario, own.position.time))
     const part = on.find(({ gain }) => gain === other.part)
     return describeWithout(lab, { ...own.outcome, name, hint: part?.hint ?? '', isOff: !part }, outcome, previous)
   }
   if (other.kind === 'restored' && own.outcome.isOff)
-    return explainWithout(lab, comparison, { ...own, scenario, outcome }, own.outcome, previous)
+    return explainWithout(resolved, comparison, { ...own, scenario, outcome }, own.outcome, previous)
   if (name === '') return toPlainAccount('Both runs have the same settings. Drag a setting to change your run.')
   const yours = designOf(own.scenario.params) === designOf(scenario.params) ? 'your settings' : 'your run’s design'
   return describeChange(lab, own.outcome, outcome, { name: yours, leadsWithGain: true }, previous)
@@ -177,6 +177,6 @@ function explainPair(
  */
 export function explainComparison(...pair: Parameters<typeof explainPair>): WithoutAccount {
   const account = explainPair(...pair)
-  const isPartial = pair[0].since > 0 && account.figures.length > 0
+  const isPartial = pair[0].since > 0 && account.kind !== 'off' && account.kind !== 'pending'
   return isPartial ? { ...account, text: `Since the change of strategy, ${inSentence(account.text)}` } : account
 }

@@ -18,6 +18,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
        npm run bench -- --editing [lab…]
        npm run bench -- --dragging [lab…]
        npm run bench -- --deviations FIRST_SEED [--nudged]
+       npm run bench -- --pair FOLDER [--rounds N] [lab…]
        npm run bench -- --tuning [lab…]
        npm run bench -- --recipes [lab…]
        npm run bench -- --why seed
@@ -57,6 +58,7 @@ const usage = `Usage: npm run bench -- [--quick] [--only section] [--rounds numb
   --editing the time from a move of a dragged band to the redrawn timeline
   --dragging  the cost of a frame while the load slider is dragged, beside plain playback
   --deviations  how 100 deviations from the labs' experiments end; with --nudged, each only moves a slider by a stop or two
+  --pair    opening a comparison and a frame of it, in turn with the built site in another checkout
   --tuning  the time to a trade-off curve and to a slider's replay, and the frame rate with both runs
   --recipes the time from selecting each Overview arrow to its recipe
   --why     Why's answers after 100 drawn gesture sequences, each beside its replays, for a reader to label
@@ -129,6 +131,7 @@ const { values, positionals } = parseArgs({
     dragging: { type: 'boolean', default: false },
     deviations: { type: 'string' },
     nudged: { type: 'boolean' },
+    pair: { type: 'string' },
     tuning: { type: 'boolean', default: false },
     recipes: { type: 'boolean', default: false },
     why: { type: 'string' },
@@ -176,6 +179,8 @@ if (values.measure !== undefined) {
   await (await import('./release.ts')).reportRelease(values.release, Number(values.rounds ?? 5), positionals)
 } else if (values.playback !== undefined) {
   await (await import('./playback.ts')).reportPlayback(values.playback, Number(values.rounds ?? 3), positionals)
+} else if (values.pair !== undefined) {
+  await (await import('./pair.ts')).reportPair(values.pair, Number(values.rounds ?? 5), positionals)
 } else if (values.tuning) await (await import('./tuning.ts')).reportTuning(positionals)
 else if (values.walkthrough) await (await import('./walkthrough.ts')).reportWalkthrough(positionals)
 else if (values.beats) await (await import('./beats.ts')).reportBeats(Number(values.beats), values.truth)

@@ -12,7 +12,10 @@ const SETTLE_MS = 1000
 type Figures = Readonly<Record<string, number>>
 
 /** Returns the main thread's CPU milliseconds, and its layouts, per second. */
-async function sampleThread(page: Page, session: CDPSession): Promise<Record<'cpu' | 'script' | 'layouts', number>> {
+export async function sampleThread(
+  page: Page,
+  session: CDPSession,
+): Promise<Record<'cpu' | 'script' | 'layouts', number>> {
   const read = async (): Promise<Figures> =>
     Object.fromEntries((await session.send('Performance.getMetrics')).metrics.map(({ name, value }) => [name, value]))
   const before = await read()

@@ -4,6 +4,7 @@ import { loadLab } from '../../src/labs/catalog.ts'
 import { withTools } from '../labs/with-tools.ts'
 import { behaviourRules } from './behaviour.ts'
 import type { CaptionFacts } from './captions/figures.ts'
+import { comparisonRules } from './comparison.ts'
 import { declarationRules } from './declarations.ts'
 import { testLabFiles } from './derived-files.ts'
 import { determinismRules } from './determinism.ts'
@@ -65,6 +66,7 @@ const slowRules: readonly ContractRule[] = [
   ...viewRules,
   ...slowPlayRules,
   ...withoutRules,
+  ...comparisonRules,
   ...explainingRules,
   // These come last, because frozen and copied state gives the handlers more object shapes, which slows later runs.
   ...determinismRules,

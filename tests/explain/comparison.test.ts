@@ -110,7 +110,8 @@ async function checkPress({ fault, lab }: (typeof faults)[number], { second, see
   expect.soft(kind, context).not.toBe('open')
   expect.soft(fitsBeat(text), context).toBe(true)
   expect.soft(listGainCharts(lab, gain)[0]?.key, context).toBe('gain')
-  const [own, other] = [runUntil(lab, scenario, position.time), await runOther(lab, scenario, beat, position.time)]
+  const own = runUntil(lab, scenario, position.time)
+  const other = await runOther(lab, scenario, beat, position.time)
   const { gains } = lab.play!.without as Without
   if (text.endsWith('That left no clear gain.')) {
     const [withIt, withoutIt] = [own, other].map((run) => readOutcome(lab.play!.without, run as never))
@@ -203,7 +204,7 @@ test('a mechanism that did harm is told with its reason and the amount, and the 
 test.each([
   [
     'feedback-loops/play?acts=9000:tries=0&at=14000',
-    /^The other run adds retries\. Even without retries, only \d requests? failed.* Retries hide brief faults/,
+    /^Another run adds retries\. Even without retries, only \d requests? failed.* Retries hide brief faults/,
   ],
   ['health-checks/play?acts=16000:hang&at=17500', /have not removed the faulty pod yet.* Health checks route/],
 ])('%s ends with the reason and the mechanism’s purpose', async (link, told) => {
@@ -257,7 +258,7 @@ test.each([
 })
 
 test.each([
-  ['distributed-lock/play?acts=2120:pause;7610:fencing=none&at=12000', 'while fencing was off'],
+  ['distributed-lock/play?acts=2120:pause;7610:fencing=none&at=12000', 'Since the switch, no client has lost'],
   ['distributed-lock/play?acts=1000:fencing=none;2000:ttl=600&at=20000', 'Fencing delays each grant'],
   ['health-checks/play?liveReads=all&acts=5000:dbDown&at=30000', 'restarted healthy ones'],
 ])('%s gives the reason that both runs recorded', async (link, reason) => {

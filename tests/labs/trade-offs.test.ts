@@ -113,19 +113,20 @@ test.each([
   ['split-brain', '3000:part;8000:copiesNeeded=1', 'lost'],
   ['gossip', '3000:loss=0.8;18000:k=1', 'missed'],
   ['health-checks', '6000:hang;9000:liveReads=none', 'hung'],
-])('%s, %s: the catch is %s, and Show me opens one of the runs whose mean it gives', async (id, acts, key) => {
+])('%s, %s: the downside is %s on average, and quotes the run that Show me opens', async (id, acts, key) => {
   const lab = labNamed(id)
   const { findVerdict, tuning } = tune(lab, acts)
   const { example, price } = await findVerdict()
   const { after, until } = example!
   const runs = price!.runs.map((run) => ({ ...price!.incident.runs[run]!, params: after.params }))
   const read = (run: Scenario) =>
-    [run, withSettings(run, tuning.before)].map((each) => figuresAt(lab, each, until)[key]!)
+    [run, withSettings(run, tuning.overrides)].map((each) => figuresAt(lab, each, until)[key]!)
   const pairs = runs.map(read).filter((pair) => pair.every(Number.isFinite))
   const [own, other] = [0, 1].map((side) => sum(pairs.map((pair) => pair[side]!)) / pairs.length)
   expect(price).toMatchObject({ key, own, other })
   expect(runs).toContainEqual(after)
   const [shown, shownBefore] = read(after)
+  expect([example!.own, example!.other]).toEqual([shown, shownBefore])
   expect(Math.sign(shown! - shownBefore!)).toBe(Math.sign(own! - other!))
 })
 

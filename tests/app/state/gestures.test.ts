@@ -190,7 +190,7 @@ test.each<[Gesture[], Start]>([
   [['Without', 'Without'], BREAKER],
   [['without an action', 'Compare', 'Compare'], BREAKER],
   [['fault', 'delete an act', 'Compare'], BREAKER],
-  [['view', 'Compare'], BACKPRESSURE],
+  [['view', 'Compare'], BREAKER],
 ])('the run keeps its new settings when %j ends their comparison', async (gestures, start) => {
   const [, , own] = await perform(start, ['setting', 'Compare', ...gestures])
   expect(readScreen()).toMatchObject({ scenario: own?.scenario, tuning: undefined })

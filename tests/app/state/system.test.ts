@@ -4,17 +4,13 @@ import { applyFix } from '../../../src/app/features/builder/system/fixes/fix-act
 import { runSystem } from '../../../src/app/features/builder/system/run-system.ts'
 import { useEditReport } from '../../../src/app/features/builder/system/store.ts'
 import { getCurrentRun, toSystemText } from '../../../src/app/features/builder/system/system-text.ts'
-import {
-  compareWith,
-  promoteRunB,
-  selectOverrides,
-  stopComparing,
-  useOtherRun,
-} from '../../../src/app/state/run/compare.ts'
+import { compareWith, promoteRunB, selectOverrides, stopComparing } from '../../../src/app/state/run/compare.ts'
+import '../../../src/app/state/run/comparison-run.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, play, seek } from '../../../src/app/state/run/playback.ts'
 import { openSession, redo, restartRun, setParams, triggerAction, undo } from '../../../src/app/state/run/run.ts'
 import { connectSimulation, refreshFrameDetail, sendCommand } from '../../../src/app/state/run/simulation-connection.ts'
+import { useOtherRun } from '../../../src/app/state/session/other-run.ts'
 import { updateStudy, useSession } from '../../../src/app/state/session/session.ts'
 import { specDifferences } from '../../../src/contract/derive.ts'
 import { specScenario } from '../../../src/scenario/scenario.ts'

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest'
-import { compareWith, selectCompared, setRunBParam, stopComparing } from '../../../src/app/state/run/compare.ts'
+import { compareWith, stopComparing } from '../../../src/app/state/run/compare.ts'
 import '../../../src/app/state/run/comparison-run.ts'
 import type { SimulationClient } from '../../../src/app/state/run/frame-scheduler.ts'
 import { pause, seek } from '../../../src/app/state/run/playback.ts'
@@ -51,11 +51,11 @@ test('changing the observed subject preserves the position, pause point, zoom an
   expect(findMatchingPreset(lab, state().frame!.scenario)).toBe('together')
 })
 
-test('changing the observed subject in the second run applies to both runs', async () => {
+test('changing the observed subject during a comparison applies to both runs', async () => {
   compareWith({})
-  setRunBParam('watched', 7)
+  setParam('watched', 7)
   await settle()
-  expect(selectCompared(state())?.overrides).toEqual({})
+  expect(state().comparison).toMatchObject({ overrides: {} })
   expect([state(), useOtherRun.getState()].map(({ frame }) => frame?.params['watched'])).toEqual([7, 7])
 })
 

@@ -14,7 +14,7 @@ import { useLoadedLabs } from '../session/loaded-labs.ts'
 import { useOtherRun } from '../session/other-run.ts'
 import { getTuning, type Session, selectWalkthrough, useSession } from '../session/session.ts'
 import { seek } from './playback.ts'
-import { openScenario, pushUndoStep, setParam, showVariation } from './run.ts'
+import { openScenario, pushUndoStep, showVariation } from './run.ts'
 
 /** Selects the last beat that a walkthrough or a clip is showing. */
 export const selectEnding = ({ loan }: Session): WithoutBeat | undefined =>
@@ -106,11 +106,6 @@ export function setRunBParam(name: string, value: ParamValue): void {
   const { frame, lab, comparison } = useSession.getState()
   if (!lab || comparison.kind !== 'settings') return
   const { overrides } = comparison
-  // A setting that selects the observed node or client applies to both runs, so that their logs stay comparable.
-  if (lab.params[name]?.replays) {
-    setParam(name, value)
-    return
-  }
   const change = withImpliedChanges(lab.params, name, value, { ...frame?.params, ...overrides })
   const differs = ([key]: [string, ParamValue]): boolean => !(key in change) || change[key] !== frame?.params[key]
   const versus = Object.fromEntries(Object.entries({ ...overrides, ...change }).filter(differs))

@@ -113,8 +113,13 @@ export const lesson: Lesson<P> = {
       speed: 50,
       still: { at: 90_000 },
       pauseAt: { at: 300_000 },
-      baseline: { title: 'with a 15 s startup', set: { startUp: 15_000, cooldownUp: 30_000 } },
-      screen: { compare: 'With a 90 s startup', pictureHeight: 170, metrics: ['slowShare'], ...loadAndCapacity },
+      baseline: { title: 'with a 15 s startup and 30 s cooldown', set: { startUp: 15_000, cooldownUp: 30_000 } },
+      screen: {
+        compare: 'With a 90 s startup and cooldown',
+        pictureHeight: 170,
+        metrics: ['slowShare'],
+        ...loadAndCapacity,
+      },
       prediction: {
         question: 'Scaling starts at {upper} CPU, before the instances are overloaded. Does the capacity keep up?',
         options: [

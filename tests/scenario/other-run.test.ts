@@ -1,0 +1,177 @@
+import { expect, test } from 'vitest'
+import { listComparisonRows, toCompared } from '../../src/contract/display/comparison-table.ts'
+import type { AnyLab } from '../../src/contract/lab.ts'
+import { loadLabs } from '../../src/labs/catalog.ts'
+import { loadComparison } from '../../src/labs/comparison-catalog.ts'
+import { resolveOtherRun } from '../../src/scenario/other-run.ts'
+import type { OtherRun } from '../../src/scenario/scenario.ts'
+import { encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
+import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
+import { findStrategyChange } from '../../src/scenario/strategy.ts'
+import { compareAt, listUnshownNumbers } from '../contract/comparison.ts'
+import { compareRuns } from '../explain/ask-beats.ts'
+
+const labs = await loadLabs()
+const labNamed = (id: string): AnyLab => labs.find((lab) => lab.id === id)!
+
+function read(link: string) {
+  const target = readLink(`#/${link}`, labs)
+  if (target.kind !== 'lab') throw new Error(`${link} opens no lab`)
+  const { position, scenario } = target.shared
+  return { ...target, lab: labNamed(scenario.lab), scenario, time: position?.time ?? 0 }
+}
+
+async function compare(link: string, other: OtherRun) {
+  const { lab, scenario, time } = read(link)
+  return compareAt(lab, await loadComparison(lab.id), scenario, other, time)!
+}
+
+test.each<[string, OtherRun, string]>([
+  ['circuit-breaker/play?acts=5000:kill', { kind: 'without' }, 'Without the breaker'],
+  ['circuit-breaker/play?acts=5000:kill', { kind: 'without', from: 5000 }, 'Without the breaker from 00:05.0'],
+  ['circuit-breaker/play?acts=5000:kill', { kind: 'action', episode: 'kill 1' }, 'Without “Backend down”'],
+  [
+    'circuit-breaker/play?acts=1000:kill;2000:heal;5000:kill',
+    { kind: 'action', episode: 'kill 2' },
+    'Without “Backend down” at 00:05.0',
+  ],
+  ['distributed-lock/play?fencing=none', { kind: 'restored' }, 'With fencing'],
+  ['api-gateway/play?guard=none&tries=1', { kind: 'without' }, 'Without limits'],
+  ['autoscaling/play', { kind: 'settings', overrides: { maxInstances: 4 } }, 'With maximum instances at 4 instances'],
+  ['autoscaling/play', { kind: 'settings', overrides: {} }, 'With the same settings'],
+])('in %s, %o is titled “%s”', (link, other, title) => {
+  const { lab, scenario } = read(link)
+  expect(resolveOtherRun(lab, scenario, other, 9000).title.replace(/\s/g, ' ')).toBe(title)
+})
+
+test('a run without one action keeps the others, and a repair that they share', () => {
+  const { lab, scenario } = read('health-checks/play?acts=1000:hang;2000:dbDown;3000:heal')
+  const { acts } = resolveOtherRun(lab, scenario, { kind: 'action', episode: 'hang 1' }, 9000).scenario
+  expect(acts.map((act) => act.do)).toEqual(['dbDown', 'heal'])
+})
+
+test('the run without autoscaling does not start below the minimum', () => {
+  const { lab, scenario } = read('autoscaling/play?policy=hpa&minInstances=4&maxInstances=10')
+  const { params } = resolveOtherRun(lab, scenario, { kind: 'without' }, 0).scenario
+  expect([params['minInstances'], params['maxInstances']]).toEqual([4, 4])
+})
+
+test.each([
+  ['traffic-shaper/play?acts=1500:uploads=8;6600:scheduler=fqCodel', 6599, 0],
+  ['traffic-shaper/play?acts=1500:uploads=8;6600:scheduler=fqCodel', 6600, 6600],
+  ['traffic-shaper/play?acts=0:scheduler=fqCodel;4900:room=1000', 9000, 0],
+  ['distributed-lock/play?acts=2000:fencing=none;3000:ttl=900', 9000, 2000],
+])('in %s at %d ms, the totals count from %d ms', (link, time, since) => {
+  const { lab, scenario } = read(link)
+  expect(findStrategyChange(lab, scenario, time)).toBe(since)
+})
+
+const outcomeOf = (figures: Record<string, number>) => ({ name: '', hint: '', isOff: false, figures })
+
+test('since a change of strategy, a total is subtracted, a level stays, and a mean has no value', () => {
+  const now = outcomeOf({ succeeded: 1, served: 30.4, hungPods: 2, detection: 900 })
+  const { figures } = toCompared(labNamed('health-checks'), now, {
+    succeeded: 4,
+    served: 10,
+    hungPods: 2,
+    detection: 900,
+  })
+  expect(figures).toMatchObject({ succeeded: 0, served: 20, hungPods: 2, detection: NaN })
+})
+
+test('the table has the harm, the work and a cost, and marks only a clear difference', () => {
+  const breaker = labNamed('circuit-breaker')
+  const [own, other] = [
+    { timedOut: 0, failed: 11, succeeded: 17, rejected: 36 },
+    { timedOut: 0, failed: 41, succeeded: 17, rejected: 0 },
+  ].map((figures) => toCompared(breaker, outcomeOf(figures)))
+  expect(listComparisonRows(breaker, own!, other!, []).map(({ key, ...row }) => Object.values(row))).toEqual([
+    ['Failures at the backend', '11', '41', '30 fewer', 'better'],
+    ['Successful calls', '17', '17', 'same'],
+    ['Rejected calls', '36', '0', '36 more', 'worse'],
+  ])
+})
+
+test.each<[string, Record<string, number | string>]>([
+  ['circuit-breaker/play?acts=3000:kill;6000:heal&at=20000', { openWait: 600_000 }],
+  ['distributed-lock/play?at=20000', { ttl: 100, heartbeat: 0 }],
+  ['rate-limiting/play?at=20000', { capacity: 1, refill: 0.01 }],
+  ['backpressure/play?at=20000', { capacity: 1 }],
+  ['hysteresis/play?acts=10000:level=0.95&at=60000', { band: 0.6 }],
+  ['without-consensus/play?acts=1000:cut&at=10000', { way: 'majority' }],
+])('in %s, a run that avoids harm by doing nothing, with %o, is worse in some row', (link, idle) => {
+  const { lab, scenario, time } = read(link)
+  const overrides = Object.fromEntries(Object.keys(idle).map((name) => [name, scenario.params[name]!]))
+  const run = { ...scenario, params: { ...scenario.params, ...idle } }
+  const { other, own } = compareAt(lab, {}, run, { kind: 'settings', overrides }, time)!
+  expect(listComparisonRows(lab, own, other, []).map(({ verdict }) => verdict)).toContain('worse')
+})
+
+test('an action that changes little says that something else suffices', async () => {
+  const link = 'circuit-breaker/play?acts=2000:kill;4000:connectionErrors=0.5&at=15000'
+  expect((await compare(link, { kind: 'action', episode: 'connectionErrors 1' })).account.text).toContain(
+    'something else',
+  )
+  const alone = await compare('circuit-breaker/play?acts=2000:kill&at=15000', { kind: 'action', episode: 'kill 1' })
+  expect(alone.account.text).toMatch(/^With “Backend down”, \d+ callers waited for a timeout instead of 0.*\d\.$/)
+})
+
+test('a comparison of settings quotes the two runs on screen', async () => {
+  const link = 'health-checks/play?readyReads=own&acts=8000:dbDown&at=16000'
+  const { account, rows } = await compare(link, { kind: 'settings', overrides: { readyReads: 'critical' } })
+  expect(account.text).toBe('With your settings, 14 requests failed or were still waiting instead of 21.')
+  expect(rows.find(({ key }) => key === 'served')).toMatchObject({ own: '52', other: '45', difference: '7 more' })
+})
+
+test.each([
+  [
+    'distributed-lock/play?ttl=8000&workTime=10000&heartbeat=0&fencing=none&at=120000',
+    /rejected every write, because the work outlasts the TTL/,
+  ],
+  [
+    'autoscaling/play?policy=hpa&minInstances=4&maxInstances=10&hpaCpu=0.8&acts=60000:rate=830&at=600000',
+    /^No request failed even with a fixed number/,
+  ],
+  [
+    'api-gateway/play?backends=3&guard=none&tries=1&tryTimeout=60000&timeout=60000&acts=5000:backend2=silent&at=120000',
+    /^(?!.*([Bb]reakers|retries)).*[Ll]imits/,
+  ],
+  [
+    'traffic-shaper/play?acts=1500:uploads=8;3100:mislabel;4900:room=1000;6600:scheduler=fqCodel;8300:repair&at=12000',
+    /^Since the switch, with “.*”, the calls were degraded/,
+  ],
+  [
+    'without-consensus/play?acts=3200:rate=10;6400:cut;10900:way=majority;15800:loss=0.3;20300:heal&at=31000',
+    /^Since the switch, /,
+  ],
+])('the last beat of %s is fair, and quotes the table', async (link, told) => {
+  const { lab, scenario, time } = read(link)
+  const beat = await compareRuns(lab, { scenario, from: 0, to: time, isOver: true })
+  expect(beat.text).toMatch(told)
+  const { other, own, resolved } = await compare(link, beat.other)
+  const rows = listComparisonRows(lab, own, other, beat.figures)
+  expect([resolved.title, listUnshownNumbers(beat.text, rows, [resolved.name])]).toEqual([beat.title, []])
+})
+
+test.each<Exclude<OtherRun, { kind: 'settings' }>>([
+  { kind: 'action', episode: 'crash 1' },
+  { kind: 'restored' },
+  { kind: 'without', part: 'unnoticed', from: 3000 },
+])('links and files carry %o', (otherRun) => {
+  const { lab, shared } = read('gossip/play?acts=3000:crash')
+  expect(read(encodeShortLink({ ...shared, otherRun }, lab).slice(1))).toMatchObject({
+    shared: { otherRun },
+    notices: [],
+  })
+  expect(parseScenarioFile(serializeScenarioFile({ ...shared, otherRun }), labs)).toMatchObject({
+    shared: { otherRun },
+  })
+})
+
+test.each(['kind=other', 'kind=action', 'kind=without;part=x', 'kind=without;from=-1', ''])(
+  'otherRun=%s is reported and ignored',
+  (value) => {
+    const { notices, shared } = read(`gossip/play?otherRun=${value}`)
+    expect([shared.otherRun, notices.join()]).toEqual([undefined, expect.stringContaining('“otherRun” must be')])
+  },
+)
