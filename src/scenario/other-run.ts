@@ -113,7 +113,7 @@ function leaveOut(lab: AnyLab, scenario: Scenario, key: string): Derived {
   return { scenario: withoutEpisode(lab, scenario, key), name, title }
 }
 
-/** Lists the settings that differ, except those that only follow from a choice that differs, such as a library's defaults. */
+/** Lists the settings that differ, except those without effect, and those that follow from a choice such as a library. */
 function listDiffering(lab: AnyLab, own: ParamValues, other: ParamValues): readonly string[] {
   const names = Object.keys(differingFrom({ ...own, ...other }, own)).filter((name) => Object.hasOwn(lab.params, name))
   const follows = (name: string, choice: string): boolean =>
@@ -121,7 +121,8 @@ function listDiffering(lab: AnyLab, own: ParamValues, other: ParamValues): reado
     lab.params[choice].kind === 'choice' &&
     (withSettingAt(lab, own, choice, other[choice]!)[name] === other[name] ||
       withSettingAt(lab, other, choice, own[choice]!)[name] === own[name])
-  const chosen = names.filter((name) => !names.some((choice) => follows(name, choice)))
+  const applies = (name: string): boolean => [own, other].some((run) => lab.params[name].shownWhen?.(run) !== false)
+  const chosen = names.filter((name) => applies(name) && !names.some((choice) => follows(name, choice)))
   return (chosen.length > 0 ? chosen : names).filter((name) => name !== DESIGN)
 }
 

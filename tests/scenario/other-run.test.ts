@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
 import { listComparisonRows, toCompared } from '../../src/contract/display/comparison-table.ts'
+import { describeChange } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
 import { loadComparison } from '../../src/labs/comparison-catalog.ts'
-import { resolveOtherRun } from '../../src/scenario/other-run.ts'
+import { resolveOtherRun, withFigures } from '../../src/scenario/other-run.ts'
 import type { OtherRun } from '../../src/scenario/scenario.ts'
 import { encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { parseScenarioFile, serializeScenarioFile } from '../../src/scenario/sharing/file.ts'
@@ -114,6 +115,16 @@ test('an action that changes little says that something else suffices', async ()
   )
   const alone = await compare('circuit-breaker/play?acts=2000:kill&at=15000', { kind: 'action', episode: 'kill 1' })
   expect(alone.account.text).toMatch(/^With “Backend down”, \d+ callers waited for a timeout instead of 0.*\d\.$/)
+})
+
+test.each([
+  [22, 'With it, there is no clear difference so far. Possibly by chance, 22 users were affected instead of 17.'],
+  [20, 'With it, there is no clear difference so far.'],
+])('%d against 17 affected users is within chance, and reads “%s”', (hurt, text) => {
+  const lab = labNamed('deployment-controller')
+  const noisy = withFigures(lab, { gains: { hurt: { ...lab.play!.without.gains['hurt']!, margin: 4 } } })
+  const change = { name: 'it', leadsWithGain: false }
+  expect(describeChange(noisy, outcomeOf({ hurt }), outcomeOf({ hurt: 17 }), change).text).toBe(text)
 })
 
 test('a comparison of settings quotes the two runs on screen', async () => {

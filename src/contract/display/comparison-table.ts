@@ -24,13 +24,19 @@ function countSince(figure: Figure, value: number, start: number): number {
   return Math.max(0, value - (start || 0))
 }
 
+/** Rounds a count, and a time that is shown in whole seconds, so that a row's difference is that of its two values. */
+function roundAsShown({ unit }: Figure, value: number): number {
+  if (!unit) return Math.max(0, Math.round(value))
+  return value > 60_000 ? 1000 * Math.round(value / 1000) : value
+}
+
 /** Returns an outcome as a comparison quotes it: in whole counts, and only since the figures of `start`, if any. */
 export function toCompared(lab: AnyLab, outcome: RunOutcome, start?: RunOutcome['figures']): RunOutcome {
   const without = lab.play!.without as Without
   const figures = Object.entries({ ...figuresOf(without), ...without.causes }).map(([key, figure]) => {
     const total = outcome.figures[key] ?? NaN
     const value = start ? countSince(figure, total, start[key] ?? 0) : total
-    return [key, figure.unit ? value : Math.max(0, Math.round(value))]
+    return [key, roundAsShown(figure, value)]
   })
   return { ...outcome, figures: Object.fromEntries(figures) }
 }
@@ -59,7 +65,9 @@ export function listComparisonRows(
   const applying = Object.keys(figures).filter((key) => !valuesOf(key).every(Number.isNaN))
   const isWork = (key: string): boolean => figures[key]!.isBenefit === true && !figures[key]!.countsAttempts
   const harms = applying.filter((key) => key in gains && !isWork(key))
-  const costs = applying.filter((key) => !(key in gains) && !figures[key]!.isBenefit && !causes?.[key])
+  const costs = applying.filter(
+    (key) => !(key in gains) && !causes?.[key] && !figures[key]!.isBenefit && !figures[key]!.isMomentary,
+  )
   const findFirstCounted = (keys: readonly string[]) => keys.find((key) => valuesOf(key).some(Boolean)) ?? keys[0]
   const shown = [
     findFirstCounted(harms),

@@ -1,7 +1,7 @@
 import { pluralize } from '../../base/units.ts'
 import type { AnyLab } from '../lab.ts'
 import type { ParamValues } from '../param.ts'
-import { type Figure, figuresOf, type RunOutcome, type Without } from '../without.ts'
+import { type Figure, figuresOf, isHarm, type RunOutcome, type Without } from '../without.ts'
 import {
   type Difference,
   formatCell,
@@ -189,15 +189,30 @@ export function describeChange(
   const differences = listAll(without, own, other, previous).filter(
     ({ figure, key }) => !without.causes?.[key] && !figure.countsAttempts,
   )
-  const [first] = differences
-  if (!first) return { kind: 'same', text: `With ${name}, there is no clear difference so far.`, figures: [] }
-  const hasGain = differences.some(({ figure, isBetter }) => isBetter && figure.isInternal === first.figure.isInternal)
-  const leadsBetter = leadsWithGain ? hasGain : first.isBetter
-  const selection = selectDifferences(differences, leadsBetter)
-  const link = leadsBetter ? 'In return' : 'However'
   const tell = (each: Difference): string => tellCharted(each, false)
-  return complete(compose(leadsBetter ? 'helps' : 'worse', `With ${name},`, link, selection, tell), own, other)
+  const [first] = differences
+  const hasGain = differences.some(({ figure, isBetter }) => isBetter && figure.isInternal === first!.figure.isInternal)
+  const leadsBetter = leadsWithGain ? hasGain : first?.isBetter === true
+  const link = leadsBetter ? 'In return' : 'However'
+  const account: WithoutAccount = first
+    ? compose(leadsBetter ? 'helps' : 'worse', `With ${name},`, link, selectDifferences(differences, leadsBetter), tell)
+    : { kind: 'same', text: `With ${name}, there is no clear difference so far.`, figures: [] }
+  const unclear = findGain(without, differences) ? undefined : findUnclearHarm(without, own, other)
+  if (!unclear) return complete(account, own, other)
+  const text = `${account.text} Possibly by chance, ${tell(unclear)}.`
+  return complete({ ...account, text, figures: [...account.figures, unclear.key] }, own, other)
 }
+
+/** A harm that differs by this part is too visible to pass over, even within the margin for chance. */
+const VISIBLE_SHARE = 0.25
+
+const findUnclearHarm = ({ gains }: Without, own: RunOutcome, other: RunOutcome): Difference | undefined =>
+  Object.entries(gains)
+    .filter(([key, figure]) => isHarm(figure, Math.max(own.figures[key]!, other.figures[key]!)))
+    .flatMap(([key, { isNoisy: _, ...figure }]) => {
+      const margin = VISIBLE_SHARE * Math.min(own.figures[key]!, other.figures[key]!)
+      return listDifferences({ [key]: { ...figure, margin: Math.max(1, margin) } }, [own], [other])
+    })[0]
 
 /** Returns the differences that an account reports, in its order. */
 function listReported(lab: AnyLab, account: WithoutAccount, own: RunOutcome, other: RunOutcome): readonly Difference[] {
