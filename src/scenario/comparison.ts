@@ -122,7 +122,7 @@ function explainWithout(
   return { ...account, figures, text: `${text} ${reason.text} ${purpose}`.trim() }
 }
 
-/** An action changed little if at least this part of the harm occurs without it. */
+/** An action changed little if the smaller of the two runs' harms is at least this part of the larger. */
 const MOST_HARM = 0.8
 
 const toPlainAccount = (text: string): WithoutAccount => ({ kind: 'pending', text, figures: [] })
@@ -142,8 +142,8 @@ function explainAction(
   const [harm] = Object.entries((lab.play!.without as Without).gains).filter(([each, figure]) =>
     isHarm(figure, outcome.figures[each]!),
   )
-  const remains = harm && withoutIt.figures[harm[0]]! >= MOST_HARM * outcome.figures[harm[0]]!
-  if (!remains || episode.group === 'mechanism' || account.kind === 'helps') return account
+  const amounts = harm ? [outcome.figures[harm[0]]!, withoutIt.figures[harm[0]]!] : []
+  if (!harm || episode.group === 'mechanism' || Math.min(...amounts) < MOST_HARM * Math.max(...amounts)) return account
   const text = `${account.text} Most of the harm also occurs without it, so something else is enough to cause that.`
   return { ...account, text, figures: [...account.figures, harm[0]] }
 }
