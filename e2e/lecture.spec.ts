@@ -166,6 +166,13 @@ test('two runs keep their sides when a slide changes from pictures to charts', a
   await expect(page.locator('.step-chart > h3')).toHaveText(titles)
 })
 
+test('a run’s slide shows the view that Play showed', async ({ page }) => {
+  await page.goto('./#/gossip/play?acts=4000:crash&at=9000&picture=merge&slide=1')
+  await expect(page.locator('.slide-figure')).toContainText('suspect overrides alive')
+  await page.goto('./#/backpressure/multi-level?acts=3000:slowNetwork&at=10000&slide=1')
+  await expect(page.getByRole('region', { name: 'Buffers' })).toBeVisible()
+})
+
 test('both runs of a lesson’s slide draw the same measure', async ({ page }) => {
   await page.goto('./#/rate-limiting?slide=21')
   await waitForSlide(page)

@@ -80,7 +80,7 @@ export function Picture({ lab, tab, title, controls }: PictureProps) {
   const compact = isStep || tab.kind === 'overview'
   return (
     <RunPicture className="slide-picture" heading={title}>
-      <div className="slide-view" inert={!isOwn}>
+      <div className="slide-view" inert={!isOwn} data-step={isStep} data-compact={compact}>
         {isPicture ? (
           <div className="view-pane">
             <LabView lab={lab} view={tab.key} maps compact={compact} paired={!!title} {...(controls && { controls })} />
