@@ -39,7 +39,7 @@ test('the README’s steps: break, step, ask why, compare, recover, walk through
   await expect(button(page, 'Play')).toBeVisible()
   await expect(page.getByTestId('guard')).toContainText('Closed → Open')
   await button(page, 'Why?').click()
-  await expect(page.getByTestId('account')).toContainText(/Take backend down.*threshold/s)
+  await expect(page.getByTestId('account')).toContainText(/threshold.*Take backend down/s)
   await expect(chart).toBeInViewport({ ratio: 1 })
 
   await page.getByRole('switch', { name: 'Without the breaker' }).click()

@@ -1,3 +1,4 @@
+import { formatCount, type Millis, pluralize } from '../base/units.ts'
 import type { CaptionKind, Figures, TypedCaption } from './caption.ts'
 import type { Params } from './param.ts'
 import type { Numbers, OccurrenceOf, RunState } from './run-state.ts'
@@ -5,13 +6,17 @@ import type { RowRole } from './timeline.ts'
 
 /** A run at one instant of an incident. A beat sees nothing later, so it cannot tell the future. */
 export interface Instant<P extends Params, World> extends RunState<P, World> {
-  /** The world just before the incident. */
+  /** The world just before the chapter's action. Totals count from it, so that an action is not blamed for older harm. */
   readonly before: World
+  /** When the chapter began. */
+  readonly start: Millis
+  /** Words the time since then: "since this repair". */
+  readonly period: string
   /** Returns the figures of the caption or the condition, if either is of this kind. */
   readonly shows: <Given extends Figures>(kind: CaptionKind<Given>) => Given | undefined
-  /** Counts the occurrences of these parts since the incident began. */
+  /** Counts the occurrences of these parts since the chapter began. */
   readonly since: (...parts: readonly number[]) => number
-  /** Whether the rule with this key has applied in this incident. */
+  /** Whether the rule with this key has applied in this incident, in any chapter. */
   readonly follows: (key: string) => boolean
 }
 
@@ -23,35 +28,57 @@ export interface Subject {
   readonly row?: RowRole
 }
 
-/**
- * A line for the list of beats, and what the beat says: what happened, why, and what that means for callers, in at most 25
- * words and three numbers. `object` replaces the rule's.
- */
-export type Wording = readonly [title: string, text: string, object?: string]
+/** The words of a beat. */
+export interface Wording {
+  /** Its line in the list of beats. */
+  readonly title: string
+  /** What happened, its recorded reason, and what that means for callers, in at most 25 words and three numbers. */
+  readonly text: string
+  /** Replaces the rule's `object`. */
+  readonly object?: string | undefined
+}
 
 type MaybeWording = Wording | false | undefined
 
 interface RuleHead extends Subject {
   readonly role: 'harm' | 'response' | 'recovery'
   readonly key?: string
-  /** The key of a rule that must have applied earlier. This one is told only together with that. */
+  /** The key of a rule that must have applied earlier in the incident. */
   readonly after?: string
-  /** It is told only if there is room to spare. */
+  /** It is told once in a story, and only if its chapter has room to spare. */
   readonly isDetail?: true
 }
 
-/** One thing that can happen in an incident. It can be told wherever it applies, so it must be true at any repeat. */
+/** One thing that can happen in an incident. Each chapter tells its first match, so it must be true at any repeat. */
 export interface BeatRule<P extends Params, World> extends RuleHead {
   /** Without parts, it is tested five times per second of playback. */
   readonly parts?: readonly number[]
   tell(run: Instant<P, World>, values: Numbers): MaybeWording
 }
 
-/** How a button is told: "took the backend down", "the backend went down", and a sentence on what that means. */
-type ButtonWording = readonly [done: string, happened: string, meaning: string, object: string]
+/** What a button or slider stands for. */
+interface ControlWording {
+  /** A sentence, which is told at the control's first use. */
+  readonly meaning: string
+  /** The `data-object` in the picture that it affects. */
+  readonly object: string
+}
 
-/** How an act is told if it was aimed at one object. The meaning defaults to the button's. */
-type TargetWording = readonly [done: string, happened: string, object: string, meaning?: string]
+/** How a press is told. */
+interface ButtonWording extends ControlWording {
+  /** What follows "you": "took the backend down". */
+  readonly done: string
+  /** The same without an actor, which also heads its chapter: "the backend went down". */
+  readonly happened: string
+}
+
+/** How an act is told if it was aimed at one object. */
+interface TargetWording {
+  /** The act's argument that names the object. */
+  readonly argument: string
+  /** The meaning defaults to the button's. */
+  readonly tell: (value: number) => Omit<ButtonWording, 'meaning'> & { readonly meaning?: string }
+}
 
 /** The kinds of condition that any lab can have. Their outcomes have a default wording. */
 type CommonCondition =
@@ -63,8 +90,8 @@ type OutcomeTable<P extends Params, World, Condition extends TypedCaption> = {
 }
 
 /**
- * How a story ends in each kind of a lab's condition. The condition has decided how things stand, and gives the tone. `run`
- * only adds detail, such as the incident's totals. A wording promises no recovery.
+ * How a chapter ends in each kind of a lab's condition. The condition has decided how things stand, and gives the tone. `run`
+ * only adds detail, such as the chapter's totals. A wording promises no recovery.
  */
 export type Outcomes<P extends Params, World, Condition extends TypedCaption> = OutcomeTable<P, World, Condition> &
   Partial<OutcomeTable<P, World, CommonCondition>>
@@ -73,7 +100,7 @@ export type Outcomes<P extends Params, World, Condition extends TypedCaption> = 
 export interface MechanismBeats<P extends Params, World> {
   /** The object that a beat points at unless it names another. */
   readonly object: string | undefined
-  /** What the mechanism is waiting for. It is told if an action has had no effect. */
+  /** What the mechanism is waiting for. It is told if the mechanism has not responded. */
   purpose(run: Instant<P, World>): Wording
   /** The most important first. Each must make sense without the others, because any can be left out. */
   readonly rules: readonly BeatRule<P, World>[]
@@ -85,13 +112,21 @@ export interface MechanismBeats<P extends Params, World> {
 export interface LabBeats<P extends Params = Params, World = unknown> {
   /** By act. Any other button is told by its label. These also serve a user's design, so they promise no response. */
   readonly buttons: Readonly<Record<string, ButtonWording>>
-  /** For acts that the picture aims at an object: the argument that names it, and the wording for its value. */
-  readonly targets?: Readonly<Record<string, readonly [argument: string, tell: (value: number) => TargetWording]>>
-  /** What the sliders stand for. */
-  readonly settings: { readonly [Name in keyof P]?: readonly [meaning: string, object: string] }
+  /** By act, for those that the picture aims at an object. */
+  readonly targets?: Readonly<Record<string, TargetWording>>
+  readonly settings: { readonly [Name in keyof P]?: ControlWording }
   /** Without it, an incident is told from the main diagram's arrows and the lab's figures, as for a user's design. */
   readonly mechanism?: MechanismBeats<P, World>
 }
+
+/** Tells a total of the chapter: "3 requests have failed since this fault." `participle` follows "have". */
+export const describeTotal = (
+  { period }: { readonly period: string },
+  count: number,
+  noun: string,
+  participle: string,
+): string =>
+  `${count > 0 ? formatCount(count, noun) : `No ${noun}`} ${pluralize(count, 'has', 'have')} ${participle} ${period}.`
 
 /** The builders of a lab's rules, typed with its parameters and world. */
 interface RuleBuilders<P extends Params, World> {

@@ -62,7 +62,10 @@ function tellBothCauses(source: CauseSource, causes: Culprits & SecondCause): To
   const isShared = !isAlone && added.key === harm?.key && harm.contributor?.uses === uses
   const harmful = tellCulprits(source, isShared && causes.cause ? { ...causes, harm: undefined } : causes)
   if (harmful && isShared && !causes.cause) return { harmful }
-  const second = `${tell(source, [uses], [added], isAlone ? 'in a replay of that alone' : undefined)}.`
+  // No comparison shows a run with only this action, so its amount is not quoted.
+  const second = isAlone
+    ? `${tell(source, [uses])}, which would also have done harm by itself.`
+    : `${tell(source, [uses], [added])}.`
   return { harmful, second: harmful ? introduce(precedes(uses, controls) ? 'Earlier' : 'Also', second) : second }
 }
 

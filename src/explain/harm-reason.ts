@@ -26,9 +26,7 @@ function findWorstMoment(
 
 /** Gives the reason for harm that is over: the recorded cause that blames a tested culprit, or else the rule that applied. */
 export function* tellHarmReason(recorded: RecordedRun, finding: Finding): Generator<number, string | undefined> {
-  const { blamesLoad, bystanders = [], cause: tested, controls } = finding.causes
-  // A fault's name already implies its recorded cause. A rise in load does not say which limit it exceeded.
-  if (tested) return blamesLoad ? tested.text : undefined
+  const { bystanders = [], controls } = finding.causes
   const culprits = controls.flat().filter((act) => !bystanders.flat().includes(act))
   const position = culprits.length > 0 && findWorstMoment(recorded, finding, culprits)
   if (!position) return undefined

@@ -202,14 +202,10 @@ function listPeriod(
   const position = latest?.hasRecovered && latest.end
   if (!position || !isWithin({ position })) return told
   if (told.some((moment) => moment.tone === 'failed' && moment.position.time > position.time)) return told
-  const text = `${isUnderFault(source, position.time) ? 'With a fault still active, operation' : 'Operation'} returned to normal.`
-  return [...told, { kind: 'recovery', position, tone: 'fine', text }]
+  // The recorded caption says how things stood, also if a fault was still in force.
+  const { text } = source.log.captions.find((each) => each.position === position)!.caption
+  return [...told, { kind: 'recovery', position, tone: 'fine', text: text.replaceAll('**', '') }]
 }
-
-const isUnderFault = ({ history, lab }: MomentSource, time: Millis): boolean =>
-  listEpisodesUpTo(lab, history, history.events.length).some(
-    ({ end = Infinity, isFault, start }) => isFault && start <= time && time < end,
-  )
 
 /** Lists a run's actions, the harm, the mechanism's responses, broken invariants and the recovery, in order. */
 export function listMoments(source: MomentSource): readonly Moment[] {

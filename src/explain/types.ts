@@ -5,6 +5,7 @@ import type { ParamValues } from '../contract/param.ts'
 import type { Step } from '../contract/step.ts'
 import type { CausalChainEntry, TracedCause } from '../contract/system/tracing.ts'
 import type { Tone } from '../machine/part.ts'
+import type { OtherRun } from '../scenario/scenario.ts'
 import type { Position } from '../sim/model.ts'
 
 /** One line of what happened in a run. */
@@ -13,7 +14,7 @@ export interface Moment {
   readonly kind: 'action' | 'harm' | 'event' | 'violation' | 'recovery'
   readonly position: Position
   readonly tone: Tone
-  /** A sentence in the past tense. */
+  /** A sentence in the past tense or, for a recovery, the caption at its position. */
   readonly text: string
   /** What was true at its position, if `text` also covers later repeats or harm. */
   readonly firstText?: string
@@ -29,7 +30,7 @@ export interface WhyExplanation {
     | undefined
   /** Undefined for a caption without an event. */
   readonly part: string | undefined
-  /** At most three sentences, from the user's actions to the present. */
+  /** At most three sentences, beginning with the recorded reason for what was asked about. */
   readonly account?: readonly string[]
   /** The indices of the acts that it names: the press or the extreme of each episode that is necessary or sufficient. */
   readonly causalActs?: readonly number[]
@@ -39,6 +40,8 @@ export interface WhyExplanation {
   readonly figure?: string | undefined
   /** A further act that it names, with the figure that this act made worse. */
   readonly second?: { readonly act: number; readonly figure: string } | undefined
+  /** The runs whose replays it quotes, or that tested its causes. */
+  readonly comparisons?: readonly OtherRun[]
   /** What happened in the run, up to the furthest position played. A selected part and a system have none. */
   readonly moments?: readonly Moment[]
   /** Details of the occurrence. Absent if the transition has not fired yet. */
@@ -57,8 +60,8 @@ export interface WhyExplanation {
 
 /** One step of a walkthrough. */
 export interface Beat {
-  /** The `outcome` comes last, and tells the recovery or how things stand. */
-  readonly role: 'action' | 'harm' | 'response' | 'outcome'
+  /** A chapter begins with its `action` and ends with its `outcome`. A `definition` says what the mechanism waits for. */
+  readonly role: 'action' | 'harm' | 'response' | 'definition' | 'outcome'
   readonly position: Position
   readonly tone: Tone
   /** Its line in the list of beats. */
@@ -73,9 +76,26 @@ export interface Beat {
   readonly row?: string | undefined
 }
 
-/** An incident's beats in order, and a range of time that holds them. It has none if nothing happened. */
-export interface Incident {
+/** One action, and what happened from it to the next. */
+export interface Chapter {
+  /** It names no actor: "The backend went down". */
+  readonly heading: string
+  readonly start: Millis
+  /** The run that lacks its action. Undefined without an action. */
+  readonly without?: OtherRun | undefined
+  /** A sentence that names the other faults that were in force when it began or, without an action, the unusual settings. */
+  readonly note?: string | undefined
   readonly beats: readonly Beat[]
+}
+
+/** An incident's story, and a range of time that holds it. It has no beats if nothing happened. */
+export interface Incident {
+  /** A system has none. */
+  readonly chapters: readonly Chapter[]
+  /** The beats of all chapters, in order. */
+  readonly beats: readonly Beat[]
+  /** Set if there are several faults: the index of the one's chapter under which most harm occurred. */
+  readonly mainChapter?: number | undefined
   /** When its first action, or else its trouble, began. */
   readonly start: Millis
   readonly from: Millis
@@ -89,12 +109,6 @@ export interface Incident {
 export interface IncidentFacts {
   /** How far the incident was followed. */
   readonly end: Millis
-  /** The key of the figure that measures the harm. */
-  readonly figure: string | undefined
-  /** When that figure rose fastest. */
-  readonly worstAt: Millis | undefined
-  /** When the harm stopped for good. */
-  readonly stoppedAt: Millis | undefined
   /** Other values of the settings that decided, with which a replay loses most of the harm. */
   readonly setting: ParamValues | undefined
 }

@@ -14,7 +14,7 @@ import { isHarm, type RunOutcome, type Without } from '../contract/without.ts'
 import { listEpisodes } from './episodes.ts'
 import { listRemovable, type ResolvedRun } from './other-run.ts'
 import { paramsAt } from './run.ts'
-import type { Scenario } from './scenario.ts'
+import type { OtherRun, Scenario } from './scenario.ts'
 
 /** Reads what a run was put through in a period. */
 export function readSituation(lab: AnyLab, scenario: Scenario, from: Millis, to: Millis): Situation {
@@ -130,7 +130,7 @@ const toPlainAccount = (text: string): WithoutAccount => ({ kind: 'pending', tex
 /** Tells what one action did, and whether something else is enough to cause the harm. */
 function explainAction(
   { lab, name }: ResolvedRun,
-  key: string,
+  { episode: key, onlyEnd }: Extract<OtherRun, { kind: 'action' }>,
   { outcome, position, scenario }: MeasuredRun,
   withoutIt: RunOutcome,
   previous?: WithoutAccount,
@@ -138,12 +138,13 @@ function explainAction(
   const episode = listEpisodes(lab, scenario).find((each) => each.key === key)
   if (!episode) return toPlainAccount('This action is no longer in the run, so both runs are the same.')
   if (episode.start > position.time) return toPlainAccount(`${name} comes later, so both runs are the same so far.`)
-  const account = describeChange(lab, outcome, withoutIt, { name, leadsWithGain: false }, previous)
+  const account = describeChange(lab, outcome, withoutIt, { name, leadsWithGain: onlyEnd === true }, previous)
   const [harm] = Object.entries((lab.play!.without as Without).gains).filter(([each, figure]) =>
     isHarm(figure, outcome.figures[each]!),
   )
   const amounts = harm ? [outcome.figures[harm[0]]!, withoutIt.figures[harm[0]]!] : []
-  if (!harm || episode.group === 'mechanism' || Math.min(...amounts) < MOST_HARM * Math.max(...amounts)) return account
+  const isFault = !onlyEnd && episode.group !== 'mechanism'
+  if (!harm || !isFault || Math.min(...amounts) < MOST_HARM * Math.max(...amounts)) return account
   const text = `${account.text} Most of the harm also occurs without it, so something else is enough to cause that.`
   return { ...account, text, figures: [...account.figures, harm[0]] }
 }
@@ -156,7 +157,7 @@ function explainPair(
   previous?: WithoutAccount,
 ): WithoutAccount {
   const { lab, name, other, scenario } = resolved
-  if (other.kind === 'action') return explainAction(resolved, other.episode, own, outcome, previous)
+  if (other.kind === 'action') return explainAction(resolved, other, own, outcome, previous)
   if (other.kind === 'without' && other.part === undefined)
     return explainWithout(resolved, comparison, own, outcome, previous)
   if (other.kind === 'without') {

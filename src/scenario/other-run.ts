@@ -10,7 +10,7 @@ import { PLAY } from '../contract/play.ts'
 import type { Without } from '../contract/without.ts'
 import { withoutEpisode } from './episode-edits.ts'
 import { nameEpisode } from './episode-text.ts'
-import { listEpisodes } from './episodes.ts'
+import { type Episode, listEpisodes } from './episodes.ts'
 import { paramsAt } from './run.ts'
 import { type OtherRun, presetScenario, type Scenario, withSettings } from './scenario.ts'
 import { findStrategyChange } from './strategy.ts'
@@ -103,10 +103,20 @@ function restoreMechanism(lab: AnyLab, scenario: Scenario, time: Millis): Derive
   return { scenario: restored, name, title: `With ${name}` }
 }
 
-function leaveOut(lab: AnyLab, scenario: Scenario, key: string): Derived {
+/** Leaves a fault in force. An act that also begins another episode stays. */
+function leaveOutEnd(lab: AnyLab, scenario: Scenario, episode: Episode, episodes: readonly Episode[]): Derived {
+  const omitted = episode.back.filter((index) => !episodes.some(({ out }) => out.includes(index)))
+  const button = lab.acts[scenario.acts[omitted.at(-1) ?? -1]?.do ?? '']
+  const name = button ? `“${button.label}”` : `the end of “${nameEpisode(lab, scenario, episode)}”`
+  const acts = scenario.acts.filter((_, index) => !omitted.includes(index))
+  return { scenario: { ...scenario, acts }, name, title: `Without ${name}` }
+}
+
+function leaveOut(lab: AnyLab, scenario: Scenario, key: string, onlyEnd = false): Derived {
   const episodes = listEpisodes(lab, scenario)
   const episode = episodes.find((each) => each.key === key)
   if (!episode) return { scenario, name: '', title: 'With the same actions' }
+  if (onlyEnd) return leaveOutEnd(lab, scenario, episode, episodes)
   const name = `“${nameEpisode(lab, scenario, episode)}”`
   const isRepeated = episodes.some((each) => each !== episode && each.control === episode.control)
   const title = `Without ${name}${isRepeated ? ` at ${formatEventTime(episode.start)}` : ''}`
@@ -161,7 +171,7 @@ function changeSettings(lab: AnyLab, scenario: Scenario, overrides: ParamValues,
 
 function derive(lab: AnyLab, scenario: Scenario, other: OtherRun, time: Millis, removables: readonly Removable[]) {
   if (other.kind === 'settings') return changeSettings(lab, scenario, other.overrides, time)
-  if (other.kind === 'action') return leaveOut(lab, scenario, other.episode)
+  if (other.kind === 'action') return leaveOut(lab, scenario, other.episode, other.onlyEnd)
   if (other.kind === 'restored') return restoreMechanism(lab, scenario, time)
   const part = removables.find(({ gain }) => gain === other.part)
   return removeMechanism(part ? focusOn(lab, part) : lab, scenario, other.from ?? 0, time)

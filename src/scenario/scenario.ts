@@ -37,8 +37,8 @@ export type OtherRun =
   | { readonly kind: 'without'; readonly part?: string | undefined; readonly from?: Millis | undefined }
   /** It has the mechanism that is off in the user's run. */
   | { readonly kind: 'restored' }
-  /** It lacks the episode with this key. */
-  | { readonly kind: 'action'; readonly episode: string }
+  /** It lacks the episode with this key or, with `onlyEnd`, just the acts that reduce or end it. */
+  | { readonly kind: 'action'; readonly episode: string; readonly onlyEnd?: true | undefined }
   /** It has these settings, or this design, from time 0. */
   | { readonly kind: 'settings'; readonly overrides: ParamValues }
 

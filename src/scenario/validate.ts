@@ -205,11 +205,12 @@ function validStudy(raw: RawScenario, lab: AnyLab, scenario: Scenario, report: E
 }
 
 function validOtherRun(raw: unknown, { play }: AnyLab, report: ErrorReporter): Study['otherRun'] {
-  const { kind, episode, part, from }: Readonly<Record<string, unknown>> = { ...(raw as object) }
+  const { kind, episode, onlyEnd, part, from }: Readonly<Record<string, unknown>> = { ...(raw as object) }
   const isPart = part === undefined || Object.keys(play?.without.furtherGains ?? {}).includes(part as string)
   const isTime = from === undefined || (typeof from === 'number' && from >= 0)
   if (play && kind === 'restored') return { kind }
-  if (play && kind === 'action' && typeof episode === 'string') return { kind, episode }
+  if (play && kind === 'action' && typeof episode === 'string')
+    return { kind, episode, ...(onlyEnd === true && { onlyEnd }) }
   if (play && kind === 'without' && isPart && isTime)
     return { kind, ...(part !== undefined && { part: part as string }), ...(from !== undefined && { from }) }
   report('“otherRun” must be of the kind without, restored or action, with a valid part, time or episode', IGNORED)

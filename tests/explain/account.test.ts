@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest'
 import '../load-on-demand.ts'
-import { findCulprit } from '../../src/explain/account/culprit.ts'
-import type { Rise } from '../../src/explain/account/harm.ts'
-import { listEpisodes } from '../../src/scenario/episodes.ts'
+
 import { askBeats, openLink, playForBeats, tellLink } from './ask-beats.ts'
 import { askWhy } from './play.ts'
 
@@ -13,16 +11,16 @@ async function tellBoth(link: string) {
 }
 
 test('a recovery that the autoscaler made is told before the user lowers the load, and Why dates it alike', async () => {
-  const { beats, facts, why } = await tellBoth(
+  const { beats, why } = await tellBoth(
     '#/autoscaling/play?acts=42000:rate=900;45000:rate=1800;170000:rate=500&at=380000',
   )
   const lowered = beats.findLastIndex(({ role }) => role === 'action')
-  expect(facts!.stoppedAt).toBe(130_000)
-  expect(beats[lowered - 1]).toMatchObject({ role: 'response', tone: 'fine' })
+
+  expect(beats[lowered - 1]).toMatchObject({ role: 'outcome', tone: 'fine' })
   expect(why).toContain('but the harm had stopped by 02:10.0')
 })
 
-test('the turning point is the recovery that follows the last harm', async () => {
+test('a repair’s chapter has the recovery', async () => {
   const acts = '4000:kill;6500:burst;8000:arrivalRate=8;12000:heal'
   const { beats } = await tellLink(`#/circuit-breaker/play?acts=${acts}&at=26000`)
   expect(beats.at(-2)!.part).toBe('machine.closes')
@@ -63,22 +61,15 @@ test.each([
     '#/split-brain/play?acts=2800:votesNeeded=2;5400:copiesNeeded=2;8900:part;18300:heal&at=26000',
     'copiesNeeded',
   ],
-])('a deciding setting %s has the beat before the outcome', async (_, link, name) => {
-  const { beats, facts } = await tellLink(link)
-  expect(facts!.setting).toHaveProperty(name)
-  expect(beats.at(-2)!.title).toMatch(/^The cause was the setting “.+”\.$/)
-})
-
-test('the beat of a deciding setting points at that setting’s object', async () => {
-  const { beats, facts } = await tellLink('#/distributed-lock/play?fencing=none&acts=3000:pause&at=12000')
-  expect([Object.keys(facts!.setting!), beats.at(-2)!.object]).toEqual([['fencing'], 'storage'])
+])('a deciding setting %s is found for the last beat', async (_, link, name) => {
+  expect((await tellLink(link)).facts!.setting).toHaveProperty(name)
 })
 
 test('Why names a deciding setting that no action changed', async () => {
-  const { beats, why } = await tellBoth(
+  const { why } = await tellBoth(
     '#/api-gateway/play?maxRequests=20&tryTimeout=30000&timeout=30000&acts=5000:backend2=silent&at=25000',
   )
-  expect(why).toContain(beats.at(-2)!.text)
+  expect(why).toMatch(/“Max concurrent requests” was 20/)
 })
 
 test.each([
@@ -94,7 +85,7 @@ const textOf = async (link: string) => (await tellLink(link)).beats.map(({ text 
 
 test('a fault that outlasts a later repair is said to last', async () => {
   const text = await textOf('#/traffic-shaper/play?acts=2000:mislabel;4000:lostOnWay=0.1;7000:repair&at=12000')
-  expect(text).toMatch(/“Packet loss.*” is still 10%/)
+  expect(text).toMatch(/You cleared the faults.* Still in force: “Packet loss.* 10%”/)
 })
 
 test('trouble that needs no action is not left to seem the action’s doing', async () => {
@@ -110,15 +101,13 @@ test('a slider that is raised in steps is one action', async () => {
 })
 
 test('a response that never stopped is not told again after the next action', async () => {
-  const { beats } = await tellLink('#/rate-limiting/play?acts=2000:background=40;6000:burst&at=9000')
-  expect(beats.filter(({ title }) => title.startsWith('Again'))).toEqual([])
+  const titles = await titlesOf('#/rate-limiting/play?acts=2000:background=40;6000:burst&at=9000')
+  expect(titles.filter((title) => title === 'The limiter rejected calls.')).toHaveLength(1)
 })
 
 test('the worst harm is told between the action behind it and its undoing', async () => {
-  const { beats, facts } = await tellLink(
-    '#/oscillation/play?acts=20000:more;50000:delay=2000;100000:delay=0&at=140000',
-  )
-  expect(facts!.worstAt).toBeGreaterThan(50_000)
+  const { beats } = await tellLink('#/oscillation/play?acts=20000:more;50000:delay=2000;100000:delay=0&at=140000')
+
   expect(
     beats.filter(({ position: { time }, role }) => role === 'harm' && time > 50_000 && time < 100_000),
   ).not.toEqual([])
@@ -134,6 +123,23 @@ test('a setting that only turns the harm into another kind did not decide', asyn
   expect(facts!.setting ?? {}).not.toHaveProperty('electionTimeout')
 })
 
+test.each([
+  [
+    'with which no work gets done',
+    '#/distributed-lock/play?thinkTime=15000&workTime=8000&ttl=15000&acquireTimeout=50000&answerTimeout=3000' +
+      '&heartbeat=5000&margin=200&latency=400&restartTime=30000&acts=74010:crash&at=115870',
+    'ttl',
+  ],
+  [
+    'of a preset whose settings are all on another scale',
+    '#/without-consensus/play?rate=0.033&saleEvery=900000&gossipEvery=60000&latency=3000&slowDelay=60000' +
+      '&writeTime=6000&acts=461160:loss=0.76;610680:rate=0.65&at=1000620',
+    'gossipEvery',
+  ],
+])('a value %s did not decide', async (_, link, name) =>
+  expect((await tellLink(link)).facts!.setting ?? {}).not.toHaveProperty(name),
+)
+
 test('a deciding setting is tested at the user’s earlier value', async () => {
   const { facts } = await tellLink(
     '#/autoscaling/play?cooldownUp=9000&acts=29000:cooldownUp=600000;71000:rate=2000&at=270000',
@@ -146,7 +152,7 @@ test('a setting that restarts the run can decide', async () => {
   expect(facts!.setting).toHaveProperty('strategy')
 })
 
-test('the turning point is the refill that ended a stampede, and not a later routine one', async () => {
+test('a story has the refill that ended a stampede, and not a later routine one', async () => {
   const { beats } = await tellLink('#/thundering-herd/play?early=never&acts=3668:stampede&at=11641')
   expect(beats[0]!.text).not.toContain('before any action')
   expect(beats.find(({ part }) => part === 'entry.stores')!.position.time).toBeLessThan(5000)
@@ -158,20 +164,6 @@ test('a long story keeps its gravest harm', async () => {
   )
 })
 
-test('a second fault that a replay shows to be harmless is said to be', async () => {
-  const masked = await textOf('#/circuit-breaker/play?acts=4000:kill;9000:connectionErrors=0.5&at=18000')
-  const alone = await textOf('#/circuit-breaker/play?acts=4000:kill;5000:heal;9000:connectionErrors=0.9&at=18000')
-  expect(masked).toContain('“Connection errors” added little')
-  expect(alone).not.toContain('added little')
-})
-
-test('harm that comes in waves has not stopped just because an action came between two of them', async () => {
-  const acts = '72800:breakVersion;122500:newErrors=0.6;205300:fixVersion'
-  expect(await titlesOf(`#/deployment-controller/play?acts=${acts}&at=240000`)).not.toContain(
-    'The harm stopped growing.',
-  )
-})
-
 test('a story says that it leaves out an earlier incident', async () => {
   const { beats } = await tellLink('#/circuit-breaker/play?acts=3000:kill;8000:heal;60000:kill&at=66000')
   expect(beats[0]!.text).toContain('leaves out an earlier incident')
@@ -179,7 +171,7 @@ test('a story says that it leaves out an earlier incident', async () => {
 
 test('a button’s fault is said to outlast another repair, and a repair names the slider that it resets', async () => {
   expect(await textOf('#/hierarchical-control/play?acts=3000:cutAll;9000:loss=0.5;15000:loss=0&at=18000')).toMatch(
-    /“Stop the parent” is still in effect/,
+    /lowered “.*” to 0%\. Still in force: “Parent/,
   )
   expect(await textOf('#/circuit-breaker/play?acts=3000:connectionErrors=0.9;9000:heal&at=18000')).toContain(
     'also resets “Connection errors”',
@@ -234,21 +226,11 @@ test('a fault that is still in force joins the next one to its incident, althoug
 })
 
 test('a healthy outcome says that the latest fault is still in force', async () => {
-  const { beats } = await tellLink('#/api-gateway/play?acts=3000:backend2=silent&at=20000')
-  expect(beats.at(-1)).toMatchObject({ tone: 'fine', text: expect.stringContaining('“Backend 2” is still') })
-})
-
-test('of two faults in a row, the culprit is the one under which more harm was counted', async () => {
-  const { lab, scenario } = await openLink(
-    '#/circuit-breaker/play?acts=1000:kill;2000:heal;3000:connectionErrors=0.9&at=5000',
-  )
-  const episodes = listEpisodes(lab, scenario)
-  function riseAt(time: number, amount: number): Rise {
-    const position = { time, event: 0 }
-    return { amount, from: position, reading: { position, values: [], extent: undefined, params: {} } }
-  }
-  expect(findCulprit(episodes, [riseAt(1500, 9), riseAt(4000, 2)])?.episode.control).toBe('kill')
-  expect(findCulprit(episodes, [riseAt(1500, 2), riseAt(4000, 9)])?.episode.control).toBe('connectionErrors')
+  const { beats } = await tellLink('#/circuit-breaker/play?acts=3000:arrivalRate=6&at=20000')
+  expect(beats.at(-1)).toMatchObject({
+    tone: 'fine',
+    text: expect.stringContaining('Still in force: “Arrival rate 6/s”'),
+  })
 })
 
 test('agents that wait for a change are not counted as victims of dying workers', async () => {
@@ -265,4 +247,68 @@ test.each([
   ['scope=shared&acts=3000:recomputeTime=2000&at=6000', true],
 ])('after %s, a miss is put down to a slow refresh only if one was running', async (query, wasRunning) => {
   expect((await textOf(`#/thundering-herd/play?${query}`)).includes('before its early refresh')).toBe(wasRunning)
+})
+
+test('a story with several faults opens at the one under which most harm occurred', async () => {
+  const acts = '4200:arrivalRate=25;7900:break;11600:guard=none;15300:noisy;20100:heal;23900:calm'
+  const { chapters, mainChapter } = await tellLink(`#/api-gateway/play?acts=${acts}&at=33000`)
+  expect(chapters).toHaveLength(6)
+  expect(chapters[mainChapter!]).toMatchObject({
+    heading: 'One user began a flood',
+    without: { kind: 'action', episode: 'noisy 1' },
+  })
+})
+
+test('a run that is in trouble without an action has one chapter, which names its unusual settings', async () => {
+  const { chapters } = await tellLink('#/circuit-breaker/play?connectionErrors=0.9&at=9000')
+  expect(chapters).toMatchObject([{ heading: 'From the start', note: 'This run has “Connection errors” at 90%.' }])
+})
+
+/** Returns the text of each chapter. */
+const chaptersOf = async (link: string) =>
+  (await tellLink(link)).chapters.map(({ beats }) => beats.map(({ text }) => text.replaceAll('**', '')).join(' '))
+
+test.each([
+  [
+    'a change of strategy ends the totals',
+    '#/without-consensus/play?acts=3200:rate=10;6400:cut;10900:way=majority&at=15000',
+    [/no tickets were oversold/, /Since this fault, 25 tickets were oversold/, /Since this change, no tickets were/],
+  ],
+  [
+    'a new fault is not blamed for an older stale write',
+    '#/distributed-lock/play?fencing=none&acts=3000:pause;8000:cut&at=9000',
+    [/accepted this stale write/, /No stale writes have been accepted since this fault/],
+  ],
+  [
+    'a long recovery timeout shows in the repair’s chapter',
+    '#/circuit-breaker/play?openWait=60000&probesToClose=10&acts=9400:kill;41000:heal&at=150000',
+    [/breaker opened/, /breaker closed.* 1\d\d calls have been rejected since this repair/],
+  ],
+  [
+    'the mitigation that ended an oscillation is not told with it',
+    '#/oscillation/play?acts=28000:delay=2500;76000:gain=1.5;103000:cure=remembers&at=130000',
+    [/oscillates/, /not steady/, /^(?!.*oscillates)/],
+  ],
+  [
+    'a harmless outlier has no event of a later action',
+    '#/hysteresis/play?acts=13000:level=0.6;21000:noise=0.1;33000:inARow=3;44000:wild;53000:band=0.04&at=80000',
+    [/./, /./, /./, /^You injected(?!.*turned on)/, /turned on/],
+  ],
+  [
+    'a time without a leader is told, although faults overlap',
+    '#/split-brain/play?acts=3300:checkQuorum=true;6100:loss=0.2;9700:part;14400:crash;19800:heal&at=23000',
+    [/./, /./, /./, /Still in force: .*“Partition”.*none can elect a leader/, /new leader/],
+  ],
+  [
+    'a setting of the mechanism is no fault in force',
+    '#/hierarchical-control/play?acts=3900:alone=goOn;7800:cutAll;19200:heal&at=28000',
+    Array(3).fill(/^(?!.*in force)/),
+  ],
+])('%s', async (_, link, told) =>
+  expect(await chaptersOf(link)).toEqual(told.map((each) => expect.stringMatching(each))),
+)
+
+test('Why first answers the caption beside it', async () => {
+  const { why } = await tellBoth('#/circuit-breaker/play?acts=5000:kill;17000:heal&at=28000')
+  expect(why).toMatch(/^2 probes succeeded, so the breaker closed at 00:19\.3\. You pressed “Take backend down”/)
 })

@@ -1,3 +1,5 @@
+import { describeDelay } from '../../src/app/state/run/walkthrough/chapters.ts'
+import { formatEventTime } from '../../src/base/units.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import type { BeatsQuery } from '../../src/explain/beats/index.ts'
 import { type ComparedPeriod, findWithoutBeat, type WithoutBeat } from '../../src/explain/without-beat.ts'
@@ -37,6 +39,19 @@ export const askLastBeat = (lab: AnyLab, scenario: Scenario, time: number, incid
     isOver: incident.isOver ?? false,
     setting: incident.facts?.setting,
   })
+
+/** Lays out a story as text. A star marks the chapter at which a story with several faults opens. */
+export const formatChapters = ({ chapters, mainChapter }: Incident): string =>
+  chapters
+    .flatMap((chapter, index) => [
+      `${formatEventTime(chapter.start)} ${chapter.heading}${index === mainChapter ? ' *' : ''}`,
+      ...chapter.beats.map((beat) => {
+        const text = beat.text.replaceAll('**', '')
+        const title = text.startsWith(beat.title) ? '' : `[${beat.title}] `
+        return `  ${beat.role === 'action' ? '' : `${describeDelay(chapter, beat)}: `}${title}${text}`
+      }),
+    ])
+    .join('\n')
 
 /** Reads a lab's link, which must give a time. */
 export async function openLink(link: string): Promise<{ lab: AnyLab; scenario: Scenario; time: number }> {

@@ -29,7 +29,7 @@ test.each([
   ['autoscaling', '30000:surge', 70_000, /CPU use read 100%/, /after reading CPU 100%/],
   ['gossip', '3000:crash', 14_000, /n3 was not heard from.* it is down/, /n3 had gone down/],
   ['health-checks', '3000:hang', 14_000, /orders-1 .* because it was hung/, /orders-1 hung, so/],
-  ['health-checks', '3000:hang', 14_000, /orders-1 kept failing its liveness probes/, /liveness/],
+  ['health-checks', '3000:hang', 14_000, /orders-1 failed its liveness probe/, /liveness/],
   ['health-checks', '3000:dbDown', 14_000, /because the database was down/, /database was down, so/],
 ])('%s after %s: a beat gives the cause that Why has tested', async (id, text, time, inBeat, inWhy) => {
   const lab = (await loadLab(id))!
@@ -47,7 +47,7 @@ test('a second stampede is told with its herd, although that has passed', async 
   const lab = (await loadLab('thundering-herd'))!
   const acts = parseActs('3000:stampede;7000:scope=none;9000:stampede') as PlannedAct[]
   const { beats } = askBeats(await playForBeats(lab, { ...presetScenario(lab, 'play'), acts }, 22_000))
-  expect(beats.find(({ position, tone }) => tone === 'failed' && position.time >= 9000)!.title).toContain(
-    'database was overloaded',
+  expect(beats.filter(({ position }) => position.time >= 9000).map(({ title }) => title)).toContain(
+    'The database was overloaded.',
   )
 })

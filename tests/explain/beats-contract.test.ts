@@ -1,22 +1,30 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { isCalm } from '../../src/contract/caption.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
-import type { ParamValues } from '../../src/contract/param.ts'
+
 import { startRun } from '../../src/experiment/condition.ts'
 import { readCaption, readCondition } from '../../src/explain/caption.ts'
 import { comparePositions } from '../../src/explain/moments.ts'
 import { loadBeats } from '../../src/labs/beat-catalog.ts'
 import { loadLabs } from '../../src/labs/catalog.ts'
-import { listButtons, listPlayFaults, type PlayFault, pressButton } from '../../src/scenario/play-faults.ts'
+import { listButtons, listPlayFaults, pressButton } from '../../src/scenario/play-faults.ts'
 import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
 import type { Incident } from '../../src/worker/protocol.ts'
 import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
 import { SEED, sampleOf, sampleSize } from '../sample.ts'
 import { askBeats, playForBeats, tellLink } from './ask-beats.ts'
 import { drawRun, listAlgorithms, RUN_KINDS } from './beat-runs.ts'
+import { playFault } from './first-screen-stories.ts'
 
-function expectStory({ beats, from, to }: Incident): void {
-  expect(beats.map(({ role }) => role).join(' ')).toMatch(/^action( action| harm| response){1,5} outcome$/)
+function expectStory({ beats, chapters, from, to }: Incident): void {
+  expect(chapters.flatMap((chapter) => chapter.beats)).toEqual(beats)
+  expect(chapters).not.toEqual([])
+  for (const chapter of chapters) {
+    expect(chapter.beats.map(({ role }) => role).join(' ')).toMatch(
+      /^action( harm| response){0,5}( definition)? outcome$/,
+    )
+    expect(chapter.heading).not.toMatch(/\byour?\b/i)
+  }
   const positions = beats.map(({ position }) => position)
   expect(positions).toEqual(positions.toSorted(comparePositions))
   expect([from <= positions[0]!.time, positions.at(-1)!.time <= to]).toEqual([true, true])
@@ -51,12 +59,9 @@ async function spyOnResponses({ id }: AnyLab): Promise<() => readonly (readonly 
   })
   return () =>
     spies
-      .map(({ mock }) => mock.results.flatMap(({ value }) => (value ? [value[0] as string] : [])))
+      .map(({ mock }) => mock.results.flatMap(({ value }) => (value ? [value.title as string] : [])))
       .filter((titles) => titles.length > 0)
 }
-
-const playFault = (lab: AnyLab, { end, start }: PlayFault, set: ParamValues = {}) =>
-  playForBeats(lab, playScenario(lab, set, [3, start], ...(end ? [[12, end] as const] : [])), virtualTime(lab, 22))
 
 const labs = await loadLabs()
 
@@ -133,11 +138,11 @@ describe.each(labs)('the beats of $id', (lab) => {
   )
   for (const { fault, set } of sampleOf(others, 1))
     test(`tell ${fault.key} with ${JSON.stringify(set)}`, async () =>
-      expectStory(askBeats(await playFault(lab, fault, set))))
+      expectStory(askBeats(await playFault(lab, fault, 3, set))))
 
   for (const { needs, reference, title } of lab.designSlot?.all() ?? [])
     test(`tell a design: ${title}`, async () =>
-      expectStory(askBeats(await playFault(lab, faults[0]!, { ...needs, design: reference }))))
+      expectStory(askBeats(await playFault(lab, faults[0]!, 3, { ...needs, design: reference }))))
 })
 
 describe.each(sampleOf(labs, 6))('the beats of $id', (lab) => {

@@ -38,7 +38,7 @@ test.each([
     'deployment-controller',
     '67000:arrivalRate=400;89000:arrivalRate=25',
     124_000,
-    /to 400\/s for 22 s, .* could serve only 50\./,
+    /could serve only 50\. .*to 400\/s for 22 s, /,
   ],
   [
     'mentions the loss that slowed a completed rumor',
@@ -59,7 +59,7 @@ test.each([
     'cascading-timeouts',
     '7100:arrivalRate=100',
     12_000,
-    /^(?!.*instead of)You raised “Arrival rate” to 100\/s/,
+    /^(?!.*instead of)[^“]*You raised “Arrival rate” to 100\/s/,
   ],
   [
     'gives no fraction of one instance',

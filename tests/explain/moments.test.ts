@@ -127,15 +127,14 @@ test('calm must last three seconds of playback, at the lab’s speed, to count a
   const presets = templateLab.presets.map((preset) => ({ ...preset, speed: 10 }))
   const condition = ({ now }) => ({ kind: 'any', text: 'Any.', tone: now < 10_000 ? 'failed' : 'fine' })
   const tell = (time: number) => textOf(openPlay({ ...templateLab, presets, condition }, [], time))
-  expect(tell(30_000)).not.toContain('returned to normal')
-  expect(tell(45_000)).toContain('returned to normal')
+  expect(tell(30_000)).not.toContain('Any.')
+  expect(tell(45_000)).toContain('Any.')
 })
 
-test('a return to normal says so if the fault is still in force', () => {
-  expect(textOf(openPlay(gossip, [{ at: 2000, do: 'crash' }], 20_000))).toContain(
-    'With a fault still active, operation returned',
-  )
-  expect(textOf(openPlay(circuitBreaker, outage, 50_000))).toContain('Operation returned to normal.')
+test('a recovery is told by its caption, which holds even if a fault is still in force', () => {
+  const tell = (session: Session) => momentsOf(session).find(({ kind }) => kind === 'recovery')!.text
+  expect(tell(openPlay(gossip, [{ at: 2000, do: 'crash' }], 20_000))).toContain('11 of 11 nodes')
+  expect(tell(openPlay(circuitBreaker, outage, 50_000))).toMatch(/closed/i)
 })
 
 test('operation returns to normal only when the last pod is back', () => {
@@ -162,7 +161,7 @@ test('a design’s harm is told, without the reference’s events or a recovery 
     textOf(openPlay(lab, [{ at: 3000, do: act }], 20_000, { design: lab.designSlot!.reference }))
   for (const text of [tell(rateLimiting, 'burst'), tell(circuitBreaker, 'kill')]) {
     expect(text).toMatch(/^By .* calls were rejected/m)
-    expect(text).not.toMatch(/Reference|returned to normal/)
+    expect(text).not.toMatch(/Reference|^Your design/m)
   }
 })
 

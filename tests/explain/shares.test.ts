@@ -25,7 +25,7 @@ test.each([
     'oscillation',
     '34100:delay=2000;65000:gain=0.05;109800:cure=waits',
     150_957,
-    /^You raised “Metric delay”.*“Gain” of only 5%/,
+    /“Gain” of only 5%.*You raised “Metric delay”/,
   ],
   [
     'names the missing deadline beside the load',
@@ -39,7 +39,7 @@ test.each([
     'cascading-timeouts',
     '5370:passesDeadline=false;16950:arrivalRate=15;27000:passesDeadline=true',
     45_000,
-    /^You raised “Arrival rate”.*“Deadline propagation” to on, and that helped: 294 requests .* instead of 393/,
+    /^[^“]*You raised “Arrival rate”.*“Deadline propagation” to on, and that helped: 294 requests .* instead of 393/,
   ],
   [
     'does not replay a slider’s fault beyond the button that reset it',
@@ -193,7 +193,7 @@ test.each([
     9,
     '4742:away;5871:loss=0.06;6181:loss=0.2;6508:loss=0.39;6728:loss=0.5;8755:loss=0.49;9067:loss=0.47',
     14_306,
-    /47%.*Stop the controller.*loss breaks no open stream/,
+    /loss breaks no open stream.*47%.*Stop the controller/,
   ],
   [
     'leads with the outage if loss delays few agents',
@@ -219,7 +219,7 @@ test.each([
     3060,
     /“Restore C”\./,
   ],
-  ['tells the recovery if it blames no action', 'without-consensus', 1, '3000:cut;3050:heal', 3060, /healed, at/],
+  ['clears a partition that healed at once', 'without-consensus', 1, '3000:cut;3050:heal', 3060, /no clear harm/],
   [
     'gives no direction from a named value',
     'rate-limiting',
@@ -229,12 +229,12 @@ test.each([
     /changed “Recurring burst” to 25 calls/,
   ],
   [
-    'gives the reason for the first harm before a second cause',
+    'gives the first harm before a second cause',
     'distributed-lock',
     1,
     '2000:pause;9000:crash',
     22_000,
-    /because a pause.*Also, you pressed “Crash/,
+    /Pause the holder.*lock was lost.*Also, you pressed “Crash/,
   ],
   [
     'says that a button has since reset a varied slider',
@@ -258,7 +258,7 @@ test.each([
     5,
     '14000:arrivalRate=800;19869:stop;28808:arrivalRate=700',
     29_616,
-    /^You pressed “Stop C”.*Arrival rate/,
+    /^[^“]*You pressed “Stop C”.*Arrival rate/,
   ],
   [
     'does not compare the ages of different releases',
@@ -282,7 +282,7 @@ test.each([
     1,
     '2000:pause;8000:workTime=20000',
     13_000,
-    /^(?!.*after waiting).*Pause the holder/,
+    /Pause the holder(?!.*after waiting)/,
   ],
   [
     'says that the normal service rate no longer applies',

@@ -1,34 +1,49 @@
 // Prints what is said about a run, for a lab's author to read.
-import { formatEventTime } from '../../src/base/units.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import { playSpeedOf } from '../../src/contract/play.ts'
 import { loadExplainer } from '../../src/explain/why-loader.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
-import type { Scenario } from '../../src/scenario/scenario.ts'
+import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
 import { encodeShortLink } from '../../src/scenario/sharing/codec.ts'
 import { LAST_EVENT } from '../../src/scenario/valid-values.ts'
+import type { Session } from '../../src/worker/session.ts'
 import { followExperiment, listFaultButtons, listSentences, pressAt, watch } from '../worker/caption-reader.ts'
-import { askBeats, askLastBeat, openLink, playForBeats } from './ask-beats.ts'
+import { askBeats, askLastBeat, formatChapters, openLink, playForBeats } from './ask-beats.ts'
 import { drawRun, RUN_KINDS } from './beat-runs.ts'
+import { listFirstScreenFaults, playFault } from './first-screen-stories.ts'
 
-const USAGE = 'Usage: npm run story -- <link>... | <lab> [count] [seed] | <lab> playing [seed]'
+const USAGE = 'Usage: npm run story -- <link>... | <lab> [count] [seed] | <lab> faults | <lab> playing [seed]'
 
 async function printStory(lab: AnyLab, scenario: Scenario, time: number): Promise<void> {
   const session = await playForBeats(lab, scenario, time)
   const incident = askBeats(session)
-  const { beats, facts, start } = incident
   const { caption, why } = session.handle({ id: 0, kind: 'why' })
   console.log(`\n#${encodeShortLink({ scenario, position: { time, event: LAST_EVENT }, breakpoints: [] }, lab)}`)
-  console.log(`  Account: ${JSON.stringify({ start, ...facts })}`)
-  for (const { position, role, text, title, tone } of beats)
-    console.log(
-      `  ${formatEventTime(position.time)} ${role}, ${tone}: ${text.startsWith(title) ? '' : `[${title}] `}${text}`,
-    )
-  if (beats.length > 0) {
+  console.log(`Account: ${JSON.stringify({ start: incident.start, ...incident.facts })}\n${formatChapters(incident)}`)
+  if (incident.beats.length > 0) {
     const { kind, text, title } = await askLastBeat(lab, scenario, time, incident)
-    console.log(`  Last beat (${kind}): [${title}] ${text}`)
+    console.log(`Last beat (${kind}): [${title}] ${text}`)
   }
-  console.log(`  Caption (${caption.kind}, ${caption.tone}): ${caption.text}\n  Why: ${why?.account?.join(' ')}`)
+  console.log(`Caption (${caption.kind}, ${caption.tone}): ${caption.text}\nWhy: ${why?.account?.join(' ')}`)
+}
+
+/** Seconds of playback at which a fault begins. They fall into different phases of the labs' timers. */
+const PRESS_TIMES = [3, 3.7, 4.1, 5.3, 6.2, 7.9, 9.4, 11.6]
+const PRESET_LENGTH = 30_000
+
+/** Prints the story of each first-screen fault at several press times, and of each preset, unless only its numbers are new. */
+async function printDistinctStories(lab: AnyLab): Promise<void> {
+  const seen = new Set<string>()
+  function print(name: string, session: Session): void {
+    const story = formatChapters(askBeats(session))
+    const words = story.replaceAll(/[\d.,]+/g, '')
+    if (story && !seen.has(words)) console.log(`\n## ${name}\n${story}`)
+    seen.add(words)
+  }
+  for (const fault of listFirstScreenFaults(lab))
+    for (const second of PRESS_TIMES) print(`${fault.key} at ${second} s`, await playFault(lab, fault, second))
+  for (const { key, speed = 1 } of lab.presets)
+    print(`The preset ${key}`, await playForBeats(lab, presetScenario(lab, key), PRESET_LENGTH * speed))
 }
 
 /** Prints each sentence that a playing run shows, and what was true while it was held. */
@@ -63,6 +78,7 @@ if (subject.includes('/')) {
   const lab = await loadLab(subject)
   if (!lab) throw new Error(USAGE)
   if (count === 'playing') printPlaying(lab, Number(seed) - 1)
+  else if (count === 'faults') await printDistinctStories(lab)
   else
     for (let each = Number(seed); each < Number(seed) + Number(count); each += 1) {
       const { scenario, time } = drawRun(lab, each, RUN_KINDS[each % RUN_KINDS.length]!)

@@ -29,7 +29,7 @@ describe('Why', () => {
       { at: 3300, do: 'kill' },
       { at: 5600, do: 'resume' },
     ]
-    expect(askWhy(openPlay(pushOrPull, acts, 12_100, {}, 5285)).account![0]).toMatch(/2\.3 s instead of 1\.6 s/)
+    expect(askWhy(openPlay(pushOrPull, acts, 12_100, {}, 5285)).account![1]).toMatch(/2\.3 s instead of 1\.6 s/)
   })
 
   test('gives the amount of harm also if a second action brought about the caption’s event', () => {
@@ -37,7 +37,7 @@ describe('Why', () => {
       { at: 2600, do: 'away' },
       { at: 6500, set: { loss: 0.4 } },
     ]
-    expect(askWhy(openPlay(pushOrPull, acts, 14_000, {}, 4578)).account![0]).toMatch(/6\.9 s instead of 600 ms/)
+    expect(askWhy(openPlay(pushOrPull, acts, 14_000, {}, 4578)).account![1]).toMatch(/6\.9 s instead of 600 ms/)
   })
 
   test('names first the fault that did most of the harm, although another made the last probe fail', () => {
@@ -89,7 +89,7 @@ describe('Why', () => {
       { at: 8000, do: 'heal' },
     ]
     expect(askWhy(openPlay(circuitBreaker, acts, 30_000)).account!.join(' ')).toMatch(
-      /^You pressed “Take backend down”.*At [\d:.]+, you pressed “Restore backend”/,
+      /^[^“]*You pressed “Take backend down”.*At [\d:.]+, you pressed “Restore backend”/,
     )
   })
 
@@ -130,7 +130,7 @@ describe('Why', () => {
       { at: 16_400, set: { noise: 0.16 } },
       { at: 26_200, do: 'wild' },
     ]
-    expect(askWhy(openPlay(hysteresis, acts, 41_200, {}, 8595)).account!.at(-1)).toMatch(/the pool stayed off\.$/)
+    expect(askWhy(openPlay(hysteresis, acts, 41_200, {}, 8595)).account![0]).toMatch(/the pool stayed off\.$/)
   })
 
   test('tells the first cause that a replay confirms, and not one that is merely present', () => {
@@ -142,10 +142,10 @@ describe('Why', () => {
     const why = askWhy(
       openPlay({ ...templateLab, explanations }, [], 20_000, { rate: 10, serviceTime: 5000, limit: 4 }),
     )
-    expect([why.account, why.blames]).toEqual([['Requests are slow.', 'It is full.'], causes[1]!.blames])
+    expect([why.account, why.blames]).toEqual([['It is full.', 'Requests are slow.'], causes[1]!.blames])
   })
 
-  test('gives a step’s title between the action and the reason, which can call the actor “it”', () => {
+  test('gives a step’s reason first, without repeating its title', () => {
     const session = openPlay(
       circuitBreaker,
       [
@@ -156,21 +156,18 @@ describe('Why', () => {
     )
     session.handle({ id: 0, kind: 'transition', budget: Infinity })
     session.handle({ id: 0, kind: 'transition', budget: Infinity })
-    expect(askWhy(session).account!.join(' ')).toContain('down”. Half-open → Closed. 2 of 2 probes')
+    expect(askWhy(session).account!.join(' ')).toMatch(/^2 of 2 probes.*down”/)
   })
 
   test('says what had opened a breaker that turns half-open', () => {
     const session = openPlay(circuitBreaker, [{ at: 2000, do: 'kill' }], 7000)
     session.handle({ id: 0, kind: 'transition', budget: Infinity })
-    expect(askWhy(session).account!.join(' ')).toContain(
-      'opened the breaker because the backend was down. The recovery',
-    )
+    expect(askWhy(session).account!.join(' ')).toMatch(/^The recovery.*opened the breaker because the backend was down/)
   })
 
   test.each(['exercise', 'reference'] as const)('explains both decisions of the limiter’s %s design', (key) => {
     const acts = [{ at: 3000, set: { background: 50 } }]
-    const tell = (time: number) =>
-      askWhy(openPlay(rateLimiting, acts, time, { design: designSlot[key] })).account!.at(-1)
+    const tell = (time: number) => askWhy(openPlay(rateLimiting, acts, time, { design: designSlot[key] })).account![0]
     expect(tell(2000)).toMatch(/“allow” after “tokens.*” was true, with tokens = 12\.$/)
     expect(tell(3300)).toMatch(/“reject” after .* with tokens = 0\.2\.$/)
   })
@@ -178,7 +175,7 @@ describe('Why', () => {
   test('does not ascribe a scheduled act to the user', () => {
     const acts = [{ at: 2000, do: 'kill' }]
     const { why } = openPlay(circuitBreaker, acts, 8000).handle({ id: 0, kind: 'why', scheduled: acts })
-    expect(why!.account![0]).toBe('The scenario triggered “Take backend down”.')
+    expect(why!.account![1]).toBe('The scenario triggered “Take backend down”.')
   })
 
   test('leaves the timers of routine probes out of the chain', () => {

@@ -50,7 +50,7 @@ test('Why is about the rumor that the caption says has missed nodes', async () =
   const { caption, why } = [...listAnswers(lab, scenario)].find((each) => each.caption.kind === 'missed')!
   const { missedNodes, phase, rumorNumber } = caption.figures!
   const rumor = Number(rumorNumber) - (phase === 'spreading' ? 1 : 0)
-  expect(why.account!.join(' ')).toMatch(new RegExp(`Message loss.*[Rr]umor ${rumor}\\b.* reached ${missedNodes} node`))
+  expect(why.account!.join(' ')).toMatch(new RegExp(`^Rumor ${rumor}\\b.* reached ${missedNodes} node.*Message loss`))
 })
 
 test.each<readonly [string, string, ParamValues, readonly PlannedAct[], number, number]>([
@@ -114,13 +114,13 @@ test('the limiter’s headline counts say that they restart with its limits', as
   expect(counts.map(({ note }) => note)).toEqual(Array(2).fill('calls with these limits'))
 })
 
-test('after a recovery, Why does not go on to the latest routine request', async () => {
+test('after a recovery, Why ends on the fix, and not on the latest routine request', async () => {
   const acts = [
     { at: 4100, set: { flaky: 0.8 } },
     { at: 7600, set: { flaky: 0 } },
   ]
   const { account } = askWhy(openPlay((await loadLab('api-gateway'))!, acts, 16_000))
-  expect(account!.at(-1)).toMatch(/, at 00:\d\d\.\d\.$/)
+  expect(account!.at(-1)).toMatch(/^At 00:07\.6, you lowered/)
 })
 
 test('a client whose grant is on its way is not said to wait for its own lock', async () => {
@@ -154,7 +154,7 @@ test('two actions are named with the harm that they share, since only one may ha
     { at: 8700, do: 'cutAll' },
   ]
   const { account } = askWhy(openPlay((await loadLab('hierarchical-control'))!, acts, 12_200, {}, 6333))
-  expect(account![0]).toMatch(/Hotspot multiplier.*Stop the parent.*as a result \d+ requests were rejected needlessly/)
+  expect(account![1]).toMatch(/Hotspot multiplier.*Stop the parent.*as a result \d+ requests were rejected needlessly/)
 })
 
 test('the lock’s caption moves on from a rejected write when a holder crashes', async () => {
@@ -186,7 +186,7 @@ test('the first of several pods to return is not told as the recovery', async ()
   ]
   const { account, moments } = askWhy(openPlay((await loadLab('health-checks'))!, acts, 76_000))
   expect(moments!.findLast(({ part }) => part === 'container.readies')!.firstText).toContain('became ready')
-  expect(account![2]).toMatch(/^Operation returned to normal/)
+  expect(account!.join(' ')).not.toContain('became ready')
 })
 
 test.each([

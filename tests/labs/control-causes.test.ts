@@ -25,7 +25,11 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?seed=2526&liveReads=none&acts=7000:hungShare=0.8;11800:readyFall=3&at=16800',
     { why: /hung/, never: /liveness/ },
   ],
-  ['oscillation', 'play?seed=6578&acts=33000:more();62000:usual&at=84500', { why: /settled/, never: /no clear harm/ }],
+  [
+    'oscillation',
+    'play?seed=6578&acts=33000:more();62000:usual&at=84500',
+    { why: /as a result \d+ requests were rejected/, never: /no clear harm/ },
+  ],
   [
     'autoscaling',
     'play?acts=50000:rate=1500;62000:cooldownUp=120000&at=150000',
@@ -59,7 +63,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'oscillation',
     'play?acts=30100:delay=2000&at=60100',
-    { why: /Metrics were 2 s old.*now has 0 instances, and the load needs 100/ },
+    { why: /now has 0 instances, and the load needs 100.*Metrics were 2 s old/ },
   ],
   [
     'cascading-timeouts',
@@ -83,9 +87,9 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?seed=8373&acts=4000:loss=0.8;5500:loss=0&at=8000',
     { why: /yet to refill/, never: /burst/ },
   ],
-  ['gossip', 'play?acts=2700:crash;11200:restart&at=14030', { why: /Restore node.*Alive/ }],
+  ['gossip', 'play?acts=2700:crash;11200:restart&at=14030', { why: /Alive.*Restore node/ }],
   ['thundering-herd', 'play?at=500', { why: /^The cached value is fresh.*need not wait/ }],
-  ['hysteresis', 'play?seed=65&acts=15200:level=0.8;17400:noise=0.16&at=32400', { why: /^You raised “Noise”/ }],
+  ['hysteresis', 'play?seed=65&acts=15200:level=0.8;17400:noise=0.16&at=32400', { why: /^[^“]*You raised “Noise”/ }],
 ])('%s/%s names only what was recorded', async (id, path, expected) => {
   const { caption, why } = (await open(id, path)).handle({ id: 0, kind: 'why' })
   const answer = why!.account!.join(' ')

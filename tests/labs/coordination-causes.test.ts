@@ -32,7 +32,7 @@ describe('the lock', () => {
 
   test('traces a rejected write to the pause', async () => {
     const { text } = await ask('distributed-lock', 7000, [pause])
-    expect(text).toMatch(/lost its 1\.5 s lease because a pause of 3\.5 s had stopped it\. The storage rejected/)
+    expect(text).toMatch(/The storage rejected.*lost its 1\.5 s lease because a pause of 3\.5 s had stopped it/)
   })
 
   test('blames a partition that has healed, and not the message loss that followed', async () => {
@@ -111,7 +111,7 @@ test('without consensus does not blame overselling on the healing of a partition
   const { text, causalActs } = await ask('without-consensus', 13_000, acts)
   expect(causalActs).toContain(0)
   expect(causalActs).not.toContain(2)
-  expect(text).toMatch(/“Restore network”, and that helped: 57 tickets were oversold instead of 61\. Without quotas/)
+  expect(text).toMatch(/^(?!.*Restore network).*“Partition the network”\. Without quotas/)
 })
 
 test('hysteresis names the raised noise beside the changes of a single threshold', async () => {

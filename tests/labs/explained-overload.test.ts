@@ -35,7 +35,7 @@ async function open(id: string, path: string) {
 test('the herd’s Why is about the duplicate queries', async () => {
   const { part, text } = (await open('thundering-herd', 'play?acts=1829:clients=14330&at=3500')).askWhy()
   expect(part).toBe('refresh.repeats')
-  expect(text).toMatch(/^You raised “Clients”.*20 readers each started the same query/)
+  expect(text).toMatch(/20 readers each started the same query\. You raised “Clients”/)
 })
 
 test('a chain that rejects most requests does not look healthy', async () => {
@@ -46,13 +46,15 @@ test('a chain that rejects most requests does not look healthy', async () => {
 test('a gateway whose requests are all slow says so, and Why names the backends', async () => {
   const { askWhy, caption, strip } = await open('api-gateway', 'play?acts=3000:arrivalRate=44&at=8000')
   expect([caption.tone, ...strip]).toEqual(['failed', 'slow'])
-  expect(askWhy().text).toMatch(/^You raised “Arrival rate”.*the backends could serve only 40\/s/)
+  expect(askWhy().text).toMatch(/^[^“]*You raised “Arrival rate”.*the backends could serve only 40\/s/)
 })
 
 test('the Why of two leaders includes the partition', async () => {
   const { askWhy, caption } = await open('split-brain', 'play?acts=2000:part&at=8000')
   expect(caption.kind).toBe('rivals')
-  expect(askWhy().text).toMatch(/^You pressed “Partition the network”\. A partition separated A and B from C, D and E/)
+  expect(askWhy().text).toMatch(
+    /^[^“]*You pressed “Partition the network”\. A partition separated A and B from C, D and E/,
+  )
 })
 
 test('a returning minority that deposes a healthy leader causes an unnecessary election, not a failover', async () => {

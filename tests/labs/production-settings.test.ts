@@ -167,7 +167,7 @@ test.each([
 test.each([64_000, 70_100])('with Kubernetes’ default probes, Why names the hang at %d ms', async (time) => {
   const probes = 'replicas=3&readyPeriod=10000&readyFall=3&livePeriod=10000&liveFall=3'
   const { account } = await askWhy(`health-checks?${probes}&acts=30000:hang&at=${time}`)
-  expect(account![0]).toContain('“Hang a process”')
+  expect(account![1]).toContain('“Hang a process”')
 })
 
 test('the timeline charts startup probe failures up to their threshold', async () => {

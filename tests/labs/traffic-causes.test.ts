@@ -26,7 +26,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?acts=3000:kill&at=4200',
     {
       caption: /down\*\*, so calls began to wait/,
-      why: /backend was down.*times out, after 1\.5 s/,
+      why: /times out, after 1\.5 s.*backend was down/,
       never: /succeeded/,
     },
   ],
@@ -62,7 +62,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'backpressure',
     'play?acts=3000:reaction=credit;4000:stop&at=10000',
-    { why: /had stopped.*waits for credit/, never: /signal/ },
+    { why: /waits for credit.*had stopped/, never: /signal/ },
   ],
   [
     'backpressure',
@@ -98,7 +98,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'split-brain',
     'play?acts=2700:part;10200:heal&at=12030',
-    { why: /^You pressed “Partition the network”, and as.*At [\d:.]+, you pressed “Restore network/ },
+    { why: /^[^“]*You pressed “Partition the network”, and as.*At [\d:.]+, you pressed “Restore network/ },
   ],
   ['gossip', 'forgotten?at=70000', { why: /No node contacts a member that it has forgotten/ }],
   // Lowering the load serves no more requests.
@@ -106,7 +106,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'cascading-timeouts',
     'play?acts=7100:arrivalRate=100;9200:arrivalRate=2&at=17700',
     {
-      why: /^You raised “Arrival rate” to 100\/s for 2\.1 s.*\d+ requests failed or were still waiting\./,
+      why: /^[^“]*You raised “Arrival rate” to 100\/s for 2\.1 s.*\d+ requests failed or were still waiting\./,
       never: /more requests/,
     },
   ],
@@ -135,18 +135,18 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'cascading-timeouts',
     'play?seed=3494&acts=7300:stop;11100:arrivalRate=223.9&at=19600',
-    { why: /Arrival rate.*Stop C.*that alone.* 24 requests failed or were still waiting\./ },
+    { why: /Arrival rate.*Stop C.*by itself\./ },
   ],
   [
     'health-checks',
     'play?seed=5709&liveReads=critical&acts=5200:arrivalRate=230;11400:hungShare=0.8&at=14400',
-    { why: /Request rate.*Hung pods.*that alone.* 13 requests/ },
+    { why: /Request rate.*Hung pods.*by itself/ },
   ],
   // A second fault is no fix, although it spares some timeouts.
   [
     'circuit-breaker',
     'play?acts=4800:arrivalRate=387;7300:kill&at=14800',
-    { why: /^You pressed “Take backend down”/, never: /instead of/ },
+    { why: /^[^“]*You pressed “Take backend down”/, never: /instead of/ },
   ],
   [
     'api-gateway',
@@ -157,7 +157,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'backpressure',
     'play?acts=2000:stop;3800:heal&at=9300',
-    { why: /^You pressed “Stop consumers”\. At [\d:.]+, you pressed “Restore consumers”, and that helped:/ },
+    { why: /^[^“]*You pressed “Stop consumers”\. At [\d:.]+, you pressed “Restore consumers”, and that helped:/ },
   ],
   // The hung pod changes only the event beside the condition.
   ['health-checks', 'play?acts=4000:hang;7800:dbDown&at=22800', { why: /database down/, never: /Hang/ }],
@@ -169,7 +169,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'health-checks',
     'play?readyReads=none&acts=5800:hang&at=27800',
-    { why: /Hang a process”, and as a result.*became ready/ },
+    { why: /Hang a process”, and as a result.*readiness probe is off/ },
   ],
   ['hierarchical-control', 'play?way=own&acts=4700:loss=0.8&at=11300', { why: /Message loss.*has done no clear harm/ }],
   [
@@ -203,7 +203,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'circuit-breaker',
     'play?seed=5236&acts=5000:arrivalRate=387;8600:kill&at=14100',
-    { why: /down.*Earlier.*Arrival rate.*that alone/ },
+    { why: /down.*Earlier.*Arrival rate.*by itself/ },
   ],
   [
     'hysteresis',
@@ -218,7 +218,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
   [
     'cascading-timeouts',
     'play?seed=2209&begins=notOver&acts=6200:stop;10800:start&at=11300',
-    { why: /while C was stopped\. At 00:10\.8/ },
+    { why: /while C was stopped\..* At 00:10\.8/ },
   ],
   ['push-or-pull', 'play?seed=7302&acts=3200:kill;8300:resume&at=10800', { why: /Kill workers/, never: /messages/ }],
   ['push-or-pull', 'play?seed=975&acts=3500:away&at=14000', { why: /Stop the controller.*out of sync/ }],
@@ -243,7 +243,7 @@ test.each<readonly [string, string, { caption?: RegExp; why: RegExp; never?: Reg
     'play?seed=8716&acts=3300:crash;7900:writeRate=114&at=13400',
     { caption: /^C’s/, why: /which stalled [^.]*C/ },
   ],
-  ['backpressure', 'play?seed=3501&acts=2200:burst(items=20)&at=6600', { why: /^You pressed “Send a burst”/ }],
+  ['backpressure', 'play?seed=3501&acts=2200:burst(items=20)&at=6600', { why: /^[^“]*You pressed “Send a burst”/ }],
   [
     'thundering-herd',
     'play?seed=9604&scope=none&acts=2250:clients=14330;3650:clients=40&at=4400',

@@ -38,7 +38,7 @@ export type ProposalReason =
   | 'present'
   /** The schedule determined the count. */
   | 'schedule'
-  /** Recently launched instances already cover the alarm breach. */
+  /** The policy counts recently launched instances, and so asks for no more. */
   | 'onTheWay'
   /** Scale-in is disabled, or blocked by a warm-up or cooldown. */
   | 'noScaleIn'

@@ -3,20 +3,28 @@ import { sum } from '../../base/math.ts'
 import { type Episode, isInForce } from '../../scenario/episodes.ts'
 import { prefer } from '../effect.ts'
 import type { Reading } from '../moment-log.ts'
-import { findFastest, type Rise } from './harm.ts'
+import { findFastest, type HarmCourse, type Rise } from './harm.ts'
 
-/** The action during which most of an incident's harm was counted. A story gives it the most room, but does not blame it. */
+/** The action during which most of an incident's harm was counted. A story opens at its chapter, but does not blame it. */
 export interface Culprit {
   readonly episode: Episode
   /** The reading at which the harm during this action rose fastest. */
   readonly worst: Reading
 }
 
-/** Assigns each rise to the latest fault or change of load in force, or else to the latest that had begun. */
-export function findCulprit(episodes: readonly Episode[], rises: readonly Rise[]): Culprit | undefined {
+/**
+ * Assigns each rise to the latest fault or change of load in force, or else to the latest that had begun. One that was
+ * followed by another before the trouble began gets none, because the run had been healthy under it.
+ */
+export function findCulprit(
+  episodes: readonly Episode[],
+  { rises, troubles }: Pick<HarmCourse, 'rises' | 'troubles'>,
+): Culprit | undefined {
   const causes = prefer(episodes, ({ group }) => group !== 'mechanism')
   function findOwner({ reading: { position } }: Rise): Episode | undefined {
-    const begun = causes.filter(({ start }) => start <= position.time)
+    const onset = troubles.findLast(({ start }) => start.time <= position.time)?.start.time ?? 0
+    const trigger = causes.findLastIndex(({ start }) => start <= onset)
+    const begun = causes.slice(Math.max(0, trigger)).filter(({ start }) => start <= position.time)
     // A press without a length, such as a burst, counts until the next action begins.
     const isLatestPress = (each: Episode): boolean => each.end === each.start && each === begun.at(-1)
     return prefer(begun, (each) => isInForce(each, position.time) || isLatestPress(each)).at(-1)

@@ -11,8 +11,6 @@ import { listTroubles, selectTroubles, type Trouble } from './troubles.ts'
 /** A reading at which one of the lab's figures had risen since the reading before. */
 export interface Rise {
   readonly reading: Reading
-  /** Where the reading before was taken. */
-  readonly from: Position
   readonly amount: number
 }
 
@@ -23,8 +21,6 @@ export interface HarmCourse {
   readonly rises: readonly Rise[]
   /** The reading at which the harm rose fastest. */
   readonly worst: Reading | undefined
-  /** By the reading after this position, nine tenths of the harm had been done. */
-  readonly peaked: Position | undefined
   /** From here on, no figure of harm rose. Undefined while the trouble lasts. */
   readonly stopped: Position | undefined
   /** The longest pause between two rises of the harm. */
@@ -48,24 +44,12 @@ export function listRises(
     const { time } = reading.position
     const amount = (reading.values[column] ?? 0) - (all[index - 1]?.values[column] ?? 0)
     if (!(amount > 0) || time < from || time > to) return []
-    return troubles.some(({ end, start }) => start.time <= time && time <= (end?.time ?? to))
-      ? { reading, from: (all[index - 1] ?? reading).position, amount }
-      : []
+    return troubles.some(({ end, start }) => start.time <= time && time <= (end?.time ?? to)) ? { reading, amount } : []
   })
 }
 
 export const findFastest = (rises: readonly Rise[]): Reading | undefined =>
   rises.reduce<Rise | undefined>((most, each) => (each.amount > (most?.amount ?? 0) ? each : most), undefined)?.reading
-
-/** Returns the start of the rise that leaves only a tenth of the total to come. */
-function findBulk(rises: readonly Rise[]): Position | undefined {
-  let left = 0.9 * sum(rises.map(({ amount }) => amount))
-  for (const { amount, from } of rises) {
-    left -= amount
-    if (left <= 0) return from
-  }
-  return undefined
-}
 
 /** Reads the course of an incident's harm from the run's log. Returns undefined if the caption never reported trouble. */
 export function traceHarm(
@@ -89,7 +73,6 @@ export function traceHarm(
     figure: main?.figure,
     rises: main?.rises ?? [],
     worst: main && findFastest(main.rises),
-    peaked: main && findBulk(main.rises),
     stopped: trouble.end && (lastRise && lastRise.time >= trouble.start.time ? lastRise : trouble.end),
     longestLull: Math.max(0, ...lulls),
     calm: trouble.end,

@@ -1,3 +1,4 @@
+// Replays an incident, and notes chapter by chapter where the lab's rules apply.
 import type { Millis } from '../../base/units.ts'
 import type { BeatRule, Instant, MechanismBeats, Subject, Wording } from '../../contract/beats.ts'
 import { type Caption, type CaptionTone, hasKind } from '../../contract/caption.ts'
@@ -11,141 +12,128 @@ import type { Position } from '../../sim/model.ts'
 import type { AnySimulation } from '../../sim/simulation.ts'
 import { readCaption, readCondition } from '../caption.ts'
 import type { Inspected } from '../replays.ts'
-import { copyAt } from '../transition-search.ts'
 import type { Beat } from '../types.ts'
-import { type Gesture, selectDeliberate } from './gestures.ts'
+import type { RuleMatch } from './chapters.ts'
 import { findRow } from './rows.ts'
-import type { IncidentSpan } from './span.ts'
 
 /** How much playback passes between two readings. */
 const READING_PERIOD: Millis = 200
-/** Later readings are this share of the incident's age apart, so that a long one needs few of them. */
+/** Later readings are this share of the chapter's age apart, so that a long one needs few of them. */
 const READING_GROWTH = 1 / 300
-
-/** The replays that leave out a gesture share this many events. */
-const MAX_TESTED_EVENTS = 60_000
+/** How much playback an incident's range has before and after its beats, and how long a healthy outcome waits. */
+export const MARGIN: Millis = 1000
 
 const TONES = { harm: 'failed', response: 'caution', recovery: 'fine' } as const
 
 type Rule = BeatRule<Params, unknown>
-type AnyInstant = Instant<Params, unknown>
 
-type Look = AnyInstant & { readonly condition: () => Caption }
+/** An instant that can also read the lab's condition. */
+type ConditionInstant = Instant<Params, unknown> & { readonly condition: () => Caption }
 
-export type ToldOutcome = readonly [tone: CaptionTone, ...Wording]
+export type ToldOutcome = Wording & { readonly tone: CaptionTone }
 
 /** The sentences for what can happen in an incident: a lab's own, or those derived from a design's arrows. */
 export interface Narration extends Pick<MechanismBeats<Params, unknown>, 'object' | 'purpose' | 'rules'> {
-  tellOutcome(run: AnyInstant, condition: () => Caption): ToldOutcome
+  tellOutcome(run: ConditionInstant): ToldOutcome
 }
 
-/** A moment at which one of a lab's rules applied. */
-export interface Sighting {
-  readonly beat: Beat
-  /** The rule's index. A lab declares the most important first. */
-  readonly rule: number
-  /** The first sighting of the rule that this one comes `after`, without which it makes no sense. */
-  readonly premise?: Sighting | undefined
-  readonly isDetail: boolean
-  readonly isRecovery: boolean
+/** A part of an incident that is to be observed. It lasts until the next one begins. */
+export interface ChapterStart extends Pick<Instant<Params, unknown>, 'period'> {
+  /** Just before its action. */
+  readonly position: Position
+  /** Set if the action selects another strategy, to which nothing that has happened so far applies. */
+  readonly changesStrategy?: boolean
 }
 
-/** The moments of an incident, in order. */
+/** How a chapter ends. `purpose` says what the mechanism is waiting for then. */
+type Ending = Readonly<Record<'outcome' | 'purpose', Beat>>
+
+type ObservedChapter = Ending & { readonly matches: readonly RuleMatch[] }
+
+/** What a replay of an incident has shown. */
 export interface Observations {
-  readonly sightings: readonly Sighting[]
-  /** How things stood at each reading. The last is at the incident's end. */
-  readonly outcomes: readonly Beat[]
   /** How things stood just before the incident. */
-  readonly opening?: Beat
-  /** By gesture: the sightings up to the next one, in a replay without it. A gesture that was not tested has no entry. */
-  readonly withoutGesture?: ReadonlyMap<Gesture, readonly Sighting[]>
-  /** What the mechanism is waiting for at the end. */
-  readonly purpose: Beat
+  readonly opening: Beat
+  readonly chapters: readonly ObservedChapter[]
 }
 
 /** Applies a lab's rules to a replay as it plays. */
-class Witness {
+class RuleObserver {
   readonly #lab: AnyLab
-  readonly #mechanism: Narration
+  readonly #narration: Narration
   readonly #copy: AnySimulation
-  readonly #start: Millis
-  #before: unknown
-  #countsBefore: ArrayLike<number>
   readonly #rulesByPart: readonly (readonly Rule[])[]
+  /** The keys of the rules that have applied in the incident. */
+  readonly #keys = new Set<string>()
   /** The rules that have applied since the previous reading, or whose state held then. They do not apply again yet. */
   #applied = new Set<Rule>()
-  /** The first sighting of the rules with each key. */
-  #keys = new Map<string, Sighting>()
-  #pending: (readonly [rule: Rule, part: number, numbers: readonly number[]])[] = []
-  #nextReading: Millis
-  readonly #opening: Beat
-  readonly sightings: Sighting[] = []
-  readonly outcomes: Beat[] = []
+  #pending: { readonly rule: Rule; readonly part: number; readonly numbers: readonly number[] }[] = []
+  #chapter: Pick<ConditionInstant, 'before' | 'period' | 'start'> & { readonly counts: ArrayLike<number> }
+  #nextReading: Millis = 0
+  #matches: RuleMatch[] = []
+  /** From this time on, a healthy reading can be the chapter's outcome. */
+  #calmFrom: Millis = Infinity
+  /** The first healthy reading after the first match of every rule. */
+  #healthy: Ending | undefined
 
-  constructor(lab: AnyLab, mechanism: Narration, copy: AnySimulation, start: Millis) {
+  constructor(lab: AnyLab, narration: Narration, copy: AnySimulation) {
     this.#lab = lab
-    this.#mechanism = mechanism
+    this.#narration = narration
     this.#copy = copy
-    this.#start = start
-    this.#nextReading = start
-    this.#before = deepCopy(copy.world)
-    this.#countsBefore = copy.tally.counts.slice()
     this.#rulesByPart = lab.partRegistry.names.map((_, part) =>
-      mechanism.rules.filter(({ parts }) => parts?.includes(part)),
+      narration.rules.filter(({ parts }) => parts?.includes(part)),
     )
-    this.#opening = this.#readOutcome(this.#look(copy.now))
+    this.#chapter = { before: copy.world, counts: copy.tally.counts, period: '', start: copy.now }
   }
 
-  /** Returns a witness for another copy at the same position, which remembers what this one has seen. */
-  branch(copy: AnySimulation): Witness {
-    const other = new Witness(this.#lab, this.#mechanism, copy, this.#start)
-    other.#before = this.#before
-    other.#countsBefore = this.#countsBefore
-    other.#applied = new Set(this.#applied)
-    other.#keys = new Map(this.#keys)
-    other.#nextReading = this.#nextReading
-    return other
+  /** Restarts the totals. Without `calmFrom`, the chapter's outcome is read at its very end. */
+  beginChapter({ changesStrategy, period, position }: ChapterStart, calmFrom: Millis = Infinity): void {
+    const { tally, world } = this.#copy
+    this.#chapter = { before: deepCopy(world), counts: tally.counts.slice(), period, start: position.time }
+    this.#nextReading = position.time
+    this.#matches = []
+    this.#calmFrom = calmFrom
+    if (!changesStrategy) return
+    this.#keys.clear()
+    this.#applied.clear()
+  }
+
+  /** Returns what the chapter has shown so far. */
+  readChapter(): ObservedChapter {
+    return { matches: this.#matches, ...(this.#healthy ?? this.#readEnding(this.#readInstant(this.#copy.now))) }
   }
 
   onPart(part: number, a: number, b: number, c: number, d: number): void {
-    for (const rule of this.#rulesByPart[part]!) if (this.#isDue(rule)) this.#pending.push([rule, part, [a, b, c, d]])
+    for (const rule of this.#rulesByPart[part]!)
+      if (this.#isDue(rule)) this.#pending.push({ rule, part, numbers: [a, b, c, d] })
   }
 
   handled(): void {
     if (this.#pending.length === 0) return
-    const run = this.#look(this.#copy.now)
-    for (const [rule, part, numbers] of this.#pending) {
+    const run = this.#readInstant(this.#copy.now)
+    for (const { numbers, part, rule } of this.#pending) {
       const values = valuesByName(this.#lab.partRegistry.texts[part]!, numbers, 0)
-      if (this.#isDue(rule)) this.#sight(rule, run, rule.tell(run, values), part)
+      const wording = this.#isDue(rule) && rule.tell(run, values)
+      if (wording) this.#addMatch(rule, run, wording, part)
     }
     this.#pending = []
   }
 
   sampled(time: Millis): void {
     if (time < this.#nextReading) return
-    this.#nextReading = time + Math.max(READING_PERIOD * playSpeedOf(this.#lab), (time - this.#start) * READING_GROWTH)
-    const run = this.#look(time)
+    const age = time - this.#chapter.start
+    this.#nextReading = time + Math.max(READING_PERIOD * playSpeedOf(this.#lab), age * READING_GROWTH)
+    const run = this.#readInstant(time)
     const holding = new Set<Rule>()
-    for (const rule of this.#mechanism.rules) {
+    for (const rule of this.#narration.rules) {
       const wording = !rule.parts && this.#isEnabled(rule) && rule.tell(run, {})
       if (wording) holding.add(rule)
-      if (this.#isDue(rule)) this.#sight(rule, run, wording)
+      if (wording && this.#isDue(rule)) this.#addMatch(rule, run, wording)
     }
     this.#applied = holding
-    this.outcomes.push(this.#readOutcome(run))
-  }
-
-  /** Takes the last reading, and returns all that was seen. */
-  finish(): Observations {
-    const run = this.#look(this.#copy.now)
-    this.outcomes.push(this.#readOutcome(run))
-    const purpose = this.#place(run, this.#mechanism.purpose(run), { row: 'signal' })
-    return {
-      sightings: this.sightings,
-      outcomes: this.outcomes,
-      opening: this.#opening,
-      purpose: { ...purpose, role: 'response', tone: 'plain' },
-    }
+    if (this.#healthy || time < this.#calmFrom) return
+    const ending = this.#readEnding(run)
+    if (ending.outcome.tone === 'fine') this.#healthy = ending
   }
 
   #isDue(rule: Rule): boolean {
@@ -156,90 +144,84 @@ class Witness {
     return after === undefined || this.#keys.has(after)
   }
 
-  #sight(rule: Rule, run: AnyInstant, wording: ReturnType<Rule['tell']>, part = -1): void {
-    if (!wording) return
-    this.#applied.add(rule)
+  #addMatch(rule: Rule, run: ConditionInstant, wording: Wording, part = -1): void {
+    const rank = this.#narration.rules.indexOf(rule)
+    if (!this.#matches.some((match) => match.rule === rank)) {
+      this.#healthy = undefined
+      this.#calmFrom = Math.max(this.#calmFrom, run.now + MARGIN * playSpeedOf(this.#lab))
+    }
     const role = rule.role === 'harm' ? 'harm' : 'response'
     const placed = this.#place(run, wording, { row: role === 'harm' ? 'result' : 'response', ...rule })
-    this.sightings.push({
-      beat: { ...placed, role, tone: TONES[rule.role], part: this.#lab.partRegistry.names[part] },
-      rule: this.#mechanism.rules.indexOf(rule),
-      premise: this.#keys.get(rule.after ?? ''),
-      isDetail: rule.isDetail === true,
-      isRecovery: rule.role === 'recovery',
-    })
-    if (rule.key && !this.#keys.has(rule.key)) this.#keys.set(rule.key, this.sightings.at(-1)!)
+    const beat = { ...placed, role, tone: TONES[rule.role], part: this.#lab.partRegistry.names[part] } as const
+    this.#matches.push({ beat, rule: rank, isDetail: rule.isDetail === true })
+    this.#applied.add(rule)
+    if (rule.key) this.#keys.add(rule.key)
   }
 
-  #readOutcome(run: Look): Beat {
-    const [tone, ...wording] = this.#mechanism.tellOutcome(run, run.condition)
-    return { ...this.#place(run, wording, {}), role: 'outcome', tone }
+  #readEnding(run: ConditionInstant): Ending {
+    const told = this.#narration.tellOutcome(run)
+    const purpose = this.#place(run, this.#narration.purpose(run), { row: 'signal' })
+    return {
+      outcome: { ...this.#place(run, told, {}), role: 'outcome', tone: told.tone },
+      purpose: { ...purpose, role: 'definition', tone: 'plain' },
+    }
   }
 
-  #place(run: AnyInstant, [title, text, object]: Wording, subject: Subject): Omit<Beat, 'role' | 'tone'> {
+  #place(run: ConditionInstant, { object, text, title }: Wording, subject: Subject): Omit<Beat, 'role' | 'tone'> {
     return {
       position: { time: run.now, event: this.#copy.number },
       title,
       text,
-      object: object ?? subject.object ?? this.#mechanism.object,
+      object: object ?? subject.object ?? this.#narration.object,
       row: findRow(this.#lab, run.params as ParamValues, subject.row ?? 'result'),
     }
   }
 
-  #look(now: Millis): Look {
+  #readInstant(now: Millis): ConditionInstant {
     const state = createRunState(this.#lab, this.#copy)
+    const { counts, ...chapter } = this.#chapter
     let read: Caption | undefined
     const caption = (): Caption => (read ??= readCaption(this.#lab, this.#copy, now))
     let decided: Caption | undefined
     const condition = (): Caption => (decided ??= readCondition(this.#lab, this.#copy, now))
     return {
       ...state,
+      ...chapter,
       now,
-      before: this.#before,
       condition,
       shows: ({ kind }) => [caption(), condition()].find((each) => hasKind(each, kind))?.figures as never,
-      since: (...parts) => parts.reduce((sum, part) => sum + state.count(part) - this.#countsBefore[part]!, 0),
+      since: (...parts) => parts.reduce((sum, part) => sum + state.count(part) - counts[part]!, 0),
       follows: (key) => this.#keys.has(key),
     }
   }
 }
 
-/** Replays an incident on a copy of the run, and notes the moments at which rules apply. It yields its progress. */
+/**
+ * Replays an incident's chapters on a copy of the run, up to `end`, and yields its progress. The last chapter ends at its
+ * first healthy reading from `calmFrom` on, if there is one.
+ */
 export function* observeIncident(
-  { budget, history, lab, run }: Inspected,
-  mechanism: Narration,
-  span: IncidentSpan,
-  gestures: readonly Gesture[],
+  { budget, lab, run }: Inspected,
+  narration: Narration,
+  starts: readonly ChapterStart[],
+  { calmFrom, end }: { readonly calmFrom: Millis; readonly end: Millis },
 ): Generator<number, Observations> {
-  const { end, episodes, start } = span
-  const firstEvent = history.events[episodes[0]?.acts[0] ?? -1] ?? Infinity
-  const copy = run.replayFrom((_, event, time) => event < firstEvent && time <= start)
-  while (copy.advance({ time: start, event: firstEvent - 1 }, budget) === 'behind') yield 0
-  const witness = new Witness(lab, mechanism, copy, start)
-  copy.observer = witness
+  const first = starts[0]!.position
+  const copy = run.replayFrom((_, event, time) => event <= first.event && time <= first.time)
   function* playTo(position: Position): Generator<number> {
-    while (copy.advance(position, budget) === 'behind') yield (copy.now - start) / (end - start) || 0
+    while (copy.advance(position, budget) === 'behind')
+      yield Math.max(0, (copy.now - first.time) / (end - first.time) || 0)
   }
-  const last = { time: end, event: run.end.event }
-  const findEdge = (gesture: Gesture | undefined): Position =>
-    gesture ? { time: gesture.positions[0]!.time, event: gesture.positions[0]!.event - 1 } : last
-  const later = selectDeliberate(gestures).slice(1)
-  // One fault and its repair leave no doubt about what caused what.
-  const tested = later.every(({ kind }) => kind === 'back') ? [] : later
-  const withoutGesture = new Map<Gesture, readonly Sighting[]>()
-  for (const [index, gesture] of tested.entries()) {
-    yield* playTo(findEdge(gesture))
-    const other = yield* copyAt(run, copy.number, budget)
-    other.plan(run.acts.slice(0, other.acted))
-    const branch = witness.branch(other)
-    other.observer = branch
-    const seenBefore = witness.sightings.length
-    yield* playTo(findEdge(tested[index + 1]))
-    if (witness.sightings.length === seenBefore) continue
-    const until = { time: copy.now, event: other.number + Math.floor(MAX_TESTED_EVENTS / tested.length) }
-    while (other.advance(until, budget) === 'behind') yield (copy.now - start) / (end - start) || 0
-    if (other.now >= until.time) withoutGesture.set(gesture, branch.sightings)
+  yield* playTo(first)
+  const observer = new RuleObserver(lab, narration, copy)
+  const opening = observer.readChapter().outcome
+  copy.observer = observer
+  const chapters: ObservedChapter[] = []
+  for (const [index, start] of starts.entries()) {
+    const next = starts[index + 1]
+    observer.beginChapter(start, next ? undefined : calmFrom)
+    yield* playTo(next?.position ?? { time: end, event: run.end.event })
+    chapters.push(observer.readChapter())
   }
-  yield* playTo(last)
-  return { ...witness.finish(), withoutGesture }
+  return { opening, chapters }
 }

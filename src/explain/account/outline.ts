@@ -16,5 +16,5 @@ export interface IncidentOutline {
 export function outlineIncident(recorded: RecordedRun, now: Millis, at?: Millis): IncidentOutline {
   const span = findIncidentSpan(recorded, now, at)
   const harm = span && traceHarm(recorded, span)
-  return { span, harm, culprit: harm && findCulprit(span.episodes, harm.rises) }
+  return { span, harm, culprit: harm && findCulprit(span.episodes, harm) }
 }

@@ -1,7 +1,6 @@
 import type { Millis } from '../../base/units.ts'
 import type { Cause } from '../../contract/account.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
-import type { Difference } from '../../contract/display/differences.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { applyDependentBounds, type ParamValues } from '../../contract/param.ts'
 import { PLAY } from '../../contract/play.ts'
@@ -28,8 +27,6 @@ interface Candidate {
 
 /** A setting without which a replay loses most of an incident's harm. */
 export interface DecidingSetting extends Candidate {
-  /** The incident's harm in the run and, as `other`, in the replay. Undefined if the run is too long to replay whole. */
-  readonly difference: Difference | undefined
   /** The settings under which the harm was done. */
   readonly params: ParamValues
 }
@@ -132,16 +129,15 @@ export function* findDecidingSetting(
     .slice(0, MAX_CANDIDATES)
   const run = candidates.length > 0 && (yield* measureReplay(recorded, start, position))
   if (!run) return undefined
-  const period = figure[1].isPeak ? 'total' : 'recent'
   for (const candidate of candidates) {
     const bounded = applyDependentBounds(lab.params, { ...params, ...candidate.set })
     const held = Object.fromEntries(listChanged(params, bounded).map(withValueOf(bounded)))
     const other = yield* measureReplay(recorded, start, position, { acts: [], held })
     if (!other || !avoidsHarm(lab, figure, candidate, run, other)) continue
-    const difference = isWhole ? compare([figure], run[period], other[period])[0] : undefined
-    // The lab's sentence is in the present tense, and can quote any setting.
-    const isOutdated = findLastChange(Object.keys(params)) > (calm ? worst : rises.at(-1)!.reading).position.time
-    return { ...(isOutdated ? { set: candidate.set } : candidate), difference, params }
+    // The lab's sentence is in the present tense, so any later action can have made it false.
+    const isOutdated =
+      (history.acts[history.events.length - 1]?.at ?? 0) > (calm ? worst : rises.at(-1)!.reading).position.time
+    return { ...(isOutdated ? { set: candidate.set } : candidate), params }
   }
   return undefined
 }

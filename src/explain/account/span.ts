@@ -65,8 +65,5 @@ export function findIncidentSpan(
   const span =
     spans.findLast(at === undefined ? matters : ({ start }) => start <= at) ?? spans.at(at === undefined ? -1 : 0)
   // A preset can be in trouble without any action.
-  const [trouble] = selectTroubles(troubles, (troubles.at(-1)?.start.time ?? 0) - MEMORY * speed, now)
-  if (span || !trouble) return span
-  const start = Math.max(0, trouble.start.time - MIN_CALM * speed)
-  return { episodes: [], start, end: findEnd([], start, now) }
+  return span ?? (troubles.length > 0 ? { episodes: [], start: 0, end: findEnd([], 0, now) } : undefined)
 }

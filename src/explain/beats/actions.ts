@@ -1,3 +1,4 @@
+// Words an incident's actions, from the lab's declarations or else from the labels of its controls.
 import type { LabBeats } from '../../contract/beats.ts'
 import { formatParamValue, qualifiedLabel } from '../../contract/display/text.ts'
 import type { Param } from '../../contract/param.ts'
@@ -6,98 +7,91 @@ import { readSettingsBefore, type Swing } from '../../scenario/episode-text.ts'
 import type { Episode } from '../../scenario/episodes.ts'
 import { pressButton } from '../../scenario/play-faults.ts'
 import { isSameAct } from '../../scenario/scenario.ts'
-import type { Gesture } from '../account/gestures.ts'
+import type { Action } from '../account/actions.ts'
 import { type ActionSource, describeHits, listPlanned, nameButton } from '../action-text.ts'
-import type { Action } from './action-beat.ts'
-
-type Told = Pick<Action, 'clauses' | 'meaning' | 'object'>
+import type { ActionWording } from './action-beat.ts'
 
 const VERBS = {
-  up: ['raised', 'began raising', 'rose', 'began rising'],
-  down: ['lowered', 'began lowering', 'fell', 'began falling'],
-  other: ['set', 'began moving', 'changed', 'began moving'],
+  up: { moved: 'raised', moving: 'raising', went: 'rose', going: 'rising' },
+  down: { moved: 'lowered', moving: 'lowering', went: 'fell', going: 'falling' },
+  other: { moved: 'set', moving: 'moving', went: 'changed', going: 'moving' },
 } as const
 
-function tellPress(source: ActionSource, { buttons, targets }: LabBeats, index: number, isYours: boolean): Told {
+/** Lists the arguments in which an act differs from a press of its button. */
+function listChangedArguments({ history, lab }: ActionSource, index: number): readonly string[] {
+  const act = history.acts[index]!
+  const usual = argumentsOf(lab, { at: 0, ...pressButton(lab, act.do!, readSettingsBefore(lab, history, index)) })
+  const args = argumentsOf(lab, act)
+  return Object.keys(args).filter((name) => args[name] !== usual[name])
+}
+
+/** Returns the lab's words for a press, unless its arguments make it do something else than they say. */
+function findDeclaredWording(source: ActionSource, { buttons, targets }: LabBeats, index: number) {
   const { history, lab } = source
   const act = history.acts[index]!
   const control = act.do!
-  // The lab's wording describes the button, and other arguments can change what the act does.
-  const usual = argumentsOf(lab, { at: 0, ...pressButton(lab, control, readSettingsBefore(lab, history, index)) })
-  const args = argumentsOf(lab, act)
-  const changed = Object.keys(args).filter((name) => args[name] !== usual[name])
+  const changed = listChangedArguments(source, index)
   const unusual = changed.filter((name) => name !== findDurationArgument(lab, control))
-  const [argument = '', tellTarget] = targets?.[control] ?? []
-  const isAimed =
-    unusual.length === 1 && unusual[0] === argument && args[argument] !== lab.acts[control]!.args?.[argument]?.default
-  const aimed = isAimed ? tellTarget?.(args[argument]!) : undefined
-  const button = aimed || unusual.length === 0 ? buttons[control] : undefined
-  const label = `“${nameButton(source, index)}”`
-  const hit = describeHits(source, [index])
-  const plain = hit ? [hit, `a user ${hit}`] : [`triggered ${label}`, `${label} was triggered`]
-  const [done, happened] = aimed ?? button ?? plain
-  const whole = (isYours ? done : happened)!
-  const again = isYours ? 'did so again' : 'that happened again'
-  return {
-    clauses: { whole, begun: whole, further: unusual.length === 0 ? again : whole, furtherBegun: whole, later: whole },
-    // The meaning can quote the usual duration.
-    meaning: changed.length > unusual.length ? undefined : (aimed?.[3] ?? button?.[2]),
-    object: aimed?.[2] ?? buttons[control]?.[3],
-  }
+  const { argument = '', tell } = targets?.[control] ?? {}
+  const target = argumentsOf(lab, act)[argument]!
+  const isAimed = unusual.join() === argument && target !== lab.acts[control]!.args?.[argument]?.default
+  const aimed = isAimed ? tell?.(target) : undefined
+  const wording = aimed ? { ...buttons[control], ...aimed } : unusual.length === 0 ? buttons[control] : undefined
+  // Omit the meaning if the duration has changed, because it may quote the default.
+  return wording && changed.length > unusual.length ? { ...wording, meaning: undefined } : wording
 }
 
-function tellMove(
-  { lab }: ActionSource,
-  { settings }: LabBeats,
-  { extreme, from, last, setting }: Swing,
-  isYours: boolean,
-): Told {
+function wordPress(source: ActionSource, declared: LabBeats, index: number, isYours: boolean): ActionWording {
+  const label = `“${nameButton(source, index)}”`
+  const hit = describeHits(source, [index])
+  const { done, happened, meaning, object } = findDeclaredWording(source, declared, index) ?? {
+    done: hit ?? `triggered ${label}`,
+    happened: hit ? `a user ${hit}` : `${label} was triggered`,
+    meaning: undefined,
+    object: declared.buttons[source.history.acts[index]!.do!]?.object,
+  }
+  const clause = isYours ? `you ${done}` : happened
+  return { happened, done: clause, begun: clause, meaning, object }
+}
+
+function wordMove({ lab }: ActionSource, { settings }: LabBeats, swing: Swing, isYours: boolean): ActionWording {
+  const { extreme, from, last, setting } = swing
   const param: Param = lab.params[setting]
   // “Never” can be stored as 0, so a named value is neither “raised” nor “lowered”.
   const isOrdered = param.kind === 'number' && !param.valueNames?.[Number(last)] && !param.valueNames?.[Number(from)]
   const direction = last > from ? 'up' : 'down'
   // A drag that went past its end has no single direction.
-  const [moved, beganMoving, went, beganGoing] = VERBS[isOrdered && extreme === last ? direction : 'other']
+  const { going, moved, moving, went } = VERBS[isOrdered && extreme === last ? direction : 'other']
   const label = `“${qualifiedLabel(param)}”`
   const to = `to ${formatParamValue(param, last)}`
-  const clauses = isYours
-    ? {
-        whole: `${moved} ${label} ${to}`,
-        begun: `${beganMoving} ${label} ${to}`,
-        further: `${moved} it ${to}`,
-        furtherBegun: `${beganMoving} it ${to}`,
-        later: `moved ${label} ${to}`,
-      }
-    : {
-        whole: `${label} ${went} ${to}`,
-        begun: `${label} ${beganGoing} ${to}`,
-        further: `${went} ${to}`,
-        furtherBegun: `${beganGoing} ${to}`,
-        later: `${label} moved ${to}`,
-      }
-  const [meaning, object] = settings[setting] ?? []
-  return { clauses, meaning, object }
+  const happened = `${label} ${went} ${to}`
+  return {
+    happened,
+    done: isYours ? `you ${moved} ${label} ${to}` : happened,
+    begun: isYours ? `you began ${moving} ${label} ${to}` : `${label} began ${going} ${to}`,
+    meaning: settings[setting]?.meaning,
+    object: settings[setting]?.object,
+  }
 }
 
-/** Words an incident's gestures. What a control stands for is said at its first use. */
-export function listActions(
+/** Words each action. What a control stands for is said at its first use. */
+export function wordActions(
   source: ActionSource,
   declared: LabBeats,
   episodes: readonly Episode[],
-  gestures: readonly Gesture[],
-): readonly Action[] {
+  actions: readonly Action[],
+): readonly ActionWording[] {
   const { history, lab, scheduled = [] } = source
   const planned = scheduled === 'unknown' ? history.acts : [...scheduled, ...listPlanned(source)]
-  return gestures.map((gesture) => {
-    const { control, lastAct, swing } = gesture
+  return actions.map((action) => {
+    const { control, lastAct, swing } = action
     const isYours = !planned.some((act) => isSameAct(act, history.acts[lastAct]!))
-    const told = swing ? tellMove(source, declared, swing, isYours) : tellPress(source, declared, lastAct, isYours)
+    const wording = swing ? wordMove(source, declared, swing, isYours) : wordPress(source, declared, lastAct, isYours)
     const reset = episodes.findLast(
       ({ acts, kind, values }) =>
         !swing && kind === 'setting' && acts.at(-1) === lastAct && values!.last === values!.from,
     )
-    const usual = gestures.find((each) => each.control === control) === gesture ? told.meaning : undefined
-    const meaning = reset ? `That also resets “${qualifiedLabel(lab.params[reset.control])}”.` : usual
-    return { ...gesture, ...told, meaning, isYours }
+    const usual = actions.find((each) => each.control === control) === action ? wording.meaning : undefined
+    return { ...wording, meaning: reset ? `That also resets “${qualifiedLabel(lab.params[reset.control])}”.` : usual }
   })
 }

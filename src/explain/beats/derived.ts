@@ -13,7 +13,7 @@ import { listToldFigures } from '../effect.ts'
 import { MIN_CALM } from '../moment-log.ts'
 import { findRoutine, type RecordedRun } from '../moment-search.ts'
 import { leavesState } from '../outer-targets.ts'
-import { fitsBeat } from './action-beat.ts'
+import { appendFitting, fitsBeat } from './action-beat.ts'
 import { tellViolation } from './outcome.ts'
 
 type Rule = BeatRule<Params, unknown>
@@ -51,7 +51,7 @@ function listArrowRules(recorded: RecordedRun, actor: string): readonly Rule[] {
     const tell: Rule['tell'] = (run) => {
       const reason = toPlain(run.tell(run.latest(part)!)).replace(/\.$/, '')
       const texts = label ? [`${title} It took the arrow “${reason}”.`] : []
-      return [title, texts.find(fitsBeat) ?? title]
+      return { title, text: texts.find(fitsBeat) ?? title }
     }
     return [{ role: tone === 'fine' ? 'recovery' : 'response', parts: [part], tell }]
   })
@@ -59,14 +59,9 @@ function listArrowRules(recorded: RecordedRun, actor: string): readonly Rule[] {
 
 /**
  * Tells a mechanism that has no sentences of its own, such as a user's design, from its arrows, the lab's invariants and
- * the figures that count harm. `start` is when the incident began.
+ * the figures that count harm.
  */
-export function deriveNarration(
-  recorded: RecordedRun,
-  start: Millis,
-  object: string | undefined,
-  isYours: boolean,
-): Narration {
+export function deriveNarration(recorded: RecordedRun, object: string | undefined, isYours: boolean): Narration {
   const { lab, log, violations } = recorded
   const owner = isYours ? 'Your' : 'The'
   const actor = lab.main === DESIGN ? `${owner} design` : 'The mechanism'
@@ -74,9 +69,10 @@ export function deriveNarration(
   const harms = figures.filter((figure) => !findRoutine(recorded).figures.has(figure))
   const readAt = (figure: Figure, time: Millis): number =>
     log?.readings.findLast(({ position }) => position.time < time)?.values[figures.indexOf(figure)] ?? 0
-  function describeRise(figure: Figure, { now, params, world }: Run, from: Millis): string | undefined {
+  /** Tells how much a figure has risen in the chapter, or since a later time. */
+  function describeRise(figure: Figure, { before, now, params, start, world }: Run, from = start): string | undefined {
     const value = figure.read(world, params, now)
-    const rise = value - readAt(figure, from)
+    const rise = value - (from > start ? readAt(figure, from) : figure.read(before, params, start) || 0)
     return rise >= (figure.margin ?? 1)
       ? describeAmount(lab, figure, figure.isPeak ? value : rise, params as ParamValues)
       : undefined
@@ -84,34 +80,39 @@ export function deriveNarration(
   const tellHarm = (figure: Figure): Rule => ({
     role: 'harm',
     tell(run) {
-      const clause = describeRise(figure, run, start)
-      return clause !== undefined && [`${capitalize(clause)}.`, `So far in this incident, **${clause}**.`]
+      const clause = describeRise(figure, run)
+      return (
+        clause !== undefined && { title: `${capitalize(clause)}.`, text: `${capitalize(run.period)}, **${clause}**.` }
+      )
     },
   })
   const broken = lab.invariants.flatMap(({ key, label }): readonly Rule[] => {
-    const time = violations.get(key)?.time ?? -1
+    const time = violations.get(key)?.time
     const wording = tellViolation({ invariant: label })
-    return time < start ? [] : [{ role: 'harm', tell: ({ now }) => now >= time && wording }]
+    return time === undefined
+      ? []
+      : [{ role: 'harm', tell: ({ now, start }) => start <= time && time <= now && wording }]
   })
   function tellOutcome(run: Run): ToldOutcome {
-    const clauses = harms.flatMap((figure) => describeRise(figure, run, start) ?? [])
-    if (clauses.length === 0)
-      return ['fine', 'No harm was counted.', 'None of the lab’s measures has counted new harm in this incident.']
-    const isOngoing = harms.some((figure) =>
-      describeRise(figure, run, Math.max(start, run.now - MIN_CALM * playSpeedOf(lab))),
-    )
+    const [first, ...others] = harms.flatMap((figure) => describeRise(figure, run) ?? [])
+    if (first === undefined)
+      return {
+        tone: 'fine',
+        title: 'No harm was counted.',
+        text: `None of the lab’s measures has counted new harm ${run.period}.`,
+      }
+    const isOngoing = harms.some((figure) => describeRise(figure, run, run.now - MIN_CALM * playSpeedOf(lab)))
     const title = isOngoing ? 'The harm has not stopped yet.' : 'The harm has stopped growing.'
-    const [longer = '', shorter = ''] = [[clauses[0], clauses.at(-1)], [clauses[0]]].map(
-      (told) => `${title} In this incident, ${[...new Set(told)].join(', and ')}.`,
-    )
-    return [isOngoing ? 'failed' : 'fine', title, fitsBeat(longer) ? longer : shorter]
+    const further = others.slice(-1).map((clause) => `Also, ${clause}.`)
+    const text = appendFitting(`${title} ${capitalize(run.period)}, ${first}.`, ...further)
+    return { tone: isOngoing ? 'failed' : 'fine', title, text }
   }
   return {
     object,
-    purpose: () => [
-      `${actor} is in control.`,
-      `${actor} makes the decisions here. The diagram shows which arrows it takes.`,
-    ],
+    purpose: () => ({
+      title: `${actor} is in control.`,
+      text: `${actor} makes the decisions here. The diagram shows which arrows it takes.`,
+    }),
     rules: [
       ...broken,
       ...harms.slice(0, 1).map(tellHarm),

@@ -1,25 +1,22 @@
-import type { Millis } from '../../base/units.ts'
+import { capitalize, type Millis } from '../../base/units.ts'
 import type { LabBeats } from '../../contract/beats.ts'
 import { designOf } from '../../contract/design/design-slot.ts'
-import { describeAmount } from '../../contract/display/without-text.ts'
 import type { ParamValues } from '../../contract/param.ts'
 import { playSpeedOf } from '../../contract/play.ts'
-import { accountFor, type IncidentAccount } from '../account/index.ts'
-import type { Observations } from '../account/observe.ts'
-import { findDecidingChange, tellSetting } from '../account/setting-text.ts'
-import type { IncidentSpan } from '../account/span.ts'
+import { listActions } from '../account/actions.ts'
+import { findMainChapter } from '../account/chapters.ts'
+import { accountFor, type ChapterAccount, type IncidentAccount } from '../account/index.ts'
+import { MARGIN, type Narration } from '../account/observe.ts'
+import { outlineIncident } from '../account/outline.ts'
+import { findDecidingSetting } from '../account/setting.ts'
 import type { Scheduled } from '../action-text.ts'
 import { type RecordedRun, toActionSource } from '../moment-search.ts'
-import type { Beat, Incident } from '../types.ts'
-import { tellActions } from './action-beat.ts'
-import { listActions } from './actions.ts'
-import { chooseBeats } from './choose.ts'
-import { addContext } from './context.ts'
+import type { Beat, Chapter, Incident } from '../types.ts'
+import { type ActionWording, appendFitting, tellAction } from './action-beat.ts'
+import { wordActions } from './actions.ts'
+import { tellEarlierTrouble, tellInForce, tellUnusualSettings } from './circumstances.ts'
 import { deriveNarration } from './derived.ts'
 import { toNarration } from './outcome.ts'
-
-/** How much playback an incident's range has before and after its beats, and how long the outcome waits. */
-const MARGIN: Millis = 1000
 
 /** Which incident to tell, and to whom. */
 export interface BeatsQuery {
@@ -30,99 +27,90 @@ export interface BeatsQuery {
   readonly scheduled?: Scheduled | undefined
 }
 
-function findHealthy(outcomes: readonly Beat[], from: Millis, to: Millis): Beat | undefined {
-  const healthy = outcomes.find(({ position: { time }, tone }) => tone === 'fine' && time >= from && time < to)
-  return healthy && { ...healthy, role: 'response' }
+function chooseNarration(recorded: RecordedRun, { mechanism }: LabBeats, isYours: boolean): Narration {
+  return mechanism && designOf(recorded.history.params) === ''
+    ? toNarration(mechanism)
+    : deriveNarration(recorded, mechanism?.object, isYours)
 }
 
-/** Says that the harm stopped before a later action, which would otherwise seem to have ended it. */
-function tellRelief(
-  { history, lab, log }: RecordedRun,
-  { gestures, harm, turningPoint }: IncidentAccount,
-  { outcomes }: Observations,
-): Beat | undefined {
-  const actedAt = history.acts[turningPoint?.laterAct ?? -1]?.at
-  if (!turningPoint || !harm?.calm || !harm.figure || actedAt === undefined) return undefined
-  if (turningPoint.response?.isRecovery && turningPoint.response.beat.position.time < actedAt) return undefined
-  // A reader would not take a new fault for the cause of a recovery, and a drag that had begun can be its cause.
-  const next = gestures.find(({ positions }) => positions.at(-1)!.time >= actedAt)
-  if (!next || next.kind === 'cause' || next.positions[0]!.time < actedAt) return undefined
-  const { calm, figure } = harm
-  const since = turningPoint.position.time
-  // A caption reports trouble for a while after it has ended, so the action can come before the calm.
-  const healthy = findHealthy(outcomes, calm.time, actedAt)
-  if (healthy) return healthy
-  const reading = log?.readings.find(({ position }) => position.time >= since)
-  if (!reading || turningPoint.response?.isRecovery) return undefined
-  const counted = figure[1].failures ?? figure[1]
-  const amount = describeAmount(
-    lab,
-    counted,
-    reading.values[log!.figures.indexOf(counted)]!,
-    reading.params as ParamValues,
-  )
-  const title = 'The harm stopped growing.'
-  const text = `By now, ${amount}. From here on, the harm **stopped growing**.`
-  return { ...outcomes[0]!, position: reading.position, role: 'response', tone: 'fine', title, text, object: undefined }
+/** Lists what follows a chapter's first beat. A story in which the mechanism never responded says what it is waiting for. */
+function listLaterBeats(
+  recorded: RecordedRun,
+  { chapters }: IncidentAccount,
+  chapter: ChapterAccount,
+): readonly Beat[] {
+  const { events, outcome, purpose } = chapter
+  const hasResponse = chapters.some((each) => each.events.some(({ role }) => role === 'response'))
+  const needsPurpose = !hasResponse && chapter === chapters.findLast(({ action }) => action?.kind !== 'repair')
+  // A healthy ending would otherwise suggest that every fault is over.
+  const isHealthyEnding = chapter === chapters.at(-1) && outcome.tone === 'fine'
+  const text = appendFitting(outcome.text, isHealthyEnding ? tellInForce(recorded, outcome.position) : undefined)
+  return [...events, ...(needsPurpose ? [purpose] : []), { ...outcome, text }]
 }
 
-/** Tells the end of each trouble that a further action followed, unless the lab has a recovery for it. */
-function tellLulls({ gestures, harm, phases }: IncidentAccount, { outcomes }: Observations): readonly Beat[] {
-  return phases.slice(1).flatMap(({ gesture }, index) => {
-    const actedAt = gestures[gesture]!.positions[0]!.time
-    const { sightings } = phases[index]!
-    const { end, hasRecovered } = harm?.troubles.findLast(({ start }) => start.time < actedAt) ?? {}
-    const hadHarm = sightings.some(({ beat }) => beat.role === 'harm' && beat.position.time < (end?.time ?? 0))
-    if (!end || !hasRecovered || !hadHarm || sightings.some(({ isRecovery }) => isRecovery)) return []
-    const healthy = findHealthy(outcomes, end.time, actedAt)
-    return healthy ? [healthy] : []
-  })
+function tellChapter(recorded: RecordedRun, account: IncidentAccount, index: number, wording: ActionWording): Chapter {
+  const chapter = account.chapters[index]!
+  const action = chapter.action!
+  const later = listLaterBeats(recorded, account, chapter)
+  const [start] = action.positions
+  const inForce = tellInForce(recorded, start!, action.episode.key)
+  const circumstances = [index === 0 ? tellEarlierTrouble(account) : undefined, inForce]
+  return {
+    heading: capitalize(wording.happened),
+    start: start!.time,
+    without: { kind: 'action', episode: action.episode.key, ...(action.kind === 'repair' && { onlyEnd: true }) },
+    note: inForce,
+    beats: [tellAction(action, wording, later[0]!.position, circumstances), ...later],
+  }
 }
 
-/** Tells an incident of a run in beats. It replays a copy, and yields its progress whenever the budget expires. */
+function tellFromStart(recorded: RecordedRun, account: IncidentAccount, deciding?: ParamValues): Chapter {
+  const { note, text } = tellUnusualSettings(recorded.lab, recorded.history.params, deciding)
+  const first: Beat = { ...account.opening, role: 'action', tone: 'plain', title: 'No action was taken.', text }
+  return {
+    heading: 'From the start',
+    start: 0,
+    note,
+    beats: [first, ...listLaterBeats(recorded, account, account.chapters[0]!)],
+  }
+}
+
+/** Tells an incident of a run in chapters. It replays a copy, and yields its progress whenever the budget expires. */
 export function* tellIncident(
   recorded: RecordedRun,
   declared: LabBeats,
   { at, scheduled, until = Infinity }: BeatsQuery,
 ): Generator<number, Incident> {
-  const { history, lab, run } = recorded
-  const now = Math.min(until, run.end.time)
-  const { mechanism } = declared
-  const narrate = ({ start }: IncidentSpan) =>
-    mechanism && designOf(history.params) === ''
-      ? toNarration(mechanism)
-      : deriveNarration(recorded, start, mechanism?.object, scheduled !== 'unknown')
-  const account = yield* accountFor(recorded, { at, narrate, now })
-  const { harm, observed, span, turningPoint } = account
-  if (!span) return { beats: [], start: 0, from: 0, to: now }
+  const now = Math.min(until, recorded.run.end.time)
+  const { culprit, harm, span } = outlineIncident(recorded, now, at)
+  if (!span) return { chapters: [], beats: [], start: 0, from: 0, to: now }
   const { end, episodes, start } = span
-  const actions = listActions(toActionSource(recorded, scheduled), declared, episodes, account.gestures)
+  const actions = listActions(recorded, episodes, harm?.troubles ?? [])
+  const wordings = wordActions(toActionSource(recorded, scheduled), declared, episodes, actions)
   // A system has no walkthrough, but its clips tell the actions.
-  if (!observed)
-    return { beats: actions.map((action) => tellActions([action], undefined)), start, from: start, to: end }
-  const [title, text] = account.setting ? tellSetting(lab, account.setting) : []
-  const [, object = observed.purpose.object] =
-    (account.setting && declared.settings[findDecidingChange(account.setting)[0]]) ?? []
-  const setting = title && text ? { ...observed.purpose, title, text, object } : undefined
-  const relief = tellRelief(recorded, account, observed)
-  const lulls = tellLulls(account, observed)
-  const margin = MARGIN * playSpeedOf(lab)
-  const chosen = chooseBeats({ ...account, ...observed, actions, calm: harm?.calm, lulls, relief, setting }, margin)
-  const beats = addContext(lab, chosen, actions, account)
-  const to = Math.min(now, (beats.at(-1)?.position.time ?? now) + margin)
-  const facts = {
-    end,
-    figure: harm?.figure?.[0],
-    worstAt: harm?.worst?.position.time,
-    stoppedAt: turningPoint?.position.time,
-    setting: account.setting?.set,
+  if (!recorded.log) {
+    const beats = actions.map((action, index) => tellAction(action, wordings[index]!))
+    return { chapters: [], beats, start, from: start, to: end }
   }
+  const narration = chooseNarration(recorded, declared, scheduled !== 'unknown')
+  const account = yield* accountFor(recorded, { actions, harm, span }, narration)
+  const { position, tone } = account.chapters.at(-1)!.outcome
+  const setting = harm && (yield* findDecidingSetting(recorded, span, harm, harm.calm ?? position))
+  const chapters =
+    actions.length > 0
+      ? wordings.map((wording, index) => tellChapter(recorded, account, index, wording))
+      : [tellFromStart(recorded, account, setting?.set)]
+  const margin = MARGIN * playSpeedOf(recorded.lab)
+  const to = Math.min(now, position.time + margin)
+  const worst = culprit && { key: culprit.episode.key, worstAt: culprit.worst.position.time }
   return {
-    beats,
+    chapters,
+    beats: chapters.flatMap(({ beats }) => beats),
+    mainChapter: findMainChapter(actions, worst, harm?.troubles[0]?.start.time),
     start,
     from: Math.max(0, start - margin),
     to,
-    isOver: to < now || beats.at(-1)?.tone === 'fine',
-    facts,
+    isOver: to < now || tone === 'fine',
+    facts: { end, setting: setting?.set },
   }
 }

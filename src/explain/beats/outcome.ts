@@ -5,26 +5,26 @@ import type { Params } from '../../contract/param.ts'
 import type { Numbers } from '../../contract/run-state.ts'
 import type { Narration } from '../account/observe.ts'
 
-export const tellViolation = ({ invariant }: { readonly invariant: string }): Wording => [
-  'A guarantee was broken.',
-  `This should always hold, but was **violated**: “${invariant}”.`,
-]
+export const tellViolation = ({ invariant }: { readonly invariant: string }): Wording => ({
+  title: 'A guarantee was broken.',
+  text: `This should always hold, but was **violated**: “${invariant}”.`,
+})
 
 /** The outcomes for the conditions that any lab can have, unless the lab words them itself. */
 const commonOutcomes: Readonly<Record<string, (figures: never) => Wording>> = {
   violated: tellViolation,
-  overdue: ({ overdueRequests: count }: Numbers<'overdueRequests'>) => [
-    'Requests are overdue.',
-    `**${formatCount(count, 'requests')} ${pluralize(count, 'is', 'are')} overdue**, with no response yet.`,
-  ],
+  overdue: ({ overdueRequests: count }: Numbers<'overdueRequests'>) => ({
+    title: 'Requests are overdue.',
+    text: `**${formatCount(count, 'requests')} ${pluralize(count, 'is', 'are')} overdue**, with no response yet.`,
+  }),
 }
 
 /** Words each outcome from the lab's condition, which also gives its tone. */
 export const toNarration = (mechanism: MechanismBeats<Params, unknown>): Narration => ({
   ...mechanism,
-  tellOutcome(run, condition) {
-    const { figures, mainKind, tone } = condition() as TypedCaption
+  tellOutcome(run) {
+    const { figures, mainKind, tone } = run.condition() as TypedCaption
     const tell = mechanism.outcomes[mainKind] ?? commonOutcomes[mainKind]!
-    return [tone, ...tell(figures as never, run)]
+    return { ...tell(figures as never, run), tone }
   },
 })

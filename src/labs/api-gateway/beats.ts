@@ -1,5 +1,5 @@
 import { capitalize, formatCount, formatPercent, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes } from '../../contract/beats.ts'
+import { createBeatRules, describeTotal, type Instant, type LabBeats, type Outcomes } from '../../contract/beats.ts'
 import { countQueuedAttempts, ejectionCauses } from './captions/causes.ts'
 import type { GatewayCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -48,12 +48,13 @@ function listFaults(run: Run): readonly string[] {
   ].filter((clause) => clause !== false)
 }
 
-function describeLosses(run: Run): string {
-  const failed = rise(run, (counts) => counts.failed)
-  return failed > 0
-    ? `**${formatCount(failed, 'legitimate requests')} failed** so far.`
-    : '**No legitimate request has failed**.'
-}
+const describeLosses = (run: Run): string =>
+  describeTotal(
+    run,
+    rise(run, ({ failed }) => failed),
+    'legitimate requests',
+    'failed',
+  )
 
 function describePool(run: Run): string {
   const ejected = countEjected(run)
@@ -64,120 +65,135 @@ function describePool(run: Run): string {
 
 const outcomes: Outcomes<typeof params, GatewayWorld, GatewayCondition> = {
   served(_, run) {
-    const faults = listFaults(run).slice(0, 2).join(' and ')
-    const text = faults ? `${capitalize(faults)}, but requests succeed.` : 'Requests succeed.'
-    return ['Requests succeed.', `${text} ${describePool(run)} ${describeLosses(run)}`]
+    const [fault] = listFaults(run)
+    const text = fault ? `${capitalize(fault)}, but requests succeed.` : 'Requests succeed.'
+    return { title: 'Requests succeed.', text: `${text} ${describePool(run)} ${describeLosses(run)}` }
   },
   slow(_, run) {
     const [fault] = listFaults(run)
     const detail =
       run.params.serviceTime > SLOW_THRESHOLD ? ', because the work itself takes long' : fault && `, and ${fault}`
-    return ['Requests are slow.', `Many requests are slow${detail ?? ''}. ${describePool(run)} ${describeLosses(run)}`]
+    return {
+      title: 'Requests are slow.',
+      text: `Many requests are slow${detail ?? ''}. ${describeLosses(run)}`,
+    }
   },
-  failures: (_, run) => [
-    'Requests have just failed.',
-    `${describeLosses(run)} The latest failed because ${explainFailure(run)}.`,
-  ],
-  idle: ({ pending }, run) => [
-    'No request has just completed.',
-    'No legitimate request completed in the last ' +
-      `second${pending > 0 ? `, and the gateway holds ${formatCount(pending, 'requests')}` : ''}. ${describeLosses(run)}`,
-  ],
+  failures: (_, run) => ({
+    title: 'Requests have just failed.',
+    text: `The latest request failed because ${explainFailure(run)}. ${describeLosses(run)}`,
+  }),
+  idle: ({ pending }, run) => ({
+    title: 'No request has just completed.',
+    text:
+      'No legitimate request completed in the last ' +
+      `second${pending > 0 ? `, with ${formatCount(pending, 'requests')} pending` : ''}. ${describeLosses(run)}`,
+  }),
 }
 
 export const beats: LabBeats<typeof params, GatewayWorld> = {
   buttons: {
-    break: [
-      'broke backend 3',
-      'backend 3 broke',
-      'It returns an error for every request that the gateway sends it.',
-      'backend3',
-    ],
-    heal: [
-      'repaired the backends',
-      'the backends were repaired',
-      'The gateway is not told, and must find out by trying them.',
-      'backends',
-    ],
-    noisy: [
-      'started a flood from one user',
-      'one user began a flood',
-      'That user sends 600 requests a second.',
-      'flood',
-    ],
-    calm: ['ended the flood', 'the flood ended', 'Only legitimate users are sending requests now.', 'users'],
+    break: {
+      done: 'broke backend 3',
+      happened: 'backend 3 broke',
+      meaning: 'It returns an error for every request that the gateway sends it.',
+      object: 'backend3',
+    },
+    heal: {
+      done: 'repaired the backends',
+      happened: 'the backends were repaired',
+      meaning: 'The gateway is not told, and must find out by trying them.',
+      object: 'backends',
+    },
+    noisy: {
+      done: 'started a flood from one user',
+      happened: 'one user began a flood',
+      meaning: 'That user sends 600 requests a second.',
+      object: 'flood',
+    },
+    calm: {
+      done: 'ended the flood',
+      happened: 'the flood ended',
+      meaning: 'That user no longer sends more than the others.',
+      object: 'users',
+    },
   },
   settings: {
-    arrivalRate: ['The gateway spreads those requests over its backends.', 'users'],
-    flaky: ['That share of the gateway’s connections to any backend fails.', 'backends'],
-    tries: ['The gateway tries a request on up to that many backends.', 'gateway'],
-    userRate: ['The gateway limits how often each user may send requests.', 'gateway'],
+    arrivalRate: { meaning: 'The gateway spreads those requests over its backends.', object: 'users' },
+    flaky: { meaning: 'That share of the gateway’s connections to any backend fails.', object: 'backends' },
+    tries: { meaning: 'The gateway tries a request on up to that many backends.', object: 'gateway' },
+    userRate: { meaning: 'The gateway limits how often each user may send requests.', object: 'gateway' },
   },
   mechanism: {
     object: 'gateway',
-    purpose: () => [
-      'The gateway routes each request.',
-      'A **gateway** checks each request and passes it to a backend. It steps in only when users send too much or backends fail.',
-    ],
+    purpose: () => ({
+      title: 'The gateway routes each request.',
+      text:
+        'A **gateway** checks each request and passes it to a backend. ' +
+        'It steps in only when users send too much or backends fail.',
+    }),
     rules: [
       onState({ key: 'ejected', role: 'response' }, ({ before, params: { guard }, world }) => {
         const index = pooledBackends(world).findIndex(
           ({ state }, each) => state !== 'used' && before.backends[each]?.state === 'used',
         )
         return (
-          index >= 0 && [
-            `The gateway ejected backend ${index + 1}.`,
-            `Backend ${index + 1} failed too often because of ` +
+          index >= 0 && {
+            title: `The gateway ejected backend ${index + 1}.`,
+            text:
+              `Backend ${index + 1} failed too often because of ` +
               `${ejectionCauses[world.backends[index]!.lastFailure]}, ` +
               `so ${guard === 'breaker' ? 'its circuit breaker' : 'the gateway'} **ejected** it: ` +
               'requests avoid it for a while.',
-            `backend${index + 1}`,
-          ]
+            object: `backend${index + 1}`,
+          }
         )
       }),
-      onEvent([gates.beforeRefused, gates.afterRefused], { role: 'response', row: 'signal' }, () => [
-        'A rate limit rejected requests.',
-        'Requests exceeded a **rate limit**, so the gateway rejects the excess at once. Those never reach the backends.',
-      ]),
+      onEvent([gates.beforeRefused, gates.afterRefused], { role: 'response', row: 'signal' }, () => ({
+        title: 'A rate limit rejected requests.',
+        text: 'Requests exceeded a **rate limit**, so the gateway rejects the excess at once. Those never reach the backends.',
+      })),
       onState(
         { role: 'harm', object: 'users' },
         (run) =>
-          rise(run, ({ failed }) => failed) > 0 && [
-            'Users began to see failures.',
-            `A legitimate request **failed**, because ${explainFailure(run)}.`,
-          ],
+          rise(run, ({ failed }) => failed) > 0 && {
+            title: 'A user’s request failed.',
+            text: `A legitimate request **failed**, because ${explainFailure(run)}.`,
+          },
       ),
       onState(
         { after: 'ejected', role: 'harm', object: 'backends' },
         (run) =>
           countEjected(run) === run.params.backends &&
-          rise(run, ({ failedAt }) => failedAt.balancer) > 0 && [
-            'No backend is left.',
-            '**Every backend is ejected**, so the gateway rejects even the requests that pass its checks.',
-          ],
+          rise(run, ({ failedAt }) => failedAt.balancer) > 0 && {
+            title: 'No backend is left.',
+            text: '**Every backend is ejected**, so the gateway rejects even the requests that pass its checks.',
+          },
       ),
       onState(
         { role: 'response', object: 'backends', row: 'signal' },
         (run) =>
-          rise(run, ({ attempts, firstAttempts }) => attempts - firstAttempts) > 0 && [
-            'The gateway retried a request.',
-            'An attempt at one backend failed, so the gateway **retried** the request on another. ' +
+          rise(run, ({ attempts, firstAttempts }) => attempts - firstAttempts) > 0 && {
+            title: 'The gateway retried a request.',
+            text:
+              'An attempt at one backend failed, so the gateway **retried** the request. ' +
               'If that works, the user sees no error.',
-          ],
+          },
       ),
-      onEvent([users.slows], { role: 'harm', object: 'backends' }, ({ slow }, { world }) => [
-        'Requests became slow.',
-        `${formatPercent(slow)} of recent legitimate requests were **slow**.` +
+      onEvent([users.slows], { role: 'harm', object: 'backends' }, ({ slow }, { world }) => ({
+        title: 'Requests became slow.',
+        text:
+          `${formatPercent(slow)} of recent legitimate requests were **slow**.` +
           (countQueuedAttempts(world) > 0 ? ' Requests are queueing at the backends, waiting for a free worker.' : ''),
-      ]),
+      })),
       onState(
         { after: 'ejected', role: 'recovery', object: 'backends' },
         (run) =>
-          countEjected(run) === 0 && [
-            'Every backend is back in use.',
-            `${run.params.guard === 'breaker' ? 'Test requests succeeded' : 'The ejection has ended'}, ` +
+          countEjected(run) === 0 && {
+            title: 'Every backend is back in use.',
+            text:
+              `${run.params.guard === 'breaker' ? 'Test requests succeeded' : 'The ejection has ended'}, ` +
               'so **every backend is back in use**.',
-          ],
+          },
       ),
     ],
     outcomes,

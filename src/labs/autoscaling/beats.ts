@@ -1,5 +1,12 @@
 import { formatCount, formatDuration, formatPercent, formatRoundedDuration, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import { capacityOf, flapping, frozen, noMetrics, readService, type ScalingCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
 import { lastDecision } from './model/decision-log.ts'
@@ -38,11 +45,12 @@ const onScaling = (isUp: boolean) =>
       const { current = 0, desired = 0 } = lastDecision(run.world.decisionLog) ?? {}
       const direction = isUp ? 'up' : 'down'
       return (
-        (isUp ? desired > current : desired < current) && [
-          `The autoscaler scaled ${direction}.`,
-          `${describeReading(run, isUp)}, so the autoscaler **scaled ${direction}** from ${current} to ` +
+        (isUp ? desired > current : desired < current) && {
+          title: `The autoscaler scaled ${direction}.`,
+          text:
+            `${describeReading(run, isUp)}, so the autoscaler **scaled ${direction}** from ${current} to ` +
             `${formatCount(desired, 'instances')}. ${isUp ? 'New ones take time to start.' : 'That saves money.'}`,
-        ]
+        }
       )
     },
   )
@@ -56,15 +64,19 @@ function describeFleet(run: Run): string {
 function describeLosses(run: Run): string {
   const failed = countFailed(run.world) - countFailed(run.before)
   const late = overdue.count(run.world, run.params, run.now)
-  if (late > 1) return `${formatCount(failed + late, 'requests')} failed or are overdue.`
-  if (failed > 0) return `${formatCount(failed, 'requests')} failed along the way.`
-  return run.follows('queue') ? 'Requests waited, but none was dropped.' : 'No request failed.'
+  return late > 1
+    ? describeTotal(run, failed + late, 'requests', 'failed or become overdue')
+    : describeTotal(run, failed, 'requests', 'failed')
 }
 
 /** Tells a verdict, and then the fleet and the incident's losses. */
 const tellFleet =
   (title: string, verdict: string, object = 'instances') =>
-  (_: unknown, run: Run): Wording => [title, `${verdict}. ${describeFleet(run)}. ${describeLosses(run)}`, object]
+  (_: unknown, run: Run): Wording => ({
+    title,
+    text: `${verdict}. ${describeFleet(run)}. ${describeLosses(run)}`,
+    object,
+  })
 
 const tellBlindness = tellFleet(
   'The autoscaler cannot see the load.',
@@ -92,11 +104,11 @@ const outcomes: Outcomes<typeof params, ScalingWorld, ScalingCondition> = {
   frozen: tellBlindness,
   overloaded: ({ isShort }, run) =>
     isShort
-      ? [
-          'The service has not caught up.',
-          `The service has **not caught up**. ${describeShortage(run)}. ${describeLosses(run)}`,
-          'instances',
-        ]
+      ? {
+          title: 'The service has not caught up.',
+          text: `Capacity is **short**. ${describeShortage(run)}. ${describeLosses(run)}`,
+          object: 'instances',
+        }
       : tellFleet('Requests are still queued.', 'Earlier requests are **still queued**')({}, run),
   failing: tellFleet('Requests are failing.', 'Some requests **are failing**'),
   crash: tellFleet('A crash cut capacity.', 'A **crash** cut capacity'),
@@ -124,64 +136,73 @@ function hasCaughtUp(run: Run): boolean {
 
 export const beats: LabBeats<typeof params, ScalingWorld> = {
   buttons: {
-    outage: [
-      'took down a zone',
-      'a zone failed',
-      'About half of the instances, the servers that share the load, are in it.',
-      'instances',
-    ],
-    surge: [
-      'started a traffic surge',
-      'a traffic surge began',
-      'Three times as many requests arrive for one minute.',
-      'users',
-    ],
-    kill: ['crashed an instance', 'an instance crashed', 'It was one of the servers that share the load.', 'instances'],
-    blind: [
-      'stopped the metrics',
-      'the metrics stopped',
-      'They are all that the autoscaler knows about the load.',
-      'autoscaler',
-    ],
-    heal: [
-      'cleared the faults',
-      'the faults were cleared',
-      'Metrics work, and no instance crashes at random.',
-      'instances',
-    ],
+    outage: {
+      done: 'took down a zone',
+      happened: 'a zone failed',
+      meaning: 'About half of the instances, the servers that share the load, are in it.',
+      object: 'instances',
+    },
+    surge: {
+      done: 'started a traffic surge',
+      happened: 'a traffic surge began',
+      meaning: 'Three times as many requests arrive for one minute.',
+      object: 'users',
+    },
+    kill: {
+      done: 'crashed an instance',
+      happened: 'an instance crashed',
+      meaning: 'It was one of the servers that share the load.',
+      object: 'instances',
+    },
+    blind: {
+      done: 'stopped the metrics',
+      happened: 'the metrics stopped',
+      meaning: 'They are all that the autoscaler knows about the load.',
+      object: 'autoscaler',
+    },
+    heal: {
+      done: 'cleared the faults',
+      happened: 'the faults were cleared',
+      meaning: 'Metrics work, and no instance crashes at random.',
+      object: 'instances',
+    },
   },
   targets: {
-    kill: ['position', () => ['crashed an instance', 'an instance crashed', 'instances']],
+    kill: {
+      argument: 'position',
+      tell: () => ({ done: 'crashed an instance', happened: 'an instance crashed', object: 'instances' }),
+    },
   },
   settings: {
-    rate: ['The running servers, called instances, normally share that load.', 'users'],
-    crashRate: ['The servers, called instances, crash at random that often.', 'instances'],
-    upper: ['The autoscaler adds instances above that CPU use.', 'autoscaler'],
-    lower: ['The autoscaler removes instances below that CPU use.', 'autoscaler'],
-    cooldownUp: ['After adding instances, the autoscaler waits that long.', 'autoscaler'],
+    rate: { meaning: 'The running servers, called instances, normally share that load.', object: 'users' },
+    crashRate: { meaning: 'The servers, called instances, crash at random that often.', object: 'instances' },
+    upper: { meaning: 'The autoscaler adds instances above that CPU use.', object: 'autoscaler' },
+    lower: { meaning: 'The autoscaler removes instances below that CPU use.', object: 'autoscaler' },
+    cooldownUp: { meaning: 'After adding instances, the autoscaler waits that long.', object: 'autoscaler' },
   },
   mechanism: {
     object: 'autoscaler',
-    purpose: () => [
-      'The autoscaler watches the load.',
-      'An **autoscaler** adds or removes instances when its policy calls for it. ' +
+    purpose: () => ({
+      title: 'The autoscaler watches the load.',
+      text:
+        'An **autoscaler** adds or removes instances when its policy calls for it. ' +
         'It checks only at intervals, so it reacts with a delay.',
-    ],
+    }),
     rules: [
       onScaling(true),
       onState(
         { role: 'harm', object: 'failed' },
         (run) =>
-          isFailing(run) && [
-            'Requests began to fail.',
-            'Requests **fail**, ' +
+          isFailing(run) && {
+            title: 'Requests failed.',
+            text:
+              'Requests **fail**, ' +
               'because ' +
               (run.world.traffic.refused > run.before.traffic.refused
                 ? 'the queue is full'
                 : 'they wait so long that users give up') +
-              '. ' +
-              'There are too few running instances.',
-          ],
+              (readService(run).isShort ? '. There are too few running instances.' : '.'),
+          },
       ),
       onState({ key: 'queue', role: 'harm', object: 'instances' }, (run) => {
         const { isLate, isShort, ready, warming } = readService(run)
@@ -190,59 +211,61 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
             ? `${isShort ? `${formatCount(ready + warming, 'instances')} cannot` : 'The instances could not'} ` +
               'keep up with the requests'
             : 'No instance is serving'
-        return isLate && ['Requests piled up.', `${cause}, so a **queue** has built up. Users wait longer.`]
+        return (
+          isLate && { title: 'Requests piled up.', text: `${cause}, so a **queue** has built up. Users wait longer.` }
+        )
       }),
       onState(
         { role: 'harm', row: 'signal' },
         (run) =>
-          (run.shows(noMetrics) || run.shows(frozen)) && [
-            'The autoscaler lost its metrics.',
-            'The autoscaler gets **no fresh metrics**, so it cannot tell when the load changes.',
-          ],
+          (run.shows(noMetrics) || run.shows(frozen)) && {
+            title: 'The autoscaler lost its metrics.',
+            text: 'The autoscaler gets **no fresh metrics**, so it cannot tell when the load changes.',
+          },
       ),
       onEvent([decision.crashes], { role: 'harm', object: 'instances', row: 'response' }, (_, run) => {
         const { ready, warming } = readService(run)
-        return [
-          'A crash reduced capacity.',
-          `A **crash** left ${formatCount(ready + warming, 'instances')} to carry the whole load. ` +
+        return {
+          title: 'A crash reduced capacity.',
+          text:
+            `A **crash** left ${formatCount(ready + warming, 'instances')} to carry the whole load. ` +
             'Replacements start automatically, but that takes time.',
-        ]
+        }
       }),
-      onCaption(flapping, { role: 'harm', row: 'response' }, () => [
-        'The autoscaler flapped.',
-        'The autoscaler is **flapping**: it has repeatedly added instances and then removed them again.',
-      ]),
+      onCaption(flapping, { role: 'harm', row: 'response' }, () => ({
+        title: 'The autoscaler flapped.',
+        text: 'The autoscaler is **flapping**: it has repeatedly added instances and then removed them again.',
+      })),
       onScaling(false),
       onEvent(
         [decision.bounds],
         { role: 'response' },
         ({ current, wanted }) =>
-          wanted > current && [
-            'The autoscaler reached its maximum.',
-            `The autoscaler wants more instances, but has reached its **maximum** of ${current}.`,
-          ],
+          wanted > current && {
+            title: 'The autoscaler reached its maximum.',
+            text: `The autoscaler wants more instances, but has reached its **maximum** of ${current}.`,
+          },
       ),
       onState({ role: 'recovery', object: 'instances' }, (run) => {
         const { isLate, ready, warming } = readService(run)
         return (
-          hasCaughtUp(run) && [
-            'More instances began to serve.',
-            `New instances became **ready**. With ${ready + warming} serving, the capacity covers the load again` +
+          hasCaughtUp(run) && {
+            title: 'More instances began to serve.',
+            text:
+              `New instances became **ready**. With ${ready + warming} serving, the capacity covers the load again` +
               (isLate ? ', but the queue has yet to drain.' : '.'),
-          ]
+          }
         )
       }),
       onState({ role: 'recovery', object: 'users' }, (run) => {
-        const { factor, until } = run.world.surge
-        const { isShort, offered, ready, warming } = readService(run)
-        const hasJustEnded = until <= run.now && run.now - until < FAILING
+        const { until } = run.world.surge
+        const hasJustEnded = run.start < until && until <= run.now && run.now - until < FAILING
         return (
           hasJustEnded &&
-          !isShort &&
-          offered * factor > capacityOf(ready + warming, run.params) && [
-            'The surge ended.',
-            'The **surge ended** before the capacity had caught up with it. The load now fits again.',
-          ]
+          !readService(run).isShort && {
+            title: 'The surge ended.',
+            text: 'The **surge has ended**, and the capacity covers the present load.',
+          }
         )
       }),
       onEvent(
@@ -250,10 +273,10 @@ export const beats: LabBeats<typeof params, ScalingWorld> = {
         { after: 'up', role: 'response', object: 'instances', isDetail: true },
         ({ took }, run) =>
           readService(run).starting === 0 &&
-          !hasCaughtUp(run) && [
-            'The new instances are ready.',
-            `After ${formatRoundedDuration(took)}, the new instances are **ready** and take their share of the requests.`,
-          ],
+          !hasCaughtUp(run) && {
+            title: 'The new instances are ready.',
+            text: `After ${formatRoundedDuration(took)}, the new instances are **ready** and take their share of the requests.`,
+          },
       ),
     ],
     outcomes,

@@ -1,5 +1,12 @@
 import { formatCount, formatDuration, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import {
   accepting,
   buffer,
@@ -36,13 +43,16 @@ const reactionOf = ({ params: { pausesAt, reaction, system } }: Run): string | u
 /** Words the state of the queue, after the overload behind it and before the incident's losses. */
 function conclude(run: Run, title: string, state: string, object?: string): Wording {
   const lost = totalLost(run.world.totals) - totalLost(run.before.totals)
-  const losses =
-    lost > 0 ? `${formatCount(lost, 'items')} ${pluralize(lost, 'was', 'were')} lost.` : 'The queue lost nothing.'
-  const text = `${state} ${losses}`
+  const text = `${state} ${describeTotal(run, lost, 'items', 'been lost')}`
   if (run.shows(stopped))
-    return ['The consumer is still stopped.', `The consumer is still **stopped**. ${text}`, 'consumer']
-  if (run.shows(overload)) return ['The consumer cannot keep up.', `The consumer **cannot keep up**. ${text}`]
-  return [title, text, object ?? 'queue']
+    return {
+      title: 'The consumer is still stopped.',
+      text: `The consumer is still **stopped**. ${text}`,
+      object: 'consumer',
+    }
+  if (run.shows(overload))
+    return { title: 'The consumer cannot keep up.', text: `The consumer **cannot keep up**. ${text}` }
+  return { title, text, object: object ?? 'queue' }
 }
 
 const countWaiting = (run: Run): string =>
@@ -127,7 +137,7 @@ const outcomes: Outcomes<typeof params, PressureWorld, PressureCondition> = {
   blocking: (_, run) =>
     conclude(run, 'The queue blocked producers.', 'The queue became full, and blocked the producers.'),
   full: ({ reason }, run) =>
-    conclude(run, 'The queue became full.', `The queue became full, because ${fullReasons[reason]}.`),
+    conclude(run, 'The queue became full.', `The queue filled, because ${fullReasons[reason]}.`),
   dropping: (_, run) =>
     conclude(run, 'CoDel dropped old items.', 'Items waited too long, so CoDel dropped the oldest.'),
   justLost: (_, run) =>
@@ -139,65 +149,72 @@ const outcomes: Outcomes<typeof params, PressureWorld, PressureCondition> = {
 
 export const beats: LabBeats<typeof params, PressureWorld> = {
   buttons: {
-    stop: [
-      'stopped the consumer',
-      'the consumer stopped',
-      'It takes no more items from the queue that the producers fill.',
-      'consumer',
-    ],
-    slow: ['slowed the consumer', 'the consumer slowed down', 'Each item takes longer to serve.', 'consumer'],
-    heal: [
-      'restored the consumer',
-      'the consumer was restored',
-      'It takes items from the queue at full speed.',
-      'consumer',
-    ],
-    burst: [
-      'sent a burst of items',
-      'a burst of items arrived',
-      'The producers suddenly have many more items for the queue.',
-      'producers',
-    ],
-    slowNetwork: [
-      'slowed the network',
-      'the network slowed down',
-      'It carries only one item per second out of the last buffer.',
-      'buffers',
-    ],
-    restoreNetwork: [
-      'restored the network',
-      'the network was restored',
-      'It drains the buffers at full speed again.',
-      'buffers',
-    ],
+    stop: {
+      done: 'stopped the consumer',
+      happened: 'the consumer stopped',
+      meaning: 'It takes no more items from the queue that the producers fill.',
+      object: 'consumer',
+    },
+    slow: {
+      done: 'slowed the consumer',
+      happened: 'the consumer slowed down',
+      meaning: 'Each item takes longer to serve.',
+      object: 'consumer',
+    },
+    heal: {
+      done: 'restored the consumer',
+      happened: 'the consumer was restored',
+      meaning: 'It takes items from the queue at full speed.',
+      object: 'consumer',
+    },
+    burst: {
+      done: 'sent a burst of items',
+      happened: 'a burst of items arrived',
+      meaning: 'The producers suddenly have many more items for the queue.',
+      object: 'producers',
+    },
+    slowNetwork: {
+      done: 'slowed the network',
+      happened: 'the network slowed down',
+      meaning: 'It carries only one item per second out of the last buffer.',
+      object: 'buffers',
+    },
+    restoreNetwork: {
+      done: 'restored the network',
+      happened: 'the network was restored',
+      meaning: 'It drains the buffers at full speed again.',
+      object: 'buffers',
+    },
   },
   settings: {
-    offered: ['That is how fast the producers want to add items to the queue.', 'producers'],
-    slowdown: ['That multiplies the time that the consumer needs for each item.', 'consumer'],
-    high: ['The queue signals backpressure when it is that full.', 'queue'],
-    low: ['Backpressure ends when the queue has drained that far.', 'queue'],
-    networkRate: ['That is how fast items can leave the last buffer.', 'buffers'],
-    capacity: ['The queue has room for that many items.', 'queue'],
+    offered: { meaning: 'That is how fast the producers want to add items to the queue.', object: 'producers' },
+    slowdown: { meaning: 'That multiplies the time that the consumer needs for each item.', object: 'consumer' },
+    high: { meaning: 'The queue signals backpressure when it is that full.', object: 'queue' },
+    low: { meaning: 'Backpressure ends when the queue has drained that far.', object: 'queue' },
+    networkRate: { meaning: 'That is how fast items can leave the last buffer.', object: 'buffers' },
+    capacity: { meaning: 'The queue has room for that many items.', object: 'queue' },
   },
   mechanism: {
     object: 'queue',
-    purpose: ({ params: { reaction, system } }) => [
-      'The queue absorbs the load.',
-      'Items wait in a queue for the consumer. ' +
+    purpose: ({ params: { reaction, system } }) => ({
+      title: 'The queue absorbs the load.',
+      text:
+        'Items wait in a queue for the consumer. ' +
         (reaction === 'ignore' && system !== 'inbound'
           ? 'The producers **ignore backpressure**, the signal to slow down when too many pile up.'
           : '**Backpressure**, which slows the producers, is needed only when too many pile up.'),
-    ],
+    }),
     rules: [
       onEvent(
         [machine.presses],
         { key: 'signalled', role: 'response', row: 'signal' },
         ({ depth }, run) =>
-          reactionOf(run) !== undefined && [
-            'The queue asked producers to slow down.',
-            `At ${formatCount(depth, 'items')}, the queue crossed its warning level, the high watermark. ` +
+          reactionOf(run) !== undefined && {
+            title: 'The queue asked producers to slow down.',
+            text:
+              `At ${formatCount(depth, 'items')}, the queue crossed its warning level, the high watermark. ` +
               'It applies **backpressure**: a signal that asks producers to slow down.',
-          ],
+          },
       ),
       onEvent(
         [flow.tooLate],
@@ -205,42 +222,44 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
         (_, run) =>
           run.last(codel.drops) !== run.now &&
           run.last(codel.begins) !== run.now &&
-          depthOf(run) >= run.params.capacity && [
-            'The smaller queue dropped items.',
-            'The queue held more items than its new capacity allows, so the excess was **dropped**.',
-          ],
+          depthOf(run) >= run.params.capacity && {
+            title: 'The smaller queue dropped items.',
+            text: 'The queue held more items than its new capacity allows, so the excess was **dropped**.',
+          },
       ),
-      onEvent([flow.loses], { role: 'harm', object: 'lost' }, (_, { world }) => [
-        'The queue overflowed.',
-        `The queue is full, because ${fullReasons[world.episode.fullBecause]}. ` +
+      onEvent([flow.loses], { role: 'harm', object: 'lost' }, (_, { world }) => ({
+        title: 'The queue overflowed.',
+        text:
+          `The queue is full, because ${fullReasons[world.episode.fullBecause]}. ` +
           'Each further arrival means a **lost item**.',
-      ]),
-      onCaption(outOfMemory, { role: 'harm', row: 'signal' }, () => [
-        'Memory ran out.',
-        'The queue grew until it ran **out of memory**, which would crash a real process.',
-      ]),
-      onCaption(unbounded, { role: 'harm', row: 'signal' }, () => [
-        'The queue keeps growing.',
-        'The queue is **unbounded**, so it rejects nothing. The longer it grows, the longer each item waits.',
-      ]),
-      onEvent([machine.blocks], { role: 'response' }, () => [
-        'The full queue blocks producers.',
-        'The queue is full, so a producer **blocks**: it must wait for room before it can add its item.',
-      ]),
-      onEvent([codel.begins], { role: 'response' }, () => [
-        'The queue dropped old items.',
-        'Items kept waiting too long, so the queue **drops the oldest** to shorten the wait for the rest. This is CoDel.',
-      ]),
+      })),
+      onCaption(outOfMemory, { role: 'harm', row: 'signal' }, () => ({
+        title: 'Memory ran out.',
+        text: 'The queue grew until it ran **out of memory**, which would crash a real process.',
+      })),
+      onCaption(unbounded, { role: 'harm', row: 'signal' }, () => ({
+        title: 'The queue keeps growing.',
+        text: 'The queue is **unbounded**, so it rejects nothing. The longer it grows, the longer each item waits.',
+      })),
+      onEvent([machine.blocks], { role: 'response' }, () => ({
+        title: 'The full queue blocks producers.',
+        text: 'The queue is full, so a producer **blocks**: it must wait for room before it can add its item.',
+      })),
+      onEvent([codel.begins], { role: 'response' }, () => ({
+        title: 'The queue dropped old items.',
+        text: 'Items kept waiting too long, so the queue **drops the oldest** to shorten the wait for the rest. This is CoDel.',
+      })),
       ...Object.entries(layers).map(([key, name]) =>
         onCaption(
           buffer,
           { role: 'response', object: 'buffers' },
           ({ layer, obeys }) =>
-            layer === key && [
-              `The ${name} buffer filled.`,
-              `The ${name} buffer has filled, so it applies **backpressure**: ` +
+            layer === key && {
+              title: `The ${name} buffer filled.`,
+              text:
+                `The ${name} buffer has filled, so it applies **backpressure**: ` +
                 `it asks the stage before it to wait.${obeys ? ' Items now pile up there.' : ''}`,
-            ],
+            },
         ),
       ),
       onState(
@@ -249,40 +268,43 @@ export const beats: LabBeats<typeof params, PressureWorld> = {
           run.params.reaction === 'credit' &&
           // New settings withdraw all credit, until the first grant arrives.
           run.world.sentCount * run.world.producers.length > run.world.creditFrom &&
-          run.world.producers.every(({ demand }) => demand < 1) && [
-            'The producers ran out of credit.',
-            'Producers need a **credit** for each item, and have used them all. ' +
+          run.world.producers.every(({ demand }) => demand < 1) && {
+            title: 'The producers ran out of credit.',
+            text:
+              'Producers need a **credit** for each item, and have used them all. ' +
               'They must wait until the consumer catches up and grants more.',
-          ],
+          },
       ),
       // The queue takes its arrow for this only if the signal arrives before it is full.
       onState(
         { role: 'response', object: 'producers' },
         (run) =>
           reactionOf(run) !== undefined &&
-          run.world.producers.some(({ signal }) => signal !== 'green') && [
-            'The producers slowed down.',
-            `The backpressure signal reached the producers, so ${reactionOf(run)}. That keeps new work out of the queue.`,
-          ],
+          run.world.producers.some(({ signal }) => signal !== 'green') && {
+            title: 'The producers slowed down.',
+            text: `The backpressure signal reached the producers, so ${reactionOf(run)}. That keeps new work out of the queue.`,
+          },
       ),
-      onEvent([machine.relaxes], { after: 'signalled', role: 'recovery', row: 'signal' }, ({ depth }) => [
-        'Backpressure ended.',
-        `The queue is down to ${formatCount(depth, 'items')}, so **backpressure ends**. ` +
+      onEvent([machine.relaxes], { after: 'signalled', role: 'recovery', row: 'signal' }, ({ depth }) => ({
+        title: 'Backpressure ended.',
+        text:
+          `The queue is down to ${formatCount(depth, 'items')}, so **backpressure ends**. ` +
           'It signals the producers that they may speed up again.',
-      ]),
+      })),
       onState(
         { role: 'harm', row: 'signal', isDetail: true },
         (run) =>
           !run.follows('signalled') &&
           run.since(flow.loses) === 0 &&
           (run.shows(stopped) ?? run.shows(overload) ?? isBackedUp(run.shows(accepting))) &&
-          depthOf(run) > run.before.queue.fifo.size + 3 && [
-            'Items piled up.',
-            (run.shows(stopped)
-              ? 'Items keep arriving and none is served'
-              : 'Items came faster than they were served') +
+          depthOf(run) > run.before.queue.fifo.size + 3 && {
+            title: 'Items piled up.',
+            text:
+              (run.shows(stopped)
+                ? 'Items keep arriving and none is served'
+                : 'Items came faster than they were served') +
               ', so they **pile up** in the queue. Each new item waits longer.',
-          ],
+          },
       ),
     ],
     outcomes,

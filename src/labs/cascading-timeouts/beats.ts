@@ -1,5 +1,12 @@
-import { formatCount, formatDuration, formatQuantity, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { formatCount, formatDuration, formatQuantity } from '../../base/units.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import { type ChainCondition, isMostlyWasted } from './captions/index.ts'
 import { serviceCapacity } from './charts.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -24,12 +31,7 @@ const tellExcess = ({ params: values }: Pick<Run, 'params'>): string =>
 /** Adds the user requests that the incident has cost. */
 function withLosses(run: Run, title: string, text: string): Wording {
   const unserved = countUnserved(run.world) - countUnserved(run.before)
-  return unserved > 0
-    ? [
-        title,
-        `${text} ${formatCount(unserved, 'user requests')} failed or ${pluralize(unserved, 'was', 'were')} rejected.`,
-      ]
-    : [title, `${text} No user request has failed.`]
+  return { title, text: `${text} ${describeTotal(run, unserved, 'requests', 'failed')}` }
 }
 
 const outcomes: Outcomes<typeof params, ChainWorld, ChainCondition> = {
@@ -37,12 +39,13 @@ const outcomes: Outcomes<typeof params, ChainWorld, ChainCondition> = {
     withLosses(run, 'C is still stopped.', 'C is still **stopped**, so new requests cannot succeed.'),
   errors: ({ errorShare }, run) =>
     withLosses(run, 'C returns errors.', `C **fails** ${formatQuantity(errorShare, 'share')} of its calls.`),
-  tooSlow: ({ isConstant, needed, shortest }) => [
-    'The work outlasts the timeout.',
-    `The work at C takes ${isConstant ? '' : 'about '}${formatDuration(needed)} ` +
+  tooSlow: ({ isConstant, needed, shortest }) => ({
+    title: 'The work outlasts the timeout.',
+    text:
+      `The work at C takes ${isConstant ? '' : 'about '}${formatDuration(needed)} ` +
       `and the timeout is ${formatDuration(shortest)}, ` +
       `so **${isConstant ? 'no call can succeed' : 'calls fail even without a queue'}**.`,
-  ],
+  }),
   rejectsAll: (_, run) =>
     withLosses(
       run,
@@ -82,84 +85,96 @@ const outcomes: Outcomes<typeof params, ChainWorld, ChainCondition> = {
 
 export const beats: LabBeats<typeof params, ChainWorld> = {
   buttons: {
-    stop: [
-      'stopped service C',
-      'service C stopped',
-      'Each user request passes along a chain of services, and C is the last.',
-      'last',
-    ],
-    start: ['restored service C', 'service C was restored', 'It takes calls from its queue as usual.', 'last'],
-    slow: [
-      'slowed service C',
-      'service C slowed down',
-      'Each user request passes along a chain of services, and C is the last.',
-      'last',
-    ],
+    stop: {
+      done: 'stopped service C',
+      happened: 'service C stopped',
+      meaning: 'Each user request passes along a chain of services, and C is the last.',
+      object: 'last',
+    },
+    start: {
+      done: 'restored service C',
+      happened: 'service C was restored',
+      meaning: 'It takes calls from its queue as usual.',
+      object: 'last',
+    },
+    slow: {
+      done: 'slowed service C',
+      happened: 'service C slowed down',
+      meaning: 'Each user request passes along a chain of services, and C is the last.',
+      object: 'last',
+    },
   },
   settings: {
-    arrivalRate: ['Each request passes along a chain of services, which ends at C.', 'users'],
-    slowShare: ['That share takes far longer at C, the last service in the chain.', 'last'],
-    callTimeout: ['A service waits that long for the next one.', 'callers'],
+    arrivalRate: { meaning: 'Each request passes along a chain of services, which ends at C.', object: 'users' },
+    slowShare: { meaning: 'That share takes far longer at C, the last service in the chain.', object: 'last' },
+    callTimeout: { meaning: 'A service waits that long for the next one.', object: 'callers' },
   },
   mechanism: {
     object: 'last',
-    purpose: () => [
-      'Each call has a timeout.',
-      'Each service waits for the next only until a **timeout**. Nothing is abandoned until a call takes that long.',
-    ],
+    purpose: () => ({
+      title: 'Each call has a timeout.',
+      text: 'Each service waits for the next only until a **timeout**. Nothing is abandoned until a call takes that long.',
+    }),
     rules: [
       onState(
         { role: 'harm', object: 'users' },
         ({ before, params: values, world }) =>
-          countUnserved(world) > countUnserved(before) && [
-            'The failure reached a user.',
-            'No attempt succeeded in time, so **a user’s request failed**. ' +
+          countUnserved(world) > countUnserved(before) && {
+            title: 'The failure reached a user.',
+            text:
+              'No attempt succeeded in time, so **a user’s request failed**. ' +
               (values.service !== 'stopped' && values.arrivalRate > serviceCapacity(values)
                 ? `${tellExcess({ params: values })}.`
                 : 'Every service in the chain depends on the next.'),
-          ],
+          },
       ),
       onEvent(
         [call.forsakenInLine, call.forsakenAtWork],
         { key: 'abandoned', role: 'harm', object: 'callers', row: 'signal' },
-        (_, run) => [
-          'A caller gave up.',
-          `A call was still ${run.last(call.forsakenInLine) === run.now ? 'queued' : 'running'} at ` +
+        (_, run) => ({
+          title: 'A caller gave up.',
+          text:
+            `A call was still ${run.last(call.forsakenInLine) === run.now ? 'queued' : 'running'} at ` +
             `${nameOf(run)} when a caller **timed out** and stopped waiting. Nobody needs its result any more.`,
-        ],
+        }),
       ),
-      onEvent([call.cancelled], { role: 'response' }, (_, run) => [
-        'The abandoned call was cancelled.',
-        `A **cancellation** told ${nameOf(run)} that the caller had given up. It drops the call, and spends no more time on it.`,
-      ]),
+      onEvent([call.cancelled], { role: 'response' }, (_, run) => ({
+        title: 'The abandoned call was cancelled.',
+        text:
+          `A **cancellation** told ${nameOf(run)} that the caller had given up. ` +
+          'It drops the call, and spends no more time on it.',
+      })),
       onState(
         { role: 'response', object: 'rejected' },
         ({ before, world }) =>
-          world.stats.deadlineRejectedAt > (before.stats.deadlineRejectedAt || 0) && [
-            'A hopeless call was rejected.',
-            'A call had too little time left before its **deadline**, so it was rejected unstarted. ' +
+          world.stats.deadlineRejectedAt > (before.stats.deadlineRejectedAt || 0) && {
+            title: 'A hopeless call was rejected.',
+            text:
+              'A call had too little time left before its **deadline**, so it was rejected unstarted. ' +
               'That keeps workers for calls that can still succeed.',
-          ],
+          },
       ),
       onEvent(
         [call.takenAllTheSame, call.forNobody],
         { role: 'harm', row: 'response' },
         (_, run) =>
-          !run.world.rules.cancels && [
-            'Work was wasted.',
-            `Nobody told ${nameOf(run)} that the caller had given up, ` +
+          !run.world.rules.cancels && {
+            title: 'Work was wasted.',
+            text:
+              `Nobody told ${nameOf(run)} that the caller had given up, ` +
               'so it **wastes** a worker’s time on a result that nobody will read.',
-          ],
+          },
       ),
       onState(
         { role: 'harm', row: 'response', isDetail: true },
         (run) =>
           queueOf(run) > 1 &&
-          !run.follows('abandoned') && [
-            'Calls queued at C.',
-            `${run.params.service === 'stopped' ? 'C takes no calls' : 'All of C’s workers are busy'}, ` +
+          !run.follows('abandoned') && {
+            title: 'Calls queued at C.',
+            text:
+              `${run.params.service === 'stopped' ? 'C takes no calls' : 'All of C’s workers are busy'}, ` +
               'so calls **queue**. The services before it wait too, while their timeouts run.',
-          ],
+          },
       ),
     ],
     outcomes,

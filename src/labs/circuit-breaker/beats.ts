@@ -1,5 +1,12 @@
 import { formatCount, formatDuration, formatNumber } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import { TIMEOUT } from '../../kits/faults.ts'
 import { type BreakerCondition, overloadCycle } from './captions/index.ts'
 import { probeHangs } from './captions/tripped.ts'
@@ -32,21 +39,22 @@ function because({ params: { backend }, world }: Run): string {
 const rejection = (run: Run): string => (run.params.fallback ? 'a fallback response' : 'an error')
 const isFaulty = (run: Run): boolean => run.params.backend !== 'up' || run.params.connectionErrors > 0
 
-const opened = (run: Run, cause: string): Wording => [
-  'The breaker opened.',
-  `${cause}, so the breaker **opened**: it stops calling the backend. Callers get ${rejection(run)} at once.`,
-]
+const opened = (run: Run, cause: string): Wording => ({
+  title: 'The breaker opened.',
+  text: `${cause}, so the breaker **opened**: it stops calling the backend. Callers get ${rejection(run)} at once.`,
+})
 
 const describePassing = ({ world }: Run): string =>
   `The breaker is **${world.audit.state === 'disabled' ? 'disabled' : 'closed'}**, so every call goes to the backend.`
 
 function tellCalm(run: Run): Wording {
   const hasFailed = run.world.totals.failed > run.before.totals.failed
-  const title = hasFailed ? 'No call has failed lately.' : 'No call has failed.'
-  return [
-    title,
-    `${isFaulty(run) ? `${title.slice(0, -1)}, although the fault remains.` : title} ${describePassing(run)}`,
-  ]
+  const rejected = run.world.audit.rejected - run.before.audit.rejected
+  const title = 'No call has failed lately.'
+  if (rejected > 0)
+    return { title, text: `${describePassing(run)} ${describeTotal(run, rejected, 'calls', 'been rejected')}` }
+  const quiet = `No call has failed ${hasFailed ? 'lately' : run.period}`
+  return { title, text: `${quiet}${isFaulty(run) ? ', although the fault remains' : ''}. ${describePassing(run)}` }
 }
 
 const unprotectedCalls = {
@@ -61,96 +69,120 @@ const outcomes: Outcomes<typeof params, BreakerWorld, BreakerCondition> = {
   unprotected: ({ backend }, run) =>
     backend === 'up'
       ? tellCalm(run)
-      : ['Nothing protects the calls.', `${unprotectedCalls[backend]} ${describePassing(run)}`],
-  strained: ({ trouble }, run) => [
-    `The backend is ${trouble}.`,
-    `The backend is ${trouble}, but no call has failed lately. ${describePassing(run)}`,
-    'backend',
-  ],
-  unanswered: () => [
-    'Calls still go to the backend.',
-    'The backend is down. The breaker is still **closed**, because it learns of a failure only when a call times out.',
-  ],
-  tolerating: ({ isSlow }) => [
-    isSlow ? 'Some calls were slow.' : 'Some calls failed.',
-    `The breaker has counted ${isSlow ? 'slow' : 'failed'} calls, but too few to open. ` +
-      'It is **closed**, so every call goes to the backend.',
-  ],
-  overflowing: ({ lock }) => [
-    'Calls overflow their queue.',
-    `The breaker is closed, but calls are **rejected** because too many wait for ${lock ? 'its lock' : 'a thread'}.`,
-  ],
+      : { title: 'Nothing protects the calls.', text: `${unprotectedCalls[backend]} ${describePassing(run)}` },
+  strained: ({ trouble }, run) => ({
+    title: `The backend is ${trouble}.`,
+    text: `The backend is ${trouble}, but no call has failed lately. ${describePassing(run)}`,
+    object: 'backend',
+  }),
+  unanswered: () => ({
+    title: 'Calls still go to the backend.',
+    text: 'The backend is down. The breaker is still **closed**, because it learns of a failure only when a call times out.',
+  }),
+  tolerating: ({ isSlow, lacking }) => ({
+    title: isSlow ? 'Some calls were slow.' : 'Some calls failed.',
+    text:
+      `The breaker has counted ${isSlow ? 'slow' : 'failed'} calls, but ` +
+      `${lacking > 0 ? `needs ${formatCount(lacking, 'more results')} before it may open` : 'too few to open'}. ` +
+      'It is still **closed**.',
+  }),
+  overflowing: ({ lock }) => ({
+    title: 'Calls overflow their queue.',
+    text: `The breaker is closed, but calls are **rejected** because too many wait for ${lock ? 'its lock' : 'a thread'}.`,
+  }),
   tripped({ isProbing }, run) {
     const isDown = run.params.backend === 'down'
     return isProbing
-      ? [
-          'The breaker is testing the backend.',
-          'The breaker is **half-open**: only test calls, called probes, reach the backend' +
+      ? {
+          title: 'The breaker is testing the backend.',
+          text:
+            'The breaker is **half-open**: only test calls, called probes, reach the backend' +
             `${isDown ? ', which is still down' : ''}. Other callers are rejected until the probes succeed.`,
-        ]
-      : [
-          'Callers are rejected.',
-          `The breaker is **open**${isDown ? ', and the backend is still down' : ''}. ` +
-            `Callers get ${rejection(run)} at once, until test calls succeed.` +
+        }
+      : {
+          title: 'Callers are rejected.',
+          text:
+            `The breaker is **open**${isDown ? ', and the backend is still down' : ''}. ` +
+            `Callers get ${rejection(run)} at once, until probes succeed.` +
             (isFaulty(run) ? '' : ` Its recovery timeout is ${formatDuration(run.params.openWait)}.`),
-        ]
+        }
   },
-  probeHangs: ({ probeTimeout }) => [
-    'The breaker waits for a probe.',
-    'The breaker is **half-open**, and rejects every call while its probe hangs. ' +
+  probeHangs: ({ probeTimeout }) => ({
+    title: 'The breaker waits for a probe.',
+    text:
+      'The breaker is **half-open**, and rejects every call while its probe hangs. ' +
       `That probe’s timeout is ${formatDuration(probeTimeout)}.`,
-  ],
-  forced: (_, run) => [
-    'The breaker stays open.',
-    `The breaker is **forced open**. Every caller gets ${rejection(run)} until it is reset.`,
-  ],
-  overloadCycle: () => [
-    'The backend cannot keep up.',
-    'More calls arrive than the backend can serve. ' +
+  }),
+  forced: (_, run) => ({
+    title: 'The breaker stays open.',
+    text: `The breaker is **forced open**. Every caller gets ${rejection(run)} until it is reset.`,
+  }),
+  overloadCycle: () => ({
+    title: 'The backend cannot keep up.',
+    text:
+      'More calls arrive than the backend can serve. ' +
       'It is **overloaded** whenever the breaker closes, and callers are rejected whenever it opens.',
-    'backend',
-  ],
+    object: 'backend',
+  }),
 }
 
 export const beats: LabBeats<typeof params, BreakerWorld> = {
   buttons: {
-    kill: [
-      'took the backend down',
-      'the backend went down',
-      'It can no longer serve calls, but nothing tells the callers that.',
-      'backend',
-    ],
-    heal: [
-      'restored the backend',
-      'the backend was restored',
-      'The breaker is not told: it learns only from the calls that it lets through.',
-      'backend',
-    ],
-    burst: ['sent a burst of calls', 'a burst of calls arrived', 'They all arrive at the same instant.', 'users'],
-    force: [
-      'forced the breaker open',
-      'the breaker was forced open',
-      'It rejects every call until it is reset.',
-      'breaker',
-    ],
-    disable: ['disabled the breaker', 'the breaker was disabled', 'It allows every call until it is reset.', 'breaker'],
-    reset: ['reset the breaker', 'the breaker was reset', 'It forgets the failures that it had counted.', 'breaker'],
+    kill: {
+      done: 'took the backend down',
+      happened: 'the backend went down',
+      meaning: 'It can no longer serve calls, but nothing tells the callers that.',
+      object: 'backend',
+    },
+    heal: {
+      done: 'restored the backend',
+      happened: 'the backend was restored',
+      meaning: 'The breaker is not told: it learns only from the calls that it lets through.',
+      object: 'backend',
+    },
+    burst: {
+      done: 'sent a burst of calls',
+      happened: 'a burst of calls arrived',
+      meaning: 'They all arrive at the same instant.',
+      object: 'users',
+    },
+    force: {
+      done: 'forced the breaker open',
+      happened: 'the breaker was forced open',
+      meaning: 'It rejects every call until it is reset.',
+      object: 'breaker',
+    },
+    disable: {
+      done: 'disabled the breaker',
+      happened: 'the breaker was disabled',
+      meaning: 'It allows every call until it is reset.',
+      object: 'breaker',
+    },
+    reset: {
+      done: 'reset the breaker',
+      happened: 'the breaker was reset',
+      meaning: 'It forgets the failures that it had counted.',
+      object: 'breaker',
+    },
   },
   settings: {
-    arrivalRate: ['That is how often users call the backend.', 'users'],
-    connectionErrors: ['That share of calls cannot connect to the backend.', 'backend'],
-    openWait: ['An open breaker waits that long before it tests the backend.', 'breaker'],
-    failuresToOpen: ['After that many recent failures, the breaker stops calling the backend.', 'breaker'],
-    probesToClose: ['That many test calls must succeed before all calls pass again.', 'breaker'],
-    simultaneous: ['That many threads ask the breaker at the same instant.', 'users'],
-    lock: ['With the lock, threads ask the breaker one at a time.', 'breaker'],
+    arrivalRate: { meaning: 'That is how often users call the backend.', object: 'users' },
+    connectionErrors: { meaning: 'That share of calls cannot connect to the backend.', object: 'backend' },
+    openWait: { meaning: 'An open breaker waits that long before it tests the backend.', object: 'breaker' },
+    failuresToOpen: {
+      meaning: 'After that many recent failures, the breaker stops calling the backend.',
+      object: 'breaker',
+    },
+    probesToClose: { meaning: 'That many test calls must succeed before all calls pass again.', object: 'breaker' },
+    simultaneous: { meaning: 'That many threads ask the breaker at the same instant.', object: 'users' },
+    lock: { meaning: 'With the lock, threads ask the breaker one at a time.', object: 'breaker' },
   },
   mechanism: {
     object: 'breaker',
-    purpose: () => [
-      'The breaker watches for failures.',
-      'A **circuit breaker** counts the calls that fail. It stops calling the backend only when too many do.',
-    ],
+    purpose: () => ({
+      title: 'The breaker watches for failures.',
+      text: 'A **circuit breaker** counts the calls that fail. It stops calling the backend only when too many do.',
+    }),
     rules: [
       onEvent([machine.opens], { role: 'response', row: 'signal' }, ({ failures, seen }, run) =>
         opened(
@@ -170,62 +202,66 @@ export const beats: LabBeats<typeof params, BreakerWorld> = {
             ? ' The breaker counts such failures.'
             : ''
         return run.world.failedWith === TIMEOUT
-          ? [
-              'A caller waited, and then failed.',
-              `A caller waited ${formatDuration(run.params.callTimeout)} and **timed out**, ${because(run)}.${counts}`,
-            ]
-          : ['Calls began to fail.', `A call **failed** ${because(run)}.${counts}`]
+          ? {
+              title: 'A caller waited, and then failed.',
+              text: `A caller waited ${formatDuration(run.params.callTimeout)} and **timed out**, ${because(run)}.${counts}`,
+            }
+          : { title: 'A call failed.', text: `A call **failed** ${because(run)}.${counts}` }
       }),
-      onEvent([machine.closes], { role: 'recovery' }, ({ successes }) => [
-        'The breaker closed.',
-        `${formatCount(successes, 'test calls')} succeeded, so the breaker **closed**. Every call goes to the backend again.`,
-      ]),
-      onEvent([threads.doubles], { role: 'harm', row: 'signal' }, () => [
-        'Threads raced for one permit.',
-        'Without the lock, several threads saw the **same free permit**. Each sent a test call, so the backend got too many.',
-      ]),
+      onEvent([machine.closes], { role: 'recovery' }, ({ successes }) => ({
+        title: 'The breaker closed.',
+        text: `${formatCount(successes, 'probes')} succeeded, so the breaker **closed**. Every call goes to the backend again.`,
+      })),
+      onEvent([threads.doubles], { role: 'harm', row: 'signal' }, () => ({
+        title: 'Threads raced for one permit.',
+        text: 'Without the lock, several threads saw the **same free permit**. Each sent a probe, so the backend got too many.',
+      })),
       onEvent(
         [machine.opens],
         { role: 'harm', object: 'backend' },
         (_, run) =>
           run.since(machine.closes) > 0 &&
-          run.shows(overloadCycle) && [
-            'The overload came back.',
-            'Once the breaker closed, the full load overwhelmed the backend again, so it **opened again**. ' +
+          run.shows(overloadCycle) && {
+            title: 'The overload came back.',
+            text:
+              'Once the breaker closed, the full load overwhelmed the backend again, so it **opened again**. ' +
               'A breaker cannot add capacity.',
-          ],
+          },
       ),
-      onCaption(probeHangs, { role: 'harm' }, () => [
-        'A probe is hanging.',
-        'A test call, called a probe, has had **no response**. The breaker rejects every other call while it waits.',
-      ]),
-      onEvent([machine.reopens], { role: 'response' }, ({ wait }, run) => [
-        'The breaker tried again, and reopened.',
-        'The breaker let a test call through. ' +
+      onCaption(probeHangs, { role: 'harm' }, () => ({
+        title: 'A probe is hanging.',
+        text: 'A test call, called a probe, has had **no response**. The breaker rejects every other call while it waits.',
+      })),
+      onEvent([machine.reopens], { role: 'response' }, ({ wait }, run) => ({
+        title: 'The breaker tried again, and reopened.',
+        text:
+          'The breaker let a probe through. ' +
           (run.last(flow.probeFails) === run.now && !run.params.slow && run.world.failedAt === run.now
             ? `It failed ${because(run)}`
             : 'The test did not pass') +
           ', ' +
           `so the breaker **reopened** for ${formatDuration(Math.round(wait))}.`,
-      ]),
-      onEvent([machine.givesUp, machine.presumes], { role: 'response' }, (_, { world }) => [
-        'The test took too long.',
-        'The test calls gave no verdict in time, ' +
+      })),
+      onEvent([machine.givesUp, machine.presumes], { role: 'response' }, (_, { world }) => ({
+        title: 'The probes took too long.',
+        text:
+          'The probes gave no verdict in time, ' +
           'so the breaker ' +
           (world.audit.state === 'open'
             ? '**reopened**, and keeps rejecting calls'
             : '**closed**, and lets every call through') +
           '.',
-      ]),
+      })),
       onEvent(
         [machine.halfOpens],
         { role: 'response', isDetail: true },
         ({ wait }, run) =>
-          !isFaulty(run) && [
-            'The breaker tried again.',
-            `After waiting ${formatDuration(Math.round(wait))}, the breaker is **half-open**: ` +
+          !isFaulty(run) && {
+            title: 'The breaker tried again.',
+            text:
+              `After waiting ${formatDuration(Math.round(wait))}, the breaker is **half-open**: ` +
               'it lets test calls, called probes, through to see whether the backend has recovered.',
-          ],
+          },
       ),
     ],
     outcomes,

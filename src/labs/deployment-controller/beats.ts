@@ -1,5 +1,12 @@
 import { formatCount, formatNumber, formatPercent, type Millis } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import { isRouted } from '../../engines/rollout/rollout.ts'
 import { describeRollbackCause, readRollbackCause } from './captions/causes.ts'
 import { findOverloadedVersion, overloaded, type ReleaseCondition, staleEndpoints } from './captions/index.ts'
@@ -27,21 +34,21 @@ const onRollback = (isOverloaded: boolean) =>
     ROLLBACKS,
     { key: 'rolledBack', role: 'response' },
     (_, run) =>
-      Boolean(findOverloadedVersion(run) && !isFaulty(run)) === isOverloaded && [
-        isOverloaded ? 'Overload got a healthy release rolled back.' : 'The controller rolled the release back.',
-        `The new version is **rolled back**, because ${describeRollbackCause(readRollbackCause(run))}. ` +
+      Boolean(findOverloadedVersion(run) && !isFaulty(run)) === isOverloaded && {
+        title: isOverloaded ? 'Overload got a healthy release rolled back.' : 'The controller rolled the release back.',
+        text:
+          `The new version is **rolled back**, because ${describeRollbackCause(readRollbackCause(run))}. ` +
           (isOverloaded
             ? 'It is only overloaded, and a rollback adds no capacity.'
             : 'Traffic returns to the old version.'),
-      ],
+      },
   )
 
 /** Adds the incident's losses to an outcome. */
-function withLosses({ before, since, world: { calls } }: Run, [title, text, object]: Wording): Wording {
-  const failed = calls.failed + calls.refused - before.calls.failed - before.calls.refused
-  const period = since(...ROLLBACKS) > 1 ? 'over repeated rollbacks' : 'along the way'
-  const losses = failed > 0 ? `${formatCount(failed, 'requests')} failed ${period}.` : 'No request has failed.'
-  return [title, `${text} ${losses}`, object ?? 'traffic']
+function withLosses(run: Run, { title, text, object = 'traffic' }: Wording): Wording {
+  const countFailed = ({ calls }: Run['world']): number => calls.failed + calls.refused
+  const losses = describeTotal(run, countFailed(run.world) - countFailed(run.before), 'requests', 'failed')
+  return { title, text: `${text} ${losses}`, object }
 }
 
 const describeShare = ({ canaryShare }: { readonly canaryShare: number }): string =>
@@ -49,16 +56,20 @@ const describeShare = ({ canaryShare }: { readonly canaryShare: number }): strin
 
 const tellOverload = ({ hasPods }: { readonly hasPods: boolean }): Wording =>
   hasPods
-    ? ['The pods are overloaded.', 'The pods get **more requests than they can serve**, so they reject the rest.']
-    : ['No pod is ready.', 'Requests go to a version that has **no ready pod**, so they fail.']
+    ? {
+        title: 'The pods are overloaded.',
+        text: 'The pods get **more requests than they can serve**, so they reject the rest.',
+      }
+    : { title: 'No pod is ready.', text: 'Requests go to a version that has **no ready pod**, so they fail.' }
 
 const tellStable = (_: unknown, run: Run): Wording =>
-  withLosses(run, [
-    'One version serves everyone.',
-    run.since(machine.completes) > 0
-      ? 'A new version was **promoted**, and gets all traffic.'
-      : 'No release is under way, and the **stable version** gets all traffic.',
-  ])
+  withLosses(run, {
+    title: 'One version serves everyone.',
+    text:
+      run.since(machine.completes) > 0
+        ? 'A new version was **promoted**, and gets all traffic.'
+        : 'No release is under way, and the **stable version** gets all traffic.',
+  })
 
 const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseCondition> = {
   unreleased: tellStable,
@@ -66,58 +77,61 @@ const outcomes: Outcomes<typeof params, ReleaseWorld, ReleaseCondition> = {
   stable: tellStable,
   overloaded: (figures, run) => withLosses(run, tellOverload(figures)),
   inherited: (_, run) =>
-    withLosses(run, [
-      'A faulty version is live.',
-      'A **faulty release got through**, so errors last until a healthy one replaces it.',
-    ]),
+    withLosses(run, {
+      title: 'A faulty version is live.',
+      text: 'A **faulty release got through**, so errors last until a healthy one replaces it.',
+    }),
   staleEndpoints: (_, run) =>
-    withLosses(run, [
-      'Requests go to stopped pods.',
-      'The load balancer still sends requests to **pods that have stopped**.',
-    ]),
-  failedRequests: (_, run) => withLosses(run, ['Requests have been failing.', 'Some requests have **failed lately**.']),
+    withLosses(run, {
+      title: 'Requests go to stopped pods.',
+      text: 'The load balancer still sends requests to **pods that have stopped**.',
+    }),
+  failedRequests: (_, run) =>
+    withLosses(run, { title: 'Requests have been failing.', text: 'Some requests have **failed lately**.' }),
   rolledBack: (figures, run) =>
     withLosses(
       run,
       figures.isPipeline && !figures.isHealthy
-        ? [
-            'Version 2 is still faulty.',
-            run.params.newErrors < run.params.limit
-              ? 'Version 2 is **still faulty**, but its error rate is within the limit, so checks can pass.'
-              : 'Version 2 is **still faulty**, and the pipeline releases it again after each rollback.',
-            'version2',
-          ]
+        ? {
+            title: 'Version 2 is still faulty.',
+            text:
+              run.params.newErrors < run.params.limit
+                ? 'Version 2 is **still faulty**, but its error rate is within the limit, so checks can pass.'
+                : 'Version 2 is **still faulty**, and the pipeline releases it again after each rollback.',
+            object: 'version2',
+          }
         : figures.phase === 'retrying'
-          ? [
-              'Version 2 is released again.',
-              `After a rollback, version 2 is **released again**, and gets ${describeShare(figures)}.`,
-              'version2',
-            ]
-          : [
-              'The release is rolled back.',
-              `The latest release was **rolled back**, and gets ${describeShare(figures)}.`,
-              'controller',
-            ],
+          ? {
+              title: 'Version 2 is released again.',
+              text: `After a rollback, version 2 is **released again**, and gets ${describeShare(figures)}.`,
+              object: 'version2',
+            }
+          : {
+              title: 'The release is rolled back.',
+              text: `The latest release was **rolled back**, and gets ${describeShare(figures)}.`,
+              object: 'controller',
+            },
     ),
   stalled: (figures, run) =>
-    withLosses(run, [
-      'The release is stalled.',
-      `The release is **stalled**, and gets ${describeShare(figures)}. Nothing rolls it back automatically.`,
-      'controller',
-    ]),
+    withLosses(run, {
+      title: 'The release is stalled.',
+      text: `The release is **stalled**, and gets ${describeShare(figures)}. Nothing rolls it back automatically.`,
+      object: 'controller',
+    }),
   paused: (figures, run) =>
-    withLosses(run, [
-      'The release is paused.',
-      `The release is **paused**, and gets ${describeShare(figures)}.`,
-      'controller',
-    ]),
+    withLosses(run, {
+      title: 'The release is paused.',
+      text: `The release is **paused**, and gets ${describeShare(figures)}.`,
+      object: 'controller',
+    }),
   releasing: (figures, run) =>
-    withLosses(run, [
-      'A release is under way.',
-      `A ${figures.isHealthy ? 'healthy' : 'faulty'} release is **under way**, ` +
+    withLosses(run, {
+      title: 'A release is under way.',
+      text:
+        `A ${figures.isHealthy ? 'healthy' : 'faulty'} release is **under way**, ` +
         `and gets ${describeShare(figures)}.${figures.failedCheck ? ' Its latest check failed.' : ''}`,
-      `version${figures.canaryVersion}`,
-    ]),
+      object: `version${figures.canaryVersion}`,
+    }),
 }
 
 /** Whether a version that has just rejected requests now has the pods for that demand, or its successor has. */
@@ -130,28 +144,34 @@ function hasEnoughPods({ now, params: set, world }: Run): boolean {
 
 export const beats: LabBeats<typeof params, ReleaseWorld> = {
   buttons: {
-    breakVersion: [
-      'broke version 2',
-      'version 2 broke',
-      'This new version fails 30% of the requests that it gets.',
-      'version2',
-    ],
-    fixVersion: ['fixed version 2', 'version 2 was fixed', 'It no longer returns errors.', 'version2'],
+    breakVersion: {
+      done: 'broke version 2',
+      happened: 'version 2 broke',
+      meaning: 'This new version fails 30% of the requests that it gets.',
+      object: 'version2',
+    },
+    fixVersion: {
+      done: 'fixed version 2',
+      happened: 'version 2 was fixed',
+      meaning: 'It no longer returns errors.',
+      object: 'version2',
+    },
   },
   settings: {
-    arrivalRate: ['The pods, the running copies of the service, normally share that load.', 'users'],
-    newErrors: ['The new version fails that share of its requests.', 'version2'],
-    limit: ['A check of the new version fails above that error rate.', 'checks'],
-    pause: ['A release waits that long at each step.', 'controller'],
-    failureLimit: ['A release survives that many failed checks.', 'checks'],
+    arrivalRate: { meaning: 'The pods, the running copies of the service, normally share that load.', object: 'users' },
+    newErrors: { meaning: 'The new version fails that share of its requests.', object: 'version2' },
+    limit: { meaning: 'A check of the new version fails above that error rate.', object: 'checks' },
+    pause: { meaning: 'A release waits that long at each step.', object: 'controller' },
+    failureLimit: { meaning: 'A release survives that many failed checks.', object: 'checks' },
   },
   mechanism: {
     object: 'controller',
-    purpose: () => [
-      'The controller runs the release.',
-      'The **controller** moves traffic from the old version to the new one. ' +
+    purpose: () => ({
+      title: 'The controller runs the release.',
+      text:
+        'The **controller** moves traffic from the old version to the new one. ' +
         'A fault in the new version shows only once it gets requests.',
-    ],
+    }),
     rules: [
       onRollback(false),
       onRollback(true),
@@ -159,14 +179,15 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
         [machine.completes],
         { role: 'harm', object: 'traffic' },
         (_, run) =>
-          isFaulty(run) && [
-            'A faulty version was promoted.',
-            (run.params.strategy === 'rolling' || run.params.strategy === 'recreate'
-              ? 'This strategy never checks for errors'
-              : 'No check stopped the release') +
+          isFaulty(run) && {
+            title: 'A faulty version was promoted.',
+            text:
+              (run.params.strategy === 'rolling' || run.params.strategy === 'recreate'
+                ? 'This strategy never checks for errors'
+                : 'No check stopped the release') +
               ', ' +
               'so the **faulty version became the stable one**. All users are exposed to it.',
-          ],
+          },
       ),
       onState(
         { role: 'harm', object: 'affected' },
@@ -174,48 +195,52 @@ export const beats: LabBeats<typeof params, ReleaseWorld> = {
           isFaulty(run) &&
           countHurt(run) > 0 &&
           shareOf(run) > 0 &&
-          run.world.calls.failed > run.before.calls.failed && [
-            'Users got errors.',
-            `Version 2 gets ${formatPercent(shareOf(run))} of the traffic, and **returns errors** ` +
+          run.world.calls.failed > run.before.calls.failed && {
+            title: 'Users got errors.',
+            text:
+              `Version 2 gets ${formatPercent(shareOf(run))} of the traffic, and **returns errors** ` +
               `to some of those users.${shareOf(run) < 1 ? ' The rest still use the old version.' : ''}`,
-          ],
+          },
       ),
       onCaption(overloaded, { key: 'overloaded', role: 'harm', object: 'traffic' }, tellOverload),
       onState(
         { after: 'overloaded', role: 'recovery', object: 'traffic' },
         (run) =>
           !findOverloadedVersion(run) &&
-          hasEnoughPods(run) && [
-            'There are enough pods again.',
-            'There are **enough ready pods** to serve the load again.',
-          ],
+          hasEnoughPods(run) && {
+            title: 'There are enough pods again.',
+            text: 'There are **enough ready pods** to serve the load again.',
+          },
       ),
-      onCaption(staleEndpoints, { role: 'harm', object: 'traffic' }, () => [
-        'Requests went to stopped pods.',
-        'The load balancer still sends requests to **pods that have stopped**, so those requests fail.',
-      ]),
-      onEvent([machine.stalls], { role: 'harm' }, () => [
-        'The release stalled.',
-        'No new pod became ready in time, so the release is **stalled**. It is not rolled back automatically.',
-      ]),
-      onEvent([judge.bad], { role: 'response', object: 'checks', row: 'signal' }, ({ answers, failed }) => [
-        'A check of the new version failed.',
-        `The controller checks the new version regularly. ${formatNumber(failed)} of its ` +
+      onCaption(staleEndpoints, { role: 'harm', object: 'traffic' }, () => ({
+        title: 'Requests went to stopped pods.',
+        text: 'The load balancer still sends requests to **pods that have stopped**, so those requests fail.',
+      })),
+      onEvent([machine.stalls], { role: 'harm' }, () => ({
+        title: 'The release stalled.',
+        text: 'No new pod became ready in time, so the release is **stalled**. It is not rolled back automatically.',
+      })),
+      onEvent([judge.bad], { role: 'response', object: 'checks', row: 'signal' }, ({ answers, failed }) => ({
+        title: 'A check of the new version failed.',
+        text:
+          `The controller checks the new version regularly. ${formatNumber(failed)} of its ` +
           `${formatCount(answers, 'requests')} failed, which is too many, so this **check fails**.`,
-      ]),
+      })),
       onEvent(
         [machine.completes],
         { after: 'rolledBack', role: 'recovery' },
         (_, run) =>
-          !isFaulty(run) && [
-            'A later release succeeded.',
-            'A later release passed every step, so it was **promoted**: it is now the stable version for all users.',
-          ],
+          !isFaulty(run) && {
+            title: 'A later release succeeded.',
+            text: 'A later release passed every step, so it was **promoted**: it is now the stable version for all users.',
+          },
       ),
-      onEvent([machine.retries], { role: 'response', isDetail: true }, (_, run) => [
-        'Version 2 was released again.',
-        `Version 2 is **released again**${isFaulty(run) ? ', although it is still faulty' : ''}, and its rollout starts over.`,
-      ]),
+      onEvent([machine.retries], { role: 'response', isDetail: true }, (_, run) => ({
+        title: 'Version 2 was released again.',
+        text:
+          `Version 2 is **released again**${isFaulty(run) ? ', although it is still faulty' : ''}, ` +
+          'and its rollout starts over.',
+      })),
     ],
     outcomes,
   },

@@ -1,5 +1,12 @@
-import { formatCount, formatDuration, formatRoundedDuration } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { formatDuration, formatRoundedDuration } from '../../base/units.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import { notRenewing, twoLeaders } from './captions/election.ts'
 import type { LockCondition } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -25,6 +32,8 @@ const isOrphaned = ({ world }: Run): boolean => world.groundTruth.orphanedAt[0]!
 /** Whether a holder was paused, every client runs again, and no lock was lost meanwhile. */
 const hasOutlastedPause = (run: Run): boolean =>
   run.follows('frozen') &&
+  !run.follows('expired') &&
+  run.world.actors.some(({ pausedUntil }) => pausedUntil > run.start) &&
   run.world.actors.every(({ pausedUntil }) => pausedUntil <= run.now) &&
   run.world.totals.falseExpiries === run.before.totals.falseExpiries &&
   run.since(life.expires, life.forgets, life.snatches, clients.crashes) === 0
@@ -45,29 +54,29 @@ const onExpiry = (isCrash: boolean) =>
         ? 'It does not know that.'
         : 'That frees it for other clients.'
     return (
-      (obstacle === 'crash') === isCrash && [
-        `Client ${client}’s lock expired.`,
-        `Client ${client} ${cause}, so the lock **expired**. ${effect}`,
-      ]
+      (obstacle === 'crash') === isCrash && {
+        title: `Client ${client}’s lock expired.`,
+        text: `Client ${client} ${cause}, so the lock **expired**. ${effect}`,
+      }
     )
   })
 
 function describeSafety(run: Run): string {
   const conflicts = run.since(storage.conflicts)
   const rejected = run.since(storage.rejects)
-  if (conflicts > 0) return `The storage has accepted ${formatCount(conflicts, 'stale writes')}.`
-  if (run.world.totals.conflicts > 0) return 'No further writes have conflicted.'
-  if (rejected > 0 && run.params.fencing === 'none') return 'With fencing off, nothing would now reject a stale write.'
+  if (run.world.totals.conflicts > 0) return describeTotal(run, conflicts, 'stale writes', 'been accepted')
+  if (run.count(storage.rejects) > 0 && run.params.fencing === 'none')
+    return 'With fencing off, nothing would now reject a stale write.'
   return rejected > 0
-    ? `The storage has rejected ${formatCount(rejected, 'stale writes')}, so the data is safe.`
+    ? `${describeTotal(run, rejected, 'stale writes', 'been rejected').slice(0, -1)}, and none accepted.`
     : 'No writes have conflicted so far.'
 }
 
-const tell = (run: Run, title: string, text: string, object = 'lock'): Wording => [
+const tell = (run: Run, title: string, text: string, object = 'lock'): Wording => ({
   title,
-  `${text} ${describeSafety(run)}`,
+  text: `${text} ${describeSafety(run)}`,
   object,
-]
+})
 
 const tellVacancy = (_: unknown, run: Run): Wording =>
   tell(run, 'There is no leader.', 'There is **no leader** until a candidate finds the lease free or expired.')
@@ -104,12 +113,21 @@ const outcomes: Outcomes<typeof params, LockWorld, LockCondition> = {
       'The lock is blocked.',
       'The crashed client **still holds** the lock, and blocks the others until it expires.',
     ),
-  corrupted: ({ conflicts }) => [
-    'The data may be corrupt.',
-    `The storage has **accepted ${formatCount(conflicts, 'stale writes')}**, ` +
-      'made after the writer had lost the lock. The lock did not protect the data.',
-    'storage',
-  ],
+  corrupted(_, run) {
+    const conflicts = run.since(storage.conflicts)
+    const total = describeTotal(run, conflicts, 'stale writes', 'been accepted')
+    return conflicts > 0
+      ? {
+          title: 'The data may be corrupt.',
+          text: `${total} The lock **did not protect** the data.`,
+          object: 'storage',
+        }
+      : {
+          title: 'No further stale write was accepted.',
+          text: `${total} An **earlier** one may have corrupted the data.`,
+          object: 'storage',
+        }
+  },
   gaveUp: ({ gaveUp }, run) =>
     tell(
       run,
@@ -148,75 +166,89 @@ const outcomes: Outcomes<typeof params, LockWorld, LockCondition> = {
 
 export const beats: LabBeats<typeof params, LockWorld> = {
   buttons: {
-    pause: [
-      'paused a client',
-      'a pause was aimed at a client',
-      'The pause begins once a client holds the lock. Only that holder should write to the shared storage.',
-      'clients',
-    ],
-    crash: [
-      'crashed a client',
-      'a client crashed',
-      'The crash is aimed at the holder of the lock, or at the next holder if it is free.',
-      'clients',
-    ],
-    cut: [
-      'cut off the lock’s holder',
-      'the lock’s holder was cut off',
-      'It cannot reach the lock service, but can still write.',
-      'clients',
-    ],
-    heal: ['healed the network', 'the network healed', 'Every client can reach the lock service again.', 'lock'],
+    pause: {
+      done: 'paused a client',
+      happened: 'a pause was aimed at a client',
+      meaning: 'The pause begins once a client holds the lock. Only that holder should write to the shared storage.',
+      object: 'clients',
+    },
+    crash: {
+      done: 'crashed a client',
+      happened: 'a client crashed',
+      meaning: 'The crash is aimed at the holder of the lock, or at the next holder if it is free.',
+      object: 'clients',
+    },
+    cut: {
+      done: 'cut off the lock’s holder',
+      happened: 'the lock’s holder was cut off',
+      meaning: 'It cannot reach the lock service, but can still write.',
+      object: 'clients',
+    },
+    heal: {
+      done: 'healed the network',
+      happened: 'the network healed',
+      meaning: 'Every client can reach the lock service again.',
+      object: 'lock',
+    },
   },
   targets: {
-    pause: [
-      'client',
-      (client) => [
-        `paused client ${client}`,
-        `client ${client} was paused`,
-        `client-${client}`,
-        'It freezes for a while, as in a long garbage collection.',
-      ],
-    ],
-    crash: [
-      'client',
-      (client) => [
-        `crashed client ${client}`,
-        `client ${client} crashed`,
-        `client-${client}`,
-        'It stops without telling the lock service.',
-      ],
-    ],
-    cut: ['client', (client) => [`cut off client ${client}`, `client ${client} was cut off`, `client-${client}`]],
+    pause: {
+      argument: 'client',
+      tell: (client) => ({
+        done: `paused client ${client}`,
+        happened: `client ${client} was paused`,
+        object: `client-${client}`,
+        meaning: 'It freezes for a while, as in a long garbage collection.',
+      }),
+    },
+    crash: {
+      argument: 'client',
+      tell: (client) => ({
+        done: `crashed client ${client}`,
+        happened: `client ${client} crashed`,
+        object: `client-${client}`,
+        meaning: 'It stops without telling the lock service.',
+      }),
+    },
+    cut: {
+      argument: 'client',
+      tell: (client) => ({
+        done: `cut off client ${client}`,
+        happened: `client ${client} was cut off`,
+        object: `client-${client}`,
+      }),
+    },
   },
   settings: {
-    workTime: ['Each client keeps the lock for that long, while the others wait.', 'clients'],
-    pauseRate: ['Clients freeze at random that often, as in a garbage collection.', 'clients'],
-    ttl: ['A new lock expires after that long, unless its holder renews it.', 'lock'],
-    heartbeat: ['That is how often a holder renews its lock.', 'lock'],
-    thinkTime: ['A client is idle for about that long between two jobs.', 'clients'],
-    fencing: ['That check lets the storage reject a former holder’s writes.', 'storage'],
+    workTime: { meaning: 'Each client keeps the lock for that long, while the others wait.', object: 'clients' },
+    pauseRate: { meaning: 'Clients freeze at random that often, as in a garbage collection.', object: 'clients' },
+    ttl: { meaning: 'A new lock expires after that long, unless its holder renews it.', object: 'lock' },
+    heartbeat: { meaning: 'That is how often a holder renews its lock.', object: 'lock' },
+    thinkTime: { meaning: 'A client is idle for about that long between two jobs.', object: 'clients' },
+    fencing: { meaning: 'That check lets the storage reject a former holder’s writes.', object: 'storage' },
   },
   mechanism: {
     object: 'lock',
-    purpose: () => [
-      'The lock guards the storage.',
-      'A **lock** lets one client at a time write to the storage. It expires only if its holder does not renew it in time.',
-    ],
+    purpose: () => ({
+      title: 'The lock guards the storage.',
+      text: 'A **lock** lets one client at a time write to the storage. It expires only if its holder does not renew it in time.',
+    }),
     rules: [
-      onEvent([storage.conflicts], { role: 'harm', object: 'storage' }, ({ client, holder }) => [
-        'The storage accepted a stale write.',
-        `Client ${client} wrote after the lock had passed to client ${holder}. ` +
+      onEvent([storage.conflicts], { role: 'harm', object: 'storage' }, ({ client, holder }) => ({
+        title: 'The storage accepted a stale write.',
+        text:
+          `Client ${client} wrote after the lock had passed to client ${holder}. ` +
           'The storage **accepted** this stale write, which can overwrite newer data.',
-      ]),
+      })),
       onEvent(
         [storage.rejects],
         { role: 'response', object: 'storage', row: 'result' },
-        ({ client, highest, token }) => [
-          'The storage rejected a stale write.',
-          `Client ${client} wrote after losing the lock. Its fencing token was ${token}, ` +
+        ({ client, highest, token }) => ({
+          title: 'The storage rejected a stale write.',
+          text:
+            `Client ${client} wrote after losing the lock. Its fencing token was ${token}, ` +
             `but the storage had seen ${highest}, so it **rejected** the write.`,
-        ],
+        }),
       ),
       onExpiry(false),
       onExpiry(true),
@@ -225,86 +257,93 @@ export const beats: LabBeats<typeof params, LockWorld> = {
         { role: 'harm', row: 'response' },
         ({ client }, run) =>
           run.params.service !== 'election' &&
-          !run.world.groundTruth.holder.includes(client) && [
-            'The crash blocked no lock.',
-            `The crash hit client ${client}, which did **not hold** the lock at that moment. ` +
+          !run.world.groundTruth.holder.includes(client) && {
+            title: 'The crash blocked no lock.',
+            text:
+              `The crash hit client ${client}, which did **not hold** the lock at that moment. ` +
               'It abandons its work, and the others carry on.',
-            `client-${client}`,
-          ],
+            object: `client-${client}`,
+          },
       ),
-      onEvent([life.snatches], { role: 'harm' }, ({ client, holder }) => [
-        'The wrong client freed the lock.',
-        `A **late release** from client ${client} freed the lock of client ${holder}, ` +
+      onEvent([life.snatches], { role: 'harm' }, ({ client, holder }) => ({
+        title: 'The wrong client freed the lock.',
+        text:
+          `A **late release** from client ${client} freed the lock of client ${holder}, ` +
           'because the service does not check who owns it.',
-      ]),
-      onEvent([life.forgets], { key: 'expired', role: 'harm' }, ({ client }) => [
-        'The service forgot the lock.',
-        `The lock service restarted and **forgot** that client ${client} holds the lock. It can grant the same lock again.`,
-      ]),
-      onCaption(twoLeaders, { role: 'harm', object: 'clients' }, ({ leader, rival }) => [
-        'Two clients act as leader.',
-        `Clients ${leader} and ${rival} **both act as leader**. One has lost the lease, but has not stopped yet.`,
-      ]),
-      onEvent([election.wins], { role: 'response' }, ({ client }) => [
-        `Client ${client} became leader.`,
-        `Client ${client} found the lease, the right to lead, free or expired. It took the lease and **became leader**.`,
-      ]),
-      onEvent([election.stops], { role: 'response' }, ({ client }) => [
-        'The leader stopped.',
-        `Client ${client} could not renew its lease before its deadline, so it **stopped leading**.`,
-      ]),
-      onCaption(notRenewing, { role: 'harm' }, ({ leader }) => [
-        'The leader cannot renew.',
-        `Client ${leader} **cannot renew** its lease, the right to lead. It keeps working until its deadline.`,
-      ]),
-      onEvent([clients.givesUp], { role: 'harm', row: 'response' }, ({ client, waited }, run) => [
-        'A client gave up.',
-        `Client ${client} waited ${formatRoundedDuration(waited)} without getting the lock, and **gave up**. ` +
+      })),
+      onEvent([life.forgets], { key: 'expired', role: 'harm' }, ({ client }) => ({
+        title: 'The service forgot the lock.',
+        text: `The lock service restarted and **forgot** that client ${client} holds the lock. It can grant the same lock again.`,
+      })),
+      onCaption(twoLeaders, { role: 'harm', object: 'clients' }, ({ leader, rival }) => ({
+        title: 'Two clients act as leader.',
+        text: `Clients ${leader} and ${rival} **both act as leader**. One has lost the lease, but has not stopped yet.`,
+      })),
+      onEvent([election.wins], { role: 'response' }, ({ client }) => ({
+        title: `Client ${client} became leader.`,
+        text: `Client ${client} found the lease, the right to lead, free or expired. It took the lease and **became leader**.`,
+      })),
+      onEvent([election.stops], { role: 'response' }, ({ client }) => ({
+        title: 'The leader stopped.',
+        text: `Client ${client} could not renew its lease before its deadline, so it **stopped leading**.`,
+      })),
+      onCaption(notRenewing, { role: 'harm' }, ({ leader }) => ({
+        title: 'The leader cannot renew.',
+        text: `Client ${leader} **cannot renew** its lease, the right to lead. It keeps working until its deadline.`,
+      })),
+      onEvent([clients.givesUp], { role: 'harm', row: 'response' }, ({ client, waited }, run) => ({
+        title: 'A client gave up.',
+        text:
+          `Client ${client} waited ${formatRoundedDuration(waited)} without getting the lock, and **gave up**. ` +
           (holderOf(run) > 0 ? `Client ${holderOf(run)} held it at that moment.` : 'Its work was not done.'),
-        `client-${client}`,
-      ]),
+        object: `client-${client}`,
+      })),
       onState(
         { role: 'harm', row: 'signal', isDetail: true },
         (run) =>
           isOrphaned(run) &&
-          holderOf(run) > 0 && [
-            'A crashed client holds the lock.',
-            `Client ${holderOf(run)} crashed **without releasing** the lock. ` +
+          holderOf(run) > 0 && {
+            title: 'A crashed client holds the lock.',
+            text:
+              `Client ${holderOf(run)} crashed **without releasing** the lock. ` +
               'The lock service cannot tell, so everyone else must wait until the lock expires.',
-          ],
+          },
       ),
       onState(
         { key: 'frozen', role: 'harm', row: 'response', isDetail: true },
         (run) =>
-          isPaused(run, holderOf(run)) && [
-            'The holder froze.',
-            `Client ${holderOf(run)} is **paused** while it holds the lock. ` +
+          isPaused(run, holderOf(run)) && {
+            title: 'The holder froze.',
+            text:
+              `Client ${holderOf(run)} is **paused** while it holds the lock. ` +
               'The lock has a time limit, which keeps running while the others must wait.',
-            `client-${holderOf(run)}`,
-          ],
+            object: `client-${holderOf(run)}`,
+          },
       ),
       onEvent(
         [clients.obtains],
         { after: 'expired', role: 'response', isDetail: true },
         ({ client, token }, run) =>
-          holderOf(run) === client && [
-            `Client ${client} got the lock.`,
-            `Client ${client} **got the lock**.` +
+          holderOf(run) === client && {
+            title: `Client ${client} got the lock.`,
+            text:
+              `Client ${client} **got the lock**.` +
               (run.params.fencing === 'none'
                 ? ''
                 : ` Each grant has a higher number, called a fencing token. This one is ${token}.`),
-            `client-${client}`,
-          ],
+            object: `client-${client}`,
+          },
       ),
       onEvent(
         [life.prolongs],
         { role: 'response', row: 'signal', isDetail: true },
         ({ client }, run) =>
-          run.params.workTime > run.params.ttl && [
-            'The holder renewed its lock.',
-            'The work takes longer than the lock lasts, ' +
+          run.params.workTime > run.params.ttl && {
+            title: 'The holder renewed its lock.',
+            text:
+              'The work takes longer than the lock lasts, ' +
               `so client ${client} keeps **renewing** it with heartbeats. Nobody else can have it meanwhile.`,
-          ],
+          },
       ),
     ],
     outcomes,

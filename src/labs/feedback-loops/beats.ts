@@ -1,5 +1,12 @@
-import { formatCount, formatDuration, formatPercent, formatRoundedDuration } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import { formatDuration, formatPercent, formatRoundedDuration } from '../../base/units.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import { collapsed, type FeedbackCondition, type Load } from './captions.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -26,12 +33,8 @@ function explainCollapse(run: Run): string {
 }
 
 /** Adds the requests that the incident has cost. */
-function withLosses({ before, world }: Run, title: string, text: string): Wording {
-  const failed = world.lost - before.lost
-  return [
-    title,
-    `${text} ${failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request has failed for good.'}`,
-  ]
+function withLosses(run: Run, title: string, text: string): Wording {
+  return { title, text: `${text} ${describeTotal(run, run.world.lost - run.before.lost, 'requests', 'failed')}` }
 }
 
 function tellLoad({ excess }: Load, run: Run): Wording {
@@ -103,86 +106,102 @@ const outcomes: Outcomes<typeof params, FeedbackWorld, FeedbackCondition> = {
 
 export const beats: LabBeats<typeof params, FeedbackWorld> = {
   buttons: {
-    pause: [
-      'paused the service',
-      'the service paused',
-      'It does no work for 2 s, while requests keep arriving.',
-      'service',
-    ],
-    surge: ['doubled the load', 'the load doubled', 'It returns to normal after 5 s.', 'clients'],
+    pause: {
+      done: 'paused the service',
+      happened: 'the service paused',
+      meaning: 'It does no work for 2 s, while requests keep arriving.',
+      object: 'service',
+    },
+    surge: {
+      done: 'doubled the load',
+      happened: 'the load doubled',
+      meaning: 'It returns to normal after 5 s.',
+      object: 'clients',
+    },
   },
   settings: {
-    arrivalRate: [`The service can normally handle ${NOMINAL_CAPACITY} requests per second.`, 'clients'],
-    errors: ['The service fails that share of attempts.', 'service'],
-    tries: ['A client may repeat a failed request that many times.', 'clients'],
+    arrivalRate: {
+      meaning: `The service can normally handle ${NOMINAL_CAPACITY} requests per second.`,
+      object: 'clients',
+    },
+    errors: { meaning: 'The service fails that share of attempts.', object: 'service' },
+    tries: { meaning: 'A client may repeat a failed request that many times.', object: 'clients' },
   },
   mechanism: {
     object: 'service',
-    purpose: () => [
-      'Clients wait for responses.',
-      'Clients react only when responses are late or fail. If their reaction changes the load, that is a **feedback loop**.',
-    ],
+    purpose: () => ({
+      title: 'Clients wait for responses.',
+      text:
+        'Clients react only when responses are late or fail. ' +
+        'If their reaction changes the load, that is a **feedback loop**.',
+    }),
     rules: [
-      onEvent([call.again], { role: 'response', object: 'clients' }, () => [
-        'Clients retried.',
-        'An attempt failed or took too long, so its client **retries**. Each retry is more work for the same service.',
-      ]),
-      onEvent([call.holds], { role: 'response', object: 'clients' }, () => [
-        'Clients held back.',
-        'Recent attempts failed or were slow, so clients **throttle** themselves: ' +
+      onEvent([call.again], { role: 'response', object: 'clients' }, () => ({
+        title: 'Clients retried.',
+        text: 'An attempt failed or took too long, so its client **retries**. Each retry is more work for the same service.',
+      })),
+      onEvent([call.holds], { role: 'response', object: 'clients' }, () => ({
+        title: 'Clients held back.',
+        text:
+          'Recent attempts failed or were slow, so clients **throttle** themselves: ' +
           'they drop some requests unsent. That takes load off the service.',
-      ]),
+      })),
       onCaption(
         collapsed,
         { role: 'harm', object: 'attempts', row: 'response' },
         ({ excess }, run) =>
           excess === 'retries' &&
-          run.now - run.last(call.expires) < run.params.timeout && [
-            'Retries fed the overload.',
-            'Retries lengthen the queue, so more attempts time out, which causes more retries. ' +
+          run.now - run.last(call.expires) < run.params.timeout && {
+            title: 'Retries fed the overload.',
+            text:
+              'Retries lengthen the queue, so more attempts time out, which causes more retries. ' +
               'This **positive feedback loop** prolongs the overload.',
-          ],
+          },
       ),
       onState(
         { role: 'response', object: 'capacity' },
         ({ world: { capacity } }) =>
           Math.abs(capacity / NOMINAL_CAPACITY - 1) > NOTABLE_CHANGE &&
           (capacity > NOMINAL_CAPACITY
-            ? [
-                'The service added capacity.',
-                'The queue made the service **add capacity**, which drains the queue faster. ' +
+            ? {
+                title: 'The service added capacity.',
+                text:
+                  'The queue made the service **add capacity**, which drains the queue faster. ' +
                   'This is negative feedback: it counters the problem.',
-              ]
-            : [
-                'The service lost capacity.',
-                'The queue made the service **lose capacity**, so the queue drains more slowly. ' +
+              }
+            : {
+                title: 'The service lost capacity.',
+                text:
+                  'The queue made the service **lose capacity**, so the queue drains more slowly. ' +
                   'This is positive feedback: it worsens the problem.',
-              ]),
+              }),
       ),
-      onEvent([condition.collapses], { role: 'harm', object: 'failed' }, ({ answered }, run) => [
-        'Most requests stopped succeeding.',
-        `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded so far.` +
+      onEvent([condition.collapses], { role: 'harm', object: 'failed' }, ({ answered }, run) => ({
+        title: 'Most requests stopped succeeding.',
+        text:
+          `${answered > 0 ? `Only **${formatPercent(answered)}**` : '**None**'} of the recent requests succeeded so far.` +
           explainCollapse(run),
-      ]),
-      onEvent([condition.strains], { role: 'harm', row: 'signal' }, ({ work }, run) => [
-        'The queue grew.',
-        `Attempts arrive faster than they are served, so the **queue** holds ${formatRoundedDuration(work)} ` +
+      })),
+      onEvent([condition.strains], { role: 'harm', row: 'signal' }, ({ work }, run) => ({
+        title: 'The queue grew.',
+        text:
+          `Attempts arrive faster than they are served, so the **queue** holds ${formatRoundedDuration(work)} ` +
           `of work. Clients wait only ${formatDuration(run.params.timeout)} for a response.`,
-      ]),
+      })),
       onState(
         { role: 'response', row: 'signal' },
         (run) =>
           !isPaused(run) &&
           run.now - run.world.resumeAt < CONTROL_PERIOD &&
-          run.world.resumeAt > run.before.resumeAt && [
-            'The pause ended.',
-            'The **pause ended**, so the service works through its queue, oldest request first.',
-          ],
+          run.world.resumeAt > run.start && {
+            title: 'The pause ended.',
+            text: 'The **pause ended**, so the service works through its queue, oldest request first.',
+          },
       ),
-      onEvent([call.leaves], { role: 'harm', object: 'failed', isDetail: true }, () => [
-        'A client gave up.',
-        'An attempt did not succeed and its client will not try again, so that user’s request **failed** for good.',
-      ]),
+      onEvent([call.leaves], { role: 'harm', object: 'failed', isDetail: true }, () => ({
+        title: 'A client gave up.',
+        text: 'An attempt did not succeed and its client will not try again, so that user’s request **failed** for good.',
+      })),
     ],
     outcomes,
   },

@@ -1,5 +1,12 @@
 import { formatCount } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import { memberStates } from '../../engines/gossip/member.ts'
 import { canConnect } from '../../kits/network.ts'
 import type { GossipCondition } from './captions/index.ts'
@@ -27,23 +34,24 @@ const onVerdict = (isRight: boolean) =>
     [confirms, condemns, drops, expires, convicts],
     { key: 'declared', role: isRight ? 'response' : 'harm', row: 'signal' },
     ({ member, observer }, run) =>
-      isDown(run, member) === isRight && [
-        isRight ? `Node n${member} was declared dead.` : 'A running node was declared dead.',
-        `Node n${member} was not heard from in time, so n${observer} marks it **dead**. ` +
+      isDown(run, member) === isRight && {
+        title: isRight ? `Node n${member} was declared dead.` : 'A running node was declared dead.',
+        text:
+          `Node n${member} was not heard from in time, so n${observer} marks it **dead**. ` +
           (isRight
             ? 'That is correct: it is down.'
             : canConnect(run.world.replicas.network, observer, member)
               ? 'In fact it is running, but silence looks like a crash.'
               : 'In fact it is running, on the partition’s other side.'),
-        `n${member}`,
-      ],
+        object: `n${member}`,
+      },
   )
 
-const SPLIT_WORDING: Wording = [
-  'The network is split.',
-  'The network is **split**, so news stays on its own side.',
-  'partition',
-]
+const SPLIT_WORDING: Wording = {
+  title: 'The network is split.',
+  text: 'The network is **split**, so news stays on its own side.',
+  object: 'partition',
+}
 
 /** Says how the incident has left the membership lists, as a further sentence. */
 function describeViews({ before, follows, world: { detector, replicas, stats } }: Run): string {
@@ -51,6 +59,13 @@ function describeViews({ before, follows, world: { detector, replicas, stats } }
   if (stats.falseDeaths > before.stats.falseDeaths || (follows('declared') && replicas.up === replicas.nodes.used))
     return ` Node n${stats.observer} counts every running node as alive again.`
   return replicas.up < replicas.nodes.used ? ' The remaining nodes all know who is down.' : ''
+}
+
+const describeLoss = (run: Run): string => (run.params.loss > 0 ? ' The network still loses messages.' : '')
+
+function describeFalseDeaths({ before, period, world }: Run): string {
+  const count = world.stats.falseDeaths - before.stats.falseDeaths
+  return count > 0 ? ` ${describeTotal({ period }, count, 'verdicts', 'been wrong')}` : ''
 }
 
 function describeMisses({ before, world }: Run): string {
@@ -70,87 +85,133 @@ const outcomes: Outcomes<typeof params, GossipWorld, GossipCondition> = {
       `The newest rumor has reached **${informedNodes} of ` +
       `${formatCount(up, 'nodes')}**${phase === 'spreading' ? ' so far' : ''}.`
     if (phase !== 'complete' && obstacle !== 'none')
-      return [obstacle === 'partition' ? SPLIT_WORDING[0] : 'Rumors are hindered.', reach + obstacles[obstacle]]
-    const loss = run.params.loss > 0 ? ' The network still loses messages.' : ''
+      return {
+        title: obstacle === 'partition' ? SPLIT_WORDING.title : 'Rumors are hindered.',
+        text: reach + obstacles[obstacle],
+      }
+    const loss = describeLoss(run)
     const rest = describeMisses(run) + (describeViews(run) || loss)
     // The count of a rumor that has only just begun would read as a failure.
-    if (phase === 'spreading' && !loss) return ['Gossip goes on.', `Rumors **spread as usual**.${rest}`]
-    return [informedNodes < up ? 'Gossip goes on.' : 'The newest rumor reached every node.', reach + rest]
+    if (phase === 'spreading' && !loss) return { title: 'Gossip goes on.', text: `Rumors **keep spreading**.${rest}` }
+    return {
+      title: informedNodes < up ? 'Gossip goes on.' : 'The newest rumor reached every node.',
+      text: reach + rest,
+    }
   },
-  missed: ({ missedNodes, obstacle, phase }) => [
-    'A rumor missed some nodes.',
-    `The ${phase === 'spreading' ? 'previous' : 'newest'} rumor **missed ` +
+  missed: ({ missedNodes, obstacle, phase }) => ({
+    title: 'A rumor missed some nodes.',
+    text:
+      `The ${phase === 'spreading' ? 'previous' : 'newest'} rumor **missed ` +
       `${formatCount(missedNodes, 'nodes')}**, and no node spreads it any more.` +
       (obstacle === 'partition' || obstacle === 'loss' ? obstacles[obstacle] : ''),
-  ],
+  }),
   membership({ isCrashUnknown, seenAlive, seenSuspect, up, watcher }, run) {
     const { replicas, stats } = run.world
-    const cause = replicas.partitioned ? ' The network is split.' : ''
+    const cause = replicas.partitioned ? ' The network is split.' : describeLoss(run)
     if (isCrashUnknown)
-      return [
-        'The crash is not known everywhere.',
-        `**${stats.undetected.length > 0 ? 'No' : 'Not every'} node** has declared the stopped node dead yet.${cause}`,
-      ]
+      return {
+        title: 'The crash is not known everywhere.',
+        text: `**${stats.undetected.length > 0 ? 'No' : 'Not every'} node** has declared the stopped node dead yet.${cause}`,
+      }
     const view = `Node n${watcher} counts **${formatCount(seenAlive, 'nodes')} as alive**`
     return seenAlive === up && seenSuspect === 0
-      ? [`The view of n${watcher} is correct.`, `${view}, which is correct.${describeViews(run)}`]
-      : [
-          `The view of n${watcher} is out of step.`,
-          `${view} and suspects ${seenSuspect || 'none'}, with ${up} actually running.${cause}`,
-        ]
+      ? {
+          title: `The view of n${watcher} is correct.`,
+          text: `${view}, which is correct.${cause}${describeFalseDeaths(run) || describeViews(run)}`,
+        }
+      : {
+          title: `The view of n${watcher} is out of step.`,
+          text: `${view} and suspects ${seenSuspect || 'none'}, with ${up} actually running.${cause}`,
+        }
   },
-  unwatched: () => ['No node watches the others.', '**No failure detector** runs, so no node learns of a crash.'],
+  unwatched: () => ({
+    title: 'No node watches the others.',
+    text: '**No failure detector** runs, so no node learns of a crash.',
+  }),
   partitioned: () => SPLIT_WORDING,
-  falseDeath: (_, { world }) => [
-    'A running node was declared dead.',
-    `Node n${world.stats.falseDeath.member} was just **declared dead** by a peer, although it was running.`,
-  ],
+  falseDeath: (_, run) => ({
+    title: 'A running node was declared dead.',
+    text:
+      `Node n${run.world.stats.falseDeath.member} was just **declared dead** by a peer, ` +
+      `although it was running.${describeLoss(run)}`,
+  }),
 }
 
 export const beats: LabBeats<typeof params, GossipWorld> = {
   buttons: {
-    crash: [
-      'crashed a node',
-      'a node crashed',
-      'Nobody tells the other nodes, so they must find out for themselves.',
-      'crashed',
-    ],
-    restart: [
-      'restarted the node',
-      'the node restarted',
-      'It has forgotten what it knew, and must rejoin.',
-      'presumed-dead',
-    ],
-    partition: [
-      'split the network',
-      'the network split',
-      'In this partition, nodes reach only those on their own side.',
-      'partition',
-    ],
-    heal: ['healed the network', 'the network healed', 'Messages can pass between the two sides again.', 'cluster'],
-    join: ['added a node', 'a node joined', 'The others must learn of it from each other.', 'cluster'],
-    leave: ['made a node leave', 'a node left', 'Unlike a crashed node, it announces that before it stops.', 'cluster'],
-    slow: ['slowed a node', 'a node slowed down', 'It still runs, but handles its messages late.', 'cluster'],
+    crash: {
+      done: 'crashed a node',
+      happened: 'a node crashed',
+      meaning: 'Nobody tells the other nodes, so they must find out for themselves.',
+      object: 'crashed',
+    },
+    restart: {
+      done: 'restarted the node',
+      happened: 'the node restarted',
+      meaning: 'It has forgotten what it knew, and must rejoin.',
+      object: 'presumed-dead',
+    },
+    partition: {
+      done: 'split the network',
+      happened: 'the network split',
+      meaning: 'In this partition, nodes reach only those on their own side.',
+      object: 'partition',
+    },
+    heal: {
+      done: 'healed the network',
+      happened: 'the network healed',
+      meaning: 'Messages can pass between the two sides again.',
+      object: 'cluster',
+    },
+    join: {
+      done: 'added a node',
+      happened: 'a node joined',
+      meaning: 'The others must learn of it from each other.',
+      object: 'cluster',
+    },
+    leave: {
+      done: 'made a node leave',
+      happened: 'a node left',
+      meaning: 'Unlike a crashed node, it announces that before it stops.',
+      object: 'cluster',
+    },
+    slow: {
+      done: 'slowed a node',
+      happened: 'a node slowed down',
+      meaning: 'It still runs, but handles its messages late.',
+      object: 'cluster',
+    },
   },
   targets: {
-    crash: ['node', (node) => [`crashed node n${node}`, `node n${node} crashed`, `n${node}`]],
-    restart: ['node', (node) => [`restarted node n${node}`, `node n${node} restarted`, `n${node}`]],
+    crash: {
+      argument: 'node',
+      tell: (node) => ({ done: `crashed node n${node}`, happened: `node n${node} crashed`, object: `n${node}` }),
+    },
+    restart: {
+      argument: 'node',
+      tell: (node) => ({ done: `restarted node n${node}`, happened: `node n${node} restarted`, object: `n${node}` }),
+    },
   },
   settings: {
-    rumorRate: ['A rumor is a piece of news that every node should learn.', 'cluster'],
-    loss: ['That share of the messages between nodes never arrives.', 'cluster'],
-    fanout: ['A node contacts that many random peers in each round.', 'cluster'],
-    k: ['The higher it is, the longer nodes keep repeating a rumor.', 'cluster'],
-    roundPeriod: ['Each node passes on its news that often.', 'cluster'],
-    probeInterval: ['Each node checks on one of its peers that often.', 'cluster'],
-    suspicionMultiplier: ['That scales how long a silent node has before it counts as dead.', 'cluster'],
+    rumorRate: { meaning: 'A rumor is a piece of news that every node should learn.', object: 'cluster' },
+    loss: { meaning: 'That share of the messages between nodes never arrives.', object: 'cluster' },
+    fanout: { meaning: 'A node contacts that many random peers in each round.', object: 'cluster' },
+    k: { meaning: 'The higher it is, the longer nodes keep repeating a rumor.', object: 'cluster' },
+    roundPeriod: { meaning: 'Each node passes on its news that often.', object: 'cluster' },
+    probeInterval: { meaning: 'Each node checks on one of its peers that often.', object: 'cluster' },
+    suspicionMultiplier: {
+      meaning: 'That scales how long a silent node has before it counts as dead.',
+      object: 'cluster',
+    },
   },
   mechanism: {
     object: 'cluster',
-    purpose: () => [
-      'Nodes keep each other informed.',
-      'In **gossip**, nodes exchange news with a few random peers, round after round. No node is in charge, so news takes time.',
-    ],
+    purpose: () => ({
+      title: 'Nodes keep each other informed.',
+      text:
+        'In **gossip**, nodes exchange news with a few random peers, round after round. ' +
+        'No node is in charge, so news takes time.',
+    }),
     rules: [
       onVerdict(true),
       onVerdict(false),
@@ -159,91 +220,101 @@ export const beats: LabBeats<typeof params, GossipWorld> = {
         { role: 'harm' },
         (_, run) =>
           countMissing(run) > 0 &&
-          isLostBy(run, 'partition') && [
-            'A rumor could not cross.',
-            'Nodes pass news, called a rumor, to random peers. The partition **blocks** every message meant for the other side.',
-          ],
+          isLostBy(run, 'partition') && {
+            title: 'A rumor could not cross.',
+            text:
+              'Nodes pass news, called a rumor, to random peers. ' +
+              'The partition **blocks** every message meant for the other side.',
+          },
       ),
       onEvent(
         [rumor.lost],
         { key: 'lost', role: 'harm' },
         (_, run) =>
           countMissing(run) > 0 &&
-          isLostBy(run, 'loss') && [
-            'Messages were lost.',
-            'Nodes pass news, called a rumor, to random peers. One such message was **lost**, and its sender does not know.',
-          ],
+          isLostBy(run, 'loss') && {
+            title: 'Messages were lost.',
+            text:
+              'Nodes pass news, called a rumor, to random peers. ' +
+              'One such message was **lost**, and its sender does not know.',
+          },
       ),
-      onEvent([members.rejoins, members.beats], { role: 'recovery', row: 'signal' }, ({ member, observer }) => [
-        `Node n${member} counts as alive again.`,
-        `Fresh news from n${member} reached n${observer}, which marks it **alive** again. ` +
+      onEvent([members.rejoins, members.beats], { role: 'recovery', row: 'signal' }, ({ member, observer }) => ({
+        title: `Node n${member} counts as alive again.`,
+        text:
+          `Fresh news from n${member} reached n${observer}, which marks it **alive** again. ` +
           'Newer information replaces the old verdict.',
-        `n${member}`,
-      ]),
-      onEvent([suspects, quiets], { key: 'suspected', role: 'response', row: 'signal' }, ({ member, observer }) => [
-        `Node n${member} came under suspicion.`,
-        `Nodes check on each other, and n${member} was not heard from. ` +
+        object: `n${member}`,
+      })),
+      onEvent([suspects, quiets], { key: 'suspected', role: 'response', row: 'signal' }, ({ member, observer }) => ({
+        title: `Node n${member} came under suspicion.`,
+        text:
+          `Nodes check on each other, and n${member} was not heard from. ` +
           `So n${observer} **suspects** it, but gives it time to prove that it is alive.`,
-        `n${member}`,
-      ]),
+        object: `n${member}`,
+      })),
       onState(
         { role: 'harm' },
         (run) =>
           countMissing(run) > 0 &&
           hasStopped(run) &&
-          run.since(rumor.tires) > 0 && [
-            'A rumor died out early.',
-            'Nodes repeat a rumor only for a while. ' +
+          run.since(rumor.tires) > 0 && {
+            title: 'A rumor died out early.',
+            text:
+              'Nodes repeat a rumor only for a while. ' +
               `All have stopped, so this one **missed ${formatCount(countMissing(run), 'nodes')}**.`,
-          ],
+          },
       ),
       onEvent(
         [rumor.begins],
         { role: 'harm' },
         (_, { world }) =>
-          world.isOvertaking && [
-            'A new rumor overtook the last.',
-            'A new rumor began and **replaced** the previous one, which had not reached every node yet.',
-          ],
+          world.isOvertaking && {
+            title: 'A new rumor overtook the last.',
+            text: 'A new rumor began and **replaced** the previous one, which had not reached every node yet.',
+          },
       ),
-      onEvent([members.refutes], { after: 'suspected', role: 'response', row: 'signal' }, ({ member }) => [
-        'A suspected node spoke up.',
-        `Node n${member} announced that it is alive. That **refutes** the suspicion, so it stays a member of the cluster.`,
-        `n${member}`,
-      ]),
+      onEvent([members.refutes], { after: 'suspected', role: 'response', row: 'signal' }, ({ member }) => ({
+        title: 'A suspected node spoke up.',
+        text: `Node n${member} announced that it is alive. That **refutes** the suspicion, if the news arrives in time.`,
+        object: `n${member}`,
+      })),
       onEvent(
         [rumor.hears],
         { after: 'lost', role: 'response' },
         (_, run) =>
           countMissing(run) === 0 &&
-          isLostBy(run, 'loss') && [
-            'A rumor got through anyway.',
-            'The rumor **reached every running node** despite the losses. ' +
+          isLostBy(run, 'loss') && {
+            title: 'A rumor got through anyway.',
+            text:
+              'The rumor **reached every running node** despite the losses. ' +
               'Many nodes pass it on, so another message makes up for a lost one.',
-          ],
+          },
       ),
       onEvent(
         [merge.updates],
         { after: 'declared', role: 'response', row: 'signal', isDetail: true },
         ({ member, state }) =>
-          memberStates[state] === 'dead' && [
-            'The verdict spread.',
-            `A peer’s report that n${member} is dead **updates** another node’s list of members. ` +
+          memberStates[state] === 'dead' && {
+            title: 'The verdict spread.',
+            text:
+              `A peer’s report that n${member} is dead **updates** another node’s list of members. ` +
               'The verdict spreads separately from the rumors in the picture.',
-            `n${member}`,
-          ],
+            object: `n${member}`,
+          },
       ),
       onEvent(
         [merge.updates],
         { role: 'response', row: 'signal', isDetail: true },
         ({ member, state, version }, run) =>
           memberStates[state] === 'alive' &&
-          run.follows('declared') && [
-            'The newer entry won.',
-            `A peer reports n${member} as alive, at version ${version}. ` +
+          run.follows('declared') && {
+            title: 'The newer entry won.',
+            text:
+              `A peer reports n${member} as alive, at version ${version}. ` +
               'When nodes merge their lists of members, the **higher version wins**.',
-            `n${member}`,
-          ],
+            object: `n${member}`,
+          },
       ),
     ],
     outcomes,

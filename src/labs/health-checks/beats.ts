@@ -1,5 +1,12 @@
 import { formatCount, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import { dependencyNames } from './captions/causes.ts'
 import { describeDependency, type HealthCondition, hanging } from './captions/index.ts'
 import { countAvailable } from './captions/status.ts'
@@ -23,7 +30,7 @@ const conditions = {
   crashed: 'it had crashed',
   starting: 'it was still starting',
   overloaded: 'it was overloaded',
-  lost: 'the network dropped them',
+  lost: 'the network dropped the probe',
   flaky: 'a check was flaky',
 } as const
 
@@ -34,34 +41,39 @@ function because(failure: Failure | undefined): string {
     : ` because ${conditions[failure.reason]}`
 }
 
+/** Whether a reason applies only to probes. A request fails through it only if the pod was restarted for it. */
+const isOfProbe = (failure: Failure | undefined): boolean => failure?.reason === 'lost' || failure?.reason === 'flaky'
+
 const countFailed = ({ totals }: Run['world']): number => totals.dependency + totals.refused + totals.replica
 
 /** A pod's own fault and that of a dependency are different stories, so each is a beat of its own. */
 const onRemoval = (isDependency: boolean) =>
   onEvent([flow.takesOut], { role: 'response', row: 'signal' }, ({ replica }, run) => {
     const failure = run.world.replicas[replica]!.failures[routingProbe(run)]
-    const probes = run.params.rotationBy === 'active' ? 'health checks' : 'health tests (readiness probes)'
+    const probes = run.params.rotationBy === 'active' ? 'health check' : 'readiness probe'
     return (
-      (failure !== undefined && 'dependency' in failure) === isDependency && [
-        'A pod was taken out of rotation.',
-        `Pod ${hostName(replica)} failed its ${probes}${because(failure)}. ` +
+      (failure !== undefined && 'dependency' in failure) === isDependency && {
+        title: 'A pod was taken out of rotation.',
+        text:
+          `Pod ${hostName(replica)} failed its ${probes}${because(failure)}. ` +
           `It is **out of rotation**${run.params.panicThreshold > 0 ? '' : ', and gets no requests'}.`,
-        hostName(replica),
-      ]
+        object: hostName(replica),
+      }
     )
   })
 
 const onRestart = (isDependency: boolean) =>
   onEvent([flow.kills], { role: 'response' }, ({ replica }, { world }) => {
     const { restartCause: cause, wasKilledByLiveness } = world.replicas[replica]!
-    const probes = wasKilledByLiveness ? 'liveness probes' : 'startup probes'
+    const probes = wasKilledByLiveness ? 'liveness probe' : 'startup probe'
     return (
-      (cause !== undefined && 'dependency' in cause) === isDependency && [
-        isDependency ? 'A dependency’s fault got a pod restarted.' : 'Kubernetes is restarting a pod.',
-        `Pod ${hostName(replica)} kept failing its ${probes}${because(cause)}` +
+      (cause !== undefined && 'dependency' in cause) === isDependency && {
+        title: isDependency ? 'A dependency’s fault got a pod restarted.' : 'Kubernetes is restarting a pod.',
+        text:
+          `Pod ${hostName(replica)} failed its ${probes}${because(cause)}` +
           '. Kubernetes takes it for dead, and **kills it** for a restart.',
-        hostName(replica),
-      ]
+        object: hostName(replica),
+      }
     )
   })
 
@@ -69,13 +81,13 @@ const onRestart = (isDependency: boolean) =>
 function conclude(run: Run, title: string): Wording {
   const { available, pods } = countAvailable(run.world)
   const failed = countFailed(run.world) - countFailed(run.before)
-  const losses = failed > 0 ? `${formatCount(failed, 'requests')} failed along the way.` : 'No request has failed.'
+  const losses = describeTotal(run, failed, 'requests', 'failed')
   const lead =
     describeDependency(run)?.text ?? (run.shows(hanging) ? 'Pods keep hanging, which restarts cannot cure.' : title)
-  return [
-    lead,
-    `${lead} **${available} of ${formatCount(pods, 'pods')}** ${pluralize(available, 'is', 'are')} in rotation. ${losses}`,
-  ]
+  return {
+    title: lead,
+    text: `${lead} **${available} of ${formatCount(pods, 'pods')}** ${pluralize(available, 'is', 'are')} in rotation. ${losses}`,
+  }
 }
 
 const outcomes: Outcomes<typeof params, HealthWorld, HealthCondition> = {
@@ -97,54 +109,72 @@ const outcomes: Outcomes<typeof params, HealthWorld, HealthCondition> = {
 
 export const beats: LabBeats<typeof params, HealthWorld> = {
   buttons: {
-    hang: [
-      'made a pod hang',
-      'a pod hung',
-      'A pod is one copy of a service. This one still runs, but responds to nothing.',
-      'pods',
-    ],
-    dbDown: [
-      'took the database down',
-      'the database went down',
-      'The pods, the running copies of each service, all share it.',
-      'dependencies',
-    ],
-    heal: [
-      'cleared the faults',
-      'the faults were cleared',
-      'The database works, and no running pod is hung.',
-      'dependencies',
-    ],
-    kill: ['crashed a pod', 'a pod crashed', 'A pod is one running copy of a service.', 'pods'],
-    slowDb: [
-      'slowed the database',
-      'the database slowed down',
-      'The pods, the running copies of each service, all wait for it.',
-      'dependencies',
-    ],
+    hang: {
+      done: 'made a pod hang',
+      happened: 'a pod hung',
+      meaning: 'A pod is one copy of a service. This one still runs, but responds to nothing.',
+      object: 'pods',
+    },
+    dbDown: {
+      done: 'took the database down',
+      happened: 'the database went down',
+      meaning: 'The pods, the running copies of each service, all share it.',
+      object: 'dependencies',
+    },
+    heal: {
+      done: 'cleared the faults',
+      happened: 'the faults were cleared',
+      meaning: 'The database works, and no running pod is hung.',
+      object: 'dependencies',
+    },
+    kill: {
+      done: 'crashed a pod',
+      happened: 'a pod crashed',
+      meaning: 'A pod is one running copy of a service.',
+      object: 'pods',
+    },
+    slowDb: {
+      done: 'slowed the database',
+      happened: 'the database slowed down',
+      meaning: 'The pods, the running copies of each service, all wait for it.',
+      object: 'dependencies',
+    },
   },
   targets: {
-    hang: [
-      'replica',
-      (replica) => [`made pod ${hostName(replica)} hang`, `pod ${hostName(replica)} hung`, hostName(replica)],
-    ],
-    kill: [
-      'replica',
-      (replica) => [`crashed pod ${hostName(replica)}`, `pod ${hostName(replica)} crashed`, hostName(replica)],
-    ],
+    hang: {
+      argument: 'replica',
+      tell: (replica) => ({
+        done: `made pod ${hostName(replica)} hang`,
+        happened: `pod ${hostName(replica)} hung`,
+        object: hostName(replica),
+      }),
+    },
+    kill: {
+      argument: 'replica',
+      tell: (replica) => ({
+        done: `crashed pod ${hostName(replica)}`,
+        happened: `pod ${hostName(replica)} crashed`,
+        object: hostName(replica),
+      }),
+    },
   },
   settings: {
-    arrivalRate: ['The pods, the running copies of each service, normally share that load.', 'users'],
-    hungShare: ['A pod is one copy of a service. A hung one responds to nothing.', 'pods'],
-    readyFall: ['After that many failed readiness probes, a pod loses its traffic.', 'pods'],
-    liveFall: ['After that many failed liveness probes, a pod is restarted.', 'pods'],
+    arrivalRate: {
+      meaning: 'The pods, the running copies of each service, normally share that load.',
+      object: 'users',
+    },
+    hungShare: { meaning: 'A pod is one copy of a service. A hung one responds to nothing.', object: 'pods' },
+    readyFall: { meaning: 'After that many failed readiness probes, a pod loses its traffic.', object: 'pods' },
+    liveFall: { meaning: 'After that many failed liveness probes, a pod is restarted.', object: 'pods' },
   },
   mechanism: {
     object: 'pods',
-    purpose: () => [
-      'Probes test the pods.',
-      'A **probe** is a regular test of a pod’s health. A pod loses its traffic, or is restarted, only after enough probes fail.',
-    ],
+    purpose: () => ({
+      title: 'Probes test the pods.',
+      text:
+        'A **probe** is a regular test of a pod’s health. ' +
+        'A pod loses its traffic, or is restarted, only after enough probes fail.',
+    }),
     rules: [
       onRestart(true),
       onRemoval(false),
@@ -154,49 +184,53 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
         const service = serviceNames.find((_, index) => world.rotations[index]?.size === 0)
         return (
           service !== undefined &&
-          world.totals.refused > before.totals.refused && [
-            'A service has no pod left.',
-            `The ${service} service has **no pod left** in rotation, so every request to it is rejected.`,
-          ]
+          world.totals.refused > before.totals.refused && {
+            title: 'A service has no pod left.',
+            text: `The ${service} service has **no pod left** in rotation, so every request to it is rejected.`,
+          }
         )
       }),
-      onEvent([flow.ejects], { role: 'response' }, ({ errors, replica }) => [
-        'The load balancer ejected a pod.',
-        `Pod ${hostName(replica)} failed ${formatCount(errors, 'requests')} in a row, ` +
+      onEvent([flow.ejects], { role: 'response' }, ({ errors, replica }) => ({
+        title: 'The load balancer ejected a pod.',
+        text:
+          `Pod ${hostName(replica)} failed ${formatCount(errors, 'requests')} in a row, ` +
           'so the load balancer **ejected** it: it avoids that pod for a while.',
-        hostName(replica),
-      ]),
-      onEvent([flow.panics], { role: 'response', object: 'balancer' }, () => [
-        'The load balancer panicked.',
-        'Too few pods look healthy, so the load balancer enters **panic mode**: ' +
+        object: hostName(replica),
+      })),
+      onEvent([flow.panics], { role: 'response', object: 'balancer' }, () => ({
+        title: 'The load balancer panicked.',
+        text:
+          'Too few pods look healthy, so the load balancer enters **panic mode**: ' +
           'it ignores the checks and sends requests to all of them.',
-      ]),
+      })),
       onState({ role: 'harm', object: 'failed' }, (run) => {
         const { world } = run
         const pod = world.replicas[world.failedHost]
         return (
           pod &&
-          countFailed(world) > countFailed(run.before) && [
-            'A request failed.',
-            `A request to pod ${hostName(pod.host)} **failed**${because(pod.requestFailure)}. ` +
+          countFailed(world) > countFailed(run.before) && {
+            title: 'A request failed.',
+            text:
+              `A request to pod ${hostName(pod.host)} **failed**` +
+              `${isOfProbe(pod.requestFailure) ? '' : because(pod.requestFailure)}. ` +
               (isAvailable(world, pod.host)
                 ? run.params.rotationBy === 'readiness' && run.params.readyReads === 'none'
                   ? 'With no readiness probe, that pod keeps getting traffic.'
                   : 'That pod still gets traffic.'
                 : 'The request was sent while that pod still got traffic.'),
-          ]
+          }
         )
       }),
-      onEvent([flow.letsIn], { role: 'recovery' }, ({ replica }) => [
-        'A pod came back.',
-        `Pod ${hostName(replica)} passes its probes, so it is **back in rotation** and gets requests again.`,
-        hostName(replica),
-      ]),
-      onEvent([container.starts], { role: 'response', isDetail: true }, ({ container: host }) => [
-        'The pod restarted.',
-        `Pod ${hostName(host)} has **restarted** with a fresh process, which needs time before it can serve.`,
-        hostName(host),
-      ]),
+      onEvent([flow.letsIn], { role: 'recovery' }, ({ replica }) => ({
+        title: 'A pod came back.',
+        text: `Pod ${hostName(replica)} passes its probes, so it is **back in rotation** and gets requests again.`,
+        object: hostName(replica),
+      })),
+      onEvent([container.starts], { role: 'response', isDetail: true }, ({ container: host }) => ({
+        title: 'The pod restarted.',
+        text: `Pod ${hostName(host)} has **restarted** with a fresh process, which needs time before it can serve.`,
+        object: hostName(host),
+      })),
     ],
     outcomes,
   },

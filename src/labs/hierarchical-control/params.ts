@@ -71,13 +71,6 @@ export const params = defineParams({
       used: ['Usage', 'Admitted requests only.'],
     }),
     extra: ratioParam(0, 'Headroom', 'Extra quota that a cell requests on top of its measured rate.', { step: 0.01 }),
-  }),
-  ...group('faults', {
-    loss: ratioParam(
-      0,
-      'Message loss',
-      'Percentage of reports and centralized limit checks that never reach the parent.',
-    ),
     alone: choice(
       'goOn',
       'Lease expiry fallback',
@@ -88,6 +81,13 @@ export const params = defineParams({
         goOn: ['Keep last quota', 'Continues to use the expired quota.'],
       },
       { as: 'menu' },
+    ),
+  }),
+  ...group('faults', {
+    loss: ratioParam(
+      0,
+      'Message loss',
+      'Percentage of reports and centralized limit checks that never reach the parent.',
     ),
   }),
 })

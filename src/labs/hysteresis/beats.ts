@@ -22,21 +22,22 @@ const onSwitch = (turnsOn: boolean, isRight: boolean) =>
       const isNeeded = isSparePoolNeeded(run.params)
       const [state, side] = turnsOn ? ['on', 'above the upper'] : ['off', 'below the lower']
       return (
-        (isNeeded === turnsOn) === isRight && [
-          `The spare pool turned ${state}${isRight ? '' : ' by mistake'}.`,
-          `A ${isRight ? '' : 'misleading '}reading of ` +
+        (isNeeded === turnsOn) === isRight && {
+          title: `The spare pool turned ${state}${isRight ? '' : ' by mistake'}.`,
+          text:
+            `A ${isRight ? '' : 'misleading '}reading of ` +
             `${percent(utilization)} was ${percent(utilization) === percent(limit) ? 'just ' : ''}` +
             `${side} threshold of ${percent(limit)}, ` +
             `so the spare pool **turned ${state}**. ` +
             `${isRight ? 'It' : 'But it'} is ${isNeeded ? '' : 'not '}needed.`,
-        ]
+        }
       )
     },
   )
 
-function compareChanges({ before, world }: Run): string {
+function compareChanges({ before, period, world }: Run): string {
   const count = (key: 'own' | 'single'): number => world[key].switch.changeCount - before[key].switch.changeCount
-  return `The switch made ${formatCount(count('own'), 'changes')}, and one without hysteresis made ${count('single')}.`
+  return `It has switched ${formatCount(count('own'), 'times')} ${period}, against ${count('single')} without hysteresis.`
 }
 
 /** Says what keeps the pool in the wrong state. */
@@ -49,52 +50,54 @@ function explainDelay(run: Run): string {
 }
 
 const outcomes: Outcomes<typeof params, SwitchingWorld, SwitchingCondition> = {
-  flapping: (_, run) => [
-    'The pool has been flapping.',
-    `The spare pool has been **flapping** on and off. ${compareChanges(run)}`,
-  ],
+  flapping: (_, run) => ({
+    title: 'The pool has been flapping.',
+    text: `The spare pool has been **flapping** on and off. ${compareChanges(run)}`,
+  }),
   pool(figures, run) {
     const state = figures.isOn ? 'on' : 'off'
     const isRight = figures.isOn === figures.isNeeded
     const verdict = isRight ? 'as it should be' : `although it is ${figures.isOn ? 'not ' : ''}needed`
     const detail = isRight ? compareChanges(run) : explainDelay(run)
-    return [`The spare pool is ${state}.`, `The spare pool is **${state}**, ${verdict}. ${detail}`]
+    return { title: `The spare pool is ${state}.`, text: `The spare pool is **${state}**, ${verdict}. ${detail}` }
   },
 }
 
 export const beats: LabBeats<typeof params, SwitchingWorld> = {
   buttons: {
-    wild: [
-      'injected an outlier',
-      'an outlier was injected',
-      'The next reading of the load is far too high, although the real load is unchanged.',
-      'readings',
-    ],
+    wild: {
+      done: 'injected an outlier',
+      happened: 'an outlier was injected',
+      meaning: 'The next reading of the load is far too high, although the real load is unchanged.',
+      object: 'readings',
+    },
   },
   settings: {
-    level: ['A switch should turn on spare servers whenever that is high.', 'readings'],
-    noise: ['Readings of the load scatter by that much, and a switch acts on them.', 'readings'],
-    band: ['The on and off thresholds each lie that far from the center.', 'thresholds'],
-    inARow: ['That many readings in a row must agree before the switch acts.', 'readings'],
-    hold: ['The switch waits at least that long between two changes.', 'pool'],
+    level: { meaning: 'A switch should turn on spare servers whenever that is high.', object: 'readings' },
+    noise: { meaning: 'Readings of the load scatter by that much, and a switch acts on them.', object: 'readings' },
+    band: { meaning: 'The on and off thresholds each lie that far from the center.', object: 'thresholds' },
+    inARow: { meaning: 'That many readings in a row must agree before the switch acts.', object: 'readings' },
+    hold: { meaning: 'The switch waits at least that long between two changes.', object: 'pool' },
   },
   mechanism: {
     object: 'pool',
     purpose(run) {
       const { high, low } = userSwitchRules(run.params)
-      return [
-        'The switch watches the readings.',
-        `The switch turns a spare pool on above ${percent(high)} and off below ${percent(low)}. ` +
+      return {
+        title: 'The switch watches the readings.',
+        text:
+          `The switch turns a spare pool on above ${percent(high)} and off below ${percent(low)}. ` +
           'A gap between those thresholds is called **hysteresis**.',
-        'thresholds',
-      ]
+        object: 'thresholds',
+      }
     },
     rules: [
-      onCaption(flapping, { role: 'harm', row: 'response' }, ({ recentChanges }) => [
-        'The pool flapped.',
-        'Readings keep crossing both thresholds, ' +
+      onCaption(flapping, { role: 'harm', row: 'response' }, ({ recentChanges }) => ({
+        title: 'The pool flapped.',
+        text:
+          'Readings keep crossing both thresholds, ' +
           `so the spare pool has switched ${recentChanges} times in quick succession. This is called **flapping**.`,
-      ]),
+      })),
       onSwitch(true, false),
       onSwitch(false, false),
       onSwitch(true, true),
@@ -102,13 +105,14 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
       onEvent(
         [own.asksOn, own.asksOff],
         { role: 'response', object: 'readings', row: 'signal' },
-        (_, { params: { hold, inARow }, world }) => [
-          'The switch waited.',
-          'A reading crossed the threshold, but the switch **waits** for ' +
+        (_, { params: { hold, inARow }, world }) => ({
+          title: 'The switch waited.',
+          text:
+            'A reading crossed the threshold, but the switch **waits** for ' +
             (world.result === 'cooldown'
               ? `its cooldown of ${formatDuration(hold)} to end.`
               : `${inARow} such readings in a row.`),
-        ],
+        }),
       ),
       onEvent(
         [single.rises, single.falls],
@@ -118,11 +122,12 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
           return (
             low < read &&
             read < high &&
-            run.world.single.switch.on !== isOn(run) && [
-              'The switch held its state.',
-              `A reading of ${percent(read)} lies between the thresholds for turning spare servers on and off, ` +
+            run.world.single.switch.on !== isOn(run) && {
+              title: 'The switch held its state.',
+              text:
+                `A reading of ${percent(read)} lies between the thresholds for turning spare servers on and off, ` +
                 'so nothing changes. Having two thresholds is called **hysteresis**.',
-            ]
+            }
           )
         },
       ),

@@ -1,5 +1,11 @@
-import { formatCount, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import type { Numbers } from '../../contract/run-state.ts'
 import { CONTROL_PERIOD } from '../../kits/control/loop.ts'
 import { hasRepeated, instances, jittering, type LoopCondition, swinging } from './captions.ts'
@@ -19,90 +25,106 @@ const neededBy = (run: Run): number => requiredInstances(run.params, run.now)
 /** While newer data is hidden from the user, no beat may reveal it. */
 const unlessBlind = (run: Run, wording: Wording): Wording | false => !run.params.blind && wording
 
-/** Whether the controller has repeated a correction, and still acts on old metrics. */
-const isLate = (run: Run): boolean => hasRepeated(run) && run.world.acted.age > 0
+/** Whether the controller has repeated a correction, and still acts on old metrics without compensating for them. */
+const isLate = (run: Run): boolean => hasRepeated(run) && run.world.acted.age > 0 && run.params.cure !== 'remembers'
 
 const tellRepeat = (run: Run): string =>
   `Old metrics hid its corrections, so the controller ${run.world.ready < neededBy(run) ? 'removed' : 'added'} too many. `
 
-function describeLosses({ before, world }: Run): string {
-  const rejected = Math.round(world.refused - before.refused)
-  if (rejected === 0) return 'No request was rejected.'
-  return `${formatCount(rejected, 'requests')} ${pluralize(rejected, 'was', 'were')} rejected along the way.`
-}
+const describeLosses = (run: Run): string =>
+  describeTotal(run, Math.round(run.world.refused - run.before.refused), 'requests', 'been rejected')
 
 const tellRange =
   (verb: string) =>
-  ({ highest, lowest }: Numbers<'lowest' | 'highest'>, run: Run): Wording => [
-    'The count is not steady.',
-    `The count is **not steady**: lately it has ${verb} between ` +
+  ({ highest, lowest }: Numbers<'lowest' | 'highest'>, run: Run): Wording => ({
+    title: 'The count is not steady.',
+    text:
+      `The count is **not steady**: lately it has ${verb} between ` +
       `${Math.round(lowest)} and ${instances(highest)}. ${describeLosses(run)}`,
-  ]
+  })
 
 const outcomes: Outcomes<typeof params, LoopWorld, LoopCondition> = {
-  observed: () => [
-    'The result is hidden.',
-    'The newest data is **hidden**, so only the delayed metrics show how things stand.',
-    'observed',
-  ],
-  settled: ({ needed }, run) => [
-    'The count is on target.',
-    `The count is **on target**, at about the ${instances(needed)} that the load needs. ` +
+  observed: () => ({
+    title: 'The result is hidden.',
+    text: 'The newest data is **hidden**, so only the delayed metrics show how things stand.',
+    object: 'observed',
+  }),
+  settled: ({ needed }, run) => ({
+    title: 'The count is on target.',
+    text:
+      `The count is **on target**, at about the ${instances(needed)} that the load needs. ` +
       (run.before.state === 'enough' && run.since(balance.lacks, balance.exceeds) === 0
-        ? 'It has stayed there throughout.'
+        ? `It has stayed there ${run.period}.`
         : describeLosses(run)),
-  ],
+  }),
   swinging: tellRange('swung'),
   jittering: tellRange('varied'),
-  adjusting: ({ needed, ready }, run) => [
-    `The service has ${instances(ready)}.`,
-    `The service has **${instances(ready)}**, and the load needs ${Math.round(needed)}. ` +
-      `${isLate(run) ? 'Old metrics keep causing repeated corrections. ' : ''}${describeLosses(run)}`,
-  ],
+  adjusting: ({ needed, ready }, run) => ({
+    title: `The service has ${instances(ready)}.`,
+    text:
+      `The service has **${instances(ready)}**, and the load needs ${Math.round(needed)}. ` +
+      `${isLate(run) ? 'Old metrics cause repeated corrections. ' : ''}${describeLosses(run)}`,
+  }),
 }
 
 export const beats: LabBeats<typeof params, LoopWorld> = {
   buttons: {
-    more: [
-      'set the load to 1,200/s',
-      'the load changed to 1,200/s',
-      'A controller must match the number of servers, called instances, to that load.',
-      'needed',
-    ],
-    less: [
-      'set the load to 800/s',
-      'the load changed to 800/s',
-      'A controller must match the number of servers, called instances, to that load.',
-      'needed',
-    ],
-    usual: ['reset the load', 'the load was reset', 'It is 1,000 requests per second again.', 'needed'],
+    more: {
+      done: 'set the load to 1,200/s',
+      happened: 'the load changed to 1,200/s',
+      meaning: 'A controller must match the number of servers, called instances, to that load.',
+      object: 'needed',
+    },
+    less: {
+      done: 'set the load to 800/s',
+      happened: 'the load changed to 800/s',
+      meaning: 'A controller must match the number of servers, called instances, to that load.',
+      object: 'needed',
+    },
+    usual: {
+      done: 'reset the load',
+      happened: 'the load was reset',
+      meaning: 'It is 1,000 requests per second again.',
+      object: 'needed',
+    },
   },
   settings: {
-    load: ['A controller must match the number of servers, called instances, to that load.', 'needed'],
-    delay: ['The controller, which adds and removes instances, sees measurements that old.', 'observed'],
-    gain: ['The controller corrects that share of the gap at each step.', 'correction'],
+    load: {
+      meaning: 'A controller must match the number of servers, called instances, to that load.',
+      object: 'needed',
+    },
+    delay: {
+      meaning: 'The controller, which adds and removes instances, sees measurements that old.',
+      object: 'observed',
+    },
+    gain: { meaning: 'The controller corrects that share of the gap at each step.', object: 'correction' },
   },
   mechanism: {
     object: 'actual',
     purpose: ({ params: { rule } }) =>
       rule === 'hand'
-        ? ['Scaling is manual.', 'No controller acts, because scaling is **manual**. The count changes only by hand.']
-        : [
-            'The controller watches the gap.',
-            'The **controller** compares the instances that it sees with those that the load needs, ' +
+        ? {
+            title: 'Scaling is manual.',
+            text: 'No controller acts, because scaling is **manual**. The count changes only by hand.',
+          }
+        : {
+            title: 'The controller watches the gap.',
+            text:
+              'The **controller** compares the instances that it sees with those that the load needs, ' +
               'and adds or removes some to close the gap.',
-          ],
+          },
     rules: [
       onState({ role: 'harm', row: 'signal' }, (run) => {
         // A slow swing shows only once in the caption's period, so its size has to decide.
         const { highest = 0, lowest = 0, needed = 0 } = run.shows(swinging) ?? run.shows(jittering) ?? {}
         return (
           Math.min(highest - needed, needed - lowest) > MIN_SWING &&
-          isLate(run) && [
-            'The count oscillated.',
-            'Each late correction goes too far and causes the next. ' +
+          isLate(run) && {
+            title: 'The count oscillated.',
+            text:
+              'Each late correction goes too far and causes the next. ' +
               'The count **oscillates**: too few instances reject requests, and too many sit idle.',
-          ]
+          }
         )
       }),
       onEvent(
@@ -111,28 +133,30 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
         (_, run) =>
           // A target that moves past the count is no overshoot.
           run.now - run.world.changedAt > CONTROL_PERIOD &&
-          unlessBlind(run, [
-            'The count went past its target.',
-            `${isLate(run) ? tellRepeat(run) : ''}The ` +
+          unlessBlind(run, {
+            title: 'The count went past its target.',
+            text:
+              `${isLate(run) ? tellRepeat(run) : ''}The ` +
               'count is now **past the target**: ' +
               `${instances(run.world.ready)}, with ${Math.round(neededBy(run))} needed.`,
-          ]),
+          }),
       ),
       onEvent([loop.lacks, loop.exceeds], { role: 'response', object: 'correction' }, (_, run) => {
         const { error, order, rule } = run.world.acted
         return (
           rule !== 'hand' &&
           Math.abs(order) >= 1 &&
-          Math.abs(error) >= 1 && [
-            `The controller ${order > 0 ? 'added' : 'removed'} instances.`,
-            `The controller saw ${instances(Math.abs(error))} too ${error > 0 ? 'few' : 'many'}, ` +
+          Math.abs(error) >= 1 && {
+            title: `The controller ${order > 0 ? 'added' : 'removed'} instances.`,
+            text:
+              `The controller saw ${instances(Math.abs(error))} too ${error > 0 ? 'few' : 'many'}, ` +
               `and **${order > 0 ? 'added' : 'removed'} ${Math.round(Math.abs(order))}**. ` +
               (run.params.delay > 0 && run.params.cure === 'remembers'
                 ? 'It counts the adjustments that its delayed metrics do not show yet.'
                 : run.params.delay > 0
                   ? 'Its metrics are delayed, so it will see the effect late.'
                   : 'It then measures again, and corrects what is left.'),
-          ]
+          }
         )
       }),
       onState({ role: 'harm', row: 'signal' }, (run) => {
@@ -141,10 +165,10 @@ export const beats: LabBeats<typeof params, LoopWorld> = {
           gap > 0 ? 'It **rejects** the requests that it cannot serve.' : 'The extra ones sit **idle**, and cost money.'
         return (
           Math.abs(gap) > SETTLING_TOLERANCE &&
-          unlessBlind(run, [
-            `There were too ${gap > 0 ? 'few' : 'many'} instances.`,
-            `The load needs ${instances(neededBy(run))}, but the service has ${Math.round(run.world.ready)}. ${effect}`,
-          ])
+          unlessBlind(run, {
+            title: `There were too ${gap > 0 ? 'few' : 'many'} instances.`,
+            text: `The load needs ${instances(neededBy(run))}, but the service has ${Math.round(run.world.ready)}. ${effect}`,
+          })
         )
       }),
     ],

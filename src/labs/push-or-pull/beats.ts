@@ -21,11 +21,12 @@ const lossEffects = {
   watch: 'That agent is out of date until the message is sent again.',
 } as const
 
-const conclude = (title: string, { agents, right }: Numbers<'agents' | 'right'>): Wording => [
+const conclude = (title: string, { agents, right }: Numbers<'agents' | 'right'>): Wording => ({
   title,
-  `${title} Right now, **${formatNumber(right)} of ${formatCount(agents, 'agents')}** ` +
+  text:
+    `${title} Right now, **${formatNumber(right)} of ${formatCount(agents, 'agents')}** ` +
     `${pluralize(right, 'runs', 'run')} the desired number of workers.`,
-]
+})
 
 const CUT_OFF = 'Some agents are still cut off.'
 
@@ -46,51 +47,57 @@ const outcomes: Outcomes<typeof params, FleetWorld, FleetCondition> = {
     if (fleet.isLagging) return conclude('Changes take long to reach the agents.', fleet)
     return fleet.right < fleet.agents
       ? conclude('The latest change has not reached every agent.', fleet)
-      : [
-          'Every agent is in sync.',
-          '**Every agent is in sync**: each runs the number of workers that the controller wants.',
-        ]
+      : {
+          title: 'Every agent is in sync.',
+          text: '**Every agent is in sync**: each runs the number of workers that the controller wants.',
+        }
   },
 }
 
 export const beats: LabBeats<typeof params, FleetWorld> = {
   buttons: {
-    kill: [
-      'made workers die at random',
-      'workers began dying at random',
-      'A controller tells agents how many workers to keep running. That target now stays fixed.',
-      'agents',
-    ],
-    resume: [
-      'stopped the worker failures',
-      'the worker failures ended',
-      'The desired number of workers starts changing again.',
-      'agents',
-    ],
-    away: [
-      'crashed the controller',
-      'the controller crashed',
-      'For 5 s, it cannot tell the agents how many workers to run.',
-      'controller',
-    ],
-    cut: [
-      'cut off half of the agents',
-      'half of the agents were cut off',
-      'For 12 s, they cannot learn how many workers to run.',
-      'delivery',
-    ],
+    kill: {
+      done: 'made workers die at random',
+      happened: 'workers began dying at random',
+      meaning: 'A controller tells agents how many workers to keep running. That target now stays fixed.',
+      object: 'agents',
+    },
+    resume: {
+      done: 'stopped the worker failures',
+      happened: 'the worker failures ended',
+      meaning: 'The desired number of workers starts changing again.',
+      object: 'agents',
+    },
+    away: {
+      done: 'crashed the controller',
+      happened: 'the controller crashed',
+      meaning: 'For 5 s, it cannot tell the agents how many workers to run.',
+      object: 'controller',
+    },
+    cut: {
+      done: 'cut off half of the agents',
+      happened: 'half of the agents were cut off',
+      meaning: 'For 12 s, they cannot learn how many workers to run.',
+      object: 'delivery',
+    },
   },
   settings: {
-    changes: ['The controller changes the number of workers that each agent should run that often.', 'controller'],
-    loss: ['That share of messages between the controller and its agents never arrives.', 'delivery'],
-    resyncEvery: ['A watching agent checks its own workers that often.', 'agents'],
-    spread: ['Agents add a random delay of up to that before reconnecting.', 'agents'],
+    changes: {
+      meaning: 'The controller changes the number of workers that each agent should run that often.',
+      object: 'controller',
+    },
+    loss: {
+      meaning: 'That share of messages between the controller and its agents never arrives.',
+      object: 'delivery',
+    },
+    resyncEvery: { meaning: 'A watching agent checks its own workers that often.', object: 'agents' },
+    spread: { meaning: 'Agents add a random delay of up to that before reconnecting.', object: 'agents' },
   },
   mechanism: {
     object: 'agents',
-    purpose: ({ params: { way } }) => [
-      'Agents follow the controller.',
-      {
+    purpose: ({ params: { way } }) => ({
+      title: 'Agents follow the controller.',
+      text: {
         push: 'With **push**, the controller sends each change to every agent once. Agents are behind until it arrives.',
         ack:
           'With **acknowledged push**, the controller sends each change until the agent confirms it. ' +
@@ -102,113 +109,121 @@ export const beats: LabBeats<typeof params, FleetWorld> = {
           'With a **watch**, each agent keeps a connection open, on which the controller streams every change. ' +
           'Agents are behind until it arrives.',
       }[way],
-    ],
+    }),
     rules: [
       onEvent(
         [push.workerDies],
         { key: 'behind', role: 'harm' },
         (_, run) =>
-          fleetOf(run).drifted.includes(1) && [
-            'An agent drifted.',
-            'A worker died, so its agent runs too few. This is **drift**. ' +
+          fleetOf(run).drifted.includes(1) && {
+            title: 'An agent drifted.',
+            text:
+              'A worker died, so its agent runs too few. This is **drift**. ' +
               (run.params.way === 'push' || run.params.way === 'ack'
                 ? 'Push never checks, so only a new command can correct it.'
                 : 'The desired state has not changed, so no message announces it.'),
-          ],
+          },
       ),
       onEvent(
         [watch.repairs],
         { after: 'behind', role: 'response' },
         (_, run) =>
-          run.params.way === 'watch' && [
-            'An agent caught up.',
-            run.params.lifetime > 0 || run.params.loss === 0
-              ? 'An agent compared its workers with the desired number, and corrected the difference. This is **reconciliation**.'
-              : 'The connection **sends lost messages again** until they arrive, and an agent that was behind has caught up.',
-          ],
+          run.params.way === 'watch' && {
+            title: 'An agent caught up.',
+            text:
+              run.params.lifetime > 0 || run.params.loss === 0
+                ? 'An agent compared its workers with the desired number, and corrected the difference. ' +
+                  'This is **reconciliation**.'
+                : 'The connection **sends lost messages again** until they arrive, and an agent that was behind has caught up.',
+          },
       ),
       onEvent(
         [reconcile.pollDiffers],
         { after: 'behind', role: 'response' },
         (_, run) =>
           run.params.way === 'pull' &&
-          !run.world.controllerDown && [
-            'A poll corrected an agent.',
-            'An agent **polled** the controller for the desired number of workers, and corrected the difference. ' +
+          !run.world.controllerDown && {
+            title: 'A poll corrected an agent.',
+            text:
+              'An agent **polled** the controller for the desired number of workers, and corrected the difference. ' +
               'That works whatever it had missed.',
-          ],
+          },
       ),
       onEvent(
         [ack.retries],
         { after: 'behind', role: 'response', object: 'controller' },
         (_, run) =>
-          run.params.way === 'ack' && [
-            'The controller sent a command again.',
-            'No acknowledgement came, so the controller **sends the command again**. It repeats that until the agent confirms.',
-          ],
+          run.params.way === 'ack' && {
+            title: 'The controller sent a command again.',
+            text:
+              'No acknowledgement came, so the controller **sends the command again**. ' +
+              'It repeats that until the agent confirms.',
+          },
       ),
       ...losses.map(([part], strategy) =>
         onEvent(
           [part],
           { key: 'behind', role: 'harm', object: 'delivery' },
           (_, run) =>
-            selectedStrategy(run.params) === strategy && [
-              'A message was lost.',
-              `A message between the controller and an agent **did not arrive**. ${lossEffects[run.params.way]}`,
-            ],
+            selectedStrategy(run.params) === strategy && {
+              title: 'A message was lost.',
+              text: `A message between the controller and an agent **did not arrive**. ${lossEffects[run.params.way]}`,
+            },
         ),
       ),
       onEvent(
         [watch.resumes, watch.listed],
         { after: 'broken', role: 'recovery' },
         (_, run) =>
-          run.params.way === 'watch' && [
-            'Agents reconnected.',
-            'The controller can be reached again. An agent **reconnected**, and is sent whatever it missed.',
-          ],
+          run.params.way === 'watch' && {
+            title: 'Agents reconnected.',
+            text: 'The controller can be reached again. An agent **reconnected**, and is sent whatever it missed.',
+          },
       ),
       onState(
         { after: 'behind', role: 'recovery' },
         (run) =>
           run.params.way === 'push' &&
           !run.world.controllerDown &&
-          fleetOf(run).outOfSync === 0 && [
-            'A later change put the agents right.',
-            'The desired number changed again, and **every agent now has it**. ' +
-              'With push, only such a change repairs a missed one.',
-          ],
+          fleetOf(run).outOfSync === 0 && {
+            title: 'The agents caught up.',
+            text: '**Every agent is in sync** again. With push, only a later change repairs a missed one.',
+          },
       ),
       onEvent(
         [controller.unheard],
         { key: 'behind', role: 'harm', object: 'controller' },
         (_, run) =>
-          fleetOf(run).outOfSync > 0 && [
-            'A change went undelivered.',
-            'The desired number of workers changed while the controller was down. ' +
+          fleetOf(run).outOfSync > 0 && {
+            title: 'A change went undelivered.',
+            text:
+              'The desired number of workers changed while the controller was down. ' +
               '**No agent hears of it**, so all keep their old number.',
-          ],
+          },
       ),
       onEvent(
         [watch.breaks],
         { key: 'broken', role: 'harm', object: 'delivery' },
         (_, run) =>
-          run.params.way === 'watch' && [
-            'The agents lost their connection.',
-            'The connections on which agents **watch** for changes broke. ' +
+          run.params.way === 'watch' && {
+            title: 'The agents lost their connection.',
+            text:
+              'The connections on which agents **watch** for changes broke. ' +
               'They keep their workers running, and try to reconnect after random delays.',
-          ],
+          },
       ),
       onEvent(
         [controller.returns],
         { role: 'response', object: 'controller' },
         (_, { params: { way } }) =>
-          way !== 'watch' && [
-            'The controller restarted.',
-            'The controller **restarted**. ' +
+          way !== 'watch' && {
+            title: 'The controller restarted.',
+            text:
+              'The controller **restarted**. ' +
               (way === 'pull'
                 ? 'Agents catch up at their next poll.'
                 : 'It can send commands again, but never checks what the agents run.'),
-          ],
+          },
       ),
     ],
     outcomes,

@@ -1,5 +1,12 @@
 import { formatCount, nodeLetter } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import { countReachable } from './captions/faults.ts'
 import { type ClusterCondition, rivals, saturated, stalled } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -15,15 +22,18 @@ const objectOf = (node: number): string => `node-${nodeLetter(node)}`
 const countFailed = ({ writes }: Run['world']): number => writes.refused + writes.unanswered
 
 /** Adds what the incident has cost, and points at the newest leader. */
-function tell({ before, world }: Run, title: string, text: string): Wording {
+function tell(run: Run, title: string, text: string): Wording {
+  const { before, world } = run
   const [leader] = findLeaders(world)
   const lost = world.ledger.population.lost - before.ledger.population.lost
   const failed = countFailed(world) - countFailed(before)
-  const kept =
-    failed > 0 ? `${formatCount(failed, 'writes')} failed, but nothing committed was lost.` : 'No write has failed.'
   return lost > 0
-    ? [title, `${text} The cluster lost ${formatCount(lost, 'committed writes')}.`]
-    : [title, `${text} ${kept}`, leader ? objectOf(leader.id) : 'followers']
+    ? { title, text: `${text} ${describeTotal(run, lost, 'committed writes', 'been lost')}` }
+    : {
+        title,
+        text: `${text} ${describeTotal(run, failed, 'writes', 'failed')}`,
+        object: leader ? objectOf(leader.id) : 'followers',
+      }
 }
 
 const nameLeader = (leader: string | undefined): string => (leader ? `${leader} leads for now` : 'There is no leader')
@@ -57,10 +67,10 @@ const outcomes: Outcomes<typeof params, ClusterWorld, ClusterCondition> = {
           'Two nodes think they lead.',
           `${leader} is the newest leader. ${rival} **still thinks it leads**, but cannot commit.`,
         )
-      : [
-          'Two nodes lead.',
-          `${leader} is the newest leader, but ${rival} **can still commit** too. Those committed writes can be lost.`,
-        ],
+      : {
+          title: 'Two nodes lead.',
+          text: `${leader} is the newest leader, but ${rival} **can still commit** too. Those committed writes can be lost.`,
+        },
   noQuorum: ({ copiesNeeded, leader, reached }, run) =>
     reached < copiesNeeded
       ? tellStandstill(
@@ -71,11 +81,12 @@ const outcomes: Outcomes<typeof params, ClusterWorld, ClusterCondition> = {
       : tell(run, 'The leader is isolated.', `${leader} leads, but has **lost contact** with the majority.`),
   partitioned: ({ leader }, run) =>
     tell(run, 'The network is split.', `The network is **split**. ${leader} leads, and serves only its own side.`),
-  lostWrites: ({ leader, lost }) => [
-    'Committed writes are lost.',
-    `${leader} is the only leader. The cluster **lost ${formatCount(lost, 'committed writes')}**, ` +
+  lostWrites: ({ leader, lost }) => ({
+    title: 'Committed writes are lost.',
+    text:
+      `${leader} is the only leader. In all, the cluster **lost ${formatCount(lost, 'committed writes')}**, ` +
       'because it elected a leader whose log was incomplete.',
-  ],
+  }),
   lossy: ({ leader }, run) =>
     tell(run, 'Messages are being lost.', `${nameLeader(leader)}, and the network **loses messages**.`),
   dropping: (_, run) => tell(run, 'Messages are being lost.', 'The network **loses messages**.'),
@@ -108,140 +119,158 @@ const outcomes: Outcomes<typeof params, ClusterWorld, ClusterCondition> = {
     tell(
       run,
       'The cluster has one leader.',
-      `**${leader} is the only leader**, and reaches enough nodes to commit writes.`,
+      `**${leader} is the only leader**, and can commit writes.` +
+        (run.world.ledger.population.lost > 0 ? '' : ' Nothing committed was lost.'),
     ),
 }
 
 export const beats: LabBeats<typeof params, ClusterWorld> = {
   buttons: {
-    part: [
-      'split the network',
-      'the network split',
-      'Nodes reach only their own side, and only a leader may accept writes.',
-      'partition',
-    ],
-    heal: ['healed the network', 'the network healed', 'Messages can pass between the two sides again.', 'followers'],
-    crash: [
-      'crashed a node',
-      'a node crashed',
-      'The crash is aimed at the leader, the one node that accepts writes.',
-      'followers',
-    ],
-    restart: [
-      'restarted the node',
-      'the node restarted',
-      'It still has its saved data, and returns as a follower.',
-      'followers',
-    ],
+    part: {
+      done: 'split the network',
+      happened: 'the network split',
+      meaning: 'Nodes reach only their own side, and only a leader may accept writes.',
+      object: 'partition',
+    },
+    heal: {
+      done: 'healed the network',
+      happened: 'the network healed',
+      meaning: 'Messages can pass between the two sides again.',
+      object: 'followers',
+    },
+    crash: {
+      done: 'crashed a node',
+      happened: 'a node crashed',
+      meaning: 'The crash is aimed at the leader, the one node that accepts writes.',
+      object: 'followers',
+    },
+    restart: {
+      done: 'restarted the node',
+      happened: 'the node restarted',
+      meaning: 'It still has its saved data, and returns as a follower.',
+      object: 'followers',
+    },
   },
   targets: {
-    crash: [
-      'node',
-      (node) => [
-        `crashed node ${nodeLetter(node)}`,
-        `node ${nodeLetter(node)} crashed`,
-        objectOf(node),
-        'It can neither vote nor store writes.',
-      ],
-    ],
-    restart: [
-      'node',
-      (node) => [`restarted node ${nodeLetter(node)}`, `node ${nodeLetter(node)} restarted`, objectOf(node)],
-    ],
+    crash: {
+      argument: 'node',
+      tell: (node) => ({
+        done: `crashed node ${nodeLetter(node)}`,
+        happened: `node ${nodeLetter(node)} crashed`,
+        object: objectOf(node),
+        meaning: 'It can neither vote nor store writes.',
+      }),
+    },
+    restart: {
+      argument: 'node',
+      tell: (node) => ({
+        done: `restarted node ${nodeLetter(node)}`,
+        happened: `node ${nodeLetter(node)} restarted`,
+        object: objectOf(node),
+      }),
+    },
   },
   settings: {
-    writeRate: ['One node, the leader, must copy every write to the others.', 'leader'],
-    loss: ['That share of the messages between nodes never arrives.', 'followers'],
-    votesNeeded: ['A node needs that many votes to become leader.', 'quorum'],
-    copiesNeeded: ['A write is committed once that many nodes have it.', 'quorum'],
-    electionTimeout: ['A node waits at least that long for a silent leader.', 'followers'],
+    writeRate: { meaning: 'One node, the leader, must copy every write to the others.', object: 'leader' },
+    loss: { meaning: 'That share of the messages between nodes never arrives.', object: 'followers' },
+    votesNeeded: { meaning: 'A node needs that many votes to become leader.', object: 'quorum' },
+    copiesNeeded: { meaning: 'A write is committed once that many nodes have it.', object: 'quorum' },
+    electionTimeout: { meaning: 'A node waits at least that long for a silent leader.', object: 'followers' },
   },
   mechanism: {
     object: 'logs',
-    purpose: () => [
-      'Decisions need a quorum.',
-      'Electing a leader and committing a write each need enough nodes to agree, a **quorum**. ' +
+    purpose: () => ({
+      title: 'Decisions need a quorum.',
+      text:
+        'Electing a leader and committing a write each need enough nodes to agree, a **quorum**. ' +
         'Nodes seek a new leader when theirs falls silent.',
-    ],
+    }),
     rules: [
-      onEvent([decision.loses], { role: 'harm' }, ({ node }) => [
-        'A committed write was lost.',
-        `${nodeLetter(node)} replaced its log with the leader’s, which lacked a committed write. ` +
+      onEvent([decision.loses], { role: 'harm' }, ({ node }) => ({
+        title: 'A committed write was lost.',
+        text:
+          `${nodeLetter(node)} replaced its log with the leader’s, which lacked a committed write. ` +
           'That write is **lost**, although it had counted as safe.',
-      ]),
+      })),
       onCaption(
         rivals,
         { role: 'harm', object: 'quorum', row: 'signal' },
         ({ copiesNeeded, isSafe, leader, rival }, { world }) =>
           !isSafe &&
-          countReachable(world, findLeaders(world)[0]!) >= copiesNeeded && [
-            'Both leaders could commit.',
-            `${rival} and ${leader} each reach the write quorum of ${copiesNeeded}, so **both leaders can commit**. ` +
+          countReachable(world, findLeaders(world)[0]!) >= copiesNeeded && {
+            title: 'Both leaders could commit.',
+            text:
+              `${rival} and ${leader} each reach the write quorum of ${copiesNeeded}, so **both leaders can commit**. ` +
               'Only one of their logs can survive.',
-          ],
+          },
       ),
       onEvent([roles.wins], { role: 'response' }, ({ node, votes }, run) => {
         const old = findLeaders(run.world).find(({ id }) => id !== node)
         const effect = old
           ? `${nodeLetter(old.id)} has not heard of this, and thinks it still leads.`
           : 'Writes now go through it.'
-        return [
-          `${nodeLetter(node)} was elected leader.`,
-          `${nodeLetter(node)} won ${votes} of ${run.params.nodes} votes, and is the **new leader**. ${effect}`,
-          objectOf(node),
-        ]
+        return {
+          title: `${nodeLetter(node)} was elected leader.`,
+          text: `${nodeLetter(node)} won ${votes} of ${run.params.nodes} votes, and is the **new leader**. ${effect}`,
+          object: objectOf(node),
+        }
       }),
       onState({ role: 'harm', row: 'signal' }, (run) => {
         const { copiesNeeded } = run.params
         const leader = findLeaders(run.world).find((node) => countReachable(run.world, node) < copiesNeeded)
         return (
-          leader && [
-            'The leader lost its quorum.',
-            `Leader ${nodeLetter(leader.id)} reaches only ` +
+          leader && {
+            title: 'The leader lost its quorum.',
+            text:
+              `Leader ${nodeLetter(leader.id)} reaches only ` +
               `${formatCount(countReachable(run.world, leader), 'nodes')}, itself included. ` +
               `A write needs copies on ${copiesNeeded}, a **quorum**, so it cannot commit new writes.`,
-            objectOf(leader.id),
-          ]
+            object: objectOf(leader.id),
+          }
         )
       }),
-      onCaption(saturated, { key: 'saturated', role: 'harm' }, () => [
-        'The disks fell behind.',
-        'Writes arrive **faster than a disk can store them**, so they queue. ' +
+      onCaption(saturated, { key: 'saturated', role: 'harm' }, () => ({
+        title: 'The disks fell behind.',
+        text:
+          'Writes arrive **faster than a disk can store them**, so they queue. ' +
           'A leader that waits for its disk sends no heartbeats.',
-      ]),
+      })),
       onCaption(
         stalled,
         { role: 'harm', isDetail: true },
         ({ stalled: name }, run) =>
-          !run.follows('saturated') && [
-            'A leader fell silent.',
-            `${name}’s **disk is stalled**, so it sends no heartbeats. To the others, that looks like a crash.`,
-            `node-${name}`,
-          ],
+          !run.follows('saturated') && {
+            title: 'A leader fell silent.',
+            text: `${name}’s **disk is stalled**, so it sends no heartbeats. To the others, that looks like a crash.`,
+            object: `node-${name}`,
+          },
       ),
-      onEvent([roles.outdated], { role: 'response' }, ({ node }) => [
-        'The old leader stepped down.',
-        `${nodeLetter(node)} learned that a newer election had begun since its own, ` +
+      onEvent([roles.outdated], { role: 'response' }, ({ node }) => ({
+        title: 'The old leader stepped down.',
+        text:
+          `${nodeLetter(node)} learned that a newer election had begun since its own, ` +
           'so it **stepped down** and became a follower.',
-        objectOf(node),
-      ]),
-      onEvent([roles.stepsDown], { role: 'response' }, ({ node }) => [
-        'The isolated leader stepped down.',
-        `${nodeLetter(node)} heard from too few nodes, so it **stepped down** by itself and accepts no more writes.`,
-        objectOf(node),
-      ]),
-      onEvent([roles.asks, roles.timesOut], { role: 'response' }, ({ node }) => [
-        'A node called for an election.',
-        `${nodeLetter(node)} has heard no heartbeat from a leader for too long, ` +
+        object: objectOf(node),
+      })),
+      onEvent([roles.stepsDown], { role: 'response' }, ({ node }) => ({
+        title: 'The isolated leader stepped down.',
+        text: `${nodeLetter(node)} heard from too few nodes, so it **stepped down** by itself and accepts no more writes.`,
+        object: objectOf(node),
+      })),
+      onEvent([roles.asks, roles.timesOut], { role: 'response' }, ({ node }) => ({
+        title: 'A node called for an election.',
+        text:
+          `${nodeLetter(node)} has heard no heartbeat from a leader for too long, ` +
           'so it **asks the others** to support it as the next leader.',
-        objectOf(node),
-      ]),
-      onEvent([request.unanswered, request.refused], { role: 'harm' }, (_, run) => [
-        'Requests began to fail.',
-        run.last(request.refused) === run.now
-          ? 'A client’s request was **rejected**, because its node was down or had no working leader.'
-          : 'A client’s request **timed out**: no confirmation came from a leader in time.',
-      ]),
+        object: objectOf(node),
+      })),
+      onEvent([request.unanswered, request.refused], { role: 'harm' }, (_, run) => ({
+        title: 'A request failed.',
+        text:
+          run.last(request.refused) === run.now
+            ? 'A client’s request was **rejected**, because its node was down or had no working leader.'
+            : 'A client’s request **timed out**: no confirmation came from a leader in time.',
+      })),
     ],
     outcomes,
   },

@@ -1,5 +1,12 @@
 import { formatCount, formatDuration, pluralize } from '../../base/units.ts'
-import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
+import {
+  createBeatRules,
+  describeTotal,
+  type Instant,
+  type LabBeats,
+  type Outcomes,
+  type Wording,
+} from '../../contract/beats.ts'
 import type { Numbers } from '../../contract/run-state.ts'
 import { crashed, formatQueries, type HerdCondition, outdated } from './captions/index.ts'
 import { partRegistry } from './diagrams/parts.ts'
@@ -14,32 +21,28 @@ const { onCaption, onEvent, onState } = createBeatRules<typeof params, HerdWorld
 const countFailed = ({ before, world }: Run): number => world.reads.failed - before.reads.failed
 
 function describeLosses(run: Run): string {
-  if (countFailed(run) > 0) return `${formatCount(countFailed(run), 'reads')} failed along the way.`
   const waited = run.world.reads.waited - run.before.reads.waited
   // A wait is counted only when it ends.
-  return waited > 0 && run.world.readers.used === 0
-    ? `${formatCount(waited, 'reads')} had to wait, but none failed.`
-    : 'No read failed.'
+  return countFailed(run) === 0 && waited > 0 && run.world.readers.used === 0
+    ? `${formatCount(waited, 'reads')} had to wait ${run.period}, but none failed.`
+    : describeTotal(run, countFailed(run), 'reads', 'failed')
 }
 
 /** Tells who is waiting for the database or, if nobody is, the rest of the condition. */
 function conclude(run: Run, title: string, rest: string): Wording {
   const { queries, readers } = run.world
-  if (readers.used === 0) return [title, `**No reader is waiting**${rest}. ${describeLosses(run)}`]
-  return [
-    'Readers are waiting.',
-    `**${formatCount(readers.used, 'readers')}** ${pluralize(readers.used, 'is', 'are')} ` +
+  if (readers.used === 0) return { title, text: `**No reader is waiting**${rest}. ${describeLosses(run)}` }
+  return {
+    title: 'Readers are waiting.',
+    text:
+      `**${formatCount(readers.used, 'readers')}** ${pluralize(readers.used, 'is', 'are')} ` +
       `waiting for the value, while the database runs ${formatQueries(queries.used)}. ${describeLosses(run)}`,
-    'waiting',
-  ]
+    object: 'waiting',
+  }
 }
 
 const tellLoad = ({ cores, running }: Numbers<'cores' | 'running'>, run: Run): Wording =>
-  conclude(
-    run,
-    'No reader is waiting.',
-    ` for the value, and the database is ${running > cores ? 'still' : 'not'} overloaded`,
-  )
+  conclude(run, 'No reader is waiting.', `, and the database is ${running > cores ? 'still' : 'not'} overloaded`)
 
 const outcomes: Outcomes<typeof params, HerdWorld, HerdCondition> = {
   hits: tellLoad,
@@ -52,138 +55,150 @@ const outcomes: Outcomes<typeof params, HerdWorld, HerdCondition> = {
       ` now, but ${formatCount(copies, 'readers')} ran the same query at once`,
     ),
   refill: (_, run) => conclude(run, 'The key has no fresh value.', ', but the key has no fresh value'),
-  noRefresher: (_, run) => [
-    'Nobody refreshes the key.',
-    `**No reader refreshes** the key, so readers keep waiting. ${describeLosses(run)}`,
-    'waiting',
-  ],
-  crashed: (_, run) => [
-    'An abandoned lock is still held.',
-    `The refresh ended without a value, and **its lock is still held**. ${describeLosses(run)}`,
-    'lock',
-  ],
-  down: (_, run) => [
-    'The database is still down.',
-    `The database is still **down**, so the cache cannot be refilled. ${describeLosses(run)}`,
-    'database',
-  ],
-  outdated: () => ['The cache is out of date.', 'Readers still get an **outdated value** from the cache.'],
+  noRefresher: (_, run) => ({
+    title: 'Nobody refreshes the key.',
+    text: `**No reader refreshes** the key, so readers keep waiting. ${describeLosses(run)}`,
+    object: 'waiting',
+  }),
+  crashed: (_, run) => ({
+    title: 'An abandoned lock is still held.',
+    text: `The refresh ended without a value, and **its lock is still held**. ${describeLosses(run)}`,
+    object: 'lock',
+  }),
+  down: (_, run) => ({
+    title: 'The database is still down.',
+    text: `The database is still **down**, so the cache cannot be refilled. ${describeLosses(run)}`,
+    object: 'database',
+  }),
+  outdated: () => ({
+    title: 'The cache is out of date.',
+    text: 'Readers still get an **outdated value** from the cache.',
+  }),
 }
 
 export const beats: LabBeats<typeof params, HerdWorld> = {
   buttons: {
-    stampede: [
-      'started a stampede',
-      'a stampede began',
-      'The cached value expires just as every client asks for it.',
-      'clients',
-    ],
-    expire: [
-      'expired the cached value',
-      'the cached value was expired',
-      'A fresh one must come from the database.',
-      'cache',
-    ],
-    crowd: [
-      'sent a flash crowd',
-      'a flash crowd arrived',
-      'Every client makes one extra read from the cache.',
-      'clients',
-    ],
-    kill: [
-      'crashed a refreshing reader',
-      'a refreshing reader crashed',
-      'Its query will never fill the cache.',
-      'database',
-    ],
+    stampede: {
+      done: 'started a stampede',
+      happened: 'a stampede began',
+      meaning: 'The cached value expires just as every client asks for it.',
+      object: 'clients',
+    },
+    expire: {
+      done: 'expired the cached value',
+      happened: 'the cached value was expired',
+      meaning: 'A fresh one must come from the database.',
+      object: 'cache',
+    },
+    crowd: {
+      done: 'sent a flash crowd',
+      happened: 'a flash crowd arrived',
+      meaning: 'Every client makes one extra read from the cache.',
+      object: 'clients',
+    },
+    kill: {
+      done: 'crashed a refreshing reader',
+      happened: 'a refreshing reader crashed',
+      meaning: 'Its query will never fill the cache.',
+      object: 'database',
+    },
   },
   settings: {
-    clients: ['They all read from a cache, which saves them from querying the database.', 'clients'],
-    recomputeTime: ['The database needs that long to compute a fresh value for the cache.', 'database'],
-    ttl: ['A cached value expires after that long.', 'cache'],
+    clients: { meaning: 'They all read from a cache, which saves them from querying the database.', object: 'clients' },
+    recomputeTime: {
+      meaning: 'The database needs that long to compute a fresh value for the cache.',
+      object: 'database',
+    },
+    ttl: { meaning: 'A cached value expires after that long.', object: 'cache' },
   },
   mechanism: {
     object: 'cache',
-    purpose: () => [
-      'The cache shields the database.',
-      'A **cache** keeps a copy of a value, so readers need the database only when that copy must be renewed.',
-    ],
+    purpose: () => ({
+      title: 'The cache shields the database.',
+      text: 'A **cache** keeps a copy of a value, so readers need the database only when that copy must be renewed.',
+    }),
     rules: [
       onState(
         { role: 'harm', object: 'clients' },
         (run) =>
-          countFailed(run) > 0 && [
-            'Reads began to fail.',
-            'A read **failed**, because it got no value in time from either the cache or the database.',
-          ],
+          countFailed(run) > 0 && {
+            title: 'A read failed.',
+            text: 'A read **failed**, because it got no value in time from either the cache or the database.',
+          },
       ),
       onState(
         { role: 'harm', object: 'database', row: 'response' },
         (run) =>
-          run.world.queries.used > run.params.cores && [
-            'The database was overloaded.',
-            'Many readers are refreshing the cache at once, a **thundering herd**. ' +
+          run.world.queries.used > run.params.cores && {
+            title: 'The database was overloaded.',
+            text:
+              'Many readers are refreshing the cache at once, a **thundering herd**. ' +
               `The database has ${formatQueries(run.world.queries.used)} for ` +
               `${formatCount(run.params.cores, 'CPU cores')}, so each takes longer.`,
-          ],
+          },
       ),
-      onEvent([read.waits], { role: 'response', object: 'waiting' }, (_, run) => [
-        'Readers shared a query.',
-        run.params.scope === 'process'
-          ? 'A reader finds its server already querying the database, so it sends **no query of its own**. ' +
-            'That is called request coalescing.'
-          : 'Another reader holds the right to refresh the value, so this one sends **no query of its own**. ' +
-            'That spares the database.',
-      ]),
-      onEvent([read.misses], { key: 'missed', role: 'harm', row: 'signal' }, (_, run) => [
-        'Readers missed the cache.',
-        (run.last(entry.renews) > run.now - run.params.ttl &&
-        run.world.cache.running[run.world.watched]! > 0 &&
-        run.last(read.queries) < run.now
-          ? 'The value expired before its early refresh finished'
-          : 'The cache has no valid value') +
+      onEvent([read.waits], { role: 'response', object: 'waiting' }, (_, run) => ({
+        title: 'Readers shared a query.',
+        text:
+          run.params.scope === 'process'
+            ? 'A reader finds its server already querying the database, so it sends **no query of its own**. ' +
+              'That is called request coalescing.'
+            : 'Another reader holds the right to refresh the value, so this one sends **no query of its own**. ' +
+              'That spares the database.',
+      })),
+      onEvent([read.misses], { key: 'missed', role: 'harm', row: 'signal' }, (_, run) => ({
+        title: 'Readers missed the cache.',
+        text:
+          (run.last(entry.renews) > run.now - run.params.ttl &&
+          run.world.cache.running[run.world.watched]! > 0 &&
+          run.last(read.queries) < run.now
+            ? 'The value expired before its early refresh finished'
+            : 'The cache has no valid value') +
           ', ' +
           'so a read **misses**. ' +
           'A new value must first come from the database.',
-      ]),
-      onCaption(crashed, { role: 'harm', object: 'lock' }, () => [
-        'The refresh was abandoned.',
-        'The refresh ended without a value, but **its lock is still held**. Nobody else may refresh until that expires.',
-      ]),
-      onCaption(outdated, { role: 'harm' }, () => [
-        'An outdated value was cached.',
-        'The cache holds a value that was queried before the last write, so readers get **outdated data**.',
-      ]),
+      })),
+      onCaption(crashed, { role: 'harm', object: 'lock' }, () => ({
+        title: 'The refresh was abandoned.',
+        text: 'The refresh ended without a value, but **its lock is still held**. Nobody else may refresh until that expires.',
+      })),
+      onCaption(outdated, { role: 'harm' }, () => ({
+        title: 'An outdated value was cached.',
+        text: 'The cache holds a value that was queried before the last write, so readers get **outdated data**.',
+      })),
       onEvent(
         [entry.stores],
         { role: 'recovery', row: 'signal' },
         ({ took }, run) =>
-          run.follows('missed') && [
-            'The cache was refilled.',
-            `A query finished after ${formatDuration(Math.round(took))} and **refilled the cache**. ` +
+          run.follows('missed') && {
+            title: 'The cache was refilled.',
+            text:
+              `A query finished after ${formatDuration(Math.round(took))} and **refilled the cache**. ` +
               'New readers get the value at once, until it expires again.',
-          ],
+          },
       ),
-      onEvent([refresh.repeats], { role: 'harm', object: 'database', row: 'response' }, (_, run) => [
-        'The same query ran twice.',
-        'Another reader started **the same query**, although one is enough. ' +
+      onEvent([refresh.repeats], { role: 'harm', object: 'database', row: 'response' }, (_, run) => ({
+        title: 'The same query ran twice.',
+        text:
+          'Another reader started **the same query**, although one is enough. ' +
           (run.params.scope === 'process'
             ? 'Readers share a query only if they are on the same server.'
             : 'That is needless work for the database.'),
-      ]),
-      onEvent([entry.replaces], { role: 'response' }, () => [
-        'Readers got a stale value.',
-        'The value has expired, but may still be served while a query refreshes it. ' +
+      })),
+      onEvent([entry.replaces], { role: 'response' }, () => ({
+        title: 'Readers got a stale value.',
+        text:
+          'The value has expired, but may still be served while a query refreshes it. ' +
           'Readers get this **stale value** instead of waiting.',
-      ]),
+      })),
       onEvent(
         [entry.renews],
         { role: 'response', row: 'signal', isDetail: true },
         (_, run) =>
-          !run.follows('missed') && [
-            'The cache was refreshed early.',
-            'A query starts **before the value expires**. If it finishes in time, no reader has to wait for the database.',
-          ],
+          !run.follows('missed') && {
+            title: 'The cache was refreshed early.',
+            text: 'A query starts **before the value expires**. If it finishes in time, no reader has to wait for the database.',
+          },
       ),
     ],
     outcomes,

@@ -37,13 +37,17 @@ function describeDamage(run: Run): string {
 
 /** Tells how the calls have fared, and then the rest of the condition. */
 function conclude(run: Run, rest: string): Wording {
-  if (run.params.calls === 0) return ['Traffic keeps flowing.', `The link keeps sending packets. ${rest}`.trim()]
+  if (run.params.calls === 0)
+    return { title: 'Traffic keeps flowing.', text: `The link keeps sending packets. ${rest}`.trim() }
   if (isDegraded(run))
-    return ['Voice calls are degraded.', `Voice calls are **still degraded**, because ${describeDamage(run)}.`]
+    return {
+      title: 'Voice calls are degraded.',
+      text: `Voice calls are **degraded**, because ${describeDamage(run)}.`,
+    }
   const time = run.world.calls.degradedTime - run.before.calls.degradedTime
   const quality =
     time > 0 ? `are **clear now**, after ${formatRoundedDuration(time)} of poor quality` : 'have **stayed clear**'
-  return ['Voice calls are clear.', `Voice calls ${quality}. ${rest}`.trim()]
+  return { title: 'Voice calls are clear.', text: `Voice calls ${quality} ${run.period}. ${rest}`.trim() }
 }
 
 const tellCalm = (_: unknown, run: Run): Wording =>
@@ -65,89 +69,104 @@ const outcomes: Outcomes<typeof params, ShaperWorld, ShaperCondition> = {
 
 export const beats: LabBeats<typeof params, ShaperWorld> = {
   buttons: {
-    mislabel: [
-      'started mislabelled uploads',
-      'mislabelled uploads began',
-      'Their packets are marked as voice calls, which cannot tolerate delay.',
-      'router',
-    ],
-    repair: [
-      'cleared the faults',
-      'the faults were cleared',
-      'No more mislabelled traffic is sent, and the link has its full speed.',
-      'link',
-    ],
-    upload: [
-      'started four uploads',
-      'four uploads began',
-      'Each tries to use all of the link that it can get.',
-      'uploads',
-    ],
-    stop: ['stopped the uploads', 'the uploads stopped', 'That leaves more of the link for other traffic.', 'link'],
+    mislabel: {
+      done: 'started mislabelled uploads',
+      happened: 'mislabelled uploads began',
+      meaning: 'Their packets are marked as voice calls, which cannot tolerate delay.',
+      object: 'router',
+    },
+    repair: {
+      done: 'cleared the faults',
+      happened: 'the faults were cleared',
+      meaning: 'No more mislabelled traffic is sent, and the link has its full speed.',
+      object: 'link',
+    },
+    upload: {
+      done: 'started four uploads',
+      happened: 'four uploads began',
+      meaning: 'Each tries to use all of the link that it can get.',
+      object: 'uploads',
+    },
+    stop: {
+      done: 'stopped the uploads',
+      happened: 'the uploads stopped',
+      meaning: 'That leaves more of the link for other traffic.',
+      object: 'link',
+    },
   },
   settings: {
-    uploads: ['Uploads take all the bandwidth that they can, on a link shared with voice calls.', 'link'],
-    lostOnWay: ['That share of packets is lost on the way, outside the router’s queues.', 'link'],
-    room: ['Each of the router’s queues holds that many.', 'router'],
-    shapedTo: ['The shaper limits how much of the link the router uses.', 'router'],
-    shaperBurst: ['That much may pass before the router limits its rate.', 'router'],
+    uploads: {
+      meaning: 'Uploads take all the bandwidth that they can, on a link shared with voice calls.',
+      object: 'link',
+    },
+    lostOnWay: { meaning: 'That share of packets is lost on the way, outside the router’s queues.', object: 'link' },
+    room: { meaning: 'Each of the router’s queues holds that many.', object: 'router' },
+    shapedTo: { meaning: 'The shaper limits how much of the link the router uses.', object: 'router' },
+    shaperBurst: { meaning: 'That much may pass before the router limits its rate.', object: 'router' },
   },
   mechanism: {
     object: 'router',
-    purpose: (run) => ['The router orders the packets.', `The router ${policies[run.params.scheduler]}.`],
+    purpose: (run) => ({
+      title: 'The router orders the packets.',
+      text: `The router ${policies[run.params.scheduler]}.`,
+    }),
     rules: [
-      onEvent([calls.suffers], { role: 'harm', object: 'voice' }, (_, run) => [
-        'Voice calls degraded.',
-        `Voice calls **degraded**, because ${describeDamage(run)}. Listeners hear gaps or delays.`,
-      ]),
+      onEvent([calls.suffers], { role: 'harm', object: 'voice' }, (_, run) => ({
+        title: 'Voice calls degraded.',
+        text: `Voice calls **degraded**, because ${describeDamage(run)}. Listeners hear gaps or delays.`,
+      })),
       onState(
         { role: 'response', object: 'scheduler' },
         (run) =>
-          isFooled(run) && [
-            'The router trusted the false label.',
-            'The router sorts packets into queues by their label, ' +
+          isFooled(run) && {
+            title: 'The router trusted the false label.',
+            text:
+              'The router sorts packets into queues by their label, ' +
               'so the mislabelled traffic **joins the voice queue**. Real voice packets wait behind it.',
-          ],
+          },
       ),
       onState(
         { role: 'response', object: 'scheduler' },
         (run) =>
           isContested(run) &&
-          !isFooled(run) && [
-            'The router decided who goes first.',
-            `Traffic now competes for the link. The router ${policies[run.params.scheduler]}.`,
-          ],
+          !isFooled(run) && {
+            title: 'The router decided who goes first.',
+            text: `Traffic now competes for the link. The router ${policies[run.params.scheduler]}.`,
+          },
       ),
       onState(
         { role: 'response', object: 'link', isDetail: true },
         (run) =>
           run.shows(degraded)?.isByLoss &&
-          run.params.lostOnWay > 0 && [
-            'The router cannot prevent the loss.',
-            'The router only decides which packet goes first. ' +
+          run.params.lostOnWay > 0 && {
+            title: 'The router cannot prevent the loss.',
+            text:
+              'The router only decides which packet goes first. ' +
               'It **cannot help** packets that are lost on the way, outside its queues.',
-          ],
+          },
       ),
-      onCaption(starved, { role: 'harm', row: 'signal' }, ({ starvedClass }, run) => [
-        `“${starvedClass}” traffic was starved.`,
-        `“${starvedClass}” traffic is **starved**: it gets far less than its fair share of the bandwidth.` +
+      onCaption(starved, { role: 'harm', row: 'signal' }, ({ starvedClass }, run) => ({
+        title: `“${starvedClass}” traffic was starved.`,
+        text:
+          `“${starvedClass}” traffic is **starved**: it gets far less than its fair share of the bandwidth.` +
           (isFooled(run) ? ' Mislabelled traffic is queued as voice.' : ''),
-      ]),
-      onCaption(video, { role: 'harm', row: 'signal' }, ({ isShort }) => [
-        'The video suffered.',
-        isShort
+      })),
+      onCaption(video, { role: 'harm', row: 'signal' }, ({ isShort }) => ({
+        title: 'The video suffered.',
+        text: isShort
           ? 'The video gets **less bandwidth than it needs**, so its packets are delayed or dropped.'
           : 'The **video is delayed**, because its packets wait for their turn.',
-      ]),
-      onEvent([codel.begins], { role: 'response' }, () => [
-        'The router dropped packets early.',
-        'Packets in one queue kept waiting too long, so the router **drops some** early. ' +
+      })),
+      onEvent([codel.begins], { role: 'response' }, () => ({
+        title: 'The router dropped packets early.',
+        text:
+          'Packets in one queue kept waiting too long, so the router **drops some** early. ' +
           'An upload slows down when it notices a loss.',
-      ]),
-      onEvent([scheduler['full']!], { role: 'response', isDetail: true }, () => [
-        'A queue overflowed.',
-        'A queue is full, so the router **drops** a packet. An upload slows down when it notices a loss.',
-      ]),
+      })),
+      onEvent([scheduler['full']!], { role: 'response', isDetail: true }, () => ({
+        title: 'A queue overflowed.',
+        text: 'A queue is full, so the router **drops** a packet. An upload slows down when it notices a loss.',
+      })),
     ],
     outcomes,
   },

@@ -1,4 +1,4 @@
-import { formatCount, nodeLetter, pluralize } from '../../base/units.ts'
+import { capitalize, formatCount, nodeLetter, pluralize } from '../../base/units.ts'
 import { createBeatRules, type Instant, type LabBeats, type Outcomes, type Wording } from '../../contract/beats.ts'
 import type { Numbers } from '../../contract/run-state.ts'
 import type { ShopCondition } from './captions.ts'
@@ -13,10 +13,10 @@ const { onEvent, onState } = createBeatRules<typeof params, ShopWorld>()
 
 /** What the shops get wrong, for each type of shared data. */
 const errors = {
-  tickets: ['tickets', 'oversold'],
-  likes: ['likes', 'lost'],
-  basket: ['basket items', 'wrong'],
-  price: ['reads', 'stale'],
+  tickets: { noun: 'tickets', fault: 'oversold' },
+  likes: { noun: 'likes', fault: 'lost' },
+  basket: { noun: 'basket items', fault: 'wrong' },
+  price: { noun: 'reads', fault: 'stale' },
 } as const
 
 function rise(run: Run, key: 'incorrect' | 'rejected'): number {
@@ -36,7 +36,7 @@ function describeStrategy(run: Run): string {
 
 /** Adds what the incident has cost. `hasErrors` says that the title reports wrong results, which can be older. */
 function tell(run: Run, title: string, hasErrors = false): Wording {
-  const [noun, fault] = errors[run.params.shared]
+  const { noun, fault } = errors[run.params.shared]
   const wrong = rise(run, 'incorrect')
   const rejected = rise(run, 'rejected')
   const harm =
@@ -51,7 +51,7 @@ function tell(run: Run, title: string, hasErrors = false): Wording {
   const hasStock = run.params.shared === 'tickets' && accepted[selectedStrategy(run.params)] < run.params.stock
   const isUntested = wrong === 0 && hasStock && !needsQuorum(run) && !hasQuotas(run)
   const risk = isUntested ? ' That can happen only once the stock runs out.' : ''
-  return [title, `${title} In this incident, **${harm}**${price}.${risk}`, 'outcome']
+  return { title, text: `${title} ${capitalize(run.period)}, **${harm}**${price}.${risk}`, object: 'outcome' }
 }
 
 /** Words results by their worst part. */
@@ -64,12 +64,13 @@ const outcomes: Outcomes<typeof params, ShopWorld, ShopCondition> = {
   sale: tellResults('The current sale is oversold.', 'The current sale is within its stock.'),
   likes: tellResults('The count of likes is too low.', 'The merged count is correct.'),
   price: tellResults('Reads have returned stale prices.', 'Reads return the latest price.'),
-  basket: ({ overwritten, resurrected }) => [
-    overwritten + resurrected > 0 ? 'The strategies disagree on the basket.' : 'The merged basket is correct.',
-    `Once the baskets are merged, last-writer-wins gets **${formatCount(overwritten, 'items')}** wrong, ` +
+  basket: ({ overwritten, resurrected }) => ({
+    title: overwritten + resurrected > 0 ? 'The strategies disagree on the basket.' : 'The merged basket is correct.',
+    text:
+      `Once the baskets are merged, last-writer-wins gets **${formatCount(overwritten, 'items')}** wrong, ` +
       `set union ${resurrected}, and the CRDT none.`,
-    'outcome',
-  ],
+    object: 'outcome',
+  }),
   partitioned: (_, run) => tell(run, 'The shops are split.'),
   closed: (_, run) => tell(run, 'A shop is closed.'),
   lossy: (_, run) => tell(run, 'Updates are being lost.'),
@@ -78,28 +79,57 @@ const outcomes: Outcomes<typeof params, ShopWorld, ShopCondition> = {
 
 export const beats: LabBeats<typeof params, ShopWorld> = {
   buttons: {
-    cut: [
-      'split the network',
-      'the network split',
-      'The shops, which share the same data, form two groups that cannot reach each other.',
-      'partition',
-    ],
-    heal: ['healed the network', 'the network healed', 'The two groups of shops can exchange updates again.', 'shops'],
-    crash: ['closed a shop', 'a shop closed', 'It keeps its copy of the data, but responds to nobody.', 'shops'],
-    restart: ['reopened a shop', 'a shop reopened', 'It starts from the data that it had saved.', 'shops'],
+    cut: {
+      done: 'split the network',
+      happened: 'the network split',
+      meaning: 'The shops, which share the same data, form two groups that cannot reach each other.',
+      object: 'partition',
+    },
+    heal: {
+      done: 'healed the network',
+      happened: 'the network healed',
+      meaning: 'The two groups of shops can exchange updates again.',
+      object: 'shops',
+    },
+    crash: {
+      done: 'closed a shop',
+      happened: 'a shop closed',
+      meaning: 'It keeps its copy of the data, but responds to nobody.',
+      object: 'shops',
+    },
+    restart: {
+      done: 'reopened a shop',
+      happened: 'a shop reopened',
+      meaning: 'It starts from the data that it had saved.',
+      object: 'shops',
+    },
   },
   targets: {
-    crash: ['node', (node) => [`closed shop ${nodeLetter(node)}`, `shop ${nodeLetter(node)} closed`, 'shops']],
-    restart: ['node', (node) => [`reopened shop ${nodeLetter(node)}`, `shop ${nodeLetter(node)} reopened`, 'shops']],
+    crash: {
+      argument: 'node',
+      tell: (node) => ({
+        done: `closed shop ${nodeLetter(node)}`,
+        happened: `shop ${nodeLetter(node)} closed`,
+        object: 'shops',
+      }),
+    },
+    restart: {
+      argument: 'node',
+      tell: (node) => ({
+        done: `reopened shop ${nodeLetter(node)}`,
+        happened: `shop ${nodeLetter(node)} reopened`,
+        object: 'shops',
+      }),
+    },
   },
   settings: {
-    rate: ['Those requests go to several shops, which share the same data.', 'shops'],
-    loss: ['That share of the updates between shops never arrives.', 'shops'],
-    gossipEvery: ['Each shop sends its data to another that often.', 'shops'],
+    rate: { meaning: 'Those requests go to several shops, which share the same data.', object: 'shops' },
+    loss: { meaning: 'That share of the updates between shops never arrives.', object: 'shops' },
+    gossipEvery: { meaning: 'Each shop sends its data to another that often.', object: 'shops' },
   },
   mechanism: {
     object: 'shops',
-    purpose: (run) => ['The shops keep serving.', describeStrategy(run)],
+    purpose: (run) => ({ title: 'The shops keep serving.', text: describeStrategy(run) }),
     rules: [
       onState(
         { role: 'harm', object: 'outcome' },
@@ -107,23 +137,24 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
           rise(run, 'incorrect') > 0 &&
           (
             {
-              tickets: [
-                'A ticket was oversold.',
-                'The stock was gone, but a shop’s own copy of the count lacked some sales by others. ' +
+              tickets: {
+                title: 'A ticket was oversold.',
+                text:
+                  'The stock was gone, but a shop’s own copy of the count lacked some sales by others. ' +
                   'It **sold a ticket that does not exist**.',
-              ],
-              likes: [
-                'A like was lost.',
-                'Two shops raised the same old count, and only the later result is kept. A like is **lost**.',
-              ],
-              basket: [
-                'The basket went wrong.',
-                'Shops changed their own copies of the basket, and combining them gives a **wrong item**.',
-              ],
-              price: [
-                'A read was stale.',
-                'A read asked only copies that lacked the latest write, so it returned a **stale price**.',
-              ],
+              },
+              likes: {
+                title: 'A like was lost.',
+                text: 'Two shops raised the same old count, and only the later result is kept. A like is **lost**.',
+              },
+              basket: {
+                title: 'The basket went wrong.',
+                text: 'Shops changed their own copies of the basket, and combining them gives a **wrong item**.',
+              },
+              price: {
+                title: 'A read was stale.',
+                text: 'A read asked only copies that lacked the latest write, so it returned a **stale price**.',
+              },
             } as const
           )[run.params.shared],
       ),
@@ -131,24 +162,25 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
         { role: 'harm', object: 'rejected' },
         (run) =>
           rise(run, 'rejected') > 0 &&
-          (needsQuorum(run) || hasQuotas(run)) && [
-            'A request was rejected.',
-            hasQuotas(run)
+          (needsQuorum(run) || hasQuotas(run)) && {
+            title: 'A request was rejected.',
+            text: hasQuotas(run)
               ? 'A shop had used up its own quota, so it **rejected** a buyer although tickets remained elsewhere. ' +
                 'That is the price of never overselling.'
               : 'A shop could not reach enough of the others, so it **rejected** a request rather than risk a wrong result.',
-          ],
+          },
       ),
       onState(
         { key: 'split', role: 'response', row: 'signal' },
         (run) =>
-          run.world.wasPartitioned && [
-            needsQuorum(run) ? 'Only a quorum may decide.' : 'Both sides carried on.',
-            `${describeStrategy(run)} ` +
+          run.world.wasPartitioned && {
+            title: needsQuorum(run) ? 'Only a quorum may decide.' : 'Both sides carried on.',
+            text:
+              `${describeStrategy(run)} ` +
               (needsQuorum(run)
                 ? 'A side with too few must stop.'
                 : 'Both sides keep serving, unaware of each other’s changes.'),
-          ],
+          },
       ),
       onEvent(
         [replica.lost],
@@ -156,21 +188,23 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
         (_, run) =>
           run.params.loss > 0 &&
           !run.world.wasPartitioned &&
-          !needsQuorum(run) && [
-            'An update was lost.',
-            'An update between two shops was **lost**. ' +
+          !needsQuorum(run) && {
+            title: 'An update was lost.',
+            text:
+              'An update between two shops was **lost**. ' +
               'The receiver keeps serving from its own copy of the data, which may be out of date.',
-          ],
+          },
       ),
       onEvent(
         [rights.asks],
         { role: 'response' },
         (_, run) =>
-          hasQuotas(run) && [
-            'A shop asked for more quota.',
-            'Each shop may sell only its own quota of the tickets. ' +
+          hasQuotas(run) && {
+            title: 'A shop asked for more quota.',
+            text:
+              'Each shop may sell only its own quota of the tickets. ' +
               'One is running out, so it **asks another** for half of theirs.',
-          ],
+          },
       ),
       onEvent([replica.merges], { role: 'response', row: 'signal' }, (_, run) => {
         const way = selectedStrategy(run.params)
@@ -178,14 +212,15 @@ export const beats: LabBeats<typeof params, ShopWorld> = {
         return (
           isNews &&
           !run.world.wasPartitioned &&
-          (way === 'merge' || way === 'overwrite') && [
-            'Shops exchanged their data.',
-            way === 'merge'
-              ? 'A shop got another’s copy and **merged** it with its own, keeping every update of both. ' +
-                'Merging cannot undo what was already decided.'
-              : 'A shop got another’s copy and kept only the newer one. ' +
-                'This is **last-writer-wins**, which forgets updates that only the older copy had.',
-          ]
+          (way === 'merge' || way === 'overwrite') && {
+            title: 'Shops exchanged their data.',
+            text:
+              way === 'merge'
+                ? 'A shop got another’s copy and **merged** it with its own, keeping every update of both. ' +
+                  'Merging cannot undo what was already decided.'
+                : 'A shop got another’s copy and kept only the newer one. ' +
+                  'This is **last-writer-wins**, which forgets updates that only the older copy had.',
+          }
         )
       }),
     ],

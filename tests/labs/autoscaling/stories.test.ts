@@ -17,7 +17,7 @@ test('the story credits the new instances that ended an overload', async () => {
 
 test('the story credits the end of a surge that no new instance met', async () => {
   const { story } = await readLinkTexts('#/autoscaling/play?startUp=150000&acts=30000:surge&at=130000')
-  expect(story).toContain('**surge ended**')
+  expect(story).toContain('**surge has ended**')
 })
 
 test('Why names the stabilization window of a flapping HPA', async () => {

@@ -3,7 +3,6 @@ import type { PlannedAct } from '../../../contract/preset.ts'
 import { hasMoved } from '../../../course/model/step-text.ts'
 import { isSameAct } from '../../../scenario/scenario.ts'
 import { type Bookmark, parseDisplayOptions } from '../../../scenario/sharing/bookmark.ts'
-import type { Beat } from '../../../worker/protocol.ts'
 import { openClip } from '../routing/clip.ts'
 import { nextTransition, previousTransition, suspendPlayback, togglePlayback } from '../run/playback.ts'
 import { sendCommand, steerPlayback } from '../run/simulation-connection.ts'
@@ -43,20 +42,13 @@ export function describeOpenIncident(): IncidentTopic {
 /** Moves through the slides of a lecture, and brings the run to what each of them shows. */
 export class LecturePlayer {
   readonly #steps = new StepPlayer()
-  readonly #subscriptions = [
-    useWalkthrough.subscribe(() => this.#followWalkthrough()),
-    useSession.subscribe(({ frame }) => {
-      this.#beats = frame?.incident?.beats ?? this.#beats
-    }),
-  ]
+  readonly #unsubscribe = useWalkthrough.subscribe(() => this.#followWalkthrough())
   readonly #beforeOpening: () => void
   #task = new AbortController()
   /** The bookmark whose run is open. */
   #shown: Bookmark | undefined
   /** Chooses the beat to show, while an incident's beats are still unknown. */
   #chooseBeat: ((slides: readonly Slide[]) => number) | undefined
-  /** The beats of the incident that was last searched. */
-  #beats: readonly Beat[] = []
   /** The acts that a slide's run already had when it went live. */
   #scripted: readonly PlannedAct[] = []
   /** How many acts the live run had when its incident was last told. */
@@ -331,7 +323,10 @@ export class LecturePlayer {
     const last = own.at(-1)
     // A later scripted fault could be an incident of its own.
     const incident = last && last !== acts.at(-1) ? String(last.at) : topic.incident
-    const findOwnBeat = (): number => this.#beats.findIndex(({ position }) => position.time >= (own[0]?.at ?? 0))
+    const findOwnBeat = (): number =>
+      (useWalkthrough.getState().incident?.beats ?? []).findIndex(
+        ({ position, role }) => role === 'action' && position.time >= (own[0]?.at ?? 0),
+      )
     this.#toldActs = acts.length
     dismissAllNotices()
     this.#shown = topic.bookmark
@@ -356,7 +351,7 @@ export class LecturePlayer {
 
   close(): void {
     this.#task.abort()
-    for (const unsubscribe of this.#subscriptions) unsubscribe()
+    this.#unsubscribe()
     this.#steps.close()
   }
 }

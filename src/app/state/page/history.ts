@@ -35,7 +35,7 @@ const wayBack = { ownRun: text, furthest }
 const editing = v.optional(v.picklist(['first', 'second']))
 const comparisonSchema = v.union([
   v.object({ kind: v.picklist(['none', 'without', 'restored']), part: text, from: v.optional(v.number()) }),
-  v.object({ kind: v.literal('action'), episode: v.string() }),
+  v.object({ kind: v.literal('action'), episode: v.string(), onlyEnd: v.optional(v.literal(true)) }),
   v.object({ kind: v.literal('settings'), overrides: values, editing, ...tuning, ...wayBack }),
   // Releases up to 0.12.0 stored a comparison of settings that had a trade-off in this form.
   v.pipe(

@@ -133,7 +133,7 @@ function alarmGuard(last: Evaluation): string | undefined {
     case 'notYet':
       return `${input}, ${formatCount(last.breaches, 'times')} in a row: the alarm needs **${last.breachesNeeded}**`
     case 'onTheWay':
-      return `${input}: **recently launched** instances already cover it`
+      return `${input}: the policy waits for its **recently launched** instances`
     case 'noScaleIn':
       if (last.policy === 'steps') return `${input}: scale-in is blocked **while instances warm up**`
       return last.disableScaleIn ? `${input}: scale-in is **disabled**` : `${input}: a **cooldown** blocks scale-in`

@@ -1,4 +1,11 @@
-import { formatCount, formatDuration, formatNumber, formatQuantity, formatTimestamp } from '../../../base/units.ts'
+import {
+  formatCount,
+  formatDuration,
+  formatEventTime,
+  formatNumber,
+  formatQuantity,
+  formatTimestamp,
+} from '../../../base/units.ts'
 import {
   type Cause,
   createExplainers,
@@ -103,6 +110,14 @@ function explainHalfOpenTimeout({ params: values, world: { config } }: BreakerIn
   return `${probes}${permits}, and too few had ended within ${timeout}.`
 }
 
+/** Gives the probes that closed the breaker, if that was its latest change of state. */
+function explainClosed({ latest, world }: BreakerRunState): string {
+  const closing = latest(machine.closes)
+  return closing?.time === world.breaker.since
+    ? `${formatCount(closing.values.successes, 'probes')} succeeded, so the breaker closed at ${formatEventTime(closing.time)}.`
+    : 'A closed breaker allows every call, and counts its result only when it ends.'
+}
+
 /** Maximum number of badges in the Why panel. */
 const MAX = 20
 
@@ -142,8 +157,8 @@ function summarizeOpen({ event }: Occurrence<never>, { world }: BreakerRunState)
 }
 
 export const explanations = [
-  explainCaption(closed, (_, { present: { world } }) => ({
-    rule: 'A closed breaker allows every call, and counts its result only when it ends.',
+  explainCaption(closed, (_, { present, present: { world } }) => ({
+    rule: explainClosed(present),
     present:
       world.audit.inFlight > 0 ? `It is waiting for ${formatCount(world.audit.inFlight, 'results')}.` : undefined,
   })),

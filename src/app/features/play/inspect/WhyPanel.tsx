@@ -20,7 +20,7 @@ import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { Quantities } from '../../../ui/Emphasis.tsx'
 import { useNarratedNote } from '../../../ui/narrated-notes.ts'
 import { Explained } from '../../../ui/terms/Explained.tsx'
-import { LatestBeats } from '../walkthrough/LatestBeats.tsx'
+import { LatestChapters } from '../walkthrough/LatestChapters.tsx'
 import { CausalChain, FailurePath } from './CausalChain.tsx'
 import { Moments } from './Moments.tsx'
 import { PartList } from './PartList.tsx'
@@ -28,6 +28,7 @@ import { getPartLabels, type PartEndpoint, type PartLabels } from './part-labels
 import { RecipeOffer } from './RecipeOffer.tsx'
 import { TimeLink } from './TimeLink.tsx'
 import { findSource } from './transition-sources.ts'
+import { WhyComparisons } from './WhyComparisons.tsx'
 
 /** Time between refreshes of the explanation during playback, in milliseconds. */
 const REFRESH_INTERVAL = 3000
@@ -36,7 +37,7 @@ interface WhyPanelProps {
   readonly lab: AnyLab
   /** Offers Make it happen, which would give away a task's answer or leave a lesson's run. */
   readonly offersRecipe?: boolean
-  /** In Play, What happened opens with the walkthrough's beats. */
+  /** In Play, What happened opens with the walkthrough's chapters. */
   readonly isInPlay?: boolean
 }
 
@@ -71,6 +72,7 @@ export default function WhyPanel({ lab, offersRecipe = false, isInPlay = false }
           <>
             <Sentence subject={why.subject} part={why.part} />
             <Account why={why} />
+            {isInPlay && lab.play && !isInWalkthrough && <WhyComparisons lab={lab} why={why} />}
             {!why.account?.length && !why.taken && (
               <p className="panel-section note">
                 This caption is not about a single event. Select a transition under Details to trace its causes.
@@ -80,7 +82,7 @@ export default function WhyPanel({ lab, offersRecipe = false, isInPlay = false }
         )}
         {isTracing && (!why?.subject || isOutdated) && <p className="panel-section note">Tracing the causes…</p>}
         {!isInPlay && <Moments title="What happened" moments={why?.moments ?? []} />}
-        {isInPlay && lab.play && !isInWalkthrough && <LatestBeats />}
+        {isInPlay && lab.play && !isInWalkthrough && <LatestChapters />}
         <Details isOpen={hasDetails} onToggle={() => setHasDetails(!hasDetails)}>
           {why?.subject && !isOutdated && <Reasons why={why} />}
           {isInPlay && <Moments title="All moments" moments={why?.moments ?? []} />}

@@ -46,7 +46,7 @@ function pointAtBands(): void {
 }
 
 /** Opens the walkthrough of the conclusion's incident, after which the hint moves on. */
-function showIncident(beat: number | 'without'): void {
+function showIncident(beat?: 'without'): void {
   const period = selectExperiment(useSession.getState())?.period
   useHintStage.setState('tune', true)
   void showWalkthrough({ beat, ...(period && { incident: String(period.end), since: String(period.start) }) })
@@ -60,7 +60,7 @@ function follow(suggestion: Suggestion): void {
       )
       ?.focus()
   else if (suggestion.kind === 'without') showIncident('without')
-  else if (suggestion.kind === 'walkthrough') showIncident(0)
+  else if (suggestion.kind === 'walkthrough') showIncident()
   else if (suggestion.kind === 'edit') pointAtBands()
   else compareSettings()
 }

@@ -1,13 +1,23 @@
+import { useEffect, useRef } from 'react'
 import { showBeat, useWalkthrough } from '../../../state/run/walkthrough/player.ts'
-import { BeatList } from './BeatList.tsx'
+import { ChapterList } from './ChapterList.tsx'
 
-/** The walkthrough's beats, in place of the controls. */
+/** The walkthrough's chapters, in place of the controls. */
 export default function BeatColumn() {
-  const { index, titles } = useWalkthrough()
+  const { incident, index, titles } = useWalkthrough()
+  const column = useRef<HTMLElement>(null)
+  // Only the column scrolls to the current beat. On a phone, scrolling the page would hide the figure.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the current element changes with these
+  useEffect(() => {
+    const element = column.current!
+    const beat = element.querySelector('[aria-current]')?.getBoundingClientRect()
+    const { bottom, height, top } = element.getBoundingClientRect()
+    if (beat && (beat.top < top || beat.bottom > bottom)) element.scrollTop += beat.top - top - height / 3
+  }, [incident, index])
   return (
-    <nav className="beat-column" aria-label="What happened">
+    <nav ref={column} className="beat-column" aria-label="What happened">
       <h2>What happened</h2>
-      <BeatList titles={titles} current={index} onSelect={showBeat} />
+      {incident && <ChapterList incident={incident} ending={titles.at(-1)} current={index} onSelect={showBeat} />}
     </nav>
   )
 }

@@ -51,6 +51,17 @@ export function findClipRange(
   return { from, to: Math.min(now, Math.max(from + shortest, toLeadInStart(last.position.time, speed, -TAIL))) }
 }
 
+/**
+ * Selects the beats that a clip lists: every action, the last outcome, and the events of all chapters or, with several
+ * faults, of the main one.
+ */
+export function selectClipBeats({ beats, chapters, mainChapter }: Incident): readonly Beat[] {
+  const main = chapters[mainChapter ?? -1]?.beats ?? beats
+  return beats.filter(
+    (beat) => beat.role === 'action' || beat === beats.at(-1) || (beat.role !== 'outcome' && main.includes(beat)),
+  )
+}
+
 /** A range plays at `speed`, or faster if it would otherwise take too long. */
 export const fitSpeed = ({ from, to }: TimeRange, speed: number): number => Math.max(speed, (to - from) / CLIP_LENGTH)
 

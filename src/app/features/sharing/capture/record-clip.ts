@@ -5,7 +5,15 @@ import { useOtherRun } from '../../../state/session/other-run.ts'
 import { useSession } from '../../../state/session/session.ts'
 import type { TimeRange } from '../../../state/session/time-range.ts'
 import { requestClipEnding } from './clip-ending.ts'
-import { CLIP_LENGTH, type ClipCaption, type ClipPlan, keepThreeSentences, listDelays, planClip } from './clip-plan.ts'
+import {
+  CLIP_LENGTH,
+  type ClipCaption,
+  type ClipPlan,
+  keepThreeSentences,
+  listDelays,
+  planClip,
+  selectClipBeats,
+} from './clip-plan.ts'
 import { encodeGif, type Film } from './gif.ts'
 import { createSheet, type Sheet } from './sheet.tsx'
 import { createViewCamera, findView, nextPaint, waitForLayout } from './view-camera.ts'
@@ -96,7 +104,7 @@ export async function recordClip(
   signal: AbortSignal,
 ): Promise<Blob> {
   const incident = await requestIncident({ until: range.to }, true)
-  const plan = planClip(range, useSession.getState().speed, incident?.beats ?? [])
+  const plan = planClip(range, useSession.getState().speed, incident ? selectClipBeats(incident) : [])
   const ending = await requestClipEnding(range, signal)
   const gif = await encodeGif(await film(plan, ending, onProgress, signal), signal)
   return new Blob([gif], { type: 'image/gif' })

@@ -16,6 +16,7 @@ import { getPresetSpeed } from '../playback-rate.ts'
 import { pushUndoStep } from '../run.ts'
 import { getPendingOpenCommand, refreshFrameDetail, sendCommand } from '../simulation-connection.ts'
 import { jumpTo } from '../travel.ts'
+import { findFirstBeat } from './chapters.ts'
 import { requestIncident, requestLastBeat } from './incident.ts'
 import { arrangeStage, pointAt } from './stage.ts'
 import { playToBeat } from './travel.ts'
@@ -23,8 +24,8 @@ import { playToBeat } from './travel.ts'
 export interface WalkthroughRequest {
   /** A time in the incident, or `true` for the latest, as in a link. */
   readonly incident?: string
-  /** The index of the beat to open. `without` plays to the last. */
-  readonly beat?: number | 'without'
+  /** The index of the beat to open, in place of the main chapter's first. `without` plays to the last. */
+  readonly beat?: number | 'without' | undefined
   /** An earlier start for the comparison, as in a link. An experiment can have several incidents. */
   readonly since?: string | undefined
   /** The reader did not perform the actions. */
@@ -32,6 +33,7 @@ export interface WalkthroughRequest {
 }
 
 interface WalkthroughState {
+  readonly incident: Incident | undefined
   /** One for each beat, ending with the comparison. Empty until they are known, or if nothing happened. */
   readonly titles: readonly string[]
   readonly index: number
@@ -41,7 +43,7 @@ interface WalkthroughState {
   readonly compared: number
 }
 
-const SEARCHING: WalkthroughState = { titles: [], index: 0, text: undefined, compared: 0 }
+const SEARCHING: WalkthroughState = { incident: undefined, titles: [], index: 0, text: undefined, compared: 0 }
 const NOTHING = 'Nothing has happened in this run yet. Cause a fault or raise the load, and then ask again.'
 const STOPPED = 'The search stopped before it found what happened.'
 
@@ -54,7 +56,6 @@ class Player {
   readonly #lab: AnyLab
   readonly #loan: BorrowedRun
   #move = new AbortController()
-  #incident: Incident | undefined
   /** The last beat, or the reason why there is none. */
   #comparison: Promise<WithoutBeat | string> | undefined
   /** Whether the latest move is played, and not a jump. */
@@ -65,7 +66,7 @@ class Player {
     this.#loan = loan
   }
 
-  async open({ incident: time, beat = 0, isShared, since }: WalkthroughRequest): Promise<void> {
+  async open({ incident: time, beat, isShared, since }: WalkthroughRequest): Promise<void> {
     const signal = this.#beginMove()
     // The beats depend on how far the run was played, so one that is still opening must get there first.
     if (getPendingOpenCommand()) await sendCommand({ kind: 'resume' })
@@ -74,11 +75,11 @@ class Player {
     if (signal.aborted || !frame) return
     if (!found?.beats.length) return useWalkthrough.setState({ text: found ? NOTHING : STOPPED })
     const incident = { ...found, from: Math.min(found.from, Number(since ?? Infinity)) }
-    this.#incident = incident
     const last = this.#lab.play!.without.label(paramsAt(this.#lab, frame.scenario, incident.to) as never)
-    useWalkthrough.setState({ titles: [...incident.beats.map(({ title }) => title), last] })
+    useWalkthrough.setState({ incident, titles: [...incident.beats.map(({ title }) => title), last] })
     zoomTo(rangeBetween(incident.from, incident.to, this.#lab.sampleInterval))
-    await (beat === 'without' ? this.show(incident.beats.length, true) : this.show(beat, false))
+    const opening = findFirstBeat(incident.chapters, incident.mainChapter ?? 0)
+    await (beat === 'without' ? this.show(incident.beats.length, true) : this.show(beat ?? opening, false))
     // The comparison is computed while the user reads, and does not delay the first beat.
     if (!this.#loan.signal.aborted) void this.#compare(incident, frame)
   }
@@ -107,7 +108,7 @@ class Player {
   }
 
   async show(index: number, isPlayed: boolean): Promise<void> {
-    const incident = this.#incident
+    const { incident } = useWalkthrough.getState()
     if (!incident || index < 0 || index > incident.beats.length) return
     const signal = this.#beginMove()
     const beat = incident.beats[index]

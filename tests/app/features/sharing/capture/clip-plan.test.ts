@@ -4,6 +4,7 @@ import {
   keepThreeSentences,
   listDelays,
   planClip,
+  selectClipBeats,
 } from '../../../../../src/app/features/sharing/capture/clip-plan.ts'
 import { atIncidentStart, describeLeadIn } from '../../../../../src/app/state/page/view-link.ts'
 import { useSession } from '../../../../../src/app/state/session/session.ts'
@@ -23,7 +24,7 @@ async function share(id: string, acts: string, now: number) {
   const speed = playSpeedOf(lab)
   const incident = askBeats(session, { scheduled: 'unknown' })
   const range = findClipRange(incident, now, speed, false)
-  const { beats } = askBeats(session, { scheduled: 'unknown', until: range.to })
+  const beats = selectClipBeats(askBeats(session, { scheduled: 'unknown', until: range.to }))
   const link = atIncidentStart(read.shared, { ...useSession.getState(), lab, incidentStart, speed })
   const told = beats.map(({ part, role }) => part ?? role)
   return { ...range, lab, link, told, beats, incident, plan: planClip(range, speed, beats) }
@@ -59,6 +60,11 @@ describe('a clip and a playing link', () => {
     expect(new Set(plan.captions.map(({ frame }) => frame)).size).toBe(beats.length)
   })
 
+  test('list every action of a run with several faults, and the events of the main chapter', async () => {
+    const { told } = await share('circuit-breaker', '2000:arrivalRate=5;4000:kill;9000:openWait=6000', 10_000)
+    expect(told).toEqual(['action', 'action', 'flow.fails', 'machine.opens', 'action', 'outcome'])
+  })
+
   test('show the latest incident, and not a harmless change after it', async () => {
     const { from, to } = await share(
       'circuit-breaker',
@@ -78,7 +84,7 @@ describe('a clip and a playing link', () => {
   test('never show what is still to come', async () => {
     const { from, plan, told } = await share('circuit-breaker', '3000:kill;30000:heal', 4834.56)
     expect([from, plan.times.at(-1)]).toEqual([1000, 4834.56])
-    expect(told).toEqual(['action', 'flow.fails', 'response', 'outcome'])
+    expect(told).toEqual(['action', 'flow.fails', 'definition', 'outcome'])
   })
 
   test('of a run in which nothing happened are its last ten seconds, and the whole run', async () => {

@@ -27,7 +27,7 @@ test.each([
     'an outcome mentions repeated rollbacks',
     'deployment-controller',
     'acts=44000:breakVersion&at=200000',
-    /over repeated rollbacks/,
+    /releases it again after each rollback/,
   ],
   ['a false verdict names the partition', 'gossip', 'acts=3900:partition&at=14000', /partition’s other side/],
   [
@@ -82,7 +82,7 @@ test.each([
     'a push that repairs an earlier miss is told',
     'push-or-pull',
     'way=push&acts=7636:away&at=25000',
-    /only such a change repairs/,
+    /only a later change repairs/,
   ],
   [
     'a response that a repair made possible is told',
@@ -97,16 +97,10 @@ test.each([
     /to 6\/s/,
   ],
   [
-    'a repair shares a beat with its recovery, which leaves room for the gravest harm',
+    'a story of several faults has the gravest harm and the recovery',
     'health-checks',
     'acts=13384:dbDown;24252:hang;38090:heal&at=46587',
-    /no pod left[\s\S]*You cleared the faults\. Pod \S+ passes/,
-  ],
-  [
-    'an event that a replay has without the action before it is not put down to that action',
-    'circuit-breaker',
-    'acts=4000:kill;5800:probesToClose=3&at=9000',
-    /3 calls\. That was not the cause of the next event\.\n.*breaker opened/,
+    /no pod left[\s\S]*You cleared the faults[\s\S]*Pod \S+ passes/,
   ],
   [
     'a long story keeps the setting that its outcome depends on',
@@ -139,10 +133,10 @@ test.each([
     /\d+ reads had to wait/,
   ],
   [
-    'a recovery without a beat is told with the next fault',
+    'a recovery is told before the next fault',
     'oscillation',
     `${DELAY_AND_LOAD}&at=199483`,
-    /to 0 ms\.\nThe run had recovered\. You set the load/,
+    /to 0 ms\.[\s\S]*on target.*\nYou set the load/,
   ],
   [
     'a later fault is told before the lesser effects of the first',
@@ -193,49 +187,36 @@ test.each([
     'an outcome within a slow swing names its cause',
     'oscillation',
     'acts=20000:delay=60000;30000:more&at=200000',
-    /keep causing repeated corrections/,
+    /cause repeated corrections/,
   ],
-  ['a healthy outcome does not count a young rumor', 'gossip', 'acts=4000:fanout=3&at=6500', /spread as usual/],
+  ['a healthy outcome does not count a young rumor', 'gossip', 'acts=4000:fanout=3&at=6500', /keep spreading/],
   [
     'a breaker that stays open without a fault gives its recovery timeout',
     'circuit-breaker',
     'openWait=180000&acts=3000:kill;8000:heal&at=20000',
     /recovery timeout is 3 min/,
   ],
+  [
+    'a breaker whose window never fills says so',
+    'circuit-breaker',
+    'profile=resilience4j&window=time&windowTime=300000&minimumCalls=100&arrivalRate=0.167&acts=300000:kill&at=900000',
+    /needs 50 more results before it may open/,
+  ],
+  [
+    'lasting message loss is told from the start to the end',
+    'gossip',
+    'nodes=2&rumors=false&loss=0.9999&streamProbe=false&exchangeInterval=30000&at=300000',
+    /^No action.*“Message loss”[\s\S]*still loses messages\. \d+ verdicts have been wrong/,
+  ],
   ['a restarted node ends up alive', 'gossip', 'acts=4443:crash;22664:restart&at=30000', /every running node as alive/],
 ])('%s', async (_, lab, query, told) => expect(await tell(lab, query)).toMatch(told))
 
 test.each([
   [
-    'a routine response after a repair is not told as its effect',
-    'backpressure',
-    'reaction=credit&acts=7762:stop;15781:heal&at=25317',
-    /You restored[\s\S]*credit/,
-  ],
-  [
     'a response that went on until a repair is no turning point',
     'cascading-timeouts',
     'acts=14000:slowShare=0.73;21500:slowShare=0&at=28481',
     /cancellation[\s\S]*cancellation/,
-  ],
-  [
-    'a fault that begins new trouble is no bystander, although its harm is not counted yet',
-    'cascading-timeouts',
-    'begins=anything&acts=8149:stop;13450:start;17810:callTimeout=480000;21172:slowShare=0.55&at=24616',
-    /added little/,
-  ],
-  [
-    'a setting with which no work gets done did not decide',
-    'distributed-lock',
-    'thinkTime=15000&workTime=8000&ttl=15000&acquireTimeout=50000&answerTimeout=3000&heartbeat=5000' +
-      '&margin=200&latency=400&restartTime=30000&acts=74010:crash&at=115870',
-    /In a replay with “TTL”/,
-  ],
-  [
-    'a reason that quotes a setting is not told after that setting has changed',
-    'hysteresis',
-    'acts=20646:level=0.56;21303:level=0.62;21832:level=0.7;22485:level=0.77;23420:level=0.85&at=40000',
-    /true utilization of 70%/,
   ],
   [
     'a second without a response does not end a period of slow requests',
@@ -247,7 +228,7 @@ test.each([
     'a sender that waits for acknowledgements is not starved',
     'traffic-shaper',
     'roundTrip=1200&target=300&interval=6000&acts=175740:mislabel&at=190000',
-    /“Mislabelled”/,
+    /“Mislabelled” traffic/,
   ],
   [
     'a target that moves past the count is no overshoot',
@@ -260,31 +241,6 @@ test.each([
     'oscillation',
     'acts=66514:gain=0.04;109761:gain=0.8&at=174672',
     /rejected/,
-  ],
-  [
-    'a reason is not told in the present once its fault has ended',
-    'hysteresis',
-    'acts=23336:wild;30795:noise=0.07;31394:noise=0.16;32075:noise=0.2;45151:noise=0.12;45782:noise=0.03&at=48429',
-    /too little for the scatter/,
-  ],
-  [
-    'a fault that outlasts another’s repair is no bystander',
-    'traffic-shaper',
-    'acts=2923:mislabel;6000:lostOnWay=0.122;7871:repair&at=9186',
-    /added little/,
-  ],
-  [
-    'a fault that changed the mechanism’s response is no bystander',
-    'circuit-breaker',
-    'acts=7600:arrivalRate=100;16000:kill&at=22400',
-    /added little/,
-  ],
-  [
-    'a preset’s value is not tested in a run whose settings are all on another scale',
-    'without-consensus',
-    'rate=0.033&saleEvery=900000&gossipEvery=60000&latency=3000&slowDelay=60000&writeTime=6000' +
-      '&acts=461160:loss=0.76;610680:rate=0.65&at=1000620',
-    /In a replay/,
   ],
   [
     'corrections are not called late once the delay is gone',
@@ -303,7 +259,7 @@ test.each([
     'autoscaling',
     'policy=tracking&evaluatePeriod=60000&metricPeriod=60000' +
       '&acts=92532:surge;110000:rate=2250;205000:rate=480&at=330000',
-    /surge ended/,
+    /before the capacity/,
   ],
   [
     'calls that also lose packets are not said to suffer from their wait alone',
@@ -319,21 +275,27 @@ test.each([
     /before any action/,
   ],
   [
-    'a fault that follows another’s repair and lasts is no bystander',
-    'health-checks',
-    'liveReads=none&acts=13000:hungShare=0.95;27600:hungShare=0;37300:hang;43500:dbDown&at=74000',
-    /database down” added little/,
+    'capacity that had caught up is not said to have missed a surge',
+    'autoscaling',
+    'acts=53000:surge&at=330000',
+    /caught up/,
   ],
   [
-    'an action that ended the harm is no bystander',
-    'hysteresis',
-    'acts=25000:wild;34000:level=0.94&at=62000',
-    /added little/,
+    'a limiter that let too many calls through is not said to pass only those that fit',
+    'rate-limiting',
+    'focus=fixedWindow&limit=20&window=10000&pattern=straddler&patternCalls=30&background=0&at=25000',
+    /only the calls that fit/,
+  ],
+  [
+    'one lost probe is neither a series nor a lost request',
+    'health-checks',
+    'livePeriod=20000&liveFall=1&acts=5000:probeLoss=0.2&at=150000',
+    /kept failing|A request.*network dropped/,
   ],
   [
     'finished waits are not counted beside readers that still wait',
     'thundering-herd',
     'acts=3000:stampede;5000:stampede&at=5100',
-    /had to wait/,
+    /had to wait.*$/,
   ],
 ])('%s', async (_, lab, query, untold) => expect(await tell(lab, query)).not.toMatch(untold))

@@ -1,17 +1,21 @@
-import type { Millis } from '../../base/units.ts'
+import type { AnyLab } from '../../contract/lab.ts'
 import { trackDistance } from '../../scenario/controls.ts'
 import { listSwings, readSettingsBefore, type Swing } from '../../scenario/episode-text.ts'
 import { type Episode, TURN } from '../../scenario/episodes.ts'
 import type { Position } from '../../sim/model.ts'
-import { type ControlUses, isSameDrag } from '../act-history.ts'
-import type { Inspected } from '../replays.ts'
+import { type ActHistory, type ControlUses, isSameDrag } from '../act-history.ts'
 import { selectTroubles, type Trouble } from './troubles.ts'
 
 /** A slow drag rests between all its steps. A rest that is this many times as long as a step ends it. */
 const LONG_REST = 4
 
-/** A press, or one movement of a slider. */
-export interface Gesture {
+interface ActSource {
+  readonly lab: AnyLab
+  readonly history: ActHistory
+}
+
+/** A press, or one movement of a slider. Each has a chapter. */
+export interface Action {
   /** The key of its act or setting. */
   readonly control: string
   /** The index of its last act. */
@@ -20,10 +24,17 @@ export interface Gesture {
   readonly swing?: Swing | undefined
   /** Where each of its acts was applied. */
   readonly positions: readonly Position[]
-  /** When it was undone. */
-  readonly endedAt?: Millis | undefined
-  /** A `cause` is a fault or a change of load. A `nudge` hardly changes a value. */
-  readonly kind: 'cause' | 'back' | 'tuning' | 'nudge'
+  /** The episode that it begins, continues or ends. */
+  readonly episode: Episode
+  /** A `fault` can also be a change of load. A `repair` reduces or ends one, and `tuning` changes the mechanism. */
+  readonly kind: 'fault' | 'repair' | 'tuning'
+}
+
+/** Whether a slider's value only corrects an overshoot. On a logarithmic track, a short move can still double a value. */
+function isNearExtreme(lab: AnyLab, { extreme, from, setting }: Swing, value = extreme): boolean {
+  const param = lab.params[setting]
+  const share = trackDistance(param, extreme, value) / trackDistance(param, from, extreme)
+  return value === extreme || (Math.abs(share) < TURN && Math.abs(Number(value) / Number(extreme) - 1) < TURN)
 }
 
 /**
@@ -31,7 +42,7 @@ export interface Gesture {
  * turned back is two: to its extreme, and from there to where it rested.
  */
 function splitIntoUses(
-  { history, lab }: Inspected,
+  { history, lab }: ActSource,
   episodes: readonly Episode[],
   troubles: readonly Trouble[],
 ): readonly ControlUses[] {
@@ -65,8 +76,9 @@ function splitIntoUses(
     const firstTurn = uses.findIndex((act, index) => isExtreme(act) && !isExtreme(uses[index + 1])) + 1
     const hasTrouble = selectTroubles(troubles, timeOf(uses[0]!), timeOf(uses.at(-1)!)).length > 0
     const turn = hasTrouble ? firstTurn : uses.findLastIndex(isExtreme) + 1
-    if (turn === 0 || turn === uses.length) return [uses]
     const back = uses.slice(turn)
+    if (turn === 0 || back.every((act) => isNearExtreme(lab, swing, history.acts[act]!.set?.[swing.setting])))
+      return [uses]
     // In trouble, the value that did the harm can be that of a later turn.
     const isTroubled = selectTroubles(troubles, timeOf(back[0]!), timeOf(back.at(-1)!)).length > 0
     return [uses.slice(0, turn), ...(isTroubled ? splitAtTurn(back) : [back])]
@@ -74,36 +86,24 @@ function splitIntoUses(
   return drags.flatMap(splitAtTurn)
 }
 
-function classify({ lab }: Inspected, episode: Episode, act: number, swing: Swing | undefined): Gesture['kind'] {
-  const { acts, end, group, out, values } = episode
-  if (
-    swing &&
-    values?.setting === swing.setting &&
-    swing.from !== values.from &&
-    (end === undefined || act !== acts.at(-1))
-  ) {
-    const param = lab.params[swing.setting]
-    const share = trackDistance(param, swing.from, swing.last) / trackDistance(param, values.from, values.extreme)
-    // On a logarithmic track, a short move can double a value.
-    if (Math.abs(share) < TURN && Math.abs(Number(swing.last) / Number(swing.from) - 1) < TURN) return 'nudge'
-  }
+function classify({ group, out }: Episode, uses: ControlUses): Action['kind'] {
   if (group === 'mechanism') return 'tuning'
-  return out.includes(act) ? 'cause' : 'back'
+  return uses.some((act) => out.includes(act)) ? 'fault' : 'repair'
 }
 
 /** Whether a press only sets what is already set. Telling it would suggest a recovery since the previous one. */
-function changesNothing({ history, lab }: Inspected, index: number): boolean {
+function changesNothing({ history, lab }: ActSource, index: number): boolean {
   const { event, sets } = lab.acts[history.acts[index]!.do!]!
   const before = readSettingsBefore(lab, history, index)
   return !event && typeof sets === 'object' && Object.entries(sets).every(([name, value]) => before[name] === value)
 }
 
 /** Lists what was done in some episodes, in order. */
-export function listGestures(
-  source: Inspected,
+export function listActions(
+  source: ActSource,
   episodes: readonly Episode[],
   troubles: readonly Trouble[],
-): readonly Gesture[] {
+): readonly Action[] {
   const { history, lab } = source
   const used = new Set<string>()
   return splitIntoUses(source, episodes, troubles).flatMap((uses) => {
@@ -116,10 +116,6 @@ export function listGestures(
     used.add(control)
     const episode = episodes.findLast(({ acts }) => acts.includes(lastAct))!
     const positions = uses.map((act) => ({ time: history.acts[act]!.at, event: history.events[act]! }))
-    return { control, lastAct, swing, positions, endedAt: episode.end, kind: classify(source, episode, lastAct, swing) }
+    return { control, lastAct, swing, positions, episode, kind: classify(episode, uses) }
   })
 }
-
-/** Leaves out the gestures that only correct an earlier one. */
-export const selectDeliberate = <Each extends Gesture>(gestures: readonly Each[]): readonly Each[] =>
-  gestures.filter(({ kind }, index) => index === 0 || kind !== 'nudge')

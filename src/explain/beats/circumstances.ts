@@ -1,0 +1,65 @@
+// The sentences on what a chapter does not tell itself: earlier trouble, other faults and unusual settings.
+import { formatList } from '../../base/word-list.ts'
+import type { AnyLab } from '../../contract/lab.ts'
+import type { ParamValues } from '../../contract/param.ts'
+import { PLAY } from '../../contract/play.ts'
+import { nameEpisode } from '../../scenario/episode-text.ts'
+import { presetScenario } from '../../scenario/scenario.ts'
+import { selectInForce } from '../account/chapters.ts'
+import type { IncidentAccount } from '../account/index.ts'
+import { listChanged } from '../account/setting.ts'
+import { nameSetting } from '../account/setting-text.ts'
+import { countActs, listEpisodesUpTo } from '../act-history.ts'
+import type { Inspected } from '../replays.ts'
+import type { Beat, Chapter } from '../types.ts'
+import { fitsBeat } from './action-beat.ts'
+
+const MAX_NOTED_SETTINGS = 6
+
+/** Says what came before an incident's first action. */
+export function tellEarlierTrouble({ opening, preceded }: IncidentAccount): string | undefined {
+  if (preceded !== 'trouble') return preceded && 'This leaves out an earlier incident, except in the final totals.'
+  return opening.tone === 'fine' || opening.tone === 'idle'
+    ? 'The run had shown trouble even before any action.'
+    : `Even before any action: ${opening.title}`
+}
+
+/** Names the faults and changes of load that are in force at a position, as their bands on the timeline do. */
+export function tellInForce(
+  { history, lab }: Inspected,
+  { event, time }: Beat['position'],
+  except?: string,
+): string | undefined {
+  const names = selectInForce(listEpisodesUpTo(lab, history, countActs(history, event)), time)
+    .filter(({ key }) => key !== except)
+    .map(({ values, ...rest }) =>
+      nameEpisode(lab, history, { ...rest, values: values && { ...values, extreme: values.last } }),
+    )
+  return names.length > 0 ? `Still in force: ${[...new Set(names)].map((name) => `“${name}”`).join(', ')}.` : undefined
+}
+
+/** Lists the settings that differ from Play's: those that decided, then faults, and then the rest. */
+function listUnusualSettings(lab: AnyLab, params: ParamValues, deciding: ParamValues): readonly string[] {
+  const rank = (name: string): number => (name in deciding ? 0 : lab.params[name].group === 'faults' ? 1 : 2)
+  return listChanged(params, presetScenario(lab, PLAY).params)
+    .filter((name) => ['number', 'choice', 'switch'].includes(lab.params[name].kind))
+    .filter((name) => lab.params[name].shownWhen?.(params) !== false)
+    .sort((a, b) => rank(a) - rank(b))
+    .map((name) => nameSetting(lab, name, params[name]!))
+}
+
+/** Opens a story without an action. The beat's `text` names as many unusual settings as fit, and the chapter's `note` more. */
+export function tellUnusualSettings(
+  lab: AnyLab,
+  params: ParamValues,
+  deciding: ParamValues = {},
+): Pick<Beat, 'text'> & Pick<Chapter, 'note'> {
+  const names = listUnusualSettings(lab, params, deciding)
+  const tell = (count: number): string =>
+    `This run has ${formatList([...names.slice(0, count), ...(count < names.length ? ['other changed settings'] : [])])}.`
+  const texts = names.map((_, omitted) => `No action was taken. ${tell(names.length - omitted)}`)
+  return {
+    text: texts.find(fitsBeat) ?? 'No action was taken.',
+    note: names.length > 0 ? tell(MAX_NOTED_SETTINGS) : undefined,
+  }
+}

@@ -1,0 +1,68 @@
+// Selects and orders the sentences of Why's answer.
+import type { ToldActions } from './cause-text.ts'
+
+const TOO_FAR_BACK = 'Earlier actions are too far back to test whether they caused this.'
+const UNTESTED_FAULT = 'The latest fault may have added to this, but is too many events back to test.'
+const MAX_SENTENCES = 3
+const MAX_WORDS = 65
+
+type Sentence = string | undefined
+
+/** Every sentence that an answer could have. */
+export interface AnswerParts extends ToldActions {
+  /** The recorded reason for the event that was asked about. */
+  readonly rule?: Sentence
+  /** The recorded cause of the harm. */
+  readonly cause?: Sentence
+  /** Set if the cause says what the action's name does not. A rise in load does not say which limit it exceeded. */
+  readonly needsCause?: boolean
+  /** Set if the cause is that of the event that was asked about, and not of harm that is over. */
+  readonly isCauseOfEvent?: boolean
+  /** How things stand now, if that has changed since the event. */
+  readonly present?: Sentence
+  /** The lab's sentence on the setting that decided the incident. */
+  readonly setting?: Sentence
+  /** Without such a sentence: the result of the replay that tested that setting. */
+  readonly replayedSetting?: Sentence
+  /** Set if some actions were too far back to test. */
+  readonly isUntested?: boolean
+}
+
+const countWords = (sentences: readonly string[]): number => sentences.join(' ').split(' ').length
+
+/** Returns the first sentence. The event's cause takes the rule's place if the answer has no room for both. */
+function chooseReason({
+  cause,
+  helpful,
+  isCauseOfEvent,
+  needsCause,
+  present,
+  rule,
+  second,
+  setting,
+}: AnswerParts): Sentence {
+  const lacksRoom = setting ?? (needsCause && (second ?? helpful ?? present))
+  return isCauseOfEvent && lacksRoom ? (cause ?? rule) : (rule ?? cause)
+}
+
+/** Answers the sentence that was asked about, then names the tested cause, and adds what else fits. */
+export function composeAnswer(parts: AnswerParts): readonly string[] {
+  const { cause, harmful, harmless, helpful, present, replayedSetting, second, setting } = parts
+  const notice = parts.isUntested ? (harmful || cause ? UNTESTED_FAULT : TOO_FAR_BACK) : undefined
+  const reason = chooseReason(parts)
+  const kept = new Set([reason, harmful ?? second ?? helpful, notice].filter((text) => text !== undefined))
+  const byImportance = [
+    setting,
+    helpful,
+    parts.needsCause && !second && cause,
+    present,
+    second,
+    cause,
+    harmless,
+    replayedSetting,
+  ]
+  for (const text of byImportance)
+    if (text && kept.size < MAX_SENTENCES && countWords([...kept, text]) <= MAX_WORDS) kept.add(text)
+  const inOrder = [reason, harmful, harmless, cause, second, helpful, setting, replayedSetting, present, notice]
+  return [...new Set(inOrder)].filter((text): text is string => text !== undefined && kept.has(text))
+}

@@ -1,0 +1,166 @@
+// The rules of a story's chapters, each on a small input and without a simulation.
+import { describe, expect, test } from 'vitest'
+import { describeDelay, findChapterAt, findFirstBeat } from '../../src/app/state/run/walkthrough/chapters.ts'
+import { describeTotal } from '../../src/contract/beats.ts'
+import type { PlannedAct } from '../../src/contract/preset.ts'
+import { listActions } from '../../src/explain/account/actions.ts'
+import { findMainChapter, type RuleMatch, selectEvents, selectInForce } from '../../src/explain/account/chapters.ts'
+import { findCulprit } from '../../src/explain/account/culprit.ts'
+import type { Rise } from '../../src/explain/account/harm.ts'
+import type { Trouble } from '../../src/explain/account/troubles.ts'
+import { tellAction } from '../../src/explain/beats/action-beat.ts'
+import { tellUnusualSettings } from '../../src/explain/beats/circumstances.ts'
+import type { Beat, Chapter } from '../../src/explain/types.ts'
+import { circuitBreaker as lab } from '../../src/labs/circuit-breaker/lab.ts'
+import { parseActs } from '../../src/scenario/act-text.ts'
+import { listEpisodes } from '../../src/scenario/episodes.ts'
+import { playParams } from '../contract/play-session.ts'
+
+const at = (time: number) => ({ time, event: time })
+const beatAt = (time: number, title = '', role: Beat['role'] = 'response'): Beat => ({
+  position: at(time),
+  role,
+  tone: 'plain',
+  title,
+  text: title,
+})
+const match = (rule: number, time: number, isDetail = false): RuleMatch => ({
+  beat: beatAt(time, `rule ${rule}`),
+  rule,
+  isDetail,
+})
+const selectTimes = (...chapters: readonly (readonly RuleMatch[])[]) =>
+  selectEvents(chapters, 1000).map((beats) => beats.map(({ position }) => position.time))
+
+function read(text: string) {
+  const acts = parseActs(text) as PlannedAct[]
+  const history = { acts, events: acts.map((_, index) => index + 1), params: playParams(lab) }
+  const episodes = listEpisodes(lab, history)
+  return { episodes, actions: listActions({ history, lab }, episodes, []) }
+}
+
+describe('a chapter’s events', () => {
+  test('are the first match of each rule, in order of time', () =>
+    expect(selectTimes([match(3, 10), match(0, 20), match(3, 5000)])).toEqual([[10, 20]]))
+
+  test('are the five most important', () =>
+    expect(selectTimes([5, 4, 3, 2, 1, 0].map((rule, time) => match(rule, time)))).toEqual([[1, 2, 3, 4, 5]]))
+
+  test('lose a detail first', () =>
+    expect(selectTimes([0, 1, 2, 3, 4, 5].map((rule) => match(rule, rule, rule === 0)))).toEqual([[1, 2, 3, 4, 5]]))
+
+  test.each([
+    [2999, []],
+    [3000, [3000]],
+  ])('leave out what was already going on: a repeat at %d of a match at 2000', (time, told) =>
+    expect(selectTimes([match(0, 0), match(0, 2000)], [match(0, time)])[1]).toEqual(told),
+  )
+
+  test('include a quick repeat of a rule that has another subject', () =>
+    expect(selectTimes([match(0, 0)], [{ ...match(0, 10), beat: beatAt(10, 'another') }])[1]).toEqual([10]))
+
+  test('include a detail only once in a story', () =>
+    expect(selectTimes([match(0, 0, true)], [match(0, 9000, true)])).toEqual([[0], []]))
+})
+
+test.each([
+  ['a fault and its repair', '1000:kill;9000:heal', ['fault', 'repair']],
+  ['a drag', '1000:arrivalRate=10;1100:arrivalRate=30;1200:arrivalRate=80', ['fault']],
+  ['a drag that corrects an overshoot', '1000:arrivalRate=30;1100:arrivalRate=80;1200:arrivalRate=70', ['fault']],
+  ['a drag out and back', '1000:arrivalRate=80;1100:arrivalRate=30;1200:arrivalRate=4', ['fault', 'repair']],
+  ['a setting and a press that changes nothing', '1000:openWait=9000;2000:kill;3000:kill', ['tuning', 'fault']],
+])('the actions of %s', (_, acts, kinds) => expect(read(acts).actions.map(({ kind }) => kind)).toEqual(kinds))
+
+test.each([
+  [2999, []],
+  [3000, ['kill']],
+  [5000, ['kill', 'arrivalRate']],
+  [9000, ['arrivalRate']],
+])('at %d ms, faults and load are in force, but no setting of the mechanism', (time, controls) => {
+  const { episodes } = read('1000:openWait=9000;3000:kill;5000:arrivalRate=9;9000:heal')
+  expect(selectInForce(episodes, time).map(({ control }) => control)).toEqual(controls)
+})
+
+describe('the main chapter', () => {
+  const { actions, episodes } = read('1000:arrivalRate=9;5000:kill;9000:heal;20000:connectionErrors=0.9')
+  const rise = (time: number, amount: number): Rise => ({
+    amount,
+    reading: { position: at(time), values: [], extent: undefined, params: {} },
+  })
+  const troubleFrom = (time: number): Trouble => ({
+    start: at(time),
+    end: undefined,
+    hasRecovered: false,
+    captions: [],
+    length: 0,
+  })
+  const findControl = (onset: number, ...rises: readonly Rise[]) =>
+    findCulprit(episodes, { rises, troubles: [troubleFrom(onset)] })?.episode.control
+
+  test('is that of the fault under which more harm was counted', () => {
+    expect(findControl(6000, rise(7000, 9), rise(21_000, 2))).toBe('kill')
+    expect(findControl(6000, rise(7000, 2), rise(21_000, 9))).toBe('connectionErrors')
+    expect(findMainChapter(actions, { key: 'connectionErrors 1', worstAt: 21_000 })).toBe(3)
+  })
+
+  test('is not that of a load under which the run had been healthy', () => {
+    expect(findControl(6000, rise(12_000, 9))).toBe('kill')
+    expect(findControl(2000, rise(12_000, 9))).toBe('arrivalRate')
+  })
+
+  test('is that of the last fault before the trouble, if no harm was counted', () =>
+    expect([0, 4999, 5000].map((time) => findMainChapter(actions, undefined, time))).toEqual([0, 0, 1]))
+
+  test('does not exist in a story with one fault', () =>
+    expect(findMainChapter(read('1000:openWait=9000;5000:kill;9000:heal').actions, undefined)).toBeUndefined())
+})
+
+describe('an action’s beat', () => {
+  const wording = {
+    happened: '',
+    done: 'you raised it',
+    begun: 'you began raising it',
+    meaning: 'It matters.',
+    object: '',
+  }
+  const drag = { positions: [at(1), at(2), at(3)] }
+
+  test('tells a drag as begun if an event interrupts it', () => {
+    expect(tellAction(drag, wording, at(2))).toMatchObject({ position: at(2), title: 'You began raising it.' })
+    expect(tellAction(drag, wording, at(3))).toMatchObject({ position: at(3), title: 'You raised it.' })
+  })
+
+  test.each([
+    [20, true],
+    [21, false],
+  ])('gives up the control’s meaning for circumstances: %d words', (words, hasMeaning) => {
+    const circumstances = Array(words).fill('word').join(' ')
+    expect(tellAction(drag, wording, undefined, [circumstances]).text).toBe(
+      `You raised it. ${hasMeaning ? 'It matters. ' : ''}${circumstances}`,
+    )
+  })
+})
+
+test('a story without an action names the setting that decided, and then the faults', () => {
+  const params = playParams(lab, { arrivalRate: 9, connectionErrors: 0.5, openWait: 9000, probesToClose: 3 })
+  const { note, text } = tellUnusualSettings(lab, params, { probesToClose: 2 })
+  expect(text).toMatch(/“Probes to close” at 3 calls, “Connection errors” at 50%, .* and other changed settings\.$/)
+  expect(note).toMatch(/50%, “Arrival rate” at 9\/s and “Recovery timeout” at 9 s\.$/)
+  expect(tellUnusualSettings(lab, playParams(lab))).toEqual({ text: 'No action was taken.', note: undefined })
+})
+
+test.each([
+  [0, 'No calls have failed since this repair.'],
+  [1, '1 call has failed since this repair.'],
+  [2, '2 calls have failed since this repair.'],
+])('a total of %d names its period', (count, text) =>
+  expect(describeTotal({ period: 'since this repair' }, count, 'calls', 'failed')).toBe(text),
+)
+
+test('a beat is found in its chapter, with its delay', () => {
+  const beats = [beatAt(1049), beatAt(3500), beatAt(9000, '', 'outcome')]
+  const chapter: Chapter = { heading: '', start: 1000, beats }
+  expect(beats.map((beat) => describeDelay(chapter, beat))).toEqual(['At once', '2.5 s later', 'At the end'])
+  expect([2, 3, 6].map((beat) => findChapterAt([chapter, chapter], beat))).toEqual([0, 1, -1])
+  expect(findFirstBeat([chapter, chapter], 1)).toBe(3)
+})
