@@ -58,7 +58,7 @@ const configureStryker = (targets, tests, isSampled) => ({
   mutate: targets,
   testRunner: tests.some(needsVitest) ? 'vitest' : 'loaded',
   // Node.js never frees a module, and some mutants load all of them again.
-  maxTestRunnerReuse: 100,
+  maxTestRunnerReuse: 250,
   vitest: { configFile: 'src/tooling/mutation/vitest.config.mjs', related: false },
   plugins: [
     join(FOLDER, 'node_modules/@stryker-mutator/vitest-runner/dist/src/index.js'),
@@ -75,8 +75,8 @@ const configureStryker = (targets, tests, isSampled) => ({
   tsconfigFile: 'none',
   disableTypeChecks: false,
   cleanTempDir: 'always',
-  // A mutant that times out counts as caught, which a busy machine must not cause. Stryker stops endless loops sooner.
-  timeoutMS: 120_000,
+  // A mutant that times out counts as caught, which a busy machine must not cause. Endless loops are stopped sooner.
+  timeoutMS: tests.some(needsVitest) ? 120_000 : 30_000,
   dryRunTimeoutMinutes: 30,
   logLevel: 'warn',
   warnings: { slow: false },

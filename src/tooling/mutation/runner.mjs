@@ -14,14 +14,29 @@ const VITEST_RUNNER = pathToFileURL(
   nodeModule.createRequire(import.meta.resolve('vitest')).resolve('@vitest/runner'),
 ).href
 
-/**
- * The mutated sources read this object, and count in it.
- *
- * @type {{ activeMutant?: string | undefined, currentTestId?: string | undefined, hitCount?: number, hitLimit?: number | undefined, mutantCoverage?: object }}
- */
-const stryker = {}
-/** @type {Map<string, number>} */
-const millisById = new Map()
+/** A test is in an endless loop once it takes this many times its usual steps, and at least `MIN_STEP_LIMIT`. */
+const STEP_LIMIT_FACTOR = 10
+const MIN_STEP_LIMIT = 5e6
+
+/** @type {string | undefined} */
+let activeMutant
+let steps = 0
+let stepLimit = Infinity
+
+/** The mutated sources record their coverage in this object, and ask it for the active mutant at every step. */
+const stryker = {
+  currentTestId: '',
+  mutantCoverage: { static: {}, perTest: {} },
+  get activeMutant() {
+    steps += 1
+    if (steps > stepLimit) throw new Error('The test is in an endless loop.')
+    return activeMutant
+  },
+}
+
+/** @type {Map<string, { millis: number, steps: number }>} What each test takes without a mutant, by its ID. */
+const costs = new Map()
+let stepsToLoad = 0
 let copies = 0
 /** @type {Test[] | undefined} The tests, as loaded without a mutant. */
 let loaded
@@ -52,23 +67,35 @@ async function loadTests() {
 }
 
 /** Returns the message of the error that `run` throws, if any. */
-async function findFailure(/** @type {() => unknown} */ run) {
+async function findFailure(/** @type {() => unknown} */ run, usualSteps = Infinity) {
+  steps = 0
+  stepLimit = Math.max(MIN_STEP_LIMIT, STEP_LIMIT_FACTOR * usualSteps)
   try {
     await run()
     return undefined
   } catch (error) {
     return String(error)
+  } finally {
+    stepLimit = Infinity
   }
+}
+
+/** Runs a test without a mutant, and returns its result in Stryker's format. */
+async function measure(/** @type {Test} */ { id, name, run }) {
+  stryker.currentTestId = id
+  const start = performance.now()
+  const failureMessage = await findFailure(run)
+  const millis = performance.now() - start
+  costs.set(id, { millis, steps })
+  stryker.currentTestId = ''
+  return { id, name, timeSpentMs: millis, failureMessage, status: failureMessage === undefined ? 0 : 1 }
 }
 
 /** @param {readonly Test[]} tests */
 async function findFailedTest(tests) {
-  const millisOf = (/** @type {Test} */ { id }) => millisById.get(id) ?? 0
-  for (const test of tests.toSorted((a, b) => millisOf(a) - millisOf(b))) {
-    const start = performance.now()
-    if ((await findFailure(test.run)) !== undefined) return test
-    millisById.set(test.id, performance.now() - start)
-  }
+  const millisOf = (/** @type {Test} */ { id }) => costs.get(id)?.millis ?? 0
+  for (const test of tests.toSorted((a, b) => millisOf(a) - millisOf(b)))
+    if ((await findFailure(test.run, costs.get(test.id)?.steps)) !== undefined) return test
   return undefined
 }
 
@@ -85,31 +112,24 @@ const runner = {
 
   async dryRun() {
     loaded = await loadTests()
+    stepsToLoad = steps
     const tests = []
-    for (const { id, name, run } of loaded) {
-      stryker.currentTestId = id
-      const start = performance.now()
-      const failureMessage = await findFailure(run)
-      const timeSpentMs = performance.now() - start
-      millisById.set(id, timeSpentMs)
-      // Stryker's statuses of a test are 0 for passed and 1 for failed.
-      tests.push({ id, name, timeSpentMs, failureMessage, status: failureMessage === undefined ? 0 : 1 })
-    }
-    stryker.currentTestId = undefined
+    for (const test of loaded) tests.push(await measure(test))
     return { status: 'complete', tests, mutantCoverage: stryker.mutantCoverage }
   },
 
-  /** @param {{ activeMutant: { id: string }, mutantActivation: string, hitLimit?: number, testFilter?: string[] }} options */
-  async mutantRun({ activeMutant, mutantActivation, hitLimit, testFilter }) {
+  /** @param {{ activeMutant: { id: string }, mutantActivation: string, testFilter?: string[] }} options */
+  async mutantRun({ activeMutant: mutant, mutantActivation, testFilter }) {
+    if (costs.size === 0) await runner.dryRun()
     loaded ??= await loadTests()
     let tests = loaded
     const actsOnLoad = mutantActivation === 'static'
-    Object.assign(stryker, { activeMutant: activeMutant.id, hitCount: 0, hitLimit })
-    const loadFailure = actsOnLoad ? await findFailure(async () => (tests = await loadTests())) : undefined
+    activeMutant = mutant.id
+    const loadFailure = actsOnLoad ? await findFailure(async () => (tests = await loadTests()), stepsToLoad) : undefined
     const failed = loadFailure
       ? undefined
       : await findFailedTest(tests.filter(({ id }) => testFilter?.includes(id) ?? true))
-    stryker.activeMutant = undefined
+    activeMutant = undefined
     if (!loadFailure && !failed) return { status: 'survived' }
     // A mutant may have left wrong values in a cache, which must not count against the next one.
     if (failed && !actsOnLoad && (await findFailure(failed.run)) !== undefined) loaded = undefined
