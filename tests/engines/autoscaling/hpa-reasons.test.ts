@@ -1,0 +1,154 @@
+import { expect, test } from 'vitest'
+import { createHpa, evaluateHpa } from '../../../src/engines/autoscaling/hpa/hpa.ts'
+import { groupPods } from '../../../src/engines/autoscaling/hpa/pods.ts'
+import { computeReplicasForMetric } from '../../../src/engines/autoscaling/hpa/replicas.ts'
+import { defaultControllerFlags as flags, type MetricSpec } from '../../../src/engines/autoscaling/hpa/spec.ts'
+import { formatSteps } from '../steps.ts'
+import { free, LATER, type PodOptions, podOf, pods, type Round, round, sampleOf, withRules } from './hpa-harness.ts'
+
+const onePod = [{ type: 'Pods', value: 1, period: 15_000 }] as const
+const slow = withRules({ policies: onePod }, { policies: onePod, stabilization: 0 })
+
+// The first value of each edge is the number of the evaluation.
+test.each<[string, number, Round['spec'], string, number, string]>([
+  [
+    'at both limits',
+    50,
+    { min: 4, max: 4 },
+    'WithinTolerance',
+    NaN,
+    'reads 1 50 50, keeps 1 1 4, weighs 1 4, passes 1 4 4, allows 1 4, unchanged 1 4',
+  ],
+  ['above the maximum', 50, { max: 3 }, 'AboveMax', NaN, 'outside 1 4 3, applies 1 4 3'],
+  ['below the minimum', 50, { min: 5 }, 'BelowMin', NaN, 'outside 1 4 5, applies 1 4 5'],
+  [
+    'whose ratio rounds up to 4',
+    40,
+    {},
+    'DesiredWithinRange',
+    NaN,
+    'reads 1 40 50, proposes 1 0.8 4 4, weighs 1 4, passes 1 4 4, allows 1 4, unchanged 1 4',
+  ],
+  [
+    'that grow to the maximum',
+    75,
+    { max: 6 },
+    'DesiredWithinRange',
+    6,
+    'reads 1 75 50, proposes 1 1.5 4 6, weighs 1 6, passes 1 6 6, allows 1 6, applies 1 4 6',
+  ],
+  [
+    'that shrink to the minimum',
+    25,
+    { min: 2 },
+    'DesiredWithinRange',
+    2,
+    'reads 1 25 50, proposes 1 0.5 4 2, weighs 1 2, passes 1 2 2, allows 1 2, applies 1 4 2',
+  ],
+  [
+    'that a policy and the minimum stop alike',
+    25,
+    { min: 3, behavior: slow },
+    'TooFewReplicas',
+    3,
+    'reads 1 25 50, proposes 1 0.5 4 2, weighs 1 2, passes 1 2 2, limits 1 2 3, applies 1 4 3',
+  ],
+  [
+    'that a policy and the maximum stop alike',
+    75,
+    { max: 5, behavior: slow },
+    'TooManyReplicas',
+    5,
+    'reads 1 75 50, proposes 1 1.5 4 6, weighs 1 6, passes 1 6 6, limits 1 6 5, applies 1 4 5',
+  ],
+  [
+    'that the window holds',
+    25,
+    { behavior: withRules() },
+    'ScaleDownStabilized',
+    NaN,
+    'reads 1 25 50, proposes 1 0.5 4 2, weighs 1 2, stabilises 1 2 4, allows 1 4, unchanged 1 4',
+  ],
+])('4 pods %s', (_, cpu, spec, reason, limit, steps) => {
+  const hpa = createHpa()
+  expect(round({ pods: pods(4, cpu), hpa, ...(spec && { spec }) })).toMatchObject({ reason, limit })
+  expect(formatSteps(hpa.trail)).toBe(steps)
+})
+
+const queue = (kind: 'value' | 'averageValue'): MetricSpec => ({
+  kind: 'external',
+  name: 'queue',
+  target: { kind, value: 1000 },
+})
+const whole = (value: number) => ({ kind: 'whole', value }) as const
+
+test.each([
+  [
+    'the first of two equal proposals is chosen',
+    4,
+    [6000, 6000],
+    { chosen: 0, desired: 6 },
+    'reads 1 6 1, proposes 1 1.5 4 6',
+  ],
+  ['a proposal of 0 is a proposal', 4, [0, 0], { chosen: 0, desired: 0 }, 'reads 1 0 1, proposes 1 0 4'],
+  [
+    'a start from zero is not within the tolerance',
+    0,
+    [2000, 0],
+    { desired: 2, reason: 'DesiredWithinRange' },
+    'reads 1 2 1, proposes 1 Infinity 0 2',
+  ],
+  [
+    'a missing metric blocks a scale-down',
+    4,
+    [2000],
+    { desired: 4, reason: 'MetricsFailed' },
+    'reads 1 2 1 1, fails 1 1 2',
+  ],
+  [
+    'a missing metric does not block an unchanged count',
+    4,
+    [4000],
+    { reason: 'WithinTolerance' },
+    'reads 1 4 1 1, keeps 1 1 4',
+  ],
+  ['without any metric none is chosen', 4, [], { chosen: -1, desired: 4 }, 'reads 1 NaN NaN 2, fails 1 2 2'],
+])('%s', (_, current, values, evaluation, firstSteps) => {
+  const hpa = createHpa()
+  const spec = { min: 0, max: 9, metrics: [queue('averageValue'), queue('averageValue')], behavior: free }
+  const input = { current, existing: current, pods: pods(current).map(podOf), measurements: values.map(whole) }
+  expect(evaluateHpa(hpa, spec, flags, input, LATER)).toMatchObject(evaluation)
+  expect(formatSteps(hpa.trail).split(', ').slice(0, 2).join(', ')).toBe(firstSteps)
+})
+
+test.each<['value' | 'averageValue', PodOptions[], number, string]>([
+  ['value', [{}, {}, { is: 'unready' }, { is: 'pending' }], 6, 'ratio'],
+  ['value', [], 3, 'fromZero'],
+  ['averageValue', [{}, {}], 3, 'ratio'],
+  ['averageValue', [], 3, 'fromZero'],
+  ['averageValue', [{}, {}, {}], 3, 'withinTolerance'],
+])('an external metric at three times its %s, with the pods %j, proposes %i', (kind, running, replicas, reason) => {
+  const { length } = running
+  const context = {
+    current: length,
+    existing: length,
+    pods: running.map(podOf),
+    tolerances: { up: 0.1, down: 0.1 },
+    flags,
+    now: LATER,
+  }
+  expect(computeReplicasForMetric(queue(kind), whole(3000), context)).toMatchObject({
+    replicas,
+    reason,
+    ofRequest: false,
+  })
+})
+
+test('a running pod without a start time has no reliable CPU sample (groupPods)', () => {
+  const { started: _, ...pod } = podOf({})
+  expect(groupPods([pod], [sampleOf({ cpu: 50 })], 'cpu', flags, LATER).unready).toEqual([0])
+})
+
+test('a utilization is reported as a percentage of the request, with its target', () => {
+  expect(round({ pods: pods(2, 80) }).metrics).toMatchObject([{ ofRequest: true, measured: 80, target: 50 }])
+})
