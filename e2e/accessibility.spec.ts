@@ -245,7 +245,8 @@ test('single-key shortcuts can be turned off and stay off after a reload', async
 test('the selected theme is saved and applied before the first paint', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light' })
   await openLab(page)
-  await page.getByRole('button', { name: 'Dark theme' }).click()
+  await button(page, 'Tools').click()
+  await page.getByRole('menu').getByText('Dark theme').click()
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
   await page.reload({ waitUntil: 'commit' })
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')

@@ -272,7 +272,7 @@ for (const lab of catalog) {
     await checkViewport(page, lab, [800, 450], [...mainControls(page, lab), firstChart(page)])
     for (const size of NARROW_EMBED_SIZES) await checkViewport(page, lab, size, mainControls(page, lab))
     // A narrow embed shows one figure at a time.
-    await page.getByRole('tab', { name: 'System' }).click()
+    await page.getByRole('tab', { name: 'Overview' }).click()
     await expect(page.locator('.overview-system')).toBeInViewport({ ratio: 0.99 })
     await page.getByRole('tab', { name: 'Charts' }).click()
     await firstChart(page).scrollIntoViewIfNeeded()

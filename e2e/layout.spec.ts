@@ -81,7 +81,7 @@ test('a step gives its deciding value and links to Why', async ({ page }) => {
   await page.keyboard.press('Shift+Comma')
   await expect(page.getByTestId('guard')).toContainText('Closed → Open')
   await expectAccessible(page)
-  await page.getByTestId('guard').getByRole('button').click()
+  await button(page, 'Why?').click()
   await button(page, 'Details').click()
   await expect(page.locator('.rule')).toContainText(/5.*≥.*5/)
   await openTool(page, 'Run details')

@@ -327,7 +327,7 @@ test.describe('on a phone', () => {
         if (step.stepThrough) {
           await page.getByRole('tab', { name: 'Diagram' }).tap()
           await expect(page.locator('#view .step-diagram')).toBeInViewport()
-          await page.getByRole('tab', { name: 'System' }).tap()
+          await page.getByRole('tab', { name: 'Overview' }).tap()
         }
         if (step.turn) await solveWithPointer(page, await fingerOf(page), step.turn)
         else await skipToResult(page, step)

@@ -37,16 +37,11 @@ function findReaction(lab: AnyLab) {
   throw new Error(`No slider of ${lab.id} lights a new arrow.`)
 }
 
-/**
- * Counts what can be pressed or dragged outside the picture and the diagram, in view or not. Play opens without
- * bands, so theirs do not count. Nor do skip links, which show only while they have the focus.
- */
+/** Counts the buttons, links, fields, tabs and sliders outside the picture and the diagram, with the skip links. */
 const countControls = (page: Page): Promise<number> =>
   page
-    .locator(
-      '.workbench :is(a[href], button, input, select, summary, [role="slider"]):not(.overview *, .chart-actions *, .skip-link)',
-    )
-    .evaluateAll((controls) => controls.filter((control) => control.checkVisibility({ opacityProperty: true })).length)
+    .locator('.workbench :is(a[href], button, input, select, summary, [role="slider"]):not(.overview *)')
+    .evaluateAll((controls) => controls.filter((control) => control.checkVisibility()).length)
 
 function readAddress(page: Page) {
   const read = readLink(new URL(page.url()).hash, catalog)
@@ -69,13 +64,15 @@ for (const lab of catalog) {
     await expect(lit).toHaveCount(0)
 
     await page.locator(`[data-param="${dial}"]`).waitFor()
+    for (const part of ['.skip-link', '.chart-pointer', '.state-strip'])
+      await page.locator(part).first().waitFor({ state: 'attached' })
+    expect(await countControls(page)).toBeLessThanOrEqual(MAX_CONTROLS)
     await page.keyboard.press('Space')
     await dragSlider(page, dial, FAR)
     await runUntil(page, lit)
     await page.keyboard.press('Space')
     await expect.poll(() => readAddress(page)?.scenario.acts.at(-1)?.set).toHaveProperty(dial)
     await expect(button(page, 'Play')).toBeVisible()
-    expect(await countControls(page)).toBeLessThanOrEqual(MAX_CONTROLS)
     await button(page, 'Next transition').click()
     // The digest appears once the step has arrived, also if there is no further transition.
     await shownDigest(page)

@@ -112,7 +112,7 @@ test.describe('on a phone', () => {
     await runUntil(page, page.locator('.without-account[data-kind="helps"]'))
     await expectWhole(diagram, '.without-account')
     await expect(page.locator(diagram)).toHaveAttribute('viewBox', viewBox!)
-    await showFigure(page, 'System')
+    await showFigure(page, 'Overview')
     await expectWhole('.without-picture:first-child', '.comparison-table', '.without-account')
     await showFigure(page, 'Diagram')
     await page.locator('.overview-diagram .d-label', { hasText: 'succeed' }).tap()
@@ -188,7 +188,7 @@ test('at 200% zoom, the picture is whole beside the controls in Play, a lesson a
   for (const address of ['push-or-pull/play?at=1000', 'circuit-breaker?lesson=1', 'rate-limiting?task=2.3']) {
     await page.goto('about:blank')
     await page.goto(`./#/${address}`)
-    if (address.includes('/play')) await showFigure(page, 'System')
+    if (address.includes('/play')) await showFigure(page, 'Overview')
     const picture = page.locator('#main :is(.overview-system, .step-pictures)')
     await expect(picture, address).toBeInViewport({ ratio: 0.99 })
     const { x, width } = (await picture.boundingBox())!

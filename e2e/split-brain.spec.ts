@@ -55,7 +55,7 @@ test('the state strip follows the selected node', async ({ page }) => {
 test('on a phone a node’s menu moves it to the other side', async ({ page }) => {
   await openAt(page, '/split-brain', 8000)
   await page.setViewportSize(PHONE)
-  await showFigure(page, 'System')
+  await showFigure(page, 'Overview')
   await node(page, 'B').click()
   const picture = (await page.locator('.scene').boundingBox())!
   const menu = (await page.getByRole('group', { name: 'Node B' }).boundingBox())!

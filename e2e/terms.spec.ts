@@ -62,7 +62,7 @@ test.describe('on a phone', () => {
     await openAt(page, '/distributed-lock/play', 3000)
     for (const size of [{ width: 750, height: 342 }, LANDSCAPE, PHONE]) {
       await page.setViewportSize(size)
-      await expect.poll(() => findCutParts(page, ['[data-object="storage"]', '.play-hint', '.play-hint a'])).toEqual([])
+      await expect.poll(() => findCutParts(page, ['[data-object="storage"]', '.play-hint'])).toEqual([])
       await expect.poll(() => findCutParts(page, ['.lock-gate .scene-name', '#main > .column-head .tab'])).toEqual([])
       expect((await page.locator('#view').boundingBox())!.y, 'two rows of navigation').toBeLessThan(100)
       expect([...(await findPoorTargets(page)), ...(await findCutChoices(page))]).toEqual([])

@@ -61,7 +61,7 @@ test('on a phone, the trade-off is in Charts, follows the keyboard, and returns 
   await page.locator('[data-param="capacity"]').getByRole('slider').press('End')
   await expect(page.getByTestId('guard')).toContainText(/held 9,9\d\d\stokens/)
   expect(await band.evaluate((box) => box.clientHeight)).toBe(height)
-  await showFigure(page, 'System')
+  await showFigure(page, 'Overview')
   await expect(page.locator('.without-pictures')).toContainText(/\d\sallowed/)
 
   // The table counts from a change of strategy, so the diagram has no totals of the whole run.

@@ -111,7 +111,7 @@ test('a project opens its failure in the picture, and its class goes on in Play'
   await button(page, 'Check').click()
   await expect(verdict(page)).toContainText('It must have exactly 6 ready stable pods.')
   await expect.poll(() => clockOf(page)).toBe(33_000)
-  await expect(page.getByRole('tabpanel', { name: 'System' }).locator('[data-object]').first()).toBeVisible()
+  await expect(page.getByRole('tabpanel', { name: 'Overview' }).locator('[data-object]').first()).toBeVisible()
   await button(page, 'Show reference').click()
   await button(page, 'Check').click()
   await expect(verdict(page)).toContainText('This answer passes')

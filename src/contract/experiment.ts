@@ -85,7 +85,7 @@ export interface ConclusionNote {
 
 /** Two to four steps that answer a lab's question. Play's hint and `tests/conclusions/` both follow them. */
 export interface Experiment<P extends Params = Params> {
-  /** What the mechanism is for, in everyday words and at most 90 characters. The hint opens with it. */
+  /** What the mechanism is for, in everyday words and at most 90 characters. It stands above the hint's steps. */
   readonly purpose?: string
   readonly steps: readonly ExperimentStep<P>[]
   /** The probe whose extremes the conclusion needs. */
@@ -109,6 +109,8 @@ export interface ExperimentProgress {
   readonly gesture?: ExperimentGesture | undefined
   /** Set if the gesture restores a setting that the step depends on. */
   readonly isRestoring?: boolean
+  /** Set if another gesture must follow this one before the step can show anything. */
+  readonly isPrerequisite?: true
   /** Set if what the gesture restores seems to prevent the step. */
   readonly isBlocked?: boolean
   /** Set if the step's gesture has been made before. */

@@ -62,6 +62,16 @@ describe('a step', () => {
     expect(user.wait(8).progress).toMatchObject({ done: 1, gesture: { press: 'heal' } })
   })
 
+  test.each([
+    ['backpressure', [{ press: 'stop' }, { set: 'offered', to: 100 }]],
+    ['health-checks', [{ press: 'dbDown' }]],
+  ])('of %s first asks to end a fault under which its outcome cannot come', (id, gestures) => {
+    const user = open(id).wait(5)
+    for (const gesture of gestures) user.make(gesture).wait(8)
+    expect(user.progress).toMatchObject({ gesture: { press: 'heal' }, isPrerequisite: true })
+    expect(user.make({ press: 'heal' }).progress.isPrerequisite).toBeUndefined()
+  })
+
   test('lets an outage run, but accepts an earlier restore', () => {
     const user = open('circuit-breaker').make({ press: 'kill' }).wait(6)
     expect(user.progress).toEqual({ done: 0 })

@@ -63,7 +63,7 @@ test.each(paths)('a request sent by hand in %s with %j visits %s', async (id, se
 })
 
 test.each<[string, ParamValues, RegExp]>([
-  ['rate-limiting', { background: 20 }, /bucket \*\*empty/],
+  ['rate-limiting', { background: 20 }, /no token left\*\* and were rejected\.$/],
   ['rate-limiting', { background: 20, focus: 'gcra' }, /too early/],
   ['api-gateway', { arrivalRate: 100 }, /because of overload/],
   ['api-gateway', { flaky: 1 }, /refuse 100% of connections, and circuit breakers have ejected/],
@@ -72,4 +72,10 @@ test.each<[string, ParamValues, RegExp]>([
 ])('the caption of %s with %j names the cause', async (id, set, cause) => {
   const lab = (await loadLab(id))!
   expect(readCaption(lab, playUntil(lab, openPlay(lab, set), 3)).text).toMatch(cause)
+})
+
+test('after a burst, the limiter’s caption says that the bucket is refilling', async () => {
+  const lab = (await loadLab('rate-limiting'))!
+  const run = playUntil(lab, openPlay(lab, {}, [5, press(lab, 'burst')]), 8.5)
+  expect(readCaption(lab, run).text).toMatch(/now \*\*refilling/)
 })

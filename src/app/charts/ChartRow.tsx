@@ -1,11 +1,14 @@
 import { memo, type RefObject, useMemo, useRef } from 'react'
+import { useShallow } from 'zustand/react/shallow'
 import { formatTimestamp, type Millis } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { memoByValue, useSameValue } from '../../view/memo-by-value.ts'
 import type { Samples } from '../../worker/protocol.ts'
+import { useDisplayedRun } from '../state/session/displayed-run.ts'
 import { selectOwner, useSession } from '../state/session/session.ts'
 import { hasSameSpan, type TimeRange } from '../state/session/time-range.ts'
+import type { ChartsProps } from './chart-props.ts'
 import type { RowLayout } from './column-layout.ts'
 import { LegendEntry } from './Legend.tsx'
 import { Plot } from './Plot.tsx'
@@ -42,6 +45,8 @@ interface ChartRowProps extends RowThresholds {
   readonly newest: RefObject<{ readonly samples: SourceSamples; readonly view: TimeRange }>
   /** The level or total of each series in this frame, which the legend shows instead of the one last drawn. */
   readonly current: readonly (number | undefined)[] | undefined
+  /** Takes those from each frame of the displayed run, without redrawing the row. */
+  readonly isLive: boolean
   /** The time that the legend describes. Undefined during playback, when it describes the last samples drawn. */
   readonly at: Millis | undefined
   /** The user points at that time, so a result's legend gives its rates instead of the totals. */
@@ -145,13 +150,26 @@ function readValues(
   return { time, values: [...own, ofOther ?? Number.NaN] }
 }
 
+/** The current level of each series, or its total where the legend shows that. */
+export function readSeries(
+  lab: AnyLab,
+  row: QuantityRow,
+  readings: ChartsProps['readings'],
+): readonly (number | undefined)[] {
+  const values = showsTotals(lab, row) ? readings?.totals : readings?.levels
+  return row.chart.series.map(({ probe }) => values?.[probe])
+}
+
 interface LegendProps extends ChartRowProps {
   readonly values: readonly number[]
   readonly totals: Samples['here']['totals'] | undefined
   readonly factor: number
 }
 
-function Legend({ lab, row, shown, layout, current, isPointed, hidden, values, totals, factor }: LegendProps) {
+function Legend(props: LegendProps) {
+  const { lab, row, shown, layout, isLive, isPointed, hidden, values, totals, factor } = props
+  const live = useDisplayedRun(useShallow(({ frame }) => (isLive ? readSeries(lab, row, frame?.readings) : undefined)))
+  const current = live ?? props.current
   const { chart } = row
   const styles = useMemo(() => seriesStyles(chart), [chart])
   const hasTotals = showsTotals(lab, row)

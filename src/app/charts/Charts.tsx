@@ -4,7 +4,7 @@ import { useSameValue } from '../../view/memo-by-value.ts'
 import { doChartsLag } from '../../view/motion.ts'
 import { useSpokenLines } from '../../view/spoken/use-spoken-lines.ts'
 import { ActionRow } from './ActionRow.tsx'
-import { ChartRow } from './ChartRow.tsx'
+import { ChartRow, readSeries } from './ChartRow.tsx'
 import { ChartTools } from './ChartTools.tsx'
 import { ConclusionNotes } from './ConclusionNotes.tsx'
 import { Cursor } from './Cursor.tsx'
@@ -16,7 +16,6 @@ import { RedrawScheduler } from './redraw-scheduler.ts'
 import { listRestartMarkers } from './restart-markers.ts'
 import { trackDataOf } from './row-needs.ts'
 import { describeRow } from './row-summary.ts'
-import { type QuantityRow, showsTotals } from './rows.ts'
 import { StateRow } from './StateRow.tsx'
 import { SubjectRing } from './SubjectRing.tsx'
 import { TimeAxis } from './TimeAxis.tsx'
@@ -86,7 +85,8 @@ export default function Charts(props: ChartsProps) {
         row={row}
         shown={timeline.shown[id]!}
         newest={newest}
-        current={cursor === undefined && source === 'own' ? readSeries(props, row) : undefined}
+        current={cursor === undefined && source === 'own' ? readSeries(lab, row, props.readings) : undefined}
+        isLive={cursor === undefined && source === 'own' && props.isLive === true}
         at={at}
         overshoots={overshoots}
         isPointed={cursor !== undefined}
@@ -152,12 +152,6 @@ function useMarkers({ flags, lab, playPreset, scenario }: ChartsProps) {
     ),
   )
   return useMemo(() => [...restarts, ...actions], [restarts, actions])
-}
-
-/** The current level of each series, or its total where the legend shows that. A row renders whenever these change. */
-function readSeries({ lab, readings }: ChartsProps, row: QuantityRow): readonly (number | undefined)[] {
-  const values = showsTotals(lab, row) ? readings?.totals : readings?.levels
-  return row.chart.series.map(({ probe }) => values?.[probe])
 }
 
 /** Exposes the latest data through a ref, so that new data does not re-render the tools or the charts that are off screen. */

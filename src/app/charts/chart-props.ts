@@ -50,6 +50,8 @@ export interface ChartsProps {
   readonly detail: FrameDetail | undefined
   /** The values at `position`. With them, legends follow every frame instead of the less frequent redraws. */
   readonly readings?: Readings | undefined
+  /** Legends read those values from the displayed run, so that they agree with its picture while the plots lag. */
+  readonly isLive?: boolean
   readonly beside?: ComparedRun | undefined
   /** States of the built-in machine that the user's design replaces, from a separate run. */
   readonly reference?: StateHistory | undefined

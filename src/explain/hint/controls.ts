@@ -17,6 +17,8 @@ const AFTERMATH: Millis = 12_000
 export interface StepStanding {
   /** What the user has to do next. */
   readonly missing?: ExperimentGesture | undefined
+  /** If `missing` cannot produce the outcome alone: the gesture that has to come first. */
+  readonly prerequisite?: ExperimentGesture | undefined
   /** Set if `missing` is a setting on which the step depends. */
   readonly isRestoring?: boolean
   /** What can now produce the outcome: the step's own gesture, or a substitute. Absent if nothing can. */
@@ -94,13 +96,16 @@ export class ExperimentControls {
     const own: StepStanding =
       'press' in step ? this.#judgePress(step, since, time) : { missing: this.isSet(step) ? undefined : step }
     const unended = substitutesOf(step.ends).filter((control) => !('set' in step) || control !== step.set)
-    const missing = own.missing ?? unended.flatMap((control) => this.findUndo(control) ?? [])[0]
+    const endings = unended.flatMap((control) => this.findUndo(control) ?? [])
+    const missing = own.missing ?? endings[0]
     const otherFault = this.#findOtherFault(substituted)
-    if (otherFault) return missing ? { ...own, missing } : { missing: otherFault, isRestoring: true }
+    if (otherFault)
+      return missing ? { ...own, missing, prerequisite: otherFault } : { missing: otherFault, isRestoring: true }
     if (!missing) return { ...own, cause: 'gesture' }
     const recent = Math.max(since, time - AFTERMATH * playSpeedOf(this.#lab))
     const [substitute] = this.#listSubstitutes(step, recent)
-    return { ...own, missing, substitute, cause: substitute ? 'substitute' : undefined }
+    const prerequisite = endings.findLast((each) => JSON.stringify(each) !== JSON.stringify(missing))
+    return { ...own, missing, prerequisite, substitute, cause: substitute ? 'substitute' : undefined }
   }
 
   /** Finds a restored setting whose old value may still run as a timer, such as a cooldown that was briefly 10 minutes. */

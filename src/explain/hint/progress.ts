@@ -119,6 +119,8 @@ export function readProgress(log: ExperimentLog, outlineAt: (time: Millis) => In
   if (missing && waited === undefined && watchFor && log.now < seen.at(-1)!.start + watchFor) return { done: done - 1 }
   if (isEnding) return experiment.steps[done]!.watchFor ? { done } : { done, isEnding }
   if (status.isShown) return { done }
+  if (status.prerequisite)
+    return { done, gesture: toPlain(status.prerequisite), isRestoring: true, isPrerequisite: true }
   const obstacle = findObstacle(log, status)
   if (obstacle) return { done, gesture: toPlain(obstacle), isRestoring: true, isBlocked: true }
   const isLate = missing ? isPending : (waited ?? 0) > USUAL_STEP_TIME

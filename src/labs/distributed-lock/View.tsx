@@ -8,6 +8,7 @@ import { holdingParams } from './params/lease.ts'
 import { Clients, describeClient } from './view/Clients.tsx'
 import type { LockSystem } from './view/data/system.ts'
 import { arrangeLock } from './view/layout.ts'
+import { MarkerKey } from './view/MarkerKey.tsx'
 import { describeLock, LockService, Storage } from './view/Services.tsx'
 import { Traffic } from './view/Traffic.tsx'
 import './view/system.css'
@@ -53,6 +54,7 @@ export default function View({ compact, data, params, playing, speed }: LabViewP
                 {lockCount > 1 && `, lock 1 of ${lockCount}`}
               </Place>
             )}
+            {!note && <MarkerKey height={size.height} width={size.width} />}
             {note && (
               <Place
                 box={[0, size.height - 22, size.width]}

@@ -42,7 +42,7 @@ const lab = defineLab({
   layout: {
     mainSettings: ({ rumors }) =>
       rumors
-        ? ['nodes', 'way', 'fanout', 'roundPeriod', 'k']
+        ? ['nodes', 'way', 'fanout', 'k']
         : ['watch', 'probeInterval', 'suspicionMultiplier', 'heartbeatInterval', 'suspectAfter', 'phiThreshold'],
     exercise: ['spread', 'merge', 'detection'],
     overviewDiagram: ({ rumors }) => (rumors ? 'rumor' : 'members'),

@@ -5,6 +5,8 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import Charts from '../../../src/app/charts/Charts.tsx'
 import type { ChartsProps } from '../../../src/app/charts/chart-props.ts'
 import { StateStrip } from '../../../src/app/charts/StateStrip.tsx'
+import { useSession } from '../../../src/app/state/session/session.ts'
+import type { Frame } from '../../../src/worker/protocol.ts'
 import { nowhere, shown, toy } from './lab.ts'
 
 let root: Root
@@ -208,6 +210,15 @@ test('during playback a legend shows the current gauge values, unless the user p
   expect(legend()).toBe('3')
   charts({ playing: true, readings: { levels: { load: NaN }, totals: {} } })
   expect(legend()).toBe('')
+})
+
+test('a live legend follows the run’s frames while its chart gets no new data', () => {
+  onTestFinished(() => act(() => useSession.setState({ frame: undefined })))
+  charts({ playing: true, isLive: true })
+  for (const load of [7, 8]) {
+    act(() => useSession.setState({ frame: { readings: { levels: { load }, totals: {} } } as unknown as Frame }))
+    expect(page.querySelector('[data-chart=load] .chart-value')?.textContent).toBe(String(load))
+  }
 })
 
 test('a compared chart’s y-axis follows the other run’s data, whatever it showed before', () => {

@@ -95,8 +95,8 @@ function summarize(run: HealthRun): string | undefined {
   return page.querySelector('.system > .unseen')?.textContent
 }
 
-test('a lesson’s picture has the cache, on which its outage steps depend', () => {
-  // This DOM has no layout, and a scene without a size is empty.
+/** This DOM has no layout, and a scene without a size is empty. */
+function giveSceneSize(): void {
   class FixedSize {
     readonly report: (entries: readonly object[]) => void
     constructor(report: FixedSize['report']) {
@@ -108,6 +108,22 @@ test('a lesson’s picture has the cache, on which its outage steps depend', () 
   }
   vi.stubGlobal('ResizeObserver', FixedSize)
   onTestFinished(() => void vi.unstubAllGlobals())
+}
+
+test('a healthy pod is green only while it is in rotation', () => {
+  giveSceneSize()
+  const run = playPreset('shared', 1000)
+  const frame = readFrame(run)
+  const data = { ...frame, pods: frame.pods.slice(0, 2).map((pod, index) => ({ ...pod, serves: index === 0 })) }
+  act(() => root.render(<View view="system" data={data} params={run.params} {...viewProps} />))
+  const tones = data.pods.map(({ name }) =>
+    page.querySelector(`.scene-node[data-object~="${name}"]`)?.getAttribute('data-tone'),
+  )
+  expect(tones).toEqual(['fine', 'caution'])
+})
+
+test('a lesson’s picture has the cache, on which its outage steps depend', () => {
+  giveSceneSize()
   const run = playPreset('shared', 1000)
   act(() => root.render(<View view="system" compact data={readFrame(run)} params={run.params} {...viewProps} />))
   expect(page.querySelector('.scene')?.textContent).toContain('Cache')

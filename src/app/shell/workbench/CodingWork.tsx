@@ -17,7 +17,7 @@ import { Tabs } from '../../ui/Tabs.tsx'
 const CodeEditor = lazyComponent('The editor', () => import('../../features/play/code/CodeEditor.tsx'))
 const EventLog = lazyComponent('The log', () => import('../../features/play/inspect/EventLog.tsx'))
 
-const labels = { picture: 'System', calls: 'Calls', diagram: 'Diagram', log: 'Log' } as const
+const labels = { picture: 'Overview', calls: 'Calls', diagram: 'Diagram', log: 'Log' } as const
 type Pane = keyof typeof labels
 
 const reveal = (selector: string, block: ScrollLogicalPosition): void =>

@@ -4,7 +4,7 @@ import type { AnyLab } from '../../../contract/lab.ts'
 import type { OutlinePlace } from '../../features/course/outline/outline.ts'
 import { Brand } from '../../features/site/navigation/Brand.tsx'
 import { SwitcherButton } from '../../features/site/navigation/SwitcherButton.tsx'
-import { switchTheme, ThemeButton } from '../../features/site/navigation/ThemeButton.tsx'
+import { switchTheme } from '../../features/site/navigation/ThemeButton.tsx'
 import { openDialog } from '../../state/page/dialogs.ts'
 import { ENDING_LINK, EVENING_STOPS, leaveEvening, useEveningStop } from '../../state/page/evening.ts'
 import { lessonLink, playLink } from '../../state/page/lab-links.ts'
@@ -80,7 +80,8 @@ export function LabBar({
   const stop = useEveningStop(lab.id, tab === 'lesson' ? '' : place?.key)
   const items = [
     ...(insteadOfTabs === undefined ? [] : listTabItems(lab)),
-    ...(compact ? [...buttons, ...tools, theme] : tools),
+    ...(compact ? [...buttons, ...tools] : tools),
+    theme,
     ...(stop === undefined ? [] : eveningTools),
     { key: 'glossary', label: 'Glossary', onSelect: () => location.assign('#/glossary') },
     { key: 'help', label: 'Help', onSelect: () => openDialog({ shown: 'help' }) },
@@ -141,7 +142,6 @@ export function LabBar({
           }
           items={items}
         />
-        {!compact && <ThemeButton />}
       </div>
     </header>
   )

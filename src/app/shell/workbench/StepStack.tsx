@@ -18,7 +18,7 @@ const MAX_GOAL_SHARE = 0.4
 const TABS_HEIGHT = 44
 
 const FIGURES = [
-  { key: 'picture', label: 'System' },
+  { key: 'picture', label: 'Overview' },
   { key: 'diagram', label: 'Diagram' },
 ] as const
 

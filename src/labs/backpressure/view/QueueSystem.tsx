@@ -110,7 +110,7 @@ function ItemQueue({ fullLength, view }: { readonly fullLength: number; readonly
               : `${formatNumber(depth)} of ${formatNumber(capacity)}`}
           </span>
           <QueueKey look="late" count={late}>
-            over {formatDuration(LATE_AFTER)}
+            older than {formatDuration(LATE_AFTER)}
           </QueueKey>
         </>
       }

@@ -8,7 +8,7 @@ const MIN_ROW = 33
 
 /** Places the clients between the lock service and the storage. Too many for one column form a grid without labels. */
 export function arrangeLock({ height, isNarrow, width }: SceneSize, { clients, leases }: LockSystem) {
-  // The last line is kept for a note.
+  // The last line is kept for a note, or else the markers' names.
   const y = (height - 12) / 2
   const isLow = height < 190
   const size = isNarrow || isLow ? 50 : 76

@@ -19,11 +19,16 @@ export const conditions: Readonly<
   down: { tone: 'idle', state: 'down', word: 'down' },
 }
 
+/** A healthy pod that is out of rotation, as the timeline draws and names it. */
+const REMOVED = { tone: 'caution', state: 'pending', word: 'removed' } as const
+
+const lookOf = ({ condition, serves }: Pod) => (condition === 'healthy' && !serves ? REMOVED : conditions[condition])
+
 const MAX_STUCK = 6
 
 /** The word below a pod's name, if the pod is in trouble and the picture has room. */
-export const describeTrouble = ({ condition }: Pod, { isLabelled, isLow }: PodLayout): string | undefined =>
-  isLabelled && !isLow && condition !== 'healthy' ? conditions[condition].word : undefined
+export const describeTrouble = (pod: Pod, { isLabelled, isLow }: PodLayout): string | undefined =>
+  isLabelled && !isLow && lookOf(pod) !== conditions.healthy ? lookOf(pod).word : undefined
 
 interface PodNodeProps {
   readonly pod: Pod
@@ -31,11 +36,11 @@ interface PodNodeProps {
   readonly layout: PodLayout
 }
 
-/** A pod as it actually is. Its link to the load balancer is cut while it is out of rotation. */
+/** A pod as it actually is. Only one that serves is green, and its link to the load balancer is cut while it does not. */
 export function PodNode({ layout, pod, x }: PodNodeProps) {
   const { isLabelled, road, row, size } = layout
   const { condition, host, inFlight, name, restarts, serves, startup } = pod
-  const { state, tone } = conditions[condition]
+  const { state, tone } = lookOf(pod)
   const isHealthy = condition === 'healthy' || condition === 'killed'
   const top = row - size / 2
   const stuck = condition === 'hung' || condition === 'full' ? Math.min(MAX_STUCK, inFlight) : 0

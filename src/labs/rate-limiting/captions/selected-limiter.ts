@@ -24,12 +24,12 @@ function noticeDuration(settings: LimiterParams): Millis {
   return Math.max(REJECTION_WINDOW, rate > 0 ? (1000 * NOTICE_CALLS) / rate : 0)
 }
 
+/** Under steady overload, quota returns between two rejections. After this time without one, it counts as recovered. */
+const RECOVERY_TIME: Millis = 1000
+
 /** Why each limiter allows calls, and why it rejects them. */
 const reasons: Readonly<Record<LimiterParams['focus'] | 'local', readonly [allows: string, rejects: string]>> = {
-  tokenBucket: [
-    'Each call finds a token in the bucket',
-    'Recent calls outran the refill, found the bucket **empty**, and were rejected.',
-  ],
+  tokenBucket: ['Each call finds a token in the bucket', 'Some calls found **no token left** and were rejected.'],
   fixedWindow: [
     'The window’s count is within the limit',
     'The count reached the **limit**, so calls were rejected for the rest of that window.',
@@ -79,9 +79,24 @@ const allowing = defineCaption(
   'fine',
   ({ rule }: Selected) => `${reasons[rule][0]}, so every call is **allowed**.`,
 )
+
+type Rejecting = Selected & {
+  readonly inOutage: boolean
+  /** Set once the limiter would allow a call again, which the picture then shows. */
+  readonly recovery: 'refilling' | 'allowing' | 'none'
+}
+
+const recoveries: Readonly<Record<Rejecting['recovery'], string>> = {
+  refilling: ' The bucket is now **refilling**.',
+  allowing: ' There is room for calls again.',
+  none: '',
+}
+
 const rejecting = inPast(
-  defineResponse('rejecting', 'caution', ({ rule, inOutage }: Selected & { readonly inOutage: boolean }) =>
-    inOutage ? 'The gateways **failed closed** and rejected calls while the shared server was down.' : reasons[rule][1],
+  defineResponse('rejecting', 'caution', ({ rule, inOutage, recovery }: Rejecting) =>
+    inOutage
+      ? 'The gateways **failed closed** and rejected calls while the shared server was down.'
+      : reasons[rule][1] + recoveries[recovery],
   ),
 )
 export const usedUp = defineCaption(
@@ -100,6 +115,14 @@ const kinds = [allowing, queueing, rejecting, usedUp]
 /** Whether a caption of this kind says no more than what the selected limiter is doing. */
 export const isAboutSelected = (kind: string | undefined): boolean => kinds.some((each) => each.kind === kind)
 
+function findRecovery({ now, params: settings, world }: LimiterRunState, lane: number): Rejecting['recovery'] {
+  if (now - world.rejectedAt[lane]! < RECOVERY_TIME || getQuotaStatus(world, settings, lane, now).wait > 0)
+    return 'none'
+  return settings.focus === 'tokenBucket' && levelNow(world, lane, now) < settings.capacity - 1
+    ? 'refilling'
+    : 'allowing'
+}
+
 /** Explains what the selected limiter is doing now. */
 export function describeSelected(run: LimiterRunState): CaptionOf<(typeof kinds)[number]> {
   const { now, params: settings, world } = run
@@ -109,7 +132,7 @@ export function describeSelected(run: LimiterRunState): CaptionOf<(typeof kinds)
     const rejection = findDecision(run, 'rejects')
     const inOutage = rejection?.part === partRegistry.parts.algorithm['outageRejects']
     // Each limiter rejects for its own reason, so a switch between them is announced.
-    return { ...rejecting({ rule, inOutage }, rejection), variant: rule }
+    return { ...rejecting({ rule, inOutage, recovery: findRecovery(run, lane) }, rejection), variant: rule }
   }
   const event = findDecision(run, 'allows')
   if (getQuotaStatus(world, settings, lane, now).wait > REJECTION_WINDOW) return usedUp({}, event)

@@ -35,8 +35,14 @@ function useStep(): Step | undefined {
 const findTabLabel = (lab: AnyLab, diagram: string): string | undefined =>
   lab.play ? 'Overview' : listViewTabs(lab).find(({ key }) => key === diagram)?.label
 
+interface StepLineProps {
+  readonly diagram: string | undefined
+  /** Without that button beside it, the step's title opens Why. */
+  readonly hasWhyButton: boolean
+}
+
 /** Tells the step at which the run is paused: who moved, between which states, and why. Without one, it tells the moment. */
-export function StepLine({ diagram }: { readonly diagram: string | undefined }) {
+export function StepLine({ diagram, hasWhyButton }: StepLineProps) {
   const step = useStep()
   const hasDiagram = useVisibleDiagram((state) => state.diagram !== undefined) || diagram !== undefined
   const tab = useSession(({ lab }) => (lab && step && !hasDiagram ? findTabLabel(lab, step.diagram) : undefined))
@@ -51,13 +57,22 @@ export function StepLine({ diagram }: { readonly diagram: string | undefined }) 
     )
   // A lesson names transitions only while the learner steps through them.
   if (!step || (lessonStep && lessonStep.stepThrough === undefined)) return null
+  // A button that wraps takes whole lines, so a full stop after it would start the next one.
+  const title = (
+    <>
+      {formatStepTitle(step)}
+      {tab === undefined && <span aria-hidden>.</span>}
+    </>
+  )
   return (
     <p className="transition-guard" data-testid="guard">
-      <button type="button" disabled={readOnly} onClick={openWhy}>
-        {formatStepTitle(step)}
-        {/* A button that wraps takes whole lines, so a full stop after it would start the next one. */}
-        {tab === undefined && <span aria-hidden>.</span>}
-      </button>
+      {hasWhyButton ? (
+        <b>{title}</b>
+      ) : (
+        <button type="button" disabled={readOnly} onClick={openWhy}>
+          {title}
+        </button>
+      )}
       {tab !== undefined && ` (${tab} tab).`}
       <Explained text={` ${lessonStep?.captionExplains ? '' : step.reason}`} />
       {step.skipped && (

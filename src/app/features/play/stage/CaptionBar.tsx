@@ -47,7 +47,7 @@ export function CaptionBar({ tab, withSummary = false, prefersStep = false, chil
       {held && <ToneShape tone={held.tone} />}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be reachable by keyboard */}
       <div className="caption-text" tabIndex={0} data-prefers-step={prefersStep && !hasCodeFailed}>
-        {first && caption === live && <StepLine diagram={diagram} />}
+        {first && caption === live && <StepLine diagram={diagram} hasWhyButton={Boolean(children)} />}
 
         <p>
           {caption && <Explained text={caption.text} />}

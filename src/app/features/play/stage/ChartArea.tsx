@@ -37,7 +37,6 @@ interface FittedChartsProps extends Pick<LiveChartsProps, 'Handles' | 'lab' | 'f
 export function FittedCharts({ room, ...props }: FittedChartsProps) {
   const area = useRef<HTMLElement>(null)
   const [width, height] = useSize(area)
-  const readings = useChartedRun(({ frame }) => frame?.readings)
   return (
     <section
       ref={area}
@@ -45,15 +44,7 @@ export function FittedCharts({ room, ...props }: FittedChartsProps) {
       style={room === undefined ? undefined : { contain: 'inline-size', flex: 'none', minHeight: room }}
       aria-label={props.rows === 'main' ? 'Main chart' : 'Charts'}
     >
-      {width > 0 && (
-        <LiveCharts
-          {...props}
-          width={width}
-          height={room ?? height}
-          overflows={room !== undefined}
-          readings={readings}
-        />
-      )}
+      {width > 0 && <LiveCharts {...props} width={width} height={room ?? height} overflows={room !== undefined} />}
     </section>
   )
 }
@@ -114,6 +105,7 @@ export function LiveCharts({ lab, width, height, firstScreen, ...rest }: LiveCha
       cursor={cursor}
       followed={followed}
       playing={playing}
+      isLive={!(rest.detail || rest.readings || rest.selectedBy)}
       {...rest}
       width={width / scale}
       height={height && height / scale}

@@ -3,7 +3,6 @@ import type { AnyLab } from '../../../../contract/lab.ts'
 import { ToneShape } from '../../../../view/ToneShape.tsx'
 import type { Frame } from '../../../../worker/protocol.ts'
 import { isAtPausePoint, usePresetPlayback } from '../../../state/run/preset-playback.ts'
-import { useChartedRun } from '../../../state/session/charted-run.ts'
 import { useDisplayedRun } from '../../../state/session/displayed-run.ts'
 import { selectStepResult, useLesson } from '../../../state/session/lesson.ts'
 import { useOtherRun } from '../../../state/session/other-run.ts'
@@ -60,9 +59,7 @@ const hasValue = (reading = NaN, optional = false): boolean =>
 export function Metrics({ lab, asPhrases }: { readonly lab: AnyLab; readonly asPhrases?: boolean }) {
   const params = useDisplayedRun((state) => state.frame?.params)
   const compared = useBaseline()
-  // Metrics show the instant of the charts beside them, unless they are compared with another run's.
-  const charted = useChartedRun((state) => state.frame?.readings)
-  const current = listReadings(useDisplayedRun((state) => compared && state.frame?.readings) ?? charted)
+  const current = useReadings(useDisplayedRun)
   const overdue = useDisplayedRun((state) => state.detail?.overdue)
   const judged = useSession(({ frame, judged }) => (frame?.position.time === judged?.time ? undefined : judged))
   const readings = { ...current, ...judged?.readings }

@@ -1,4 +1,5 @@
 import './play-results.css'
+import { useState } from 'react'
 import { usePanels } from '../../../state/page/panels.ts'
 import { showWholeRun } from '../../../state/run/playback.ts'
 import { useSession } from '../../../state/session/session.ts'
@@ -7,11 +8,17 @@ import { useSession } from '../../../state/session/session.ts'
 export function TimelineButtons() {
   const isWhole = useSession(({ whole, zoomed }) => whole && !zoomed)
   const isExpanded = usePanels((state) => state.isExpanded ?? false)
+  const hidesPart = useSession(({ frame, view, zoomed }) => zoomed || view.from > 0 || view.to < (frame?.end.time ?? 0))
+  // Until the charts leave a part of the run out, they are the whole run. The button then stays, so that it keeps the focus.
+  const [isOffered, setOffered] = useState(false)
+  if (!isOffered && (hidesPart || isWhole)) setOffered(true)
   return (
     <div className="timeline-buttons">
-      <button type="button" aria-pressed={isWhole} onClick={() => showWholeRun(!isWhole)}>
-        Whole run
-      </button>
+      {isOffered && (
+        <button type="button" aria-pressed={isWhole} onClick={() => showWholeRun(!isWhole)}>
+          Whole run
+        </button>
+      )}
       <button type="button" aria-pressed={isExpanded} onClick={() => usePanels.setState({ isExpanded: !isExpanded })}>
         Expand
       </button>

@@ -7,7 +7,7 @@ import { workbenchOf } from '../../../state/session/workbench.ts'
 export function listFigureParts(lab: AnyLab, { kind, label }: ViewTab): readonly { key: PhoneFigure; label: string }[] {
   if (kind !== 'overview' || workbenchOf(lab).hasGraph) return [{ key: 'diagram', label }]
   return [
-    { key: 'picture', label: 'System' },
+    { key: 'picture', label },
     { key: 'diagram', label: 'Diagram' },
   ]
 }

@@ -1,6 +1,5 @@
 import { useEffect, useRef } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
-import { lessonLink } from '../../../state/page/lab-links.ts'
 import { showResultsTab } from '../../../state/page/panels.ts'
 import { startOver } from '../../../state/routing/choose-preset.ts'
 import { useBandDrag } from '../../../state/run/band-drag.ts'
@@ -14,7 +13,15 @@ import { useNarratedNote } from '../../../ui/narrated-notes.ts'
 import { Explained, useHeld } from '../../../ui/terms/Explained.tsx'
 import { preloadWalkthrough, showWalkthrough } from '../walkthrough/WalkthroughButton.tsx'
 import { describeDesignHint } from './design-hint.ts'
-import { describeHint, STEP_LABELS, type StepAction, type Suggestion, selectStepAction, suggestNext } from './hint.ts'
+import {
+  describeHint,
+  isGestureInView,
+  STEP_LABELS,
+  type StepAction,
+  type Suggestion,
+  selectStepAction,
+  suggestNext,
+} from './hint.ts'
 import { useHintStage } from './store.ts'
 
 function takeStep(lab: AnyLab, action: StepAction): void {
@@ -66,7 +73,7 @@ function follow(suggestion: Suggestion): void {
 }
 
 /**
- * A box of fixed size with the experiment's present step, below the mechanism's purpose and later the lab's question.
+ * A box of fixed size with the experiment's present step, below the mechanism's definition.
  * It ends with the conclusion and a button for what to try next. A lab without an experiment shows `fallback`.
  */
 export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fallback: string | undefined }) {
@@ -80,16 +87,10 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
     action: useSession((session) =>
       stage === 'experiment' && selectExperiment(session) ? selectStepAction(session) : undefined,
     ),
-    // The actions in a link are the sender's, so its recipient has nothing to undo, and is still new to the lab.
-    isOpening: useSession(
-      (session) =>
-        selectExperiment(session) &&
-        (session.past.length === 0 ||
-          !session.frame?.scenario.acts.some(({ at }) => at <= session.frame!.position.time)),
-    ),
+    isInView: useSession((session) => isGestureInView(lab, session)),
     hasPeriod: useSession((session) => selectExperiment(session)?.period !== undefined),
   }
-  const { action, hasPeriod, isOpening, next, text } = useHeld(live, root)
+  const { action, hasPeriod, isInView, next, text } = useHeld(live, root)
   const hasConcluded = useSession((session) => selectExperiment(session)?.conclusion !== undefined)
   useEffect(() => {
     if (hasConcluded) preloadWalkthrough()
@@ -97,18 +98,17 @@ export function PlayHint({ lab, fallback }: { readonly lab: AnyLab; readonly fal
   const isUsersTurn = useSession(selectOwner) !== 'recipe'
   // That the run is paused is no news to whoever paused it.
   useNarratedNote('hint', isUsersTurn && action !== 'resume' ? text : undefined)
-  const purpose = isOpening && lab.play?.experiment?.purpose
+  const heading = lab.play?.experiment?.purpose ?? lab.question
   const asksForControl = action === 'gesture' || action === 'restore'
   // A laptop shows no button for a control that is in view. These buttons and their longer texts take the heading's room.
-  const needsButton = next !== undefined || action === 'restore' || (isStacked && action === 'restart')
+  const needsButton = next !== undefined || (action === 'restore' && !isInView)
   return (
     <div ref={root} className="play-hint" data-steps={asksForControl || undefined} data-next={next?.kind}>
-      {needsButton && !(purpose && isStacked && !next) ? (
-        <h3 className="unseen">{lab.question}</h3>
+      {next || (needsButton && !isStacked) ? (
+        <h3 className="unseen">{heading}</h3>
       ) : (
         <h3 className="headline">
-          <Explained text={purpose || lab.question} />{' '}
-          {purpose && lab.hasLesson !== false && <a href={lessonLink(lab.id)}>Lesson</a>}
+          <Explained text={heading} />
         </h3>
       )}
       <p id="play-hint-text" className={next && 'play-conclusion'}>

@@ -3,6 +3,7 @@ import { formatParamValue } from '../../../../contract/display/text.ts'
 import type { ExperimentGesture, ExperimentProgress } from '../../../../contract/experiment.ts'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import type { Param, ParamValues } from '../../../../contract/param.ts'
+import { listButtons } from '../../../../scenario/play-faults.ts'
 import { isTunable } from '../../../../scenario/scenario.ts'
 import { canTune } from '../../../state/run/tuning.ts'
 import { selectExperiment } from '../../../state/session/experiment.ts'
@@ -56,6 +57,14 @@ export function selectStepAction(session: Session): StepAction {
   if (gesture && !isReplaying(session, gesture)) return isRestoring ? 'restore' : 'gesture'
   if (oldFault || oldTimer || isOverdue) return 'restart'
   return session.playing ? 'wait' : 'resume'
+}
+
+/** Whether the control that the experiment asks for is one that Play opens with. */
+export function isGestureInView(lab: AnyLab, session: Session): boolean {
+  const gesture = selectExperiment(session)?.gesture
+  if (!gesture || !session.frame) return false
+  if ('press' in gesture) return listButtons(lab).some((pair) => pair.includes(gesture.press))
+  return [...lab.dials, ...listMainSettings(lab, session.frame.params)].includes(gesture.set)
 }
 
 /** Asks for a gesture on its own control. */
@@ -113,6 +122,8 @@ function describeStep(lab: AnyLab, progress: ExperimentProgress, session: Sessio
     const button = isStacked ? STEP_LABELS[action] : undefined
     const request = button ? `Press **${button}** to ${describeEffect(lab, gesture)}` : describeGesture(lab, gesture)
     if (isBlocked) return `${count} ${describeObstacle(lab, gesture, button)} to continue.`
+    if (progress.isPrerequisite)
+      return `${count} To watch ${watch}, first ${request.replace(/^./, (first) => first.toLowerCase())}.`
     if (isRestoring) return `${count} ${request} ${button ? 'and' : 'to'} continue the experiment.`
     if (progress.isShort) return `${count} Not there yet. ${request}.`
     if (miss) return `${count} ${miss} ${request} ${isRepeat ? 'again' : 'to try again'}.`

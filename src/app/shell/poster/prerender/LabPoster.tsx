@@ -62,7 +62,6 @@ export function PlayPoster({ lab }: { readonly lab: AnyLab }) {
           <button type="button" className="button plain">
             Tools <ChevronDown size={14} strokeWidth={1.75} aria-hidden />
           </button>
-          <span className="icon-button" />
         </div>
       </header>
       <main aria-label={lab.title}>
