@@ -52,8 +52,9 @@ test('Compare settings asks for a drag, the sliders edit your run, and Swap and 
   const earlier = await slider.inputValue()
   await slider.press('End')
   await expect(otherRun(page)).toHaveText(/^With failures to open at 5\scalls/)
-  await expect(sentence).toContainText(/^With your settings, \d+\scallers waited for a timeout instead of \d+/)
-  const [own, other] = (await sentence.textContent())!.match(/\d+/g)!
+  const timedOut = /^With your settings, .*?(\d+)\scallers waited for a timeout instead of (\d+)/
+  await expect(sentence).toContainText(timedOut)
+  const [, own, other] = timedOut.exec((await sentence.textContent())!)!
   await expect(cellsOf(page, 'Timed-out calls')).toContainText([own!, other!])
   const scaleOf = (row: string) => page.locator(`[data-chart="${row}"] .chart-scale`).allTextContents()
   await expect.poll(() => scaleOf('outcomes-other')).toEqual(await scaleOf('outcomes'))

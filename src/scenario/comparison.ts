@@ -139,14 +139,16 @@ function explainAction(
   if (!episode) return toPlainAccount('This action is no longer in the run, so both runs are the same.')
   if (episode.start > position.time) return toPlainAccount(`${name} comes later, so both runs are the same so far.`)
   const account = describeChange(lab, outcome, withoutIt, { name, leadsWithGain: onlyEnd === true }, previous)
-  const [harm] = Object.entries((lab.play!.without as Without).gains).filter(([each, figure]) =>
-    isHarm(figure, outcome.figures[each]!),
+  const harms = Object.entries((lab.play!.without as Without).gains).flatMap(([each, figure]) =>
+    isHarm(figure, outcome.figures[each]!) ? each : [],
   )
-  const amounts = harm ? [outcome.figures[harm[0]]!, withoutIt.figures[harm[0]]!] : []
-  const isFault = !onlyEnd && episode.group !== 'mechanism'
-  if (!harm || !isFault || Math.min(...amounts) < MOST_HARM * Math.max(...amounts)) return account
+  const remains = (harm: string): boolean => {
+    const amounts = [outcome.figures[harm]!, withoutIt.figures[harm]!]
+    return Math.min(...amounts) >= MOST_HARM * Math.max(...amounts)
+  }
+  if (!harms[0] || onlyEnd || episode.group === 'mechanism' || !harms.every(remains)) return account
   const text = `${account.text} Most of the harm also occurs without it, so something else is enough to cause that.`
-  return { ...account, text, figures: [...account.figures, harm[0]] }
+  return { ...account, text, figures: [...account.figures, harms[0]] }
 }
 
 function explainPair(

@@ -76,11 +76,12 @@ export function listComparisons(
 
 function* findTableFaults(lab: AnyLab, { account, other, own, resolved, rows }: Compared): Iterable<string> {
   const { causes, gains } = lab.play!.without
-  // A name, a term such as the window's length, and the hint quote settings.
-  const named = [resolved.name, own.name, own.hint, other.hint, ...Object.values(own.terms ?? {})]
+  const figures = { ...figuresOf(lab.play!.without), ...causes }
+  // Names, hints and a figure's own definition, as in "waited over 200 ms", quote settings and no results.
+  const definitions = account.figures.map((key) => figures[key]!.text)
+  const named = [resolved.name, own.name, own.hint, other.hint, ...Object.values(own.terms ?? {}), ...definitions]
   for (const number of listUnshownNumbers(account.text, rows, named)) yield `${number} is in no cell`
   for (const key of account.figures) if (!rows.some((row) => row.key === key)) yield `${key} has no row`
-  const figures = { ...figuresOf(lab.play!.without), ...causes }
   for (const row of rows)
     if (!figures[row.key]!.unit && ![row.own, row.other].every((cell) => /^([\d,]+|–)$/.test(cell)))
       yield `${row.key} is ${row.own} and ${row.other}`
