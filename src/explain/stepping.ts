@@ -10,6 +10,8 @@ import { findNextStep, findPreviousStep, findSignature, type SearchResult } from
 
 /** Repeats of a step are passed over for this much playback at Play's speed. */
 const REPEAT_REACH: Millis = 60_000
+/** A state machine stops at each of this many repeats, because each can be another pod or node that moves. */
+const FEW_REPEATS = 8
 
 /** One press of Next transition or Previous transition. */
 export interface StepRequest {
@@ -78,12 +80,12 @@ export function* planStep(
   const retraced = back ? trail.pop() : undefined
   if (retraced) return { position: retraced.from, skipped: retraced.skipped }
 
-  // In a state machine, a repeat is still news: another pod or node has moved.
-  const mustDiffer =
-    !stopsAtRepeats && !isSystem(lab) && lab.partRegistry.diagrams[parts.diagram!.key]?.kind !== 'machine'
+  const isPlay = !stopsAtRepeats && !isSystem(lab)
+  const mustDiffer = isPlay && lab.partRegistry.diagrams[parts.diagram!.key]?.kind !== 'machine'
   let reach = stopsAtRepeats ? 0 : REPEAT_REACH * playSpeedOf(lab)
   if (mustDiffer) reach += back ? Infinity : Math.max(0, (run.acts.at(-1)?.at ?? 0) - from.time)
-  const result = yield* (back ? findPreviousStep : findNextStep)(run, shown, reach, budget)
+  const few = isPlay && !mustDiffer ? FEW_REPEATS : 0
+  const result = yield* (back ? findPreviousStep : findNextStep)(run, shown, { few, reach }, budget)
   const plan = toPlan(result, from, back, mustDiffer)
   if (!back && plan.position && findSignature(run.simulation, parts) !== undefined)
     trail.push({ from, to: plan.position, skipped: plan.skipped, view: JSON.stringify(result.diagram) })

@@ -26,6 +26,14 @@ interface Stop {
   readonly diagram: StepParts['diagram']
 }
 
+/** Which repeats of a step are passed over. */
+export interface RepeatRule {
+  /** Those within this much virtual time. */
+  readonly reach: Millis
+  /** In a series of at most this many, each is a step. */
+  readonly few: number
+}
+
 /** Where a search for a step ended. */
 export interface SearchResult {
   /** `repeat`: only repeats of the current step are within reach, so this is the nearest of them. */
@@ -66,11 +74,11 @@ export function findSignature({ tally, number, now }: AnySimulation, { drawn, fi
   return taken.some((part) => final.has(part)) ? toSignature(taken) : undefined
 }
 
-/** Finds the next step. Repeats of the current one are passed over for `reach` of virtual time. */
+/** Finds the next step. */
 export function* findNextStep(
   run: AnySeekableRun,
   shown: ShownParts,
-  reach: Millis,
+  { few, reach }: RepeatRule,
   budget: Budget,
 ): Search<SearchResult> {
   const from = run.simulation.position
@@ -100,16 +108,17 @@ export function* findNextStep(
     while (copy.advance(end, budget) === 'behind')
       yield Math.max((copy.now - from.time) / MAX_LOOKAHEAD_TIME, (copy.number - from.event) / MAX_LOOKAHEAD_EVENTS)
   }
+  if (firstRepeat && skipped <= few) return { found: 'step', ...firstRepeat, skipped: 0 }
   // Stepping to a failure of the user's code reports it.
   if (different || copy.halted) return { found: 'step', position: copy.position, ...different, skipped }
   return { found: firstRepeat ? 'repeat' : 'nothing', position: copy.position, ...firstRepeat, skipped: 0 }
 }
 
-/** Finds the previous step. Repeats of the current one are passed over for `reach` of virtual time. */
+/** Finds the previous step. */
 export function* findPreviousStep(
   run: AnySeekableRun,
   shown: ShownParts,
-  reach: Millis,
+  { few, reach }: RepeatRule,
   budget: Budget,
 ): Search<SearchResult> {
   const here = run.simulation.position
@@ -132,6 +141,8 @@ export function* findPreviousStep(
   // Next transition stops at the first of a series of repeats, so going back does too.
   const { signature } = stops[different]!
   const first = stops.findLastIndex((stop, index) => index < different && stop.signature !== signature) + 1
+  const series = stops.length - 1 - different || different - first
+  if (series <= few) return { found: 'step', position: nearest.position, skipped: 0 }
   return { found: 'step', position: stops[first]!.position, skipped: stops.length - 1 - first }
 }
 

@@ -389,6 +389,25 @@ test.each([
     33_000,
     / 1?\d writes timed out/,
   ],
+  [
+    'times no expiry by an earlier one',
+    'distributed-lock',
+    '2787:pause;9350:pauseRate=0.06;9586:pauseRate=0.19;9855:pauseRate=0.32;10149:pauseRate=0.38;10448:pauseRate=0.33;' +
+      '10653:pauseRate=0.22;10866:pauseRate=0.11;11151:pauseRate=0.06;11416:pauseRate=0.13;11647:pauseRate=0.26;' +
+      '11970:pauseRate=0.33;14086:crash;18126:pauseRate=0.32;18473:pauseRate=0.28;18821:pauseRate=0.23;' +
+      '19154:pauseRate=0.17;19372:pauseRate=0.1;19612:pauseRate=0.05;19824:pauseRate=0.01;20068:pauseRate=0;23989:crash',
+    25_989,
+    /the lock expired\.$/,
+  ],
+  [
+    'says when leases lost their lead',
+    'hierarchical-control',
+    '5169:crowd=4;5425:crowd=6;18328:loss=0.07;18580:loss=0.25;18901:loss=0.49;19157:loss=0.73;19454:loss=0.91;' +
+      '19688:loss=0.98;24449:loss=0.91;28870:loss=0.83;33744:lease=4;34014:lease=6;34331:lease=8.5;34613:lease=11;' +
+      '34927:lease=13;35264:lease=14;39514:way=central;41271:loss=0.44;41564:loss=0;48735:way=handed',
+    52_735,
+    /7,655 requests, and static quotas 9,190/,
+  ],
 ])('the conclusion %s', (_, id, acts, at, expected) => {
   expect(openLink(id, acts, at).progress.conclusion).toMatch(expected)
 })
@@ -403,11 +422,9 @@ test.each([
   ['does not blame the loss for a setting', 'gossip', 954_062, /^(?!.*loss)/],
   ['follows a missed press without waiting for an unrelated timer', 'distributed-lock', 830_021, /fencing rejected/],
   ['tells the loss from a substitute', 'backpressure', 840_022, /lost 225/],
-  ['times no expiry by an earlier one', 'distributed-lock', 994_040, /the lock expired\.$/],
   ['does not blame the loss for another fault', 'gossip', 954_005, /^(?!.*loss)/],
   ['leaves earlier rejections out of its period', 'circuit-breaker', 954_057, /47 more calls/],
   ['takes its rates from one load', 'hierarchical-control', 964_094, /Leases averaged 61 more .* not 275/],
-  ['says when leases lost their lead', 'hierarchical-control', 964_018, /7,655 requests, and static quotas 9,190/],
   ['does not let one rumor stand for the fault', 'gossip', 964_062, /missed some in the fault\. All knew/],
   ['counts one sale after a fault', 'without-consensus', 964_053, /one sale, merging oversold 8/],
   ['does not compare a peak from earlier limits', 'rate-limiting', 964_077, /23 calls in a window before/],

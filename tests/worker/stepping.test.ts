@@ -4,6 +4,7 @@ import type { AnyLab } from '../../src/contract/lab.ts'
 import type { PlannedAct } from '../../src/contract/preset.ts'
 import { circuitBreaker } from '../../src/labs/circuit-breaker/lab.ts'
 import { gossip } from '../../src/labs/gossip/lab.ts'
+import { healthChecks } from '../../src/labs/health-checks/lab.ts'
 import { rateLimiting } from '../../src/labs/rate-limiting/lab.ts'
 import { presetScenario } from '../../src/scenario/scenario.ts'
 import type { Frame } from '../../src/worker/protocol.ts'
@@ -110,4 +111,15 @@ test('a flowchart whose paths all repeat keeps the clock, unless a later action 
   const later = openPlay(rateLimiting, [{ at: 200_000, do: 'burst' }], 1100)
   later.press()
   expect(later.press().position.time).toBe(200_000)
+})
+
+test('each of a few pods that take the same arrow is a step, in both directions', () => {
+  const acts = [{ at: 8000, do: 'dbDown' }]
+  const listActors = (time: number, back: boolean) => {
+    const { press } = openPlay(healthChecks, acts, time)
+    return Array.from({ length: 6 }, () => press(back)).map(({ step, stop }) => stop?.what ?? step?.actor)
+  }
+  const forward = listActors(9000, false)
+  expect(forward.toSorted()).toEqual(['auth-1', 'auth-2', 'orders-1', 'orders-2', 'search-1', 'search-2'])
+  expect(listActors(16_000, true)).toEqual(forward.toReversed())
 })

@@ -26,7 +26,7 @@ export const metrics: readonly Metric<typeof params>[] = [
   }),
   // Of independent rumors, the one that is drawn is usually still on its way.
   metric('Convergence time', 'lastTimeToAll', 'latest to reach all', {
-    phrase: 'for the last complete rumor to reach all nodes',
+    phrase: 'to reach all nodes, most recently',
     none: 'not converged',
     shownWhen: (values) => hasRumors(values) && areIndependent(values),
   }),

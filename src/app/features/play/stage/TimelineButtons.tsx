@@ -8,7 +8,10 @@ import { useSession } from '../../../state/session/session.ts'
 export function TimelineButtons() {
   const isWhole = useSession(({ whole, zoomed }) => whole && !zoomed)
   const isExpanded = usePanels((state) => state.isExpanded ?? false)
-  const hidesPart = useSession(({ frame, view, zoomed }) => zoomed || view.from > 0 || view.to < (frame?.end.time ?? 0))
+  const hidesPart = useSession(
+    ({ frame, view, zoomed }) =>
+      zoomed || (frame !== undefined && !frame.underway && (view.from > 0 || view.to < frame.end.time)),
+  )
   // Until the charts leave a part of the run out, they are the whole run. The button then stays, so that it keeps the focus.
   const [isOffered, setOffered] = useState(false)
   if (!isOffered && (hidesPart || isWhole)) setOffered(true)
