@@ -97,7 +97,10 @@ function restoreMechanism(lab: AnyLab, scenario: Scenario, time: Millis): Derive
   const on = offered ?? Object.fromEntries(Object.keys(set(params as never)).map((key) => [key, usual[key]!]))
   const acts = scenario.acts.filter((act) => !omittedActs.includes(act.do ?? ''))
   const earlier = Object.entries(differingFrom(scenario.params, params)).filter(([key]) => key in on)
-  const settings = withPushedSettings(lab, params, { ...on, ...Object.fromEntries(earlier) })
+  const withEarlier = { ...on, ...Object.fromEntries(earlier) }
+  // The run may have begun with the mechanism off too.
+  const isStillOff = lab.play!.off?.({ ...params, ...withEarlier } as never) !== undefined
+  const settings = withPushedSettings(lab, params, isStillOff ? on : withEarlier)
   const restored = withSettings({ ...scenario, acts }, settings)
   const name = nameOf(paramsAt(lab, restored, time) as never)
   return { scenario: restored, name, title: `With ${name}` }

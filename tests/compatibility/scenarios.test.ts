@@ -23,6 +23,7 @@ function samples(): Record<string, SharedScenario> {
     ...Object.fromEntries(labs.map((each) => [`${each.id} in Play`, plain(presetScenario(each, 'play'))])),
     'changes in Play': plain({ ...presetScenario(lab, 'play'), acts: [{ at: 2000, set: { connectionErrors: 0.5 } }] }),
     'without the mechanism': { ...plain(presetScenario(lab, 'play')), without: true },
+    'without an action': { ...plain(presetScenario(lab, 'play')), otherRun: { kind: 'action', episode: 'kill 1' } },
     'Before and After': { ...plain(presetScenario(lab, 'play')), versus: { openWait: 2000 }, tuning: 'openWait' },
     'packed acts': plain({ ...base, acts: manyActs }),
     'user design': plain(withDesign(lab, base, lab.designSlot!.reference)),

@@ -259,7 +259,7 @@ test.each([
 
 test.each([
   ['distributed-lock/play?acts=2120:pause;7610:fencing=none&at=12000', 'Since the switch, no client has lost'],
-  ['distributed-lock/play?acts=1000:fencing=none;2000:ttl=600&at=20000', 'Fencing delays each grant'],
+  ['distributed-lock/play?acts=1000:fencing=none;2000:ttl=600&at=20000', 'fencing delays each grant'],
   ['health-checks/play?liveReads=all&acts=5000:dbDown&at=30000', 'restarted healthy ones'],
 ])('%s gives the reason that both runs recorded', async (link, reason) => {
   const { lab, scenario, time } = await openLink(`#/${link}`)

@@ -51,6 +51,12 @@ test('a run without one action keeps the others, and a repair that they share', 
   expect(acts.map((act) => act.do)).toEqual(['dbDown', 'heal'])
 })
 
+test('a mechanism that was off from the start is restored, whatever the user changed since', async () => {
+  const link = 'split-brain/play?votesNeeded=1&copiesNeeded=1&acts=1000:copiesNeeded=2&at=2000'
+  const { other, own } = await compare(link, { kind: 'restored' })
+  expect([own.isOff, other.isOff]).toEqual([true, false])
+})
+
 test('the run without autoscaling does not start below the minimum', () => {
   const { lab, scenario } = read('autoscaling/play?policy=hpa&minInstances=4&maxInstances=10')
   const { params } = resolveOtherRun(lab, scenario, { kind: 'without' }, 0).scenario

@@ -1,7 +1,7 @@
 // The table of a comparison, from the figures that a lab declares.
 import type { AnyLab } from '../lab.ts'
 import { type Figure, figuresOf, type RunOutcome, type Without } from '../without.ts'
-import { formatCell, listDifferences } from './differences.ts'
+import { formatCell, formatGap, listDifferences } from './differences.ts'
 
 export interface ComparisonRow {
   readonly key: string
@@ -24,19 +24,13 @@ function countSince(figure: Figure, value: number, start: number): number {
   return Math.max(0, value - (start || 0))
 }
 
-/** Rounds a count, and a time that is shown in whole seconds, so that a row's difference is that of its two values. */
-function roundAsShown({ unit }: Figure, value: number): number {
-  if (!unit) return Math.max(0, Math.round(value))
-  return value > 60_000 ? 1000 * Math.round(value / 1000) : value
-}
-
 /** Returns an outcome as a comparison quotes it: in whole counts, and only since the figures of `start`, if any. */
 export function toCompared(lab: AnyLab, outcome: RunOutcome, start?: RunOutcome['figures']): RunOutcome {
   const without = lab.play!.without as Without
   const figures = Object.entries({ ...figuresOf(without), ...without.causes }).map(([key, figure]) => {
     const total = outcome.figures[key] ?? NaN
     const value = start ? countSince(figure, total, start[key] ?? 0) : total
-    return [key, roundAsShown(figure, value)]
+    return [key, figure.unit ? value : Math.max(0, Math.round(value))]
   })
   return { ...outcome, figures: Object.fromEntries(figures) }
 }
@@ -45,7 +39,7 @@ function describeGap(figure: Figure, own: number, other: number): string {
   if (Number.isNaN(own - other)) return NO_VALUE
   if (formatCell(figure, own) === formatCell(figure, other)) return 'same'
   const [more, less] = figure.unit ? ['longer', 'shorter'] : ['more', 'fewer']
-  return `${formatCell(figure, Math.abs(own - other))} ${own > other ? more : less}`
+  return `${formatGap(figure, own, other)} ${own > other ? more : less}`
 }
 
 /**

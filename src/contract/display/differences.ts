@@ -52,6 +52,15 @@ export function formatFigure({ unit }: Pick<Figure, 'unit'>, value: number): str
 export const formatCell: typeof formatFigure = (figure, value) =>
   figure.unit === 'ms' && value > 60_000 ? `${formatNumber(Math.round(value / 1000))} s` : formatFigure(figure, value)
 
+/** Formats the gap between two cells, from their values as they are shown, so that the three numbers add up. */
+export function formatGap(figure: Pick<Figure, 'unit'>, own: number, other: number): string {
+  const round = (value: number): number => {
+    const step = !figure.unit || value < 100 ? 1 : value > 60_000 ? 1000 : 100
+    return step * Math.round(value / step)
+  }
+  return formatCell(figure, Math.abs(round(own) - round(other)))
+}
+
 /** Formats a mean. A small count keeps a decimal, so that one event in three runs does not read as none. */
 export function formatMean(figure: Pick<Figure, 'unit'>, value: number): string {
   if (!Number.isFinite(value)) return '–'

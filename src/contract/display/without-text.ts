@@ -6,6 +6,7 @@ import {
   type Difference,
   formatCell,
   formatFigure,
+  formatGap,
   listDifferences,
   type Selection,
   selectDifferences,
@@ -186,14 +187,15 @@ export function describeChange(
   previous?: WithoutAccount,
 ): WithoutAccount {
   const without = withoutOf(lab)
-  const differences = listAll(without, own, other, previous).filter(
-    ({ figure, key }) => !without.causes?.[key] && !figure.countsAttempts,
-  )
+  const isOwnHarm = ({ figure, key }: Difference): boolean => key in without.gains && !figure.isInternal
+  const differences = listAll(without, own, other, previous)
+    .filter(({ figure, key }) => !without.causes?.[key] && !figure.countsAttempts)
+    .toSorted((a, b) => Number(isOwnHarm(b)) - Number(isOwnHarm(a)))
   const tell = (each: Difference): string => tellCharted(each, false)
   const [first] = differences
   const hasGain = differences.some(({ figure, isBetter }) => isBetter && figure.isInternal === first!.figure.isInternal)
   const leadsBetter = leadsWithGain ? hasGain : first?.isBetter === true
-  const link = leadsBetter ? 'In return' : 'However'
+  const link = leadsBetter && leadsWithGain ? 'In return' : 'However'
   const account: WithoutAccount = first
     ? compose(leadsBetter ? 'helps' : 'worse', `With ${name},`, link, selectDifferences(differences, leadsBetter), tell)
     : { kind: 'same', text: `With ${name}, there is no clear difference so far.`, figures: [] }
@@ -233,7 +235,7 @@ function tellBriefly(difference: Difference): string {
   const brief = { ...difference, figure: { ...figure, text: figure.briefText ?? figure.text } }
   if (isToldAsGap(figure)) return tellGap(difference)
   if (other === 0) return tellValues(brief, true)
-  return figure.unit ? fillClause(brief, gap, `${formatCell(figure, gap)} longer`) : tellGap(brief)
+  return figure.unit ? fillClause(brief, gap, `${formatGap(figure, difference.own, other)} longer`) : tellGap(brief)
 }
 
 /** Tells both values of a figure, as its chart shows them. */

@@ -8,8 +8,6 @@ export const comparison: LabComparison<typeof params> = {
   purpose: () => 'Autoscaling adds instances when overload lasts longer than a startup.',
   explainNoGain({ other, own }) {
     if (other['failed']! < 1 && own['failed']! < 1) return 'No request failed even with a fixed number of instances.'
-    if (own['billed'] === other['billed'] && own['slow'] === other['slow'])
-      return 'The autoscaler has added no instance, so both runs did equally badly.'
     if (Math.abs(own['slow']! - other['slow']!) <= SAME_CAPACITY_TOLERANCE * other['slow']!)
       return 'No additional instance was ready in time, so both runs did equally badly.'
     return (

@@ -86,7 +86,7 @@ export function coverIncident(lab: AnyLab, scenario: Scenario, trial: TrialConfi
 }
 
 /**
- * Lists the incidents on which settings are judged: the faults of the Before run, each of Play's, and the lab's further one.
+ * Lists the incidents on which settings are judged: the faults of the other run, each of Play's, and the lab's further one.
  * They last longer if that run has long timers, as imported settings do.
  */
 export function listIncidents(lab: AnyLab, before: Scenario): readonly Incident[] {

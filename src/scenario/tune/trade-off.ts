@@ -12,7 +12,7 @@ import { findLoss, hasSameFigure, type Judge, listPrices, measurePrice, type Pri
 import { listOwnChanges, withoutMove, withSettingAt } from './tuning.ts'
 import { isCutShort, type Verdict } from './verdict.ts'
 
-/** All settings of the two runs, and the one in use. */
+/** All settings of the two runs, and the one in use. In Tune, After is the user's run, and Before the other one. */
 export interface SettingChange {
   readonly setting: string
   readonly before: ParamValues

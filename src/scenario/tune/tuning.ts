@@ -54,7 +54,7 @@ export function listOwnChanges(lab: AnyLab, after: ParamValues, before: ParamVal
   return [...own]
 }
 
-/** Returns After's settings with one of them, and those that followed it, as they were before. */
+/** Returns the user's settings with one of them, and those that followed it, as they were before. */
 export function withoutMove(lab: AnyLab, after: ParamValues, before: ParamValues, name: string): ParamValues {
   const moved = listMovedWith(lab, after, before, name)
   return applyDependentBounds(lab.params, { ...after, ...pick(before, (other) => moved.includes(other)) })
