@@ -125,6 +125,7 @@ test('a design link shows the first difference and a comparison, and renders its
   ])
   await button(page, 'Expand').click()
   await page.getByText(/Decides “reject” for call/).waitFor()
+  await button(page, 'Expand').click()
   await page.goto('./#/circuit-breaker')
   await button(page, 'Open in Play').click()
   await expect(page.getByRole('tabpanel', { name: 'Overview' })).toBeVisible()

@@ -72,7 +72,7 @@ test('the main button leads from the home page through the evening to a link tha
       page,
       '.overview-system .view-pane',
       '.overview .d-drawing',
-      '.without-switch',
+      '.comparison-row > :first-child',
       '.course-bar .primary',
     )
     if (index === 0) {

@@ -1,6 +1,16 @@
 import { expect } from '@playwright/test'
 import { test } from './fixtures.ts'
-import { button, clockOf, collectErrors, findViolations, openTab, otherRun, screens, suiteFor } from './page.ts'
+import {
+  button,
+  cellsOf,
+  clockOf,
+  collectErrors,
+  findViolations,
+  openTab,
+  otherRun,
+  screens,
+  suiteFor,
+} from './page.ts'
 
 for (const [screen, size] of screens) {
   test(
@@ -74,9 +84,5 @@ test('the selected system is simulated, and the lab shows the same result', asyn
   await expect(succeeded.last()).not.toHaveText(withEnvoy)
   const counts = await succeeded.allTextContents()
   await page.getByRole('link', { name: 'Open in the lab' }).click()
-  for (const [index, run] of ['A', 'B'].entries()) {
-    await expect(page.getByRole('region', { name: `Results of run ${run}`, exact: true })).toContainText(
-      counts[index] as string,
-    )
-  }
+  await expect(cellsOf(page, 'Requests served')).toContainText(counts)
 })

@@ -65,7 +65,9 @@ test('on a phone, the trade-off is in Charts, follows the keyboard, and returns 
   await expect(page.locator('.without-pictures')).toContainText(/\d\sallowed/)
 
   // The table counts from a change of strategy, so the diagram has no totals of the whole run.
-  await page.goto('./#/traffic-shaper/play?acts=500:mislabel;1000:scheduler=htb&at=2000&without=true')
+  await page.goto(
+    './#/traffic-shaper/play?scheduler=fifo&acts=500:mislabel;1000:scheduler=priority&at=2000&without=true',
+  )
   await page.getByText('Since 00:01.0').waitFor()
   await showFigure(page, 'Diagram')
   await expect(page.locator('.without-diagram .d-drawing')).toContainText(/\d\sMbit/)

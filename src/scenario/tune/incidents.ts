@@ -6,9 +6,9 @@ import type { PlannedAct } from '../../contract/preset.ts'
 import { type Episode, listEpisodes } from '../episodes.ts'
 import { endOf, type Gesture, listPlayFaults } from '../play-faults.ts'
 import { isTunable, presetScenario, type Scenario, sortActs, type TrialConfig } from '../scenario.ts'
+import { differingFrom } from '../setting-changes.ts'
 import { MAX_RUN_DURATION } from '../valid-values.ts'
 import { findTrouble } from './plan.ts'
-import { differingFrom } from './tuning.ts'
 
 /** A fault, its end and the recovery. */
 export interface Incident {

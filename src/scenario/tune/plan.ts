@@ -3,7 +3,8 @@ import type { AnyLab } from '../../contract/lab.ts'
 import { applyDependentBounds, type ParamValues } from '../../contract/param.ts'
 import type { PlannedAct } from '../../contract/preset.ts'
 import { isTunable, type Scenario, withSettings } from '../scenario.ts'
-import { differingFrom, listOwnChanges, pick, type TunedRun } from './tuning.ts'
+import { differingFrom, pick } from '../setting-changes.ts'
+import { listOwnChanges, type TunedRun } from './tuning.ts'
 
 /** Returns the index of the first fault or change of load, or −1. */
 export const findTrouble = (lab: AnyLab, acts: readonly PlannedAct[]): number =>

@@ -7,9 +7,10 @@ import {
   type ParamValues,
   withDependentBounds,
 } from '../../contract/param.ts'
+import { withSettingAt } from '../setting-changes.ts'
 import type { Incident } from './incidents.ts'
 import { findLoss, hasSameFigure, type Judge, listPrices, measurePrice, type Price, severityOf } from './prices.ts'
-import { listOwnChanges, withoutMove, withSettingAt } from './tuning.ts'
+import { listOwnChanges, withoutMove } from './tuning.ts'
 import { isCutShort, type Verdict } from './verdict.ts'
 
 /** All settings of the two runs, and the one in use. In Tune, After is the user's run, and Before the other one. */

@@ -1,13 +1,7 @@
 import type { AnyLab } from '../../contract/lab.ts'
-import {
-  applyDependentBounds,
-  type Param,
-  type ParamValue,
-  type ParamValues,
-  paramsImpliedBy,
-  withImpliedChanges,
-} from '../../contract/param.ts'
+import { applyDependentBounds, type ParamValues } from '../../contract/param.ts'
 import { isTunable, type Scenario, withSettings } from '../scenario.ts'
+import { differingFrom, pick, withSettingAt } from '../setting-changes.ts'
 
 /** The settings of a comparison's other run. A link carries `overrides` as `versus`, and `setting` as `tuning`. */
 export interface Tuning {
@@ -22,23 +16,6 @@ export interface TunedRun {
   /** The user's run, with its settings from the start. */
   readonly after: Scenario
   readonly tuning: Tuning
-}
-
-/** Returns the values whose names pass a test. */
-export const pick = (values: ParamValues, isWanted: (name: string) => boolean): ParamValues =>
-  Object.fromEntries(Object.entries(values).filter(([name]) => isWanted(name)))
-
-/** Returns the values that differ from the others. */
-export const differingFrom = (values: ParamValues, others: ParamValues): ParamValues =>
-  pick(values, (name) => values[name] !== others[name])
-
-/** Returns all settings after one has been moved, including those that it implies or limits. */
-export function withSettingAt(lab: AnyLab, values: ParamValues, name: string, value: ParamValue): ParamValues {
-  if (values[name] === value) return values
-  const param: Param = lab.params[name]
-  const implied = param.kind === 'choice' && paramsImpliedBy(param, String(value), values)
-  const change = withImpliedChanges(lab.params, name, value, values)
-  return applyDependentBounds(lab.params, { ...values, ...implied, ...change })
 }
 
 /** Lists the settings that have their value in `after` because `name` was moved, including that one. */

@@ -13,12 +13,12 @@ import { type ResolvedRun, resolveOtherRun } from '../../../scenario/other-run.t
 import type { OtherRun, Scenario } from '../../../scenario/scenario.ts'
 import { withVersus } from '../../../scenario/variation.ts'
 import type { Frame } from '../../../worker/protocol.ts'
-import { measureFigures } from '../jobs/figures.ts'
 import { createRetryActions } from '../page/history.ts'
 import { NO_COMPARISON } from '../session/comparison.ts'
 import { useComparison, useOtherRun } from '../session/other-run.ts'
 import { type Session, showNotice, useSession } from '../session/session.ts'
 import { compare, selectEnding, selectOverrides, selectShownComparison } from './compare.ts'
+import { measureFigures } from './figures.ts'
 import { claimOtherRun } from './other-run.ts'
 import { getPendingOpenCommand } from './simulation-connection.ts'
 

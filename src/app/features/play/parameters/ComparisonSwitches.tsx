@@ -2,7 +2,7 @@ import { useEffect } from 'react'
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { compare, stopComparing } from '../../../state/run/compare.ts'
 import { canTune, compareSettings } from '../../../state/run/tuning.ts'
-import { useSession } from '../../../state/session/session.ts'
+import { getTuning, useSession } from '../../../state/session/session.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
 import { useAfterRelease } from '../../../ui/use-after-release.ts'
 import { useSettings } from './use-settings.ts'
@@ -34,6 +34,13 @@ function startWorker(): () => void {
   return () => controller.abort()
 }
 
+/** Below a pinned stage, the setting in use may be out of view. */
+function start(): void {
+  compareSettings()
+  const setting = getTuning(useSession.getState())?.setting
+  document.querySelector(`.stacked [data-param="${setting}"] > .control`)?.scrollIntoView({ block: 'nearest' })
+}
+
 /** Shows the run with its earlier settings beside the user's. */
 export function CompareSettingsSwitch() {
   const on = useSession(({ comparison }) => comparison.kind === 'settings')
@@ -45,7 +52,7 @@ export function CompareSettingsSwitch() {
         label="Compare settings"
         help="Gives your run its current settings from the start, and shows it beside a run with the earlier ones."
         on={on}
-        onChange={on ? stopComparing : compareSettings}
+        onChange={on ? stopComparing : start}
       />
     </div>
   )

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest'
-import { labelFirstRun } from '../../../../../src/app/features/play/compare/run-label.ts'
 import { describeDifference } from '../../../../../src/app/features/play/design/difference-text.ts'
 import { labOf } from '../../../../../src/contract/derive.ts'
 import { designOf } from '../../../../../src/contract/design/design-slot.ts'
@@ -15,6 +14,8 @@ import { backpressure } from '../../../../../src/labs/backpressure/lab.ts'
 import { circuitBreaker } from '../../../../../src/labs/circuit-breaker/lab.ts'
 import { rateLimiting } from '../../../../../src/labs/rate-limiting/lab.ts'
 import { loadCodingTask } from '../../../../../src/labs/task-catalog.ts'
+import { resolveOtherRun } from '../../../../../src/scenario/other-run.ts'
+import { presetScenario, withDesign } from '../../../../../src/scenario/scenario.ts'
 import { Session } from '../../../../../src/worker/session.ts'
 
 await rateLimiting.designSlot!.code!.load()
@@ -85,8 +86,11 @@ test('the caption of a transition does not repeat its states', () => {
 })
 
 test('Compare calls code a baseline only beside a variation of itself', () => {
-  expect(labelFirstRun(limiter(''), { design: '' })).toBe('Your code')
-  expect(labelFirstRun(limiter(''), { refill: 3 })).toBe('Baseline')
+  const scenario = withDesign(rateLimiting, presetScenario(rateLimiting), limiter(''))
+  const titleBeside = (overrides: Record<string, string | number>): string =>
+    resolveOtherRun(rateLimiting, scenario, { kind: 'settings', overrides }, 0).ownTitle
+  expect(titleBeside({ design: '' })).toBe('Your run: your code')
+  expect(titleBeside({ refill: 3 })).not.toContain('code')
 })
 
 test('the counts that restart with a change of limits say so', () => {

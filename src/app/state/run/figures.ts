@@ -3,7 +3,7 @@ import type { RunOutcome } from '../../../contract/without.ts'
 import type { Scenario } from '../../../scenario/scenario.ts'
 import { listRunIndexes, type Sweep, type SweepRunResult } from '../../../scenario/sweep/sweep.ts'
 import type { JobProgress } from '../../../worker/protocol.ts'
-import { runBackgroundJob } from '../run/simulation-connection.ts'
+import { runBackgroundJob } from './simulation-connection.ts'
 
 /** Enough for the charts of every main setting and a long drag. Each entry holds a few kilobytes. */
 const MAX_CACHED = 400
