@@ -90,6 +90,16 @@ test('the last beat says when the second run lost the mechanism', async ({ page 
   await expect(page.locator('.without-account')).toHaveAttribute('data-kind', 'helps')
 })
 
+test('a story with several faults opens at the worst, which can be left out', async ({ page }) => {
+  await openAt(page, '/circuit-breaker/play?acts=2000:arrivalRate=5;5000:kill', 12_000)
+  await button(page, OPEN).click()
+  await expect(sentenceOf(page)).toContainText('Still in force: “Arrival rate 5/s”')
+  await expect(button(page, /“Arrival rate” rose/)).toHaveAttribute('aria-expanded', 'false')
+  await button(page, /^Compare without it/).press('Enter')
+  await expect(regionOf(page)).toBeHidden()
+  await expect(button(page, /Without “Backend down”/)).toBeVisible()
+})
+
 test.describe('on a phone', () => {
   test.use(TOUCH_PHONE)
 

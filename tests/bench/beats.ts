@@ -11,8 +11,8 @@ import { LAST_EVENT } from '../../src/scenario/valid-values.ts'
 import { SeekableRun } from '../../src/sim/seekable-run.ts'
 import type { Incident, Position } from '../../src/worker/protocol.ts'
 import type { Session } from '../../src/worker/session.ts'
-import { askBeats, playForBeats } from '../explain/ask-beats.ts'
-import { drawRun, RUN_KINDS } from '../explain/beat-runs.ts'
+import { askBeats, formatChapters, playForBeats } from '../explain/ask-beats.ts'
+import { DIFFICULTIES, drawByDifficulty } from '../explain/beat-runs.ts'
 
 const RUNS = 60
 
@@ -58,22 +58,18 @@ function describeTruth(
   ]
 }
 
-/** Prints the beats of drawn runs, in each lab in turn, or else what those runs recorded. */
+/** Prints the stories of drawn runs, equally many of each difficulty and in each lab in turn, or else what those runs recorded. */
 export async function reportBeats(seed: number, isTruth: boolean): Promise<void> {
   if (!Number.isInteger(seed)) throw new Error('--beats needs a whole number as its seed')
   await loadExplainer()
   console.log(`# ${RUNS} runs, seed ${seed}`)
   for (let index = 0; index < RUNS; index += 1) {
-    const lab = (await loadLab(labIds[index % labIds.length]!))!
-    const kind = RUN_KINDS[(seed + index) % RUN_KINDS.length]!
-    const { scenario, time } = drawRun(lab, seed + index, kind)
+    const lab = (await loadLab(labIds[(seed + index) % labIds.length]!))!
+    const kind = DIFFICULTIES[Math.floor((index * DIFFICULTIES.length) / RUNS)]!
+    const { scenario, time } = drawByDifficulty(lab, seed + index, kind)
     const session = await playForBeats(lab, scenario, time)
     const incident = askBeats(session)
-    const lines = isTruth
-      ? [`Drawn with ${kind}.`, ...describeTruth(lab, scenario, session, incident)]
-      : incident.beats.map(
-          ({ text, title }, beat) => `${beat + 1}. ${text.startsWith(title) ? '' : `[${title}] `}${text}`,
-        )
-    console.log(`\n## Run ${index + 1}: ${lab.title}\n${lines.join('\n') || 'Nothing happened.'}`)
+    const text = isTruth ? describeTruth(lab, scenario, session, incident).join('\n') : formatChapters(incident)
+    console.log(`\n## Run ${index + 1}: ${lab.title}, with ${kind}\n${text || 'Nothing happened.'}`)
   }
 }

@@ -60,3 +60,36 @@ function drawTwoFaults(lab: AnyLab, hand: Hand): Hand {
   if (end && hand.between(0, 1) < 0.6) hand.wait(2, 8).press(end)
   return hand.wait(1, 7)
 }
+
+/** The groups by which a sample of stories is reported. */
+export const DIFFICULTIES = ['one fault', 'a setting with a fault', 'several faults', 'production’s settings'] as const
+
+/** Changes one of the mechanism's main sliders. */
+function dragSetting(lab: AnyLab, hand: Hand): Hand {
+  const { mainSettings } = lab.layout
+  const names = typeof mainSettings === 'function' ? mainSettings(playParams(lab) as never) : mainSettings
+  const sliders = names.filter((name) => lab.params[name].kind === 'number' && !lab.params[name].restarts)
+  return hand.wait(1, 4).drag(hand.pick(sliders), 'ramp')
+}
+
+function drawOneFault(lab: AnyLab, hand: Hand): Hand {
+  const [fault, end] = hand.pick(listButtons(lab))
+  if (hand.between(0, 1) < 0.4)
+    return hand.wait(1, 4).drag(hand.pick([...lab.dials]), hand.pick(['ramp', 'holdAndReturn'] as const))
+  hand.wait(1, 4).press(fault)
+  return end && hand.between(0, 1) < 0.7 ? hand.wait(3, 12).press(end) : hand
+}
+
+/** Draws a run of Play in one of the `DIFFICULTIES`. One with several faults uses at least three controls. */
+export function drawByDifficulty(
+  lab: AnyLab,
+  seed: number,
+  difficulty: (typeof DIFFICULTIES)[number],
+): { scenario: Scenario; time: number } {
+  const hand = new Hand(lab, seed)
+  if (difficulty === 'production’s settings') return drawSlowRun(lab, hand, seed)
+  if (difficulty !== 'one fault') dragSetting(lab, hand)
+  if (difficulty === 'several faults') drawTwoFaults(lab, hand.wait(1, 4).drag(lab.dials[0], 'ramp'))
+  else drawOneFault(lab, hand)
+  return { scenario: hand.wait(6, 16).scenario, time: hand.time }
+}

@@ -11,10 +11,11 @@ import { listButtons, listPlayFaults, pressButton } from '../../src/scenario/pla
 import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
 import type { Incident } from '../../src/worker/protocol.ts'
 import { playParams, playScenario, virtualTime } from '../contract/play-session.ts'
+import { testDerivedFile } from '../derived-files.ts'
 import { SEED, sampleOf, sampleSize } from '../sample.ts'
 import { askBeats, playForBeats, tellLink } from './ask-beats.ts'
 import { drawRun, listAlgorithms, RUN_KINDS } from './beat-runs.ts'
-import { playFault } from './first-screen-stories.ts'
+import { playFault, tellFirstScreen } from './first-screen-stories.ts'
 
 function expectStory({ beats, chapters, from, to }: Incident): void {
   expect(chapters.flatMap((chapter) => chapter.beats)).toEqual(beats)
@@ -104,6 +105,9 @@ describe.each(labs)('the beats of $id', (lab) => {
     expect(Object.keys(lab.acts)).toEqual(expect.arrayContaining(Object.keys(declared.buttons)))
     expect(Object.keys(declared.settings)).toEqual(expect.arrayContaining([...lab.dials]))
   })
+
+  // The stories are kept as text, so that a change to any sentence is reviewed as a diff.
+  testDerivedFile(`tests/explain/stories/${lab.id}.txt`, () => tellFirstScreen(lab), lab.id)
 
   test.each(faults)('tell $key while it lasts and afterwards', async (fault) => {
     const session = await playFault(lab, fault)

@@ -161,6 +161,6 @@ test('a beat is found in its chapter, with its delay', () => {
   const beats = [beatAt(1049), beatAt(3500), beatAt(9000, '', 'outcome')]
   const chapter: Chapter = { heading: '', start: 1000, beats }
   expect(beats.map((beat) => describeDelay(chapter, beat))).toEqual(['At once', '2.5 s later', 'At the end'])
-  expect([2, 3, 6].map((beat) => findChapterAt([chapter, chapter], beat))).toEqual([0, 1, -1])
+  expect([2, 3, 6].map((beat) => findChapterAt([chapter, chapter], beat))).toEqual([0, 1, 2])
   expect(findFirstBeat([chapter, chapter], 1)).toBe(3)
 })

@@ -64,10 +64,14 @@ function wordMove({ lab }: ActionSource, { settings }: LabBeats, swing: Swing, i
   const { going, moved, moving, went } = VERBS[isOrdered && extreme === last ? direction : 'other']
   const label = `“${qualifiedLabel(param)}”`
   const to = `to ${formatParamValue(param, last)}`
-  const happened = `${label} ${went} ${to}`
+  const state = last ? 'on' : 'off'
+  const [yours, happened] =
+    param.kind === 'switch'
+      ? [`you turned ${label} ${state}`, `${label} was turned ${state}`]
+      : [`you ${moved} ${label} ${to}`, `${label} ${went} ${to}`]
   return {
     happened,
-    done: isYours ? `you ${moved} ${label} ${to}` : happened,
+    done: isYours ? yours : happened,
     begun: isYours ? `you began ${moving} ${label} ${to}` : `${label} began ${going} ${to}`,
     meaning: settings[setting]?.meaning,
     object: settings[setting]?.object,

@@ -18,7 +18,7 @@ const MAX_NOTED_SETTINGS = 6
 
 /** Says what came before an incident's first action. */
 export function tellEarlierTrouble({ opening, preceded }: IncidentAccount): string | undefined {
-  if (preceded !== 'trouble') return preceded && 'This leaves out an earlier incident, except in the final totals.'
+  if (preceded !== 'trouble') return preceded && 'This leaves out an earlier incident, except in the final comparison.'
   return opening.tone === 'fine' || opening.tone === 'idle'
     ? 'The run had shown trouble even before any action.'
     : `Even before any action: ${opening.title}`

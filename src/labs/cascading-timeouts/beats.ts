@@ -122,7 +122,7 @@ export const beats: LabBeats<typeof params, ChainWorld> = {
           countUnserved(world) > countUnserved(before) && {
             title: 'The failure reached a user.',
             text:
-              'No attempt succeeded in time, so **a user’s request failed**. ' +
+              'No attempt succeeded, so **a user’s request failed**. ' +
               (values.service !== 'stopped' && values.arrivalRate > serviceCapacity(values)
                 ? `${tellExcess({ params: values })}.`
                 : 'Every service in the chain depends on the next.'),

@@ -53,13 +53,13 @@ function tellLoad({ excess }: Load, run: Run): Wording {
         : 'Users make **more requests than the service can handle**, even without retries.',
     )
   const work = backlogSeconds(run.world) * 1000
-  return work > 0
+  return Math.round(work / 100) > 0
     ? withLosses(
         run,
         'The service is behind.',
         `The load is within the capacity, but the **queue** holds ${formatRoundedDuration(work)} of work.`,
       )
-    : withLosses(run, 'The queue has drained.', 'The queue has **drained**, but many recent requests did not succeed.')
+    : withLosses(run, 'The queue is short.', 'The queue is **short**, but many recent requests did not succeed.')
 }
 
 const outcomes: Outcomes<typeof params, FeedbackWorld, FeedbackCondition> = {

@@ -83,7 +83,7 @@ function conclude(run: Run, title: string): Wording {
   const failed = countFailed(run.world) - countFailed(run.before)
   const losses = describeTotal(run, failed, 'requests', 'failed')
   const lead =
-    describeDependency(run)?.text ?? (run.shows(hanging) ? 'Pods keep hanging, which restarts cannot cure.' : title)
+    describeDependency(run)?.text ?? (run.shows(hanging) ? 'Pods keep hanging, which restarts cannot prevent.' : title)
   return {
     title: lead,
     text: `${lead} **${available} of ${formatCount(pods, 'pods')}** ${pluralize(available, 'is', 'are')} in rotation. ${losses}`,
@@ -97,7 +97,7 @@ const outcomes: Outcomes<typeof params, HealthWorld, HealthCondition> = {
   dependencyFault: (_, run) => conclude(run, 'A dependency is faulty.'),
   checksFail: ({ service }, run) => conclude(run, `The latest check of ${service} failed.`),
   faulty: ({ faultyPod }, run) => conclude(run, `Pod ${hostName(faultyPod)} is still faulty.`),
-  hanging: (_, run) => conclude(run, 'Pods keep hanging, which restarts cannot cure.'),
+  hanging: (_, run) => conclude(run, 'Pods keep hanging, which restarts cannot prevent.'),
   overloaded: (_, run) => conclude(run, 'Pods have just been overloaded.'),
   slowProbes: (_, run) => conclude(run, 'Probes time out on a slow query.'),
   churn: (_, run) => conclude(run, 'Overloaded pods have failed requests and probes.'),
@@ -181,12 +181,13 @@ export const beats: LabBeats<typeof params, HealthWorld> = {
       onRemoval(true),
       onRestart(false),
       onState({ role: 'harm', object: 'failed' }, ({ before, world }) => {
-        const service = serviceNames.find((_, index) => world.rotations[index]?.size === 0)
+        const index = serviceNames.findIndex((_, each) => world.rotations[each]?.size === 0)
+        const has = before.rotations[index]?.size === 0 ? 'still has' : 'has'
         return (
-          service !== undefined &&
+          index >= 0 &&
           world.totals.refused > before.totals.refused && {
-            title: 'A service has no pod left.',
-            text: `The ${service} service has **no pod left** in rotation, so every request to it is rejected.`,
+            title: `A service ${has} no pod left.`,
+            text: `The ${serviceNames[index]} service ${has} **no pod left** in rotation, so every request to it is rejected.`,
           }
         )
       }),

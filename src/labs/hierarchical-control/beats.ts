@@ -224,11 +224,12 @@ export const beats: LabBeats<typeof params, BudgetWorld> = {
         const earlier = run.before.leases[cell - 1]!.limit
         return (
           isLeasing(run) &&
+          run.before.states[cell - 1] !== 'alone' &&
           demandOf(run, cell) > earlier &&
           limit > NOTABLE_GROWTH * earlier && {
             title: 'The parent shifted the quotas.',
             text:
-              `Cell ${cell} reported its higher demand, so the parent **raised its quota** ` +
+              `Cell ${cell} reported its demand, and the parent **raised its quota** ` +
               `to ${perSecond(limit)} per second, out of the budget that all cells share.`,
           }
         )

@@ -94,9 +94,7 @@ export const beats: LabBeats<typeof params, SwitchingWorld> = {
     rules: [
       onCaption(flapping, { role: 'harm', row: 'response' }, ({ recentChanges }) => ({
         title: 'The pool flapped.',
-        text:
-          'Readings keep crossing both thresholds, ' +
-          `so the spare pool has switched ${recentChanges} times in quick succession. This is called **flapping**.`,
+        text: `The spare pool has switched ${recentChanges} times in quick succession. This is called **flapping**.`,
       })),
       onSwitch(true, false),
       onSwitch(false, false),

@@ -133,7 +133,7 @@ const describeRejections = (run: Run): string => describeTotal(run, countRejecte
 function tellRejections(run: Run): Wording {
   return countRejected(run) > 0
     ? { title: 'Excess calls were rejected.', text: `${describeRejections(run)} ${describeFairness(run) ?? ''}`.trim() }
-    : { title: 'No further call was rejected.', text: describeRejections(run) }
+    : { title: 'Calls were rejected shortly before.', text: describeRejections(run) }
 }
 
 function tellCalm(run: Run): Wording {

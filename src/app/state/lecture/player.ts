@@ -170,7 +170,7 @@ export class LecturePlayer {
   }
 
   #followWalkthrough(): void {
-    const { index: beat, text, titles } = useWalkthrough.getState()
+    const { incident, index: beat, text, titles } = useWalkthrough.getState()
     const { topics } = useLecture.getState()
     const slide = currentSlide()
     const topic = slide && topics[slide.topic]
@@ -178,7 +178,7 @@ export class LecturePlayer {
     const choose = this.#chooseBeat
     if (choose && text === undefined) return
     if (choose || titles !== topic.titles) {
-      const told = topics.with(slide.topic, { ...topic, titles })
+      const told = topics.with(slide.topic, { ...topic, titles, chapters: incident?.chapters })
       useLecture.setState({ topics: told, slides: listSlides(told) })
     }
     if (choose && titles.length > 0) this.#show(choose(useLecture.getState().slides), 'jump')

@@ -2,6 +2,7 @@
 import type { AnyLab } from '../../../contract/lab.ts'
 import type { Lesson, LessonStep, SlideFigure, Still } from '../../../contract/lesson-step.ts'
 import type { Bookmark } from '../../../scenario/sharing/bookmark.ts'
+import type { Chapter } from '../../../worker/protocol.ts'
 
 export interface LessonTopic {
   readonly kind: 'lesson'
@@ -19,6 +20,7 @@ export interface IncidentTopic {
   readonly since?: string | undefined
   /** The titles of its beats. Empty until its run has been searched. */
   readonly titles: readonly string[]
+  readonly chapters?: readonly Chapter[] | undefined
 }
 
 export interface RunTopic {
@@ -35,7 +37,7 @@ export type Topic = LessonTopic | IncidentTopic | RunTopic
 interface Placed {
   /** The index of its topic. */
   readonly topic: number
-  /** The index of its segment in the progress bar: a lesson's step, a beat or a bookmark. */
+  /** The index of its segment in the progress bar: a lesson's step, a chapter or a bookmark. */
   readonly section: number
   readonly title: string
 }

@@ -180,6 +180,14 @@ test('the incident of a lesson’s live run opens at the room’s fault, after t
   await leave()
 })
 
+test('an incident has a section for each chapter, and a released link to its slide opens a nearby beat', async () => {
+  await present(() => follow(`#${OUTAGE}&walkthrough=true&slide=4`))
+  expect(new Set(state().slides.map(({ section }) => section)).size).toBe(4)
+  const repair = state().slides.findIndex(({ title }) => title.includes('was restored'))
+  expect(Math.abs(repair - state().index)).toBeLessThanOrEqual(2)
+  await leave()
+})
+
 test('a beat’s sentence does not repeat its title', async () => {
   const { toBeatThoughts } = await import('../../../../src/app/state/lecture/step-player.ts')
   await present(() => follow(`#${OUTAGE}&walkthrough=true&slide=1`))

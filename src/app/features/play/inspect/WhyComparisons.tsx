@@ -1,8 +1,8 @@
 import type { AnyLab } from '../../../../contract/lab.ts'
 import { resolveOtherRun } from '../../../../scenario/other-run.ts'
 import type { WhyExplanation } from '../../../../worker/protocol.ts'
-import { compare } from '../../../state/run/compare.ts'
 import { useSession } from '../../../state/session/session.ts'
+import { showReplay } from '../walkthrough/show-replay.ts'
 
 /** Opens each replay that Why's answer quotes beside the run, at the instant of the question. */
 export function WhyComparisons({ lab, why }: { readonly lab: AnyLab; readonly why: WhyExplanation }) {
@@ -15,7 +15,7 @@ export function WhyComparisons({ lab, why }: { readonly lab: AnyLab; readonly wh
         const { title } = resolveOtherRun(lab, scenario, other, subject.time)
         return (
           <li key={JSON.stringify(other)}>
-            <button type="button" className="button" onClick={() => compare(other, subject.time)}>
+            <button type="button" className="button" onClick={() => showReplay(other, subject.time)}>
               Compare {title.replace(/^W/, 'w')}
             </button>
           </li>

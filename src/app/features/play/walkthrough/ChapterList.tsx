@@ -2,9 +2,9 @@ import './beats.css'
 import { ChevronRight } from 'lucide-react'
 import { formatEventTime } from '../../../../base/units.ts'
 import type { Chapter, Incident } from '../../../../worker/protocol.ts'
-import { compare } from '../../../state/run/compare.ts'
 import { describeDelay, findChapterAt, findFirstBeat } from '../../../state/run/walkthrough/chapters.ts'
 import { isEmbedded } from '../../../state/session/embedded.ts'
+import { showReplay } from './show-replay.ts'
 
 interface Selection {
   /** The index of the beat that is shown, among all of the story's. */
@@ -67,7 +67,7 @@ export function ChapterList({ incident, ending, ...selection }: ChapterListProps
   const isChooser = mainChapter !== undefined
   const open = selection.current === undefined ? mainChapter : findChapterAt(chapters, selection.current)
   return (
-    <ol className="chapters">
+    <ol className="story-chapters">
       {chapters.map((chapter, index) => {
         const first = findFirstBeat(chapters, index)
         const { without } = chapter
@@ -83,7 +83,7 @@ export function ChapterList({ incident, ending, ...selection }: ChapterListProps
                 type="button"
                 className="button"
                 aria-label={`Compare without it: ${chapter.heading}`}
-                onClick={() => compare(without, incident.to)}
+                onClick={() => showReplay(without, incident.to)}
               >
                 Compare without it
               </button>

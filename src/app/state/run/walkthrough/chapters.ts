@@ -10,9 +10,9 @@ const AT_ONCE = 50
 export const findFirstBeat = (chapters: readonly Chapter[], chapter: number): number =>
   sum(chapters.slice(0, chapter).map(({ beats }) => beats.length))
 
-/** Returns the index of a beat's chapter, or -1 for the comparison that follows them. */
+/** Returns the index of a beat's chapter, or the number of chapters for the comparison that follows them. */
 export const findChapterAt = (chapters: readonly Chapter[], beat: number): number =>
-  chapters.findIndex((_, index) => beat < findFirstBeat(chapters, index + 1))
+  chapters.filter((_, index) => findFirstBeat(chapters, index + 1) <= beat).length
 
 /** Says when a beat came in its chapter: "2 s later". */
 export function describeDelay({ start }: Chapter, { position, role }: Beat): string {
