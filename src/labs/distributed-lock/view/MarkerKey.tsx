@@ -6,7 +6,7 @@ const markers: readonly (readonly [icon: LucideIcon, name: string])[] = [
   [Heart, 'heartbeat'],
   [Pencil, 'write'],
   [LockOpen, 'release'],
-  [Scissors, 'cut link'],
+  [Scissors, 'cut'],
 ]
 
 /** Names the messages' icons and the handle on a link, in the picture's last line. A plain dot is a request. */

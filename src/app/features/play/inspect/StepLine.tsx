@@ -60,7 +60,7 @@ export function StepLine({ diagram, hasWhyButton }: StepLineProps) {
   // A button that wraps takes whole lines, so a full stop after it would start the next one.
   const title = (
     <>
-      {formatStepTitle(step)}
+      {hasWhyButton ? <Explained text={formatStepTitle(step)} /> : formatStepTitle(step)}
       {tab === undefined && <span aria-hidden>.</span>}
     </>
   )
