@@ -1,4 +1,4 @@
-import { formatFigure } from '../../src/contract/display/differences.ts'
+import { formatCell } from '../../src/contract/display/differences.ts'
 import type { WithoutAccount } from '../../src/contract/display/without-text.ts'
 import type { AnyLab } from '../../src/contract/lab.ts'
 import {
@@ -27,7 +27,7 @@ const withoutOf = (lab: AnyLab) => lab.play!.without as Without
 /** Lists the numbers that the text must contain for a figure, in its order. */
 function listExpectedNumbers(figure: Figure, own: number, other: number): readonly string[] {
   const { isBenefit, isShortfall } = figure
-  const format = (value: number) => formatFigure(figure, value)
+  const format = (value: number) => formatCell(figure, value)
   const isMore = isShortfall ? own < other : own > other
   if (isBenefit || isShortfall) return [`${format(Math.abs(own - other))} ${isMore ? 'more' : 'fewer'}`]
   return other === 0 ? [format(own)] : [format(own), `instead of ${format(other)}`]

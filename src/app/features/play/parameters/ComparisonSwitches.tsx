@@ -4,6 +4,7 @@ import { compare, stopComparing } from '../../../state/run/compare.ts'
 import { canTune, compareSettings } from '../../../state/run/tuning.ts'
 import { getTuning, useSession } from '../../../state/session/session.ts'
 import { SwitchControl } from '../../../ui/controls/SwitchControl.tsx'
+import { useLayout } from '../../../ui/layout.ts'
 import { useAfterRelease } from '../../../ui/use-after-release.ts'
 import { useSettings } from './use-settings.ts'
 
@@ -34,25 +35,26 @@ function startWorker(): () => void {
   return () => controller.abort()
 }
 
-/** Below a pinned stage, the setting in use may be out of view. */
-function start(): void {
-  compareSettings()
-  const setting = getTuning(useSession.getState())?.setting
-  document.querySelector(`.stacked [data-param="${setting}"] > .control`)?.scrollIntoView({ block: 'nearest' })
-}
-
 /** Shows the run with its earlier settings beside the user's. */
 export function CompareSettingsSwitch() {
   const on = useSession(({ comparison }) => comparison.kind === 'settings')
   const hasChange = useAfterRelease(useSession(canTune))
   useEffect(() => (hasChange ? startWorker() : undefined), [hasChange])
+  const layout = useLayout()
+  // Below a pinned stage, the setting in use may be out of view. A link, which has no undo step, opens at the page's top.
+  useEffect(() => {
+    const session = useSession.getState()
+    if (!on || layout === 'laptop' || session.past.length === 0) return
+    const setting = getTuning(session)?.setting
+    document.querySelector(`[data-param="${setting}"] > .control`)?.scrollIntoView({ block: 'nearest' })
+  }, [on, layout])
   return (
     <div className="without-switch">
       <SwitchControl
         label="Compare settings"
         help="Gives your run its current settings from the start, and shows it beside a run with the earlier ones."
         on={on}
-        onChange={on ? stopComparing : start}
+        onChange={on ? stopComparing : compareSettings}
       />
     </div>
   )

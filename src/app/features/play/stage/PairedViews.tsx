@@ -126,7 +126,7 @@ export default function PairedViews({ lab, tab, natural, figure, caption }: Pair
         </ShowsTotalsContext>{' '}
       </div>
       {hasMenu && !isMenuInTitle && <OtherRunMenu lab={lab} />}
-      {figure && figure !== 'results' && <ComparisonTable />}
+      {figure === 'picture' && <ComparisonTable />}
       {!isInWalkthrough && <Footer lab={lab} isShort={isShort} caption={caption} />}
     </div>
   )
