@@ -89,7 +89,7 @@ const labOf = (path) => /^(?:src|tests)\/(?:labs\/([^/]+)|system)\//.exec(path)?
  * @param {string} test
  * @param {string} [within] follows only the imports of the modules in this folder
  */
-function listModules(test, within = '') {
+export function listModules(test, within = '') {
   const lab = labOf(test)
   const found = new Set([test])
   for (const file of found) {

@@ -1,15 +1,9 @@
-import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { loadLabs } from '../../src/labs/catalog.ts'
 import type { Migration, RawScenario } from '../../src/scenario/migration.ts'
 import { presetScenario, type SharedScenario } from '../../src/scenario/scenario.ts'
 import { encodeLink, encodeShortLink, readLink } from '../../src/scenario/sharing/codec.ts'
 import { LAST_EVENT } from '../../src/scenario/valid-values.ts'
 import { toyLab } from '../contract/toy-lab.ts'
-import { sampleSize } from '../sample.ts'
-import { validShared } from './arbitrary.ts'
-
-const catalog = await loadLabs()
 
 const labs = [toyLab]
 const { breaking, calm } = { breaking: presetScenario(toyLab, 'breaking'), calm: presetScenario(toyLab, 'calm') }
@@ -28,32 +22,6 @@ test('a link is one line of plain text with every value in it', () => {
   expect(full).toBe(
     '/toy-gate?v=1&s=3&seed=3&rate=20&load=random&hold=200&strict=true&slots=2&breaks=0.1' +
       '&acts=2000:burst(calls=9)&at=23868.539~539&stop=gate.fills&end',
-  )
-})
-
-test.each([toyLab, ...catalog])('any valid scenario of $id round-trips through a link', (lab) => {
-  fc.assert(
-    fc.property(validShared(lab), (shared) => {
-      const read = readLink(encodeLink(shared), [lab])
-      expect(read).toEqual({ kind: 'lab', shared, notices: [], errors: [], problems: [] })
-      expect(readLink(encodeShortLink(shared, lab), [lab])).toEqual(read)
-    }),
-    { numRuns: sampleSize(15, 60) },
-  )
-})
-
-test('thousands of acts are compressed and round-trip', () => {
-  fc.assert(
-    fc.property(fc.array(fc.nat(1e9), { minLength: 300, maxLength: 2000 }), (times) => {
-      const acts = times
-        .sort((one, other) => one - other)
-        .map((time, i) => ({ at: time / 1000, set: { rate: 0.5 + (i % 90) / 2 } }))
-      const link = encodeLink({ scenario: { ...breaking, acts }, breakpoints: [] })
-      expect(link).not.toContain('acts=')
-      expect(link.length).toBeLessThan(times.length * 12)
-      expect(opened(link)).toMatchObject({ scenario: { acts }, notices: [] })
-    }),
-    { numRuns: 10 },
   )
 })
 

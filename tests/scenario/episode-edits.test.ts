@@ -1,10 +1,18 @@
 import { expect, test } from 'vitest'
 import type { AnyLab } from '../../src/contract/lab.ts'
+import { validRange } from '../../src/contract/range.ts'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { parseActs, serializeActs } from '../../src/scenario/act-text.ts'
-import { type EditResult, type EpisodeEdit, editEpisode, removeEpisode } from '../../src/scenario/episode-edits.ts'
+import {
+  type EditResult,
+  type EpisodeEdit,
+  editEpisode,
+  removeEpisode,
+  withoutEpisode,
+} from '../../src/scenario/episode-edits.ts'
 import { listEpisodes } from '../../src/scenario/episodes.ts'
 import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
+import { MAX_RUN_DURATION } from '../../src/scenario/valid-values.ts'
 
 const breaker = (await loadLab('circuit-breaker'))!
 const lock = (await loadLab('distributed-lock'))!
@@ -19,6 +27,7 @@ function apply(lab: AnyLab, scenario: Scenario, index: number, edit?: EpisodeEdi
 }
 
 const errors = (text: string) => text.replaceAll(':E', ':connectionErrors').replaceAll(':R', ':arrivalRate')
+const PAUSE = validRange(lock.acts['pause']!.args!['time']!)
 const DRAG = '5000:E=0.6;5700:E=1;6400:E=0.5;7100:E=0'
 
 test.each([
@@ -81,6 +90,10 @@ test.each([
   ['nor reach into it', '1000:kill;2000:heal;6000:kill;8000:heal', 1000, 7000, 'disturbs'],
   ['nor end before its start', '3000:kill;5000:heal', 3000, 3000, 'length'],
   ['nor start before the run', '3000:kill', -1, undefined, 'time'],
+  ['nor end after its longest duration', '3000:kill', 3000, MAX_RUN_DURATION + 1, 'time'],
+  ['but it can fill that', '3000:kill', 0, MAX_RUN_DURATION, `0:kill;${MAX_RUN_DURATION}:heal`],
+  ['and pass another control’s episode', '1000:burst;2000:kill', 3000, 3000, '2000:kill;3000:burst'],
+  ['another fault does not stand in for it', '1000:kill;2000:E=1;4000:heal', 2000, 6000, 'disturbs'],
 ])('%s', (_, acts, start, end, expected) => {
   expect(show(apply(breaker, play(breaker, errors(acts)), 0, { start, end }))).toBe(errors(expected))
 })
@@ -96,6 +109,10 @@ test.each([
 test.each([
   ['a timed fault changes its duration', '3000:pause', 3000, 3500, '3000:pause(time=500)'],
   ['within its range', '3000:pause', 3000, 2000, 'length'],
+  ['down to its shortest', '3000:pause', 0, PAUSE.min, `0:pause(time=${PAUSE.min})`],
+  ['up to its longest', '3000:pause', 0, PAUSE.max, `0:pause(time=${PAUSE.max})`],
+  ['and no further', '3000:pause', 0, PAUSE.max + 1, 'length'],
+  ['a dropped message can stay', '3000:dropMessage', 3000, 3000, '3000:dropMessage'],
   ['a dropped message cannot move', '3000:dropMessage', 4000, 4000, 'message'],
 ])('%s', (_, acts, start, end, expected) => {
   expect(show(apply(lock, play(lock, acts), 0, { start, end }))).toBe(expected)
@@ -143,4 +160,30 @@ test('a press that ended an episode, and has no length itself, stays when that e
   const lab = (await loadLab('oscillation'))!
   const scenario = play(lab, '1000:rule=trend;9000:order')
   expect(show(apply(lab, scenario, 0, { start: 1000, end: 5000 }))).toBe('1000:rule=trend;5000:rule=share;9000:order')
+})
+
+test.each([
+  ['3000:kill', 0, 3000, 5000, [{ origin: 0 }, { ends: 0 }]],
+  ['3000:kill;4000:heal', 0, 3000, 5000, [{ origin: 0 }, { origin: 1 }]],
+  ['1000:E=1;2000:kill;4000:heal', 1, 2000, 3000, [{ origin: 0 }, { origin: 1 }, { ends: 1 }, { origin: 2 }]],
+])('in %s, episode %i from %i to %i says where each act came from', (acts, index, start, end, origins) => {
+  expect(apply(breaker, play(breaker, errors(acts)), index, { start, end })).toMatchObject({ acts: origins })
+})
+
+test.each([
+  ['3000:kill;5000:heal', 0, 3000, 3000, 'must end after it starts'],
+  ['1000:burst;2000:burst', 0, 3000, 3000, 'cannot pass “Burst'],
+  [`${OVERSHOOT};15000:R=4`, 0, 3000, 15_000, 'no time for “'],
+  ['1000:kill;2000:heal;6000:kill;8000:heal', 0, 1000, 7000, 'also change “Backend down”'],
+])('in %s, episode %i from %i to %i is rejected with “%s”', (acts, index, start, end, reason) => {
+  const result = apply(breaker, play(breaker, errors(acts)), index, { start, end })
+  expect(result).toMatchObject({ reason: expect.stringContaining(reason) })
+})
+
+test.each([
+  ['1000:R=9;2000:R=1;3000:R=9', 'arrivalRate 2', '1000:R=9;2000:R=4;3000:R=9'],
+  ['1000:kill;2000:burst;3000:heal', 'kill 1', '2000:burst'],
+  ['1000:burst', 'kill 1', '1000:burst'],
+])('a comparison of %s without “%s” runs %s, even if that changes another episode', (acts, key, left) => {
+  expect(serializeActs(withoutEpisode(breaker, play(breaker, errors(acts)), key).acts)).toBe(errors(left))
 })

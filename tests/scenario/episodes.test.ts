@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { loadLab } from '../../src/labs/catalog.ts'
 import { parseActs } from '../../src/scenario/act-text.ts'
 import { nameEpisode } from '../../src/scenario/episode-text.ts'
-import { listEpisodes, listMoves } from '../../src/scenario/episodes.ts'
+import { isInForce, listEpisodes, listMoves } from '../../src/scenario/episodes.ts'
 import { presetScenario, type Scenario } from '../../src/scenario/scenario.ts'
 
 /** `x` in the acts stands for the lab's fault dial. */
@@ -131,4 +131,111 @@ test('a drag across the start is one move, from its turning point', async () => 
 test('load, and a button that has nothing to end, are not faults', async () => {
   const { episodes } = await read('autoscaling', '1000:heal;2000:rate=900;3000:outage;4000:x=100')
   expect(episodes.map(({ isFault }) => isFault)).toEqual([false, false, true, true])
+})
+
+// The fault dial goes from 0 to 1, and a rest takes 3 s.
+test.each([
+  ['1000:x=1;3999:x=0.9', '1000- 0,1/ peak 0'],
+  ['1000:x=1;4000:x=0.9', '1000- 0/1 peak 0'],
+  ['1000:x=1;1500:x=0.76', '1000- 0,1/ peak 0'],
+  ['1000:x=1;1500:x=0.75', '1000- 0/1 peak 0'],
+  ['1000:x=0.5;9000:x=0.5', '1000- 0,1/ peak 0'],
+  ['1000:x=0.5;9000:x=0.6', '1000- 0,1/ peak 1'],
+  ['1000:x=1;1500:x=0.5;2000:x=0.9', '1000- 0/1,2 peak 0'],
+  ['1000:x=1;1500:x=0.9;5000:x=0.5', '1000- 0,1/2 peak 0'],
+  ['1000:x=1;1500:x=1;2000:x=0.9;2500:x=0', '1000-2500 0,1/2,3 peak 0'],
+  ['1000:x=1;5000:x=0.5;9000:x=0', '1000-9000 0/1,2 peak 0'],
+  ['1000:x=1;2000:x=0;4999:x=0.5', '1000- 0/1,2 peak 0'],
+  ['1000:x=1;2000:x=0;5000:x=0.5', '1000-2000 0/1 peak 0, 5000- 2/ peak 2'],
+  ['1000:x=0;1500:x=1', '1000-1000 0/ peak 0, 1500- 1/ peak 1'],
+  ['1000:kill;2000:kill;3000:heal', '1000-3000 0,1/2 peak 0'],
+  ['1000:backend=down;2000:backend=down', '1000- 0,1/ peak 0'],
+  ['1000:backend=down;2000:kill', '1000- 0/ peak 0, 2000-2000 1/ peak 1'],
+  ['1000:backend=down;2000:backend=up;2500:backend=down', '1000-2000 0/1 peak 0, 2500- 2/ peak 2'],
+  ['1000:backend=down;2000:x=1,backend=up', '1000-2000 0/1 peak 0, 2000- 1/ peak 1'],
+  ['1000:backend=down;2000:x=1,backend=down', '1000- 0/ peak 0, 2000- 1/ peak 1'],
+  ['1000:noSuchButton;2000:noSuchSetting=1', ''],
+])('the breaker’s acts %s are the episodes “%s”', async (acts, expected) => {
+  const { episodes } = await read('circuit-breaker', acts)
+  const outline = episodes.map(({ start, end = '', out, back, peak }) => `${start}-${end} ${out}/${back} peak ${peak}`)
+  expect(outline.join(', ')).toBe(expected)
+})
+
+test.each([
+  ['1000:x=0.5;1500:x=1;5000:x=1;5500:x=0.5;9000:x=0', 'out 0,1; out 2; back 3; back 4'],
+  ['1000:kill;1100:kill;1200:backend=up', 'out 0; out 1; back 2'],
+  ['1000:x=1;1100:x=0.5;1200:heal', 'out 0; back 1; back 2'],
+  ['1000:x=1;2000:kill;3000:heal', 'out 0; out 1; back 2'],
+  ['1000:arrivalRate=40;5000:arrivalRate=20;9000:arrivalRate=9;9500:arrivalRate=1', 'out 0; back 1; out 2,3'],
+])('the breaker’s acts %s are the moves “%s”', async (acts, expected) => {
+  const moves = listMoves((await read('circuit-breaker', acts)).episodes)
+  expect(moves.map(({ acts, isBack }) => `${isBack ? 'back' : 'out'} ${acts}`).join('; ')).toBe(expected)
+})
+
+// The request rate starts at 4, on a logarithmic track. Of its way to 40, a twentieth is about 0.5, and a quarter about 2.
+test.each([
+  ['40;9000:4.4', '4>40>4.4 until 9000'],
+  ['40;9000:4.6', '4>40>4.6'],
+  ['40;9000:3.6', '4>40>3.6 until 9000'],
+  ['40;9000:3.5', '4>40>3.5 until 9000, 4>3.5>3.5'],
+  ['40;9000:2.3;9500:4', '4>40>4 until 9500'],
+  ['40;9000:1.8;9500:4', '4>40>1.8 until 9000, 4>1.8>4 until 9500'],
+  ['40;9000:2.3;12000:4', '4>40>2.3 until 9000, 4>2.3>4 until 12000'],
+  ['4.1;1500:1', '4>1>1'],
+  ['4.1;4000:1', '4>4.1>1 until 4000, 4>1>1'],
+])('a rate that goes to %s has the start, extreme and last values %s', async (values, expected) => {
+  const { episodes } = await read('circuit-breaker', `1000:${values}`.replaceAll(':', ':arrivalRate='))
+  const outline = episodes.map(
+    ({ values, end }) => `${values?.from}>${values?.extreme}>${values?.last}${end ? ` until ${end}` : ''}`,
+  )
+  expect(outline.join(', ')).toBe(expected)
+})
+
+test('another control’s act does not keep a slider moving', async () => {
+  const { episodes } = await read('circuit-breaker', '1000:arrivalRate=40;9000:arrivalRate=3;9100:burst;9200:x=1')
+  expect(episodes.map(({ key, kind }) => `${kind} ${key}`)).toEqual([
+    'setting arrivalRate 1',
+    'setting arrivalRate 2',
+    'button burst 1',
+    'setting connectionErrors 1',
+  ])
+})
+
+test.each([
+  ['1000:kill;2000:heal', [false, true, true, false]],
+  ['1000:kill', [false, true, true, true]],
+])('%s is in force at 999, 1000, 1999 and 2000: %j', async (acts, expected) => {
+  const [episode] = (await read('circuit-breaker', acts)).episodes
+  expect([999, 1000, 1999, 2000].map((time) => isInForce(episode!, time))).toEqual(expected)
+})
+
+test.each([
+  ['deployment-controller', '1000:x=0.1;9000:breakVersion', '1000-9000 0/1, 9000- 1/'],
+  ['circuit-breaker', '1000:x=1;1500:x=0.5;6000:x=0.4;6500:x=0', '1000-6500 0/1,2,3'],
+  ['circuit-breaker', '1000:x=1;1200:x=0.9;1400:x=1;1600:x=0', '1000-1600 0,1,2/3'],
+  ['backpressure', '1000:slow;2000:slow;3000:stop;4000:stop', '1000-3000 0,1/2, 3000- 2,3/'],
+])('in %s, the acts %s are the episodes %s', async (id, acts, expected) => {
+  const { episodes } = await read(id, acts)
+  expect(episodes.map(({ start, end = '', out, back }) => `${start}-${end} ${out}/${back}`).join(', ')).toBe(expected)
+})
+
+test('a slider that goes beyond a button’s value begins an episode of its own', async () => {
+  const lab = (await loadLab('deployment-controller'))!
+  const pressed = Number(lab.acts['breakVersion']!.sets![lab.dials[1]!])
+  const { episodes } = await read(lab.id, `1000:breakVersion;1500:x=${2 * pressed}`)
+  expect(episodes.map(({ kind, end }) => [kind, end])).toEqual([
+    ['button', 1500],
+    ['setting', undefined],
+  ])
+})
+
+test('a drag that begins the next episode is no move of the one that it ends', async () => {
+  const { episodes } = await read('circuit-breaker', '1000:arrivalRate=40;9000:arrivalRate=9;9500:arrivalRate=1')
+  expect(episodes.map(({ moves }) => moves.map(({ acts }) => acts))).toEqual([[[0]], [[1, 2]]])
+})
+
+test('a move that another contains is not listed', async () => {
+  const [episode] = (await read('circuit-breaker', '1000:x=0.5;1500:x=1')).episodes
+  const part = { ...episode!, moves: [{ acts: [1], isBack: true }] }
+  expect(listMoves([part, episode!])).toEqual(episode!.moves)
 })

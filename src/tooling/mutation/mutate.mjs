@@ -102,6 +102,7 @@ async function main() {
   writeFileSync(config, JSON.stringify(configureStryker(targets, tests, sample !== undefined)))
   rmSync(REPORT, { force: true })
   const env = {
+    MUTATION_SOURCES: JSON.stringify(targets.map(withoutLines)),
     MUTATION_TESTS: JSON.stringify(tests),
     MUTATION_SAMPLE: JSON.stringify({ size: Number(sample), seed: readTestSeed(), file: join(FOLDER, 'sample.json') }),
   }

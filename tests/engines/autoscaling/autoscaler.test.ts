@@ -228,7 +228,8 @@ describe('a fleet', () => {
   const random = () => new Random(seededStreams(1, ['fleet']), 0)
 
   test('looks like pods to the HPA in each phase', () => {
-    const [fleet, rng] = [createFleet(1, 0), random()]
+    const fleet = createFleet(1, 0)
+    const rng = random()
     const pod = { phase: 'running', deleted: false, requests, started: 10 }
     scaleTo(fleet, config, 3, 10, rng)
     expect(toPods(fleet, requests).slice(1)).toEqual([
@@ -246,7 +247,8 @@ describe('a fleet', () => {
     [{ desired: 1 }, false],
     [{ launched: 9 }, false],
   ])('with the changes %j after a crash and a scale-in is consistent: %s', (changes, isConsistent) => {
-    const [fleet, rng] = [createFleet(3, 0), random()]
+    const fleet = createFleet(3, 0)
+    const rng = random()
     crashInstance(fleet, config, 0, 10, rng)
     scaleTo(fleet, config, 2, 20, rng)
     expect(isFleetConsistent({ ...fleet, ...changes })).toBe(isConsistent)

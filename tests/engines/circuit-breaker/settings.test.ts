@@ -142,3 +142,29 @@ test.each([
   driver.end(driver.start(0), 'failure', 20_000)
   expect(driver.breaker.window.failures).toBe(failures)
 })
+
+test.each([
+  ['setpoint', 'open'],
+  ['gobreaker', 'halfOpen'],
+] as const)('a late result after the wait leaves %s %s', (profile, state) => {
+  const driver = new Driver(profile)
+  const late = driver.start(0)
+  opened(driver, 1).end(late, 'success', 6000)
+  expect(driver.state).toBe(state)
+})
+
+test('an ignored probe returns its own permit, and adds none', () => {
+  const driver = opened(new Driver('resilience4j'), 0)
+  driver.calls('i', 5001)
+  expect(driver.breaker).toMatchObject({ probesSent: 0, extraPermits: 0 })
+})
+
+test('a slow call leaves a time-based window with its bucket', () => {
+  const driver = new Driver('resilience4j', {}, { window: 'time' })
+  driver.end(driver.start(0), 'success', 2000)
+  const slowAt = (now: number): number => {
+    driver.call('success', now)
+    return driver.breaker.window.slow
+  }
+  expect([11_999, 12_000].map(slowAt)).toEqual([1, 0])
+})

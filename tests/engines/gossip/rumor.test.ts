@@ -5,6 +5,7 @@ import {
   createVersionedReplicas,
   reconcile,
   reconcilePairs,
+  runAntiEntropyCycle,
   updateItem,
 } from '../../../src/engines/gossip/anti-entropy.ts'
 import {
@@ -22,57 +23,9 @@ import {
 } from '../../../src/engines/gossip/rumor.ts'
 import { Random, seededStreams } from '../../../src/sim/random.ts'
 import { getItemVersion } from './inspection.ts'
+import { table1 } from './rumor-config.ts'
 
-const table1: RumorConfig = {
-  way: 'push',
-  fanout: 1,
-  response: 'feedback',
-  interest: 'counter',
-  k: 1,
-  judged: 'cycleStart',
-  counts: 'consecutive',
-  moves: 'eachTime',
-}
 const rng = (seed: number) => new Random(seededStreams(seed, ['rumor']), 0)
-
-/** Returns the mean residue and transmissions per node over complete runs with 1,000 nodes. */
-function measureMeans(config: RumorConfig, runs: number) {
-  const random = rng(5)
-  let residue = 0
-  let transmissions = 0
-  for (let run = 0; run < runs; run += 1) {
-    const rumor = createRumor(1000)
-    receiveRumor(rumor, 0, 0)
-    while (rumor.infective > 0) runRumorCycle(rumor, config, random)
-    residue += (1 - rumor.informed / 1000) / runs
-    transmissions += rumor.transmissions / 1000 / runs
-  }
-  return { residue, transmissions }
-}
-
-describe('alternative interpretations of the published tables', () => {
-  test.each([
-    ['judged at the instant, k = 1', { judged: 'instant' }, 0.202, 0.006],
-    ['judged at the instant, k = 3', { k: 3, judged: 'instant' }, 0.014, 0.002],
-    ['judged at the start of the cycle, k = 1', {}, 0.175, 0.006],
-  ] as const)('residue when %s', (_, change, residue, tolerance) => {
-    expect(Math.abs(measureMeans({ ...table1, ...change }, 100).residue - residue)).toBeLessThan(tolerance)
-  })
-
-  test('counting every duplicate pull response leaves far more than the published residue of 4e-6 at k = 3', () => {
-    expect(measureMeans({ ...table1, way: 'pull', k: 3 }, 100).residue).toBeGreaterThan(0.0002)
-  })
-
-  test.each([
-    ['a cumulative counter, k = 3', { k: 3, counts: 'cumulative' }, 4.15],
-    ['a cumulative counter, k = 4', { k: 4, counts: 'cumulative' }, 5.2],
-    ['a counter that is set back, k = 4', { k: 4 }, 5.637],
-    ['a cumulative counter of pulls, k = 3', { way: 'pull', k: 3, counts: 'cumulative', moves: 'oncePerCycle' }, 5.95],
-    ['blind tellers with a counter, k = 3', { k: 3, response: 'blind' }, 2.82],
-  ] as const)('transmissions per node with %s', (_, change, transmissions) => {
-    expect(measureMeans({ ...table1, ...change }, 60).transmissions).toBeCloseTo(transmissions, 1)
-  })
-})
 
 test('informed and infective counts always match the node states', () => {
   const way = fc.constantFrom('push', 'pull', 'pushPull')
@@ -206,4 +159,40 @@ test('an exchange transfers only missing items', () => {
   expect([countHolders(replicas, 1, 2), countHolders(replicas, 0, 1)]).toEqual([2, 0])
   expect(reconcile(replicas, 'pushPull', 0, 1)).toBe(false)
   expect([replicas.exchanges, replicas.sent]).toEqual([3, 2])
+})
+
+// With two nodes, each can only contact the other.
+test.each([
+  [{}, 1, [2, 1]],
+  [{}, 2, [0, 3]],
+  [{ k: 2 }, 2, [2, 3]],
+  [{ way: 'pull' }, 1, [2, 1]],
+  [{ way: 'pull' }, 2, [0, 3]],
+  [{ way: 'pushPull' }, 1, [2, 2]],
+  [{ way: 'pushPull', judged: 'instant' }, 1, [1, 2]],
+  [{ fanout: 3 }, 1, [2, 3]],
+  [{ fanout: 3, judged: 'instant' }, 1, [1, 2]],
+  [{ fanout: 3, judged: 'instant', moves: 'oncePerCycle' }, 1, [2, 3]],
+  [{ fanout: 3, moves: 'oncePerCycle' }, 2, [0, 9]],
+  [{ interest: 'coin' }, 2, [0, 3]],
+  [{ interest: 'coin', k: 1e9 }, 2, [2, 3]],
+] as const)(
+  'two nodes with %j after %i cycles have these infective nodes and transmissions: %j',
+  (changes, cycles, counts) => {
+    const rumor = createRumor(2)
+    receiveRumor(rumor, 0, 0)
+    for (let cycle = 0; cycle < cycles; cycle += 1) runRumorCycle(rumor, { ...table1, ...changes }, rng(1))
+    expect([rumor.infective, rumor.transmissions, rumor.receivedAt[1]]).toEqual([...counts, 1])
+  },
+)
+
+test.each([
+  ['push', 2],
+  ['pull', 2],
+  ['pushPull', 4],
+] as const)('a cycle of anti-entropy by %s between two nodes with one update each sends %i items', (mode, sent) => {
+  const replicas = createVersionedReplicas(2, 2)
+  for (const node of [0, 1]) updateItem(replicas, node, node)
+  runAntiEntropyCycle(replicas, mode, rng(1))
+  expect(replicas).toMatchObject({ cycles: 1, exchanges: 2, sent, versions: Int32Array.of(1, 1, 1, 1) })
 })

@@ -112,6 +112,8 @@ describe('an etcd lease', () => {
       [() => expire(1, 6600), false, ''],
     ])
     expect(store).toMatchObject({ term: 2, expired: 2, released: 0, leases: [{ id: 2, generation: 1 }] })
+    expire(2, 6100)
+    expect(store.leases[0]?.generation).toBe(2)
   })
 })
 
@@ -276,7 +278,8 @@ describe('a candidate of client-go', () => {
     ['a failure', ({ fail }: Driver) => fail('silent', 13_000)],
     ['its timer', ({ checkDeadline }: Driver) => checkDeadline(13_000)],
   ])('stops leading when %s comes at its renew deadline', (_, operation) => {
-    const [stopping, releasing] = [createLeader(), createLeader(true)]
+    const stopping = createLeader()
+    const releasing = createLeader(true)
     expectTrace(stopping.candidate.trail, [
       [() => stopping.checkDeadline(12_999), 'wait', ''],
       [() => operation(stopping), 'end', 'stops 2 10000 10000'],
@@ -309,4 +312,12 @@ describe('a candidate of client-go', () => {
       [() => election.crashCandidate(candidate), undefined, 'crashes 2'],
     ])
   })
+})
+
+test('a queued client accepts the grant that wakes it', () => {
+  const config = { backoff: 'fixed', backoffBase: 1, backoffLongest: 1, acquireTimeout: 250, margin: 0 } as const
+  const client = clients.createClient(2)
+  clients.beginAcquire(client, config, 0, 21, 0)
+  clients.markQueued(client)
+  expect(clients.acceptGrant(client, config, 21, 7, 500, 0, 20)).toBe('holds')
 })

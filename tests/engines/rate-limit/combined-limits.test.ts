@@ -211,6 +211,7 @@ test.each([
   ],
   ['a limit less', [{ by: 'user', limit: window(3, 10) }], false],
 ] as const)('whether limits with %s can keep their state', (_, limits, isSame) => {
-  const [before, after] = [tiersOf(window(3, 10), queue), createKeyedTiersConfig(limits)]
+  const before = tiersOf(window(3, 10), queue)
+  const after = createKeyedTiersConfig(limits)
   expect([haveSameTiers(before, after), haveSameTiers(after, before)]).toEqual([isSame, isSame])
 })

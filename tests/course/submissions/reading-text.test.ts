@@ -1,0 +1,385 @@
+import { strToU8, zipSync } from 'fflate'
+import { describe, expect, test } from 'vitest'
+import { listLinkNames, readClassList, readRecords, repeatsTask } from '../../../src/course/submissions/class-list.ts'
+import { readClassTable } from '../../../src/course/submissions/class-table.ts'
+import { UNFENCED } from '../../../src/course/submissions/designs.ts'
+import {
+  isSystemFile,
+  MAX_ARCHIVE_BYTES,
+  MAX_FILE_LENGTH,
+  readHandedInFile,
+  refuseBySize,
+} from '../../../src/course/submissions/found-files.ts'
+import { isLink, markLinks, splitAtMarks, toPlainText } from '../../../src/course/submissions/link-text.ts'
+import { isPartOfName, isSameName, listOrders, removeRemark } from '../../../src/course/submissions/names.ts'
+import { findPlace } from '../../../src/course/submissions/platforms.ts'
+import type { Entry } from '../../../src/course/submissions/submission.ts'
+
+/** `L1` and `L2` stand for the links to two tasks, and `EVE` for the evening's link. */
+const mark = (text: string) =>
+  markLinks(
+    text
+      .replace(/\bL(\d)\b/g, 'https://a.org/#/lab?task=$1&answer=1.x&end')
+      .replaceAll('EVE', 'https://a.org/#/evening?answer=1.x&end'),
+  )
+
+/** Writes each entry as its line, its name and the number of its links. */
+const outline = (entries: readonly Entry[] | undefined) =>
+  entries
+    ?.map(({ line, name, links, skipped }) =>
+      skipped === undefined ? `${line} ${name}/${links.length}` : `${line} skipped`,
+    )
+    .join(', ')
+
+describe('a link', () => {
+  const FRAGMENT = '#/lab?task=1.1&answer=1.abc'
+  const URL = `https://a.org/${FRAGMENT}&end`
+  const LONG = 'x'.repeat(40)
+
+  test.each([
+    ['in a sentence', `See (${URL}).`],
+    ['in Markdown', `[mine](${URL})`],
+    ['twice', `${URL} ${URL}`],
+    ['with HTML’s escapes', URL.replaceAll('&', '&amp;')],
+    ['with numeric escapes', URL.replace('&', '&#38;').replace('&end', '&#x26;end')],
+    ['in an anchor', `<p><a class="a" href="${URL}">mine</a></p>`],
+    ['in a redirect', `<meta http-equiv="refresh" content="0;url=${URL}">`],
+    ['in rich text', `{\\rtf1{\\fonttbl\\f0 Arial;}{\\field{\\*\\fldinst HYPERLINK "${URL}"}}\\par\n}`],
+    ['in Outlook’s Safe Links', `https://safe.example/?url=${encodeURIComponent(URL)}&data=05`],
+    ['in two filters', `https://b.example/?u=${encodeURIComponent(encodeURIComponent(URL))}`],
+    [
+      'in URL Defense 2',
+      'https://p.example/v2/url?u=https-3A__a.org_-23_lab-3Ftask-3D1.1-26answer-3D1.abc-26end&d=Dw&c=x',
+    ],
+    ['in URL Defense 3', `https://p.example/v3/__${URL.replace('#', '*')}__;Iw!!Ab-c!dE$`],
+    ['in quoted-printable mail', URL.replaceAll('=', '=3D').replace('abc', 'a=\nbc')],
+    ['wrapped in a quotation', URL.replace('abc', 'a \r\n> bc')],
+    ['wrapped inside its end', URL.replace('&end', '&e\nnd')],
+    ['with an invisible character', URL.replace('abc', 'a\u200Bbc')],
+    ['above a name', `${URL}\nAnn`],
+  ])('is found %s', (_, text) => {
+    const marked = markLinks(text)
+    expect(marked.linksIn(marked.text)).toEqual([FRAGMENT])
+  })
+
+  test.each([
+    [`https://a.org/#/lab?answer=1.a\n${LONG}\nb&end\nAnn`, [`#/lab?answer=1.a${LONG}b`], '\n\n\nAnn'],
+    [`https://a.org/#/lab?answer=1.a\n${LONG.slice(1)}`, ['#/lab?answer=1.a'], `\n${LONG.slice(1)}`],
+    [`https://a.org/#/lab?answer=1.a\n${LONG} Ann`, ['#/lab?answer=1.a'], `\n${LONG} Ann`],
+    ['https://a.org/#/lab?answer=1.a\nb&end Ann\nx=1', ['#/lab?answer=1.ab'], ' Ann\n\nx=1'],
+    ['https://a.org/#/lab?answer=1.a\nb&end\nx=1', ['#/lab?answer=1.ab'], '\n\n'],
+    ['https://a.org/#/lab?answer=1.a&end&x=\nabc\nAnn', ['#/lab?answer=1.a'], '\n\nAnn'],
+    ['https://a.org/#/lab?answer=1.a&end\nx=1 Ann', ['#/lab?answer=1.a'], '\nx=1 Ann'],
+    ['https://a.org/#/lab?answer=1.a\n#/lab?answer=1.b&end', ['#/lab?answer=1.a', '#/lab?answer=1.b'], '\n'],
+    ['https://a.org/#/lab\n?answer=1.a&end', ['#/lab?answer=1.a'], '\n'],
+    [`Ann\n${LONG}`, [], `Ann\n${LONG}`],
+    ['Ann:http://a.org/#/lab?answer=1.a', ['#/lab?answer=1.a'], 'Ann:'],
+  ])('in %j is joined with the right lines', (text, links, rest) => {
+    const marked = markLinks(text)
+    expect([marked.linksIn(marked.text), splitAtMarks(marked.text).join('')]).toEqual([links, rest])
+  })
+
+  test.each([
+    ['#/gossip', true],
+    ['/gossip?x=1', true],
+    ['a.org?challenge=a.1&reference=0', true],
+    ['a.org?task=1', false],
+    ['a.org/gossip?x=1', false],
+    ['#1', false],
+  ])('%s is one: %s', (text, expected) => {
+    expect(isLink(text)).toBe(expected)
+  })
+})
+
+test.each([
+  ['a &lt;b&gt; &quot;c&quot; &apos;d&apos;&nbsp;&other; &#233;', 'a <b> "c" \'d\' &other; é'],
+  ['Ann <ann@a.org> <b>', 'Ann <ann@a.org> <b>'],
+  [
+    '<html><title>T</title><style media="x">a{}</style><h1 id="a">Class</h1>\n<p>Ann<br />Bo<br>Cy</p>',
+    '# Class\nAnn\nBo\nCy\n',
+  ],
+  ['<table><tr><th>A</th> <td><p>B</p></td>\n</tr></table>', 'A\tB\t\n'],
+  ['{\\rtf1\\ansi\\li-20 Ann\\par\nBo\\par Cy\\\n}', 'Ann\nBo\n Cy\n'],
+  ['Ren=C3=A9 ?d=3D1', 'René ?d=1'],
+  ['x=41=\ny', 'x=41=\ny'],
+])('%j is the plain text %j', (text, plain) => {
+  expect(toPlainText(text)).toBe(plain)
+})
+
+test.each([
+  ['Ann,"stateDiagram\n""A"" --> B"\nBo', ['stateDiagram\n"A" --> B'], false, 3],
+  ['Ann\n```\nflowchart  LR\n```\nBo', ['\nflowchart  LR\n'], true, 5],
+  ['Ann\n   ~~~js\nexport default class {', ['\nexport default class {'], true, 3],
+  ['Ann,graph TD,Bo', [UNFENCED], false, 1],
+  ['Ann\n  class Lock extends Base {', [UNFENCED], true, 2],
+  ['[*]--> Open', [UNFENCED], true, 1],
+  ['My class has a graph TD', [], false, 1],
+  ['Ann,"a remark"', [], false, 1],
+])('the designs in %j', (text, designs, hasOwnDesign, lines) => {
+  const marked = markLinks(text)
+  expect([marked.linksIn(marked.text), marked.hasOwnDesign, marked.text.split('\n').length]).toEqual([
+    designs,
+    hasOwnDesign,
+    lines,
+  ])
+})
+
+describe('a list', () => {
+  test.each([
+    ['Ann Lee: L1\nBo Kay – L1 L2', '1 Ann Lee/1, 2 Bo Kay/2'],
+    ['12.  Ann Lee (L1)\n> - **Bo Kay** | L1\n• "Cy Ray",L1', '1 Ann Lee/1, 2 Bo Kay/1, 3 Cy Ray/1'],
+    ['Ann Lee  [my answer](L1)\n[Bo Kay](L1)', '1 Ann Lee/1, 2 Bo Kay/1'],
+    ['"Lee";"Ann";L1\n"Kay","Bo",L1', '1 Lee Ann/1, 2 Kay Bo/1'],
+    ['L1 - Ann van den Lee\nL1 - thanks a lot', '1 Ann van den Lee/1, 2 Ann van den Lee/1'],
+    ['Ann Lee, task 1.2: L1\nBo Kay (2.1) L1', '1 Ann Lee/1, 2 Bo Kay/1'],
+    ['Ann Lee <ann@a.org> L1\nbo@a.org L1', '1 Ann Lee/1, 2 bo@a.org/1'],
+    ['Ann Lee\nL1\nL2\nBo Kay\n---\nCy Ray\nL1', '2 Ann Lee/1, 3 Ann Lee/1, 4 Bo Kay/0, 7 Cy Ray/1'],
+    ['L1\nAnn Lee\nL1\nBo Kay', '1 Ann Lee/1, 3 Bo Kay/1'],
+    ['L1\nAnn Lee L1', '1 /1, 2 Ann Lee/1'],
+    ['Ann Lee\nEVE\nEVE', '2 Ann Lee/1, 3 /1'],
+    ['Ann Lee\nHere is my answer: L1\nThe links: L2\n1.2 L1', '2 Ann Lee/1, 3 Ann Lee/1, 4 Ann Lee/1'],
+    ['Link Wray L1\nTaskin L1\nAnn Link L1', '1 Link Wray/1, 2 Taskin/1, 3 Ann Link/1'],
+    ['Ann Lee L1\nMy Answer L2\nTask Link L1', '1 Ann Lee/1, 2 Ann Lee/1, 3 Ann Lee/1'],
+    [
+      '# Class\nWeek 1\nName  Link\n```js\nPlease see below.\n#12',
+      '1 skipped, 2 skipped, 3 skipped, 4 skipped, 5 skipped, 6 #12/0',
+    ],
+    [
+      'Ann Lee sorry, I was ill.\nBo Kay: Absent\nann lee\nCy de Ray.',
+      '1 Ann Lee/0, 2 Bo Kay/0, 3 ann lee/0, 4 Cy de Ray./0',
+    ],
+    ['Ann Lee\nstateDiagram\n  Open\n%% note\n// note', '2 Ann Lee/1, 3 skipped, 4 skipped, 5 skipped'],
+    ['  Ann Lee', '1 Ann Lee/0'],
+  ])('%j is read as %s', (text, expected) => {
+    expect(outline(readClassList(mark(text)))).toBe(expected)
+  })
+
+  test.each([
+    ['Ann Lee (ann@a.org) L1', [{ ids: ['ann@a.org'], details: 'ann@a.org' }]],
+    ['Ann Lee, who was ill', [{ name: 'Ann Lee', details: 'who was ill' }]],
+    ['Ann Lee - (Absent)', [{ name: 'Ann Lee', details: 'Absent' }]],
+    ['L1\nL1', [{ variant: 'line 1' }, { variant: 'line 2' }]],
+  ])('%j keeps its details', (text, entries) => {
+    expect(readClassList(mark(text))).toMatchObject(entries)
+  })
+
+  test('without names may be one learner’s if no task is repeated', () => {
+    expect(readClassList(mark('L1\nL2\nAnn L1')).map(({ variant }) => variant)).toEqual([
+      undefined,
+      undefined,
+      undefined,
+    ])
+    expect([repeatsTask(['#/drill?d=1', '#/drill?d=2']), repeatsTask(['#/a?task=1&x', '#/a?task=2&x'])]).toEqual([
+      true,
+      false,
+    ])
+  })
+
+  test.each([
+    ['Ann Lee L1\nAnn Lee L2\nL1\nBo Kay', 1, true],
+    ['Ann Lee (late) L1\nBo Kay L1\nfirst try L1', 3, true],
+    ['Ann Lee L1\nfirst try L1', 2, false],
+  ])('%j has %i texts beside its links, which are names: %s', (text, count, areNames) => {
+    expect(listLinkNames(mark(text))).toEqual({ count, areNames })
+  })
+})
+
+test.each([
+  ['L1\nName: Ann Lee\nL2\n  Student name : Bo Kay L1\nLearner:', '2 Ann Lee/2, 4 Bo Kay/1, 5 /0', ['', '', 'line 5']],
+  ['From: =?UTF-8?Q?Ren=C3=A9?= <r@a.org>\nL1\nFrom: Bo <b@a.org>', '1 r@a.org/1, 3 Bo/0', ['r@a.org', 'b@a.org']],
+  ['From: Tutor\nFull name: Ann Lee\nL1', '2 Ann Lee/1', ['']],
+  ['File name: a.txt\nSent From: home', undefined, undefined],
+])('the records in %j are %s', (text, expected, variants) => {
+  const records = readRecords(mark(text))
+  expect([outline(records), records?.map(({ variant }) => variant)]).toEqual([expected, variants])
+})
+
+describe('a table', () => {
+  const read = (text: string, ...chosen: string[]) => readClassTable(mark(text), chosen)
+
+  test.each([
+    ['Name,Link\nAnn Lee,L1\nBo Kay,', '2 Ann Lee/1, 3 Bo Kay/0'],
+    [
+      'Class 1,\nTutor,Name,Link\nDr No,Ann,L1\nTotal:,1,\n# late,,\n#2,,\n# Bo,Bo,',
+      '1 skipped, 3 Ann/1, 4 skipped, 5 skipped, 6 #2/0, 7 Bo/0',
+    ],
+    ['Name,Link\nAnn,L1\nname,link\nTotal,L1\nTotally,', '2 Ann/1, 3 skipped, 4 Total/1, 5 Totally/0'],
+    ['| Name | Link |\n|---|:-:|\n| Ann | L1 |', '3 Ann/1'],
+    ['Room,First,Last,Link\nA,Ann,Lee,L1', '2 Ann Lee/1'],
+    ['Raum,Vorname,Nachname,Link\nA,Ann,Lee,L1', '2 Ann Lee/1'],
+    ['Salle,Prénom,Nom,Lien\nA,Ann,Lee,L1', '2 Ann Lee/1'],
+    ['Aula,Nombre,Apellido,Nominal,Enlace\nA,Ann,Lee,x,L1', '2 Ann Lee/1'],
+    ["File name,Tutor's name,Students,Last seen,Link\na,b,Ann,c,L1", '2 Ann/1'],
+    ['Who,Your answer 1.1\nAnn,L1', '1 skipped, 2 Ann/1'],
+    ['When,Who,What\n10:12,Ann,L1', '1 skipped, 2 Ann/1'],
+    ['Ann,L1\nBo,L1', '1 Ann/1, 2 Bo/1'],
+    ['Bo,\nAnn,L1', '1 Bo/0, 2 Ann/1'],
+    ['Bo,12345,absent\nAnn,12346,L1', '1 Bo/0, 2 Ann/1'],
+    ['2026-10-05,1.5,A-12,Ann,L1,good', '1 Ann/1'],
+    ['L1,Ann', '1 Ann/1'],
+    ['12345,L1', '1 12345/1'],
+    ['12,L1', '1 12/1'],
+    ['Who,Username,Link\nAnn,alee,L1', '1 skipped, 2 alee/1'],
+    ['Who,Comment,Link\nAnn,fine,L1', '1 skipped, 2 Ann/1'],
+    ['Who,Address\nAnn,ann@a.org', '1 skipped, 2 Ann/0'],
+    ['Identifier,Status\nParticipant 11,Late', '1 skipped, 2 Participant 11/0'],
+    ['Student,ID,Section\nPoints Possible,,\nAnn,101,A', '2 skipped, 3 Ann/0'],
+    ['Name,ID\nAnn,', '2 Ann/0'],
+    ['Ann Lee L1', undefined],
+    ['Lee, Ann L1\nKay, Bo L1', undefined],
+    ['Ann,Bo\nCy,Di', undefined],
+    ['Name,Link\nAnn L1', undefined],
+  ])('%j is read as %s', (text, expected) => {
+    expect(outline(read(text))).toBe(expected)
+  })
+
+  test.each([
+    [
+      'Name,Email,Year,Number,Link\nAnn,a@a.org,2026,12345,L1',
+      [],
+      {
+        id: 'a@a.org',
+        ids: ['', 'a@a.org', 'a@a.org', '12345'],
+        variant: 'Ann a@a.org 2026 12345',
+        hasSplitName: false,
+      },
+    ],
+    [
+      'Name,Time,Notes,Room,Link\nAnn,10:12,12345,,L1',
+      [],
+      { id: '', ids: ['', ''], variant: 'Ann', details: 'Time: 10:12; Notes: 12345' },
+    ],
+    ['Name,Tutor,Link\nAnn,t@a.org,L1\nBo,t@a.org,L1', [], { id: '' }],
+    ['Name,Tutor,Own,Link\nAnn,t@a.org,a@a.org,L1\nBo,t@a.org,b@a.org,L1', [], { id: 'a@a.org' }],
+    ['ID,Name\n7,Ann', [], { ids: ['7', ''], variant: 'line 2' }],
+    ['ID,Name,Link\n7,Ann,L1', [], { ids: ['', ''] }],
+    ['Room,Seat,Link\nA,7,L1', ['seat'], { name: '7', key: '7', id: '7' }],
+    ['Name,Seat,Link\nAnn,7,L1', ['seat', 'room'], { key: '' }],
+    ['First,Last,,Link\nAnn,Lee,x,L1', [], { hasSplitName: true, details: 'x', cells: new Map([['2', 'x']]) }],
+    ['Name,Room,Link\nAnn,,L1', [], { cells: new Map([['name', 'Ann']]) }],
+  ])('%j with the chosen columns %j identifies its first learner', (text, chosen, entry) => {
+    expect(read(text, ...chosen)?.[0]).toMatchObject(entry)
+  })
+})
+
+test.each([
+  ['Kay, Alan', 'kayalan', true, false],
+  ['René Roy (late)', 'Roy Rene', true, true],
+  ['Ann B. Lee', 'Ann Lee', false, true],
+  ['Ann Lee', 'Ann Kay', false, false],
+])('%s and %s are one name: %s, or one is a part of the other: %s', (one, other, isSame, isPart) => {
+  expect([isSameName(one, other), isPartOfName(one, other), isPartOfName(other, one)]).toEqual([isSame, isPart, isPart])
+})
+
+test('a name has an order from each of its first ten words, and only its last remark is removed', () => {
+  expect([listOrders('a  b c'), listOrders('a '.repeat(11)).length]).toEqual([['a b c', 'b c a', 'c a b'], 10])
+  expect(removeRemark('Ann (Annie) Lee (late)')).toBe('Ann (Annie) Lee')
+})
+
+test.each([
+  [
+    'a\\b/Ann Lee_502_assignsubmission_file/x/a.mmd',
+    'Identifier',
+    { download: 'a/b', id: '502', name: 'Ann Lee', ownPath: 'file/x/a.mmd' },
+  ],
+  ['7001-88 - Ann Lee - Oct 5, 2026 1012 AM/a.mmd', 'UserId', { id: '7001', name: 'Ann Lee' }],
+  ['7001-88 - Ann Lee- 5 October 2026 1012/a.mmd', 'UserId', { id: '7001', name: 'Ann Lee' }],
+  ['Lab 1_alee_attempt_2026-10-05-10-12-00.txt', 'Username', { id: 'Lab 1_alee', name: 'Ann Lee', statedId: 'alee' }],
+  [
+    'Lab 1_alee_attempt_2026-10-05-10-12-00_a.txt',
+    'Username',
+    { name: undefined, statedId: undefined, ownPath: '_a.txt' },
+  ],
+  ['leeann_LATE_101_9101_a.mmd', 'ID', { id: '101', login: 'leeann', ownPath: 'a.mmd' }],
+  ['leeann_101_9101_a.zip/a.mmd', 'ID', { id: '101' }],
+  ['leeann_101_link.html', 'ID', { id: '101', ownPath: 'link.html' }],
+  ['LATE_anon_Qx7Tb_9101_a.mmd', 'Anonymous ID', { id: 'anon_Qx7Tb', ownPath: 'a.mmd' }],
+  ['anon_Qx7Tb_text.html', 'Anonymous ID', { id: 'anon_Qx7Tb' }],
+])('%s is in a download whose IDs are under “%s”', (path, idHeading, place) => {
+  expect(findPlace(path, 'Name: Ann Lee (alee) \nAssignment: Lab 1')).toMatchObject({
+    ...place,
+    platform: { idHeading },
+  })
+})
+
+test.each([
+  'leeann_101_9101_work/a.mmd',
+  'Leeann_101_9101_a.mmd',
+  'leeann_101_91_a.mmd',
+  'leeann_101_link.html.txt',
+  'My anon_Qx7Tb_9101_a.mmd',
+  'Room 7001-88 - Ann Lee - Oct 5, 2026 1012 AM/a.mmd',
+])('%s is in no download', (path) => {
+  expect(findPlace(path, '')).toBeUndefined()
+})
+
+test.each([
+  [['.DS_Store', '..a', '__MACOSX', 'thumbs.db', 'desktop.ini'], true],
+  [['.', '..', 'a.b', '__MACOSX1', 'Thumbs.db.txt', 'desktop.ini.txt'], false],
+])('%j are left behind by an operating system: %s', (names, expected) => {
+  expect(names.map(isSystemFile)).toEqual(names.map(() => expected))
+})
+
+test.each([
+  ['a.ZIP', MAX_ARCHIVE_BYTES, 'more than 200 MB'],
+  ['a.zip.txt', 3 * MAX_FILE_LENGTH + 3, ''],
+])('%s may have %i bytes', (name, bytes, problem) => {
+  expect(refuseBySize(name, bytes)).toBeUndefined()
+  expect(refuseBySize(name, bytes + 1)).toEqual([{ name, problem: expect.stringContaining(problem) }])
+})
+
+describe('a ZIP archive', () => {
+  const TEXT = 'text '.repeat(20)
+  const zip = (paths: readonly string[], options = {}) =>
+    zipSync(Object.fromEntries(paths.map((path) => [path, strToU8(path.endsWith('/') ? '' : TEXT)])), options)
+  const read = (archive: Uint8Array) =>
+    readHandedInFile('z.zip', archive).map(
+      (file) => `${file.name} ${'text' in file ? file.text === TEXT : file.problem}`,
+    )
+
+  /** Overwrites bytes of the first directory entry, at an offset from PKWARE's APPNOTE, section 4.3.12. */
+  function patch(archive: Uint8Array, offset: number, ...bytes: number[]): Uint8Array {
+    archive.set(bytes, Buffer.from(archive).indexOf('PK\x01\x02') + offset)
+    return archive
+  }
+
+  test.each([
+    [
+      'in the order of its numbers',
+      zip(['a10', 'a9', '__MACOSX/a9', 'd/', 'd\\é', 'd/b']),
+      ['a9', 'a10', 'd/b', 'd/é'],
+    ],
+    ['without compression', zip(['a', 'b'], { level: 0 }), ['a', 'b']],
+    [
+      'with comments and extra fields',
+      zip(['a', 'b'], { comment: 'note', extra: { 9: Uint8Array.of(1, 2, 3) } }),
+      ['a', 'b'],
+    ],
+    ['with a name in code page 437', patch(zip(['ab']), 46, 0x82), ['éb']],
+    ['with a Unicode path', zip(['a'], { extra: { 9: Uint8Array.of(1), 28789: strToU8('\x01crc!é') } }), ['é']],
+  ])('is read %s', (_, archive, paths) => {
+    expect(read(archive)).toEqual(paths.map((path) => `z.zip/${path} true`))
+  })
+
+  test('has its sizes read from a Zip64 field', () => {
+    const sizes = new Uint8Array(BigUint64Array.of(100n, 100n).buffer)
+    const archive = zip(['a'], { level: 0, extra: { 1: sizes } })
+    expect(read(patch(archive, 20, ...Array(8).fill(0xff)))).toEqual(['z.zip/a true'])
+  })
+
+  test.each([
+    ['no files', zip(['.hidden']), 'no files'],
+    ['an empty folder', zip(['d/']), 'folder has no files'],
+    ['no directory', strToU8('not an archive at all, but only text'), 'damaged'],
+    ['a damaged directory', patch(zip(['a']), 3, 9), 'damaged'],
+    ['an encrypted entry', patch(zip(['a']), 8, 1), 'damaged'],
+    ['an unusual method', patch(zip(['a']), 10, 12), 'damaged'],
+    ['an entry that is larger than it declares', patch(zip(['a']), 24, 99), 'damaged'],
+    ['an entry without data', patch(zip(['a']), 20, 0), 'damaged'],
+    ['two entries with one path', patch(zip(['a', 'b']), 46, 'b'.charCodeAt(0)), 'same path'],
+    ['an entry of 34 MB', patch(zip(['a']), 27, 2), 'longer than the limit'],
+    ['an entry of 268 MB', patch(zip(['a']), 27, 16), 'more than 200 MB'],
+  ])('with %s says so', (_, archive, problem) => {
+    expect(read(archive)).toEqual([expect.stringContaining(problem)])
+  })
+})
