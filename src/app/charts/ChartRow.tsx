@@ -1,11 +1,10 @@
 import { memo, type RefObject, useMemo, useRef } from 'react'
-import { useShallow } from 'zustand/react/shallow'
 import { formatTimestamp, type Millis } from '../../base/units.ts'
 import type { Chart } from '../../contract/chart.ts'
 import type { AnyLab } from '../../contract/lab.ts'
 import { memoByValue, useSameValue } from '../../view/memo-by-value.ts'
 import type { Samples } from '../../worker/protocol.ts'
-import { useDisplayedRun } from '../state/session/displayed-run.ts'
+import { useDisplayedValues } from '../state/session/displayed-run.ts'
 import { selectOwner, useSession } from '../state/session/session.ts'
 import { hasSameSpan, type TimeRange } from '../state/session/time-range.ts'
 import type { ChartsProps } from './chart-props.ts'
@@ -168,7 +167,7 @@ interface LegendProps extends ChartRowProps {
 
 function Legend(props: LegendProps) {
   const { lab, row, shown, layout, isLive, isPointed, hidden, values, totals, factor } = props
-  const live = useDisplayedRun(useShallow(({ frame }) => (isLive ? readSeries(lab, row, frame?.readings) : undefined)))
+  const live = useDisplayedValues(({ frame }) => (isLive ? readSeries(lab, row, frame?.readings) : undefined))
   const current = live ?? props.current
   const { chart } = row
   const styles = useMemo(() => seriesStyles(chart), [chart])

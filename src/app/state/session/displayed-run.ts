@@ -11,6 +11,10 @@ export function useDisplayedRun<Value>(selector: (state: Session) => Value): Val
   return useContext(DisplayedRunContext)(selector)
 }
 
+/** Selects a list from the displayed run. It stays the same from frame to frame until one of its values changes. */
+export const useDisplayedValues = <List>(selector: (state: Session) => List): List =>
+  useDisplayedRun(useShallow(selector))
+
 const selectShownParams = ({ frame }: Session): ParamValues | undefined => frame?.params
 
 /** The first run's settings, whichever run this subtree displays. */
