@@ -216,7 +216,7 @@ test('a correct breaker’s rules fit its states, and its story has no reference
   await runUntil(page, page.locator('.caption').getByText('Open', { exact: true }))
   await expect(page.locator('.overview .d-note.d-badge')).toHaveCount(0)
   await button(page, 'Why?').click()
-  await expect(page.locator('.beats')).toContainText('Open')
+  await expect(page.locator('.story-chapters')).toContainText('Open')
   await expect(page.locator('.moments')).toContainText('Open')
   await expect(page.locator('.moments')).not.toContainText(/reference|built-in/)
   await button(page, 'Show me what happened').click()

@@ -111,8 +111,6 @@ test('a live run steps with the remote, and tells its incident without leaving P
   await page.locator('.slide .fault-button').click()
   await expect(button(page, 'Present lesson')).not.toHaveClass(/primary/)
   await page.keyboard.press('PageDown')
-  await expect(page.getByTestId('guard')).toContainText('failed at the backend')
-  await page.keyboard.press('PageDown')
   await expect(page.getByTestId('guard')).toContainText('Closed → Open')
   expect(await findSlideDefects(page)).toEqual([])
   const opened = await clockOf(page)

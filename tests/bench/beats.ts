@@ -58,7 +58,7 @@ function describeTruth(
   ]
 }
 
-/** Prints the stories of drawn runs, equally many of each difficulty and in each lab in turn, or else what those runs recorded. */
+/** Prints the stories of drawn runs, equally many of each difficulty, or else what those runs recorded. */
 export async function reportBeats(seed: number, isTruth: boolean): Promise<void> {
   if (!Number.isInteger(seed)) throw new Error('--beats needs a whole number as its seed')
   await loadExplainer()
