@@ -8,6 +8,7 @@ import { addActs, changeAction, removeAction } from '../../../../../src/app/feat
 import { type BandPart, startEpisodeDrag } from '../../../../../src/app/features/play/plan/episode-drag.ts'
 import { encodeRun, parseSavedRun } from '../../../../../src/app/state/page/history.ts'
 import { compareWith, promoteRunB } from '../../../../../src/app/state/run/compare.ts'
+import '../../../../../src/app/state/run/comparison-run.ts'
 import { seek } from '../../../../../src/app/state/run/playback.ts'
 import { closeUndoStep, openSession, redo, restartRun, setParam, undo } from '../../../../../src/app/state/run/run.ts'
 import { useSession } from '../../../../../src/app/state/session/session.ts'
