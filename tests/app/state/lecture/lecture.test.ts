@@ -90,14 +90,17 @@ test('a bookmark’s slide has the tables that were edited in its view', async (
   await leave()
 })
 
-test('Tune has the run again after a lecture', async () => {
+test('a comparison of settings is open again after a lecture', async () => {
   await open(BURST)
   app.setParam('capacity', 20)
   await settle()
-  await borrowers.tune()
+  app.compareSettings()
+  app.setParam('capacity', 33)
+  await settle()
   await present(() => app.presentLink('/circuit-breaker?lesson=1'))
   await leave()
-  expect([owner(), (await readRun()).scenario.params['capacity']]).toEqual(['tune', 33])
+  expect(app.state().comparison).toMatchObject({ kind: 'settings', overrides: { capacity: 12 } })
+  expect((await readRun()).scenario.params['capacity']).toBe(33)
 })
 
 test('a screen reader hears a question with its lettered options, and then that it runs', async () => {
