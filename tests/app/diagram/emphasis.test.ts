@@ -79,6 +79,8 @@ test('a link to a time shows the traffic, and a link to an event shows its step'
   }
   at(0)
   expect(stepAt(LAST_EVENT)).toBeUndefined()
+  expect(stepAt(position.event), 'Undo names the event of that time, and adds no step').toBeUndefined()
+  at(0)
   expect(stepAt(position.event)?.diagram).toBe('bucket')
   expect(stepAt(LAST_EVENT)?.diagram, 'a variation keeps the step').toBe('bucket')
 })
