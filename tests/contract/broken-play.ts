@@ -128,4 +128,17 @@ export const brokenPlays: readonly RuleViolationCase[] = [
     message: /does not have/,
     lab: withPlay({ without: numberless }),
   },
+  {
+    rule: 'a comparison’s sentence quotes only its table, whose counts are whole and not negative',
+    message: /refused is -3/,
+    lab: {
+      ...playableToyLab,
+      play: { ...play, without: { ...without, prices: { refused: { ...without.prices['refused'], read: () => -3 } } } },
+    },
+  },
+  {
+    rule: 'a missed lesson has a run to offer, in which doing nothing about the fault is worse in some row',
+    message: /the sentence is/,
+    lab: { ...playableToyLab, play: { ...play, without: { ...without, set: () => ({}) } } },
+  },
 ]
