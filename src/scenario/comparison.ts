@@ -123,7 +123,7 @@ function explainWithout(
 }
 
 /** An action changed little if the smaller of the two runs' harms is at least this part of the larger. */
-const MOST_HARM = 0.8
+const MIN_HARM_RATIO = 0.8
 
 const toPlainAccount = (text: string): WithoutAccount => ({ kind: 'pending', text, figures: [] })
 
@@ -144,7 +144,7 @@ function explainAction(
   )
   const remains = (harm: string): boolean => {
     const amounts = [outcome.figures[harm]!, withoutIt.figures[harm]!]
-    return Math.min(...amounts) >= MOST_HARM * Math.max(...amounts)
+    return Math.min(...amounts) >= MIN_HARM_RATIO * Math.max(...amounts)
   }
   if (!harms[0] || onlyEnd || episode.group === 'mechanism' || !harms.every(remains)) return account
   const text = `${account.text} Most of the harm also occurs without it, so something else is enough to cause that.`
